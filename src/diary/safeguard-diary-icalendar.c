@@ -47,14 +47,14 @@ make_summary (const SafeguardDiaryEntry *entry)
   static const char *const endings[]
       = {[SAFEGUARD_TIMESCALE_KIND_DUTY] = "",
          [SAFEGUARD_TIMESCALE_KIND_EXPIRY] = ": ends",
-         [SAFEGUARD_TIMESCALE_KIND_NOT_BEFORE] = ": not before this day"};
+         [SAFEGUARD_TIMESCALE_KIND_NOT_BEFORE] = ": not before this date"};
   const SafeguardTimescaleRule *rule = entry->clock->rule;
 
   if (is_suggested_date (entry))
     return g_strdup_printf ("Suggested: %s (record %s)", safeguard_clock_get_name (entry->clock),
                             entry->record);
   if (is_on_no_set_day (entry))
-    return g_strdup_printf ("%s: %s, on no set day (record %s)",
+    return g_strdup_printf ("%s: %s, no fixed date (record %s)",
                             safeguard_clock_get_name (entry->clock), rule->limit_text,
                             entry->record);
 
@@ -70,21 +70,23 @@ append_due (GString *text, const SafeguardDiaryEntry *entry)
   g_autofree char *later = safeguard_clock_name_holiday_end (entry->clock);
 
   if (later != NULL)
-    g_string_append_printf (text, "Plan for it to end on %s. The court may let it run until %s.\n",
+    g_string_append_printf (text, "Plan for it to end on %s. The court may extend it until %s.\n",
                             day, later);
   else if (is_suggested_date (entry))
     g_string_append_printf (text, "Suggested date: %s. This is not a deadline.\n", day);
   else if (is_on_no_set_day (entry))
     g_string_append_printf (
-        text, "No day is set; this one, %s, only follows from an assumed first day\n", day);
+        text, "There is no fixed due date. This date, %s, is based on an assumed start date.\n",
+        day);
   else
     g_string_append_printf (
         text, "%s: %s\n",
         entry->clock->rule->kind == SAFEGUARD_TIMESCALE_KIND_EXPIRY ? "Ends at the latest" : "Due",
         day);
   if (safeguard_clock_rests_on_rules_alone (entry->clock))
-    g_string_append (text,
-                     "The date may move: the bank holidays of that year are not published.\n");
+    g_string_append (
+        text,
+        "This date may change, because the bank holidays for that year have not been published.\n");
 }
 
 /* Day by day; of a later round there is only to say that it is one. */
@@ -95,7 +97,8 @@ append_days (GString *text, const SafeguardDiaryEntry *entry)
 
   if (entry->due.day != entry->clock->dates.due.day)
     {
-      g_string_append (text, "A later round: due then if each before it is met on its due day.\n");
+      g_string_append (text, "This is a later repeat. The date assumes that each earlier one is "
+                             "completed on its due date.\n");
       return;
     }
 
@@ -125,9 +128,9 @@ make_description (const SafeguardDiaryEntry *entry)
   g_autofree char *started = safeguard_moment_to_text (&entry->clock->started);
   GString *text = g_string_new (NULL);
 
-  g_string_append_printf (text, "Limit: %s, from %s\n", rule->limit_text, rule->starts_text);
+  g_string_append_printf (text, "Timescale: %s, from %s\n", rule->limit_text, rule->starts_text);
   if (holder != NULL && rule->kind != SAFEGUARD_TIMESCALE_KIND_EXPIRY)
-    g_string_append_printf (text, "Whose duty: %s\n", holder);
+    g_string_append_printf (text, "Responsible: %s\n", holder);
   g_string_append_printf (text, "Started: %s\n", started);
   append_due (text, entry);
   append_days (text, entry);
@@ -180,7 +183,7 @@ add_cancelled_event (GString *calendar,
   g_autofree char *what = make_summary (entry);
   g_autofree char *summary = g_strconcat (done ? "Done: " : "No longer due: ", what, NULL);
   g_autofree char *description
-      = done ? g_strdup_printf ("Done: %s\n", when) : g_strdup ("No longer due on this day\n");
+      = done ? g_strdup_printf ("Done: %s\n", when) : g_strdup ("No longer due on this date\n");
 
   begin_event (calendar, entry, uid, summary, description, TRUE, stamp);
   safeguard_icalendar_end_event (calendar);
@@ -264,8 +267,11 @@ safeguard_diary_to_icalendar (
 
   if (last != 0 && first > last)
     {
-      safeguard_error_set (error, SAFEGUARD_ERROR_OUT_OF_RANGE, NULL, NULL,
-                           "the window of the diary ends before it begins");
+      g_autoptr (SafeguardIssue) issue = safeguard_issue_new_advised (
+          SAFEGUARD_ERROR_OUT_OF_RANGE, NULL, "the diary's end date is before its start date",
+          "Check the two dates.");
+
+      safeguard_error_set_issue (error, issue);
       return NULL;
     }
 

@@ -263,7 +263,7 @@ check_record (const char *record, GError **error)
   if (!g_utf8_validate (record, -1, NULL))
     {
       safeguard_error_set (error, SAFEGUARD_ERROR_NOT_UTF8, NULL, NULL,
-                           "the id of the record is not valid UTF-8");
+                           "the record's id is not valid UTF-8");
       return FALSE;
     }
 
@@ -272,8 +272,14 @@ check_record (const char *record, GError **error)
   for (const char *c = record; *c != '\0'; c = g_utf8_next_char (c))
     is_id &= !g_unichar_iscntrl (g_utf8_get_char (c));
   if (!is_id)
-    safeguard_error_set (error, SAFEGUARD_ERROR_WRONG_VALUE, NULL, NULL,
-                         "the id of the record is empty, or has a control character in it");
+    {
+      g_autoptr (SafeguardIssue) issue
+          = safeguard_issue_new_advised (SAFEGUARD_ERROR_WRONG_VALUE, NULL,
+                                         "the record's id is empty or contains a control character",
+                                         "Give the record an id made of printable characters.");
+
+      safeguard_error_set_issue (error, issue);
+    }
 
   return is_id;
 }

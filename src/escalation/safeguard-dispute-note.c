@@ -150,17 +150,19 @@ describe (const SafeguardDisputeSubject *subject,
   GString *text = g_string_new (NULL);
   guint n_named = parties->names->len;
 
-  g_string_printf (text, "Subject: %s. Parties: ", subject != NULL ? subject->name : "not found");
+  g_string_printf (text,
+                   "Subject: %s. Parties: ", subject != NULL ? subject->name : "not identified");
   for (guint i = 0; i < n_named; i++)
     g_string_append_printf (text, "%s%s", i > 0 ? "; " : "",
                             (const char *)g_ptr_array_index (parties->names, i));
   if (n_parties > n_named)
     g_string_append (text, n_named > 0 ? " and others" : "more than two");
   else if (n_named == 0)
-    g_string_append (text, "not found");
+    g_string_append (text, "not identified");
   g_string_append_c (text, '.');
   if (is_concern)
-    g_string_append (text, " It may describe harm, which needs its own assessment.");
+    g_string_append (text,
+                     " The note may describe harm to a child, which needs a separate assessment.");
 
   return g_string_free (text, FALSE);
 }

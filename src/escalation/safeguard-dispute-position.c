@@ -8,7 +8,7 @@
 
 #include <string.h>
 
-#define THE_AGENCIES "the agencies that disagree"
+#define THE_AGENCIES "the agencies involved"
 #define IF_AT_RISK "If the child is at risk, escalate now. Keep helping the child."
 
 static const SafeguardStageRule *
@@ -221,8 +221,8 @@ tell_suggested (SafeguardProceedingRuling *self,
   out->brief = g_strdup_printf ("Suggested: agree by %s", day);
   if (is_own)
     {
-      act = g_strdup_printf ("Agree a date. We suggest %s%s%s.", day, next != NULL ? ", then " : "",
-                             next != NULL ? next : "");
+      act = g_strdup_printf ("Agree a date. We suggest %s%s%s.", day,
+                             next != NULL ? ", then escalating to " : "", next != NULL ? next : "");
       safeguard_summary_add_step (out, act, who, NULL, 0);
     }
   safeguard_screen_add_rule (out, task != NULL ? task : stage->name, who, by, clock->dates.due.day,
@@ -310,10 +310,11 @@ tell_mixed_rule (SafeguardDisputeRuling *dispute, SafeguardSummaryParts *out)
   g_autofree char *whose = safeguard_summary_say_whose (dispute->escalation->layers);
   const char *limit = safeguard_dispute_find_limit_without_start (self);
   g_autofree char *reason
-      = limit != NULL ? g_strdup_printf ("the process allows %s but does not say from when", limit)
+      = limit != NULL
+            ? g_strdup_printf ("the process allows %s but does not say when that starts", limit)
         : is_partly_included (self->procedure)
-            ? g_strdup_printf ("we include only part of %s process", whose)
-            : g_strdup ("the documents that we include give no date for this stage");
+            ? g_strdup_printf ("libsafeguard includes only part of %s process", whose)
+            : g_strdup ("the documents included in libsafeguard give no timescale for this stage");
 
   out->basis = safeguard_citations_get_basis (get_stage (self, self->progress->stage)->citations,
                                               SAFEGUARD_BASIS_LOCAL);

@@ -102,12 +102,38 @@ say_move (SafeguardProceedingRuling *self, const SafeguardStageRule *stage, gboo
   return safeguard_phrase_fill ("summary-their-move", "act", act, (char *)NULL);
 }
 
+/* The stage's timescale, if it has a length but its due date cannot be worked out; or NULL. */
+static const char *
+find_undated_limit (SafeguardProceedingRuling *self)
+{
+  const GArray *ids = find_stage (self)->clocks;
+
+  for (guint i = 0; i < self->clocks.clocks->len; i++)
+    {
+      SafeguardClock *clock = g_ptr_array_index (self->clocks.clocks, i);
+
+      if (clock->state != SAFEGUARD_CLOCK_STATE_UNDECIDED || clock->rule->limit.count == 0)
+        continue;
+      for (guint j = 0; j < ids->len; j++)
+        if (strcmp (g_array_index (ids, const char *, j), safeguard_clock_get_id (clock)) == 0)
+          return clock->rule->limit_text;
+    }
+
+  return NULL;
+}
+
 /* A limit of the stage whose start its document does not give is told all the same. (transfer full)
  */
 static char *
 say_no_day (SafeguardProceedingRuling *self)
 {
   const char *limit = safeguard_dispute_find_limit_without_start (self);
+  const char *undated = find_undated_limit (self);
+
+  if (limit == NULL && undated != NULL)
+    return g_strdup_printf ("The timescale is %s, but its due date could not be worked out. Agree "
+                            "a date, and record it.",
+                            undated);
 
   return limit != NULL ? safeguard_phrase_fill ("summary-agree-start", "limit", limit, (char *)NULL)
                        : g_strdup (safeguard_phrase ("summary-agree-day"));
@@ -317,7 +343,7 @@ send_elsewhere (SafeguardDisputeRuling *self,
       out->headline
           = g_strdup ("Ask the chair of your safeguarding board or partnership who decides this.");
       safeguard_summary_add_notice (
-          out, "The documents that libsafeguard includes have no process for this disagreement.");
+          out, "The documents included in libsafeguard have no process for this disagreement.");
     }
   if (ladder == self->escalation->no_ladder)
     return;
@@ -533,9 +559,9 @@ tell_escalated (SafeguardProceedingRuling *self, SafeguardSummaryParts *out)
       self->progress->stage_failed
           ? "Take it to the next level of management, and agree a date for "
             "a decision."
-          : "Ask those it was escalated to for a decision, and agree a date.",
+          : "Ask the people it was escalated to for a decision, and agree a date.",
       "those who disagree", safeguard_phrase ("summary-today"), 0);
-  safeguard_summary_add_step (out, "If it is still not settled, escalate to the next stage.",
+  safeguard_summary_add_step (out, "If it is still not resolved, escalate to the next stage.",
                               "those who disagree", NULL, 0);
 }
 
@@ -642,8 +668,9 @@ describe_escalation (SafeguardDisputeRuling *self)
 static void
 tell_reading (SafeguardDisputeRuling *self, SafeguardSummaryParts *out)
 {
-  g_autofree char *notice = g_strdup_printf ("Read from your note, and not confirmed. %s %s.",
-                                             self->reading, describe_escalation (self));
+  g_autofree char *notice
+      = g_strdup_printf ("This was read from your note and has not been confirmed. %s %s.",
+                         self->reading, describe_escalation (self));
 
   safeguard_summary_add_notice (out, notice);
 }

@@ -29,7 +29,8 @@ check_covered_once (SafeguardEscalation *self, guint n, SafeguardIssueLog *log)
 
       if (shared != NULL)
         safeguard_node_complain (ladder->node, log, SAFEGUARD_ERROR_CONTRADICTING_ROWS, NULL,
-                                 "'%s' covers '%.60s' as well: say under `when` who goes where",
+                                 "'%s' also covers '%.60s'. Use 'when' to say which parties each "
+                                 "escalation process applies to",
                                  other->kind, shared);
     }
 }

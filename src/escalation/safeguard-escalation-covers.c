@@ -144,9 +144,13 @@ safeguard_escalation_choose (SafeguardEscalation *self,
   if (best != NULL)
     return best;
 
-  safeguard_error_set (error, SAFEGUARD_ERROR_UNKNOWN_KIND, NULL, NULL,
-                       "more than one ladder could be for it: say the kind, which is one of %s",
-                       choices->str);
+  g_autofree char *message = g_strdup_printf (
+      "more than one escalation process could apply. The possible kinds are %s", choices->str);
+  g_autoptr (SafeguardIssue) issue
+      = safeguard_issue_new_advised (SAFEGUARD_ERROR_UNKNOWN_KIND, NULL, message,
+                                     "Give one of these as the kind of disagreement.");
+
+  safeguard_error_set_issue (error, issue);
 
   return NULL;
 }
@@ -248,16 +252,18 @@ safeguard_escalation_list_covered (SafeguardEscalation *self)
 
 /**
  * safeguard_escalation_get_covered:
- * @self: ladders
- * @kind: a kind of disagreement
+ * @self: the escalation rules
+ * @kind: a kind of disagreement, such as "between-partners"
  * @error: return location for an error
  *
- * Gets what a ladder covers, as the documents have it.
+ * Gets the subjects that the escalation process for @kind covers, according to
+ * the area's documents.
  *
- * Errors: %SAFEGUARD_ERROR_UNKNOWN_KIND, naming the nearest.
+ * Fails with %SAFEGUARD_ERROR_UNKNOWN_KIND if there is no process for @kind.
+ * The error suggests the closest match.
  *
- * Returns: (transfer full) (array zero-terminated=1): the ids of matters, such as
- *   "threshold-decision"; empty if no document says
+ * Returns: (transfer full) (array zero-terminated=1): the ids of the subjects,
+ *   such as "threshold-decision". The array is empty if the documents do not say.
  *
  * Since: 1.1
  */

@@ -110,7 +110,7 @@ safeguard_escalation_find (SafeguardEscalation *self, const char *kind, GError *
   g_autofree char *kinds = g_strjoinv (", ", (char **)self->kinds->pdata);
   safeguard_error_set (
       error, SAFEGUARD_ERROR_UNKNOWN_KIND, NULL, safeguard_names_nearest (self->names, kind),
-      "the policy of %s has no ladder for '%.80s'; it has %s",
+      "the policy for %s has no escalation process for '%.80s'. Available kinds: %s",
       safeguard_layers_get_area (self->layers), kind, *kinds != '\0' ? kinds : "none");
   return NULL;
 }

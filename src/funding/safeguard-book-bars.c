@@ -53,13 +53,13 @@ safeguard_book_bar_decision (SafeguardBook *self, const SafeguardFundAct *act)
   const char *whose = self->funding->decision_by;
 
   if (found == NULL)
-    return g_strdup ("no business case is on the record");
+    return g_strdup ("no business case is recorded");
   if (*list != '\0')
-    return g_strdup_printf ("these tests are not answered: %s", list);
+    return g_strdup_printf ("these tests have not been answered: %s", list);
   if (whose != NULL
       && g_strcmp0 (safeguard_actors_find_called (self->funding->actors, act->by, NULL), whose)
              != 0)
-    return g_strdup_printf ("it is for %s to decide",
+    return g_strdup_printf ("the decision must be made by %s",
                             safeguard_actors_name (self->funding->actors, whose));
 
   return NULL;
@@ -78,23 +78,23 @@ safeguard_book_bar_commitment (SafeguardBook *self, const SafeguardFundAct *act)
   if (found == NULL
       && (funding->decision_by != NULL || funding->signature_by != NULL
           || funding->access->len > 0))
-    return g_strdup ("no business case is named");
+    return g_strdup ("the event does not name a business case");
   if (*list != '\0')
-    return g_strdup_printf ("these tests are not answered: %s", list);
+    return g_strdup_printf ("these tests have not been answered: %s", list);
   if (funding->decision_by != NULL && !safeguard_book_comes_before (&found->decided, &act->moment))
-    return g_strdup_printf ("%s has not decided",
+    return g_strdup_printf ("the business case has not been approved by %s",
                             safeguard_actors_name (funding->actors, funding->decision_by));
   if (funding->signature_by != NULL
       && !safeguard_book_comes_before (&found->signed_on, &act->moment))
-    return g_strdup_printf ("%s has not signed",
+    return g_strdup_printf ("the business case has not been signed by %s",
                             safeguard_actors_name (funding->actors, funding->signature_by));
   if (found != NULL && act->pence > found->pence)
-    return g_strdup ("it is more than what was decided");
+    return g_strdup ("the amount is more than was approved");
   if (act->pence > safeguard_cover_free (&cover))
     {
       g_autofree char *pence = safeguard_pence_to_text (MAX (safeguard_cover_free (&cover), 0));
 
-      return g_strdup_printf ("only %s is neither committed nor put by", pence);
+      return g_strdup_printf ("only %s is available after commitments and reservations", pence);
     }
 
   return NULL;

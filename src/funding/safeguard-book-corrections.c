@@ -126,7 +126,8 @@ check_original (const SafeguardBook *self,
       && (first == NULL || first->years <= 1))
     return TRUE;
   safeguard_error_set (error, SAFEGUARD_ERROR_UNKNOWN_ENTRY, NULL, NULL,
-                       "no entry of that id, with two postings and for one year, is on the record");
+                       "no entry with that id can be corrected. The entry must already be "
+                       "recorded, have two postings and cover one year");
 
   return FALSE;
 }

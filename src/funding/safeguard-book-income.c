@@ -63,9 +63,8 @@ take_pledge (SafeguardBook *self, SafeguardFundAct *act, GError **error)
   if (__builtin_mul_overflow (act->pence, act->years, &pence)
       || first + act->years - 1 > SAFEGUARD_LEDGER_LAST_YEAR)
     {
-      safeguard_error_set (
-          error, SAFEGUARD_ERROR_OUT_OF_RANGE, NULL, NULL,
-          "the amounts are more than 64 bits hold, or the years more than there are");
+      safeguard_error_set (error, SAFEGUARD_ERROR_OUT_OF_RANGE, NULL, NULL,
+                           "the amounts are too large, or the years go beyond the calendar");
       return FALSE;
     }
   if (!safeguard_book_move (self, act, clause, self->promised[act->contributor], self->promises,
@@ -109,7 +108,7 @@ take_receipt (SafeguardBook *self, SafeguardFundAct *act, GError **error)
   if (heading < 0)
     {
       safeguard_error_set (error, SAFEGUARD_ERROR_MISSING_KEY, NULL, NULL,
-                           "'received' lacks its \"from\" or its \"heading\"");
+                           "a 'received' event needs \"from\" or \"heading\"");
       return FALSE;
     }
   clause = safeguard_funding_find_clause (self->funding, "pool") != NULL
@@ -144,8 +143,8 @@ take_given_up (SafeguardBook *self, SafeguardFundAct *act, GError **error)
   if (pence > outstanding || pence == 0)
     {
       safeguard_error_set (error, SAFEGUARD_ERROR_OUT_OF_RANGE, NULL, NULL,
-                           "found %" G_GINT64_FORMAT " pence, where %" G_GINT64_FORMAT
-                           " are promised and not received",
+                           "the amount is %" G_GINT64_FORMAT " pence, but only %" G_GINT64_FORMAT
+                           " pence of the promised contribution is outstanding",
                            pence, outstanding);
       return FALSE;
     }
@@ -174,8 +173,8 @@ take_drawn (SafeguardBook *self, SafeguardFundAct *act, GError **error)
   if (act->pence > kept)
     {
       safeguard_error_set (error, SAFEGUARD_ERROR_OUT_OF_RANGE, NULL, NULL,
-                           "found %" G_GINT64_FORMAT
-                           " pence, where the reserve holds %" G_GINT64_FORMAT,
+                           "the amount is %" G_GINT64_FORMAT
+                           " pence, but the reserve has only %" G_GINT64_FORMAT " pence",
                            act->pence, kept);
       return FALSE;
     }

@@ -10,7 +10,7 @@ static gboolean
 refuse_unknown (const char *what, GError **error)
 {
   safeguard_error_set (error, SAFEGUARD_ERROR_UNKNOWN_ENTRY, NULL, NULL,
-                       "no %s of that id is on the record before it", what);
+                       "no %s with that id is recorded before this event", what);
 
   return FALSE;
 }
@@ -72,7 +72,7 @@ take_case (SafeguardBook *self, SafeguardFundAct *act, GError **error)
   if (safeguard_book_find_case (self, act->id, NULL) != NULL)
     {
       safeguard_error_set (error, SAFEGUARD_ERROR_DUPLICATE_ID, NULL, NULL,
-                           "a business case of that id is on the record already");
+                           "a business case with that id is already recorded");
       return FALSE;
     }
   made = g_new0 (SafeguardSpendingCase, 1);
@@ -114,8 +114,9 @@ take_test (SafeguardBook *self, SafeguardFundAct *act, GError **error)
     return FALSE;
   if (found->check == NULL)
     {
-      safeguard_error_set (error, SAFEGUARD_ERROR_SECTION_ABSENT, NULL, NULL,
-                           "the documents held for the fund have no tests of a business case");
+      safeguard_error_set (
+          error, SAFEGUARD_ERROR_SECTION_ABSENT, NULL, NULL,
+          "the fund's documents included in libsafeguard have no tests for a business case");
       return FALSE;
     }
 
@@ -287,13 +288,13 @@ take_commitment (SafeguardBook *self, SafeguardFundAct *act, GError **error)
   if (heading < 0)
     {
       safeguard_error_set (error, SAFEGUARD_ERROR_MISSING_KEY, NULL, NULL,
-                           "'committed' lacks its \"case\" or its \"heading\"");
+                           "a 'committed' event needs \"case\" or \"heading\"");
       return FALSE;
     }
   if (safeguard_book_find_commitment (self, act->id, NULL) != NULL)
     {
       safeguard_error_set (error, SAFEGUARD_ERROR_DUPLICATE_ID, NULL, NULL,
-                           "a commitment of that id is on the record already");
+                           "a commitment with that id is already recorded");
       return FALSE;
     }
   if (!safeguard_book_move (self, act,
@@ -328,8 +329,8 @@ take_release (SafeguardBook *self, SafeguardFundAct *act, GError **error)
   if (pence > rest || pence == 0)
     {
       safeguard_error_set (error, SAFEGUARD_ERROR_OUT_OF_RANGE, NULL, NULL,
-                           "found %" G_GINT64_FORMAT " pence, where %" G_GINT64_FORMAT
-                           " are committed and not spent",
+                           "the amount is %" G_GINT64_FORMAT " pence, but only %" G_GINT64_FORMAT
+                           " pence of the commitment is unspent",
                            pence, rest);
       return FALSE;
     }
@@ -384,7 +385,7 @@ take_payment (SafeguardBook *self, SafeguardFundAct *act, GError **error)
   if (heading < 0)
     {
       safeguard_error_set (error, SAFEGUARD_ERROR_MISSING_KEY, NULL, NULL,
-                           "'paid' lacks its \"commitment\" or its \"heading\"");
+                           "a 'paid' event needs \"commitment\" or \"heading\"");
       return FALSE;
     }
   if (!safeguard_book_move (self, act,
@@ -417,7 +418,7 @@ take_reservation (SafeguardBook *self, SafeguardFundAct *act, GError **error)
   if (g_hash_table_contains (self->reservations, act->id))
     {
       safeguard_error_set (error, SAFEGUARD_ERROR_DUPLICATE_ID, NULL, NULL,
-                           "a reservation of that id is on the record already");
+                           "a reservation with that id is already recorded");
       return FALSE;
     }
   if (!safeguard_ledger_reserve (self->ledger, &reservation, &number, error))

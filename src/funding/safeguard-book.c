@@ -243,7 +243,7 @@ check_clause (const SafeguardBook *self, const SafeguardFundAct *act, GError **e
   g_ptr_array_add (ids, NULL);
   safeguard_error_set (error, SAFEGUARD_ERROR_UNKNOWN_CLAUSE, NULL,
                        safeguard_nearest (act->clause, (const char *const *)ids->pdata),
-                       "the documents held for the fund have no clause of that name");
+                       "the fund's documents have no clause with that name");
 
   return FALSE;
 }
@@ -317,8 +317,9 @@ resolve_postings (const SafeguardBook *self,
 
       if (!safeguard_ledger_find_account (self->ledger, named->account, &posting.account))
         {
-          safeguard_error_set (error, SAFEGUARD_ERROR_UNKNOWN_HEADING, NULL, NULL,
-                               "the fund has no account of that name, such as Assets:Bank");
+          safeguard_error_set (
+              error, SAFEGUARD_ERROR_UNKNOWN_HEADING, NULL, NULL,
+              "the fund has no account with that name. Account names look like Assets:Bank");
           return FALSE;
         }
       g_array_append_val (postings, posting);
@@ -368,8 +369,11 @@ take_carried (SafeguardBook *self, SafeguardFundAct *act, GError **error)
 
   if (act->pence == 0)
     {
-      safeguard_error_set (error, SAFEGUARD_ERROR_OUT_OF_RANGE, NULL, NULL,
-                           "nothing is carried forward");
+      g_autoptr (SafeguardIssue) issue = safeguard_issue_new_advised (
+          SAFEGUARD_ERROR_OUT_OF_RANGE, NULL, "there is nothing to carry forward",
+          "Check the year and the amount.");
+
+      safeguard_error_set_issue (error, issue);
       return FALSE;
     }
   if (!safeguard_book_move (self, act, allowed ? "year-end" : NULL, self->result,

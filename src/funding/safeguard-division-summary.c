@@ -9,7 +9,8 @@
 
 #define MAX_NAMED 6
 #define LAW                                                                                        \
-  "Law: the partners may pay into a fund, and no shares are set (Children Act 2004, section 16I)."
+  "Law: the partners may pay into a fund, but the law does not set their shares (Children Act "    \
+  "2004, section 16I)."
 
 static void
 append_separator (GString *text, guint position, guint n)
@@ -113,8 +114,8 @@ safeguard_divided_summarise (const SafeguardDivided *divided)
   else
     {
       parts.basis = SAFEGUARD_BASIS_LAW;
-      parts.rule = g_strdup (has_shares ? LAW " These shares are the ones that you gave."
-                                        : LAW " We do not suggest any.");
+      parts.rule = g_strdup (has_shares ? LAW " These are the shares that you entered."
+                                        : LAW " libsafeguard does not suggest shares.");
     }
 
   return safeguard_summary_new_take (&parts, safeguard_list_new_empty (SAFEGUARD_TYPE_QUESTION));

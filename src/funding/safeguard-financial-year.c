@@ -109,9 +109,10 @@ safeguard_financial_year_check (gint year, GError **error)
 {
   if (year >= SAFEGUARD_LEDGER_FIRST_YEAR && year <= SAFEGUARD_LEDGER_LAST_YEAR)
     return TRUE;
-  safeguard_error_set (error, SAFEGUARD_ERROR_OUTSIDE_CALENDAR, NULL, NULL,
-                       "found %04d-%02d, expected a financial year from 1978-79 to 2098-99", year,
-                       (year + 1) % 100);
+  safeguard_error_set (
+      error, SAFEGUARD_ERROR_OUTSIDE_CALENDAR, NULL, NULL,
+      "the financial year %04d-%02d is outside the supported range, 1978-79 to 2098-99", year,
+      (year + 1) % 100);
 
   return FALSE;
 }
@@ -125,7 +126,7 @@ safeguard_financial_year_parse (const char *text, gint *year, GError **error)
     {
       g_autoptr (SafeguardIssue) issue = safeguard_issue_new_advised (
           SAFEGUARD_ERROR_IMPOSSIBLE_DATE, NULL, "expected a financial year such as 2017-18",
-          "Give the year in which it starts and the next year, for example 2017-18 or 2017/18.");
+          "Give the year it starts and the year it ends, for example 2017-18 or 2017/18.");
 
       safeguard_error_set_issue (error, issue);
       return FALSE;

@@ -217,7 +217,8 @@ read_pence (Reading *reading, const SafeguardNode *node, gint64 least, gint64 *o
         "expected whole pence, such as 1250 for £12.50, without quotation marks");
   else if (*out < least)
     safeguard_node_complain (node, reading->log, SAFEGUARD_ERROR_OUT_OF_RANGE, NULL,
-                             "found %" G_GINT64_FORMAT ", expected at least %" G_GINT64_FORMAT,
+                             "the value is %" G_GINT64_FORMAT
+                             ", but it must be at least %" G_GINT64_FORMAT,
                              *out, least);
   else
     return TRUE;
@@ -286,13 +287,16 @@ read_heading (Reading *reading)
     return;
   heading = safeguard_funding_get_heading (*reading->funding, (guint)reading->act->heading);
   if (heading->is_group && reading->act->type != SAFEGUARD_FUND_BUDGETED)
-    safeguard_node_complain (get (reading, "heading"), reading->log, SAFEGUARD_ERROR_WRONG_VALUE,
-                             NULL, "'%.60s' is a sub-total; name a heading under it", heading->id);
+    safeguard_node_complain (
+        get (reading, "heading"), reading->log, SAFEGUARD_ERROR_WRONG_VALUE, NULL,
+        "'%.60s' is a subtotal, so it cannot be used here. Use one of the headings under it",
+        heading->id);
   else if ((heading->kind == SAFEGUARD_ACCOUNT_INCOME)
                != (reading->act->type == SAFEGUARD_FUND_RECEIVED)
            && reading->act->type != SAFEGUARD_FUND_BUDGETED)
     safeguard_node_complain (get (reading, "heading"), reading->log, SAFEGUARD_ERROR_WRONG_VALUE,
-                             NULL, "'%.60s' is a heading of %s", heading->id,
+                             NULL, "'%.60s' is an %s heading, so it cannot be used for this event",
+                             heading->id,
                              heading->kind == SAFEGUARD_ACCOUNT_INCOME ? "income" : "expenditure");
 }
 
@@ -433,7 +437,7 @@ read_currency (Reading *reading)
 
   if (text != NULL && strcmp (text, "GBP") != 0)
     safeguard_node_complain (node, reading->log, SAFEGUARD_ERROR_NOT_PENCE, NULL,
-                             "expected GBP: nothing is converted");
+                             "the currency must be GBP. Other currencies are not converted");
 }
 
 static void
@@ -496,8 +500,9 @@ static gboolean
 complain (const Reading *reading, SafeguardError code, const char *nearest, const char *key)
 {
   safeguard_issue_log_add (reading->log, code, NULL, nearest,
-                           code == SAFEGUARD_ERROR_MISSING_KEY ? "'%s' lacks its \"%s\""
-                                                               : "'%s' takes no \"%s\"",
+                           code == SAFEGUARD_ERROR_MISSING_KEY
+                               ? "the '%s' event needs \"%s\""
+                               : "the '%s' event cannot have \"%s\"",
                            types[reading->act->type].type, key);
 
   return FALSE;
@@ -548,7 +553,7 @@ refuse_type (const char *text, GError **error)
   for (guint i = 0; i < SAFEGUARD_FUND_N_TYPES; i++)
     all[i] = types[i].type;
   safeguard_error_set (error, SAFEGUARD_ERROR_UNKNOWN_EVENT, NULL, safeguard_nearest (text, all),
-                       "no such event happens to a fund");
+                       "this is not a type of fund event");
 
   return FALSE;
 }

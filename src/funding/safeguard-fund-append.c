@@ -158,8 +158,8 @@ safeguard_fund_append_to_text (const char *name,
     {
       issue = safeguard_issue_new_advised (
           SAFEGUARD_ERROR_MALFORMED_TEXT, &place,
-          "events are added to JSON alone, one event a line or in a list",
-          "Keep the fund as JSON. Get the events without appending them, and add them by hand.");
+          "events can only be added to a JSON file that has one event per line or a list of events",
+          "Get the events without appending them, and add them by hand. Or save the fund as JSON.");
       safeguard_error_set_issue (error, issue);
       return NULL;
     }
@@ -173,8 +173,8 @@ safeguard_fund_append_to_text (const char *name,
     {
       issue = safeguard_issue_new_advised (
           SAFEGUARD_ERROR_MALFORMED_TEXT, &place,
-          "an event has letters that the encoding of the file has not",
-          "Save the file of the fund as UTF-8, and do the same again.");
+          "an event contains characters that cannot be saved in the file's encoding",
+          "Save the fund's file as UTF-8 and try again.");
       safeguard_error_set_issue (error, issue);
     }
 

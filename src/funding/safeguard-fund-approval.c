@@ -33,17 +33,19 @@ check_fit (SafeguardFund *self,
   const char *area = safeguard_layers_get_area (self->funding->layers);
 
   if (conclusion->subject == NULL)
-    return refuse (SAFEGUARD_ERROR_UNFIT_RULING, "the ruling gives no yes or no", error);
+    return refuse (SAFEGUARD_ERROR_UNFIT_RULING,
+                   "the result is not about a meeting or a vote that can approve spending", error);
   if (strcmp (safeguard_ruling_get_area (ruling), area) != 0)
-    return refuse (SAFEGUARD_ERROR_UNFIT_RULING, "the ruling is of another area", error);
+    return refuse (SAFEGUARD_ERROR_UNFIT_RULING, "the result is for a different area", error);
   if (conclusion->moment.day != 0
       && safeguard_moment_compare (&conclusion->moment, &act->moment) > 0)
-    return refuse (SAFEGUARD_ERROR_UNFIT_RULING, "the ruling speaks for a later moment", error);
+    return refuse (SAFEGUARD_ERROR_UNFIT_RULING, "the result is dated after the event", error);
   if (!safeguard_book_is_about (self->book, act, conclusion->subject))
     {
-      safeguard_error_set (error, SAFEGUARD_ERROR_UNFIT_RULING, NULL, NULL,
-                           "the ruling is about '%.60s', and not about who decides",
-                           conclusion->subject);
+      safeguard_error_set (
+          error, SAFEGUARD_ERROR_UNFIT_RULING, NULL, NULL,
+          "the result is about '%.60s', not about the group that makes this decision",
+          conclusion->subject);
       return FALSE;
     }
 
@@ -57,10 +59,12 @@ check_answer (const SafeguardConclusion *conclusion, GError **error)
 {
   if (conclusion->answer == SAFEGUARD_ANSWER_NO)
     return refuse (SAFEGUARD_ERROR_SPENDING_REFUSED,
-                   "the ruling says that it could not be decided, or was not carried", error);
+                   "the result shows that the decision could not be made or was not agreed", error);
   if (conclusion->answer == SAFEGUARD_ANSWER_UNDETERMINED)
     return refuse (SAFEGUARD_ERROR_SPENDING_REFUSED,
-                   "the ruling lacks facts: whether it could be decided is not known", error);
+                   "the result does not show whether the decision could be made, because some "
+                   "facts are missing",
+                   error);
 
   return TRUE;
 }
@@ -146,7 +150,7 @@ take_ruling (SafeguardFund *self,
     return g_object_ref (event);
   if (act->ruling_subject != NULL)
     {
-      refuse (SAFEGUARD_ERROR_UNFIT_RULING, "the event names a ruling already", error);
+      refuse (SAFEGUARD_ERROR_UNFIT_RULING, "the event already refers to a result", error);
       return NULL;
     }
   safeguard_ruling_conclude (ruling, &conclusion);
@@ -198,7 +202,7 @@ append_unless_barred (SafeguardFund *self,
   if (act->type != type)
     {
       safeguard_error_set (error, SAFEGUARD_ERROR_UNKNOWN_EVENT, NULL,
-                           safeguard_fund_type_text (type), "this is for '%s' alone",
+                           safeguard_fund_type_text (type), "the event's type must be '%s'",
                            safeguard_fund_type_text (type));
       return NULL;
     }

@@ -184,13 +184,14 @@ refuse_differing (Importing *self, const SafeguardMappedRow *row)
   SafeguardPlace place
       = {safeguard_extract_get_name (self->extract->extract), row->row->line, 0, NULL};
 
-  g_ptr_array_add (self->import->issues,
-                   safeguard_issue_new_advised (
-                       SAFEGUARD_ERROR_DUPLICATE_EVENT, &place,
-                       "the row is on the record, but on another day or with its money going the "
-                       "other way: the mapping has changed since",
-                       "Undo the change; or, if the record is wrong, correct its event to nothing, "
-                       "record by itself what the row says, and leave the row out by a rule."));
+  g_ptr_array_add (
+      self->import->issues,
+      safeguard_issue_new_advised (
+          SAFEGUARD_ERROR_DUPLICATE_EVENT, &place,
+          "this row has already been imported, but with a different date or with the money going "
+          "the other way, because the mapping has changed",
+          "Undo the change to the mapping. If the record is wrong instead, correct its event to "
+          "zero, record the row by hand, and add a rule to leave the row out."));
 }
 
 static void

@@ -147,8 +147,9 @@ compile_columns (SafeguardFundMapping *self, const SafeguardNode *root, Safeguar
   by_amount = self->amount >= 0 && self->debit < 0 && self->credit < 0;
   by_sides = self->amount < 0 && self->debit >= 0 && self->credit >= 0;
   if (!by_amount && !by_sides)
-    safeguard_node_complain (map, log, SAFEGUARD_ERROR_MISSING_KEY, NULL,
-                             "expected either \"amount\", or both \"debit\" and \"credit\"");
+    safeguard_node_complain (
+        map, log, SAFEGUARD_ERROR_MISSING_KEY, NULL,
+        "the mapping needs either \"amount\", or both \"debit\" and \"credit\"");
 }
 
 /* Some banks write a minus before every debit, others before a debit that is taken back. */
@@ -164,8 +165,8 @@ compile_minus (SafeguardFundMapping *self, const SafeguardNode *node, SafeguardI
   self->credit_minus = choice >= 2 ? SAFEGUARD_MINUS_EVERY : SAFEGUARD_MINUS_BACK;
   if (self->amount >= 0)
     safeguard_node_complain (node, log, SAFEGUARD_ERROR_UNKNOWN_KEY, NULL,
-                             "\"minus-on\" is for debit and credit; beside \"amount\" it is "
-                             "\"money-in\" that says what a minus means");
+                             "\"minus-on\" can only be used with \"debit\" and \"credit\". With "
+                             "\"amount\", use \"money-in\" to say what a minus sign means");
 }
 
 /* The column that @node names; -1 with a complaint. */
@@ -213,7 +214,7 @@ read_texts (const SafeguardNode *node, SafeguardIssueLog *log)
 
       if (*folded == '\0')
         safeguard_node_complain (node, log, SAFEGUARD_ERROR_WRONG_VALUE, NULL,
-                                 "an empty text fits every row");
+                                 "the text to match is empty, so it would match every row");
       g_strv_builder_add (builder, folded);
     }
 
@@ -290,14 +291,14 @@ compile_then (SafeguardMappingRule *rule, const SafeguardNode *then, SafeguardIs
   SAFEGUARD_NODE_FOREACH (child, then)
     if (g_strv_contains (not_in_then, child->key))
       safeguard_node_complain (child, log, SAFEGUARD_ERROR_UNKNOWN_KEY, NULL,
-                               "the row says \"%s\", and not its rule", child->key);
+                               "\"%s\" comes from the row, so a rule cannot set it", child->key);
     else
       safeguard_node_as_text (child, log);
   if (rule->type != NULL && !safeguard_fund_mapping_find_money (rule->type, &money))
     safeguard_node_complain (safeguard_node_get (then, "type"), log, SAFEGUARD_ERROR_UNKNOWN_EVENT,
                              NULL,
-                             "found '%.40s', expected received, reserve-added, reserve-drawn, "
-                             "pledged, due, spent or paid",
+                             "'%.40s' cannot be used here. The type must be received, "
+                             "reserve-added, reserve-drawn, pledged, due, spent or paid",
                              rule->type);
 }
 
@@ -332,8 +333,8 @@ compile_format (const SafeguardNode *root, SafeguardIssueLog *log)
 
   if (safeguard_node_as_integer (node, 1, G_MAXINT, log, &format) && format > MAPPING_FORMAT)
     safeguard_node_complain (node, log, SAFEGUARD_ERROR_NEWER_FORMAT, NULL,
-                             "the mapping is written in format %" G_GINT64_FORMAT
-                             ", this library reads up to %d",
+                             "the mapping uses format %" G_GINT64_FORMAT
+                             ", but this version of libsafeguard only reads formats up to %d",
                              format, MAPPING_FORMAT);
 }
 
@@ -369,8 +370,8 @@ compile_head (SafeguardFundMapping *self, const SafeguardNode *root, SafeguardIs
     *c = g_ascii_toupper (*c);
   if (self->date_format != NULL && !safeguard_date_format_check (self->date_format))
     safeguard_node_complain (format, log, SAFEGUARD_ERROR_WRONG_VALUE, NULL,
-                             "found '%.40s', expected a day, a month and a year such as "
-                             "DD/MM/YYYY, D MMM YY or YYYY-MM-DD",
+                             "'%.40s' is not a date format. It needs a day, a month and a year, "
+                             "such as DD/MM/YYYY, D MMM YY or YYYY-MM-DD",
                              self->date_format);
 }
 

@@ -77,7 +77,7 @@ start_contribution (SafeguardFundRuling *self,
   const SafeguardContributor *who
       = safeguard_funding_get_contributor (self->funding, (guint)promise->contributor);
   g_autofree char *year = safeguard_financial_year_to_text (promise->year);
-  g_autofree char *name = g_strdup_printf ("Contribution of %s for %s", who->name, year);
+  g_autofree char *name = g_strdup_printf ("Contribution from %s for %s", who->name, year);
   g_autoptr (SafeguardRecord) record = record_of (promise);
   const char *ids[] = {self->funding->contribution_clock, NULL};
   SafeguardStartedClocks one;

@@ -313,7 +313,8 @@ write_uplift (SafeguardFundRuling *self, SafeguardJson *builder)
     }
   safeguard_json_begin_object (builder);
   safeguard_json_add_integer (builder, "basis_points", basis_points);
-  safeguard_json_add_text (builder, "rounding", "to the nearest penny, a half to the even one");
+  safeguard_json_add_text (builder, "rounding",
+                           "to the nearest penny, with halves rounded to the even penny");
   safeguard_json_end_object (builder);
 }
 

@@ -32,7 +32,7 @@ set_headline (SafeguardFundRuling *self, SafeguardSummaryParts *out)
                                          "rest", rest, (char *)NULL);
   if (in != 0 || spent != 0)
     out->brief = g_strdup_printf ("%s: %s %s", self->year_text, left == 0 ? "nothing" : rest,
-                                  left < 0 ? "overspent" : "is left");
+                                  left < 0 ? "overspent" : "left");
 }
 
 /* --- money in and out */
@@ -234,7 +234,7 @@ set_rule (SafeguardFundRuling *self, gboolean has_due_date, SafeguardSummaryPart
 {
   const SafeguardFunding *funding = self->funding;
   GListModel *citations = safeguard_funding_cite (funding, "year-end");
-  const char *says = "carry forward what is left on 31 March";
+  const char *says = "carry forward any balance on 31 March";
 
   if (!funding->carries_underspend)
     {

@@ -52,7 +52,7 @@ check_size (const char *name, gsize length, guint n_events, GError **error)
     return TRUE;
 
   g_autofree char *message = g_strdup_printf (
-      "the fund is larger than %d MiB, counting each event as %d bytes more than its text",
+      "the fund is larger than %d MiB, allowing an extra %d bytes for each event",
       SAFEGUARD_FUND_MAX_BYTES >> 20, EVENT_BYTES);
   g_autoptr (SafeguardIssue) issue
       = safeguard_issue_new_advised (SAFEGUARD_ERROR_TOO_LARGE, &(SafeguardPlace){.source = name},
@@ -212,8 +212,8 @@ leave_cut (SafeguardFundText *self, const char *from, const char *next)
   g_ptr_array_add (self->cut,
                    safeguard_issue_new (SAFEGUARD_ERROR_MALFORMED_TEXT,
                                         SAFEGUARD_ISSUE_SEVERITY_WARNING, place, NULL,
-                                        "the line is cut short, as when a program is stopped while "
-                                        "it writes; it is left out"));
+                                        "this line is incomplete, so it was left out. A program "
+                                        "may have been stopped while writing it"));
   self->next = next;
 }
 
@@ -234,10 +234,10 @@ refuse_unended (SafeguardFundText *self, const char *from, GError **error)
   if (to != NULL && to - from <= MAX_PART)
     return take (self, from, to, &part, error);
   if (is_too_large (self, from) || safeguard_scan_line (from, self->end) - from > MAX_PART)
-    return refuse (self, from, SAFEGUARD_ERROR_TOO_LARGE, "one event has more than 8 MiB", error);
+    return refuse (self, from, SAFEGUARD_ERROR_TOO_LARGE, "an event is larger than 8 MiB", error);
 
   return refuse (self, from, SAFEGUARD_ERROR_MALFORMED_TEXT,
-                 "an event begins here and does not end: a bracket or a quotation mark is missing",
+                 "the event that starts here is missing a closing bracket or quotation mark",
                  error);
 }
 
@@ -299,11 +299,10 @@ close_list (SafeguardFundText *self, SafeguardTextPart *part, GError **error)
 static SafeguardDocument *
 end_text (SafeguardFundText *self, GError **error)
 {
-  return self->opened != NULL
-             ? refuse (self, self->opened, SAFEGUARD_ERROR_MALFORMED_TEXT,
-                       "a list of events begins here and does not end: the file is cut short",
-                       error)
-             : NULL;
+  return self->opened != NULL ? refuse (
+             self, self->opened, SAFEGUARD_ERROR_MALFORMED_TEXT,
+             "the list of events that starts here is not closed, so the file is incomplete", error)
+                              : NULL;
 }
 
 /* What is in no brackets is one document in YAML, or no event. */
@@ -311,7 +310,7 @@ static SafeguardDocument *
 take_other (SafeguardFundText *self, const char *from, SafeguardTextPart *part, GError **error)
 {
   return self->has_parts ? refuse (self, from, SAFEGUARD_ERROR_MALFORMED_TEXT,
-                                   "expected an event, which begins with a brace", error)
+                                   "expected an event, starting with '{'", error)
                          : take (self, from, self->end, part, error);
 }
 
@@ -356,7 +355,7 @@ safeguard_fund_text_next (SafeguardFundText *self, SafeguardTextPart *part, GErr
         open_list (self, *from == '{' ? from : NULL, list);
       else if ((to != NULL || is_cut (self, from)) && self->cut->len == MAX_CUT)
         return refuse (self, from, SAFEGUARD_ERROR_TOO_LARGE,
-                       "more than 10,000 lines of the fund are cut short", error);
+                       "more than 10,000 lines in the fund's file are incomplete", error);
       else if (to != NULL || is_cut (self, from))
         leave_cut (self, from, to != NULL ? to : self->end);
       else

@@ -134,7 +134,7 @@ safeguard_fund_check_policy (SafeguardFund *self, const SafeguardLayers *layers,
   if (strcmp (safeguard_layers_get_digest (own), safeguard_layers_get_digest (layers)) == 0)
     return TRUE;
   safeguard_error_set (error, SAFEGUARD_ERROR_OTHER_POLICY, NULL, NULL,
-                       "the fund was recorded for the rules of %s (%s)",
+                       "the fund was created for a different policy: %s (%s)",
                        safeguard_layers_get_area (own), safeguard_layers_get_edition (own));
 
   return FALSE;
@@ -163,13 +163,15 @@ safeguard_fund_new (SafeguardFunding *funding, const char *id, GError **error)
   if (!g_utf8_validate (id, -1, NULL))
     {
       safeguard_error_set (error, SAFEGUARD_ERROR_NOT_UTF8, NULL, NULL,
-                           "the id of the fund is not valid UTF-8");
+                           "the fund's id is not valid UTF-8");
       return NULL;
     }
   if (*id == '\0')
     {
-      safeguard_error_set (error, SAFEGUARD_ERROR_WRONG_VALUE, NULL, NULL,
-                           "the id of the fund is empty");
+      g_autoptr (SafeguardIssue) issue = safeguard_issue_new_advised (
+          SAFEGUARD_ERROR_WRONG_VALUE, NULL, "the fund's id is empty", "Give the fund an id.");
+
+      safeguard_error_set_issue (error, issue);
       return NULL;
     }
 

@@ -37,10 +37,14 @@ check_new (const SafeguardFunding *self,
                          "includes a letter from A to Z or a digit",
                          MAX_NAME_BYTES);
   else if (self->n_added >= MAX_ADDED)
-    safeguard_error_set (error, SAFEGUARD_ERROR_TOO_LARGE, NULL, NULL,
-                         "a fund can have up to %d headings and contributors of its own. Group "
-                         "the entries under fewer names",
-                         MAX_ADDED);
+    {
+      g_autofree char *message = g_strdup_printf (
+          "a fund can have up to %d headings and contributors of its own", MAX_ADDED);
+      g_autoptr (SafeguardIssue) issue = safeguard_issue_new_advised (
+          SAFEGUARD_ERROR_TOO_LARGE, NULL, message, "Group the entries under fewer names.");
+
+      safeguard_error_set_issue (error, issue);
+    }
   else
     return TRUE;
 

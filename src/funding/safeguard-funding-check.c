@@ -32,10 +32,11 @@ complain (const SafeguardFunding *self,
 {
   g_autofree char *names = g_strjoinv (" or ", (char **)recorded);
 
-  safeguard_node_complain (safeguard_layers_get (self->layers, path, NULL), log,
-                           SAFEGUARD_ERROR_CLOCK_OUT_OF_REACH, NULL,
-                           "nothing %s '%.60s': of what it waits for only %s is recorded here",
-                           what, clock, names);
+  safeguard_node_complain (
+      safeguard_layers_get (self->layers, path, NULL), log, SAFEGUARD_ERROR_CLOCK_OUT_OF_REACH,
+      NULL,
+      "nothing %s the timescale '%.60s', because the only event that a fund records for this is %s",
+      what, clock, names);
 }
 
 /* The clocks of a fund run on what the book says, and on nothing else. */
@@ -58,7 +59,7 @@ check_clock (const SafeguardFunding *self,
           : !is_each_recorded (rule->start.events, starts))
     complain (self, path, clock, "starts", starts, log);
   if (rule->met_by[0] != NULL && !is_any_recorded (rule->met_by, meets))
-    complain (self, path, clock, "meets", meets, log);
+    complain (self, path, clock, "completes", meets, log);
 }
 
 static void
@@ -101,7 +102,7 @@ safeguard_funding_refuse_circles (SafeguardFunding *self, SafeguardIssueLog *log
         }
       if (depth > self->headings->len)
         safeguard_issue_log_add (log, SAFEGUARD_ERROR_WRONG_VALUE, NULL, NULL,
-                                 "the heading '%.60s' stands under itself, through others",
+                                 "the heading '%.60s' is listed under one of its own subheadings",
                                  safeguard_funding_get_heading (self, i)->id);
     }
 }

@@ -124,7 +124,7 @@ require (const SafeguardFunding *self,
     return found;
 
   g_autoptr (SafeguardNames) names = safeguard_names_new ();
-  g_autofree char *subject = g_strdup_printf ("the fund of %s has no %s of",
+  g_autofree char *subject = g_strdup_printf ("the fund for %s has no %s with",
                                               safeguard_layers_get_area (self->layers), what);
   for (guint i = 0; i < things->len; i++)
     safeguard_names_add (names, *(char **)g_ptr_array_index (things, i), NULL);

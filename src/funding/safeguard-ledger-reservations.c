@@ -15,7 +15,7 @@ require_open (SafeguardLedger *self, guint32 number, GError **error)
   if (get (self, number)->state == SAFEGUARD_RESERVATION_OPEN)
     return TRUE;
   safeguard_error_set (error, SAFEGUARD_ERROR_RESERVATION_SETTLED, NULL, NULL,
-                       "the reservation was %s before", states[get (self, number)->state]);
+                       "the reservation has already been %s", states[get (self, number)->state]);
 
   return FALSE;
 }
@@ -34,7 +34,7 @@ require_unexpired (SafeguardLedger *self, guint32 number, SafeguardDayNumber day
   if (!has_expired (get (self, number), day))
     return TRUE;
   safeguard_error_set (error, SAFEGUARD_ERROR_RESERVATION_SETTLED, NULL, NULL,
-                       "the reservation had expired by then");
+                       "the reservation had expired by that date");
 
   return FALSE;
 }
@@ -108,8 +108,7 @@ safeguard_ledger_reserve (SafeguardLedger *self,
       || __builtin_add_overflow (self->reserved, reservation->pence, &reserved))
     {
       safeguard_error_set (error, SAFEGUARD_ERROR_OUT_OF_RANGE, NULL, NULL,
-                           "a reservation is of more than nothing, and of no more than 64 bits "
-                           "hold");
+                           "the amount to reserve is zero, negative or too large");
       return FALSE;
     }
   kept.state = SAFEGUARD_RESERVATION_OPEN;
@@ -139,7 +138,8 @@ safeguard_ledger_post_reservation (SafeguardLedger *self,
   if (pence <= 0 || pence > reservation->pence)
     {
       safeguard_error_set (error, SAFEGUARD_ERROR_OUT_OF_RANGE, NULL, NULL,
-                           "found %" G_GINT64_FORMAT " pence, expected 1 to %" G_GINT64_FORMAT,
+                           "the amount is %" G_GINT64_FORMAT
+                           " pence, but it must be from 1 to %" G_GINT64_FORMAT " pence",
                            pence, reservation->pence);
       return FALSE;
     }

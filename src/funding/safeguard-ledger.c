@@ -154,13 +154,13 @@ check_postings (const SafeguardLedger *self,
     {
       if (G_UNLIKELY (postings[i].pence == 0 || postings[i].account >= self->names->len))
         return refuse (error, SAFEGUARD_ERROR_OUT_OF_RANGE,
-                       "a posting of nothing, or to no account");
+                       "a posting has an amount of zero or an unknown account");
       fits &= !__builtin_add_overflow (sum, postings[i].pence, &sum);
       if (postings[i].pence > 0)
         fits &= !__builtin_add_overflow (*turnover, postings[i].pence, turnover);
     }
   if (G_UNLIKELY (!fits))
-    return refuse (error, SAFEGUARD_ERROR_OUT_OF_RANGE, "the amounts are more than 64 bits hold");
+    return refuse (error, SAFEGUARD_ERROR_OUT_OF_RANGE, "the amounts are too large");
   if (G_UNLIKELY (sum != 0))
     return refuse_unbalanced (error, sum);
 
@@ -175,19 +175,21 @@ check_head (const SafeguardLedger *self,
 {
   if (G_UNLIKELY (!safeguard_ledger_quarter_of (head->effective, quarter)))
     return refuse (error, SAFEGUARD_ERROR_OUTSIDE_CALENDAR,
-                   "the ledger has the financial years 1978-79 to 2098-99");
+                   "the date is outside the ledger's financial years, 1978-79 to 2098-99");
   if (G_UNLIKELY (self->locked[*quarter]))
     {
       g_autofree char *day = safeguard_day_number_to_text (head->effective);
 
       safeguard_error_set (error, SAFEGUARD_ERROR_PERIOD_LOCKED, NULL, NULL,
-                           "the period of %s is locked", day);
+                           "the accounting period that includes %s is locked", day);
       return FALSE;
     }
   if (G_UNLIKELY (head->clause == 0 || head->clause > self->clauses->len))
-    return refuse (error, SAFEGUARD_ERROR_NO_CITATION, "an entry says which clause allows it");
+    return refuse (error, SAFEGUARD_ERROR_NO_CITATION,
+                   "the entry does not say which clause allows it");
   if (G_UNLIKELY (head->corrects > self->n_entries))
-    return refuse (error, SAFEGUARD_ERROR_UNKNOWN_ENTRY, "there is no entry to correct");
+    return refuse (error, SAFEGUARD_ERROR_UNKNOWN_ENTRY,
+                   "the entry to be corrected does not exist");
 
   return TRUE;
 }

@@ -6,7 +6,7 @@
 /* What a row moves, and which way: under one column with a sign, or under debit and credit. */
 
 static const char mend_row[]
-    = "Look up at the bank which is right, mend the row, and import the extract again.";
+    = "Check with the bank which is right, correct the row, and import the extract again.";
 
 static gboolean
 read_pounds (const SafeguardMappedColumns *columns,
@@ -46,7 +46,7 @@ read_side (const SafeguardMappedColumns *columns,
   if (pounds->money != SAFEGUARD_MONEY_EITHER && pounds->money != way)
     return safeguard_mapped_columns_refuse (
         columns, row, SAFEGUARD_ERROR_NOT_PENCE, column, mend_row, error,
-        "CR or DR beside the amount says another side than its column");
+        "the CR or DR next to the amount does not match its column");
 
   return TRUE;
 }
@@ -67,9 +67,10 @@ read_minus (const SafeguardMappedColumns *columns,
     return safeguard_mapped_columns_refuse (
         columns, row, SAFEGUARD_ERROR_NOT_PENCE,
         is_credit ? columns->mapping->credit : columns->mapping->debit,
-        "Correct minus-on in the mapping; or leave the row out by a rule, and record by "
-        "itself what it came to.",
-        error, "the amount has no minus, and minus-on says that each here has one");
+        "Correct minus-on in the mapping. Or add a rule to leave the row out, and record the "
+        "amount by hand.",
+        error,
+        "the amount has no minus sign, but minus-on says that every amount in this column has one");
   if (minus == SAFEGUARD_MINUS_EVERY || side->money != SAFEGUARD_MONEY_EITHER)
     pence = ABS (pence);
   else
@@ -97,14 +98,13 @@ read_sides (const SafeguardMappedColumns *columns,
   if ((credit.pence == 0) == (debit.pence == 0))
     return safeguard_mapped_columns_refuse (
         columns, row, SAFEGUARD_ERROR_NOT_PENCE, -1,
-        credit.pence == 0
-            ? "Write the amount under the one that it is, or leave the row out by a rule "
-              "of the mapping."
-            : "Leave the amount under one of the two, or give each a row of its own, and "
-              "import the extract again.",
+        credit.pence == 0 ? "Enter the amount in the debit or credit column, or add a rule to the "
+                            "mapping to leave the row out."
+                          : "Keep the amount in only one column, or split it into two rows. Then "
+                            "import the extract again.",
         error,
-        credit.pence == 0 ? "neither the debit nor the credit holds an amount"
-                          : "both the debit and the credit hold an amount");
+        credit.pence == 0 ? "the row has no amount in the debit or credit column"
+                          : "the row has an amount in both the debit and credit columns");
   out->written = credit.pence - debit.pence;
 
   return credit.pence != 0 ? read_minus (columns, row, &credit, TRUE, out, error)
@@ -123,12 +123,13 @@ read_direction (const SafeguardMappedColumns *columns,
   SafeguardMoney said = safeguard_money_read (text);
 
   if (said == SAFEGUARD_MONEY_EITHER && *text != '\0')
-    return safeguard_mapped_columns_refuse (columns, row, SAFEGUARD_ERROR_WRONG_VALUE, column, NULL,
-                                            error, "expected in or out, credit or debit, CR or DR");
+    return safeguard_mapped_columns_refuse (
+        columns, row, SAFEGUARD_ERROR_WRONG_VALUE, column, NULL, error,
+        "the direction must be in, out, credit, debit, CR or DR");
   if (said != SAFEGUARD_MONEY_EITHER && *money != SAFEGUARD_MONEY_EITHER && said != *money)
-    return safeguard_mapped_columns_refuse (columns, row, SAFEGUARD_ERROR_WRONG_VALUE, column, NULL,
-                                            error,
-                                            "it says another way than CR or DR beside the amount");
+    return safeguard_mapped_columns_refuse (
+        columns, row, SAFEGUARD_ERROR_WRONG_VALUE, column, NULL, error,
+        "the direction does not match the CR or DR next to the amount");
   *money = said != SAFEGUARD_MONEY_EITHER ? said : *money;
 
   return TRUE;
@@ -150,22 +151,21 @@ read_single (const SafeguardMappedColumns *columns,
   if (pounds.pence == 0)
     return safeguard_mapped_columns_refuse (
         columns, row, SAFEGUARD_ERROR_OUT_OF_RANGE, mapping->amount,
-        "Leave the row out by a rule of the mapping.", error, "the row moves no money");
+        "Add a rule to the mapping to leave the row out.", error, "the amount is zero");
   out->written = pounds.money == SAFEGUARD_MONEY_OUT ? -ABS (pounds.pence) : pounds.pence;
   if (!read_direction (columns, row, &pounds.money, error))
     return FALSE;
   if (pounds.money == SAFEGUARD_MONEY_EITHER && pounds.pence > 0 && columns->direction >= 0)
     return safeguard_mapped_columns_refuse (
         columns, row, SAFEGUARD_ERROR_WRONG_VALUE, mapping->direction,
-        "Say in the row whether money comes in or goes out, or leave it out by a rule of "
-        "the mapping.",
-        error, "the row does not say, as others do, which way the money goes");
+        "Enter 'in' or 'out' in the row, or add a rule to the mapping to leave the row out.", error,
+        "the row does not say whether the money came in or went out, although other rows do");
   if (pounds.money == SAFEGUARD_MONEY_EITHER)
     out->pence = mapping->in_is_negative ? -pounds.pence : pounds.pence;
   else if (pounds.pence < 0 && pounds.money != minus)
-    return safeguard_mapped_columns_refuse (columns, row, SAFEGUARD_ERROR_NOT_PENCE,
-                                            mapping->amount, mend_row, error,
-                                            "the sign says one way, and credit or debit the other");
+    return safeguard_mapped_columns_refuse (
+        columns, row, SAFEGUARD_ERROR_NOT_PENCE, mapping->amount, mend_row, error,
+        "the amount's sign does not match whether it is marked as a credit or a debit");
   else
     out->pence = pounds.money == SAFEGUARD_MONEY_IN ? ABS (pounds.pence) : -ABS (pounds.pence);
 
@@ -184,9 +184,8 @@ safeguard_mapped_row_read_amount (SafeguardMappedRow *self,
   if (*text != '\0' && g_ascii_strcasecmp (text, "GBP") != 0 && strcmp (text, "£") != 0)
     return safeguard_mapped_columns_refuse (
         columns, row, SAFEGUARD_ERROR_NOT_PENCE, currency,
-        "Leave the row out by a rule of the mapping, and record what it came to in "
-        "pounds.",
-        error, "found another currency, expected GBP");
+        "Add a rule to the mapping to leave the row out, and record the amount in pounds by hand.",
+        error, "the currency is not GBP");
   if (columns->mapping->amount < 0 ? !read_sides (columns, row, self, error)
                                    : !read_single (columns, row, self, error))
     return FALSE;

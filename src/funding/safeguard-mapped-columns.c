@@ -67,18 +67,19 @@ static gboolean
 refuse_names (const SafeguardMappedColumns *self, const SafeguardExtractRow *row, GError **error)
 {
   static const char remedy[]
-      = "If no line has the names of the columns, give their numbers, as in columns: {date: 1, "
-        "description: 2, amount: 3}.";
+      = "If the extract has no column headings, give the column numbers in the mapping, for "
+        "example columns: {date: 1, description: 2, amount: 3}.";
   SafeguardPlace place
       = {safeguard_extract_get_name (self->extract), row != NULL ? row->line : 0, 0, NULL};
   g_autofree char *message
       = row == NULL ? g_strdup ("the extract has no rows")
-                    : g_strdup_printf ("the extract has no line with the names of its columns: "
-                                       "expected '%.60s' and the others that the mapping names",
+                    : g_strdup_printf ("the extract has no heading row with '%.60s' and the other "
+                                       "columns named in the mapping",
                                        column_at (self, (guint)self->mapping->date)->name);
   g_autoptr (SafeguardIssue) issue = safeguard_issue_new_advised (
       row != NULL ? SAFEGUARD_ERROR_UNKNOWN_COLUMN : SAFEGUARD_ERROR_MALFORMED_ROW, &place, message,
-      row != NULL ? remedy : "Export it again, and look into the file before it is imported.");
+      row != NULL ? remedy
+                  : "Export it again, and check that the file has rows before you import it.");
 
   safeguard_error_set_issue (error, issue);
 

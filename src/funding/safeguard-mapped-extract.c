@@ -81,11 +81,10 @@ settle_refund (SafeguardMappedExtract *self, SafeguardMappedRow *row, gboolean p
   if (safeguard_node_get (row->rule->then, "heading") == NULL
       || safeguard_node_get (row->rule->then, "commitment") != NULL)
     {
-      safeguard_mapped_row_refuse (
-          row, &self->columns, SAFEGUARD_ERROR_ROW_WITHOUT_RULE,
-          "money comes back that was paid for a commitment",
-          "Record the payment's right amount by an event 'corrected', and leave the row out by a "
-          "rule of the mapping.");
+      safeguard_mapped_row_refuse (row, &self->columns, SAFEGUARD_ERROR_ROW_WITHOUT_RULE,
+                                   "this row is a refund of a payment made against a commitment",
+                                   "Use a 'corrected' event to record the right amount for the "
+                                   "payment, and add a rule to the mapping to leave the row out.");
       return;
     }
   if (plain || row->taken_back || row->rule->money == SAFEGUARD_MONEY_IN)
@@ -94,14 +93,14 @@ settle_refund (SafeguardMappedExtract *self, SafeguardMappedRow *row, gboolean p
   safeguard_mapped_row_refuse (
       row, &self->columns, SAFEGUARD_ERROR_ROW_WITHOUT_RULE,
       strcmp (row->rule->type, "paid") == 0
-          ? "money comes in, and the rule that fits is for 'paid'"
-          : "money comes in, and the rule that fits is for 'spent'",
+          ? "this row is money coming in, but the matching rule is for 'paid'"
+          : "this row is money coming in, but the matching rule is for 'spent'",
       mapping->amount < 0
-          ? "If it is a refund, add a rule with money: in for it. If it is a payment, look whether "
-            "the mapping has exchanged debit and credit."
-          : "If it is a refund, add a rule with money: in for it. If it is a payment, the extract "
-            "has no minus before payments: say money-in: negative in the mapping, or name the "
-            "column that says in or out under columns, as direction.");
+          ? "If it is a refund, add a rule for it with 'money: in'. If it is a payment, check "
+            "whether debit and credit are the wrong way round in the mapping."
+          : "If it is a refund, add a rule for it with 'money: in'. If it is a payment, the "
+            "extract shows payments without a minus sign. In that case, add 'money-in: negative' "
+            "to the mapping, or give the in/out column as 'direction' under 'columns'.");
 }
 
 static void
@@ -133,10 +132,10 @@ refuse_number (const SafeguardMappedExtract *self, GError **error)
 {
   SafeguardPlace place = {safeguard_extract_get_name (self->extract), 0, 0, NULL};
   g_autofree char *message = g_strdup_printf (
-      "the extract has more than %d payments, which is too many at once", MAX_ROWS);
+      "the extract has more than %d payments, which is too many to import at once", MAX_ROWS);
   g_autoptr (SafeguardIssue) issue = safeguard_issue_new_advised (
       SAFEGUARD_ERROR_TOO_LARGE, &place, message,
-      "Export fewer years at a time, and import one extract after the other.");
+      "Export fewer years at a time, and import each extract separately.");
 
   safeguard_error_set_issue (error, issue);
 
@@ -273,9 +272,9 @@ safeguard_mapped_extract_refuse_before (SafeguardMappedExtract *self, SafeguardD
         continue;
       safeguard_mapped_row_refuse (
           row, &self->columns, SAFEGUARD_ERROR_NO_EDITION,
-          "the day is before the first for which the area's arrangements are held",
-          "If the day is a slip, correct it in the extract, and import it again; else leave it "
-          "out by a rule of the mapping.");
+          "the date is before the area's earliest arrangements included in libsafeguard",
+          "If the date is a typo, correct it and import the extract again. Otherwise, add a rule "
+          "to the mapping to leave the row out.");
       g_clear_pointer (&row->digest, g_free);
     }
 }
@@ -299,7 +298,7 @@ safeguard_mapped_extract_place_error (const SafeguardMappedExtract *self,
 
       if (row->day != day)
         continue;
-      message = g_strdup_printf ("%s. If the day is a slip, correct it in the extract",
+      message = g_strdup_printf ("%s. If the date is a typo, correct it in the extract",
                                  safeguard_issue_get_message (issue));
       placed = safeguard_issue_new (SAFEGUARD_ERROR_NO_EDITION, SAFEGUARD_ISSUE_SEVERITY_ERROR,
                                     &place, safeguard_issue_get_nearest (issue), message);

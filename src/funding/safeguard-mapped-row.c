@@ -83,11 +83,11 @@ check_lines (const SafeguardMappedColumns *columns, const SafeguardExtractRow *r
   if (row->n_lines > 1 && holds_row (columns, row))
     return safeguard_mapped_columns_refuse (
         columns, row, SAFEGUARD_ERROR_MALFORMED_ROW, -1,
-        "Let the field end with one quotation mark before its comma, or write it on one line, and "
-        "import the extract again.",
+        "Close the field with one quotation mark before its comma, or put the field on one line. "
+        "Then import the extract again.",
         error,
-        "a quoted field in it runs on to line %u, over what looks like a row of its own: "
-        "none of these lines is imported",
+        "a quoted field continues to line %u and seems to include another row, so none of these "
+        "lines was imported",
         row->line + row->n_lines - 1);
 
   return TRUE;
@@ -106,12 +106,11 @@ check_fields (const SafeguardMappedColumns *columns, const SafeguardExtractRow *
 
   return safeguard_mapped_columns_refuse (
       columns, row, SAFEGUARD_ERROR_MALFORMED_ROW, -1,
-      n > columns->n_columns
-          ? "A field with a comma in it stands in quotation marks: mend the row, and "
-            "import the extract again."
-          : "Mend the row, or leave it out by a rule of the mapping, and import the "
-            "extract again.",
-      error, "it has %u field%s, where the extract has %u columns", row->n_fields,
+      n > columns->n_columns ? "Put quotation marks around any field that contains a comma, and "
+                               "import the extract again."
+                             : "Correct the row, or add a rule to the mapping to leave it out. "
+                               "Then import the extract again.",
+      error, "the row has %u field%s, but the extract has %u columns", row->n_fields,
       row->n_fields == 1 ? "" : "s", columns->n_columns);
 }
 
@@ -209,15 +208,15 @@ refuse_unsure (const SafeguardMappedColumns *columns,
   return safeguard_mapped_columns_refuse (
       columns, row, SAFEGUARD_ERROR_NOT_PENCE,
       is_credit ? columns->mapping->credit : columns->mapping->debit,
-      is_credit ? "Say minus-on: credits in the mapping if the bank writes a minus "
-                  "before every credit, or minus-on: none if it is money taken back."
-                : "Say minus-on: debits in the mapping if the bank writes a minus "
-                  "before every debit, or minus-on: none if it is a refund.",
+      is_credit ? "If the bank puts a minus sign before every credit, add 'minus-on: credits' to "
+                  "the mapping. If the money was taken back, add 'minus-on: none'."
+                : "If the bank puts a minus sign before every debit, add 'minus-on: debits' to the "
+                  "mapping. If these are refunds, add 'minus-on: none'.",
       error,
-      is_credit ? "a minus stands before every credit of the extract: nothing shows "
-                  "whether the money came in, or was taken back"
-                : "a minus stands before every debit of the extract: nothing shows "
-                  "whether the money went out, or came back");
+      is_credit ? "every credit in the extract has a minus sign, so it is not clear whether the "
+                  "money came in or was taken back"
+                : "every debit in the extract has a minus sign, so it is not clear whether the "
+                  "money went out or was refunded");
 }
 
 static gboolean
@@ -234,7 +233,7 @@ choose_rule (const SafeguardMappedColumns *columns,
                ? TRUE
                : safeguard_mapped_columns_refuse (columns, row, SAFEGUARD_ERROR_ROW_WITHOUT_RULE,
                                                   -1, NULL, error,
-                                                  "no rule of the mapping fits the row");
+                                                  "no rule in the mapping matches this row");
   if (out->rule->type == NULL)
     {
       out->rule = NULL;
@@ -248,10 +247,10 @@ choose_rule (const SafeguardMappedColumns *columns,
   return safeguard_mapped_columns_refuse (
       columns, row, SAFEGUARD_ERROR_ROW_WITHOUT_RULE, -1,
       columns->mapping->amount < 0
-          ? "Add a rule with money: out for the row, or one that leaves it out."
-          : "Add a rule with money: out for the row; or, where the extract has a minus "
-            "before what comes in, say money-in: negative in the mapping.",
-      error, "money goes out, and the rule that fits is for '%s'", out->rule->type);
+          ? "Add a rule for the row with 'money: out', or a rule to leave it out."
+          : "Add a rule for the row with 'money: out'. If the extract shows income with a minus "
+            "sign, add 'money-in: negative' to the mapping instead.",
+      error, "this row is money going out, but the matching rule is for '%s'", out->rule->type);
 }
 
 static gboolean
@@ -271,14 +270,13 @@ read_day (SafeguardMappedRow *self,
   if (strlen (text) == 5 && strspn (text, "0123456789") == 5)
     return safeguard_mapped_columns_refuse (
         columns, row, SAFEGUARD_ERROR_IMPOSSIBLE_DATE, date,
-        "Let the spreadsheet show the column as dates, and save the extract again.", error,
-        "found a spreadsheet's number of a day, expected it written as %s", format);
+        "Format the column as dates in the spreadsheet, and save the extract again.", error,
+        "the date is a spreadsheet serial number, but it should be written as %s", format);
 
   return safeguard_mapped_columns_refuse (
       columns, row, SAFEGUARD_ERROR_IMPOSSIBLE_DATE, date,
-      "Write a day that exists in that way; or leave the row out by a rule of the "
-      "mapping.",
-      error, "expected a day written as %s", format);
+      "Enter a valid date in that format, or add a rule to the mapping to leave the row out.",
+      error, "this is not a valid date in the format %s", format);
 }
 
 static gboolean

@@ -194,11 +194,11 @@ check_days (const SafeguardMappedColumns *self, GError **error)
 
   SafeguardPlace place = {safeguard_extract_get_name (self->extract), odd->line, 0, "date"};
   g_autofree char *message
-      = g_strdup_printf ("the days of the extract are not written as %s, but as %s%s%s", format,
-                         fits, other != NULL ? " or " : "", other != NULL ? other : "");
-  g_autofree char *remedy
-      = g_strdup_printf ("Say date-format: %s in the mapping, and import the extract again.%s",
-                         fits, other != NULL ? " Look up which of the two the bank means." : "");
+      = g_strdup_printf ("the dates in the extract are not written as %s. They look like %s%s%s",
+                         format, fits, other != NULL ? " or " : "", other != NULL ? other : "");
+  g_autofree char *remedy = g_strdup_printf (
+      "Set 'date-format: %s' in the mapping, and import the extract again.%s", fits,
+      other != NULL ? " Check first which of the two formats the bank uses." : "");
   g_autoptr (SafeguardIssue) issue
       = safeguard_issue_new_advised (SAFEGUARD_ERROR_IMPOSSIBLE_DATE, &place, message, remedy);
   safeguard_error_set_issue (error, issue);

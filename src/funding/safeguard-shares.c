@@ -194,7 +194,7 @@ check (const SafeguardShares *self, GError **error)
 
       if (rule->flat < 0 || rule->weight < 0 || rule->least < -1 || rule->most < -1
           || (rule->most >= 0 && rule->least > rule->most))
-        return refuse (error, "a share below nothing, or a floor above its cap");
+        return refuse (error, "a share is negative, or its minimum is more than its maximum");
       fits = fits && rule->flat <= self->pence - flat && rule->weight <= G_MAXINT64 - weight;
       if (fits)
         {
@@ -203,9 +203,12 @@ check (const SafeguardShares *self, GError **error)
         }
     }
   if (!fits)
-    return refuse (error, "the flat sums come to more than the whole, or a number is too large");
+    return refuse (error,
+                   "the fixed amounts add up to more than the total, or a number is too large");
 
-  return self->rules->len > 0 ? TRUE : refuse (error, "there is nobody to divide it among");
+  return self->rules->len > 0
+             ? TRUE
+             : refuse (error, "there are no contributors to divide the total among");
 }
 
 /* What is left for those who are not held at a bound, and their weights. */
@@ -272,7 +275,8 @@ hold (const SafeguardShares *self, Part *parts, gint64 rest, gint64 weights)
         continue;
       part->settled = any = TRUE;
       part->share->pence = violation > 0 ? part->rule->least : part->rule->most;
-      explain (part->share, violation > 0 ? "raised to its least, %s" : "held at its most, %s",
+      explain (part->share,
+               violation > 0 ? "raised to the minimum of %s" : "capped at the maximum of %s",
                part->share->pence);
     }
 
@@ -304,8 +308,9 @@ divide_rest (const SafeguardShares *self, Part *parts, GError **error)
 
   sum_up (self, parts, &rest, &weights);
   if (rest < 0 || (rest > 0 && weights == 0))
-    return refuse (error, rest < 0 ? "the floors come to more than the sum"
-                                   : "the caps, or the lack of proportions, leave something over");
+    return refuse (error, rest < 0 ? "the minimum shares add up to more than the total"
+                                   : "part of the total is left over, because the shares are "
+                                     "capped or have no proportions");
   left = rest;
   for (guint i = 0; i < self->rules->len; i++)
     {
@@ -334,7 +339,7 @@ divide_rest (const SafeguardShares *self, Part *parts, GError **error)
           g_ptr_array_add (part->share->steps, g_strconcat (percent, " of the total", NULL));
         }
       else if (part->rule->flat > 0)
-        explain (part->share, "%s flat", part->rule->flat);
+        explain (part->share, "a fixed %s", part->rule->flat);
       if (part->rule->takes_rest)
         g_ptr_array_add (part->share->steps, g_strdup ("the rest"));
       else if (part->rule->is_scaled)
@@ -358,7 +363,8 @@ divide_rest (const SafeguardShares *self, Part *parts, GError **error)
       remainders[part - parts] = 0;
       part->share->pence++;
       left--;
-      g_ptr_array_add (part->share->steps, g_strdup ("a penny more, by the largest remainder"));
+      g_ptr_array_add (part->share->steps,
+                       g_strdup ("plus a penny left over from rounding (largest remainder)"));
     }
 
   return TRUE;
@@ -493,7 +499,7 @@ safeguard_shares_uplift (gint64 pence, gint64 basis_points, GError **error)
   if (pence >= 0 && basis_points >= -10000 && basis_points <= G_MAXINT32
       && safeguard_pence_scale (pence, 10000 + basis_points, 10000, &raised))
     return raised;
-  refuse (error, "a contribution is no less than nothing, and so is what it is raised to");
+  refuse (error, "a contribution cannot be negative, either before or after the uplift");
 
   return -1;
 }

@@ -143,7 +143,8 @@ safeguard_assurance_rules_require_body (const SafeguardAssuranceRules *self,
 
   if (error != NULL)
     safeguard_error_set (error, SAFEGUARD_ERROR_UNKNOWN_BODY, NULL, nearest_body (self, id),
-                         "%s has no body '%.60s'", safeguard_layers_get_area (self->layers), id);
+                         "%s has no group called '%.60s'", safeguard_layers_get_area (self->layers),
+                         id);
 
   return FALSE;
 }
@@ -204,7 +205,8 @@ read_holders (const SafeguardAssuranceRules *self,
         && safeguard_actors_find (self->actors, ids[i], NULL) == NULL)
       safeguard_node_complain (safeguard_node_get_nth_or (node, i), log,
                                SAFEGUARD_ERROR_UNKNOWN_BODY, nearest_body (self, ids[i]),
-                               "'%.60s' is neither a body of the partnership nor an actor", ids[i]);
+                               "'%.60s' is not one of the partnership's groups, agencies or roles",
+                               ids[i]);
 
   return ids != NULL ? g_strdupv ((char **)ids) : g_new0 (char *, 1);
 }
@@ -240,7 +242,7 @@ safeguard_assurance_rules_check_policy (const SafeguardAssuranceRules *self,
 
   safeguard_error_set (
       error, SAFEGUARD_ERROR_OTHER_POLICY, NULL, NULL,
-      "the record was made for the rules of %s (%s), not for those of %s (%s)",
+      "the record was created for the policy for %s (%s), not the policy for %s (%s)",
       safeguard_layers_get_area (own->layers), safeguard_layers_get_edition (own->layers),
       safeguard_layers_get_area (self->layers), safeguard_layers_get_edition (self->layers));
   return FALSE;
@@ -252,13 +254,15 @@ safeguard_label_check (const char *label, GError **error)
   if (!g_utf8_validate (label, -1, NULL))
     {
       safeguard_error_set (error, SAFEGUARD_ERROR_NOT_UTF8, NULL, NULL,
-                           "the id is not valid UTF-8");
+                           "the record's id is not valid UTF-8");
       return FALSE;
     }
   if (*label == '\0')
     {
-      safeguard_error_set (error, SAFEGUARD_ERROR_WRONG_VALUE, NULL, NULL,
-                           "the id is empty; the record needs one");
+      g_autoptr (SafeguardIssue) issue = safeguard_issue_new_advised (
+          SAFEGUARD_ERROR_WRONG_VALUE, NULL, "the record's id is empty", "Give the record an id.");
+
+      safeguard_error_set_issue (error, issue);
       return FALSE;
     }
 
@@ -279,10 +283,15 @@ safeguard_period_read (const GDate *from,
 
   if (*first == 0 || *last == 0)
     safeguard_error_set (error, SAFEGUARD_ERROR_IMPOSSIBLE_DATE, NULL, NULL,
-                         "a day of the period is no day");
+                         "the period's start or end is not a valid date");
   else
-    safeguard_error_set (error, SAFEGUARD_ERROR_WRONG_VALUE, NULL, NULL,
-                         "the period ends before it begins");
+    {
+      g_autoptr (SafeguardIssue) issue = safeguard_issue_new_advised (
+          SAFEGUARD_ERROR_WRONG_VALUE, NULL, "the period ends before it starts",
+          "Check the two dates.");
+
+      safeguard_error_set_issue (error, issue);
+    }
   return FALSE;
 }
 
@@ -295,7 +304,7 @@ safeguard_event_check_type (SafeguardEvent *event, const char *const *types, GEr
     return TRUE;
 
   safeguard_error_set (error, SAFEGUARD_ERROR_UNKNOWN_EVENT, NULL, safeguard_nearest (type, types),
-                       "nothing called '%.60s' can happen here", type);
+                       "'%.60s' is not a type of event for this record", type);
   return FALSE;
 }
 
@@ -307,8 +316,8 @@ safeguard_event_require_text (SafeguardEvent *event, const char *key, GError **e
   if (text != NULL && *text != '\0')
     return text;
 
-  safeguard_error_set (error, SAFEGUARD_ERROR_MISSING_KEY, NULL, NULL, "'%.60s' needs its '%s'",
-                       safeguard_event_get_event_type (event), key);
+  safeguard_error_set (error, SAFEGUARD_ERROR_MISSING_KEY, NULL, NULL,
+                       "the '%.60s' event needs '%s'", safeguard_event_get_event_type (event), key);
   return NULL;
 }
 

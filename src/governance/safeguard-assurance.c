@@ -182,8 +182,11 @@ safeguard_assurance_new (SafeguardGovernance *governance,
 
   if (last - first > MOST_DAYS)
     {
-      safeguard_error_set (error, SAFEGUARD_ERROR_OUT_OF_RANGE, NULL, NULL,
-                           "a period of assurance is at most ten years");
+      g_autoptr (SafeguardIssue) issue = safeguard_issue_new_advised (
+          SAFEGUARD_ERROR_OUT_OF_RANGE, NULL, "an assurance period cannot be longer than 10 years",
+          "Use a shorter period.");
+
+      safeguard_error_set_issue (error, issue);
       return NULL;
     }
 

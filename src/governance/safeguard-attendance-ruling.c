@@ -163,7 +163,7 @@ safeguard_attendance_ruling_summarise (SafeguardRuling *ruling, SafeguardSummary
   set_suggested_rule (self, out);
   safeguard_governance_add_notice (ruling, "group-name-matched", out);
   if (self->naming == SAFEGUARD_NAMING_UNLISTED)
-    safeguard_summary_add_notice (out, "This group is not listed, so its members are taken to be "
+    safeguard_summary_add_notice (out, "This group is not listed, so its members are assumed to be "
                                        "the 3 partners and anyone who attended.");
 
   const char *missed = out->rule != NULL ? "summary-below-suggested" : "summary-not-attended";

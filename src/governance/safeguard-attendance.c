@@ -299,7 +299,7 @@ safeguard_attendance_set_class (SafeguardAttendance *self,
       g_autofree char *all = g_strjoinv (", ", (char **)classes);
 
       safeguard_error_set (error, SAFEGUARD_ERROR_WRONG_VALUE, NULL, NULL,
-                           "'%.40s' is no class of seats; they are %s", seat_class, all);
+                           "'%.40s' is not a class of member. The classes are %s", seat_class, all);
       return FALSE;
     }
   supplied = supply (self, seat);
@@ -341,7 +341,8 @@ safeguard_attendance_set_minimum (SafeguardAttendance *self,
   if (per_cent < 1 || per_cent > 100)
     {
       safeguard_error_set (error, SAFEGUARD_ERROR_OUT_OF_RANGE, NULL, NULL,
-                           "found %d, expected a minimum from 1 to 100 per cent", per_cent);
+                           "the minimum attendance is %d, but it must be from 1 to 100 per cent",
+                           per_cent);
       return FALSE;
     }
   supply (self, seat)->per_cent = per_cent;

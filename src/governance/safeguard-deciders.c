@@ -260,7 +260,7 @@ name_holders (const Matter *self, const char *act, gboolean apart)
   g_autofree char *first = name_some (self, own, own_open);
   g_autofree char *second = name_some (self, others, others_open);
 
-  return g_strdup_printf ("%s; by the national rules, %s", first, second);
+  return g_strdup_printf ("%s (or, under the national rules, %s)", first, second);
 }
 
 static void
@@ -290,7 +290,7 @@ sum_up (const Matter *self, const GPtrArray *acts, const char *name)
 
   if (acts->len == 0)
     g_string_printf (text,
-                     "no rule on who decides on %s is included in libsafeguard. Check your "
+                     "libsafeguard includes no rule about who decides on %s. Check your "
                      "partnership's own arrangements",
                      name);
   for (guint i = 0; i < acts->len; i++)
@@ -312,7 +312,7 @@ refuse (const SafeguardGovernance *self, const char *said, GError **error)
 {
   const GPtrArray *rights = self->assurance->rights;
   g_autoptr (SafeguardNames) names = safeguard_names_new ();
-  g_autofree char *subject = g_strdup_printf ("among what is decided in %s there is nothing called",
+  g_autofree char *subject = g_strdup_printf ("the policy for %s lists no decision about",
                                               safeguard_layers_get_area (self->layers));
 
   for (guint i = 0; i < rights->len; i++)

@@ -102,12 +102,23 @@ refuse_unknown (SafeguardGovernance *self,
                 char **ids,
                 GError **error)
 {
-  g_autofree char *known = ids != NULL ? g_strjoinv (", ", ids) : g_strdup ("");
+  if (ids == NULL || ids[0] == NULL)
+    {
+      g_autofree char *message = g_strdup_printf (
+          "the policy for %s does not list any %ss, so '%.80s' cannot be checked",
+          safeguard_layers_get_area (self->layers), what, id);
+      g_autoptr (SafeguardIssue) issue = safeguard_issue_new_advised (
+          code, NULL, message, "Make sure that the area and the date are correct.");
+
+      safeguard_error_set_issue (error, issue);
+      return;
+    }
+
+  g_autofree char *known = g_strjoinv (", ", ids);
 
   safeguard_error_set (error, code, NULL, safeguard_nearest (id, (const char *const *)ids),
-                       "the policy of %s has no %s '%.80s'; it has %s",
-                       safeguard_layers_get_area (self->layers), what, id,
-                       *known != '\0' ? known : "none");
+                       "the policy for %s has no %s called '%.80s'. Available: %s",
+                       safeguard_layers_get_area (self->layers), what, id, known);
 }
 
 const SafeguardBody *
@@ -118,7 +129,7 @@ safeguard_governance_find_body (SafeguardGovernance *self, const char *id, GErro
   if (place != SAFEGUARD_NOWHERE)
     return g_ptr_array_index (self->bodies, (guint)place);
   if (error != NULL)
-    refuse_unknown (self, SAFEGUARD_ERROR_UNKNOWN_BODY, "body", id, self->body_ids, error);
+    refuse_unknown (self, SAFEGUARD_ERROR_UNKNOWN_BODY, "group", id, self->body_ids, error);
 
   return NULL;
 }
@@ -131,7 +142,7 @@ safeguard_governance_find_seat (SafeguardGovernance *self, const char *id, GErro
   if (place != SAFEGUARD_NOWHERE)
     return g_ptr_array_index (self->seats, (guint)place);
   if (error != NULL)
-    refuse_unknown (self, SAFEGUARD_ERROR_UNKNOWN_SEAT, "seat", id, self->seat_ids, error);
+    refuse_unknown (self, SAFEGUARD_ERROR_UNKNOWN_SEAT, "member", id, self->seat_ids, error);
 
   return NULL;
 }
@@ -184,12 +195,12 @@ safeguard_governance_check_policy (SafeguardGovernance *self,
              == 0)
     return TRUE;
 
-  safeguard_error_set (error, SAFEGUARD_ERROR_OTHER_POLICY, NULL, NULL,
-                       "the record was made for the rules of %s (%s), not for those of %s (%s)",
-                       safeguard_layers_get_area (of_record->layers),
-                       safeguard_layers_get_edition (of_record->layers),
-                       safeguard_layers_get_area (self->layers),
-                       safeguard_layers_get_edition (self->layers));
+  safeguard_error_set (
+      error, SAFEGUARD_ERROR_OTHER_POLICY, NULL, NULL,
+      "the record was created for the policy for %s (%s), not the policy for %s (%s)",
+      safeguard_layers_get_area (of_record->layers),
+      safeguard_layers_get_edition (of_record->layers), safeguard_layers_get_area (self->layers),
+      safeguard_layers_get_edition (self->layers));
   return FALSE;
 }
 

@@ -470,7 +470,7 @@ safeguard_information_ruling_get_unanswered (SafeguardInformationRuling *self,
   g_ptr_array_add (ids, NULL);
   safeguard_error_set (error, SAFEGUARD_ERROR_UNKNOWN_REQUEST, NULL,
                        safeguard_nearest (request, (const char *const *)ids->pdata),
-                       "the log has no request '%.80s'", request);
+                       "the log has no request called '%.80s'", request);
   return NULL;
 }
 

@@ -57,7 +57,7 @@ check_by (const SafeguardAssuranceRules *rules, SafeguardEvent *event, GError **
           || strcmp (type, SAFEGUARD_INFORMATION_EXEMPTIONS) == 0))
     {
       safeguard_error_set (error, SAFEGUARD_ERROR_MISSING_KEY, NULL, NULL,
-                           "it is not said who '%s'", type);
+                           "the '%s' event does not say who did it", type);
       return FALSE;
     }
 

@@ -328,13 +328,12 @@ safeguard_meeting_check_size (SafeguardMeeting *self, GError **error)
     return TRUE;
 
   g_autofree char *message
-      = g_strdup_printf ("the meeting has %u people, %u arrivals and departures, and %u items, "
-                         "expected no more than a "
-                         "thousand of each",
+      = g_strdup_printf ("the meeting is too large. It has %u people, %u arrivals and departures, "
+                         "and %u agenda items, but the limit is 1,000 of each",
                          self->attendees->len, (guint)n_events, self->items->len);
   g_autoptr (SafeguardIssue) issue = safeguard_issue_new_advised (
       SAFEGUARD_ERROR_TOO_LARGE, NULL, message,
-      "Leave out the items that need no quorum, and who came and went without counting for it.");
+      "Leave out agenda items that do not need a quorum, and people who do not count towards it.");
 
   safeguard_error_set_issue (error, issue);
   return FALSE;

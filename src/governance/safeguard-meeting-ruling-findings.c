@@ -41,7 +41,7 @@ name_of (SafeguardMeeting *meeting, const SafeguardAttendee *attendee)
     return attendee->seat->name;
 
   return agency != NULL ? safeguard_actors_name (meeting->governance->actors, agency)
-                        : "somebody whose agency is not recorded";
+                        : "someone whose agency is not recorded";
 }
 
 /* A substitute who counts: a deputy, or somebody of whom the documents do not speak. */

@@ -340,7 +340,7 @@ safeguard_meeting_ruling_get_item_quorate (SafeguardMeetingRuling *self,
   g_ptr_array_add (ids, NULL);
   safeguard_error_set (error, SAFEGUARD_ERROR_WRONG_VALUE, NULL,
                        safeguard_nearest (item, (const char *const *)ids->pdata),
-                       "the meeting has no item '%.80s'", item);
+                       "the meeting has no agenda item called '%.80s'", item);
   return SAFEGUARD_QUORATE_UNDETERMINED;
 }
 

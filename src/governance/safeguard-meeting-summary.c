@@ -124,7 +124,8 @@ add_low_numbers (SafeguardMeetingRuling *self, const SafeguardQuorumFacts *all, 
     const char *one, *many;
   } numbers[] = {
       {all->members, " member was present", " members were present"},
-      {all->heads, " person who counts was present", " people who count were present"},
+      {all->heads, " person who counts towards the quorum was present",
+       " people who count towards the quorum were present"},
       {all->n_agencies_fact, " agency was present", " agencies were present"},
   };
 

@@ -169,7 +169,7 @@ find_attendee (SafeguardMeeting *self, const char *person, GError **error)
   g_ptr_array_add (people, NULL);
   safeguard_error_set (error, SAFEGUARD_ERROR_UNKNOWN_PERSON, NULL,
                        safeguard_nearest (person, (const char *const *)people->pdata),
-                       "the person is not among those present");
+                       "this person is not in the list of attendees");
   return NULL;
 }
 
@@ -182,15 +182,15 @@ safeguard_meeting_accepts_event (SafeguardRecord *record, SafeguardEvent *event,
 
   if (!g_strv_contains (types, type))
     {
-      safeguard_error_set (error, SAFEGUARD_ERROR_UNKNOWN_EVENT, NULL,
-                           safeguard_nearest (type, types),
-                           "a meeting knows no event '%.80s'; people arrived or left", type);
+      safeguard_error_set (
+          error, SAFEGUARD_ERROR_UNKNOWN_EVENT, NULL, safeguard_nearest (type, types),
+          "'%.80s' is not a type of meeting event. The types are 'arrived' and 'left'", type);
       return FALSE;
     }
   if (by == NULL)
     {
       safeguard_error_set (error, SAFEGUARD_ERROR_MISSING_KEY, NULL, NULL,
-                           "it is not said who '%s'", type);
+                           "the event does not say who %s", type);
       return FALSE;
     }
 
@@ -305,16 +305,19 @@ check_entry (SafeguardMeeting *self,
              const char *role,
              GError **error)
 {
-  if (!safeguard_governance_check_text (person, "the id of a person", error)
-      || (role != NULL && !safeguard_governance_check_text (role, "a role", error)))
+  if (!safeguard_governance_check_text (person, "the person's id", error)
+      || (role != NULL && !safeguard_governance_check_text (role, "the role", error)))
     return FALSE;
   for (const SafeguardAttendee *entry = find_attendee (self, person, NULL); entry != NULL;
        entry = entry->before)
     if (is_same_entry (entry, agency, role))
       {
-        safeguard_error_set (error, SAFEGUARD_ERROR_DUPLICATE_ID, NULL, NULL,
-                             "the same person is there twice for the same agency, in the same "
-                             "role");
+        g_autoptr (SafeguardIssue) issue = safeguard_issue_new_advised (
+            SAFEGUARD_ERROR_DUPLICATE_ID, NULL,
+            "the same person is listed twice for the same agency and role",
+            "Remove one of the two entries.");
+
+        safeguard_error_set_issue (error, issue);
         return FALSE;
       }
 
@@ -516,13 +519,13 @@ safeguard_meeting_add_item (SafeguardMeeting *self,
   SAFEGUARD_HOLD_RECORD (self);
   SafeguardMoment moment = SAFEGUARD_MOMENT_NONE;
 
-  if (!safeguard_governance_check_text (id, "the id of an item", error)
+  if (!safeguard_governance_check_text (id, "the agenda item's id", error)
       || (when != NULL && !safeguard_moment_parse (when, NULL, &moment, error)))
     return FALSE;
   if (safeguard_index_find (self->item_ids, id) != SAFEGUARD_NOWHERE)
     {
       safeguard_error_set (error, SAFEGUARD_ERROR_DUPLICATE_ID, NULL, NULL,
-                           "the meeting already has an item '%.80s'", id);
+                           "the meeting already has an agenda item called '%.80s'", id);
       return FALSE;
     }
 

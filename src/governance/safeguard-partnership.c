@@ -179,8 +179,12 @@ read_days (const char *from, const char *until, SafeguardDayNumber days[2], GErr
     return FALSE;
   if (days[1] != 0 && days[1] < days[0])
     {
-      safeguard_error_set (error, SAFEGUARD_ERROR_OUT_OF_RANGE, NULL, NULL,
-                           "it ends on %s, before it begins on %s", until, from);
+      g_autofree char *message
+          = g_strdup_printf ("the end date, %s, is before the start date, %s", until, from);
+      g_autoptr (SafeguardIssue) issue = safeguard_issue_new_advised (
+          SAFEGUARD_ERROR_OUT_OF_RANGE, NULL, message, "Check the two dates.");
+
+      safeguard_error_set_issue (error, issue);
       return FALSE;
     }
 
@@ -252,7 +256,7 @@ add_person (SafeguardPartnership *self,
   GError *failure = NULL;
   const SafeguardSeat *found = safeguard_governance_find_seat (self->governance, seat, &failure);
 
-  if (found == NULL || !safeguard_governance_check_text (person, "the id of a person", &failure)
+  if (found == NULL || !safeguard_governance_check_text (person, "the person's id", &failure)
       || !read_days (from, until, days, &failure))
     {
       g_propagate_error (error, failure);
@@ -260,9 +264,10 @@ add_person (SafeguardPartnership *self,
     }
   if (kind == SAFEGUARD_TERM_HOLDS && is_taken (self, found, days[0], days[1]))
     {
-      safeguard_error_set (error, SAFEGUARD_ERROR_SEAT_TAKEN, NULL, NULL,
-                           "the seat '%s' is for %u, and is held already on one of those days",
-                           seat, found->count);
+      safeguard_error_set (
+          error, SAFEGUARD_ERROR_SEAT_TAKEN, NULL, NULL,
+          "the role '%s' is already filled on at least one of those dates (places: %u)", seat,
+          found->count);
       return FALSE;
     }
   add_term (self, kind, seat, person, days[0], days[1]);
@@ -355,8 +360,7 @@ safeguard_partnership_add_organisation (SafeguardPartnership *self,
   SafeguardDayNumber days[2];
   const char *own = safeguard_actors_understand (self->governance->actors, agency, error);
 
-  if (own == NULL
-      || !safeguard_governance_check_text (organisation, "the id of an organisation", error)
+  if (own == NULL || !safeguard_governance_check_text (organisation, "the organisation's id", error)
       || !read_days (from, until, days, error))
     return FALSE;
   add_term (self, SAFEGUARD_TERM_ORGANISATION, own, organisation, days[0], days[1]);
@@ -426,16 +430,19 @@ safeguard_partnership_succeed (SafeguardPartnership *self,
   SAFEGUARD_HOLD_RECORD (self);
   SafeguardDayNumber day;
 
-  if (!safeguard_governance_check_text (successor, "the id of an organisation", error)
+  if (!safeguard_governance_check_text (successor, "the organisation's id", error)
       || !read_day (when, &day, error))
     return FALSE;
   if (end_terms (self, organisation, successor, day))
     return TRUE;
 
-  safeguard_error_set (error, SAFEGUARD_ERROR_WRONG_VALUE, NULL, NULL,
-                       "the organisation that is succeeded was none of the partnership's on the "
-                       "day before %s",
-                       when);
+  g_autofree char *message = g_strdup_printf (
+      "the organisation being replaced was not part of the partnership on the day before %s", when);
+  g_autoptr (SafeguardIssue) issue
+      = safeguard_issue_new_advised (SAFEGUARD_ERROR_WRONG_VALUE, NULL, message,
+                                     "Check the date, and record the earlier organisation first.");
+
+  safeguard_error_set_issue (error, issue);
   return FALSE;
 }
 
@@ -572,7 +579,7 @@ safeguard_partnership_add_meeting (SafeguardPartnership *self,
   if (strcmp (own, others) != 0)
     {
       safeguard_error_set (error, SAFEGUARD_ERROR_OTHER_POLICY, NULL, NULL,
-                           "the meeting is one of %s, the partnership that of %s", others, own);
+                           "the meeting is for %s, but the partnership is for %s", others, own);
       return FALSE;
     }
   g_ptr_array_add (self->meetings, g_object_ref (meeting));

@@ -33,7 +33,7 @@ safeguard_rights_require_body (SafeguardGovernance *self, const char *id, GError
   names = safeguard_offices_list_names (self);
   safeguard_error_set (error, SAFEGUARD_ERROR_UNKNOWN_BODY, NULL,
                        called.name == NULL ? safeguard_names_nearest (names, id) : called.id,
-                       "%s has no body, organisation or seat '%.60s'",
+                       "%s has no group, organisation or member called '%.60s'",
                        safeguard_layers_get_area (self->layers), id);
 
   return FALSE;

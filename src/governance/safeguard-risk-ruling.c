@@ -280,7 +280,7 @@ append_range (GString *text,
   else if (last > first)
     g_string_append_printf (text, " to %" G_GINT64_FORMAT, last);
   if (row->escalated)
-    g_string_append_printf (text, " goes to %s",
+    g_string_append_printf (text, " is escalated to %s",
                             safeguard_assurance_rules_body_name (rules, row->to));
   else
     g_string_append (text, " stays with its group");

@@ -48,10 +48,14 @@ safeguard_risk_check_score (const SafeguardRiskRules *rules, gint64 score, GErro
   if (highest == 0 || (score >= 1 && score <= highest))
     return TRUE;
 
-  safeguard_error_set (
-      error, SAFEGUARD_ERROR_OUT_OF_RANGE, NULL, NULL,
-      "the score must be from 1 to %d. Multiply likelihood (1 to %d) by impact (1 to %d)",
-      (int)highest, (int)rules->max_likelihood, (int)rules->max_impact);
+  g_autofree char *message = g_strdup_printf (
+      "the score must be from 1 to %d (likelihood is 1 to %d, and impact is 1 to %d)", (int)highest,
+      (int)rules->max_likelihood, (int)rules->max_impact);
+  g_autoptr (SafeguardIssue) issue
+      = safeguard_issue_new_advised (SAFEGUARD_ERROR_OUT_OF_RANGE, NULL, message,
+                                     "Multiply likelihood by impact to get the score.");
+
+  safeguard_error_set_issue (error, issue);
   return FALSE;
 }
 
@@ -83,14 +87,14 @@ read_total (SafeguardEvent *event, gint64 *out, GError **error)
   if (end == text || *end != '\0')
     {
       safeguard_error_set (error, SAFEGUARD_ERROR_WRONG_TYPE, NULL, NULL,
-                           "the score of a risk is a whole number");
+                           "the risk score must be a whole number");
       return FALSE;
     }
   if (errno == 0 && *out >= 0)
     return TRUE;
 
   safeguard_error_set (error, SAFEGUARD_ERROR_OUT_OF_RANGE, NULL, NULL,
-                       "the score of a risk is at least 0");
+                       "the risk score cannot be negative");
   return FALSE;
 }
 
@@ -116,9 +120,11 @@ safeguard_risk_read_score (const SafeguardRiskRules *rules,
   if (*out == likelihood * impact)
     return TRUE;
 
-  safeguard_error_set (
-      error, SAFEGUARD_ERROR_WRONG_VALUE, NULL, NULL,
-      "'score' is not likelihood multiplied by impact. Correct it or leave it out");
+  g_autoptr (SafeguardIssue) issue = safeguard_issue_new_advised (
+      SAFEGUARD_ERROR_WRONG_VALUE, NULL, "'score' is not likelihood multiplied by impact",
+      "Correct 'score', or leave it out.");
+
+  safeguard_error_set_issue (error, issue);
   return FALSE;
 }
 

@@ -84,7 +84,7 @@ add_seats (const SafeguardGovernance *self, GPtrArray *out)
       g_autofree char *bodies = safeguard_assurance_rules_list_bodies (
           self->assurance, (const char *const *)seat->bodies);
       add_role (out, g_strconcat ("sits-as-", seat->id, NULL),
-                g_strconcat ("Sits on ", bodies, NULL), of, safeguard_seat_get_class (seat),
+                g_strconcat ("Member of ", bodies, NULL), of, safeguard_seat_get_class (seat),
                 seat->citations);
     }
 }
@@ -93,7 +93,7 @@ add_seats (const SafeguardGovernance *self, GPtrArray *out)
 static void
 add_members (const SafeguardGovernance *self, const SafeguardBody *body, GPtrArray *out)
 {
-  g_autoptr (GString) text = g_string_new ("Who sits on it: ");
+  g_autoptr (GString) text = g_string_new ("Members: ");
   const char *const of[] = {body->id, NULL};
   guint n = 0;
 

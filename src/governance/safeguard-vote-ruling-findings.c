@@ -167,7 +167,7 @@ add_duty (SafeguardVoteRuling *self, GPtrArray *out)
   g_ptr_array_add (out,
                    safeguard_finding_new ("vote-duty-stands", right->citations, NULL, "who", who,
                                           "act", act, "matter", matter, "limit",
-                                          limits != NULL ? limits : "by when is not said", NULL));
+                                          limits != NULL ? limits : "No timescale is given", NULL));
 }
 
 void

@@ -83,7 +83,7 @@ add_notify_votes (SafeguardVoteRuling *self, SafeguardSummaryParts *out)
   static const char *const for_first[]
       = {"voted to notify", "voted against", "abstained", "did not attend"};
   static const char *const against_first[]
-      = {"voted for it", "voted against notifying", "abstained", "did not attend"};
+      = {"voted in favour", "voted against notifying", "abstained", "did not attend"};
   gboolean against = did_council_vote (self, SAFEGUARD_BALLOT_NO);
   g_autoptr (GPtrArray) clauses = against ? list_clauses (self, against_first, SAFEGUARD_BALLOT_NO)
                                           : list_clauses (self, for_first, SAFEGUARD_BALLOT_YES);
@@ -167,14 +167,14 @@ summarise_notifying (SafeguardVoteRuling *self,
   out->headline = g_steal_pointer (&headline);
   out->brief = g_strdup ("The council must notify if the criteria are met");
   if (due != 0)
-    safeguard_summary_add_notice (out, "This date is counted from the vote. If the council knew of "
-                                       "the incident before that day, the due date is earlier.");
+    safeguard_summary_add_notice (out, "This date is counted from the vote. If the council knew "
+                                       "about the incident earlier, the due date is earlier too.");
   add_notify_votes (self, out);
   add_notify_step (self, by, due, out);
   if (follows_law (vote->rule))
     {
       GListModel *law = safeguard_decision_get_citations (vote->rule->decision, 0);
-      g_autofree char *says = safeguard_summary_cite ("the duty to notify is the council's", law);
+      g_autofree char *says = safeguard_summary_cite ("the council has the duty to notify", law);
 
       out->urgency = MAX (out->urgency, SAFEGUARD_URGENCY_BY);
       g_free (out->why);
@@ -185,7 +185,7 @@ summarise_notifying (SafeguardVoteRuling *self,
     {
       safeguard_summary_add_row (out, "outcome", outcome);
       safeguard_summary_add_to_rule (
-          out, "Whatever the vote, the local authority has to notify if the criteria are met.");
+          out, "Whatever the vote, the local authority must notify if the criteria are met.");
     }
   safeguard_summary_add_to_rule (out, limit);
 }
@@ -196,7 +196,7 @@ static void
 set_headline (SafeguardVoteRuling *self, SafeguardSummaryParts *out)
 {
   static const char *const ballots[]
-      = {"voted for it", "voted against", "abstained", "did not attend"};
+      = {"voted in favour", "voted against", "abstained", "did not attend"};
   g_autoptr (GPtrArray) clauses = list_clauses (self, ballots, SAFEGUARD_BALLOT_YES);
   g_autoptr (GString) votes = g_string_new (NULL);
   GString *text = g_string_new (NULL);
@@ -252,7 +252,7 @@ set_rule (SafeguardVoteRuling *self, SafeguardSummaryParts *out)
                               says, "voting rules");
   if (vote->unlisted != NULL)
     safeguard_summary_add_to_rule (
-        out, "This decision is not listed, so the rule for any other decision is used.");
+        out, "This decision is not listed, so the general voting rule is used.");
 }
 
 /* The headline already gives the doubt if it has changed the outcome of an ordinary vote. */

@@ -130,15 +130,15 @@ safeguard_vote_accepts_event (SafeguardRecord *record, SafeguardEvent *event, GE
     {
       static const char *const types[] = {SAFEGUARD_VOTE_SIGNED_OFF, NULL};
 
-      safeguard_error_set (error, SAFEGUARD_ERROR_UNKNOWN_EVENT, NULL,
-                           safeguard_nearest (type, types),
-                           "a vote knows no event '%.80s'; it is signed-off", type);
+      safeguard_error_set (
+          error, SAFEGUARD_ERROR_UNKNOWN_EVENT, NULL, safeguard_nearest (type, types),
+          "'%.80s' is not a type of event for a vote. The only type is 'signed-off'", type);
       return FALSE;
     }
   if (by == NULL)
     {
       safeguard_error_set (error, SAFEGUARD_ERROR_MISSING_KEY, NULL, NULL,
-                           "it is not said who signed");
+                           "the event does not say who signed off the decision");
       return FALSE;
     }
 
@@ -330,7 +330,7 @@ safeguard_vote_cast (SafeguardVote *self, const char *voter, SafeguardBallot bal
   if (entry->ballot != 0 && entry->ballot != ballot)
     {
       safeguard_error_set (error, SAFEGUARD_ERROR_CONTRADICTION, NULL, NULL,
-                           "'%.80s' has voted otherwise already", entry->voter);
+                           "'%.80s' has already cast a different vote", entry->voter);
       return FALSE;
     }
   entry->ballot = ballot;

@@ -474,7 +474,7 @@ write_clocks (const Who *who, gboolean for_others, GHashTable *told, SafeguardJs
 
       gboolean ended = has_ended (who->governance, rule);
       g_autofree char *limit
-          = ended ? g_strdup ("how often is not said") : safeguard_timescale_rule_say_rhythm (rule);
+          = ended ? g_strdup ("frequency not stated") : safeguard_timescale_rule_say_rhythm (rule);
 
       g_hash_table_add (told, rule->id);
       begin_debt (who, "clock", rule->id, rule->name, own ? NULL : rule->holder, builder);
@@ -615,8 +615,8 @@ sum_up_body (const Who *who, const GPtrArray *seats)
   if (who->body->members != NULL)
     return g_strdup (who->body->members);
 
-  return n > 0 ? g_strdup_printf ("%u %s", n, n == 1 ? "seat" : "seats")
-               : g_strdup ("who sits on it is not said here");
+  return n > 0 ? g_strdup_printf ("%u %s", n, n == 1 ? "member" : "members")
+               : g_strdup ("membership not stated");
 }
 
 static char *
@@ -637,17 +637,18 @@ sum_up_seat (const Who *who, const GPtrArray *seats)
   GString *text = g_string_new (NULL);
 
   if (who->seat->standing == SAFEGUARD_STANDING_PROPOSED)
-    g_string_printf (text, "no seat yet; one is proposed on %s", bodies);
+    g_string_printf (text, "not a member yet, but proposed as a member of %s", bodies);
   else if (who->seat->standing == SAFEGUARD_STANDING_ONE_OF_SEVERAL)
-    g_string_printf (text, "one of several seats on %s, where a record does not say which", bodies);
+    g_string_printf (
+        text, "one of several members of %s (used when a record does not say which one)", bodies);
   else if (who->seat->standing == SAFEGUARD_STANDING_INVITED)
-    g_string_printf (text, "no member; invited to %s", bodies);
+    g_string_printf (text, "invited to %s, but not a member", bodies);
   else if (seats->len == 1 && who->seat->count > 1)
-    g_string_printf (text, "%u seats on %s", who->seat->count, bodies);
+    g_string_printf (text, "%u members of %s", who->seat->count, bodies);
   else
-    g_string_printf (text, "a seat on %s", bodies);
+    g_string_printf (text, "a member of %s", bodies);
   if (agency != NULL)
-    g_string_append_printf (text, ", for %s", name_of (self, agency));
+    g_string_append_printf (text, ", representing %s", name_of (self, agency));
 
   return g_string_free (text, FALSE);
 }
@@ -663,7 +664,7 @@ sum_up_members (const Who *who, const char *const *members)
   if (strcmp (who->own, "relevant-agencies") == 0)
     safeguard_gaps_add_at (who->governance->gaps, "actors", gaps);
 
-  return g_strconcat (gaps->len > 0 ? "among others, " : "", names, NULL);
+  return g_strconcat (gaps->len > 0 ? "includes " : "", names, NULL);
 }
 
 /* "the Safeguarding Executive: 5 seats" */
@@ -672,14 +673,14 @@ sum_up (const Who *who, const GPtrArray *seats, const char *const *members)
 {
   const SafeguardGovernance *self = who->governance;
   const char *note = safeguard_actors_get_note (self->actors, who->own);
-  g_autofree char *what = who->body != NULL    ? sum_up_body (who, seats)
-                          : who->seat != NULL  ? sum_up_seat (who, seats)
-                          : members[0] != NULL ? sum_up_members (who, members)
-                          : is_partner (who)   ? g_strdup ("one of the safeguarding partners")
-                          : find_agency (who) != NULL
-                              ? g_strdup (has_partners (self) ? "a relevant agency"
-                                                              : "one of the agencies of the board")
-                              : g_strdup (note);
+  g_autofree char *what
+      = who->body != NULL    ? sum_up_body (who, seats)
+        : who->seat != NULL  ? sum_up_seat (who, seats)
+        : members[0] != NULL ? sum_up_members (who, members)
+        : is_partner (who)   ? g_strdup ("one of the safeguarding partners")
+        : find_agency (who) != NULL
+            ? g_strdup (has_partners (self) ? "a relevant agency" : "one of the board's agencies")
+            : g_strdup (note);
 
   return g_strconcat (name_of (self, who->id), what != NULL ? ": " : NULL, what, NULL);
 }
@@ -890,7 +891,7 @@ write_meeting (const SafeguardGovernance *self, SafeguardProvision *meeting, Saf
   g_ptr_array_add (ids, NULL);
   g_autofree char *names
       = safeguard_assurance_rules_list_bodies (self->assurance, (const char *const *)ids->pdata);
-  g_autofree char *says = g_strconcat (meeting->name, ": ", names, ", at least", NULL);
+  g_autofree char *says = g_strconcat (meeting->name, ": ", names, ", as a minimum", NULL);
 
   safeguard_headline_keep (builder, NULL, says, meeting->citations);
   safeguard_json_begin_object (builder);
@@ -1038,7 +1039,7 @@ refuse (SafeguardGovernance *self, const char *said, GError **error)
 {
   g_autoptr (SafeguardNames) names = safeguard_offices_list_names (self);
   const char *area = safeguard_layers_get_area (self->layers);
-  g_autofree char *subject = g_strdup_printf ("%s has no body, agency or seat", area);
+  g_autofree char *subject = g_strdup_printf ("%s has no group, agency or member called", area);
   SafeguardCalled called;
   guint n_likely;
   g_autofree const char **ids = safeguard_names_rank (names, said, &n_likely);
@@ -1058,7 +1059,7 @@ refuse (SafeguardGovernance *self, const char *said, GError **error)
                          said);
   else
     safeguard_error_set (error, SAFEGUARD_ERROR_UNKNOWN_BODY, NULL, NULL,
-                         "%s '%.80s', and none that is called nearly so", subject, said);
+                         "%s '%.80s', or anything similar", subject, said);
 }
 
 gboolean

@@ -282,7 +282,7 @@ safeguard_governance_follow_with_vote (SafeguardGovernance *self,
   if (g_strcmp0 (rule->settles_kind, proceeding->kind) != 0)
     {
       safeguard_error_set (error, SAFEGUARD_ERROR_OTHER_DECISION, NULL, NULL,
-                           "no act of '%.60s' rests on the vote '%.60s'", proceeding->kind,
+                           "no step in '%.60s' depends on the vote '%.60s'", proceeding->kind,
                            rule->id);
       return NULL;
     }

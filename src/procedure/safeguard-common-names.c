@@ -241,8 +241,8 @@ char *
 safeguard_called_to_text (const SafeguardCalled *self)
 {
   return g_strconcat (self->name,
-                      self->kind == SAFEGUARD_CALLED_TEAM     ? " is a part of"
-                      : self->kind == SAFEGUARD_CALLED_AGENCY ? " is under"
+                      self->kind == SAFEGUARD_CALLED_TEAM     ? " is part of"
+                      : self->kind == SAFEGUARD_CALLED_AGENCY ? " comes under"
                                                               : " works for",
                       NULL);
 }
@@ -255,7 +255,8 @@ safeguard_called_explain (const SafeguardCalled *self, const char *area)
   if (self->or_name != NULL)
     return g_strdup_printf ("it could be %s or %s", self->name, self->or_name);
   if (self->of_elsewhere)
-    return g_strdup_printf ("it has the name of another place; ask for %s of %s", self->name, area);
+    return g_strdup_printf ("that name refers to another place. Ask for %s in %s instead",
+                            self->name, area);
 
-  return g_strdup_printf ("the policy of %s has nobody for %s", area, self->name);
+  return g_strdup_printf ("the policy for %s does not list %s", area, self->name);
 }

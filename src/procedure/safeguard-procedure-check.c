@@ -56,7 +56,8 @@ check_reached (const SafeguardProcedure *self, SafeguardIssueLog *log)
   for (guint i = 0; i < self->stages->len; i++)
     if (!reached[i])
       safeguard_node_complain (stage_at (self, i)->node, log, SAFEGUARD_ERROR_UNREACHABLE_STAGE,
-                               NULL, "nothing leads into the stage '%s'", stage_at (self, i)->id);
+                               NULL, "no stage or act leads to the stage '%s'",
+                               stage_at (self, i)->id);
 }
 
 static gboolean
@@ -130,7 +131,8 @@ check_holders (const SafeguardProcedure *self, SafeguardIssueLog *log)
 
       if (vacant != 0 && (to == 0 || vacant <= to))
         safeguard_node_complain (stage->node, log, SAFEGUARD_ERROR_STAGE_WITHOUT_HOLDER, NULL,
-                                 "nobody holds the stage '%s' from %s", stage->id, day);
+                                 "nobody is responsible for the stage '%s' from %s", stage->id,
+                                 day);
     }
 }
 
@@ -174,7 +176,7 @@ check_event (const SafeguardProcedure *self,
   safeguard_procedure_find_act (self, event, &error);
   safeguard_node_complain (find_timescale (self, stage, rule), log, SAFEGUARD_ERROR_UNKNOWN_EVENT,
                            safeguard_issue_get_nearest (safeguard_error_peek_issue (error)),
-                           "'%s' %s '%s', which is no act of %s", rule->id, what, event,
+                           "'%s' %s '%s', which is not an act in %s", rule->id, what, event,
                            self->name);
 }
 
@@ -204,8 +206,8 @@ check_clock (const SafeguardProcedure *self,
     check_events (self, stage, rule, "starts with", rule->start.events, log);
   check_event (self, stage, rule, "is paused by", rule->paused_by, log);
   check_event (self, stage, rule, "is resumed by", rule->resumed_by, log);
-  check_events (self, stage, rule, "falls away with", rule->falls_away, log);
-  check_events (self, stage, rule, "stands again with", rule->stands_again, log);
+  check_events (self, stage, rule, "is cancelled by", rule->falls_away, log);
+  check_events (self, stage, rule, "is reinstated by", rule->stands_again, log);
 }
 
 static void
@@ -249,9 +251,10 @@ check_order (const SafeguardProcedure *self, SafeguardIssueLog *log)
     }
   for (guint i = 0; i < self->acts->len; i++)
     if (!possible[i] && act_at (self, i)->node != NULL)
-      safeguard_node_complain (act_at (self, i)->node, log, SAFEGUARD_ERROR_RULE_CIRCLE, NULL,
-                               "'%s' can never be done: what comes before it waits for it",
-                               act_at (self, i)->id);
+      safeguard_node_complain (
+          act_at (self, i)->node, log, SAFEGUARD_ERROR_RULE_CIRCLE, NULL,
+          "'%s' can never be done, because an act that must come before it also depends on it",
+          act_at (self, i)->id);
 }
 
 static void
@@ -265,7 +268,7 @@ check_when (const SafeguardTable *when,
 
   if (impossible != NULL && impossible->len > 0)
     safeguard_node_complain (safeguard_node_get (node, "when"), log, SAFEGUARD_ERROR_IMPOSSIBLE_ROW,
-                             NULL, "nothing meets the condition of the %s '%s'", what, id);
+                             NULL, "the condition for the %s '%s' can never be met", what, id);
 }
 
 static void

@@ -286,7 +286,7 @@ safeguard_procedure_find_act (const SafeguardProcedure *self, const char *id, GE
 
   safeguard_error_set (error, SAFEGUARD_ERROR_UNKNOWN_EVENT, NULL,
                        safeguard_nearest (id, (const char *const *)self->act_ids->pdata),
-                       "'%.80s' is nothing that can happen in %s", id, self->name);
+                       "'%.80s' is not an event in %s", id, self->name);
   return SAFEGUARD_NO_ACT;
 }
 
@@ -300,7 +300,7 @@ safeguard_procedure_find_stage (const SafeguardProcedure *self, const char *id, 
 
   safeguard_error_set (error, SAFEGUARD_ERROR_UNKNOWN_STAGE, NULL,
                        safeguard_nearest (id, (const char *const *)self->stage_ids->pdata),
-                       "%s has no stage '%.80s'", self->name, id);
+                       "%s has no stage called '%.80s'", self->name, id);
   return SAFEGUARD_NO_STAGE;
 }
 
@@ -310,7 +310,7 @@ list_there_is (const char *nearest, const GPtrArray *ids)
 {
   g_autofree char *all = nearest == NULL ? g_strjoinv (", ", (char **)ids->pdata) : NULL;
 
-  return all != NULL && *all != '\0' ? g_strconcat ("; there is: ", all, NULL) : g_strdup ("");
+  return all != NULL && *all != '\0' ? g_strconcat (". Available: ", all, NULL) : g_strdup ("");
 }
 
 static void
@@ -450,7 +450,7 @@ safeguard_procedure_reject_act (const SafeguardProcedure *self,
   g_autofree char *there_is = list_there_is (nearest, self->act_ids);
 
   safeguard_error_set (error, SAFEGUARD_ERROR_UNKNOWN_EVENT, NULL, nearest,
-                       "'%.80s' is nothing that can happen in %s%s", said, self->name, there_is);
+                       "'%.80s' is not an event in %s%s", said, self->name, there_is);
 }
 
 int
@@ -499,7 +499,7 @@ safeguard_procedure_understand_stage (const SafeguardProcedure *self,
 
   g_autofree char *there_is = list_there_is (nearest, choices);
   safeguard_error_set (error, SAFEGUARD_ERROR_UNKNOWN_STAGE, NULL, nearest,
-                       "%s has no stage '%.80s'%s", self->name, said, there_is);
+                       "%s has no stage called '%.80s'%s", self->name, said, there_is);
   return SAFEGUARD_NO_STAGE;
 }
 

@@ -84,9 +84,9 @@ make_when (const SafeguardMoment *when, guint times)
   if (times == 1)
     return g_steal_pointer (&first);
   if (times == 2)
-    return g_strdup_printf ("%s and once more", first);
+    return g_strdup_printf ("%s and on one other occasion", first);
 
-  return g_strdup_printf ("%s and %u times more", first, times - 1);
+  return g_strdup_printf ("%s and on %u other occasions", first, times - 1);
 }
 
 /* Departing from a suggestion is not a breach. */
@@ -233,7 +233,7 @@ safeguard_procedure_add_danger (const SafeguardProcedure *procedure,
   /* Documents name the police alone. */
   g_autofree char *route = safeguard_phrase_fill (
       "ring-route", "route",
-      emergency->says != NULL ? emergency->says : "act now through the emergency services", NULL);
+      emergency->says != NULL ? emergency->says : "call the emergency services now", NULL);
   g_ptr_array_add (
       out, safeguard_finding_new ("immediate-danger", citations, facts, "route", route, NULL));
   if (emergency->says == NULL)

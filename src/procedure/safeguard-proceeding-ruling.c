@@ -711,9 +711,9 @@ safeguard_proceeding_ruling_get_whistleblowing (SafeguardProceedingRuling *self)
 
   const char *says = safeguard_procedure_get_whistleblowing (self->procedure)->says;
 
-  return says != NULL ? says
-                      : "The whistleblowing policy of one's own organisation is open to everybody "
-                        "at all times.";
+  return says != NULL
+             ? says
+             : "Anyone can use their own organisation's whistleblowing policy at any time.";
 }
 
 /**

@@ -49,7 +49,7 @@ check_payload (SafeguardProceeding *self,
   if (payload->kind != SAFEGUARD_NODE_MAP)
     {
       safeguard_error_set (error, SAFEGUARD_ERROR_WRONG_TYPE, NULL, NULL,
-                           "the payload of '%.80s' is no JSON object", act->id);
+                           "the payload of '%.80s' is not a JSON object", act->id);
       return FALSE;
     }
   if (strcmp (act->id, SAFEGUARD_EVENT_INFORMATION_REQUESTED) == 0)
@@ -121,8 +121,7 @@ check_label (const char *label, const char *what, GError **error)
     }
   if (*label == '\0')
     {
-      safeguard_error_set (error, SAFEGUARD_ERROR_WRONG_VALUE, NULL, NULL,
-                           "the %s is empty; the matter needs one", what);
+      safeguard_error_set (error, SAFEGUARD_ERROR_WRONG_VALUE, NULL, NULL, "the %s is empty", what);
       return FALSE;
     }
 
@@ -148,8 +147,11 @@ find_parties (const SafeguardActors *actors, const char *const *parties, GError 
   /* Two of one agency may disagree; beside others it would be counted as two. */
   if (twice != NULL && found->len > 2)
     {
-      safeguard_error_set (error, SAFEGUARD_ERROR_WRONG_VALUE, NULL, NULL,
-                           "the party '%.80s' is named twice", twice);
+      g_autofree char *message = g_strdup_printf ("the party '%.80s' is listed twice", twice);
+      g_autoptr (SafeguardIssue) issue = safeguard_issue_new_advised (
+          SAFEGUARD_ERROR_WRONG_VALUE, NULL, message, "List each party once.");
+
+      safeguard_error_set_issue (error, issue);
       return NULL;
     }
   g_ptr_array_add (found, NULL);
@@ -196,10 +198,11 @@ safeguard_proceeding_check_policy (SafeguardProceeding *self,
   if (strcmp (safeguard_layers_get_digest (own), safeguard_layers_get_digest (layers)) == 0)
     return TRUE;
 
-  safeguard_error_set (error, SAFEGUARD_ERROR_OTHER_POLICY, NULL, NULL,
-                       "the record was made for the rules of %s (%s), not for those of %s (%s)",
-                       safeguard_layers_get_area (own), safeguard_layers_get_edition (own),
-                       safeguard_layers_get_area (layers), safeguard_layers_get_edition (layers));
+  safeguard_error_set (
+      error, SAFEGUARD_ERROR_OTHER_POLICY, NULL, NULL,
+      "the record was created for the policy for %s (%s), not the policy for %s (%s)",
+      safeguard_layers_get_area (own), safeguard_layers_get_edition (own),
+      safeguard_layers_get_area (layers), safeguard_layers_get_edition (layers));
   return FALSE;
 }
 

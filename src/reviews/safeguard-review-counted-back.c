@@ -151,9 +151,9 @@ tell_why (const Pair *pair, SafeguardSummaryParts *out)
   gboolean is_verified = g_list_model_get_n_items (citations) > 0
                          && safeguard_citation_is_verified (safeguard_list_peek (citations, 0));
   g_autofree char *limit = safeguard_limit_to_text (&pair->rule->limit);
-  g_autofree char *why = g_strdup_printf ("You must %s at least %s before you %s%s",
-                                          get_act (pair->rule), limit, get_act (pair->later->rule),
-                                          is_verified ? "" : ". This period is not confirmed");
+  g_autofree char *why = g_strdup_printf (
+      "You must %s at least %s before you %s%s", get_act (pair->rule), limit,
+      get_act (pair->later->rule), is_verified ? "" : ". This period has not been confirmed");
 
   g_free (out->why);
   out->why = safeguard_summary_cite (why, citations);
@@ -171,7 +171,7 @@ lead_with_earlier (SafeguardProceedingRuling *self,
   g_autofree char *by = safeguard_summary_say_by (earlier);
   g_autofree char *later_by
       = say_later_by (pair, is_late ? find_first_allowed (self, pair, today) : 0,
-                      " if the step before is done today");
+                      " if the previous step is done today");
 
   safeguard_summary_keep_steps (out, 0);
   if (!is_written)

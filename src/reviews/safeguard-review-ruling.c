@@ -222,16 +222,23 @@ check_view (SafeguardReviews *self, SafeguardRuling *view, SafeguardMoment at, G
 
   if (!safeguard_ruling_conclude (view, &conclusion) || strcmp (conclusion.subject, NOTIFYING) != 0)
     safeguard_error_set (error, SAFEGUARD_ERROR_UNFIT_RULING, NULL, NULL,
-                         "the ruling is about '%.60s', and not about '" NOTIFYING "'",
+                         "the result is about '%.60s', not about '" NOTIFYING "'",
                          conclusion.subject != NULL ? conclusion.subject : "no decision");
   else if (strcmp (safeguard_ruling_get_digest (view), safeguard_layers_get_digest (self->layers))
            != 0)
-    safeguard_error_set (error, SAFEGUARD_ERROR_OTHER_POLICY, NULL, NULL,
-                         "the partners' view was ruled on by other editions than the review's");
+    safeguard_error_set (
+        error, SAFEGUARD_ERROR_OTHER_POLICY, NULL, NULL,
+        "the partners' vote and the review were evaluated under different editions");
   else if (at.day != 0 && conclusion.moment.day != 0
            && safeguard_moment_compare (&conclusion.moment, &at) > 0)
-    safeguard_error_set (error, SAFEGUARD_ERROR_UNFIT_RULING, NULL, NULL,
-                         "the partners' view is of a later moment than the ruling asked for");
+    {
+      g_autoptr (SafeguardIssue) issue = safeguard_issue_new_advised (
+          SAFEGUARD_ERROR_UNFIT_RULING, NULL,
+          "the partners' vote is dated after the time that you asked about",
+          "Ask about a later time, or leave out the vote.");
+
+      safeguard_error_set_issue (error, issue);
+    }
   else
     return TRUE;
 

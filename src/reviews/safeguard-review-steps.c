@@ -109,9 +109,10 @@ tell_uncounted (SafeguardProceedingRuling *self, SafeguardSummaryParts *out)
   if (returns->unmatched->len > 0)
     {
       g_autofree char *names = list_names (self, returns->unmatched);
-      g_autofree char *notice = g_strdup_printf (
-          "We cannot match the %s from %s to a request. Use the same name in 'agencies' and 'by'.",
-          returns->unmatched->len == 1 ? "return" : "returns", names);
+      g_autofree char *notice
+          = g_strdup_printf ("The %s from %s cannot be matched to a request. Use the same name in "
+                             "'agencies' and 'by'.",
+                             returns->unmatched->len == 1 ? "return" : "returns", names);
 
       safeguard_summary_add_notice (out, notice);
     }

@@ -84,7 +84,8 @@ safeguard_review_new (SafeguardReviews *reviews,
   if (reviews->procedure == NULL)
     {
       safeguard_error_set (error, SAFEGUARD_ERROR_SECTION_ABSENT, NULL, NULL,
-                           "the documents held for %s do not say how a review goes",
+                           "the documents for %s that are included in libsafeguard do not describe "
+                           "the review process",
                            safeguard_layers_get_area (reviews->layers));
       return NULL;
     }

@@ -29,9 +29,10 @@ safeguard_reviews_check (SafeguardReviews *self, SafeguardIssueLog *log)
       .layers = self->layers,
       .section = "reviews.criteria",
       .where = safeguard_reviews_places,
-      .silent = self->otherwise_citations == NULL
-                    ? "neither a criterion nor 'otherwise' says whether this is notified"
-                    : NULL,
+      .silent
+      = self->otherwise_citations == NULL
+            ? "no criterion says whether this incident is notifiable, and there is no 'otherwise'"
+            : NULL,
       .every = TRUE,
   };
   g_autoptr (SafeguardTable) table = self->criteria->len > 0 ? put_together (self) : NULL;
