@@ -176,8 +176,8 @@ check_event (const SafeguardProcedure *self,
   safeguard_procedure_find_act (self, event, &error);
   safeguard_node_complain (find_timescale (self, stage, rule), log, SAFEGUARD_ERROR_UNKNOWN_EVENT,
                            safeguard_issue_get_nearest (safeguard_error_peek_issue (error)),
-                           "'%s' %s '%s', which is not an act in %s", rule->id, what, event,
-                           self->name);
+                           "'%s' %s '%s', which is not an act in this process (%s)", rule->id, what,
+                           event, self->name);
 }
 
 static void

@@ -286,7 +286,7 @@ safeguard_procedure_find_act (const SafeguardProcedure *self, const char *id, GE
 
   safeguard_error_set (error, SAFEGUARD_ERROR_UNKNOWN_EVENT, NULL,
                        safeguard_nearest (id, (const char *const *)self->act_ids->pdata),
-                       "'%.80s' is not an event in %s", id, self->name);
+                       "'%.80s' is not an event in this process (%s)", id, self->name);
   return SAFEGUARD_NO_ACT;
 }
 
@@ -300,7 +300,7 @@ safeguard_procedure_find_stage (const SafeguardProcedure *self, const char *id, 
 
   safeguard_error_set (error, SAFEGUARD_ERROR_UNKNOWN_STAGE, NULL,
                        safeguard_nearest (id, (const char *const *)self->stage_ids->pdata),
-                       "%s has no stage called '%.80s'", self->name, id);
+                       "this process (%s) has no stage called '%.80s'", self->name, id);
   return SAFEGUARD_NO_STAGE;
 }
 
@@ -450,7 +450,8 @@ safeguard_procedure_reject_act (const SafeguardProcedure *self,
   g_autofree char *there_is = list_there_is (nearest, self->act_ids);
 
   safeguard_error_set (error, SAFEGUARD_ERROR_UNKNOWN_EVENT, NULL, nearest,
-                       "'%.80s' is not an event in %s%s", said, self->name, there_is);
+                       "'%.80s' is not an event in this process (%s)%s", said, self->name,
+                       there_is);
 }
 
 int
@@ -499,7 +500,8 @@ safeguard_procedure_understand_stage (const SafeguardProcedure *self,
 
   g_autofree char *there_is = list_there_is (nearest, choices);
   safeguard_error_set (error, SAFEGUARD_ERROR_UNKNOWN_STAGE, NULL, nearest,
-                       "%s has no stage called '%.80s'%s", self->name, said, there_is);
+                       "this process (%s) has no stage called '%.80s'%s", self->name, said,
+                       there_is);
   return SAFEGUARD_NO_STAGE;
 }
 
