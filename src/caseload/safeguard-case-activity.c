@@ -12,10 +12,10 @@ static const struct
     {"referrals", "Referrals"},
     {"assessments", "Assessments completed"},
     {"section-47-enquiries", "Section 47 enquiries"},
-    {"initial-conferences", "Initial conferences"},
-    {"plans-begun", "Protection plans begun"},
-    {"plans-ended", "Protection plans ended"},
-    {"plans-open", "Protection plans open"},
+    {"initial-conferences", "Initial child protection conferences"},
+    {"plans-begun", "Child protection plans started"},
+    {"plans-ended", "Child protection plans ended"},
+    {"plans-open", "Child protection plans open"},
     {"children-in-need", "Children in need"},
     {"looked-after", "Children looked after"},
 };
@@ -378,23 +378,23 @@ safeguard_activity_list (const SafeguardActivity *self, const SafeguardCaseload 
 char *
 safeguard_caseload_tell_population (const SafeguardCaseload *self)
 {
-  return self->population_year != 0 ? g_strdup_printf (
-             "Rates are of the authority's %u children in mid-%d (" SAFEGUARD_POPULATION_CREDIT
-             ").",
-             self->population, self->population_year)
-                                    : NULL;
+  return self->population_year != 0
+             ? g_strdup_printf ("Rates are based on the local authority's population of %u "
+                                "children in mid-%d (" SAFEGUARD_POPULATION_CREDIT ").",
+                                self->population, self->population_year)
+             : NULL;
 }
 
 const SafeguardListingColumn safeguard_activity_columns[] = {
-    {"id", "Id", SAFEGUARD_COLUMN_TEXT, TRUE},
-    {"name", "What"},
-    {"by", "By"},
+    {"id", "ID", SAFEGUARD_COLUMN_TEXT, TRUE},
+    {"name", "Activity"},
+    {"by", "Breakdown"},
     {"group", "Group"},
     {"number", "Number", SAFEGUARD_COLUMN_COUNT},
     {"last_year", "Last year", SAFEGUARD_COLUMN_COUNT},
     {"change", "Change", SAFEGUARD_COLUMN_COUNT},
     {"rate", "Rate per 10,000", SAFEGUARD_COLUMN_NUMBER},
-    {"in_part", "Part of the period only", SAFEGUARD_COLUMN_BOOLEAN},
+    {"in_part", "Covers only part of the period", SAFEGUARD_COLUMN_BOOLEAN},
     {NULL},
 };
 

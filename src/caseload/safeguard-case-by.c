@@ -6,6 +6,8 @@
 #include "safeguard-error-private.h"
 #include "safeguard-issue-private.h"
 #include "safeguard-nearest-private.h"
+#include "safeguard-issue-private.h"
+#include "safeguard-issue-remedy-private.h"
 
 /* By which column children are put together. */
 
@@ -72,9 +74,13 @@ safeguard_case_rows_check_by (const SafeguardCaseRows *self, GError **error)
   g_ptr_array_add (names, NULL);
 
   const char *nearest = safeguard_nearest (self->by, (const char *const *)names->pdata);
+  g_autofree char *message = g_strdup_printf (
+      "cannot group the children by \"%s\", because none of the files has that column", self->by);
+  g_autoptr (SafeguardIssue) issue = safeguard_issue_new (
+      SAFEGUARD_ERROR_UNKNOWN_COLUMN, SAFEGUARD_ISSUE_SEVERITY_ERROR, NULL, nearest, message);
 
-  safeguard_error_set (error, SAFEGUARD_ERROR_UNKNOWN_COLUMN, NULL, nearest,
-                       "no file has a column \"%s\" to put the children together by", self->by);
+  safeguard_issue_set_remedy (issue, "Use a column heading or XML element name from the files.");
+  safeguard_error_set_issue (error, issue);
 
   return FALSE;
 }

@@ -34,7 +34,7 @@ tell (SafeguardCaseRows *self,
       const char *where)
 {
   g_autofree char *message
-      = g_strconcat (safeguard_case_field_get_name (field), " is dated ", where, NULL);
+      = g_strconcat (safeguard_case_field_get_name (field), " is ", where, NULL);
 
   safeguard_case_rows_tell (self, spot, field, cost, SAFEGUARD_ERROR_IMPOSSIBLE_DATE, message);
 }
@@ -72,16 +72,16 @@ check_day (SafeguardCaseRows *self,
 
   if (self->today != 0 && day > last)
     {
-      tell (self, spot, field, SAFEGUARD_CASE_COSTS_VALUE, "after today, and is left out");
+      tell (self, spot, field, SAFEGUARD_CASE_COSTS_VALUE, "in the future, so it is ignored");
       self->has_later = TRUE;
       frame->days[field] = 0;
     }
   /* A return tells of one year, and a table of any. */
   else if (spot->row == 0 && self->year_end != 0 && day > self->year_end)
     tell (self, spot, field, SAFEGUARD_CASE_COSTS_VALUE,
-          "after the year of the file, and is left out");
+          "after the end of the year that the file covers, so it is ignored");
   else if (day < self->first_day && (beginnings & SAFEGUARD_CASE_BIT (field)) != 0)
-    tell (self, spot, field, SAFEGUARD_CASE_COSTS_NOTHING, "before 1980, and counts as it stands");
+    tell (self, spot, field, SAFEGUARD_CASE_COSTS_NOTHING, "before 1980. It is used as recorded");
 }
 
 static void
@@ -110,10 +110,9 @@ tell_order (SafeguardCaseRows *self,
             const SafeguardCaseSpot *spot,
             const Order *order)
 {
-  g_autofree char *message = g_strdup_printf (
-      "%s is dated before %s, and counts as it stands", safeguard_case_field_get_name (order->then),
-      order->first == SAFEGUARD_CASE_FIELD_REFERRAL ? "the referral"
-                                                    : safeguard_case_field_get_name (order->first));
+  g_autofree char *message = g_strdup_printf ("%s is before %s. It is used as recorded",
+                                              safeguard_case_field_get_name (order->then),
+                                              safeguard_case_field_get_name (order->first));
 
   if (frame->days[order->then] >= self->first_day
       || (beginnings & SAFEGUARD_CASE_BIT (order->then)) != 0)
@@ -124,7 +123,7 @@ tell_order (SafeguardCaseRows *self,
       return;
     }
   tell (self, spot, order->then, SAFEGUARD_CASE_COSTS_VALUE,
-        "before 1980, and is taken as not recorded");
+        "before 1980, so it is treated as not recorded");
   frame->days[order->then] = 0;
 }
 
@@ -137,11 +136,10 @@ check_end_of_episode (SafeguardCaseRows *self,
   const guint64 both = SAFEGUARD_CASE_BIT (SAFEGUARD_CASE_FIELD_CARE_EPISODE_ENDED)
                        | SAFEGUARD_CASE_BIT (SAFEGUARD_CASE_FIELD_CARE_EPISODE_ENDED_WITH);
   gboolean has_reason = (frame->has & both) == both && frame->codes[1][0] != '\0';
-  const char *message
-      = has_reason
-            ? "an episode of care has a reason why it ended and no day, and is taken to go on"
-            : "an episode of care has the day on which it ended and no reason, and care is taken "
-              "to go on";
+  const char *message = has_reason ? "an episode of care has a reason for ending but no end date, "
+                                     "so it is treated as ongoing"
+                                   : "an episode of care has an end date but no reason for ending, "
+                                     "so the child is treated as still looked after";
 
   if ((frame->has & both) != both
       || has_reason

@@ -118,7 +118,7 @@ safeguard_case_rows_take_life (SafeguardCaseRows *self,
       safeguard_case_rows_tell (
           self, &self->spot, SAFEGUARD_CASE_FIELD_BIRTH, SAFEGUARD_CASE_COSTS_NOTHING,
           SAFEGUARD_ERROR_DUPLICATE_ID,
-          "records with the same id have different days of birth, and count as one child");
+          "records with the same ID have different dates of birth. They are counted as one child");
     }
   child->birth = MAX (child->birth, birth);
   child->is_expected |= safeguard_case_frame_get (frame, SAFEGUARD_CASE_FIELD_EXPECTED_BIRTH) != 0;
@@ -130,9 +130,8 @@ safeguard_case_rows_take_life (SafeguardCaseRows *self,
     safeguard_case_rows_tell_wrong (
         self, &self->spot, SAFEGUARD_CASE_FIELD_ENDED_WITH, SAFEGUARD_CASE_COSTS_NOTHING,
         SAFEGUARD_ERROR_MISSING_KEY,
-        (SafeguardCaseWrong){"8585Q",
-                             "a case was closed because the child died and there is no day "
-                             "of death, so that nothing is owed after the closure"});
+        (SafeguardCaseWrong){"8585Q", "a case was closed because the child died, but there is no "
+                                      "date of death. No duties are counted after the closure"});
 }
 
 void

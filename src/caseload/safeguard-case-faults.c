@@ -104,10 +104,9 @@ safeguard_case_rows_tell_unread (SafeguardCaseRows *self,
   /* A table is no census, though it may be a file of the looked-after return. */
   gboolean has_rule = spot->row == 0 || field >= SAFEGUARD_CASE_FIELD_CARE_REVIEW;
   gboolean is_day = safeguard_case_field_says (field) == SAFEGUARD_CASE_SAYS_DAY;
-  g_autofree char *message
-      = g_strconcat (safeguard_case_field_get_name (field),
-                     is_day ? " has no day that can be read" : " cannot be read",
-                     ", and is taken as not recorded", NULL);
+  g_autofree char *message = g_strconcat (safeguard_case_field_get_name (field),
+                                          is_day ? " is not a valid date" : " cannot be read",
+                                          ", so it is treated as not recorded", NULL);
 
   safeguard_case_rows_tell_wrong (
       self, spot, field, SAFEGUARD_CASE_COSTS_VALUE,
@@ -120,10 +119,9 @@ safeguard_case_rows_tell_missing (SafeguardCaseRows *self,
                                   const SafeguardCaseSpot *spot,
                                   SafeguardCaseField field)
 {
-  const char *name = safeguard_case_field_get_name (field);
   g_autofree char *message
-      = g_strconcat (g_str_has_prefix (name, "the ") ? "" : "the day of ", name,
-                     " is missing, and what is counted from that day cannot be judged", NULL);
+      = g_strconcat (safeguard_case_field_get_name (field),
+                     " is missing, so timescales that start from it cannot be checked", NULL);
 
   safeguard_case_rows_tell_wrong (self, spot, field, SAFEGUARD_CASE_COSTS_NOTHING,
                                   SAFEGUARD_ERROR_MISSING_KEY,

@@ -19,7 +19,7 @@ typedef struct
   }
 
 static const Field fields[] = {
-    [SAFEGUARD_CASE_FIELD_CHILD] = {"the id of a child", SAFEGUARD_CASE_SAYS_TEXT,
+    [SAFEGUARD_CASE_FIELD_CHILD] = {"the child ID", SAFEGUARD_CASE_SAYS_TEXT,
                                     CALLED ("lachildid",
                                             "childuniqueid",
                                             "childuniqueidentifier",
@@ -32,20 +32,20 @@ static const Field fields[] = {
                                             "caseid",
                                             "id")},
     [SAFEGUARD_CASE_FIELD_REFERRAL]
-    = {"a referral", SAFEGUARD_CASE_SAYS_DAY,
+    = {"the referral date", SAFEGUARD_CASE_SAYS_DAY,
        CALLED (
            "cinreferraldate", "dateofreferral", "referraldate", "referralreceived", "referral")},
     [SAFEGUARD_CASE_FIELD_NO_FURTHER_ACTION]
-    = {"no further action after a referral", SAFEGUARD_CASE_SAYS_YES_OR_NO,
+    = {"the \"no further action\" flag", SAFEGUARD_CASE_SAYS_YES_OR_NO,
        CALLED ("referralnfa", "nfa", "nofurtheraction")},
     [SAFEGUARD_CASE_FIELD_EARLIER_REFERRALS]
-    = {"how many referrals came in the twelve months before", SAFEGUARD_CASE_SAYS_COUNT,
+    = {"the number of referrals in the previous 12 months", SAFEGUARD_CASE_SAYS_COUNT,
        CALLED ("numberofreferralsinlast12months",
                "numberofreferralsinthelast12months",
                "referralslast12months")},
-    [SAFEGUARD_CASE_FIELD_CLOSURE] = {"the closure of a case", SAFEGUARD_CASE_SAYS_DAY,
+    [SAFEGUARD_CASE_FIELD_CLOSURE] = {"the case closure date", SAFEGUARD_CASE_SAYS_DAY,
                                       CALLED ("cinclosuredate", "closuredate", "caseclosed")},
-    [SAFEGUARD_CASE_FIELD_ASSESSMENT] = {"the start of an assessment", SAFEGUARD_CASE_SAYS_DAY,
+    [SAFEGUARD_CASE_FIELD_ASSESSMENT] = {"the assessment start date", SAFEGUARD_CASE_SAYS_DAY,
                                          CALLED ("assessmentactualstartdate",
                                                  "continuousassessmentstartdate",
                                                  "continuousassessmentstart",
@@ -53,7 +53,7 @@ static const Field fields[] = {
                                                  "assessmentstart",
                                                  "assessmentstarted")},
     [SAFEGUARD_CASE_FIELD_ASSESSMENT_COMPLETED]
-    = {"the end of an assessment", SAFEGUARD_CASE_SAYS_DAY,
+    = {"the assessment completion date", SAFEGUARD_CASE_SAYS_DAY,
        CALLED ("assessmentauthorisationdate",
                "continuousassessmentdateofauthorisation",
                "continuousassessmentauthdate",
@@ -63,11 +63,11 @@ static const Field fields[] = {
                "assessmentcompletiondate",
                "assessmentauthorised")},
     [SAFEGUARD_CASE_FIELD_NEED_PLAN]
-    = {"the start of a child in need plan", SAFEGUARD_CASE_SAYS_DAY, CALLED ("cinplanstartdate")},
+    = {"the child in need plan start date", SAFEGUARD_CASE_SAYS_DAY, CALLED ("cinplanstartdate")},
     [SAFEGUARD_CASE_FIELD_NEED_PLAN_ENDED]
-    = {"the end of a child in need plan", SAFEGUARD_CASE_SAYS_DAY, CALLED ("cinplanenddate")},
+    = {"the child in need plan end date", SAFEGUARD_CASE_SAYS_DAY, CALLED ("cinplanenddate")},
     [SAFEGUARD_CASE_FIELD_ENQUIRY]
-    = {"the start of a section 47 enquiry", SAFEGUARD_CASE_SAYS_DAY,
+    = {"the section 47 enquiry start date", SAFEGUARD_CASE_SAYS_DAY,
        CALLED ("s47actualstartdate",
                "strategydiscussioninitiatingsection47enquirystartdate",
                "section47startdate",
@@ -77,7 +77,7 @@ static const Field fields[] = {
                "stratdiscussiondate",
                "strategydiscussion")},
     [SAFEGUARD_CASE_FIELD_CONFERENCE]
-    = {"an initial child protection conference", SAFEGUARD_CASE_SAYS_DAY,
+    = {"the initial child protection conference date", SAFEGUARD_CASE_SAYS_DAY,
        CALLED ("dateofinitialcpc",
                "dateofinitialchildprotectionconference",
                "initialcpconfdate",
@@ -87,34 +87,34 @@ static const Field fields[] = {
                "initialconference",
                "icpc")},
     [SAFEGUARD_CASE_FIELD_CONFERENCE_NOT_REQUIRED]
-    = {"that no conference was required", SAFEGUARD_CASE_SAYS_YES_OR_NO,
+    = {"the \"conference not required\" flag", SAFEGUARD_CASE_SAYS_YES_OR_NO,
        CALLED ("icpcnotrequired",
                "wasaninitialchildprotectionconferencedeemedunnecessary",
                "initialcpconfunnecessary")},
-    [SAFEGUARD_CASE_FIELD_PLAN] = {"the start of a child protection plan", SAFEGUARD_CASE_SAYS_DAY,
+    [SAFEGUARD_CASE_FIELD_PLAN] = {"the child protection plan start date", SAFEGUARD_CASE_SAYS_DAY,
                                    CALLED ("cppstartdate",
                                            "childprotectionplanstartdate",
                                            "cpplanstartdate",
                                            "cpplanstart",
                                            "childprotectionplanstart")},
     [SAFEGUARD_CASE_FIELD_PLAN_ENDED]
-    = {"the end of a child protection plan", SAFEGUARD_CASE_SAYS_DAY,
+    = {"the child protection plan end date", SAFEGUARD_CASE_SAYS_DAY,
        CALLED ("cppenddate",
                "childprotectionplanenddate",
                "cpplanenddate",
                "cpplanend",
                "childprotectionplanend")},
     [SAFEGUARD_CASE_FIELD_EARLIER_PLANS]
-    = {"how many child protection plans came before", SAFEGUARD_CASE_SAYS_COUNT,
+    = {"the number of previous child protection plans", SAFEGUARD_CASE_SAYS_COUNT,
        CALLED ("numberofpreviouscpp", "numberofpreviouschildprotectionplans")},
     [SAFEGUARD_CASE_FIELD_PLAN_REVIEW]
-    = {"a review conference", SAFEGUARD_CASE_SAYS_DAY,
+    = {"the review conference date", SAFEGUARD_CASE_SAYS_DAY,
        CALLED ("cppreviewdate", "reviewconferencedate", "reviewconference")},
     [SAFEGUARD_CASE_FIELD_LATEST_PLAN_REVIEW]
-    = {"the latest review conference", SAFEGUARD_CASE_SAYS_DAY,
+    = {"the latest review conference date", SAFEGUARD_CASE_SAYS_DAY,
        CALLED ("dateoflatestreviewconference", "dateoflatestreviewconf", "latestreviewconference")},
     [SAFEGUARD_CASE_FIELD_CARE]
-    = {"the day on which a child became looked after", SAFEGUARD_CASE_SAYS_DAY,
+    = {"the date the child became looked after", SAFEGUARD_CASE_SAYS_DAY,
        CALLED ("datestartedtobelookedafter",
                "loookedafterstartdate", /* as the standard safeguarding dataset spells it */
                "becamelookedafter",
@@ -122,7 +122,7 @@ static const Field fields[] = {
                "lacstartdate",
                "clastartdate")},
     [SAFEGUARD_CASE_FIELD_CARE_ENDED]
-    = {"the day on which a child ceased to be looked after", SAFEGUARD_CASE_SAYS_DAY,
+    = {"the date the child ceased to be looked after", SAFEGUARD_CASE_SAYS_DAY,
        CALLED ("dateceasedtobelookedafter",
                "ceasedlookedafterdate",
                "ceasedtobelookedafter",
@@ -130,32 +130,31 @@ static const Field fields[] = {
                "lacenddate",
                "claenddate")},
     [SAFEGUARD_CASE_FIELD_LATEST_CARE_REVIEW]
-    = {"the latest review of a looked-after child", SAFEGUARD_CASE_SAYS_DAY,
+    = {"the latest looked-after review date", SAFEGUARD_CASE_SAYS_DAY,
        CALLED ("dateoflateststatutoryreview",
                "lateststatutoryreviewdate",
                "dateoflatestreview",
                "latestlookedafterreview")},
     [SAFEGUARD_CASE_FIELD_PLACEMENT]
-    = {"the start of the latest placement", SAFEGUARD_CASE_SAYS_DAY,
+    = {"the latest placement start date", SAFEGUARD_CASE_SAYS_DAY,
        CALLED (
            "startdateofmostrecentplacement", "mostrecentplacementstartdate", "placementstartdate")},
     [SAFEGUARD_CASE_FIELD_LATEST_VISIT]
-    = {"the latest visit to a looked-after child", SAFEGUARD_CASE_SAYS_DAY,
+    = {"the date of the latest visit to a looked-after child", SAFEGUARD_CASE_SAYS_DAY,
        CALLED ("dateoflastsocialworkvisit", "lastsocialworkvisitdate", "latestvisit", "lastvisit")},
-    [SAFEGUARD_CASE_FIELD_CARE_REVIEW]
-    = {"a review of a looked-after child", SAFEGUARD_CASE_SAYS_DAY,
-       CALLED ("reviewdate", "lookedafterreview", "review")},
+    [SAFEGUARD_CASE_FIELD_CARE_REVIEW] = {"the looked-after review date", SAFEGUARD_CASE_SAYS_DAY,
+                                          CALLED ("reviewdate", "lookedafterreview", "review")},
     [SAFEGUARD_CASE_FIELD_CARE_EPISODE]
-    = {"the start of an episode of care", SAFEGUARD_CASE_SAYS_DAY, CALLED ("decom")},
+    = {"the care episode start date", SAFEGUARD_CASE_SAYS_DAY, CALLED ("decom")},
     [SAFEGUARD_CASE_FIELD_CARE_EPISODE_ENDED]
-    = {"the end of an episode of care", SAFEGUARD_CASE_SAYS_DAY, CALLED ("dec")},
+    = {"the care episode end date", SAFEGUARD_CASE_SAYS_DAY, CALLED ("dec")},
     [SAFEGUARD_CASE_FIELD_CARE_EPISODE_BEGAN_WITH]
-    = {"why an episode of care began", SAFEGUARD_CASE_SAYS_TEXT, CALLED ("rne")},
+    = {"the reason for a new episode of care", SAFEGUARD_CASE_SAYS_TEXT, CALLED ("rne")},
     [SAFEGUARD_CASE_FIELD_CARE_EPISODE_ENDED_WITH]
-    = {"why an episode of care ended", SAFEGUARD_CASE_SAYS_TEXT, CALLED ("rec")},
+    = {"the reason an episode of care ended", SAFEGUARD_CASE_SAYS_TEXT, CALLED ("rec")},
     [SAFEGUARD_CASE_FIELD_REFERENCE_DAY]
-    = {"the last day of the year", SAFEGUARD_CASE_SAYS_DAY, CALLED ("referencedate")},
-    [SAFEGUARD_CASE_FIELD_TEAM] = {"the team that works with a child", SAFEGUARD_CASE_SAYS_TEXT,
+    = {"the reference date", SAFEGUARD_CASE_SAYS_DAY, CALLED ("referencedate")},
+    [SAFEGUARD_CASE_FIELD_TEAM] = {"the allocated team", SAFEGUARD_CASE_SAYS_TEXT,
                                    CALLED ("allocatedteam",
                                            "team",
                                            "teamname",
@@ -165,7 +164,7 @@ static const Field fields[] = {
                                            "socialworkteam",
                                            "socialcareteam",
                                            "allocatedteamname")},
-    [SAFEGUARD_CASE_FIELD_WORKER] = {"who works with a child", SAFEGUARD_CASE_SAYS_TEXT,
+    [SAFEGUARD_CASE_FIELD_WORKER] = {"the allocated worker", SAFEGUARD_CASE_SAYS_TEXT,
                                      CALLED ("allocatedworker",
                                              "worker",
                                              "workername",
@@ -181,13 +180,12 @@ static const Field fields[] = {
                                              "keyworker",
                                              "leadpractitioner",
                                              "leadprofessional")},
-    [SAFEGUARD_CASE_FIELD_CASE]
-    = {"since when a child is known to be in need", SAFEGUARD_CASE_SAYS_DAY,
-       CALLED ("cinstartdate", "childinneedstartdate")},
+    [SAFEGUARD_CASE_FIELD_CASE] = {"the child in need start date", SAFEGUARD_CASE_SAYS_DAY,
+                                   CALLED ("cinstartdate", "childinneedstartdate")},
     [SAFEGUARD_CASE_FIELD_LEGAL_STATUS]
-    = {"the legal status of a looked-after child", SAFEGUARD_CASE_SAYS_TEXT,
+    = {"the legal status", SAFEGUARD_CASE_SAYS_TEXT,
        CALLED ("ls", "legalstatus", "childslegalstatus", "childlegalstatus")},
-    [SAFEGUARD_CASE_FIELD_BIRTH] = {"the birth of a child", SAFEGUARD_CASE_SAYS_DAY,
+    [SAFEGUARD_CASE_FIELD_BIRTH] = {"the date of birth", SAFEGUARD_CASE_SAYS_DAY,
                                     CALLED ("personbirthdate",
                                             "dob",
                                             "dateofbirth",
@@ -195,23 +193,23 @@ static const Field fields[] = {
                                             "childdateofbirth",
                                             "dateofbirthofchild")},
     [SAFEGUARD_CASE_FIELD_DEATH]
-    = {"the death of a child", SAFEGUARD_CASE_SAYS_DAY,
+    = {"the date of death", SAFEGUARD_CASE_SAYS_DAY,
        CALLED ("persondeathdate", "dateofdeath", "deathdate", "dod", "childdateofdeath")},
     [SAFEGUARD_CASE_FIELD_ENDED_WITH]
-    = {"why a case, or care, ended", SAFEGUARD_CASE_SAYS_TEXT,
+    = {"the reason for closing the case or ending care", SAFEGUARD_CASE_SAYS_TEXT,
        CALLED ("reasonforclosure", "closurereason", "reasonceasedtobelookedafter")},
     [SAFEGUARD_CASE_FIELD_AUTHORITY]
-    = {"the local authority of a child", SAFEGUARD_CASE_SAYS_TEXT,
+    = {"the local authority", SAFEGUARD_CASE_SAYS_TEXT,
        CALLED ("lea", "leacode", "lacode", "localauthoritycode", "la", "laname", "localauthority")},
     [SAFEGUARD_CASE_FIELD_EXPECTED_BIRTH]
-    = {"that a child is not yet born", SAFEGUARD_CASE_SAYS_TEXT,
+    = {"the expected date of birth", SAFEGUARD_CASE_SAYS_TEXT,
        CALLED (
            "expectedpersonbirthdate", "expecteddateofbirth", "expectedbirthdate", "expecteddob")},
     [SAFEGUARD_CASE_FIELD_INITIAL_CATEGORY]
-    = {"the category of abuse with which a plan began", SAFEGUARD_CASE_SAYS_TEXT,
+    = {"the initial category of abuse", SAFEGUARD_CASE_SAYS_TEXT,
        CALLED ("initialcategoryofabuse", "initialcategory")},
     [SAFEGUARD_CASE_FIELD_LATEST_CATEGORY]
-    = {"the latest category of abuse of a plan", SAFEGUARD_CASE_SAYS_TEXT,
+    = {"the latest category of abuse", SAFEGUARD_CASE_SAYS_TEXT,
        CALLED ("latestcategoryofabuse",
                "latestcategory",
                "categoryofabuse",

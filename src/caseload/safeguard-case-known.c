@@ -19,7 +19,7 @@ static const struct
     [SAFEGUARD_CASE_KNOWS_ASSESSMENTS]
     = {BIT (REFERRAL), BIT (ASSESSMENT) | BIT (ASSESSMENT_COMPLETED), "assessments"},
     [SAFEGUARD_CASE_KNOWS_COMPLETIONS]
-    = {BIT (ASSESSMENT), BIT (ASSESSMENT_COMPLETED), "when assessments were completed"},
+    = {BIT (ASSESSMENT), BIT (ASSESSMENT_COMPLETED), "assessment completion dates"},
     [SAFEGUARD_CASE_KNOWS_CONFERENCES]
     = {BIT (ENQUIRY), BIT (CONFERENCE), "initial child protection conferences"},
     [SAFEGUARD_CASE_KNOWS_PLAN_REVIEWS] = {BIT (PLAN), BIT (PLAN_REVIEW) | BIT (LATEST_PLAN_REVIEW),

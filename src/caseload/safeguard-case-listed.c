@@ -16,7 +16,7 @@ safeguard_measure_name_hit (SafeguardMeasureKind kind)
     case SAFEGUARD_MEASURE_NO_FURTHER_ACTION:
       return "No further action";
     default:
-      return "In time";
+      return "Within timescale";
     }
 }
 

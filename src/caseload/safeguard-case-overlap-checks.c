@@ -39,13 +39,14 @@ describe_work (const SafeguardCaseRow *first, const SafeguardCaseRow *then)
     return nothing;
   if (assessments)
     return (SafeguardCaseWrong){
-        "8896", "a case has two assessments open at once, and each is judged by itself"};
+        "8896", "a case has two assessments open at the same time. Each is checked separately"};
   if (waits (first) && waits (then))
     return (SafeguardCaseWrong){
-        "8839", "a case has two section 47 enquiries open at once, and each is judged by itself"};
+        "8839",
+        "a case has two section 47 enquiries open at the same time. Each is checked separately"};
   if (first->to != 0 || waits (first))
     return (SafeguardCaseWrong){
-        NULL, "a section 47 enquiry began within another, and each is judged by itself"};
+        NULL, "a section 47 enquiry started during another enquiry. Each is checked separately"};
 
   return nothing;
 }
@@ -61,17 +62,18 @@ describe (const SafeguardCaseRow *first, const SafeguardCaseRow *then)
   if (first->kind == SAFEGUARD_CASE_ASSESSMENT || first->kind == SAFEGUARD_CASE_ENQUIRY)
     return describe_work (first, then);
   if (first->to == 0 && then->to == 0 && plans)
-    return (SafeguardCaseWrong){
-        "8935", "a child has two child protection plans open at once, and they count as one"};
+    return (SafeguardCaseWrong){"8935", "a child has two child protection plans open at the same "
+                                        "time. They are counted as one plan"};
   if (plans)
     return (SafeguardCaseWrong){
-        "8940", "two child protection plans of a child overlap, and count as they stand"};
+        "8940",
+        "a child has two child protection plans that overlap. Both are counted as recorded"};
   if (first->to == 0)
-    return (SafeguardCaseWrong){
-        "142", "an episode of care has no end though another began later, and ends with that"};
+    return (SafeguardCaseWrong){"142", "an episode of care has no end date, so it is treated as "
+                                       "ending when the next episode started"};
 
-  return (SafeguardCaseWrong){"501",
-                              "two episodes of care of a child overlap, and count as they stand"};
+  return (SafeguardCaseWrong){
+      "501", "a child has two episodes of care that overlap. Both are counted as recorded"};
 }
 
 static int
@@ -123,10 +125,9 @@ check_conference (SafeguardCaseRows *self, guint first, const SafeguardCaseMark 
         && row_at (self, i - 1)->to == conference->from)
       {
         tell (self, mark,
-              (SafeguardCaseWrong){
-                  "2884",
-                  "an initial conference is recorded twice, in the section 47 enquiry and beside "
-                  "it, and counts once"});
+              (SafeguardCaseWrong){"2884",
+                                   "an initial child protection conference is recorded both in the "
+                                   "section 47 enquiry and separately. It is counted once"});
         return;
       }
 }

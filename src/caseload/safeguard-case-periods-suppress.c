@@ -3,6 +3,7 @@
 
 #include "safeguard-caseload-publish-private.h"
 #include "safeguard-error-private.h"
+#include "safeguard-issue-private.h"
 
 /* What a reader of several periods knows. Time is cut wherever a period, or the same a year before,
  * begins or ends, and each stretch between two cuts is counted too. A period is the sum of its
@@ -395,10 +396,14 @@ safeguard_case_periods_suppress (const GPtrArray *self, guint threshold, GError 
     return TRUE;
   if (n_groups - 1 > MOST_GROUPS)
     {
-      safeguard_error_set (error, SAFEGUARD_ERROR_TOO_LARGE, NULL, NULL,
-                           "found %u groups of children, expected %d at most where several periods "
-                           "are published",
-                           n_groups - 1, MOST_GROUPS);
+      g_autofree char *message = g_strdup_printf ("there are %u groups of children, but the limit "
+                                                  "is %d when publishing more than one period",
+                                                  n_groups - 1, MOST_GROUPS);
+      g_autoptr (SafeguardIssue) issue = safeguard_issue_new_advised (
+          SAFEGUARD_ERROR_TOO_LARGE, NULL, message,
+          "Group by a column with fewer values, or publish one period at a time.");
+
+      safeguard_error_set_issue (error, issue);
       return FALSE;
     }
   suppress (self, n_groups, threshold);

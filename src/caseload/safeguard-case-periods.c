@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "safeguard-error-private.h"
+#include "safeguard-issue-private.h"
 
 /* Each is judged by itself, and so is each stretch of days between them. */
 #define MOST_PERIODS 40
@@ -47,8 +48,12 @@ safeguard_case_periods_read (SafeguardInput *const *inputs,
 
   if (n > MOST_PERIODS)
     {
-      safeguard_error_set (error, SAFEGUARD_ERROR_TOO_LARGE, NULL, NULL,
-                           "found %u periods, expected %d at most", n, MOST_PERIODS);
+      g_autofree char *message
+          = g_strdup_printf ("%u periods were given, but the limit is %d", n, MOST_PERIODS);
+      g_autoptr (SafeguardIssue) issue = safeguard_issue_new_advised (
+          SAFEGUARD_ERROR_TOO_LARGE, NULL, message, "Ask for fewer periods.");
+
+      safeguard_error_set_issue (error, issue);
       return NULL;
     }
   for (guint i = 0; i < MAX (n, 1); i++)

@@ -104,7 +104,7 @@ safeguard_case_rows_go_on (SafeguardCaseRows *self, gsize read, GError **error)
   self->untold -= read;
   if (self->watch == NULL || self->watch (read, self->watch_data))
     return TRUE;
-  safeguard_error_set (error, SAFEGUARD_ERROR_STOPPED, NULL, NULL, "the reading was stopped");
+  safeguard_error_set (error, SAFEGUARD_ERROR_STOPPED, NULL, NULL, "reading was cancelled");
 
   return FALSE;
 }
@@ -308,17 +308,17 @@ describe_after_death (const SafeguardCaseRow *row, SafeguardDayNumber death)
 {
   if (row->kind == SAFEGUARD_CASE_REFERRAL)
     return (SafeguardCaseWrong){
-        "8555Q", "a referral is dated after the death of the child, who is judged as living"};
+        "8555Q",
+        "a referral is dated after the child's date of death, so the child is treated as alive"};
   if (row->kind == SAFEGUARD_CASE_PLAN)
-    return (SafeguardCaseWrong){
-        "8915",
-        "a child protection plan began after the death of the child, who is judged as living"};
+    return (SafeguardCaseWrong){"8915", "a child protection plan started after the child's date of "
+                                        "death, so the child is treated as alive"};
   if (row->kind == SAFEGUARD_CASE_NEED_PLAN)
-    return (SafeguardCaseWrong){
-        "4008", "a child in need plan began after the death of the child, who is judged as living"};
+    return (SafeguardCaseWrong){"4008", "a child in need plan started after the child's date of "
+                                        "death, so the child is treated as alive"};
   if (safeguard_case_row_outlasts (row, death))
-    return (SafeguardCaseWrong){
-        NULL, "something began after the death of the child, who is judged as living"};
+    return (SafeguardCaseWrong){NULL, "a record has a start date after the child's date of death, "
+                                      "so the child is treated as alive"};
 
   return (SafeguardCaseWrong){NULL, NULL};
 }
@@ -327,11 +327,11 @@ static SafeguardCaseWrong
 describe_before_birth (const SafeguardCaseRow *row)
 {
   if (row->kind == SAFEGUARD_CASE_REFERRAL)
-    return (SafeguardCaseWrong){"8606", "a referral is dated more than 40 weeks before the birth "
-                                        "of the child, and counts as it stands"};
+    return (SafeguardCaseWrong){"8606", "a referral is dated more than 40 weeks before the child's "
+                                        "birth. It is counted as recorded"};
 
   return (SafeguardCaseWrong){
-      NULL, "a day lies more than 40 weeks before the birth of the child, and counts as it stands"};
+      NULL, "a date is more than 40 weeks before the child's birth. It is used as recorded"};
 }
 
 /* Tells of what began long before the child was born, or after it died. */
@@ -423,5 +423,5 @@ safeguard_case_rows_add_frame (SafeguardCaseRows *self,
       && says_nothing (frame))
     safeguard_case_rows_tell (self, &self->spot, SAFEGUARD_CASE_N_FIELDS,
                               SAFEGUARD_CASE_COSTS_NOTHING, SAFEGUARD_ERROR_MISSING_KEY,
-                              "a row has no day, and nothing of it can be judged");
+                              "a row has no dates, so it cannot be checked");
 }

@@ -150,11 +150,11 @@ tell_not_calculated (SafeguardCaseRows *self,
                      SafeguardCaseCost cost)
 {
   g_autofree char *message = g_strconcat (
-      safeguard_case_field_get_name (field), " is a formula that was never calculated, and ",
+      safeguard_case_field_get_name (field), " is a formula that has not been calculated, so ",
       cost == SAFEGUARD_CASE_COSTS_ROW       ? "the row is left out"
-      : cost == SAFEGUARD_CASE_COSTS_NOTHING ? "is taken as it is written"
-                                             : "is taken as not recorded",
-      ": open the workbook in Excel, save it, and read it again", NULL);
+      : cost == SAFEGUARD_CASE_COSTS_NOTHING ? "it is used as written"
+                                             : "it is treated as not recorded",
+      ". Open the workbook in Excel, save it and try again", NULL);
 
   safeguard_case_rows_tell (self, spot, field, cost, SAFEGUARD_ERROR_WRONG_VALUE, message);
 }
@@ -329,7 +329,7 @@ read_id (SafeguardCaseRows *self, const SafeguardCaseSpot *spot, const Safeguard
     {
       safeguard_case_rows_tell (self, spot, SAFEGUARD_CASE_FIELD_CHILD, SAFEGUARD_CASE_COSTS_ROW,
                                 SAFEGUARD_ERROR_MALFORMED_ROW,
-                                "a row has no id of a child, and is left out");
+                                "a row has no child ID, so it is left out");
       return NULL;
     }
 
@@ -339,8 +339,8 @@ read_id (SafeguardCaseRows *self, const SafeguardCaseSpot *spot, const Safeguard
   if (is_shortened)
     safeguard_case_rows_tell (self, spot, SAFEGUARD_CASE_FIELD_CHILD, SAFEGUARD_CASE_COSTS_NOTHING,
                               SAFEGUARD_ERROR_WRONG_VALUE,
-                              "a spreadsheet has shortened the id of a child, which may now stand "
-                              "for several: save the column of ids as text");
+                              "a spreadsheet program has shortened a child ID, so several children "
+                              "may now share it. Save the ID column as text");
 
   return id;
 }
@@ -458,8 +458,8 @@ name_kind (const Columns *columns)
       {SAFEGUARD_CASE_FIELD_ENQUIRY, "list of section 47 enquiries"},
       {SAFEGUARD_CASE_FIELD_ASSESSMENT, "list of assessments"},
       {SAFEGUARD_CASE_FIELD_REFERRAL, "list of referrals"},
-      {SAFEGUARD_CASE_FIELD_WORKER, "list of who works with which child"},
-      {SAFEGUARD_CASE_FIELD_TEAM, "list of who works with which child"},
+      {SAFEGUARD_CASE_FIELD_WORKER, "list of allocated workers or teams"},
+      {SAFEGUARD_CASE_FIELD_TEAM, "list of allocated workers or teams"},
   };
 
   for (guint i = 0; i < G_N_ELEMENTS (kinds); i++)
@@ -467,7 +467,7 @@ name_kind (const Columns *columns)
       if (g_array_index (columns->fields, SafeguardCaseField, j) == kinds[i].field)
         return kinds[i].kind;
 
-  return "list of children, with nothing that is counted";
+  return "list of children, with no data for any measure";
 }
 
 static void
@@ -527,10 +527,10 @@ find_month_first (SafeguardCaseRows *self,
           || safeguard_case_field_says (field) != SAFEGUARD_CASE_SAYS_DAY
           || !safeguard_month_first_has (found, i))
         continue;
-      safeguard_case_rows_tell (self, &spot, SAFEGUARD_CASE_N_FIELDS, SAFEGUARD_CASE_COSTS_NOTHING,
-                                SAFEGUARD_ERROR_WRONG_VALUE,
-                                "days are written with the month first, as 9/28/2009 is, and are "
-                                "read so");
+      safeguard_case_rows_tell (
+          self, &spot, SAFEGUARD_CASE_N_FIELDS, SAFEGUARD_CASE_COSTS_NOTHING,
+          SAFEGUARD_ERROR_WRONG_VALUE,
+          "dates have the month first, as in 9/28/2009, and are read that way");
       break;
     }
 
@@ -544,8 +544,9 @@ refuse_names (const char *name, const SafeguardExtract *extract, GError **error)
   gboolean has_rows = safeguard_extract_get_n_rows (extract) > 0;
   g_autoptr (SafeguardIssue) issue = safeguard_issue_new_advised (
       SAFEGUARD_ERROR_UNKNOWN_COLUMN, &place,
-      has_rows ? "found no column for the id of a child" : "the file is empty",
-      has_rows ? "Name it in the row above the children, as in Child ID." : "Export it again.");
+      has_rows ? "the file has no child ID column" : "the file is empty",
+      has_rows ? "Add a heading such as Child ID in the row above the children's records."
+               : "Export it again.");
 
   safeguard_error_set_issue (error, issue);
 }
@@ -664,7 +665,7 @@ safeguard_case_rows_read_sheet (SafeguardCaseRows *self,
       g_propagate_error (error, g_steal_pointer (&failure));
       return FALSE;
     }
-  safeguard_case_rows_add_file (self, name, "no list of children");
+  safeguard_case_rows_add_file (self, name, "not a list of children");
 
   return TRUE;
 }

@@ -77,17 +77,17 @@ check_row (SafeguardCaseRows *self,
 
   if ((*has & WAS_SEEN) == 0 && is_also_without_noughts (self, row->child))
     tell (self, file, mark, SAFEGUARD_CASE_COSTS_NOTHING, SAFEGUARD_ERROR_DUPLICATE_ID, NULL,
-          "two ids differ only by noughts in front, and count as two children: save the column of "
-          "ids as text");
+          "two IDs differ only in their leading zeros, so they are counted as two children. Save "
+          "the ID column as text");
   *has |= WAS_SEEN;
   if (row->kind == SAFEGUARD_CASE_ASSESSMENT && row->from == 0 && (*has & HAS_START) == 0)
     tell (self, file, mark, SAFEGUARD_CASE_COSTS_VALUE, SAFEGUARD_ERROR_MISSING_KEY, NULL,
-          "an assessment was completed that has neither a start nor a referral, and cannot be "
-          "judged");
+          "a completed assessment has no start date and no referral, so it cannot be checked");
   if (row->kind == SAFEGUARD_CASE_CARE_REVIEW && file->is_return
       && (*has & (HAS_SHORT_BREAKS | HAS_OTHER_CARE)) == HAS_SHORT_BREAKS)
     tell (self, file, mark, SAFEGUARD_CASE_COSTS_NOTHING, SAFEGUARD_ERROR_WRONG_VALUE, "399",
-          "the return has a review of a child in short breaks, and it counts as it stands");
+          "the return includes a review for a child who has short breaks only. It is counted as "
+          "recorded");
 }
 
 /* A conference or a review may stand in a list before it is held. */
@@ -126,12 +126,11 @@ check_later (SafeguardCaseRows *self, const SafeguardCaseFile *file, SafeguardDa
     return;
 
   g_autofree char *day = safeguard_day_number_to_text (until);
-  g_autofree char *rows = n == 1 ? g_strdup ("a row has a day")
-                                 : g_strdup_printf ("this row and %u more have days", n - 1);
-  g_autofree char *message
-      = g_strdup_printf ("%s after %s, as of which the files are judged: correct what was "
-                         "mistyped, or name a later day as the year",
-                         rows, day);
+  g_autofree char *rows = n == 1 ? g_strdup ("a row has a date")
+                                 : g_strdup_printf ("this row and %u more have dates", n - 1);
+  g_autofree char *message = g_strdup_printf ("%s after the reporting date, %s. Correct any typing "
+                                              "errors, or choose a period that ends later",
+                                              rows, day);
 
   tell (self, file, first, SAFEGUARD_CASE_COSTS_VALUE, SAFEGUARD_ERROR_IMPOSSIBLE_DATE, NULL,
         message);

@@ -6,6 +6,7 @@
 #include "safeguard-markup-private.h"
 #include "safeguard-error-private.h"
 #include "safeguard-ledger-private.h"
+#include "safeguard-issue-private.h"
 
 /* A return in XML, as it is sent to the Department for Education. Elements are known by their
  * names, so that those of any year are read. Nothing of the file is kept but what the rows hold. */
@@ -165,9 +166,8 @@ begin_case (Reading *self)
     safeguard_case_rows_tell_wrong (
         self->rows, &self->child_began, SAFEGUARD_CASE_N_FIELDS, SAFEGUARD_CASE_COSTS_NOTHING,
         SAFEGUARD_ERROR_DUPLICATE_ID,
-        (SafeguardCaseWrong){"8510",
-                             "a child has more than one record in the return, and its cases "
-                             "are put together"});
+        (SafeguardCaseWrong){
+            "8510", "a child has more than one record in the return. The records are combined"});
   self->is_again = FALSE;
 }
 
@@ -287,11 +287,9 @@ take_reference_day (Reading *self, SafeguardDayNumber day)
   /* A census is prepared during its year, and not before. */
   if (self->rows->today != 0 && safeguard_financial_year_begin (year) > self->rows->today)
     {
-      safeguard_case_rows_tell (
-          self->rows, &spot, SAFEGUARD_CASE_FIELD_REFERENCE_DAY, SAFEGUARD_CASE_COSTS_VALUE,
-          SAFEGUARD_ERROR_IMPOSSIBLE_DATE,
-          "the reference date is of a year that is still to come, and is left "
-          "out");
+      safeguard_case_rows_tell (self->rows, &spot, SAFEGUARD_CASE_FIELD_REFERENCE_DAY,
+                                SAFEGUARD_CASE_COSTS_VALUE, SAFEGUARD_ERROR_IMPOSSIBLE_DATE,
+                                "the reference date is in a future year, so it is ignored");
       return;
     }
   self->year = (guint)year;
@@ -300,10 +298,10 @@ take_reference_day (Reading *self, SafeguardDayNumber day)
   if (self->rows->since == 0 || safeguard_financial_year_begin (year) < self->rows->since)
     self->rows->since = safeguard_financial_year_begin (year);
   if (day != end)
-    safeguard_case_rows_tell (self->rows, &spot, SAFEGUARD_CASE_FIELD_REFERENCE_DAY,
-                              SAFEGUARD_CASE_COSTS_NOTHING, SAFEGUARD_ERROR_WRONG_VALUE,
-                              "the reference date is no 31 March, and the year is the one in "
-                              "which it lies");
+    safeguard_case_rows_tell (
+        self->rows, &spot, SAFEGUARD_CASE_FIELD_REFERENCE_DAY, SAFEGUARD_CASE_COSTS_NOTHING,
+        SAFEGUARD_ERROR_WRONG_VALUE,
+        "the reference date is not 31 March, so the financial year that includes it is used");
 }
 
 static void
@@ -386,7 +384,7 @@ on_end (SafeguardMarkup *markup, const char *name)
   if (element->meaning == A_CHILD && !self->has_child)
     safeguard_case_rows_tell (self->rows, &self->child_began, SAFEGUARD_CASE_N_FIELDS,
                               SAFEGUARD_CASE_COSTS_ROW, SAFEGUARD_ERROR_MISSING_KEY,
-                              "a child has no id, and is left out");
+                              "a child has no ID, so the record is left out");
   self->reads_text = FALSE;
 }
 
@@ -405,7 +403,7 @@ kind_of (const Reading *self)
   if (self->has_reference_day)
     return "children in need census";
 
-  return self->has_episodes_of_care ? "looked-after return (SSDA903)" : "return in XML";
+  return self->has_episodes_of_care ? "looked-after return (SSDA903)" : "XML return";
 }
 
 gboolean
@@ -420,9 +418,13 @@ safeguard_case_rows_read_xml (SafeguardCaseRows *self,
 
   if (self->n_returns == SAFEGUARD_CASE_MAX_RETURNS)
     {
-      safeguard_error_set (error, SAFEGUARD_ERROR_TOO_LARGE, NULL, NULL,
-                           "%s is one return in XML too many: %d are read together", name,
-                           SAFEGUARD_CASE_MAX_RETURNS);
+      g_autofree char *message
+          = g_strdup_printf ("cannot read %s, because the limit is %d XML returns at a time", name,
+                             SAFEGUARD_CASE_MAX_RETURNS);
+      g_autoptr (SafeguardIssue) issue = safeguard_issue_new_advised (
+          SAFEGUARD_ERROR_TOO_LARGE, NULL, message, "Give fewer XML files.");
+
+      safeguard_error_set_issue (error, issue);
       return FALSE;
     }
   reading = g_new0 (Reading, 1);
@@ -436,8 +438,13 @@ safeguard_case_rows_read_xml (SafeguardCaseRows *self,
   whole = safeguard_markup_read (&reading->markup, stream, error);
   if (whole && reading->n_children == 0)
     {
-      safeguard_error_set (error, SAFEGUARD_ERROR_MISSING_KEY, NULL, NULL,
-                           "%s has no children: it is no return of children's social care", name);
+      g_autofree char *message = g_strdup_printf (
+          "%s has no child records, so it is not a children's social care return", name);
+      g_autoptr (SafeguardIssue) issue
+          = safeguard_issue_new_advised (SAFEGUARD_ERROR_MISSING_KEY, NULL, message,
+                                         "Give the children in need census or the SSDA903 return.");
+
+      safeguard_error_set_issue (error, issue);
       whole = FALSE;
     }
   if (whole)

@@ -125,11 +125,11 @@ make_duty_table (SafeguardCaseload *self,
   const SafeguardListingColumn columns[] = {
       CHILD_COLUMNS,
       [DUTY_ID] = {"duty", "Duty", SAFEGUARD_COLUMN_TEXT, TRUE},
-      [DUTY_NAME] = {"name", "What"},
-      [DUTY_FROM] = {"from", "From", SAFEGUARD_COLUMN_DAY},
+      [DUTY_NAME] = {"name", "Duty"},
+      [DUTY_FROM] = {"from", "Counted from", SAFEGUARD_COLUMN_DAY},
       [DUTY_DUE] = {"due", "Due", SAFEGUARD_COLUMN_DAY},
       [DUTY_DAYS_LATE] = {"days_late", "Days late", SAFEGUARD_COLUMN_COUNT},
-      [DUTY_STATE] = {has_state ? "state" : NULL, "State"},
+      [DUTY_STATE] = {has_state ? "state" : NULL, "Status"},
       {NULL},
   };
 
@@ -208,9 +208,9 @@ safeguard_caseload_make_counted_table (SafeguardCaseload *self,
   const SafeguardListingColumn columns[] = {
       CHILD_COLUMNS,
       [COUNTED_HIT] = {"in_numerator", safeguard_measure_name_hit (kind), SAFEGUARD_COLUMN_BOOLEAN},
-      [COUNTED_FROM] = {"from", "From", SAFEGUARD_COLUMN_DAY},
+      [COUNTED_FROM] = {"from", "Counted from", SAFEGUARD_COLUMN_DAY},
       [COUNTED_DUE] = {"due", "Due", SAFEGUARD_COLUMN_DAY},
-      [COUNTED_DONE] = {"done", "Done", SAFEGUARD_COLUMN_DAY},
+      [COUNTED_DONE] = {"done", "Completed", SAFEGUARD_COLUMN_DAY},
       [COUNTED_DAYS_LATE] = {"days_late", "Days late", SAFEGUARD_COLUMN_COUNT},
       {NULL},
   };

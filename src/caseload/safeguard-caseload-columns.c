@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "safeguard-error-private.h"
+#include "safeguard-issue-private.h"
 
 /* The deadlines of a caseload as columns of numbers, for programs that work on whole columns. */
 
@@ -39,8 +40,11 @@ find_column (const char *name, guint n, Column *out, GError **error)
         *out = (Column)i;
         return TRUE;
       }
-  safeguard_error_set (error, SAFEGUARD_ERROR_UNKNOWN_COLUMN, NULL, NULL,
-                       "a caseload has no such column");
+  g_autoptr (SafeguardIssue) issue = safeguard_issue_new_advised (
+      SAFEGUARD_ERROR_UNKNOWN_COLUMN, NULL, "there is no caseload column with that name",
+      "Use a column name from the API reference, such as child, duty or state.");
+
+  safeguard_error_set_issue (error, issue);
 
   return FALSE;
 }
@@ -123,20 +127,25 @@ get_day (const SafeguardCaseDuty *duty, Column column, SafeguardDayNumber first)
 /**
  * safeguard_caseload_get_column:
  * @self: a caseload
- * @name: "child", "duty", "state", "referral", "working-days", "from", "due" or "done"; since 1.2
- *   "team", "worker", "days-late" or "began"
+ * @name: the name of the column
  * @error: return location for an error
  *
- * Gets one column of the table of all deadlines, those that are met too, child by child.
+ * Gets one column of the table of all deadlines, including those that were met. The rows are
+ * ordered by child.
  *
- * "from", "due" and "done" are days since 1 January 1970, in 64 bits, and the least number where
- * there is none: what numpy calls `datetime64[D]`. The others are numbers of 32 bits. For what
- * those of "child", "duty" and "state" stand [method@Caseload.get_categories] tells; "referral"
- * counts from 1 for each child, 0 being none; "working-days" are those it took, or -1. "team" and
- * "worker" have categories too, and "days-late" are days of the calendar; each is -1 where no file
- * tells it. "began" is the day on which the work began, where that is later than "from".
+ * The columns "from", "began", "due" and "done" contain 64-bit counts of days since 1 January 1970,
+ * which is NumPy's `datetime64[D]`. A missing date is %G_MININT64. "began" is the date on which the
+ * work started, if that is later than "from".
  *
- * Returns: (transfer full): the numbers in the byte order of the machine, or %NULL with
+ * The other columns contain 32-bit integers. "child", "duty", "state", "team" and "worker" are
+ * indexes into [method@Caseload.get_categories]. "referral" numbers each child's referrals from 1,
+ * and is 0 if there is no referral. "working-days" is the number of working days taken, and
+ * "days-late" is in calendar days. "working-days", "team", "worker" and "days-late" are -1 if not
+ * known.
+ *
+ * "team", "worker", "days-late" and "began" were added in version 1.2.
+ *
+ * Returns: (transfer full): the values in native byte order, or %NULL with
  *   %SAFEGUARD_ERROR_UNKNOWN_COLUMN
  *
  * Since: 1.1
@@ -179,10 +188,11 @@ safeguard_caseload_get_column (SafeguardCaseload *self, const char *name, GError
 /**
  * safeguard_caseload_get_categories:
  * @self: a caseload
- * @name: "child", "duty" or "state"; since 1.2 "team" or "worker"
+ * @name: "child", "duty" or "state", or (since 1.2) "team" or "worker"
  * @error: return location for an error
  *
- * Gets what the numbers of a column stand for, from 0 on.
+ * Gets the labels for a column from [method@Caseload.get_column]. Each value in the column is an
+ * index into this array.
  *
  * Returns: (transfer full) (array zero-terminated=1): the ids, or %NULL with
  *   %SAFEGUARD_ERROR_UNKNOWN_COLUMN

@@ -143,15 +143,19 @@ safeguard_caseload_write_icalendar (SafeguardCaseload *self,
 /**
  * safeguard_caseload_to_icalendar:
  * @self: a caseload
- * @working_days: how many working days after the last day of the year
- * @stamp: when the calendar is made, which each event says
+ * @working_days: how many working days to look ahead from the end of the period
+ * @stamp: the creation time to record in each event
  *
- * Writes what [method@Caseload.get_overdue] and [method@Caseload.get_due_within] list as an
- * iCalendar file (RFC 5545): an event on each due day, with an alarm a day before what is still to
- * come. It names the children by their ids, though not in a UID. What a file of the last three
- * months may have had, and is done or no longer due, follows as cancelled events.
+ * Exports the deadlines from [method@Caseload.get_overdue] and [method@Caseload.get_due_within] as
+ * an iCalendar file (RFC 5545).
  *
- * Returns: (transfer full): the text
+ * Each deadline is an event on its due date. Deadlines that are not yet overdue have an alarm one
+ * day before. Events identify children by ID, but UIDs do not contain the ID.
+ *
+ * Deadlines that an export in the previous three months could have included, and that are now met
+ * or no longer due, are added as cancelled events.
+ *
+ * Returns: (transfer full): the iCalendar text
  *
  * Since: 1.1
  */

@@ -4,6 +4,7 @@
 #include "safeguard-case-gather-private.h"
 #include "safeguard-error-private.h"
 #include "safeguard-event-private.h"
+#include "safeguard-issue-private.h"
 
 /* One child of a council's files as a record of its own: what happened, event by event. */
 
@@ -242,12 +243,13 @@ limit_to_files (const SafeguardCaseload *self,
 /**
  * safeguard_caseload_make_journey:
  * @self: a caseload
- * @child: the id of a child
- * @journeys: the rules of an area
+ * @child: a child ID
+ * @journeys: the area's rules
  * @error: return location for an error
  *
- * Makes a record of what the files tell of one child, up to the last day of the year that is looked
- * at. By the same rules its time limits are those of the caseload.
+ * Creates a record of one child's events from the files, up to the end of the reporting period.
+ *
+ * If @journeys has the same rules as the caseload, the record has the same due dates.
  *
  * Returns: (transfer full): the record, or %NULL with %SAFEGUARD_ERROR_UNKNOWN_PERSON
  *
@@ -271,8 +273,11 @@ safeguard_caseload_make_journey (SafeguardCaseload *self,
 
   if (place == 0)
     {
-      safeguard_error_set (error, SAFEGUARD_ERROR_UNKNOWN_PERSON, NULL, NULL,
-                           "the files have no child of this id");
+      g_autoptr (SafeguardIssue) issue = safeguard_issue_new_advised (
+          SAFEGUARD_ERROR_UNKNOWN_PERSON, NULL, "no child in the files has that ID",
+          "Check that the ID is exactly as it appears in the files.");
+
+      safeguard_error_set_issue (error, issue);
       return NULL;
     }
   journey = safeguard_journey_new (journeys, child, error);

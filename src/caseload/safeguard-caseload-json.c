@@ -193,10 +193,11 @@ safeguard_caseload_write_totals (SafeguardCaseload *self, SafeguardJson *builder
  * safeguard_caseload_to_json:
  * @self: a caseload
  *
- * Writes the totals: the year, the files, what they say nothing of and is not judged therefore,
- * what is owed by its state, the measures, and the activity. No child is named.
+ * Serialises the caseload's totals as JSON: the period, the files, the data that is missing and so
+ * was not checked, the duties by state, the measures and the activity. The output does not identify
+ * any child.
  *
- * Returns: (transfer full): JSON
+ * Returns: (transfer full): the JSON
  *
  * Since: 1.1
  */
@@ -259,12 +260,12 @@ find_first (const SafeguardCaseload *self, guint32 child)
 /**
  * safeguard_caseload_child_to_json:
  * @self: a caseload
- * @child: the id of a child
+ * @child: a child ID
  * @error: return location for an error
  *
- * Writes what was owed to one child, and how each stands, on one line.
+ * Serialises the duties towards one child, and the state of each, as a single line of JSON.
  *
- * Returns: (transfer full): JSON, or %NULL with %SAFEGUARD_ERROR_UNKNOWN_PERSON
+ * Returns: (transfer full): the JSON, or %NULL with %SAFEGUARD_ERROR_UNKNOWN_PERSON
  *
  * Since: 1.1
  */
@@ -280,8 +281,11 @@ safeguard_caseload_child_to_json (SafeguardCaseload *self, const char *child, GE
 
   if (place == 0)
     {
-      safeguard_error_set (error, SAFEGUARD_ERROR_UNKNOWN_PERSON, NULL, NULL,
-                           "the files have no child of this id");
+      g_autoptr (SafeguardIssue) issue = safeguard_issue_new_advised (
+          SAFEGUARD_ERROR_UNKNOWN_PERSON, NULL, "no child in the files has that ID",
+          "Check that the ID is exactly as it appears in the files.");
+
+      safeguard_error_set_issue (error, issue);
       return NULL;
     }
   safeguard_json_begin_object (builder);

@@ -397,14 +397,17 @@ safeguard_caseload_write_published (const SafeguardCaseload *self,
 /**
  * safeguard_caseload_publish:
  * @self: a caseload
- * @threshold: the least number that is published, from 1; the Department for Education has 6
+ * @threshold: the smallest number to publish, at least 1; the Department for Education uses 6
  *
- * Writes the measures and the activity to be published: null stands for a number under the
- * threshold that is not 0, and for as many others as it takes that none can be worked out, be it
- * from the totals or from two measures of the same children. Other readings are left out: two of
- * them tell how few children make the difference. So is a group whose name could identify someone.
+ * Serialises the measures and activity as JSON for publication, with small numbers suppressed.
  *
- * Returns: (transfer full): JSON
+ * Any number below @threshold, except 0, is replaced with null. So is any other number that would
+ * reveal it, either through the totals or through two measures of the same children.
+ *
+ * Alternative readings are omitted, because the difference between two readings can reveal a small
+ * number. Groups whose names could identify someone are also omitted.
+ *
+ * Returns: (transfer full): the JSON
  *
  * Since: 1.1
  */

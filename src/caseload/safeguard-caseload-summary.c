@@ -49,7 +49,7 @@ describe_unknown (const SafeguardCaseload *self, guint threshold)
   GPtrArray *sentences = g_ptr_array_new_with_free_func (g_free);
 
   for (guint i = 0; i < unknown->len; i++)
-    g_ptr_array_add (sentences, g_strdup_printf ("Not in the files, and so not judged: %s.",
+    g_ptr_array_add (sentences, g_strdup_printf ("Missing from the files, so not checked: %s.",
                                                  (const char *)unknown->pdata[i]));
 
   return sentences;
@@ -74,13 +74,13 @@ add_measure_notes (SafeguardListing *notes, const SafeguardCaseload *self)
 
       if (n > 0 && !entry->is_reading && all->denominators[kind] > 0)
         safeguard_caseload_add_note (notes, "left-out",
-                                     g_strdup_printf ("%s: %u more %s %s, and not counted here.",
+                                     g_strdup_printf ("%s: this leaves out %u more that %s %s.",
                                                       entry->name, n, n == 1 ? "is" : "are",
                                                       entry->without));
     }
   if (self->published->len > 0)
-    safeguard_caseload_add_note (notes, "source",
-                                 g_strdup ("Published: " SAFEGUARD_PUBLISHED_CREDIT "."));
+    safeguard_caseload_add_note (
+        notes, "source", g_strdup ("Source of published figures: " SAFEGUARD_PUBLISHED_CREDIT "."));
 }
 
 SafeguardListing *
@@ -151,8 +151,8 @@ add_file_notices (SafeguardSummaryParts *parts, const SafeguardCaseload *self)
       g_autofree char *last = safeguard_day_number_to_text (self->last_told);
 
       g_ptr_array_add (parts->notices,
-                       g_strdup_printf ("The files do not give their period, so it was worked out "
-                                        "from their dates. The last is %s.",
+                       g_strdup_printf ("The files do not say which period they cover, so it was "
+                                        "worked out from their dates. The latest date is %s.",
                                         last));
     }
   if (n > 0)
@@ -176,10 +176,11 @@ safeguard_caseload_make_summary (SafeguardCaseload *self, guint threshold)
       parts.headline = safeguard_caseload_name_publication (self);
       parts.brief = g_strdup ("Measures and activity to publish");
       parts.urgency = SAFEGUARD_URGENCY_NEXT;
-      g_ptr_array_add (parts.notices,
-                       g_strdup_printf ("Numbers from 1 to %u are suppressed, and so are any from "
-                                        "which they could be worked out.",
-                                        threshold - 1));
+      g_ptr_array_add (
+          parts.notices,
+          g_strdup_printf (
+              "Numbers from 1 to %u are suppressed, along with any others that would reveal them.",
+              threshold - 1));
     }
   else
     {

@@ -25,13 +25,13 @@ make_period (SafeguardCaseload *self, const SafeguardCaseTableOptions *options)
       {"from", "From", SAFEGUARD_COLUMN_DAY},
       {"to", "To", SAFEGUARD_COLUMN_DAY},
       {"children", "Children", SAFEGUARD_COLUMN_COUNT},
-      {"last_day_in_files", "Last date in the files", SAFEGUARD_COLUMN_DAY},
+      {"last_day_in_files", "Latest date in the files", SAFEGUARD_COLUMN_DAY},
       {NULL},
   };
   guint n = self->rows->ids->len;
   g_autofree char *day = safeguard_day_number_to_text (self->year.to);
   g_autofree char *title
-      = g_strdup_printf ("%u %s, as they stood on %s", n, n == 1 ? "child" : "children", day);
+      = g_strdup_printf ("%u %s, as at %s", n, n == 1 ? "child" : "children", day);
   SafeguardListing *table = safeguard_listing_new ("period", title, columns);
 
   safeguard_listing_put_day (table, self->year.from);
@@ -74,11 +74,11 @@ make_duties (SafeguardCaseload *self, const SafeguardCaseTableOptions *options)
   g_autofree char *due_by = g_strdup_printf ("Due by %s", soon);
   const SafeguardListingColumn columns[] = {
       {"duty", "Duty", SAFEGUARD_COLUMN_TEXT, TRUE},
-      {"name", "What"},
+      {"name", "Duty"},
       {"overdue", "Overdue", SAFEGUARD_COLUMN_COUNT},
       {"due_soon", due_by, SAFEGUARD_COLUMN_COUNT},
-      {"late", "Done late", SAFEGUARD_COLUMN_COUNT},
-      {"met", "Done in time", SAFEGUARD_COLUMN_COUNT},
+      {"late", "Completed late", SAFEGUARD_COLUMN_COUNT},
+      {"met", "Completed on time", SAFEGUARD_COLUMN_COUNT},
       {NULL},
   };
   SafeguardListing *table = safeguard_listing_new ("duties", "Duties", columns);
@@ -101,10 +101,10 @@ make_duties (SafeguardCaseload *self, const SafeguardCaseTableOptions *options)
 /* --- measures */
 
 #define MEASURE_COLUMNS                                                                            \
-  {"id", "Id", SAFEGUARD_COLUMN_TEXT, TRUE}, {"name", "Measure"}, {"group", "Group"},              \
+  {"id", "ID", SAFEGUARD_COLUMN_TEXT, TRUE}, {"name", "Measure"}, {"group", "Group"},              \
       {"numerator", "Number", SAFEGUARD_COLUMN_COUNT},                                             \
   {                                                                                                \
-    "denominator", "Of", SAFEGUARD_COLUMN_COUNT                                                    \
+    "denominator", "Out of", SAFEGUARD_COLUMN_COUNT                                                \
   }
 
 static void
@@ -179,10 +179,10 @@ make_measure_table (SafeguardCaseload *self, const char *id, const char *title, 
   g_autofree char *first = name_published (self, 0), *second = name_published (self, 1);
   const SafeguardListingColumn columns[] = {
       MEASURE_COLUMNS,
-      {"percent", "Share", SAFEGUARD_COLUMN_PERCENT},
+      {"percent", "Percentage", SAFEGUARD_COLUMN_PERCENT},
       {"left_out", "Not counted", SAFEGUARD_COLUMN_COUNT, TRUE},
-      {"left_out_reason", "Why not counted", SAFEGUARD_COLUMN_TEXT, TRUE},
-      {"is_reading", "Other reading", SAFEGUARD_COLUMN_BOOLEAN, TRUE},
+      {"left_out_reason", "Reason not counted", SAFEGUARD_COLUMN_TEXT, TRUE},
+      {"is_reading", "Alternative method", SAFEGUARD_COLUMN_BOOLEAN, TRUE},
       {first != NULL ? "published_1" : NULL, first, SAFEGUARD_COLUMN_PERCENT},
       {second != NULL ? "published_2" : NULL, second, SAFEGUARD_COLUMN_PERCENT},
       {NULL},
@@ -218,7 +218,7 @@ make_measures (SafeguardCaseload *self, const SafeguardCaseTableOptions *options
 static SafeguardListing *
 make_readings (SafeguardCaseload *self, const SafeguardCaseTableOptions *options)
 {
-  return make_measure_table (self, "readings", "Measures and their other readings", TRUE);
+  return make_measure_table (self, "readings", "Measures, with alternative counting methods", TRUE);
 }
 
 /* --- activity */
@@ -260,7 +260,7 @@ static SafeguardListing *
 make_files (SafeguardCaseload *self, const SafeguardCaseTableOptions *options)
 {
   static const SafeguardListingColumn columns[] = {
-      {"name", "File"}, {"kind", "Kind"}, {"children", "Children", SAFEGUARD_COLUMN_COUNT}, {NULL}};
+      {"name", "File"}, {"kind", "Type"}, {"children", "Children", SAFEGUARD_COLUMN_COUNT}, {NULL}};
   SafeguardListing *table = safeguard_listing_new ("files", "Files", columns);
 
   for (guint i = 0; i < self->rows->files->len; i++)
@@ -282,7 +282,7 @@ make_columns (SafeguardCaseload *self, const SafeguardCaseTableOptions *options)
                                                    {"name", "Column"},
                                                    {"meaning", "Read as"},
                                                    {NULL}};
-  SafeguardListing *table = safeguard_listing_new ("columns", "Columns that were read", columns);
+  SafeguardListing *table = safeguard_listing_new ("columns", "Columns read", columns);
 
   for (guint i = 0; i < self->rows->files->len; i++)
     {
@@ -308,8 +308,8 @@ make_faults (SafeguardCaseload *self, const SafeguardCaseTableOptions *options)
                                                    {"message", "Data error"},
                                                    {NULL}};
   guint64 n = self->rows->n_told;
-  g_autofree char *title
-      = g_strdup_printf ("%" G_GUINT64_FORMAT " %s in the files", n, n == 1 ? "fault" : "faults");
+  g_autofree char *title = g_strdup_printf ("%" G_GUINT64_FORMAT " %s in the files", n,
+                                            n == 1 ? "data error" : "data errors");
   SafeguardListing *table = safeguard_listing_new ("faults", title, columns);
 
   for (guint i = 0; i < self->rows->faults->len; i++)
@@ -333,7 +333,7 @@ make_fault_rules (SafeguardCaseload *self, const SafeguardCaseTableOptions *opti
                                                    {"message", "Data error"},
                                                    {NULL}};
   SafeguardListing *table = safeguard_listing_new (
-      "fault_rules", "By the rules of the Department for Education", columns);
+      "fault_rules", "Errors by Department for Education validation rule", columns);
 
   for (guint i = 0; i < self->rows->broken->len; i++)
     {

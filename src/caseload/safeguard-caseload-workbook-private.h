@@ -5,8 +5,8 @@
 
 /* Takes the greatest number that is. */
 #define SAFEGUARD_CASE_SUPPRESSED                                                                  \
-  "* stands for a number that is suppressed: one from 1 to %" G_GINT64_FORMAT                      \
-  ", or one from which such a number could be worked out."
+  "* marks a suppressed number. It is either a number from 1 to %" G_GINT64_FORMAT                 \
+  ", or another number that would reveal one."
 
 /* As safeguard_caseload_to_workbook(), of several periods of the same files. @befores, which may be
  * NULL, has the year before of each, or NULL for it. */

@@ -190,7 +190,8 @@ write_activity_rows (Writer *self, guint threshold)
                   (double)(row->number - row->last_year));
       put_count (self, row->rate, SAFEGUARD_SHOWN_TENTHS);
       safeguard_workbook_put_text (
-          self->book, row->in_part ? "or more: the files seem to have a part of these days" : NULL);
+          self->book,
+          row->in_part ? "may be higher: the files seem to cover only part of this period" : NULL);
       safeguard_workbook_end_row (self->book);
     }
 }
@@ -199,8 +200,8 @@ static void
 write_activity (Writer *self, guint threshold)
 {
   static const SafeguardWorkbookHeading headings[]
-      = {{"What", 40},   {"By", 10},         {"Group", 22}, {"Number", 11}, {"Last year", 12},
-         {"Change", 11}, {"Per 10,000", 13}, {"Note", 48},  {NULL, 0}};
+      = {{"Activity", 40}, {"Breakdown", 10},  {"Group", 22}, {"Number", 11}, {"Last year", 12},
+         {"Change", 11},   {"Per 10,000", 13}, {"Note", 48},  {NULL, 0}};
 
   begin_sheet (self, "Activity", headings);
   for (guint period = 0; turn_to (self, period); period++)
@@ -285,9 +286,9 @@ write_counted (Writer *self, SafeguardMeasureKind kind, SafeguardCaseCounting *c
                                                {"Team", 22},
                                                {"Worker", 20},
                                                {safeguard_measure_name_hit (kind), 20},
-                                               {"From", 12},
+                                               {"Counted from", 12},
                                                {"Due", 12},
-                                               {"Done", 12},
+                                               {"Completed", 12},
                                                {"Days late", 12},
                                                {rows->by != NULL ? "Group" : NULL, 18},
                                                {NULL, 0}};
@@ -345,8 +346,8 @@ static void
 write_owed (Writer *self)
 {
   static const SafeguardWorkbookHeading headings[]
-      = {{"Child", 16}, {"Team", 22}, {"Worker", 20},    {"What", 24}, {"State", 12},
-         {"From", 12},  {"Due", 12},  {"Days late", 12}, {NULL, 0}};
+      = {{"Child", 16},        {"Team", 22}, {"Worker", 20},    {"Duty", 24}, {"Status", 12},
+         {"Counted from", 12}, {"Due", 12},  {"Days late", 12}, {NULL, 0}};
   g_autoptr (GPtrArray) owed = safeguard_caseload_find_overdue (self->caseload);
 
   g_ptr_array_extend_and_steal (
@@ -378,8 +379,8 @@ static void
 write_faults (Writer *self)
 {
   static const SafeguardWorkbookHeading headings[]
-      = {{"Left out", 12}, {"File", 28},   {"Row or line", 14},
-         {"Column", 24},   {"Fault", 110}, {NULL, 0}};
+      = {{"Left out", 12}, {"File", 28},        {"Row or line", 14},
+         {"Column", 24},   {"Data error", 110}, {NULL, 0}};
   static const struct
   {
     guint cost;
@@ -432,9 +433,11 @@ write_period_notes (Writer *self, guint threshold)
   g_autoptr (GPtrArray) unknown = threshold > 0 ? safeguard_caseload_list_uncovered (caseload)
                                                 : safeguard_caseload_list_unknown (caseload);
 
-  write_line (self, "From %s to %s, as things stood at the end of that day.", from, to);
+  write_line (self, "The figures cover %s to %s, and show the position at the end of that period.",
+              from, to);
   for (guint i = 0; i < unknown->len; i++)
-    write_line (self, "Not in the files, and so not judged: %s.", (const char *)unknown->pdata[i]);
+    write_line (self, "Missing from the files, so not checked: %s.",
+                (const char *)unknown->pdata[i]);
   if (population != NULL)
     write_line (self, "%s", population);
 }
@@ -462,14 +465,15 @@ write_notes (Writer *self, guint threshold)
     write_line (self, "%s", unnamed);
   if (threshold > 0)
     return;
-  write_line (self, "This workbook names children by their ids, and is not to be published.");
+  write_line (self, "Do not publish this workbook. It identifies children by their IDs.");
   if (lacks_last_year)
-    write_line (self, "Last year's figures take last year's return beside this one.");
+    write_line (self,
+                "To see last year's figures, include last year's return as well as this one.");
   if (rows->n_told > rows->faults->len)
-    write_line (self, "The first %u of %" G_GUINT64_FORMAT " faults are listed.", rows->faults->len,
-                rows->n_told);
+    write_line (self, "The first %u of %" G_GUINT64_FORMAT " data errors are listed.",
+                rows->faults->len, rows->n_told);
   if (has_published)
-    write_line (self, "Published figures: " SAFEGUARD_PUBLISHED_CREDIT ".");
+    write_line (self, "Source of published figures: " SAFEGUARD_PUBLISHED_CREDIT ".");
 }
 
 /* --- the whole */
@@ -505,21 +509,24 @@ safeguard_case_periods_to_workbook (const GPtrArray *periods,
 /**
  * safeguard_caseload_to_workbook:
  * @self: a caseload
- * @before: (nullable): the same days a year before, for the column "Last year" of the measures
- * @threshold: 0 for the workbook that names children; else the least number that is published, as
- *   for [method@Caseload.publish]
+ * @before: (nullable): the same period a year earlier, for the measures' "Last year" column
+ * @threshold: the smallest number to publish, as for [method@Caseload.publish], or 0 for the full
+ *   workbook, which identifies children
  * @error: return location for an error
  *
- * Writes a workbook (.xlsx): the measures, the activity, who is overdue or due soon, the children
- * behind each measure, and the faults of the files. With a threshold it has the measures and the
- * activity alone, and names no child. Whatever the files say is text, and never a formula.
+ * Exports the caseload as an Excel workbook (.xlsx).
  *
- * It is made in a folder among the temporary files that only the user can open, which is gone when
- * the function returns.
+ * The full workbook contains the measures, the activity, the duties that are overdue or due soon,
+ * the children counted in each measure and the data errors. If @threshold is not 0, the workbook
+ * contains only the measures and activity, and does not identify any child. Text from the files is
+ * never written as a formula.
  *
- * Returns: (transfer full): what stands in the file, or %NULL with %SAFEGUARD_ERROR_TOO_LARGE if a
- *   sheet cannot hold its rows, or %SAFEGUARD_ERROR_FILE_UNWRITABLE, also where the library was
- *   built without libxlsxwriter
+ * The workbook is built in a temporary folder that only the user can open. The folder is deleted
+ * before the function returns.
+ *
+ * Returns: (transfer full): the contents of the workbook, or %NULL with %SAFEGUARD_ERROR_TOO_LARGE
+ *   if a sheet has too many rows, or with %SAFEGUARD_ERROR_FILE_UNWRITABLE if writing fails or the
+ *   library was built without libxlsxwriter
  *
  * Since: 1.2
  */

@@ -13,19 +13,21 @@
 #include "safeguard-list-private.h"
 #include "safeguard-policy-private.h"
 #include "safeguard-workbook-private.h"
+#include "safeguard-issue-private.h"
 
 /**
  * SafeguardCaseload:
  *
- * The children of a council's own files over one year to 31 March: what was owed to each by when,
- * whether it was done, and what is counted over them all.
+ * The children in a local authority's data files for one year to 31 March, with each child's
+ * deadlines and the overall performance measures.
  *
- * It reads the children in need census, the return on looked-after children (SSDA903), the lists of
- * Ofsted's Annex A and plain tables, also in workbooks; several files of the same children are put
- * together by the children's ids. What no file holds is not known, and never late.
+ * A caseload can read the children in need census, the children looked after return (SSDA903),
+ * Ofsted's Annex A lists and plain tables, including tables in workbooks. Records from different
+ * files are matched by child ID. If the files cannot show whether a duty was done, it is treated as
+ * not known, never as overdue.
  *
- * A caseload is immutable and may be shared between threads. What it shows of itself are totals;
- * ids of children are only in what is asked for by name.
+ * A caseload is immutable and may be shared between threads. Its summaries contain totals only.
+ * Child IDs are returned only by the functions that list children or their deadlines.
  *
  * Since: 1.1
  */
@@ -227,14 +229,19 @@ refuse_year (const SafeguardCaseRows *rows, GError **error)
     {
       g_autofree char *today = safeguard_day_number_to_text (rows->today);
 
-      safeguard_error_set (error, SAFEGUARD_ERROR_WRONG_VALUE, NULL, NULL,
-                           "every day in the files lies after today, which is %s", today);
+      g_autofree char *message
+          = g_strdup_printf ("every date in the files is later than today, %s", today);
+      g_autoptr (SafeguardIssue) issue
+          = safeguard_issue_new_advised (SAFEGUARD_ERROR_WRONG_VALUE, NULL, message,
+                                         "Correct the dates, or choose the year to report on.");
+
+      safeguard_error_set_issue (error, issue);
       return;
     }
 
   g_autoptr (SafeguardIssue) issue = safeguard_issue_new_advised (
-      SAFEGUARD_ERROR_MISSING_KEY, NULL, "no file has a day from which something is counted",
-      "Add a file that has such days: referrals, child protection plans or episodes of care.");
+      SAFEGUARD_ERROR_MISSING_KEY, NULL, "the files have no dates from which to count timescales",
+      "Add a file with the dates of referrals, child protection plans or episodes of care.");
 
   safeguard_error_set_issue (error, issue);
 }
@@ -469,8 +476,8 @@ safeguard_caseload_list_uncovered (const SafeguardCaseload *self)
           safeguard_day_number_get_financial_year (self->year.from) - 1);
 
       g_ptr_array_add (
-          unknown,
-          g_strdup_printf ("referrals of %s, so that \"referred again\" is too low", year));
+          unknown, g_strdup_printf (
+                       "referrals in %s (so the figure for \"Referred again\" is too low)", year));
     }
   if (self->rows->since > self->year.from)
     {
@@ -485,7 +492,9 @@ safeguard_caseload_list_uncovered (const SafeguardCaseload *self)
 
       g_ptr_array_add (
           unknown,
-          g_strdup_printf ("what was done after %s, which may be much of what seems overdue", day));
+          g_strdup_printf (
+              "work done after %s (so many duties that appear overdue may have been completed)",
+              day));
     }
 
   return unknown;
@@ -498,15 +507,15 @@ safeguard_caseload_list_unknown (const SafeguardCaseload *self)
 
   if (self->rows->n_lost > 0)
     g_ptr_array_add (unknown,
-                     g_strdup_printf ("what became of %u %s who only an earlier return has",
+                     g_strdup_printf ("the outcome for %u %s found only in an earlier return",
                                       self->rows->n_lost,
                                       self->rows->n_lost == 1 ? "child" : "children"));
   if (self->rows->n_partly_lost > 0)
     g_ptr_array_add (
         unknown,
-        g_strdup_printf ("what became of open work with %u %s that only an earlier return has",
-                         self->rows->n_partly_lost,
-                         self->rows->n_partly_lost == 1 ? "child" : "children"));
+        g_strdup_printf (
+            "the outcome of open work with %u %s that is recorded only in an earlier return",
+            self->rows->n_partly_lost, self->rows->n_partly_lost == 1 ? "child" : "children"));
   for (guint i = 0; i < SAFEGUARD_CASE_DUTY_N; i++)
     if (self->rows->n_untold[i] > 0)
       {
@@ -514,8 +523,8 @@ safeguard_caseload_list_unknown (const SafeguardCaseload *self)
         g_autofree char *day = safeguard_day_number_to_text (self->year.to);
 
         g_ptr_array_add (unknown,
-                         g_strdup_printf ("how %u %s%s stood on %s", self->rows->n_untold[i], name,
-                                          self->rows->n_untold[i] == 1 ? "" : "s", day));
+                         g_strdup_printf ("the status of %u %s%s on %s", self->rows->n_untold[i],
+                                          name, self->rows->n_untold[i] == 1 ? "" : "s", day));
       }
 
   return unknown;
@@ -649,22 +658,24 @@ safeguard_caseload_read_bytes_watched (GBytes *const *files,
 
 /**
  * safeguard_caseload_read:
- * @paths: (array zero-terminated=1) (element-type filename): files of the same children
- * @year: (nullable): the year to 31 March, "2023-24", up to a day in it, "2023-12-15", or a
- *   quarter of it, "2023-24 Q3"; %NULL for that of the files
- * @by: (nullable): the name of a column or an element by which the measures are told apart too
- * @area: (nullable): the area whose limits count; %NULL for the national ones
- * @catalogue: (nullable): where its arrangements are; %NULL for those that come with the library
+ * @paths: (array zero-terminated=1) (element-type filename): files about the same children
+ * @year: (nullable): a financial year ("2023-24"), a date to report up to ("2023-12-15") or a
+ *   quarter ("2023-24 Q3"), or %NULL for the year that the files cover
+ * @by: (nullable): a column or XML element by which to break down the measures
+ * @area: (nullable): the area whose timescales apply, or %NULL for the national ones
+ * @catalogue: (nullable): the packs to use, or %NULL for those that come with the library
  * @error: return location for an error
  *
- * Reads the files of a council, and judges every child by what was in force at the end of the year.
+ * Reads a local authority's files, and checks each child's deadlines against the rules in force at
+ * the end of the year.
  *
- * What cannot be read in a file costs what it says and no other, and is among
- * [method@Caseload.get_issues].
+ * Data that cannot be read is skipped, and the rest of the file is still used. Call
+ * [method@Caseload.get_issues] for a list of the problems.
  *
- * Returns: (transfer full): the caseload, or %NULL with %SAFEGUARD_ERROR_FILE_UNREADABLE,
- *   %SAFEGUARD_ERROR_MALFORMED_TEXT, %SAFEGUARD_ERROR_UNKNOWN_COLUMN if a file is none that the
- *   library knows, %SAFEGUARD_ERROR_WRONG_VALUE of a year, or the errors of a policy
+ * Returns: (transfer full): the caseload, or %NULL on error. Errors include
+ *   %SAFEGUARD_ERROR_FILE_UNREADABLE, %SAFEGUARD_ERROR_MALFORMED_TEXT,
+ *   %SAFEGUARD_ERROR_UNKNOWN_COLUMN for a file that is not recognised, %SAFEGUARD_ERROR_WRONG_VALUE
+ *   for an invalid @year, and any error from loading the policy
  *
  * Since: 1.1
  */
@@ -687,16 +698,16 @@ safeguard_caseload_read (const char *const *paths,
 
 /**
  * safeguard_caseload_read_bytes:
- * @files: (array zero-terminated=1): what stands in files of the same children
- * @year: (nullable): the year to 31 March, "2023-24", up to a day in it, "2023-12-15", or a
- *   quarter of it, "2023-24 Q3"; %NULL for that of the files
- * @by: (nullable): the name of a column or an element by which the measures are told apart too
- * @area: (nullable): the area whose limits count; %NULL for the national ones
- * @catalogue: (nullable): where its arrangements are; %NULL for those that come with the library
+ * @files: (array zero-terminated=1): the contents of files about the same children
+ * @year: (nullable): a financial year ("2023-24"), a date to report up to ("2023-12-15") or a
+ *   quarter ("2023-24 Q3"), or %NULL for the year that the files cover
+ * @by: (nullable): a column or XML element by which to break down the measures
+ * @area: (nullable): the area whose timescales apply, or %NULL for the national ones
+ * @catalogue: (nullable): the packs to use, or %NULL for those that come with the library
  * @error: return location for an error
  *
- * Reads what [func@Caseload.read] reads, out of memory. The issues call the files "file 1", "file
- * 2" and so on.
+ * Reads files from memory, in the same way as [func@Caseload.read]. Issues refer to the files as
+ * "file 1", "file 2" and so on.
  *
  * Returns: (transfer full): the caseload, or %NULL with the errors of [func@Caseload.read]
  *
@@ -824,9 +835,9 @@ safeguard_caseload_read_finish (GAsyncResult *result, GError **error)
  * safeguard_caseload_get_n_children:
  * @self: a caseload
  *
- * Gets how many children the files have.
+ * Gets the number of children in the files.
  *
- * Returns: the number
+ * Returns: the number of children
  *
  * Since: 1.1
  */
@@ -842,9 +853,9 @@ safeguard_caseload_get_n_children (SafeguardCaseload *self)
  * safeguard_caseload_get_children:
  * @self: a caseload
  *
- * Gets the ids of the children, in the order in which the files have them first.
+ * Gets the child IDs, in the order in which they first appear in the files.
  *
- * Returns: (transfer full) (array zero-terminated=1): the ids
+ * Returns: (transfer full) (array zero-terminated=1): the IDs
  *
  * Since: 1.1
  */
@@ -865,9 +876,10 @@ safeguard_caseload_get_children (SafeguardCaseload *self)
  * safeguard_caseload_get_first_day:
  * @self: a caseload
  *
- * Gets the first day of the year that is looked at.
+ * Gets the first date of the reporting period. This is 1 April, or the start of the quarter if one
+ * was requested.
  *
- * Returns: (transfer full): a new date: a 1 April, or the first day of the quarter
+ * Returns: (transfer full): a new date
  *
  * Since: 1.1
  */
@@ -883,9 +895,10 @@ safeguard_caseload_get_first_day (SafeguardCaseload *self)
  * safeguard_caseload_get_last_day:
  * @self: a caseload
  *
- * Gets the last day of the year that is looked at, at whose end every deadline is judged.
+ * Gets the last date of the reporting period. This is 31 March unless another date or a quarter was
+ * requested. Deadlines are checked as at the end of this date.
  *
- * Returns: (transfer full): a new date: a 31 March, or the day that was asked for
+ * Returns: (transfer full): a new date
  *
  * Since: 1.1
  */
@@ -901,8 +914,8 @@ safeguard_caseload_get_last_day (SafeguardCaseload *self)
  * safeguard_caseload_get_measures:
  * @self: a caseload
  *
- * Gets what is counted over the children: of all, and then of each group if it was read by a
- * column. What the files do not hold has no measure.
+ * Gets the performance measures for all children. If the caseload was read with a column to group
+ * by, the measures for each group follow. A measure is omitted if the files have no data for it.
  *
  * Returns: (transfer full): a list of [class@Measure]
  *
@@ -1046,7 +1059,8 @@ safeguard_caseload_list_deadlines (SafeguardCaseload *self, const GPtrArray *fou
  * safeguard_caseload_get_overdue:
  * @self: a caseload
  *
- * Gets what was owed by the last day of the year and is not done, the longest overdue first.
+ * Gets the deadlines that are overdue at the end of the reporting period, with the longest overdue
+ * first.
  *
  * Returns: (transfer full): a list of [class@Deadline]
  *
@@ -1065,9 +1079,9 @@ safeguard_caseload_get_overdue (SafeguardCaseload *self)
 /**
  * safeguard_caseload_get_due_within:
  * @self: a caseload
- * @working_days: how many working days after the last day of the year
+ * @working_days: how many working days to look ahead from the end of the period
  *
- * Gets what is not done yet and falls due within so many working days, the earliest first.
+ * Gets the outstanding deadlines that fall due within @working_days, with the earliest first.
  *
  * Returns: (transfer full): a list of [class@Deadline]
  *
@@ -1087,8 +1101,8 @@ safeguard_caseload_get_due_within (SafeguardCaseload *self, guint working_days)
  * safeguard_caseload_get_issues:
  * @self: a caseload
  *
- * Gets the faults of the files, each with its file and line: what could not be read, and days that
- * cannot be right; the first thousand of them. No message repeats what stands there.
+ * Gets the first 1,000 data errors in the files, such as unreadable values and impossible dates.
+ * Each issue gives the file and line. The messages never quote the data.
  *
  * Returns: (transfer full): a list of [class@Issue]
  *

@@ -4,7 +4,7 @@
 /**
  * SafeguardDeadline:
  *
- * What is owed to one child of a caseload, and by when.
+ * A duty towards one child in a [class@Caseload], with its due date.
  *
  * A deadline is immutable and may be shared between threads.
  *
@@ -63,9 +63,9 @@ safeguard_deadline_new (const char *child,
  * safeguard_deadline_get_child:
  * @self: a deadline
  *
- * Gets the id of the child, as the files have it.
+ * Gets the child's ID, as it appears in the files.
  *
- * Returns: (transfer none): the id
+ * Returns: (transfer none): the ID
  *
  * Since: 1.1
  */
@@ -81,9 +81,11 @@ safeguard_deadline_get_child (SafeguardDeadline *self)
  * safeguard_deadline_get_team:
  * @self: a deadline
  *
- * Gets the team that works with the child: of several lists, that of the latest open case.
+ * Gets the child's allocated team. If the files give more than one, this is the team for the latest
+ * open case.
  *
- * Returns: (transfer none) (nullable): the team as the files have it, or %NULL if none names it
+ * Returns: (transfer none) (nullable): the team as it appears in the files, or %NULL if none is
+ *   given
  *
  * Since: 1.2
  */
@@ -99,9 +101,10 @@ safeguard_deadline_get_team (SafeguardDeadline *self)
  * safeguard_deadline_get_worker:
  * @self: a deadline
  *
- * Gets who works with the child: of several lists, that of the latest open case.
+ * Gets the child's allocated worker. If the files give more than one, this is the worker for the
+ * latest open case.
  *
- * Returns: (transfer none) (nullable): the worker as the files have it, or %NULL if none names one
+ * Returns: (transfer none) (nullable): the worker as named in the files, or %NULL if none is given
  *
  * Since: 1.2
  */
@@ -117,7 +120,7 @@ safeguard_deadline_get_worker (SafeguardDeadline *self)
  * safeguard_deadline_get_id:
  * @self: a deadline
  *
- * Gets what is owed.
+ * Gets the id of the duty.
  *
  * Returns: (transfer none): the id, such as "plan-review"
  *
@@ -135,7 +138,7 @@ safeguard_deadline_get_id (SafeguardDeadline *self)
  * safeguard_deadline_get_name:
  * @self: a deadline
  *
- * Gets what is owed, as people call it.
+ * Gets the display name of the duty.
  *
  * Returns: (transfer none): the name, such as "Review conference"
  *
@@ -153,7 +156,7 @@ safeguard_deadline_get_name (SafeguardDeadline *self)
  * safeguard_deadline_get_state:
  * @self: a deadline
  *
- * Gets how it stands at the end of the year.
+ * Gets the state of the deadline at the end of the reporting period.
  *
  * Returns: (transfer none): "running" or "overdue"
  *
@@ -171,7 +174,7 @@ safeguard_deadline_get_state (SafeguardDeadline *self)
  * safeguard_deadline_get_started_day:
  * @self: a deadline
  *
- * Gets the day from which it is counted.
+ * Gets the date from which the timescale is counted.
  *
  * Returns: (transfer full) (nullable): a new date
  *
@@ -189,7 +192,7 @@ safeguard_deadline_get_started_day (SafeguardDeadline *self)
  * safeguard_deadline_get_due_day:
  * @self: a deadline
  *
- * Gets the last day on which it is in time.
+ * Gets the due date, which is the last date on which the duty can be completed on time.
  *
  * Returns: (transfer full) (nullable): a new date
  *

@@ -6,8 +6,9 @@
 /**
  * SafeguardMeasure:
  *
- * One figure over a caseload: of how many, how many. It is exact; where the rules leave open how to
- * count, it has the other readings beside it.
+ * A performance measure for a [class@Caseload], given as an exact numerator and denominator. If the
+ * rules allow more than one way of counting, [method@Measure.get_readings] returns the
+ * alternatives.
  *
  * A measure is immutable and may be shared between threads.
  *
@@ -101,7 +102,7 @@ safeguard_measure_new (SafeguardMeasureKind kind,
  * safeguard_measure_get_id:
  * @self: a measure
  *
- * Gets the id, which stays the same in all versions.
+ * Gets the measure's id, which does not change between versions.
  *
  * Returns: (transfer none): the id, such as "assessments-in-45-days"
  *
@@ -119,7 +120,8 @@ safeguard_measure_get_id (SafeguardMeasure *self)
  * safeguard_measure_get_name:
  * @self: a measure
  *
- * Gets what people call it; of a reading, how it counts.
+ * Gets the measure's display name. For an alternative reading, the name describes the counting
+ * method.
  *
  * Returns: (transfer none): the name
  *
@@ -137,9 +139,10 @@ safeguard_measure_get_name (SafeguardMeasure *self)
  * safeguard_measure_get_counted:
  * @self: a measure
  *
- * Gets what the denominator counts.
+ * Gets a description of the denominator.
  *
- * Returns: (transfer none) (nullable): the words, or %NULL for a reading, which counts the same
+ * Returns: (transfer none) (nullable): the description, or %NULL for an alternative reading, which
+ *   has the same denominator as its measure
  *
  * Since: 1.1
  */
@@ -155,9 +158,11 @@ safeguard_measure_get_counted (SafeguardMeasure *self)
  * safeguard_measure_get_group:
  * @self: a measure
  *
- * Gets the group of children that it is of, where a caseload is read by a column.
+ * Gets the group of children that the measure covers, if the caseload was read with a column to
+ * group by.
  *
- * Returns: (transfer none) (nullable): what stands in that column, or %NULL for all children
+ * Returns: (transfer none) (nullable): the value in that column, or %NULL if the measure covers all
+ *   children
  *
  * Since: 1.1
  */
@@ -173,7 +178,7 @@ safeguard_measure_get_group (SafeguardMeasure *self)
  * safeguard_measure_get_year:
  * @self: a measure
  *
- * Gets the year to 31 March that it is of.
+ * Gets the financial year that the measure covers.
  *
  * Returns: (transfer none): the year, such as "2023-24"
  *
@@ -191,9 +196,10 @@ safeguard_measure_get_year (SafeguardMeasure *self)
  * safeguard_measure_get_numerator:
  * @self: a measure
  *
- * Gets of how many it is true.
+ * Gets the number of items that meet the measure's condition, such as assessments completed on
+ * time.
  *
- * Returns: the number
+ * Returns: the numerator
  *
  * Since: 1.1
  */
@@ -209,9 +215,9 @@ safeguard_measure_get_numerator (SafeguardMeasure *self)
  * safeguard_measure_get_denominator:
  * @self: a measure
  *
- * Gets how many there are.
+ * Gets the total number of items counted. [method@Measure.get_counted] describes them.
  *
- * Returns: the number
+ * Returns: the denominator
  *
  * Since: 1.1
  */
@@ -227,10 +233,10 @@ safeguard_measure_get_denominator (SafeguardMeasure *self)
  * safeguard_measure_get_left_out:
  * @self: a measure
  *
- * Gets how many it does not count, though they belong to the same work: a share of what was
- * completed says nothing of what is overdue.
+ * Gets the number of related items that the measure does not count. For example, a measure of
+ * completed assessments leaves out those that are still open and overdue.
  *
- * Returns: the number
+ * Returns: the number of items left out
  *
  * Since: 1.2
  */
@@ -246,9 +252,11 @@ safeguard_measure_get_left_out (SafeguardMeasure *self)
  * safeguard_measure_get_left_out_reason:
  * @self: a measure
  *
- * Gets what those that are left out have in common, to be read behind "they are".
+ * Gets the reason why the items from [method@Measure.get_left_out] are not counted, as a phrase
+ * that can follow "they are".
  *
- * Returns: (transfer none) (nullable): the words, such as "overdue", or %NULL if none are left out
+ * Returns: (transfer none) (nullable): the reason, such as "overdue", or %NULL if nothing is left
+ *   out
  *
  * Since: 1.2
  */
@@ -264,8 +272,8 @@ safeguard_measure_get_left_out_reason (SafeguardMeasure *self)
  * safeguard_measure_is_published:
  * @self: a measure
  *
- * Tells whether the Department for Education publishes a figure that is counted in this way. The
- * others are the library's own reckoning.
+ * Checks whether the Department for Education publishes a figure that is counted in the same way.
+ * Other measures are defined by libsafeguard.
  *
  * Returns: %TRUE if there is a published figure to compare it with
  *
@@ -283,9 +291,9 @@ safeguard_measure_is_published (SafeguardMeasure *self)
  * safeguard_measure_get_readings:
  * @self: a measure
  *
- * Gets the same figure counted in the other ways that the rules leave open.
+ * Gets the same measure calculated by each alternative method that the rules allow.
  *
- * Returns: (transfer none): a list of [class@Measure]; empty where there is one way only
+ * Returns: (transfer none): a list of [class@Measure], which is empty if there is only one method
  *
  * Since: 1.1
  */
@@ -301,14 +309,15 @@ safeguard_measure_get_readings (SafeguardMeasure *self)
  * safeguard_measure_get_published_figures:
  * @self: a measure
  *
- * Gets what the Department for Education published of the same for the authority, where it is
- * known, and for England: of the same year, or of the last before it that the library has. The
- * group of each names whom it is of.
+ * Gets the Department for Education's published figures for this measure, for the local authority
+ * (if known) and for England.
  *
- * The source is "Children in need", under the Open Government Licence v3.0.
+ * The figures are for the same year, or for the latest earlier year included in the library.
+ * [method@Measure.get_group] gives the area that each figure covers. The source is "Children in
+ * need", under the Open Government Licence v3.0.
  *
- * Returns: (transfer none): a list of [class@Measure]; empty of a group, and where nothing is
- *   published
+ * Returns: (transfer none): a list of [class@Measure], which is empty if the measure is for a group
+ *   or has no published figures
  *
  * Since: 1.1
  */

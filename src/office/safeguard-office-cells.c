@@ -215,10 +215,10 @@ safeguard_office_tell_unread (const SafeguardOfficeLine *line,
   const char *text = safeguard_office_cell (line->row, column->index);
 
   const char *says = safeguard_office_print (
-      line->office, "%s is not understood as %s, and is read as empty",
+      line->office, "%s cannot be read as %s, so it is treated as empty",
       strlen (text) <= LONGEST_REPEATED && strpbrk (text, "0123456789") != NULL
           ? safeguard_office_print (line->office, "\"%s\"", text)
-          : "what stands here",
+          : "this cell",
       what);
 
   if (safeguard_office_table_is (line->table, "actions")
@@ -270,7 +270,7 @@ safeguard_office_get_pence (const SafeguardOfficeLine *line,
     *pence = (gint64)(number * 100 + (number < 0 ? -0.5 : 0.5));
   else
     {
-      safeguard_office_tell_unread (line, column, "a sum of money");
+      safeguard_office_tell_unread (line, column, "an amount of money");
       return FALSE;
     }
 
@@ -296,7 +296,8 @@ safeguard_office_get_day (const SafeguardOfficeLine *line,
 
   if (day == 0 && !says_none (line, text)
       && safeguard_office_read_ending (text, NULL, &line->days, &other) == SAFEGUARD_ENDING_NONE)
-    safeguard_office_tell_unread (line, safeguard_office_find_column (line->table, field), "a day");
+    safeguard_office_tell_unread (line, safeguard_office_find_column (line->table, field),
+                                  "a date");
   if (doubt != NULL && day != 0 && other != 0)
     *doubt = (SafeguardYearDoubt){safeguard_office_place (line, field),
                                   safeguard_office_keep (line->office, text), other};
@@ -438,9 +439,9 @@ read_notes (const SafeguardOfficeLine *line, const char *also, SafeguardDayNumbe
   if (ending == SAFEGUARD_ENDING_NONE && (*day != 0 || (!is_open && stands_among_ended (line))))
     ending = SAFEGUARD_ENDING_DONE;
   if (is_open && ending != SAFEGUARD_ENDING_NONE)
-    safeguard_office_warn (
-        line->office, safeguard_office_place (line, NULL),
-        "one cell says that it has ended and another that it is open; it is read as ended");
+    safeguard_office_warn (line->office, safeguard_office_place (line, NULL),
+                           "one cell says that this item is closed and another says that it is "
+                           "open. It is treated as closed");
 
   return ending;
 }
@@ -473,7 +474,7 @@ safeguard_office_settle_end (const SafeguardOfficeLine *line,
     return day;
   safeguard_office_remark (
       line->office, SAFEGUARD_YEAR_REMARK_READ_AS, safeguard_office_place (line, field),
-      "it has ended, and no day says when: read as ended before any day that is asked for");
+      "this item is closed but has no closing date, so it is treated as closed on every date");
 
   return SAFEGUARD_SOME_DAY;
 }
@@ -483,7 +484,7 @@ safeguard_office_lacks (const SafeguardOfficeLine *line, const char *field, cons
 {
   safeguard_office_remark (line->office, SAFEGUARD_YEAR_REMARK_FAULT,
                            safeguard_office_place (line, field),
-                           "the row is left out, as it has no %s", what);
+                           "this row is left out because it has no %s", what);
 
   return FALSE;
 }
@@ -537,9 +538,9 @@ safeguard_office_is_new (const SafeguardOfficeLine *line, const char *ref, const
 
   if (before != NULL && is_same_title (before, words) && (ref != NULL || *words != '\0'))
     {
-      safeguard_office_remark (self, SAFEGUARD_YEAR_REMARK_FAULT,
-                               safeguard_office_place (line, "ref"),
-                               "%s is entered twice, and counted once", ref != NULL ? ref : "this");
+      safeguard_office_remark (
+          self, SAFEGUARD_YEAR_REMARK_FAULT, safeguard_office_place (line, "ref"),
+          "%s is entered twice. It is counted once", ref != NULL ? ref : "this item");
       return FALSE;
     }
   /* Each group's list may begin with 1. */
@@ -547,7 +548,7 @@ safeguard_office_is_new (const SafeguardOfficeLine *line, const char *ref, const
       && !safeguard_office_is_number (ref))
     safeguard_office_remark (self, SAFEGUARD_YEAR_REMARK_FAULT,
                              safeguard_office_place (line, "ref"),
-                             "%s stands in two rows that differ; both are counted", ref);
+                             "%s appears in two different rows. Both are counted", ref);
   g_hash_table_insert (self->entered, (gpointer)by_both, (gpointer)words);
   g_hash_table_insert (self->entered, (gpointer)by_words, (gpointer)words);
 

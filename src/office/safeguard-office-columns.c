@@ -35,7 +35,7 @@ say_column (SafeguardOffice *self, const SafeguardOfficeColumn *column)
 {
   return *column->heading != '\0'
              ? safeguard_office_print (self, "the column \"%s\"", column->heading)
-             : "the column without a heading";
+             : "the column with no heading";
 }
 
 static void
@@ -48,7 +48,7 @@ place (SafeguardOffice *self,
   if (table->shape == SAFEGUARD_SHAPE_LIST)
     safeguard_office_remark (
         self, SAFEGUARD_YEAR_REMARK_READ_AS, safeguard_office_table_place (table, column),
-        "%s is read as \"%s\", by what stands in it", say_column (self, column), field->usual);
+        "%s is read as \"%s\", based on its contents", say_column (self, column), field->usual);
 }
 
 static void
@@ -85,7 +85,7 @@ ask_column (SafeguardOffice *self,
     }
   add_answer (self, answers, "none of these", "column", subject, "nothing");
   safeguard_office_ask (self, safeguard_office_table_place (table, column),
-                        safeguard_office_print (self, "What does %s of the %s hold?",
+                        safeguard_office_print (self, "What is in %s of the %s table?",
                                                 say_column (self, column), table->kind->name),
                         answers);
 }
@@ -429,5 +429,5 @@ safeguard_office_ask_kind (SafeguardOffice *self, const SafeguardOfficeTable *ta
     }
   add_answer (self, answers, "none of these", "table", subject, "nothing");
   safeguard_office_ask (self, safeguard_office_table_place (table, NULL),
-                        "What does this table hold?", answers);
+                        "What does this table contain?", answers);
 }

@@ -147,7 +147,7 @@ add_unread (GPtrArray *unread, const char *name)
 
   g_ptr_array_add (unread, g_filename_display_name (stem));
   g_ptr_array_add (unread, g_strdup (is_folder ? "the folder cannot be opened"
-                                               : "the file cannot be opened, and is left out"));
+                                               : "the file cannot be opened, so it is left out"));
 }
 
 SafeguardYearRecords *

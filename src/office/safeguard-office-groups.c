@@ -458,7 +458,7 @@ ask_first (SafeguardOffice *self)
                        (gpointer)safeguard_office_print (self, "first group = %s", group->name));
     }
   safeguard_office_ask (self, g_array_index (self->records->groups, SafeguardYearGroup, 0).at,
-                        "To which group do the others report?", answers);
+                        "Which group do the others report to?", answers);
 }
 
 void

@@ -116,7 +116,7 @@ expect_one_of (SafeguardOffice *self, const char *what, const GPtrArray *named)
   for (guint i = 0; i < named->len; i++)
     g_ptr_array_add (names, *(gpointer *)named->pdata[i]);
 
-  return safeguard_office_print (self, "%s is one of %s", what, join_sorted (self, names));
+  return safeguard_office_print (self, "%s must be one of: %s", what, join_sorted (self, names));
 }
 
 /* The label in "as LABEL"; NULL if @value has another form. */
@@ -149,22 +149,22 @@ check_line (SafeguardOffice *self, const char *verb, const char *subject, const 
   if (strcmp (verb, "table") == 0)
     return is_nothing || safeguard_office_find_kind (value) != NULL
                ? NULL
-               : expect_one_of (self, "a table", safeguard_office_get_kinds ());
+               : expect_one_of (self, "the table type", safeguard_office_get_kinds ());
   if (strcmp (verb, "column") == 0)
     {
       g_autofree char *name = g_ascii_strdown (subject, (gssize)strcspn (subject, ":"));
       const SafeguardOfficeKind *kind = safeguard_office_find_kind (g_strstrip (name));
 
       if (kind == NULL)
-        return expect_one_of (self, "what stands before the colon", safeguard_office_get_kinds ());
+        return expect_one_of (self, "the word before the colon", safeguard_office_get_kinds ());
       return is_nothing || safeguard_office_find_field (kind, value) != NULL
                  ? NULL
-                 : expect_one_of (self, "such a column", kind->fields);
+                 : expect_one_of (self, "the column type", kind->fields);
     }
   if (strcmp (verb, "limit") == 0)
     return safeguard_office_is_number (value) && safeguard_office_read_count (value) >= 0
                ? NULL
-               : "a limit is a whole number";
+               : "a limit must be a whole number";
   if (strcmp (verb, "publish") == 0)
     return *safeguard_office_key (self, subject) != '\0'
                    && (safeguard_office_says ("yes", value) || safeguard_office_says ("no", value)
@@ -174,7 +174,7 @@ check_line (SafeguardOffice *self, const char *verb, const char *subject, const 
   if (strcmp (verb, "name") == 0 || (strcmp (verb, "first") == 0 && strcmp (subject, "group") == 0))
     return NULL;
 
-  return "a line begins with format, table, column, name, limit, publish or first group";
+  return "each line must start with format, table, column, name, limit, publish or first group";
 }
 
 static const char *
@@ -184,8 +184,8 @@ read_line (SafeguardOffice *self, const char *line)
   gsize n_verb = strcspn (line, " \t=");
 
   if (sign == NULL || sign[1] == '\0')
-    return "a line has a sign = and something behind it, as in \"column actions: wanted for = "
-           "due\"";
+    return "each line needs an equals sign followed by a value, as in \"column actions: wanted for "
+           "= due\"";
 
   g_autofree char *verb = g_ascii_strdown (line, (gssize)n_verb);
   g_autofree char *subject = g_strstrip (g_strndup (line + n_verb, (gsize)(sign - line) - n_verb));
@@ -229,7 +229,7 @@ safeguard_office_read_mapping (SafeguardOffice *self, const char *name, GBytes *
   if (decoded == NULL)
     {
       safeguard_office_remark (self, SAFEGUARD_YEAR_REMARK_FAULT, at,
-                               "it is no plain text, and is left out");
+                               "this file is not plain text, so it is ignored");
       return;
     }
 
@@ -249,15 +249,15 @@ safeguard_office_read_mapping (SafeguardOffice *self, const char *name, GBytes *
       if (g_str_has_prefix (key, "format "))
         {
           safeguard_office_remark (self, SAFEGUARD_YEAR_REMARK_FAULT, at,
-                                   "this release reads format " FORMAT
-                                   "; the lines below are left out");
+                                   "this version of libsafeguard can only read format " FORMAT
+                                   ", so the rest of the file is ignored");
           return;
         }
 
       const char *wrong = read_line (self, line);
 
       if (wrong != NULL)
-        safeguard_office_remark (self, SAFEGUARD_YEAR_REMARK_FAULT, at, "line %u is left out: %s",
+        safeguard_office_remark (self, SAFEGUARD_YEAR_REMARK_FAULT, at, "line %u is ignored: %s",
                                  at.row, wrong);
     }
 }

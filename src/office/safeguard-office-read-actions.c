@@ -142,23 +142,23 @@ check_days (const SafeguardOfficeLine *line, SafeguardYearAction *action)
         line->office, SAFEGUARD_YEAR_REMARK_READ_AS,
         safeguard_office_has (line, "raised") ? safeguard_office_place (line, "raised")
                                               : safeguard_office_table_place (line->table, NULL),
-        "where no day says when an action was raised, it is read as there from the start");
+        "an action with no date raised is treated as having been open from the start");
   if (action->due == 0 && action->ended == 0
       && (safeguard_office_says ("overdue", safeguard_office_get (line, "due"))
           || safeguard_office_says ("overdue", safeguard_office_get (line, "status"))))
     safeguard_office_warn (line->office, safeguard_office_place (line, "due"),
-                           "the action is called overdue, and has no due day");
+                           "the action is marked as overdue but has no due date");
   if (action->due != 0 && action->due < action->raised)
     {
-      safeguard_office_remark (line->office, SAFEGUARD_YEAR_REMARK_FAULT,
-                               safeguard_office_place (line, "due"),
-                               "it is due before it was raised, and is counted from its due day");
+      safeguard_office_remark (
+          line->office, SAFEGUARD_YEAR_REMARK_FAULT, safeguard_office_place (line, "due"),
+          "the action is due before the date it was raised, so it is counted from its due date");
       action->raised = action->due;
     }
   if (action->ended > SAFEGUARD_SOME_DAY && action->ended < action->raised)
     safeguard_office_remark (line->office, SAFEGUARD_YEAR_REMARK_FAULT,
                              safeguard_office_place (line, "finished"),
-                             "it has ended before it was raised");
+                             "the action was closed before the date it was raised");
 }
 
 static gboolean
@@ -198,7 +198,7 @@ read_action (SafeguardOfficeLine *line, gpointer origins)
 static void
 tell_missing (SafeguardOffice *self)
 {
-  static const char *const what[] = {"owner", "due day", "source", "priority"};
+  static const char *const what[] = {"owner", "due date", "source", "priority"};
   const GArray *actions = self->records->actions;
   gboolean is_recorded[G_N_ELEMENTS (what)] = {FALSE};
 
@@ -216,7 +216,7 @@ tell_missing (SafeguardOffice *self)
 
         safeguard_office_remark (self, SAFEGUARD_YEAR_REMARK_MISSING,
                                  (SafeguardCellPlace){at.file, at.sheet},
-                                 "the %s of actions is not recorded", what[i]);
+                                 "the table does not record each action's %s", what[i]);
       }
 }
 

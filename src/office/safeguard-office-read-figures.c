@@ -120,7 +120,7 @@ read_value (const SafeguardOfficeLine *line, const SafeguardOfficeColumn *column
       || (!safeguard_office_is_day (line->days.held, text)
           && safeguard_office_read_numbers (text, value, 1) == 1 && ABS (*value) < 1e12))
     return SAFEGUARD_FIGURE_GIVEN;
-  safeguard_office_tell_unread (line, column, "a figure");
+  safeguard_office_tell_unread (line, column, "a number");
 
   return SAFEGUARD_FIGURE_MISSING;
 }
@@ -257,8 +257,8 @@ report_bare_fractions (SafeguardOffice *self, GArray *figures)
   SAFEGUARD_OFFICE_FOREACH (SafeguardYearFigure, figure, figures)
     if (has_larger && !figure->has_sign && figure->value > 0 && figure->value <= 1)
       safeguard_office_remark (self, SAFEGUARD_YEAR_REMARK_FAULT, figure->at,
-                               "this figure has no %% sign, so it is read as %g%%. If it means "
-                               "%g%%, type that",
+                               "this figure has no %% sign, so it is read as %g%%. If you mean "
+                               "%g%%, type it with the sign",
                                figure->value, figure->value * 100);
 }
 
@@ -283,9 +283,9 @@ settle (SafeguardOffice *self, SafeguardYearIndicator *indicator)
       else if (figure->state >= last->state)
         {
           if (last->state == SAFEGUARD_FIGURE_GIVEN && ABS (last->value - figure->value) > 1e-9)
-            safeguard_office_remark (
-                self, SAFEGUARD_YEAR_REMARK_FAULT, figure->at,
-                "the quarter has another figure further up; this one is taken");
+            safeguard_office_remark (self, SAFEGUARD_YEAR_REMARK_FAULT, figure->at,
+                                     "an earlier row has a different figure for this quarter. This "
+                                     "later figure is used");
           *last = *figure;
         }
     }
@@ -300,8 +300,8 @@ settle (SafeguardOffice *self, SafeguardYearIndicator *indicator)
   report_bare_fractions (self, figures);
   if (unsure != NULL)
     safeguard_office_remark (self, SAFEGUARD_YEAR_REMARK_READ_AS, unsure->at,
-                             "no percentage of this indicator is above 1, so 0.5 is read as 50%%; "
-                             "write 0.5%% for a half of one in a hundred");
+                             "none of this indicator's percentages is above 1, so 0.5 is read as "
+                             "50%%. If you mean half of one per cent, type 0.5%%");
 }
 
 void

@@ -108,7 +108,7 @@ read_entry (SafeguardOfficeLine *line, gpointer data)
   else if (get_pence (line, "amount", &entry.pence))
     is_income = read_direction (line, reading, &entry.pence);
   else
-    return safeguard_office_lacks (line, "amount", "sum of money");
+    return safeguard_office_lacks (line, "amount", "amount");
   if (is_income)
     entry.kind = mentions (line, "brought-forward") ? SAFEGUARD_ENTRY_BROUGHT_FORWARD
                  : mentions (line, "contribution")  ? SAFEGUARD_ENTRY_CONTRIBUTION

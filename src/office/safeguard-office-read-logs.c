@@ -84,7 +84,7 @@ read_incident (SafeguardOfficeLine *line, gpointer data)
   incident.review_due = safeguard_office_get_day (line, "due", NULL);
   incident.published = safeguard_office_get_end (line, "published");
   if (incident.ref == NULL && incident.known == 0 && incident.notified == 0)
-    return safeguard_office_lacks (line, "known", "day on which it became known");
+    return safeguard_office_lacks (line, "known", "date on which the incident became known");
   /* Two children may be harmed alike on one day. */
   if (incident.ref != NULL && !safeguard_office_is_new (line, incident.ref, incident.what))
     return FALSE;

@@ -132,7 +132,7 @@ read_mark (const SafeguardOfficeLine *line, const SafeguardOfficeColumn *column)
   if (mark == SAFEGUARD_MARK_UNKNOWN)
     mark = safeguard_office_read_mark (text);
   if (mark == SAFEGUARD_MARK_UNKNOWN && !says_cancelled (text))
-    safeguard_office_tell_unread (line, column, "who came");
+    safeguard_office_tell_unread (line, column, "attendance");
 
   return mark;
 }
@@ -151,7 +151,7 @@ read_meeting_of (SafeguardOfficeLine *line, const char *ref_field)
     day = known != NULL ? known->day : safeguard_office_get_day_above (line);
   if (day == 0)
     {
-      safeguard_office_lacks (line, "day", "day of a meeting");
+      safeguard_office_lacks (line, "day", "meeting date");
       return NULL;
     }
   if (group == NULL)
@@ -226,9 +226,9 @@ read_agency_row (SafeguardOfficeLine *line)
               : group != NULL ? group
                               : safeguard_office_find_group (self, column->heading);
       if (day == 0)
-        safeguard_office_remark (self, SAFEGUARD_YEAR_REMARK_FAULT,
-                                 safeguard_office_table_place (line->table, column),
-                                 "the column is left out, as the day of its meeting is not known");
+        safeguard_office_remark (
+            self, SAFEGUARD_YEAR_REMARK_FAULT, safeguard_office_table_place (line->table, column),
+            "this column is left out because the date of its meeting is not known");
       /* Where groups share the columns, one that a group has nothing in is not its meeting. */
       if (day == 0
           || (mark < 0 && !says_cancelled (cell) && own != line->table->group

@@ -12,7 +12,7 @@ read_scale (const SafeguardOfficeLine *line, const char *field)
 
   if (value == SAFEGUARD_NOT_COUNTED && *safeguard_office_key (line->office, text) != '\0')
     safeguard_office_tell_unread (line, safeguard_office_find_column (line->table, field),
-                                  "a point of the scale");
+                                  "a score on the risk scale");
 
   return value;
 }
@@ -65,9 +65,8 @@ read_risk (SafeguardOfficeLine *line, gpointer data)
     group->limit = safeguard_office_read_count (safeguard_office_get (line, "limit"));
   read_score (line, &risk);
   if (risk.typed_score == SAFEGUARD_NOT_COUNTED && (risk.likelihood < 0 || risk.impact < 0))
-    safeguard_office_remark (
-        line->office, SAFEGUARD_YEAR_REMARK_FAULT, risk.at,
-        "the risk has no score, so that nobody can tell whether it is above its limit");
+    safeguard_office_remark (line->office, SAFEGUARD_YEAR_REMARK_FAULT, risk.at,
+                             "the risk has no score, so it cannot be checked against its limit");
   risk.score_before = safeguard_office_read_count (safeguard_office_get (line, "before"));
   risk.opened = safeguard_office_get_day (line, "opened", NULL);
   if (risk.opened == 0)
@@ -87,7 +86,8 @@ read_risk (SafeguardOfficeLine *line, gpointer data)
     safeguard_office_warn (
         line->office, safeguard_office_place (line, "score"),
         safeguard_office_print (
-            line->office, "the score typed is %d, and %d is taken, which is %d x %d",
+            line->office,
+            "the score is entered as %d, but %d is used because likelihood times impact is %d x %d",
             risk.typed_score, risk.likelihood * risk.impact, risk.likelihood, risk.impact));
   g_array_append_val (line->office->records->risks, risk);
 
@@ -125,9 +125,9 @@ safeguard_office_leave_out_scale (SafeguardOffice *self, SafeguardOfficeTable *t
     }
   table->is_left_out = ABS (n_steps) == n_points - 1;
   if (table->is_left_out)
-    safeguard_office_remark (self, SAFEGUARD_YEAR_REMARK_READ_AS,
-                             safeguard_office_table_place (table, NULL),
-                             "the table is read as the scale of risks, not as risks");
+    safeguard_office_remark (
+        self, SAFEGUARD_YEAR_REMARK_READ_AS, safeguard_office_table_place (table, NULL),
+        "this table is read as the risk scoring scale, not as a list of risks");
 }
 
 void

@@ -79,7 +79,7 @@ read_booking (SafeguardOfficeLine *line, gpointer places)
   course->booked = MAX (course->booked, 0) + 1;
   if (mark == SAFEGUARD_MARK_UNKNOWN && !safeguard_office_says ("booking-open", text))
     safeguard_office_tell_unread (line, safeguard_office_find_column (line->table, "mark"),
-                                  "who came");
+                                  "attendance");
   if (mark < 0)
     return TRUE;
 

@@ -80,7 +80,7 @@ tell_tables (SafeguardOffice *self)
         add_source (self, table, at);
       else
         safeguard_office_warn (self, at,
-                               "the table is not recognised by its headings, and is left out");
+                               "the table's headings are not recognised, so it is left out");
       if (table->kind == NULL || table->rival != NULL)
         safeguard_office_ask_kind (self, table);
     }
@@ -119,12 +119,13 @@ refuse_nothing (const SafeguardYearRecords *records, GError **error)
   gboolean is_fault = why != NULL && why->kind == SAFEGUARD_YEAR_REMARK_FAULT;
 
   const SafeguardPlace place = {.source = why != NULL ? why->at.file : NULL};
-  g_autoptr (SafeguardIssue) issue = safeguard_issue_new_advised (
-      SAFEGUARD_ERROR_WRONG_VALUE, &place,
-      is_fault ? why->says
-               : "found no records, expected a table with headings, such as Action, Owner and Due",
-      "Name the office's workbook, or its folder of CSV files. "
-      "You can begin with a new, empty workbook.");
+  g_autoptr (SafeguardIssue) issue
+      = safeguard_issue_new_advised (SAFEGUARD_ERROR_WRONG_VALUE, &place,
+                                     is_fault ? why->says
+                                              : "no records were found. There must be a table with "
+                                                "headings such as Action, Owner and Due",
+                                     "Choose the business unit's workbook or its folder of CSV "
+                                     "files. You can also start with a new, empty workbook.");
 
   safeguard_error_set_issue (error, issue);
 }
@@ -160,7 +161,7 @@ safeguard_office_read_files (GBytes *const *files,
 
       n_bytes += g_bytes_get_size (files[i]);
       if (i == SAFEGUARD_OFFICE_MAX_FILES)
-        safeguard_office_refuse (self, name, "files among them", SAFEGUARD_OFFICE_MAX_FILES);
+        safeguard_office_refuse (self, name, "files", SAFEGUARD_OFFICE_MAX_FILES);
       else if (n_bytes > SAFEGUARD_OFFICE_MAX_BYTES)
         safeguard_office_refuse (self, name, "bytes", SAFEGUARD_OFFICE_MAX_BYTES);
       /* Of an action log in Word it has to be said that it was not read. */

@@ -196,7 +196,7 @@ safeguard_office_tidy_rows (SafeguardOffice *self, SafeguardOfficeTable *table)
             safeguard_office_remark (
                 self, SAFEGUARD_YEAR_REMARK_READ_AS,
                 (SafeguardCellPlace){table->sheet->file, table->sheet->sheet, row->number},
-                "what stands here below the table is read as its key, not as records");
+                "the rows below the table are read as a key, not as records");
           note_key (self, table, row);
           was_key = TRUE;
         }
@@ -241,7 +241,8 @@ fill_down (SafeguardOffice *self, SafeguardOfficeTable *table, const SafeguardOf
       set_cell (self, row, column->index, above);
   safeguard_office_remark (
       self, SAFEGUARD_YEAR_REMARK_READ_AS, safeguard_office_table_place (table, column),
-      "empty cells below \"%s\" are read as merged with the one above them", column->heading);
+      "empty cells in the \"%s\" column are read as having the same value as the cell above",
+      column->heading);
 }
 
 void
@@ -371,10 +372,10 @@ leave_out_copies_of (SafeguardOffice *self, const char *kind)
           g_autofree char *where = safeguard_cell_place_to_text (&at);
 
           table->is_left_out = TRUE;
-          safeguard_office_remark (self, SAFEGUARD_YEAR_REMARK_READ_AS,
-                                   safeguard_office_table_place (table, NULL),
-                                   "left out as an older copy: %u of its %u rows stand in %s too",
-                                   n_seen, table->rows->len, where);
+          safeguard_office_remark (
+              self, SAFEGUARD_YEAR_REMARK_READ_AS, safeguard_office_table_place (table, NULL),
+              "this table is left out as an older copy, because %u of its %u rows are also in %s",
+              n_seen, table->rows->len, where);
           continue;
         }
       SAFEGUARD_OFFICE_FOREACH (SafeguardOfficeRow, row, table->rows)

@@ -59,7 +59,7 @@ read_cell (SafeguardOffice *self,
   if (cell.kind != SAFEGUARD_CELL_SAYS)
     {
       safeguard_office_remark (self, SAFEGUARD_YEAR_REMARK_FAULT, at,
-                               "a formula has no value here; the cell is read as empty");
+                               "this formula has no value, so the cell is treated as empty");
       return "";
     }
   /* Among figures "n/a" is not the same as nothing. */
@@ -124,7 +124,7 @@ add_sheet (SafeguardOffice *self,
       if (from->fault != NULL)
         {
           safeguard_office_warn (
-              self, at, safeguard_office_print (self, "the row is left out: %s", from->fault));
+              self, at, safeguard_office_print (self, "this row is left out: %s", from->fault));
           continue;
         }
       if (n_held < from->n_held)
@@ -158,7 +158,7 @@ tell_failure (SafeguardOffice *self, SafeguardCellPlace at, const GError *error)
   if (g_error_matches (error, SAFEGUARD_ERROR, SAFEGUARD_ERROR_TOO_LARGE) && self->refusal == NULL)
     self->refusal = g_error_copy (error);
   safeguard_office_warn (self, at,
-                         safeguard_office_print (self, "it cannot be read: %s",
+                         safeguard_office_print (self, "the file cannot be read: %s",
                                                  issue != NULL ? safeguard_issue_get_message (issue)
                                                                : error->message));
 }
@@ -309,10 +309,10 @@ safeguard_office_survey_days (SafeguardOffice *self)
       if (proofs[2] > 0)
         safeguard_office_remark (
             self, proofs[1] > 0 ? SAFEGUARD_YEAR_REMARK_FAULT : SAFEGUARD_YEAR_REMARK_READ_AS,
-            (SafeguardCellPlace){sheet->file, sheet->sheet}, "%sdays are read with the %s first",
-            proofs[1] > 0
-                ? "some days have the day first and some the month; where both would fit, "
-                : "",
+            (SafeguardCellPlace){sheet->file, sheet->sheet}, "%sdates are read with the %s first",
+            proofs[1] > 0 ? "some dates have the day first and others have the month first. Where "
+                            "either is possible, "
+                          : "",
             sheet->month_first ? "month" : "day");
     }
   for (guint i = 0; i < N_YEARS; i++)

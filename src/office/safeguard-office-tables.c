@@ -464,7 +464,7 @@ safeguard_office_find_tables (SafeguardOffice *self, SafeguardOfficeSheet *sheet
                            "no table with headings was found");
   else if (self->tables->len == before && sheet->rows->len > 0
            && (sheet->sheet == NULL || !safeguard_office_says ("choices", sheet->sheet)))
-    safeguard_office_remark (self, SAFEGUARD_YEAR_REMARK_READ_AS,
-                             (SafeguardCellPlace){sheet->file, sheet->sheet},
-                             "no table with headings was found; it is read as notes");
+    safeguard_office_remark (
+        self, SAFEGUARD_YEAR_REMARK_READ_AS, (SafeguardCellPlace){sheet->file, sheet->sheet},
+        "no table with headings was found, so the contents are treated as notes");
 }

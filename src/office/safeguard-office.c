@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 /* What all readers of an office's files share: texts, remarks and questions. */
 #include "safeguard-office-private.h"
+#include "safeguard-issue-private.h"
 
 SafeguardOffice *
 safeguard_office_new (gsize n_bytes)
@@ -159,10 +160,12 @@ safeguard_office_ask (SafeguardOffice *self,
 void
 safeguard_office_set_too_large (const char *file, const char *what, guint most, GError **error)
 {
-  safeguard_error_set (
-      error, SAFEGUARD_ERROR_TOO_LARGE, &(SafeguardPlace){.source = file}, NULL,
-      "the files have more than %u %s; name those of one partnership, and of fewer years", most,
-      what);
+  g_autofree char *message = g_strdup_printf ("there are more than %u %s", most, what);
+  g_autoptr (SafeguardIssue) issue = safeguard_issue_new_advised (
+      SAFEGUARD_ERROR_TOO_LARGE, &(SafeguardPlace){.source = file}, message,
+      "Give the files of one partnership only, covering fewer years.");
+
+  safeguard_error_set_issue (error, issue);
 }
 
 void

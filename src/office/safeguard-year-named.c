@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "safeguard-year-records-private.h"
+#include "safeguard-issue-private.h"
 
 /* Files out of memory, whose names a caller may leave out. */
 
@@ -12,9 +13,13 @@ safeguard_year_records_read_named (GBytes *const *files, const char *const *name
     g_ptr_array_add (numbered, g_strdup_printf ("file %u", i + 1));
   if (names != NULL && g_strv_length ((char **)names) != numbered->len)
     {
-      safeguard_error_set (error, SAFEGUARD_ERROR_WRONG_VALUE, NULL, NULL,
-                           "found %u names, expected one for each file, of which there are %u",
-                           g_strv_length ((char **)names), numbered->len);
+      g_autofree char *message
+          = g_strdup_printf ("the number of names (%u) does not match the number of files (%u)",
+                             g_strv_length ((char **)names), numbered->len);
+      g_autoptr (SafeguardIssue) issue = safeguard_issue_new_advised (
+          SAFEGUARD_ERROR_WRONG_VALUE, NULL, message, "Give one name for each file.");
+
+      safeguard_error_set_issue (error, issue);
       return NULL;
     }
   g_ptr_array_add (numbered, NULL);

@@ -12,10 +12,10 @@ static const struct
   SafeguardAnswer reachable;
   const char *says;
 } kinds[] = {
-    {SAFEGUARD_ANSWER_NO, "cannot reach"},
-    {SAFEGUARD_ANSWER_UNDECIDED, "it is not said whether it needs"},
-    {SAFEGUARD_ANSWER_UNDETERMINED, "no meeting yet; needs"},
-    {SAFEGUARD_ANSWER_YES, "can reach"},
+    {SAFEGUARD_ANSWER_NO, "cannot reach the minimum of"},
+    {SAFEGUARD_ANSWER_UNDECIDED, "the documents do not say whether the minimum is"},
+    {SAFEGUARD_ANSWER_UNDETERMINED, "no meetings yet; the minimum is"},
+    {SAFEGUARD_ANSWER_YES, "can reach the minimum of"},
 };
 
 static guint
@@ -39,7 +39,7 @@ say_seat (SafeguardSeatAttendance *seat)
 
   return minimum != NULL ? g_strdup_printf ("%u of %u; %s %s", attended, held,
                                             kinds[kind_of (seat)].says, minimum)
-                         : g_strdup_printf ("%u of %u; no minimum is said", attended, held);
+                         : g_strdup_printf ("%u of %u; no minimum is set", attended, held);
 }
 
 static char *
@@ -51,9 +51,9 @@ say_what_is_left (SafeguardSeatAttendance *seat)
   if (planned == 0 || may_miss < 0)
     return NULL;
   if (may_miss == 0)
-    return g_strdup_printf ("may miss none of %u to come", planned);
+    return g_strdup_printf ("cannot miss any more meetings (%u remaining)", planned);
 
-  return g_strdup_printf ("may miss %d of %u to come", may_miss, planned);
+  return g_strdup_printf ("can miss %d of the %u remaining", may_miss, planned);
 }
 
 /* Of all meetings of the period: those attended, those that still can be, and what is needed. */
@@ -111,9 +111,8 @@ add_seats (SafeguardSvg *svg, GListModel *seats)
           left[kind]++;
       }
 
-  g_autofree char *says = g_strdup_printf (
-      "of %u the minimum can no longer be reached, of %u it can; of %u it is not known", left[0],
-      left[3], left[1] + left[2]);
+  g_autofree char *says = g_strdup_printf ("%u cannot reach the minimum, %u can, and %u not known",
+                                           left[0], left[3], left[1] + left[2]);
   safeguard_svg_add_left_out (svg, left[0] + left[1] + left[2] + left[3], says);
   safeguard_svg_end_rows (svg);
 }
@@ -127,8 +126,8 @@ say_answer (const char *name, GListModel *seats)
     below += kind_of (safeguard_list_peek (seats, i)) == 0 ? 1 : 0;
 
   return below == 0
-             ? g_strdup_printf ("%s: no seat has missed too many meetings", name)
-             : g_strdup_printf ("%s: %u of %u seats can no longer attend as often as they must",
+             ? g_strdup_printf ("%s: no member has missed too many meetings", name)
+             : g_strdup_printf ("%s: %u of %u members can no longer reach the minimum attendance",
                                 name, below, n);
 }
 
@@ -138,7 +137,7 @@ say_meetings (GListModel *seats)
   SafeguardSeatAttendance *first
       = g_list_model_get_n_items (seats) > 0 ? safeguard_list_peek (seats, 0) : NULL;
 
-  return first != NULL ? g_strdup_printf ("Meetings held: %u; still to come: %u",
+  return first != NULL ? g_strdup_printf ("Meetings held: %u. Still to come: %u",
                                           safeguard_seat_attendance_get_held (first),
                                           safeguard_seat_attendance_get_planned (first))
                        : NULL;
@@ -150,7 +149,7 @@ safeguard_picture_of_attendance (SafeguardRuling *ruling)
   static const char *const words[SAFEGUARD_N_MARKS] = {
       [SAFEGUARD_MARK_FULL] = "attended",
       [SAFEGUARD_MARK_TO_COME] = "still to come",
-      [SAFEGUARD_MARK_LIMIT] = "the minimum, or what it could be",
+      [SAFEGUARD_MARK_LIMIT] = "minimum, or possible minimum",
   };
   SafeguardAttendanceRuling *self = SAFEGUARD_ATTENDANCE_RULING (ruling);
   g_autoptr (GListModel) seats = safeguard_attendance_ruling_get_seats (self);

@@ -103,8 +103,8 @@ add_measure (SafeguardSvg *svg,
   gboolean held = holds (before, measure);
   g_autofree char *says = say_measure (measure);
   g_autofree char *said = held ? say_measure (before) : NULL;
-  g_autofree char *more = held       ? g_strdup_printf ("the year before: %s", said)
-                          : compared ? g_strdup ("the year before is not in the files")
+  g_autofree char *more = held       ? g_strdup_printf ("previous year: %s", said)
+                          : compared ? g_strdup ("no data for the previous year")
                                      : NULL;
   const char *group = safeguard_measure_get_group (measure);
   SafeguardSvgRow row = {group != NULL ? group : safeguard_measure_get_name (measure), says, more,
@@ -197,16 +197,17 @@ add_measures (SafeguardSvg *svg, GListModel *measures, GHashTable *earlier, gboo
 /**
  * safeguard_caseload_to_svg:
  * @self: a caseload
- * @before: (nullable): the caseload of the year before, often of the same files; %NULL: none
+ * @before: (nullable): the previous year's caseload, often read from the same files, or %NULL
  *
- * Draws the measures, each beside that of the year before. Where the files of that year tell of
- * less than two thirds as many children, they are those of another year, and the row says that
- * there is nothing to compare.
+ * Draws a chart of the measures, compared with the previous year.
  *
- * The picture has totals alone. It shows small numbers too: what is to be published goes through
- * [method@Caseload.publish].
+ * If @before has fewer than two thirds as many children for a measure, its files are assumed not to
+ * cover that year. The row then says that there is no comparison.
  *
- * Returns: (transfer full): SVG, as [method@Ruling.to_svg] describes it
+ * The chart shows totals only, but does not suppress small numbers. Use [method@Caseload.publish]
+ * for figures that will be published.
+ *
+ * Returns: (transfer full): the SVG, as described for [method@Ruling.to_svg]
  *
  * Since: 1.1
  */
@@ -217,7 +218,7 @@ safeguard_caseload_to_svg (SafeguardCaseload *self, SafeguardCaseload *before)
   g_return_val_if_fail (before == NULL || SAFEGUARD_IS_CASELOAD (before), NULL);
 
   static const char *const words[SAFEGUARD_N_MARKS]
-      = {[SAFEGUARD_MARK_FULL] = "this year", [SAFEGUARD_MARK_OPEN] = "the year before"};
+      = {[SAFEGUARD_MARK_FULL] = "this year", [SAFEGUARD_MARK_OPEN] = "previous year"};
   g_autoptr (GListModel) measures = safeguard_caseload_get_measures (self);
   g_autoptr (GListModel) others = before != NULL ? safeguard_caseload_get_measures (before) : NULL;
   g_autoptr (GHashTable) earlier = index_measures (others);
@@ -233,12 +234,13 @@ safeguard_caseload_to_svg (SafeguardCaseload *self, SafeguardCaseload *before)
   for (guint i = 0; i < unknown->len; i++)
     {
       g_autofree char *text
-          = g_strconcat ("Not in the files: ", g_ptr_array_index (unknown, i), ".", NULL);
+          = g_strconcat ("The files do not include ", g_ptr_array_index (unknown, i), ".", NULL);
 
       safeguard_svg_add_text (svg, SAFEGUARD_LETTERS_PLAIN, text);
     }
   if (before != NULL && !holds_any (measures, earlier))
-    safeguard_svg_add_text (svg, SAFEGUARD_LETTERS_PLAIN, "The year before is not in the files.");
+    safeguard_svg_add_text (svg, SAFEGUARD_LETTERS_PLAIN,
+                            "The files do not include the previous year.");
   safeguard_svg_add_per_cents (svg);
   add_measures (svg, measures, earlier, holds_any (measures, earlier));
   safeguard_svg_add_key (svg, words);

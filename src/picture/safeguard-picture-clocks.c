@@ -16,7 +16,7 @@ lead_in (SafeguardClock *clock)
   switch (safeguard_clock_get_kind (clock))
     {
     case SAFEGUARD_TIMESCALE_KIND_EXPIRY:
-      return "lasts until";
+      return "expires";
     case SAFEGUARD_TIMESCALE_KIND_NOT_BEFORE:
       return "not before";
     case SAFEGUARD_TIMESCALE_KIND_DUTY:
@@ -33,7 +33,7 @@ say_due (SafeguardClock *clock, const char *due)
   gboolean is_due_today = clock->slack == 0 && !clock->dates.due.has_time;
 
   if (due == NULL)
-    return g_strdup ("to be done; no time limit is given");
+    return g_strdup ("no due date is set");
   if (left == NULL)
     return g_strdup_printf ("%s %s", lead_in (clock), due);
 
@@ -70,22 +70,24 @@ safeguard_picture_say_clock (SafeguardClock *clock)
     case SAFEGUARD_CLOCK_STATE_OVERDUE:
       return say_late (clock, due);
     case SAFEGUARD_CLOCK_STATE_MET:
-      return met != NULL ? say_done (met, "in time", due) : say_due (clock, due);
+      return met != NULL ? say_done (met, "on time", due) : say_due (clock, due);
     case SAFEGUARD_CLOCK_STATE_MET_LATE:
       return say_done (met, "LATE", due);
     case SAFEGUARD_CLOCK_STATE_MET_EARLY:
-      return g_strdup_printf ("done on %s, TOO EARLY: not before %s", met, due);
+      return g_strdup_printf ("done on %s, TOO EARLY: should not have been before %s", met, due);
     case SAFEGUARD_CLOCK_STATE_EXPIRED:
-      return g_strdup_printf ("over since %s", due);
+      return g_strdup_printf ("expired %s", due);
     case SAFEGUARD_CLOCK_STATE_NOT_STARTED:
-      return due != NULL ? g_strdup_printf ("not begun; %s %s at the latest", lead_in (clock), due)
-                         : g_strdup ("not begun");
+      return due != NULL
+                 ? g_strdup_printf ("not started; %s %s at the latest", lead_in (clock), due)
+                 : g_strdup ("not started");
     case SAFEGUARD_CLOCK_STATE_NOT_APPLICABLE:
       return g_strdup ("does not apply");
     case SAFEGUARD_CLOCK_STATE_UNDECIDED:
-      return due != NULL
-                 ? g_strdup_printf ("%s %s; whether it was met is not said", lead_in (clock), due)
-                 : g_strdup ("by when is not said");
+      return due != NULL ? g_strdup_printf (
+                 "%s %s; the documents do not say whether this timescale was met", lead_in (clock),
+                 due)
+                         : g_strdup ("the documents do not give a due date");
     case SAFEGUARD_CLOCK_STATE_PAST_SUGGESTED:
       return g_strdup_printf ("the suggested date, %s, has passed", due);
     case SAFEGUARD_CLOCK_STATE_NOT_ASKED:
@@ -150,7 +152,7 @@ safeguard_picture_add_clocks (SafeguardSvg *svg, SafeguardRuling *ruling)
   g_auto (SafeguardTimeline) timeline;
 
   safeguard_timeline_init (&timeline, &ruling->at);
-  safeguard_timeline_add_clocks (&timeline, clocks, "Time limits");
+  safeguard_timeline_add_clocks (&timeline, clocks, "Timescales");
   safeguard_timeline_draw (&timeline, svg);
 }
 
@@ -187,9 +189,8 @@ safeguard_picture_say_next (SafeguardRuling *ruling, gboolean *overdue)
     return NULL;
 
   g_autofree char *says = safeguard_picture_say_clock (next);
-  g_autofree char *more = n_overdue > 1
-                              ? g_strdup_printf (" (%u time limits are overdue)", n_overdue)
-                              : g_strdup ("");
+  g_autofree char *more
+      = n_overdue > 1 ? g_strdup_printf (" (%u items are overdue)", n_overdue) : g_strdup ("");
 
   return g_strdup_printf ("%s: %s%s", safeguard_clock_get_name (next), says, more);
 }

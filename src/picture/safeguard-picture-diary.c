@@ -35,7 +35,7 @@ add_entry (SafeguardTimeline *timeline, SafeguardDiaryEntry *entry, GDateTime *a
   gboolean overdue = at != NULL && safeguard_diary_entry_is_overdue_at (entry, at);
   g_autofree char *holder = safeguard_differences_words (safeguard_diary_entry_get_holder (entry));
   SafeguardSpan span = {
-      .strand = set ? NULL : "On no set day",
+      .strand = set ? NULL : "No set date",
       .name = g_strdup (safeguard_diary_entry_get_name (entry)),
       .says = say_entry (entry, overdue),
       .more = g_strjoin ("; ", entry->record, holder, NULL),
@@ -72,7 +72,7 @@ say_answer (const SafeguardTimeline *timeline)
     g_string_append_printf (text, "%u overdue, ", late);
   g_string_append_printf (text, "%u due", due);
   if (loose > 0)
-    g_string_append_printf (text, ", %u on no set day", loose);
+    g_string_append_printf (text, ", %u with no set date", loose);
 
   return g_string_free (text, FALSE);
 }
@@ -89,7 +89,7 @@ say_window (const GDate *from, const GDate *to)
   if (first != NULL && last != NULL)
     return g_strdup_printf ("From %s to %s", first, last);
   if (first != NULL)
-    return g_strdup_printf ("From %s on", first);
+    return g_strdup_printf ("From %s onwards", first);
 
   return last != NULL ? g_strdup_printf ("Up to %s", last) : NULL;
 }
@@ -97,14 +97,14 @@ say_window (const GDate *from, const GDate *to)
 /**
  * safeguard_diary_to_svg:
  * @self: a diary
- * @from: (nullable): the first day of the window; %NULL for no bound
- * @to: (nullable): the last day of the window; %NULL for no bound
- * @at: (nullable): the moment for which to tell what is overdue; %NULL: nothing is said to be
+ * @from: (nullable): the first date to include, or %NULL for no limit
+ * @to: (nullable): the last date to include, or %NULL for no limit
+ * @at: (nullable): the time at which to check for overdue entries, or %NULL to mark none as overdue
  *
- * Draws what [method@Diary.get_entries] and [method@Diary.get_undated] list: each entry with its
- * day, if one is set, and the overdue ones marked.
+ * Draws the entries from [method@Diary.get_entries] and [method@Diary.get_undated] as a timeline.
+ * Each entry shows its due date, if it has one, and overdue entries are marked.
  *
- * Returns: (transfer full): SVG, as [method@Ruling.to_svg] describes it
+ * Returns: (transfer full): the SVG, as described for [method@Ruling.to_svg]
  *
  * Since: 1.1
  */

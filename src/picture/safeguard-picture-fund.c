@@ -40,7 +40,7 @@ say_line (SafeguardFundLine *line, gboolean over)
   if (!safeguard_fund_line_has_budget (line))
     return g_steal_pointer (&moved);
   if (!over)
-    return g_strdup_printf ("%s of %s in the budget", moved, planned);
+    return g_strdup_printf ("%s against a budget of %s", moved, planned);
 
   g_autofree char *more = safeguard_pence_to_text (pence - budget);
 
@@ -153,7 +153,7 @@ add_exceptions (SafeguardSvg *svg, SafeguardFundRuling *self)
     }
   if (n > MOST_POINTS)
     {
-      g_autofree char *more = g_strdup_printf ("and %u more points to look at", n - MOST_POINTS);
+      g_autofree char *more = g_strdup_printf ("and %u more points to check", n - MOST_POINTS);
 
       safeguard_svg_add_text (svg, SAFEGUARD_LETTERS_PLAIN, more);
     }
@@ -169,9 +169,9 @@ say_answer (SafeguardFundRuling *self)
   g_autofree char *went = safeguard_pence_to_text (out);
   g_autofree char *rest = left != 0 ? safeguard_pence_to_text (ABS (left)) : g_strdup ("nothing");
 
-  return g_strdup_printf ("The fund in %s: %s came in, %s was spent, %s %s",
+  return g_strdup_printf ("The fund in %s: income %s, spending %s, %s %s",
                           safeguard_fund_ruling_get_year (self), came, went, rest,
-                          left >= 0 ? "is left" : "too much");
+                          left >= 0 ? "remaining" : "overspent");
 }
 
 static char *
@@ -191,9 +191,9 @@ char *
 safeguard_picture_of_fund (SafeguardRuling *ruling)
 {
   static const char *const words[SAFEGUARD_N_MARKS] = {
-      [SAFEGUARD_MARK_FULL] = "came in, or was spent, by quarter",
-      [SAFEGUARD_MARK_LATE] = "over the budget",
-      [SAFEGUARD_MARK_LIMIT] = "the budget",
+      [SAFEGUARD_MARK_FULL] = "income or spending, by quarter",
+      [SAFEGUARD_MARK_LATE] = "over budget",
+      [SAFEGUARD_MARK_LIMIT] = "budget",
   };
   SafeguardFundRuling *self = SAFEGUARD_FUND_RULING (ruling);
   g_autoptr (GListModel) income = safeguard_fund_ruling_get_income (self);
@@ -206,8 +206,8 @@ safeguard_picture_of_fund (SafeguardRuling *ruling)
   widen (&scale, income);
   widen (&scale, spent);
   add_exceptions (svg, self);
-  add_lines (svg, "What came in", income, FALSE, &scale);
-  add_lines (svg, "What was spent", spent, TRUE, &scale);
+  add_lines (svg, "Income", income, FALSE, &scale);
+  add_lines (svg, "Spending", spent, TRUE, &scale);
   safeguard_svg_add_key (svg, words);
   /* Contributions that are owed by a day. */
   safeguard_picture_add_clocks (svg, ruling);

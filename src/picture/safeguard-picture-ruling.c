@@ -57,10 +57,10 @@ safeguard_picture_end (SafeguardSvg *svg, SafeguardRuling *ruling)
 {
   g_autofree char *on = safeguard_day_number_to_text (safeguard_layers_get_on (ruling->layers));
   g_autofree char *at = ruling->at.day != 0 ? safeguard_moment_to_text (&ruling->at) : NULL;
-  g_autofree char *text = g_strdup_printf (
-      "%s, edition %s, as in force on %s%s%s", safeguard_layers_get_area (ruling->layers),
-      safeguard_layers_get_edition (ruling->layers), on, at != NULL ? "; speaking for " : "",
-      at != NULL ? at : "");
+  g_autofree char *text = g_strdup_printf ("%s, edition %s, as in force on %s%s%s",
+                                           safeguard_layers_get_area (ruling->layers),
+                                           safeguard_layers_get_edition (ruling->layers), on,
+                                           at != NULL ? "; as at " : "", at != NULL ? at : "");
 
   svg->y += 6;
   safeguard_svg_add_text (svg, SAFEGUARD_LETTERS_FAINT, text);
@@ -108,15 +108,17 @@ has_clocks (SafeguardRuling *ruling)
  * safeguard_ruling_to_svg:
  * @self: a ruling
  *
- * Draws the ruling, with the answer above it in words: a disagreement as a ladder with where it
- * stands, the review of an incident as a timeline of its stages and time limits, the attendance at
- * a body, the year of a fund, and of every other ruling its time limits.
+ * Draws the result as an SVG image, with the answer in words at the top.
  *
- * The picture stands for itself, for a page, a report or a notebook: it has no script, refers to
- * nothing outside, is read out row by row, and needs no colour. It names what the ruling names,
- * such as the id of a matter.
+ * A dispute is drawn as its escalation process, with the current stage marked. An incident review
+ * is drawn as a timeline of its stages and timescales. Attendance and fund results are drawn as bar
+ * charts. For any other result, the image shows its timescales.
  *
- * Returns: (transfer full) (nullable): SVG, or %NULL if the ruling has nothing that is drawn
+ * The image can be embedded in a page, report or notebook. It has no scripts or external
+ * references, does not rely on colour, and can be read row by row with a screen reader. It includes
+ * any identifiers in the result, such as the id of a dispute.
+ *
+ * Returns: (transfer full) (nullable): the SVG, or %NULL if the result has nothing to draw
  *
  * Since: 1.1
  */

@@ -15,7 +15,7 @@ say_visit (const SafeguardVisit *visit, gboolean closed)
   if (left != NULL)
     return g_strdup_printf ("%s to %s", entered, left);
 
-  return g_strdup_printf (closed ? "from %s" : "HERE NOW, since %s", entered);
+  return g_strdup_printf (closed ? "from %s" : "CURRENT STAGE, since %s", entered);
 }
 
 static char *
@@ -40,7 +40,7 @@ add_visits (SafeguardTimeline *timeline, SafeguardProceedingRuling *self)
     {
       const SafeguardVisit *visit = &g_array_index (progress->visits, SafeguardVisit, i);
       SafeguardSpan span = {
-          .strand = "The way so far",
+          .strand = "Chronology",
           .name = g_strdup (safeguard_procedure_get_stage (self->procedure, visit->stage)->name),
           .says = say_visit (visit, progress->outcome != NULL),
           .more = name_holder (self, visit->stage, visit->entered.day),
@@ -71,7 +71,7 @@ safeguard_picture_add_stages (SafeguardSvg *svg, SafeguardRuling *ruling, gboole
   g_auto (SafeguardTimeline) timeline;
 
   safeguard_timeline_init (&timeline, &ruling->at);
-  safeguard_timeline_add_clocks (&timeline, clocks, "Time limits");
+  safeguard_timeline_add_clocks (&timeline, clocks, "Timescales");
   if (way)
     add_visits (&timeline, SAFEGUARD_PROCEEDING_RULING (ruling));
   if (way || has_due (&timeline))
@@ -127,10 +127,10 @@ void
 safeguard_picture_add_ladder (SafeguardSvg *svg, SafeguardRuling *ruling)
 {
   static const char *const words[SAFEGUARD_N_MARKS] = {
-      [SAFEGUARD_MARK_FULL] = "has been there",
-      [SAFEGUARD_MARK_OPEN] = "has not",
+      [SAFEGUARD_MARK_FULL] = "reached",
+      [SAFEGUARD_MARK_OPEN] = "not reached",
       [SAFEGUARD_MARK_TO_COME] = "may come next",
-      [SAFEGUARD_MARK_EVENT] = "where it stands",
+      [SAFEGUARD_MARK_EVENT] = "current stage",
   };
   SafeguardProceedingRuling *self = SAFEGUARD_PROCEEDING_RULING (ruling);
   guint n = safeguard_procedure_get_n_stages (self->procedure);
@@ -139,7 +139,7 @@ safeguard_picture_add_ladder (SafeguardSvg *svg, SafeguardRuling *ruling)
 
   if (n == 0)
     return;
-  safeguard_svg_begin_rows (svg, "The ladder");
+  safeguard_svg_begin_rows (svg, "Escalation process");
   for (guint i = 0; i < n; i++)
     {
       gboolean next = may_come_next (self, i), here = self->progress->stage == (int)i;

@@ -376,7 +376,7 @@ safeguard_svg_draw (SafeguardSvg *self, SafeguardMark mark, int from, int to, gu
 void
 safeguard_svg_add_left_out (SafeguardSvg *self, guint n, const char *says)
 {
-  g_autofree char *text = g_strdup_printf ("and %u more, not drawn: %s", n, says);
+  g_autofree char *text = g_strdup_printf ("and %u more not shown: %s", n, says);
 
   if (n == 0)
     return;

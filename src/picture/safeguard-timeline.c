@@ -144,7 +144,7 @@ draw_strand (const SafeguardTimeline *self,
       safeguard_svg_end_row (svg);
     }
 
-  g_autofree char *says = g_strdup_printf ("%u overdue, %u running, %u done late, %u others",
+  g_autofree char *says = g_strdup_printf ("%u overdue, %u in progress, %u done late, %u other",
                                            left[0], left[1], left[2], left[3]);
   safeguard_svg_add_left_out (svg, left[0] + left[1] + left[2] + left[3], says);
   safeguard_svg_end_rows (svg);
@@ -155,7 +155,7 @@ safeguard_timeline_draw (const SafeguardTimeline *self, SafeguardSvg *svg)
 {
   static const char *const words[SAFEGUARD_N_MARKS] = {
       [SAFEGUARD_MARK_FULL] = "time taken", [SAFEGUARD_MARK_OPEN] = "time allowed",
-      [SAFEGUARD_MARK_LATE] = "too late",   [SAFEGUARD_MARK_LIMIT] = "due",
+      [SAFEGUARD_MARK_LATE] = "late",       [SAFEGUARD_MARK_LIMIT] = "due",
       [SAFEGUARD_MARK_EVENT] = "done",
   };
   SafeguardDayNumber days[2];

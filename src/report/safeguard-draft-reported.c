@@ -148,7 +148,8 @@ safeguard_draft_compare_reported (SafeguardDraft *self, GBytes *bytes, GError **
 
   if (named == NULL || !safeguard_financial_year_parse (named, &year, NULL))
     {
-      safeguard_draft_refuse_json (&place, "it is no yearly report: it names no year", error);
+      safeguard_draft_refuse_json (
+          &place, "the file is not a yearly report, because it does not give a year", error);
       return FALSE;
     }
 

@@ -30,7 +30,7 @@ safeguard_word_read_part (SafeguardWordPackage *self,
   if (file == NULL)
     {
       safeguard_error_set (error, SAFEGUARD_ERROR_MALFORMED_TEXT, NULL, NULL,
-                           "a part of the document cannot be unpacked");
+                           "part of the document cannot be unpacked");
       return FALSE;
     }
 

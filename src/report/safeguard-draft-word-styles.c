@@ -211,7 +211,7 @@ add_style (Reading *self, SafeguardAttributes attributes)
       GError *error = NULL;
 
       safeguard_error_set (&error, SAFEGUARD_ERROR_TOO_LARGE, NULL, NULL,
-                           "there are too many styles");
+                           "the document has too many styles");
       safeguard_markup_stop (&self->markup, error);
     }
 

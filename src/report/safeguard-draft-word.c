@@ -560,7 +560,7 @@ read_body (SafeguardDrafting *drafting,
   if (is_read && self.instruction != 0)
     {
       safeguard_error_set (error, SAFEGUARD_ERROR_MALFORMED_TEXT, NULL, NULL,
-                           "a field is not closed");
+                           "a field in the document is not closed");
       return FALSE;
     }
   if (drafting->prose != NULL && self.has_placeholder && !self.has_body_text)
@@ -575,7 +575,7 @@ refuse_damaged (const SafeguardDrafting *self, GError **error)
   SafeguardPlace place = {self->name, 0, 0, NULL};
 
   safeguard_error_set (error, SAFEGUARD_ERROR_MALFORMED_TEXT, &place, NULL,
-                       "the file is damaged, or was not copied whole");
+                       "the file is damaged or was not copied in full");
 
   return FALSE;
 }

@@ -312,9 +312,12 @@ read_any (SafeguardDrafting *self, GBytes *bytes, GError **error)
       && (memcmp (text, "%PDF", 4) == 0 || memcmp (text, "{\\rt", 4) == 0
           || memcmp (text, "\xd0\xcf\x11\xe0", 4) == 0))
     {
-      safeguard_error_set (error, SAFEGUARD_ERROR_WRONG_VALUE, &place, NULL,
-                           "it is a PDF, RTF, .doc or .xls file, or has a password: save it as "
-                           ".docx or .xlsx, without one");
+      g_autoptr (SafeguardIssue) issue = safeguard_issue_new_advised (
+          SAFEGUARD_ERROR_WRONG_VALUE, &place,
+          "the file is password protected, or is a PDF, RTF, .doc or .xls file",
+          "Save it as .docx or .xlsx with no password.");
+
+      safeguard_error_set_issue (error, issue);
       return FALSE;
     }
 
@@ -353,12 +356,16 @@ read_file (SafeguardDraft *draft, const char *name, GBytes *bytes, gboolean is_l
     safeguard_drafting_end_table (&self);
   if (self.is_too_large)
     {
-      safeguard_error_set (error, SAFEGUARD_ERROR_TOO_LARGE, &place, NULL,
-                           "a draft has at most %d MiB, %d cells in all its tables, %d columns in "
-                           "one, %d tables within each other, %d styles and %d open HTML elements",
-                           SAFEGUARD_DRAFT_MAX_BYTES >> 20, SAFEGUARD_DRAFT_MAX_CELLS,
-                           SAFEGUARD_DRAFT_MAX_COLUMNS, MOST_OPEN, SAFEGUARD_DRAFT_MAX_STYLES,
-                           SAFEGUARD_DRAFT_MAX_HTML_DEPTH);
+      g_autofree char *message = g_strdup_printf (
+          "the draft is too large. The limits are %d MiB, %d table cells in total, %d columns per "
+          "table, %d levels of nested tables, %d styles and %d open HTML elements",
+          SAFEGUARD_DRAFT_MAX_BYTES >> 20, SAFEGUARD_DRAFT_MAX_CELLS, SAFEGUARD_DRAFT_MAX_COLUMNS,
+          MOST_OPEN, SAFEGUARD_DRAFT_MAX_STYLES, SAFEGUARD_DRAFT_MAX_HTML_DEPTH);
+      g_autoptr (SafeguardIssue) issue
+          = safeguard_issue_new_advised (SAFEGUARD_ERROR_TOO_LARGE, &place, message,
+                                         "Split the draft into smaller files, and check each one.");
+
+      safeguard_error_set_issue (error, issue);
       return FALSE;
     }
   for (guint i = first; i < draft->grids->len; i++)
@@ -377,8 +384,8 @@ read_file (SafeguardDraft *draft, const char *name, GBytes *bytes, gboolean is_l
     {
       g_autoptr (SafeguardIssue) issue = safeguard_issue_new_advised (
           SAFEGUARD_ERROR_WRONG_VALUE, &place,
-          "it has no table with figures; sentences and pictures are not read",
-          "Give a Word, Excel, CSV or HTML file that has the report's tables.");
+          "the draft has no tables of figures. Sentences and pictures are not checked",
+          "Give a Word, Excel, CSV or HTML file that contains the report's tables.");
 
       safeguard_error_set_issue (error, issue);
     }
@@ -417,9 +424,9 @@ safeguard_draft_read_prose (const char *name, GBytes *bytes, gboolean *has_table
     {
       safeguard_error_set (error, is_word ? SAFEGUARD_ERROR_TOO_LARGE : SAFEGUARD_ERROR_WRONG_VALUE,
                            NULL, NULL, "%s",
-                           is_word ? "it is larger than a whole draft may be"
-                                   : "it has a password, or is in another format: save it as "
-                                     ".docx or .txt, without one");
+                           is_word ? "the file is larger than the limit for a whole draft"
+                                   : "the file is password protected or in an unsupported format. "
+                                     "Save it as .docx or .txt with no password");
       return NULL;
     }
   *has_tables = self.n_tables > 0;
@@ -430,9 +437,10 @@ safeguard_draft_read_prose (const char *name, GBytes *bytes, gboolean *has_table
 void
 safeguard_draft_refuse_json (const SafeguardPlace *place, const char *why, GError **error)
 {
-  g_autoptr (SafeguardIssue) issue = safeguard_issue_new_advised (
-      SAFEGUARD_ERROR_WRONG_VALUE, place, why,
-      "Name the draft first, and then the report.json of last year's report.");
+  g_autoptr (SafeguardIssue) issue
+      = safeguard_issue_new_advised (SAFEGUARD_ERROR_WRONG_VALUE, place, why,
+                                     "Give the draft first, as a Word, Excel, CSV or HTML file. "
+                                     "Then give report.json from last year's report.");
 
   safeguard_error_set_issue (error, issue);
 }
@@ -448,7 +456,8 @@ safeguard_draft_check (
 
   if (safeguard_office_is_json (name))
     {
-      safeguard_draft_refuse_json (&(SafeguardPlace){name}, "JSON is no draft", error);
+      safeguard_draft_refuse_json (&(SafeguardPlace){name}, "the draft cannot be a JSON file",
+                                   error);
       return NULL;
     }
   self->reported = shown != NULL ? g_string_chunk_insert (self->texts, shown) : NULL;
@@ -482,11 +491,11 @@ static char *
 say_headline (const SafeguardDraft *self)
 {
   guint n = self->faults->len;
-  g_autofree char *found = n == 0   ? g_strdup ("No figure was found to disagree")
-                           : n == 1 ? g_strdup ("1 figure disagrees")
-                                    : g_strdup_printf ("%u figures disagree", n);
+  g_autofree char *found = n == 0   ? g_strdup ("No inconsistent figures were found")
+                           : n == 1 ? g_strdup ("1 figure is inconsistent")
+                                    : g_strdup_printf ("%u figures are inconsistent", n);
 
-  return g_strdup_printf ("%s, of %u in %u table%s.", found, self->n_figures, self->n_tables,
+  return g_strdup_printf ("%s (%u checked, in %u table%s).", found, self->n_figures, self->n_tables,
                           self->n_tables == 1 ? "" : "s");
 }
 
@@ -498,11 +507,11 @@ safeguard_draft_summarise (const SafeguardDraft *self)
   g_ptr_array_add (lines, say_headline (self));
   if (self->reported != NULL)
     g_ptr_array_add (lines,
-                     g_strdup_printf ("Figures that %s has under the same year and label: %u.",
+                     g_strdup_printf ("Figures compared with the same year and label in %s: %u.",
                                       self->reported, self->n_compared));
   g_ptr_array_add (
       lines,
-      g_strdup ("Only tables are read: check the figures in sentences and pictures yourself."));
+      g_strdup ("Only tables are checked. Check the figures in sentences and pictures yourself."));
 
   return lines;
 }

@@ -299,7 +299,7 @@ check_change (SafeguardFigures *self, guint way, guint line, const guint *years,
       gboolean is_relative = (change->is_percent || lines[line].is_percent) && from->value != 0;
 
       safeguard_figures_tell (
-          self, way, line, lane, "from %s to %s is %s %s", from->text, to->text,
+          self, way, line, lane, "the change from %s to %s is %s %s", from->text, to->text,
           by < 0 ? "down" : "up",
           is_relative ? safeguard_figures_say (self, 100 * fabs (by / from->value), &as_percent)
                       : safeguard_figures_say (self, fabs (by), to));

@@ -164,7 +164,7 @@ safeguard_figures_check_totals (SafeguardFigures *self, guint way)
               && (doubt->is_near || is_plain (&self->lines[way][doubt->line]))))
         {
           total->parts = doubt->parts.value;
-          safeguard_figures_tell (self, way, doubt->line, doubt->lane, "its parts come to %s",
+          safeguard_figures_tell (self, way, doubt->line, doubt->lane, "its parts add up to %s",
                                   safeguard_figures_say (self, total->parts, total));
         }
     }

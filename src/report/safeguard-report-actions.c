@@ -17,14 +17,14 @@ enum
 
 /* clang-format off */
 #define FLOW_COLUMNS \
-  SAFEGUARD_REPORT_COUNT ("open_at_the_start", "Open at the start"), \
+  SAFEGUARD_REPORT_COUNT ("open_at_the_start", "Open at start of year"), \
   SAFEGUARD_REPORT_COUNT ("raised", "Raised"), \
-  SAFEGUARD_REPORT_COUNT ("done", "Done"), \
+  SAFEGUARD_REPORT_COUNT ("done", "Completed"), \
   SAFEGUARD_REPORT_COUNT ("no_longer_needed", "No longer needed"), \
-  SAFEGUARD_REPORT_COUNT ("open_at_the_end", "Open at the end"), \
-  SAFEGUARD_REPORT_COUNT ("late_at_the_end", "Late at the end"), \
-  SAFEGUARD_REPORT_COUNT ("done_in_time", "Done in time"), \
-  SAFEGUARD_REPORT_COUNT ("done_with_a_due_day", "Done, with a due day")
+  SAFEGUARD_REPORT_COUNT ("open_at_the_end", "Open at year end"), \
+  SAFEGUARD_REPORT_COUNT ("late_at_the_end", "Overdue at year end"), \
+  SAFEGUARD_REPORT_COUNT ("done_in_time", "Completed on time"), \
+  SAFEGUARD_REPORT_COUNT ("done_with_a_due_day", "Completed, and had a due date")
 /* clang-format on */
 
 typedef struct
@@ -176,10 +176,10 @@ static void
 list_actions (const SafeguardReportMaking *self)
 {
   static const SafeguardListingColumn columns[]
-      = {{"ref", "Ref"}, {"priority", "Priority"}, {"source", "From"},
+      = {{"ref", "Ref"}, {"priority", "Priority"}, {"source", "Source"},
          FLOW_COLUMNS,   SAFEGUARD_YEAR_PLACE,     {NULL}};
   SafeguardListing *listing = safeguard_report_begin_table (
-      self->report, "action_rows", "Actions, one by one", columns, SAFEGUARD_REPORT_INTERNAL);
+      self->report, "action_rows", "List of actions", columns, SAFEGUARD_REPORT_INTERNAL);
 
   for (guint i = 0; i < self->records->actions->len; i++)
     {
@@ -202,27 +202,27 @@ safeguard_report_add_priorities (const SafeguardReportMaking *self)
   static const SafeguardListingColumn columns[] = {{"priority", "Priority"}, FLOW_COLUMNS, {NULL}};
   static const SafeguardListingColumn little[] = {
       {"priority", "Priority"},
-      SAFEGUARD_REPORT_COUNT ("done", "Done"),
-      SAFEGUARD_REPORT_COUNT ("open_at_the_end", "Open at the end"),
-      SAFEGUARD_REPORT_COUNT ("late_at_the_end", "Late at the end"),
+      SAFEGUARD_REPORT_COUNT ("done", "Completed"),
+      SAFEGUARD_REPORT_COUNT ("open_at_the_end", "Open at year end"),
+      SAFEGUARD_REPORT_COUNT ("late_at_the_end", "Overdue at year end"),
       {NULL},
   };
   g_autoptr (GTree) flows = count_flows (self, get_priority);
 
-  safeguard_report_begin_section (self->report, "priorities", "Progress by priority");
+  safeguard_report_begin_section (self->report, "priorities", "Progress on our priorities");
   g_tree_foreach (flows, put_flow,
                   safeguard_report_begin_table (self->report, "actions_by_priority",
                                                 "Actions by priority", columns,
                                                 SAFEGUARD_REPORT_PUBLIC));
   safeguard_report_add_total (self->report);
   g_tree_foreach (flows, put_little,
-                  safeguard_report_begin_table (
-                      self->report, "little_progress",
-                      "Priorities with more actions open than done, or as many late as done",
-                      little, SAFEGUARD_REPORT_PUBLIC));
+                  safeguard_report_begin_table (self->report, "little_progress",
+                                                "Priorities with more actions open than completed, "
+                                                "or at least as many overdue as completed",
+                                                little, SAFEGUARD_REPORT_PUBLIC));
   list_actions (self);
   if (g_tree_nnodes (flows) == (g_tree_lookup (flows, SAFEGUARD_REPORT_NO_PRIORITY) != NULL))
-    safeguard_report_miss (self->report, "no action of the year names a priority",
+    safeguard_report_miss (self->report, "records of actions linked to a priority this year",
                            SAFEGUARD_REPORT_OFFICE);
 }
 
@@ -233,13 +233,13 @@ safeguard_report_add_recommendations (const SafeguardReportMaking *self)
   g_autoptr (GTree) flows = count_flows (self, get_source);
 
   safeguard_report_begin_section (self->report, "recommendations",
-                                  "What followed from reviews, audits and inspections");
+                                  "Action taken after reviews, audits and inspections");
   g_tree_foreach (flows, put_flow,
                   safeguard_report_begin_table (self->report, "actions_by_source",
-                                                "Actions by where they came from", columns,
+                                                "Actions by source", columns,
                                                 SAFEGUARD_REPORT_PUBLIC));
   safeguard_report_add_total (self->report);
   if (g_tree_lookup (flows, "Review") == NULL)
-    safeguard_report_miss (self->report, "no action of the year comes from a review",
+    safeguard_report_miss (self->report, "records of actions that came from a review this year",
                            SAFEGUARD_REPORT_OFFICE);
 }

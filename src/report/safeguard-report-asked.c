@@ -61,7 +61,8 @@ name_document (SafeguardYearlyReport *report,
           && g_strcmp0 (safeguard_pack_get_carries_over (pack, &because),
                         safeguard_citation_get_edition (citation))
                  == 0)
-        return safeguard_report_print (report, "%s, taken to ask what %s did", newer, document);
+        return safeguard_report_print (report, "%s (assumed to have the same requirements as %s)",
+                                       newer, document);
     }
 
   return document;
@@ -112,9 +113,10 @@ safeguard_report_add_asked (const SafeguardReportMaking *self)
   if (governance == NULL)
     {
       g_ptr_array_add (self->report->notes,
-                       (char *)safeguard_report_print (self->report,
-                                                       "What the rules ask for is not known: %s.",
-                                                       safeguard_year_say_why (error)));
+                       (char *)safeguard_report_print (
+                           self->report,
+                           "The requirements for this report could not be checked: %s.",
+                           safeguard_year_say_why (error)));
       return;
     }
 

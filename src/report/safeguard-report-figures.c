@@ -98,14 +98,14 @@ safeguard_report_add_activity (const SafeguardReportMaking *self)
   g_autoptr (GString) owed_by = g_string_new (NULL);
   guint n_missing = 0;
 
-  safeguard_report_begin_section (report, "activity", "Activity beside last year");
+  safeguard_report_begin_section (report, "activity", "Activity compared with last year");
 
   SafeguardListing *numbers = safeguard_report_begin_table (
-      report, "activity", "Activity beside last year", shown, SAFEGUARD_REPORT_CHILDREN);
+      report, "activity", "Activity compared with last year", shown, SAFEGUARD_REPORT_CHILDREN);
   SafeguardListing *shares = safeguard_report_begin_table (
-      report, "activity_by_quarter", "Percentages, by quarter", quarters, SAFEGUARD_REPORT_PUBLIC);
-  SafeguardListing *rows = safeguard_report_begin_table (
-      report, "figures", "Indicators, one by one", columns, SAFEGUARD_REPORT_INTERNAL);
+      report, "activity_by_quarter", "Percentages by quarter", quarters, SAFEGUARD_REPORT_PUBLIC);
+  SafeguardListing *rows = safeguard_report_begin_table (report, "figures", "List of indicators",
+                                                         columns, SAFEGUARD_REPORT_INTERNAL);
 
   for (guint i = 0; i < self->records->indicators->len; i++)
     {
@@ -137,8 +137,7 @@ safeguard_report_add_activity (const SafeguardReportMaking *self)
   if (n_missing > 0)
     safeguard_report_find_section (report, "activity")->owing = g_steal_pointer (&agencies);
   if (self->records->indicators->len == 0)
-    safeguard_report_miss (report, "the records have no quarterly figures",
-                           SAFEGUARD_REPORT_OFFICE);
+    safeguard_report_miss (report, "quarterly figures", SAFEGUARD_REPORT_OFFICE);
   if (n_missing > 0)
     safeguard_report_miss (report,
                            safeguard_report_print (report, "%u quarterly figure%s", n_missing,
@@ -231,15 +230,15 @@ list_entries (const SafeguardReportMaking *self)
 {
   static const char *const kinds[]
       = {"Brought forward", "Contribution", "Other income", "Spending"};
-  static const SafeguardListingColumn columns[] = {{"kind", "Kind"},
-                                                   SAFEGUARD_REPORT_DAY ("day", "Day"),
+  static const SafeguardListingColumn columns[] = {{"kind", "Type"},
+                                                   SAFEGUARD_REPORT_DAY ("day", "Date"),
                                                    {"party", "Agency or supplier"},
-                                                   {"purpose", "For"},
+                                                   {"purpose", "Purpose"},
                                                    SAFEGUARD_REPORT_PENCE ("amount", "Amount"),
                                                    SAFEGUARD_YEAR_PLACE,
                                                    {NULL}};
   SafeguardListing *listing = safeguard_report_begin_table (
-      self->report, "entry_rows", "The fund, entry by entry", columns, SAFEGUARD_REPORT_INTERNAL);
+      self->report, "entry_rows", "List of fund transactions", columns, SAFEGUARD_REPORT_INTERNAL);
 
   for (guint i = 0; i < self->records->entries->len; i++)
     {
@@ -274,7 +273,7 @@ safeguard_report_add_money (const SafeguardReportMaking *self)
   gboolean has_income = has_payments || has_entries (self, SAFEGUARD_ENTRY_OTHER_INCOME);
   gboolean has_spending = has_entries (self, SAFEGUARD_ENTRY_SPENDING);
 
-  safeguard_report_begin_section (self->report, "money", "Money by partner");
+  safeguard_report_begin_section (self->report, "money", "Funding and spending");
   list_contributions (self->report, fund, has_payments && is_complete);
 
   SafeguardListing *listing = safeguard_report_begin_table (
@@ -284,11 +283,11 @@ safeguard_report_add_money (const SafeguardReportMaking *self)
     put_amount (listing, g_array_index (fund->spending, SafeguardYearSum, i).name, TRUE,
                 g_array_index (fund->spending, SafeguardYearSum, i).pence);
   safeguard_report_add_total (self->report);
-  listing = safeguard_report_begin_table (self->report, "statement", "The fund", items,
+  listing = safeguard_report_begin_table (self->report, "statement", "Fund statement", items,
                                           SAFEGUARD_REPORT_PUBLIC);
   if (!list_entries (self))
     {
-      safeguard_report_miss (self->report, "the records have no entry of the fund in the year",
+      safeguard_report_miss (self->report, "income and spending for the year",
                              SAFEGUARD_REPORT_OFFICE);
       return;
     }

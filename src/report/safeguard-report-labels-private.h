@@ -9,7 +9,7 @@
 
 #define SAFEGUARD_REPORT_OTHER "Other"
 /* Replaces a label that names an incident. */
-#define SAFEGUARD_REPORT_SOME_REVIEW "A single review, or several"
+#define SAFEGUARD_REPORT_SOME_REVIEW "Individual reviews"
 
 typedef enum
 {

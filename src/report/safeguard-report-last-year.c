@@ -40,7 +40,7 @@ settle_cell (SafeguardYearlyReport *report,
       = {{safeguard_report_print (report, "%s", file)},
          SAFEGUARD_YEAR_REMARK_FAULT,
          safeguard_report_print (
-             report, "%s: the records have %s of last year, and last year's report has %s", what,
+             report, "%s: the records show %s for last year, but last year's report shows %s", what,
              ours, theirs)};
 
   g_array_append_val (report->faults, fault);
@@ -126,7 +126,7 @@ settle_fund (SafeguardYearlyReport *report, const char *file, const SafeguardNod
                                             + safeguard_listing_get_cell (listing, row, 1)->number};
     }
   if (safeguard_listing_get_n_rows (statement) > 0
-      && settle_cell (report, file, "The balance",
+      && settle_cell (report, file, "Balance brought forward",
                       safeguard_report_get_text (fund, "carried_forward"), statement, 0, 1))
     carry_forward (statement);
 }
@@ -146,7 +146,7 @@ safeguard_report_take_last_year (SafeguardYearlyReport *self, const char *name, 
     safeguard_report_note (self, name, safeguard_year_say_why (error));
   else if (g_strcmp0 (safeguard_report_get_text (root, "year"), before) != 0)
     safeguard_report_note (self, name,
-                           safeguard_report_print (self, "it is no report of %s", before));
+                           safeguard_report_print (self, "it is not the report for %s", before));
   else
     {
       settle_figures (self, name, safeguard_report_get_node (root, "figures"));

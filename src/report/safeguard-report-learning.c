@@ -77,24 +77,22 @@ safeguard_report_add_reviews (const SafeguardReportMaking *self)
                                                 {NULL}};
   static const SafeguardListingColumn columns[] = {
       {"ref", "Ref"},
-      {"what", "What"},
+      {"what", "Type of incident"},
       SAFEGUARD_REPORT_DAY ("known", "Became known"),
-      SAFEGUARD_REPORT_COUNT ("working_days_known_to_notified", "Working days until notified"),
-      {"notified_in_five", "Notified in five"},
+      SAFEGUARD_REPORT_COUNT ("working_days_known_to_notified", "Working days to notify"),
+      {"notified_in_five", "Notified within 5 working days"},
       SAFEGUARD_REPORT_COUNT ("working_days_notified_to_rapid_review",
-                              "Working days until the rapid review"),
-      {"rapid_review_in_fifteen", "Rapid review in fifteen"},
+                              "Working days to complete the rapid review"),
+      {"rapid_review_in_fifteen", "Rapid review within 15 working days"},
       {"decision", "Decision"},
       SAFEGUARD_REPORT_DAY ("published", "Published"),
       SAFEGUARD_YEAR_PLACE,
       {NULL},
   };
-  static const char *const counted[N_REVIEW_COUNTS] = {"Serious incidents that became known",
-                                                       "Of these, notified within 5 working days",
-                                                       "Rapid reviews finished",
-                                                       "Of these, finished within 15 working days",
-                                                       "Local reviews published",
-                                                       "Local reviews under way at the end"};
+  static const char *const counted[N_REVIEW_COUNTS]
+      = {"Serious incidents identified", "Of these, notified within 5 working days",
+         "Rapid reviews completed",      "Of these, completed within 15 working days",
+         "Local reviews published",      "Local reviews in progress at year end"};
   guint n[N_REVIEW_COUNTS] = {0};
   gboolean has_gaps[N_REVIEW_COUNTS] = {FALSE};
   SafeguardYearAsked later = self->asked;
@@ -104,9 +102,9 @@ safeguard_report_add_reviews (const SafeguardReportMaking *self)
   safeguard_report_begin_section (self->report, "reviews", "Serious incidents and reviews");
 
   SafeguardListing *summed = safeguard_report_begin_table (
-      self->report, "reviews", "Reviews of the year", sums, SAFEGUARD_REPORT_CHILDREN);
+      self->report, "reviews", "Reviews during the year", sums, SAFEGUARD_REPORT_CHILDREN);
   SafeguardListing *listing = safeguard_report_begin_table (
-      self->report, "incidents", "Incidents, one by one", columns, SAFEGUARD_REPORT_INTERNAL);
+      self->report, "incidents", "List of incidents", columns, SAFEGUARD_REPORT_INTERNAL);
 
   for (guint i = 0; i < self->records->incidents->len; i++)
     {
@@ -162,8 +160,7 @@ safeguard_report_add_reviews (const SafeguardReportMaking *self)
         safeguard_report_put_found (summed, n[i], has_gaps[i]);
     }
   if (!is_known)
-    safeguard_report_miss (self->report,
-                           "the records have no serious incident or review of the year",
+    safeguard_report_miss (self->report, "records of any serious incidents or reviews this year",
                            SAFEGUARD_REPORT_OFFICE);
 }
 
@@ -186,8 +183,8 @@ safeguard_report_add_audits (const SafeguardReportMaking *self)
 {
   static const SafeguardListingColumn shown[] = {
       {"theme", "Audit"},
-      {"state", "State"},
-      SAFEGUARD_REPORT_COUNT ("asked", "Cases or returns asked"),
+      {"state", "Status"},
+      SAFEGUARD_REPORT_COUNT ("asked", "Cases or returns requested"),
       SAFEGUARD_REPORT_COUNT ("received", "Received"),
       SAFEGUARD_REPORT_COUNT ("good_or_better", "Good or better"),
       {NULL},
@@ -195,10 +192,10 @@ safeguard_report_add_audits (const SafeguardReportMaking *self)
   static const SafeguardListingColumn columns[] = {
       {"ref", "Ref"},
       {"theme", "Audit"},
-      {"done", "Done in the year"},
+      {"done", "Completed in the year"},
       {"reported", "Reported in the year"},
-      {"done_by_the_end", "Done by the end"},
-      SAFEGUARD_REPORT_COUNT ("asked", "Cases or returns asked"),
+      {"done_by_the_end", "Completed by year end"},
+      SAFEGUARD_REPORT_COUNT ("asked", "Cases or returns requested"),
       SAFEGUARD_REPORT_COUNT ("received", "Received"),
       SAFEGUARD_REPORT_COUNT ("good_or_better", "Good or better"),
       SAFEGUARD_YEAR_PLACE,
@@ -208,9 +205,9 @@ safeguard_report_add_audits (const SafeguardReportMaking *self)
   safeguard_report_begin_section (self->report, "audits", "Audits");
 
   SafeguardListing *both[] = {
-      safeguard_report_begin_table (self->report, "audits", "Audits of the year", shown,
+      safeguard_report_begin_table (self->report, "audits", "Audits during the year", shown,
                                     SAFEGUARD_REPORT_CHILDREN),
-      safeguard_report_begin_table (self->report, "audit_rows", "Audits, one by one", columns,
+      safeguard_report_begin_table (self->report, "audit_rows", "List of audits", columns,
                                     SAFEGUARD_REPORT_INTERNAL),
   };
 
@@ -240,7 +237,7 @@ safeguard_report_add_audits (const SafeguardReportMaking *self)
       safeguard_year_put_place (both[1], &one->at);
     }
   if (safeguard_listing_get_n_rows (both[0]) == 0)
-    safeguard_report_miss (self->report, "the records have no audit of the year",
+    safeguard_report_miss (self->report, "records of any audits this year",
                            SAFEGUARD_REPORT_OFFICE);
 }
 
@@ -265,9 +262,10 @@ static void
 list_learners (const SafeguardReportMaking *self, const GPtrArray *courses)
 {
   static const SafeguardListingColumn columns[]
-      = {{"agency", "Agency"}, SAFEGUARD_REPORT_COUNT ("came", "Came"), {NULL}};
-  SafeguardListing *listing = safeguard_report_begin_table (
-      self->report, "training_by_agency", "Who came to training", columns, SAFEGUARD_REPORT_PUBLIC);
+      = {{"agency", "Agency"}, SAFEGUARD_REPORT_COUNT ("came", "Attended"), {NULL}};
+  SafeguardListing *listing = safeguard_report_begin_table (self->report, "training_by_agency",
+                                                            "Training attendance by agency",
+                                                            columns, SAFEGUARD_REPORT_PUBLIC);
   g_autoptr (GHashTable) rows = g_hash_table_new (g_str_hash, g_str_equal); /* from 1 */
 
   for (guint i = 0; i < courses->len; i++)
@@ -300,15 +298,15 @@ list_later_effect (const SafeguardReportMaking *self, const GPtrArray *courses)
 {
   static const SafeguardListingColumn columns[] = {
       {"course", "Course"},
-      SAFEGUARD_REPORT_DAY ("day", "Day"),
-      SAFEGUARD_REPORT_COUNT ("asked", "Asked"),
-      SAFEGUARD_REPORT_COUNT ("answered", "Answered"),
-      SAFEGUARD_REPORT_COUNT ("changed_how_they_work", "Changed how they work"),
+      SAFEGUARD_REPORT_DAY ("day", "Date"),
+      SAFEGUARD_REPORT_COUNT ("asked", "Surveyed"),
+      SAFEGUARD_REPORT_COUNT ("answered", "Responded"),
+      SAFEGUARD_REPORT_COUNT ("changed_how_they_work", "Changed their practice"),
       {NULL},
   };
   SafeguardListing *listing = safeguard_report_begin_table (self->report, "training_later",
-                                                            "Training, three months later", columns,
-                                                            SAFEGUARD_REPORT_PUBLIC);
+                                                            "Impact of training after three months",
+                                                            columns, SAFEGUARD_REPORT_PUBLIC);
 
   for (guint i = 0; i < courses->len; i++)
     {
@@ -331,10 +329,10 @@ static void
 list_courses (const SafeguardReportMaking *self, const GPtrArray *courses)
 {
   static const SafeguardListingColumn columns[]
-      = {{"ref", "Ref"},   {"course", "Course"}, SAFEGUARD_REPORT_DAY ("day", "Day"),
+      = {{"ref", "Ref"},   {"course", "Course"}, SAFEGUARD_REPORT_DAY ("day", "Date"),
          {"held", "Held"}, SAFEGUARD_YEAR_PLACE, {NULL}};
   SafeguardListing *listing = safeguard_report_begin_table (
-      self->report, "course_rows", "Courses, one by one", columns, SAFEGUARD_REPORT_INTERNAL);
+      self->report, "course_rows", "List of courses", columns, SAFEGUARD_REPORT_INTERNAL);
 
   for (guint i = 0; i < courses->len; i++)
     {
@@ -353,16 +351,16 @@ safeguard_report_add_training (const SafeguardReportMaking *self)
 {
   static const SafeguardListingColumn columns[] = {
       {"course", "Course"},
-      SAFEGUARD_REPORT_DAY ("day", "Day"),
+      SAFEGUARD_REPORT_DAY ("day", "Date"),
       SAFEGUARD_REPORT_COUNT ("places", "Places"),
       SAFEGUARD_REPORT_COUNT ("booked", "Booked"),
-      SAFEGUARD_REPORT_COUNT ("came", "Came"),
-      SAFEGUARD_REPORT_COUNT ("stayed_away", "Stayed away"),
+      SAFEGUARD_REPORT_COUNT ("came", "Attended"),
+      SAFEGUARD_REPORT_COUNT ("stayed_away", "Did not attend"),
       {NULL},
   };
   g_autoptr (GPtrArray) courses = select_courses (self);
 
-  safeguard_report_begin_section (self->report, "training", "Training and its later effect");
+  safeguard_report_begin_section (self->report, "training", "Training and its impact");
 
   SafeguardListing *listing = safeguard_report_begin_table (
       self->report, "training", "Courses held", columns, SAFEGUARD_REPORT_PUBLIC);
@@ -384,8 +382,9 @@ safeguard_report_add_training (const SafeguardReportMaking *self)
   list_learners (self, courses);
   if (!list_later_effect (self, courses))
     safeguard_report_miss (self->report,
-                           courses->len == 0 ? "the records have no course of the year"
-                                             : "what learners said three months later",
+                           courses->len == 0
+                               ? "records of any training courses this year"
+                               : "feedback from learners three months after their training",
                            SAFEGUARD_REPORT_OFFICE);
   list_courses (self, courses);
 }
@@ -395,19 +394,20 @@ safeguard_report_add_feedback (const SafeguardReportMaking *self)
 {
   /* Who was heard may be two children of one home: that stays in the office. */
   static const SafeguardListingColumn shown[]
-      = {{"said", "What they said"}, {"how", "How"}, {"changed", "What changed"}, {NULL}};
-  static const SafeguardListingColumn columns[] = {{"who", "Who was heard"},
-                                                   SAFEGUARD_REPORT_DAY ("day", "Day"),
-                                                   {"changed", "Something changed"},
+      = {{"said", "What they said"}, {"how", "How we heard"}, {"changed", "What changed"}, {NULL}};
+  static const SafeguardListingColumn columns[] = {{"who", "Who gave feedback"},
+                                                   SAFEGUARD_REPORT_DAY ("day", "Date"),
+                                                   {"changed", "Led to a change"},
                                                    SAFEGUARD_YEAR_PLACE,
                                                    {NULL}};
 
-  safeguard_report_begin_section (self->report, "feedback", "Feedback and what changed");
+  safeguard_report_begin_section (self->report, "feedback", "Feedback from children and families");
 
-  SafeguardListing *listing = safeguard_report_begin_table (
-      self->report, "feedback", "What children and families said", shown, SAFEGUARD_REPORT_PUBLIC);
+  SafeguardListing *listing = safeguard_report_begin_table (self->report, "feedback",
+                                                            "What children and families told us",
+                                                            shown, SAFEGUARD_REPORT_PUBLIC);
   SafeguardListing *rows = safeguard_report_begin_table (
-      self->report, "feedback_rows", "Feedback, one by one", columns, SAFEGUARD_REPORT_INTERNAL);
+      self->report, "feedback_rows", "List of feedback", columns, SAFEGUARD_REPORT_INTERNAL);
 
   for (guint i = 0; i < self->records->feedback->len; i++)
     {
@@ -425,6 +425,6 @@ safeguard_report_add_feedback (const SafeguardReportMaking *self)
       safeguard_year_put_place (rows, &one->at);
     }
   if (safeguard_listing_get_n_rows (rows) == 0)
-    safeguard_report_miss (self->report, "the records have no feedback of the year",
+    safeguard_report_miss (self->report, "records of any feedback this year",
                            SAFEGUARD_REPORT_OFFICE);
 }

@@ -26,7 +26,7 @@ typedef enum
 } SafeguardReportTableFlags;
 
 #define SAFEGUARD_REPORT_TOTAL "Total"
-#define SAFEGUARD_REPORT_OFFICE "The partnership's office"
+#define SAFEGUARD_REPORT_OFFICE "The business unit"
 #define SAFEGUARD_REPORT_NO_PRIORITY "No priority"
 #define SAFEGUARD_REPORT_YES "yes"
 #define SAFEGUARD_REPORT_NO "no"

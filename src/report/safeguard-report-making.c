@@ -181,7 +181,7 @@ void
 safeguard_report_note (SafeguardYearlyReport *self, const char *file, const char *why)
 {
   /* The same text has the same address. Many subfolders may have a police.txt. */
-  const char *note = safeguard_report_print (self, "%s is left out: %s.", file, why);
+  const char *note = safeguard_report_print (self, "%s is not included: %s.", file, why);
 
   if (!g_ptr_array_find (self->notes, note, NULL))
     g_ptr_array_add (self->notes, (char *)note);

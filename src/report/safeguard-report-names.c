@@ -12,7 +12,7 @@
 #define MIN_DIGITS_ALONE 4
 #define MAX_CASE_WORD 16
 
-#define LEFT_OUT "[Words on a single review are left out here.]"
+#define LEFT_OUT "[Text about an individual review has been removed.]"
 
 struct _SafeguardIncidentNames
 {

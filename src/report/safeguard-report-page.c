@@ -7,6 +7,7 @@
 #include "safeguard-printed-page-private.h"
 #include "safeguard-report-public-private.h"
 #include "safeguard-texts-private.h"
+#include "safeguard-year-subjects-private.h"
 
 /* The report as the public reads it. Every number on it comes from the public tables. */
 
@@ -134,7 +135,8 @@ static void
 add_years_chart (GString *page, const SafeguardListing *listing)
 {
   g_autoptr (GArray) rows = g_array_new (FALSE, FALSE, sizeof (guint));
-  g_autofree char *title = g_strconcat (listing->title, ": each pair on its own scale", NULL);
+  g_autofree char *title
+      = g_strconcat (listing->title, " (each pair of bars has its own scale)", NULL);
 
   for (guint row = 0; row < safeguard_listing_get_n_rows (listing); row++)
     if (safeguard_listing_get_cell (listing, row, 1)->has_number
@@ -226,7 +228,7 @@ copy_sections (const SafeguardYearlyReport *self, GStringChunk *texts)
           copy.id = safeguard_texts_print (texts, "part-%u", i + 1);
           copy.owed_by = name != NULL ? name : OTHER_AGENCY;
           copy.title = safeguard_texts_print (texts, "From %s", copy.owed_by);
-          copy.missing = copy.missing != NULL ? "its text" : NULL;
+          copy.missing = copy.missing != NULL ? "the text of this section" : NULL;
         }
       if (copy.owing != NULL)
         {
@@ -243,10 +245,11 @@ copy_sections (const SafeguardYearlyReport *self, GStringChunk *texts)
 static void
 add_contents (GString *page, const GArray *sections)
 {
-  g_string_append (page, "<nav class=\"table\" aria-label=\"Contents\">\n<table>\n"
-                         "<caption>Contents</caption>\n<thead><tr><th scope=\"col\">Part</th>"
-                         "<th scope=\"col\">State</th><th scope=\"col\">Asked for by</th></tr>"
-                         "</thead>\n<tbody>\n");
+  g_string_append (page,
+                   "<nav class=\"table\" "
+                   "aria-label=\"Contents\">\n<table>\n<caption>Contents</caption>\n<thead><tr><th "
+                   "scope=\"col\">Section</th><th scope=\"col\">Status</th><th "
+                   "scope=\"col\">Required by</th></tr></thead>\n<tbody>\n");
   for (guint i = 0; i < sections->len; i++)
     {
       const SafeguardReportSection *section = &g_array_index (sections, SafeguardReportSection, i);
@@ -258,7 +261,7 @@ add_contents (GString *page, const GArray *sections)
       g_string_append (page, "\">");
       safeguard_markup_add_text (page, section->title);
       g_string_append_printf (page, "</a></th><td>%s</td><td>",
-                              section->missing != NULL ? "<strong>missing</strong>" : "filled");
+                              section->missing != NULL ? "<strong>missing</strong>" : "complete");
       safeguard_markup_add_text (page, section->asked_by);
       g_string_append (page, "</td></tr>\n");
     }
@@ -309,19 +312,37 @@ add_table (GString *page, const SafeguardListing *listing, gboolean ends_in_tota
     safeguard_markup_add_element (
         page, "p",
         SAFEGUARD_REPORT_SUPPRESSED
-        " Not shown: a number from 1 to 5, or a figure from which one could be worked out.");
+        " Numbers from 1 to 5 are not shown, nor is any figure that would reveal them.");
   if (lacks_number (listing, n_rows - ends_in_total))
     safeguard_markup_add_element (
         page, "p",
-        ends_in_total
-            ? "Empty: the records give no such figure. It is not 0, and is not in the total."
-            : "Empty: the records give no such figure. It is not 0.");
+        ends_in_total ? "A blank cell means that no figure was recorded. It does not mean zero, "
+                        "and it is not included in the total."
+                      : "A blank cell means that no figure was recorded. It does not mean zero.");
   g_string_append (page, "</div>\n");
   if (listing->columns->len == 3
       && g_str_equal (g_array_index (listing->columns, SafeguardListingColumn, 2).id, "this_year"))
     add_years_chart (page, listing);
   else
     add_chart (page, listing, ends_in_total);
+}
+
+/* The CSV files keep their first headings, by which an earlier draft's files are recognised, and
+ * "Not said" is also a name in the JSON. The page has clearer words for them. */
+static void
+reword_for_page (SafeguardListing *listing)
+{
+  static const char *const headings[][2]
+      = {{"source", "Source"}, {"purpose", "Purpose"}, {"what", "Measure"}};
+  SafeguardListingColumn *first = &g_array_index (listing->columns, SafeguardListingColumn, 0);
+
+  for (guint i = 0; i < G_N_ELEMENTS (headings); i++)
+    if (g_str_equal (first->id, headings[i][0]))
+      first->heading = headings[i][1];
+  for (guint row = 0; row < safeguard_listing_get_n_rows (listing); row++)
+    if (g_strcmp0 (safeguard_listing_get_cell (listing, row, 0)->text, SAFEGUARD_YEAR_NOT_SAID)
+        == 0)
+      safeguard_listing_get_cell (listing, row, 0)->text = "Not recorded";
 }
 
 /* @next: the place in @listings of its first public table, and then of the next section's. */
@@ -343,7 +364,7 @@ add_section (GString *page,
       g_string_append (page, "<p><strong>Missing:</strong> ");
       safeguard_markup_add_text (page, section->missing);
       if (section->owed_by != NULL)
-        g_string_append (page, "<br>\n<strong>Owed by:</strong> ");
+        g_string_append (page, "<br>\n<strong>To be provided by:</strong> ");
       safeguard_markup_add_text (page, section->owed_by);
       g_string_append (page, "</p>\n");
     }
@@ -356,8 +377,9 @@ add_section (GString *page,
       if (table->is_internal)
         continue;
 
-      const SafeguardListing *listing = g_ptr_array_index (listings, (*next)++);
+      SafeguardListing *listing = g_ptr_array_index (listings, (*next)++);
 
+      reword_for_page (listing);
       add_table (page, listing, table->ends_in_total);
       if (safeguard_report_omits_private_rows (listing)
           && safeguard_listing_get_n_rows (listing) < safeguard_listing_get_n_rows (table->listing))
@@ -379,9 +401,10 @@ safeguard_report_write_page (const SafeguardYearlyReport *self)
       = safeguard_report_decide_label (self, SAFEGUARD_LABEL_GROUP,
                                        self->records != NULL ? self->records->partnership : NULL)
             .text;
-  g_autofree char *title = g_strdup_printf ("%s%s %u-%02u", name != NULL ? name : "",
-                                            name != NULL ? ": yearly report" : "Yearly report",
-                                            self->year, (self->year + 1) % 100);
+  g_autofree char *title
+      = g_strdup_printf ("%s%s %u-%02u", name != NULL ? name : "",
+                         name != NULL ? ": yearly (annual) report" : "Yearly (annual) report",
+                         self->year, (self->year + 1) % 100);
   GString *page = safeguard_printed_page_begin (title);
   g_autoptr (GStringChunk) texts = g_string_chunk_new (256);
   g_autoptr (GArray) sections = copy_sections (self, texts);

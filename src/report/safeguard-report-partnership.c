@@ -24,10 +24,10 @@ list_decisions (const SafeguardReportMaking *self)
 {
   static const SafeguardListingColumn columns[]
       = {{"ref", "Ref"},       {"decision", "Decision"},
-         {"group", "Group"},   SAFEGUARD_REPORT_DAY ("day", "Day"),
+         {"group", "Group"},   SAFEGUARD_REPORT_DAY ("day", "Date"),
          SAFEGUARD_YEAR_PLACE, {NULL}};
   SafeguardListing *listing = safeguard_report_begin_table (
-      self->report, "decision_rows", "Decisions, one by one", columns, SAFEGUARD_REPORT_INTERNAL);
+      self->report, "decision_rows", "List of decisions", columns, SAFEGUARD_REPORT_INTERNAL);
 
   for (guint i = 0; i < self->records->decisions->len; i++)
     {
@@ -60,7 +60,7 @@ safeguard_report_add_meetings (const SafeguardReportMaking *self)
                                                  {NULL}};
   static const SafeguardListingColumn columns[] = {{"ref", "Ref"},
                                                    {"group", "Group"},
-                                                   SAFEGUARD_REPORT_DAY ("day", "Day"),
+                                                   SAFEGUARD_REPORT_DAY ("day", "Date"),
                                                    {"cancelled", "Cancelled"},
                                                    SAFEGUARD_YEAR_PLACE,
                                                    {NULL}};
@@ -69,7 +69,7 @@ safeguard_report_add_meetings (const SafeguardReportMaking *self)
   safeguard_report_begin_section (self->report, "meetings", "Meetings and decisions");
 
   SafeguardListing *each = safeguard_report_begin_table (
-      self->report, "meeting_rows", "Meetings, one by one", columns, SAFEGUARD_REPORT_INTERNAL);
+      self->report, "meeting_rows", "List of meetings", columns, SAFEGUARD_REPORT_INTERNAL);
   SafeguardListing *listing = safeguard_report_begin_table (self->report, "meetings", "Meetings",
                                                             shown, SAFEGUARD_REPORT_PUBLIC);
 
@@ -104,7 +104,7 @@ safeguard_report_add_meetings (const SafeguardReportMaking *self)
   safeguard_report_add_total (self->report);
   list_decisions (self);
   if (safeguard_listing_get_n_rows (each) == 0)
-    safeguard_report_miss (self->report, "the records have no meeting of the year",
+    safeguard_report_miss (self->report, "records of this year's meetings",
                            SAFEGUARD_REPORT_OFFICE);
 }
 
@@ -122,8 +122,8 @@ safeguard_report_add_attendance (const SafeguardReportMaking *self)
 {
   static const SafeguardListingColumn shown[] = {
       {"agency", "Agency"},
-      SAFEGUARD_REPORT_COUNT ("present", "Present"),
-      SAFEGUARD_REPORT_COUNT ("expected", "Expected"),
+      SAFEGUARD_REPORT_COUNT ("present", "Meetings attended"),
+      SAFEGUARD_REPORT_COUNT ("expected", "Meetings expected"),
       {"percent", "Attendance", SAFEGUARD_COLUMN_PERCENT},
       {NULL},
   };
@@ -156,7 +156,7 @@ safeguard_report_add_attendance (const SafeguardReportMaking *self)
       safeguard_year_put_place (rows, &one->at);
     }
   if (all->len == 0)
-    safeguard_report_miss (self->report, "the records do not say who came to meetings",
+    safeguard_report_miss (self->report, "records of attendance at meetings",
                            SAFEGUARD_REPORT_OFFICE);
 }
 
@@ -166,7 +166,7 @@ list_risks (const SafeguardReportMaking *self)
   static const SafeguardListingColumn columns[] = {{"ref", "Ref"},
                                                    {"opened", "Opened in the year"},
                                                    {"closed", "Closed in the year"},
-                                                   {"open_at_the_end", "Open at the end"},
+                                                   {"open_at_the_end", "Open at year end"},
                                                    SAFEGUARD_YEAR_PLACE,
                                                    {NULL}};
   static const SafeguardListingColumn high[] = {{"ref", "Ref"},
@@ -177,7 +177,7 @@ list_risks (const SafeguardReportMaking *self)
                                                 {NULL}};
   g_autoptr (GArray) scored = safeguard_year_score_risks (&self->asked);
   SafeguardListing *listing = safeguard_report_begin_table (
-      self->report, "risk_rows", "Risks, one by one", columns, SAFEGUARD_REPORT_INTERNAL);
+      self->report, "risk_rows", "List of risks", columns, SAFEGUARD_REPORT_INTERNAL);
 
   for (guint i = 0; i < self->records->risks->len; i++)
     {
@@ -212,12 +212,12 @@ list_disputes (const SafeguardReportMaking *self)
 {
   static const SafeguardListingColumn columns[]
       = {{"ref", "Ref"},
-         {"settled", "Settled by the end"},
-         SAFEGUARD_REPORT_COUNT ("working_days", "Working days to settle"),
+         {"settled", "Resolved by year end"},
+         SAFEGUARD_REPORT_COUNT ("working_days", "Working days to resolve"),
          SAFEGUARD_YEAR_PLACE,
          {NULL}};
   SafeguardListing *listing = safeguard_report_begin_table (
-      self->report, "dispute_rows", "Disputes, one by one", columns, SAFEGUARD_REPORT_INTERNAL);
+      self->report, "dispute_rows", "List of disputes", columns, SAFEGUARD_REPORT_INTERNAL);
 
   for (guint i = 0; i < self->records->disputes->len; i++)
     {
@@ -244,11 +244,11 @@ list_policies (const SafeguardReportMaking *self)
 {
   static const SafeguardListingColumn columns[] = {{"policy", "Policy"},
                                                    {"reviewed", "Reviewed in the year"},
-                                                   {"overdue", "Overdue at the end"},
+                                                   {"overdue", "Overdue at year end"},
                                                    SAFEGUARD_YEAR_PLACE,
                                                    {NULL}};
   SafeguardListing *listing = safeguard_report_begin_table (
-      self->report, "policy_rows", "Policies, one by one", columns, SAFEGUARD_REPORT_INTERNAL);
+      self->report, "policy_rows", "List of policies", columns, SAFEGUARD_REPORT_INTERNAL);
 
   for (guint i = 0; i < self->records->policies->len; i++)
     {
@@ -304,14 +304,14 @@ safeguard_report_add_oversight (const SafeguardReportMaking *self)
       {all->risks, "Risks closed", "risk_rows", "closed",
        has_undated (all->risks, offsetof (SafeguardYearRisk, closed), FALSE)
            || safeguard_report_lacks_columns (self, "risks", "closed", "notes")},
-      {all->risks, "Risks open at the end", "risk_rows", "open_at_the_end"},
+      {all->risks, "Risks open at year end", "risk_rows", "open_at_the_end"},
       {all->policies, "Policies reviewed", "policy_rows", "reviewed",
        has_undated (all->policies, offsetof (SafeguardYearPolicy, reviewed), FALSE)
            || safeguard_report_lacks_columns (self, "policies", "reviewed")},
-      {all->policies, "Policies overdue at the end", "policy_rows", "overdue",
+      {all->policies, "Policies overdue for review at year end", "policy_rows", "overdue",
        has_undated (all->policies, offsetof (SafeguardYearPolicy, due), TRUE)},
       {all->disputes, "Disputes raised", "dispute_rows", NULL, lacks_raised},
-      {all->disputes, "Of these, settled by the end", "dispute_rows", "settled",
+      {all->disputes, "Of these, resolved by year end", "dispute_rows", "settled",
        lacks_raised || safeguard_report_lacks_columns (self, "disputes", "settled", "notes")},
   };
   /* Records of an earlier year do not show that nothing happened in this one. */
@@ -340,6 +340,6 @@ safeguard_report_add_oversight (const SafeguardReportMaking *self)
           counted[i].has_gaps || are_earlier);
     }
   if (safeguard_listing_get_n_rows (office) + safeguard_listing_get_n_rows (disputes) == 0)
-    safeguard_report_miss (self->report, "the records have no risks, policies or disputes",
+    safeguard_report_miss (self->report, "records of risks, policies or disputes",
                            SAFEGUARD_REPORT_OFFICE);
 }

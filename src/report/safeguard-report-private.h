@@ -83,7 +83,7 @@ SafeguardListing *safeguard_report_list_contents (const SafeguardYearlyReport *s
 GBytes *safeguard_report_write_workbook (const SafeguardYearlyReport *self, GError **error);
 
 #define SAFEGUARD_REPORT_NOT_ENDED                                                                 \
-  "The year has not ended: its end is counted as if nothing more were recorded."
+  "The year has not ended. The year-end figures assume that nothing more will be recorded."
 
 /* What stands in place of a suppressed number, whether it is small or guards one that is. */
 #define SAFEGUARD_REPORT_SUPPRESSED "*"

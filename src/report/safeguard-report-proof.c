@@ -244,13 +244,13 @@ safeguard_report_proof_list_published (const SafeguardReportProof *self)
 {
   static const SafeguardListingColumn columns[]
       = {{"text", "Text"},
-         {"part", "Part"},
+         {"part", "Section"},
          {"file", "File"},
          {"basis", "Basis"},
-         {"in_tables", "In the CSV files too", SAFEGUARD_COLUMN_BOOLEAN},
+         {"in_tables", "Also in the CSV files", SAFEGUARD_COLUMN_BOOLEAN},
          {NULL}};
   SafeguardListing *listing
-      = safeguard_listing_new ("published", "Text from the files that is published", columns);
+      = safeguard_listing_new ("published", "Text from your files that will be published", columns);
 
   for (guint i = 0; i < self->published->len; i++)
     {
@@ -271,9 +271,9 @@ SafeguardListing *
 safeguard_report_proof_list_withheld (const SafeguardReportProof *self)
 {
   static const SafeguardListingColumn columns[] = {{"text", "Text"},
-                                                   {"part", "Part"},
+                                                   {"part", "Section"},
                                                    {"file", "File"},
-                                                   {"approve_with", "Line for the mapping"},
+                                                   {"approve_with", "Line for safeguard-year.txt"},
                                                    {NULL}};
   SafeguardListing *listing
       = safeguard_listing_new ("withheld", "Labels that need approval", columns);

@@ -60,9 +60,9 @@ read_day (Reader *self, const SafeguardNode *node)
 
   if (text != NULL && safeguard_moment_parse (text, NULL, &moment, NULL))
     return moment.day;
-  fault.says = safeguard_report_print (self->making->report,
-                                       "%s, line %u: \"at\" is no day, so it is not counted",
-                                       self->file, node->line);
+  fault.says = safeguard_report_print (
+      self->making->report, "%s, line %u: \"at\" is not a date, so this entry is not counted",
+      self->file, node->line);
   g_array_append_val (self->making->report->faults, fault);
 
   return 0;
@@ -170,11 +170,12 @@ find_expected (Reader *self, const char *body, const SafeguardNode *meetings)
   g_autoptr (GPtrArray) agencies = g_ptr_array_new ();
   g_autoptr (GError) error = NULL;
   SafeguardYearlyReport *report = self->making->report;
-  const char *what = safeguard_report_print (report, "Who came in %s", self->file);
+  const char *what = safeguard_report_print (report, "Attendance in %s", self->file);
 
   if (name_body (self, body) == NULL || self->governance->assurance == NULL)
     {
-      safeguard_report_note (report, what, "name the area of its body with --policy");
+      safeguard_report_note (report, what,
+                             "choose the area whose board or subgroup held the meeting");
       return NULL;
     }
   for (guint i = 0; i < self->governance->assurance->seats->len; i++)
@@ -191,7 +192,7 @@ find_expected (Reader *self, const char *body, const SafeguardNode *meetings)
     if (!find_present (self, body, node, agencies, &error))
       {
         safeguard_report_note (
-            report, what, error != NULL ? safeguard_year_say_why (error) : "a seat has no name");
+            report, what, error != NULL ? safeguard_year_say_why (error) : "a member has no name");
         return NULL;
       }
 
@@ -423,7 +424,7 @@ read_file (Reader *self, GBytes *bytes, GError **error)
   const SafeguardNode *events = safeguard_report_get_node (root, "events");
 
   if (entries != NULL && self->records->entries->len > 0)
-    return "another file has the entries of the fund";
+    return "another file already has the fund's transactions";
   if (entries != NULL)
     return read_fund (self, entries, error) ? NULL : safeguard_year_say_why (*error);
   self->n_taken = 0;
@@ -431,7 +432,7 @@ read_file (Reader *self, GBytes *bytes, GError **error)
   if (events != NULL)
     read_events (self, root, events);
 
-  return self->n_taken > 0 ? NULL : "it has no meeting, decision, risk or fund";
+  return self->n_taken > 0 ? NULL : "it has no meetings, decisions, risks or fund transactions";
 }
 
 void

@@ -32,8 +32,9 @@ list_activity (SafeguardYearlyReport *report,
       = safeguard_caseload_list_activity (caseload, is_internal ? 0 : SAFEGUARD_DEFAULT_THRESHOLD);
   SafeguardListing *listing = safeguard_report_begin_table (
       report, is_internal ? "returns_in_full" : "returns",
-      is_internal ? "The council's returns, in full" : "From the council's returns", columns,
-      is_internal ? SAFEGUARD_REPORT_INTERNAL : SAFEGUARD_REPORT_CHILDREN);
+      is_internal ? "Local authority returns in full"
+                  : "Figures from the local authority's returns",
+      columns, is_internal ? SAFEGUARD_REPORT_INTERNAL : SAFEGUARD_REPORT_CHILDREN);
 
   for (guint i = 0; i < rows->len; i++)
     {
@@ -43,7 +44,7 @@ list_activity (SafeguardYearlyReport *report,
         continue;
 
       g_autofree char *what
-          = g_strconcat (row->name, row->in_part ? " (in a part of the year)" : "",
+          = g_strconcat (row->name, row->in_part ? " (part of the year only)" : "",
                          row->by != NULL ? ", " : NULL, row->by, ": ", row->group, NULL);
 
       safeguard_listing_put_text (listing, what);
@@ -62,11 +63,12 @@ safeguard_report_add_returns (const SafeguardReportMaking *self)
   list_activity (self->report, self->returns, FALSE);
   list_activity (self->report, self->returns, TRUE);
   if (safeguard_report_count_rows (self->report, "returns", NULL) == 0)
-    safeguard_report_miss (self->report, "the returns do not cover the year",
-                           "The local authority");
+    safeguard_report_miss (self->report, "returns that cover this year", "The local authority");
   if (n_issues > 0)
     g_ptr_array_add (
         self->report->notes,
         (char *)safeguard_report_print (
-            self->report, "Remarks on the returns: %u. safeguard caseload lists them.", n_issues));
+            self->report,
+            "Data errors in the returns: %u. To list them, open the returns as a caseload.",
+            n_issues));
 }

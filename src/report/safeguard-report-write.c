@@ -37,7 +37,7 @@ static char *
 say_due (const SafeguardYearlyReport *self)
 {
   if (self->due == 0)
-    return g_strdup ("The rules of that year set no day by which the report is due.");
+    return g_strdup ("The rules for that year do not set a due date for the report.");
 
   g_autofree char *day = safeguard_year_say_day (self->due);
 
@@ -49,11 +49,11 @@ tell_disagreements (const SafeguardYearlyReport *self, GPtrArray *lines)
 {
   for (guint i = 0; i < self->faults->len && i < 3; i++)
     g_ptr_array_add (lines,
-                     g_strconcat ("Figures disagree: ",
+                     g_strconcat ("Inconsistent figure: ",
                                   g_array_index (self->faults, SafeguardYearRemark, i).says, NULL));
   if (self->faults->len > 3)
-    g_ptr_array_add (
-        lines, g_strdup_printf ("Figures disagree in %u more places.", self->faults->len - 3));
+    g_ptr_array_add (lines,
+                     g_strdup_printf ("Other inconsistent figures: %u.", self->faults->len - 3));
 }
 
 static void
@@ -65,9 +65,10 @@ tell_faults (const SafeguardYearlyReport *self, GPtrArray *lines)
     n_in_files += g_array_index (self->records->remarks, SafeguardYearRemark, i).kind
                   == SAFEGUARD_YEAR_REMARK_FAULT;
   if (n_in_files > 0)
-    g_ptr_array_add (lines, g_strdup_printf ("Faults in the records, which may change numbers: %u. "
-                                             "safeguard year --faults lists them.",
-                                             n_in_files));
+    g_ptr_array_add (lines,
+                     g_strdup_printf ("Data errors in the records: %u. These may affect the "
+                                      "figures, and are listed in the year's \"faults\" table.",
+                                      n_in_files));
 }
 
 static void
@@ -78,8 +79,10 @@ tell_named (const SafeguardYearlyReport *self, GPtrArray *lines)
   for (guint i = 0; i < self->sections->len; i++)
     if (safeguard_incident_names_are_in (self->incident_names, get_section (self, i)->written))
       g_ptr_array_add (titles, (char *)get_section (self, i)->title);
-  safeguard_year_tell_some (lines, "Text that names an incident is left off the public page, in",
-                            titles);
+  safeguard_year_tell_some (
+      lines,
+      "Text that identifies an incident has been removed from these sections of the public page",
+      titles);
 }
 
 static void
@@ -88,10 +91,10 @@ tell_withheld (const SafeguardReportProof *proof, GPtrArray *lines)
   guint n = proof->withheld->len;
 
   if (n > 0)
-    g_ptr_array_add (lines, g_strdup_printf ("%u %s from the records %s not published until you "
-                                             "approve %s in " SAFEGUARD_YEAR_MAPPING ".",
-                                             n, n == 1 ? "label" : "labels", n == 1 ? "is" : "are",
-                                             n == 1 ? "it" : "them"));
+    g_ptr_array_add (lines,
+                     g_strdup_printf ("%u %s from the records will not be published until you "
+                                      "approve %s in " SAFEGUARD_YEAR_MAPPING ".",
+                                      n, n == 1 ? "label" : "labels", n == 1 ? "it" : "them"));
 }
 
 /* Without @with_lists, it leaves out the missing parts and the figures that disagree. */
@@ -106,9 +109,9 @@ list_lines (const SafeguardYearlyReport *self, gboolean with_lists)
     if (get_section (self, i)->missing != NULL)
       g_ptr_array_add (get_section (self, i)->asked_by != NULL ? asked : others,
                        (char *)get_section (self, i)->title);
-  g_ptr_array_add (lines, g_strdup_printf ("Yearly report %s: %u of %u parts are filled.", year,
-                                           self->sections->len - asked->len - others->len,
-                                           self->sections->len));
+  g_ptr_array_add (
+      lines, g_strdup_printf ("Yearly (annual) report %s: %u of %u sections are complete.", year,
+                              self->sections->len - asked->len - others->len, self->sections->len));
   g_ptr_array_add (lines, say_due (self));
   if (self->today <= safeguard_financial_year_end ((gint)self->year))
     g_ptr_array_add (lines, g_strdup (SAFEGUARD_REPORT_NOT_ENDED));
@@ -116,12 +119,13 @@ list_lines (const SafeguardYearlyReport *self, gboolean with_lists)
     {
       g_autofree char *theirs = safeguard_financial_year_to_text ((gint)self->records->year);
 
-      g_ptr_array_add (lines, g_strdup_printf ("Most of the records are of %s.", theirs));
+      g_ptr_array_add (lines, g_strdup_printf ("Most of the records are for %s.", theirs));
     }
   if (with_lists)
     {
-      safeguard_year_tell_some (lines, "Missing, and asked for by law or guidance", asked);
-      safeguard_year_tell_some (lines, asked->len > 0 ? "Also missing" : "Missing", others);
+      safeguard_year_tell_some (lines, "Missing sections required by law or guidance", asked);
+      safeguard_year_tell_some (
+          lines, asked->len > 0 ? "Other missing sections" : "Missing sections", others);
     }
   tell_withheld (self->proof, lines);
   tell_named (self, lines);
@@ -143,9 +147,12 @@ safeguard_report_summarise (const SafeguardYearlyReport *self)
 SafeguardListing *
 safeguard_report_list_contents (const SafeguardYearlyReport *self)
 {
-  static const SafeguardListingColumn columns[]
-      = {{"part", "Part"},       {"state", "State"},     {"asked_by", "Asked for by"},
-         {"missing", "Missing"}, {"owed_by", "Owed by"}, {NULL}};
+  static const SafeguardListingColumn columns[] = {{"part", "Section"},
+                                                   {"state", "Status"},
+                                                   {"asked_by", "Required by"},
+                                                   {"missing", "Missing"},
+                                                   {"owed_by", "To be provided by"},
+                                                   {NULL}};
   SafeguardListing *listing = safeguard_listing_new ("contents", "Contents", columns);
 
   for (guint i = 0; i < self->sections->len; i++)

@@ -42,7 +42,7 @@ read_words (SafeguardYearlyReport *report, const char *name, GBytes *bytes)
 
   if (g_bytes_get_size (bytes) == 0)
     {
-      safeguard_report_note (report, name, "it is empty, or cannot be opened");
+      safeguard_report_note (report, name, "it is empty or cannot be opened");
       return NULL;
     }
 
@@ -52,12 +52,13 @@ read_words (SafeguardYearlyReport *report, const char *name, GBytes *bytes)
 
   if (has_tables)
     safeguard_report_note (report,
-                           safeguard_report_print (report, "What stands in tables in %s", name),
+                           safeguard_report_print (report, "Text in the tables of %s", name),
                            "only paragraphs are read");
   else if (text == NULL || *text == '\0')
     safeguard_report_note (report, name,
-                           text == NULL ? safeguard_year_say_why (error)
-                                        : "it has no words, or is an unfilled template");
+                           text == NULL
+                               ? safeguard_year_say_why (error)
+                               : "it has no text, or is a template that has not been filled in");
 
   return text != NULL && *text != '\0' ? g_string_chunk_insert (report->texts, text) : NULL;
 }
@@ -91,7 +92,8 @@ safeguard_report_add_written (SafeguardYearlyReport *self,
                               const char *owed_by)
 {
   safeguard_report_begin_section (self, id, title)->is_written = TRUE;
-  safeguard_report_miss (self, safeguard_report_print (self, "its text, in %s.txt", id), owed_by);
+  safeguard_report_miss (
+      self, safeguard_report_print (self, "the text of this section (%s.txt)", id), owed_by);
 }
 
 static SafeguardReportSection *
@@ -139,7 +141,7 @@ note_mistaken (SafeguardYearlyReport *report)
 
       if (section != NULL && section->is_written && g_str_has_suffix (small, ".txt"))
         safeguard_report_note (report, one->at.file,
-                               "it looks like a table, or cannot be read: save it as .docx");
+                               "it looks like a table or cannot be read. Save it as .docx");
     }
 }
 
@@ -182,7 +184,8 @@ note_stray (SafeguardYearlyReport *report, const char *name, const char *stem)
 
   if (!safeguard_office_is_document (name) || strcmp (stem, "forward") == 0
       || safeguard_label_has (words, "foreword|effect|scrutineer|scrutineers"))
-    safeguard_report_note (report, name, "no part of the report and no agency has its name");
+    safeguard_report_note (report, name,
+                           "its name does not match a section of the report or an agency");
 }
 
 /* The records complain of a document that is named among their files. */
@@ -199,7 +202,7 @@ withdraw_remarks (GArray *remarks, const char *name)
     }
 }
 
-#define NAME_THE_FILE "To publish it, name the file itself"
+#define NAME_THE_FILE "To publish it, give the file directly, not just its folder"
 
 static const char *
 say_other_year (SafeguardYearlyReport *report, const char *start, guint year)
@@ -222,7 +225,7 @@ check_file (SafeguardYearlyReport *report,
 
   /* In a subfolder, police.txt may be what the police wrote about a child. */
   if (strchr (found_in, '/') != NULL)
-    return "it is not in the top folder of the records. " NAME_THE_FILE;
+    return "it is not in the main records folder. " NAME_THE_FILE;
   if (year != 0 && year != report->year)
     return say_other_year (report, "its folder is for", year);
   /* The owner of an action may be a person, and the file may be about them. */
@@ -238,7 +241,7 @@ check_file (SafeguardYearlyReport *report,
     }
   /* Reviews.docx is more likely a register, with names in it, than words for the public. */
   if (section != NULL && !section->is_written && safeguard_office_is_document (name))
-    return safeguard_report_print (report, "if it is for the public, save it as %s.txt",
+    return safeguard_report_print (report, "if it is meant for publication, save it as %s.txt",
                                    section->id);
 
   return NULL;
@@ -276,8 +279,8 @@ read_section (SafeguardYearlyReport *report,
     return NULL;
 
   g_autofree char *text = safeguard_report_remove_prompts (typed, title, &had_prompts);
-  const char *why
-      = text == NULL ? "it is an unfilled template" : check_year (report, text, found_in);
+  const char *why = text == NULL ? "it is a template that has not been filled in"
+                                 : check_year (report, text, found_in);
 
   if (why != NULL)
     {
@@ -286,7 +289,7 @@ read_section (SafeguardYearlyReport *report,
     }
   if (had_prompts)
     safeguard_report_note (report, safeguard_report_print (report, "Part of %s", name),
-                           "some lines are still the prompts of a template");
+                           "some lines are still template prompts");
 
   return g_string_chunk_insert (report->texts, text);
 }
@@ -325,7 +328,7 @@ safeguard_report_take_writing (const SafeguardReportMaking *self,
   if (section->written != NULL)
     {
       if (strcmp (section->written_in, name) != 0 || *found_in == '\0' || !section->is_named)
-        safeguard_report_note (report, name, "another file has the text of that part");
+        safeguard_report_note (report, name, "another file already has the text for that section");
       return;
     }
   section->written = read_section (report, section->title, name, found_in, bytes);

@@ -8,6 +8,7 @@
 #include "safeguard-office-files-private.h"
 #include "safeguard-report-labels-private.h"
 #include "safeguard-report-proof-private.h"
+#include "safeguard-issue-private.h"
 
 #define PARTNERS "The safeguarding partners"
 
@@ -56,11 +57,15 @@ settle_year (SafeguardYearlyReport *self, const SafeguardReportAsked *asked, GEr
     return FALSE;
   if (year == 0)
     {
-      safeguard_error_set (error, SAFEGUARD_ERROR_WRONG_VALUE, NULL, NULL, "%s",
-                           self->records->sources->len == 0 && self->records->questions->len > 0
-                               ? "no table is recognised by its headings, such as Action, Owner "
-                                 "and Due, and nothing tells the year"
-                               : "the records tell no year: name one, such as 2025-26");
+      g_autoptr (SafeguardIssue) issue = safeguard_issue_new_advised (
+          SAFEGUARD_ERROR_WRONG_VALUE, NULL,
+          self->records->sources->len == 0 && self->records->questions->len > 0
+              ? "the year cannot be worked out, because no table has recognised headings"
+              : "the year cannot be worked out from the records",
+          "Choose a year, such as 2025-26, and check that each table has headings such as Action, "
+          "Owner and Due.");
+
+      safeguard_error_set_issue (error, issue);
       return FALSE;
     }
   self->year = (guint)year;
@@ -88,7 +93,7 @@ add_sections (const SafeguardReportMaking *making)
   safeguard_report_add_oversight (making);
   safeguard_report_add_money (making);
   safeguard_report_add_feedback (making);
-  safeguard_report_add_written (making->report, "scrutineer", "The scrutineer's view",
+  safeguard_report_add_written (making->report, "scrutineer", "The independent scrutineer's view",
                                 "The independent scrutineer");
   safeguard_report_add_asked (making);
   safeguard_report_add_agencies (making);

@@ -3,8 +3,6 @@
 
 #include <string.h>
 
-#define NOT_SAID "Not said"
-
 const char *const *
 safeguard_year_action_get_owners (const SafeguardYearAction *self)
 {
@@ -84,7 +82,7 @@ safeguard_year_list_actions (const SafeguardYearAsked *asked)
       {"action", "Action"},
       {"owner", "Owner"},
       {"group", "Group"},
-      {"source", "From"},
+      {"source", "Source"},
       {"priority", "Priority"},
       {"raised", "Raised", SAFEGUARD_COLUMN_DAY},
       {"due", "Due", SAFEGUARD_COLUMN_DAY},
@@ -189,7 +187,7 @@ static void
 group_action (SafeguardYearGrouped *grouped, const SafeguardYearAction *action, Shape shape)
 {
   const char *name = shape == BY_SOURCE ? action->source : action->group;
-  const char *const one[] = {name != NULL ? name : NOT_SAID, NULL};
+  const char *const one[] = {name != NULL ? name : SAFEGUARD_YEAR_NOT_SAID, NULL};
   const char *const *names = shape == BY_OWNER ? safeguard_year_action_get_owners (action) : one;
 
   for (; *names != NULL; names++)

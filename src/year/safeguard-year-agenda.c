@@ -27,9 +27,9 @@ static const struct
     {"risks_above_the_limit_of_their_group", "Risk above limit"},
     {"disputes_open", "Open dispute"},
     {"its_actions_due_by_then", "Action due"},
-    {"its_actions_without_a_due_day", "Action, no day"},
+    {"its_actions_without_a_due_day", "Action with no due date"},
     {"audits_to_report", "Audit to report"},
-    {"decisions_to_look_at_again", "Look at again"},
+    {"decisions_to_look_at_again", "Decision to review"},
     {"its_policies_due_for_review", "Policy to review"},
 };
 
@@ -283,10 +283,10 @@ SafeguardListing *
 safeguard_year_list_agenda (const SafeguardYearAsked *asked)
 {
   static const SafeguardListingColumn columns[] = {
-      {"part", "Why"},
+      {"part", "Reason"},
       {"ref", "Ref"},
       {"item", "Item"},
-      {"who", "Who"},
+      {"who", "Responsible"},
       {"due", "Due", SAFEGUARD_COLUMN_DAY},
       SAFEGUARD_YEAR_PLACE,
       {NULL},
@@ -405,10 +405,11 @@ safeguard_year_tell_next_meeting (const SafeguardYearAsked *asked, GPtrArray *li
       {
         g_autofree char *day = safeguard_day_number_to_text (next[i].day);
 
-        g_ptr_array_add (said, g_strdup_printf ("%s%s on %s", said->len > 0 ? "then " : "",
-                                                safeguard_year_name (next[i].group, "one"), day));
+        g_ptr_array_add (
+            said, g_strdup_printf ("%s%s on %s", said->len > 0 ? "then " : "",
+                                   safeguard_year_name (next[i].group, "an unnamed group"), day));
       }
   safeguard_year_tell_some (lines, "Next meeting", said);
   if (said->len == 0 && meetings->len > 0)
-    g_ptr_array_add (lines, g_strdup ("No next meeting is in the records."));
+    g_ptr_array_add (lines, g_strdup ("The records do not show a future meeting."));
 }

@@ -48,7 +48,7 @@ safeguard_year_find_subject (const char *name, GError **error)
 
   safeguard_error_set (error, SAFEGUARD_ERROR_UNKNOWN_KEY, NULL,
                        safeguard_nearest (name, safeguard_year_get_table_names ()),
-                       "a year has no table of that name; it has %s", all);
+                       "there is no table with that name. The tables are %s", all);
 
   return NULL;
 }

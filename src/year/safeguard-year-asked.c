@@ -5,6 +5,7 @@
 
 #include "safeguard-catalogue-private.h"
 #include "safeguard-names-private.h"
+#include "safeguard-issue-private.h"
 
 /* The owner and the group that somebody means. */
 
@@ -117,7 +118,13 @@ settle_name (const char **name,
   if (meant != NULL)
     *name = meant;
   else if (all->len == 0)
-    safeguard_error_set (error, code, NULL, NULL, "%s at all", subject);
+    {
+      g_autofree char *message = g_strdup_printf ("%s names", subject);
+      g_autoptr (SafeguardIssue) issue = safeguard_issue_new_advised (
+          code, NULL, message, "Try again without choosing one, or add the names to the records.");
+
+      safeguard_error_set_issue (error, issue);
+    }
   else
     safeguard_names_refuse (names, typed, code, subject, error);
 

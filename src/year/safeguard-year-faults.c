@@ -17,9 +17,9 @@ safeguard_year_list_faults (const SafeguardYearAsked *asked)
 {
   /* The place is no detail here, and so has another id. */
   static const SafeguardListingColumn columns[]
-      = {{"kind", "Kind"}, {"says", "What"}, {"where", "Where"}, {NULL}};
+      = {{"kind", "Type"}, {"says", "Problem"}, {"where", "Location"}, {NULL}};
   SafeguardListing *listing
-      = safeguard_listing_new ("faults", "Faults, and how what is unclear was read", columns);
+      = safeguard_listing_new ("faults", "Data errors and assumptions", columns);
   const GArray *remarks = asked->records->remarks;
 
   for (guint kind = 0; kind < G_N_ELEMENTS (kinds); kind++)
@@ -126,12 +126,12 @@ safeguard_year_tell_faults (const SafeguardYearAsked *asked, GPtrArray *lines)
   for (guint i = 0; i < G_N_ELEMENTS (looked_for); i++)
     if (looked_for[i].list->len == 0)
       g_ptr_array_add (absent, (char *)looked_for[i].name);
-  safeguard_year_tell_some (lines, "Not in the files, and so not judged", absent);
+  safeguard_year_tell_some (lines, "Missing from the files, so not checked", absent);
   for (guint i = 0; i < records->remarks->len; i++)
     n[g_array_index (records->remarks, SafeguardYearRemark, i).kind]++;
-  count (said, n[SAFEGUARD_YEAR_REMARK_FAULT], "fault", "faults");
-  count (said, n[SAFEGUARD_YEAR_REMARK_READ_AS], "thing unclear", "things unclear");
-  count (said, n[SAFEGUARD_YEAR_REMARK_MISSING], "thing not recorded", "things not recorded");
-  count (said, records->questions->len, "open question", "open questions");
-  safeguard_year_tell_some (lines, "In the files", said);
+  count (said, n[SAFEGUARD_YEAR_REMARK_FAULT], "error", "errors");
+  count (said, n[SAFEGUARD_YEAR_REMARK_READ_AS], "assumption", "assumptions");
+  count (said, n[SAFEGUARD_YEAR_REMARK_MISSING], "missing detail", "missing details");
+  count (said, records->questions->len, "unanswered question", "unanswered questions");
+  safeguard_year_tell_some (lines, "Data quality", said);
 }

@@ -114,12 +114,12 @@ safeguard_year_list_figures (const SafeguardYearAsked *asked)
       {"indicator", "Indicator"},
       {"agency", "Agency"},
       {"quarter", "Quarter"},
-      {"kind", "Kind"},
+      {"kind", "Type"},
       {"value", "Figure", SAFEGUARD_COLUMN_NUMBER},
       {"last_quarter", "Last quarter", SAFEGUARD_COLUMN_NUMBER},
-      {"on_last_quarter", "On last quarter"},
+      {"on_last_quarter", "Change on last quarter"},
       {"last_year", "Last year", SAFEGUARD_COLUMN_NUMBER},
-      {"on_last_year", "On last year"},
+      {"on_last_year", "Change on last year"},
       SAFEGUARD_YEAR_PLACE,
       {NULL},
   };
@@ -129,7 +129,7 @@ safeguard_year_list_figures (const SafeguardYearAsked *asked)
     return safeguard_listing_new ("figures", "Figures", columns);
 
   g_autofree char *name = safeguard_quarter_to_text (quarter);
-  g_autofree char *title = g_strconcat ("Figures of ", name, NULL);
+  g_autofree char *title = g_strconcat ("Figures for ", name, NULL);
   SafeguardListing *listing = safeguard_listing_new ("figures", title, columns);
   g_autoptr (GPtrArray) indicators = select_indicators (asked);
 
@@ -302,10 +302,10 @@ safeguard_year_tell_figures (const SafeguardYearAsked *asked, GPtrArray *lines)
   g_autoptr (GTree) missing = find_missing (indicators, quarter);
   g_autoptr (GPtrArray) said = g_ptr_array_new_with_free_func (g_free);
   g_autofree char *name = safeguard_quarter_to_text (quarter);
-  g_autofree char *before = g_strdup_printf ("Figures of %s are missing from", name);
+  g_autofree char *before = g_strdup_printf ("Figures for %s are missing from", name);
 
   g_tree_foreach (missing, say_owing, said);
   safeguard_year_tell_some (lines, before, said);
   if (indicators->len > 0 && said->len == 0)
-    g_ptr_array_add (lines, g_strdup_printf ("No figure of %s is missing.", name));
+    g_ptr_array_add (lines, g_strdup_printf ("No figures are missing for %s.", name));
 }

@@ -9,7 +9,7 @@
 static void
 add_to (GArray *sums, GHashTable *places, const char *name, gint64 pence)
 {
-  const char *key = name != NULL ? name : "Not said";
+  const char *key = name != NULL ? name : SAFEGUARD_YEAR_NOT_SAID;
   guint place = GPOINTER_TO_UINT (g_hash_table_lookup (places, key));
 
   if (place == 0)
@@ -171,7 +171,7 @@ SafeguardListing *
 safeguard_year_list_fund (const SafeguardYearAsked *asked)
 {
   static const SafeguardListingColumn columns[] = {
-      {"part", "Part", SAFEGUARD_COLUMN_TEXT},
+      {"part", "Section", SAFEGUARD_COLUMN_TEXT},
       {"name", "Agency or purpose", SAFEGUARD_COLUMN_TEXT},
       {"pence", "Amount", SAFEGUARD_COLUMN_PENCE},
       {"agreed", "Agreed", SAFEGUARD_COLUMN_PENCE},

@@ -93,8 +93,8 @@ safeguard_year_list_late (const SafeguardYearAsked *asked)
 {
   static const SafeguardListingColumn columns[] = {
       {"ref", "Ref"},
-      {"what", "What"},
-      {"kind", "Kind"},
+      {"what", "Item"},
+      {"kind", "Type"},
       {"owner", "Owner"},
       {"group", "Group"},
       {"due", "Due", SAFEGUARD_COLUMN_DAY},
@@ -103,7 +103,7 @@ safeguard_year_list_late (const SafeguardYearAsked *asked)
       {NULL},
   };
   SafeguardListing *listing
-      = safeguard_listing_new ("late", "Late, or due within four weeks", columns);
+      = safeguard_listing_new ("late", "Overdue or due within four weeks", columns);
   g_autoptr (GArray) all = find_owed (asked);
 
   for (guint i = 0; i < all->len; i++)
@@ -159,13 +159,14 @@ tell_doubts (const SafeguardYearAsked *asked, GPtrArray *lines)
       g_autofree char *taken = safeguard_year_say_day (action->due);
       g_autofree char *other = safeguard_year_say_day (doubt->other);
 
-      g_ptr_array_add (lines,
-                       g_strdup_printf ("%s is due \"%s\", read as %s; if %s is meant, it is %s.",
-                                        name, safeguard_year_name (doubt->typed, ""), taken, other,
-                                        doubt->other < asked->on ? "late" : "not late"));
+      g_ptr_array_add (
+          lines, g_strdup_printf (
+                     "The due date of %s, \"%s\", is read as %s. If it means %s, the action is %s.",
+                     name, safeguard_year_name (doubt->typed, ""), taken, other,
+                     doubt->other < asked->on ? "overdue" : "not overdue"));
       is_first = FALSE;
     }
-  safeguard_year_tell_some (lines, "The day is as unclear of", others);
+  safeguard_year_tell_some (lines, "Other unclear due dates", others);
 }
 
 void
@@ -186,6 +187,6 @@ safeguard_year_tell_late (const SafeguardYearAsked *asked, GPtrArray *lines)
             owed->due < asked->on ? late : soon,
             g_strconcat (owed->kind, " ", safeguard_year_name (owed->ref, owed->title), NULL));
     }
-  safeguard_year_tell_some (lines, "Also late", late);
-  safeguard_year_tell_some (lines, "Also due", soon);
+  safeguard_year_tell_some (lines, "Also overdue", late);
+  safeguard_year_tell_some (lines, "Also due soon", soon);
 }

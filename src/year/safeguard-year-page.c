@@ -101,7 +101,7 @@ safeguard_year_write_page (const SafeguardYearAsked *asked)
       safeguard_printed_page_add_listing (page, listing);
     }
 
-  return safeguard_printed_page_end (
-      page, FALSE,
-      "Worked out from the partnership's own records, as things stood at the end of the day.");
+  return safeguard_printed_page_end (page, FALSE,
+                                     "Based on the partnership's own records. It shows the "
+                                     "position at the end of the date above.");
 }

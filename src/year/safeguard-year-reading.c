@@ -19,9 +19,11 @@ safeguard_year_list_about (const SafeguardYearAsked *asked, const char *mapping)
 SafeguardListing *
 safeguard_year_list_sources (const SafeguardYearRecords *records)
 {
-  static const SafeguardListingColumn columns[] = {
-      {"kind", "Kind"}, {"records", "Records", SAFEGUARD_COLUMN_COUNT}, {"place", "Place"}, {NULL}};
-  SafeguardListing *listing = safeguard_listing_new ("sources", "What was read", columns);
+  static const SafeguardListingColumn columns[] = {{"kind", "Type"},
+                                                   {"records", "Records", SAFEGUARD_COLUMN_COUNT},
+                                                   {"place", "Location"},
+                                                   {NULL}};
+  SafeguardListing *listing = safeguard_listing_new ("sources", "Tables read", columns);
 
   for (guint i = 0; i < records->sources->len; i++)
     {
@@ -39,10 +41,10 @@ SafeguardListing *
 safeguard_year_list_questions (const SafeguardYearRecords *records)
 {
   static const SafeguardListingColumn columns[] = {{"number", "Number", SAFEGUARD_COLUMN_COUNT},
-                                                   {"place", "Place"},
+                                                   {"place", "Location"},
                                                    {"asks", "Question"},
                                                    {"choice", "Choice"},
-                                                   {"line", "Line for the mapping"},
+                                                   {"line", "Line for safeguard-year.txt"},
                                                    {NULL}};
   SafeguardListing *listing = safeguard_listing_new ("questions", "Questions", columns);
 

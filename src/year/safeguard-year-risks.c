@@ -113,11 +113,11 @@ safeguard_year_list_risks (const SafeguardYearAsked *asked)
       {"impact", "Impact", SAFEGUARD_COLUMN_COUNT},
       {"score", "Score", SAFEGUARD_COLUMN_COUNT},
       {"limit", "Limit", SAFEGUARD_COLUMN_COUNT},
-      {"state", "State"},
-      {"typed_score", "Typed otherwise", SAFEGUARD_COLUMN_COUNT},
-      {"score_before", "Score before", SAFEGUARD_COLUMN_COUNT},
-      {"mitigation", "What is done"},
-      {"reviewed", "Last looked at", SAFEGUARD_COLUMN_DAY},
+      {"state", "Status"},
+      {"typed_score", "Score entered, if different", SAFEGUARD_COLUMN_COUNT},
+      {"score_before", "Previous score", SAFEGUARD_COLUMN_COUNT},
+      {"mitigation", "Mitigation"},
+      {"reviewed", "Last reviewed", SAFEGUARD_COLUMN_DAY},
       SAFEGUARD_YEAR_PLACE,
       {NULL},
   };
@@ -258,9 +258,10 @@ safeguard_year_tell_risks (const SafeguardYearAsked *asked, GPtrArray *lines)
         g_ptr_array_add (unjudged, (char *)get_name (scored));
     }
   safeguard_year_tell_some (lines, "Risks above their group's limit", above);
-  safeguard_year_tell_some (lines, "Risks not judged, for want of a score or a limit", unjudged);
+  safeguard_year_tell_some (lines, "Risks not checked because they have no score or limit",
+                            unjudged);
   if (all->len > 0 && above->len + unjudged->len == 0)
     g_ptr_array_add (lines, g_strdup (asked->group != NULL || asked->owner != NULL
-                                          ? "None of its own risks is above the limit."
+                                          ? "None of its risks is above the limit."
                                           : "No risk is above its group's limit."));
 }

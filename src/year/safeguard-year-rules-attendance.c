@@ -154,9 +154,10 @@ put_agency (SafeguardListing *listing, const Group *group, const char *agency)
   safeguard_listing_put_text (
       listing, seat == NULL ? safeguard_year_say_why (error)
                : safeguard_seat_attendance_get_reachable (seat) == SAFEGUARD_ANSWER_NO
-                   ? "out of reach with the meetings that are planned"
-               : minimum.least != minimum.most ? "no document says which minimum is for its seat"
-                                               : NULL);
+                   ? "cannot be reached with the meetings planned"
+               : minimum.least != minimum.most
+                   ? "the documents do not say which minimum applies to this member"
+                   : NULL);
   safeguard_listing_put_text (listing, NULL);
 }
 
@@ -201,14 +202,14 @@ safeguard_year_list_expected_attendance (const SafeguardYearAsked *asked)
       {"agency", "Agency", SAFEGUARD_COLUMN_TEXT},
       {"present", "Present", SAFEGUARD_COLUMN_COUNT},
       {"expected", "Meetings", SAFEGUARD_COLUMN_COUNT},
-      {"minimum", "Expected of it", SAFEGUARD_COLUMN_PERCENT},
-      {"state", "State", SAFEGUARD_COLUMN_TEXT},
+      {"minimum", "Minimum", SAFEGUARD_COLUMN_PERCENT},
+      {"state", "Status", SAFEGUARD_COLUMN_TEXT},
       {"note", "Note", SAFEGUARD_COLUMN_TEXT},
       SAFEGUARD_YEAR_PLACE,
       {NULL},
   };
   SafeguardListing *listing = safeguard_listing_new (
-      "expected-attendance", "Attendance beside what the area's rules expect", columns);
+      "expected-attendance", "Attendance compared with the area's minimum", columns);
   g_autoptr (SafeguardPolicy) policy = safeguard_year_get_local_policy (asked, asked->on, NULL);
   Group group = {asked, policy != NULL ? safeguard_policy_get_governance (policy, NULL) : NULL};
   guint year = (guint)safeguard_day_number_get_financial_year (
@@ -251,5 +252,5 @@ safeguard_year_tell_expected_attendance (const SafeguardYearAsked *asked, GPtrAr
                        g_strdup_printf ("%s at %s",
                                         safeguard_listing_get_cell (listing, row, AGENCY)->text,
                                         safeguard_listing_get_cell (listing, row, GROUP)->text));
-  safeguard_year_tell_some (lines, "Below the expected attendance", below);
+  safeguard_year_tell_some (lines, "Below the minimum attendance", below);
 }

@@ -110,7 +110,7 @@ put_judgement (SafeguardListing *listing,
   safeguard_listing_put_text (listing, error != NULL     ? safeguard_year_say_why (error)
                                        : summary != NULL ? safeguard_summary_get_headline (summary)
                                        : outcome == NULL
-                                           ? "no rule of the area was found for this decision"
+                                           ? "no local rule was found for this decision"
                                            : NULL);
 }
 
@@ -122,9 +122,9 @@ safeguard_year_list_decisions (const SafeguardYearAsked *asked)
       {"day", "Date", SAFEGUARD_COLUMN_DAY},
       {"group", "Group", SAFEGUARD_COLUMN_TEXT},
       {"decision", "Decision", SAFEGUARD_COLUMN_TEXT},
-      {"again", "Look at again", SAFEGUARD_COLUMN_DAY},
+      {"again", "Review date", SAFEGUARD_COLUMN_DAY},
       {"vote", "Vote", SAFEGUARD_COLUMN_TEXT},
-      {"may", "The group's to decide", SAFEGUARD_COLUMN_TEXT},
+      {"may", "Within the group's powers", SAFEGUARD_COLUMN_TEXT},
       {"note", "Note", SAFEGUARD_COLUMN_TEXT},
       SAFEGUARD_YEAR_PLACE,
       {NULL},

@@ -86,8 +86,9 @@ read_ruling (SafeguardProceedingRuling *ruling,
 
   if (n_stages == 0)
     {
-      out->note = g_strdup_printf ("steps and time limits are those of %s, which is not held",
-                                   reference != NULL ? reference : "the area's own procedure");
+      out->note = g_strdup_printf (
+          "the stages and timescales are set by %s, which is not included in libsafeguard",
+          reference != NULL ? reference : "the area's own procedure");
       return;
     }
   if (dispute->step >= 1 && (guint)dispute->step <= n_stages)
@@ -96,7 +97,7 @@ read_ruling (SafeguardProceedingRuling *ruling,
   if (dispute->step > 1)
     {
       out->settling.timing = SAFEGUARD_YEAR_TIMING_NOT_KNOWN;
-      out->note = g_strdup ("the days on which it went up a step are not recorded");
+      out->note = g_strdup ("the dates on which it was escalated are not recorded");
       return;
     }
   out->settling = find_limit (ruling);
@@ -105,7 +106,7 @@ read_ruling (SafeguardProceedingRuling *ruling,
           || out->settling.timing == SAFEGUARD_YEAR_TIMING_DONE_LATE))
     {
       out->settling.timing = SAFEGUARD_YEAR_TIMING_NOT_KNOWN;
-      out->note = g_strdup ("whether it went up a step in time is not recorded");
+      out->note = g_strdup ("the records do not show whether it was escalated on time");
     }
 }
 
@@ -152,15 +153,15 @@ safeguard_year_list_disputes (const SafeguardYearAsked *asked)
   static const SafeguardListingColumn columns[] = {
       {"ref", "Ref", SAFEGUARD_COLUMN_TEXT},
       {"raised", "Raised", SAFEGUARD_COLUMN_DAY},
-      {"by", "By", SAFEGUARD_COLUMN_TEXT},
+      {"by", "Raised by", SAFEGUARD_COLUMN_TEXT},
       {"with", "With", SAFEGUARD_COLUMN_TEXT},
-      {"step", "Step", SAFEGUARD_COLUMN_COUNT},
+      {"step", "Stage number", SAFEGUARD_COLUMN_COUNT},
       {"stage", "Stage", SAFEGUARD_COLUMN_TEXT},
-      {"state", "State", SAFEGUARD_COLUMN_TEXT},
-      {"settled", "Settled", SAFEGUARD_COLUMN_DAY},
+      {"state", "Status", SAFEGUARD_COLUMN_TEXT},
+      {"settled", "Resolved", SAFEGUARD_COLUMN_DAY},
       {"working_days", "Working days", SAFEGUARD_COLUMN_COUNT},
-      {"due", "Settle by", SAFEGUARD_COLUMN_DAY},
-      {"timing", "Time limit", SAFEGUARD_COLUMN_TEXT},
+      {"due", "Resolve by", SAFEGUARD_COLUMN_DAY},
+      {"timing", "Timescale", SAFEGUARD_COLUMN_TEXT},
       {"note", "Note", SAFEGUARD_COLUMN_TEXT},
       SAFEGUARD_YEAR_PLACE,
       {NULL},
@@ -211,7 +212,7 @@ safeguard_year_owe_disputes (const SafeguardYearAsked *asked, GArray *owed)
         continue;
       safeguard_year_owe (
           owed,
-          (SafeguardYearOwed){"dispute", dispute->ref, "Settle it or take it up a step",
+          (SafeguardYearOwed){"dispute", dispute->ref, "Resolve or escalate the dispute",
                               asked->owner != NULL ? asked->owner : dispute->by, &dispute->at},
           &judged.settling);
       g_free (judged.stage);

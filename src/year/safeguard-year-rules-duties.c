@@ -75,9 +75,9 @@ put_duty (const Duty *duty, gpointer listing)
   safeguard_listing_put_text (listing, duty->holder);
   safeguard_listing_put_text (listing, safeguard_clock_get_limit (duty->clock));
   safeguard_listing_put_day (listing, duty->next);
-  safeguard_listing_put_text (listing, duty->next == 0 ? "the documents set no day"
+  safeguard_listing_put_text (listing, duty->next == 0 ? "the documents do not set a date"
                                        : duty->is_assumed
-                                           ? "the day is assumed: no document sets it"
+                                           ? "this date is assumed, because no document sets one"
                                            : NULL);
   safeguard_listing_put_text (listing, NULL);
 }
@@ -87,14 +87,14 @@ safeguard_year_list_duties (const SafeguardYearAsked *asked)
 {
   static const SafeguardListingColumn columns[] = {
       {"duty", "Duty", SAFEGUARD_COLUMN_TEXT},
-      {"owner", "Whose", SAFEGUARD_COLUMN_TEXT},
-      {"limit", "When", SAFEGUARD_COLUMN_TEXT},
+      {"owner", "Responsible", SAFEGUARD_COLUMN_TEXT},
+      {"limit", "Timescale", SAFEGUARD_COLUMN_TEXT},
       {"due", "Next due", SAFEGUARD_COLUMN_DAY},
       {"note", "Note", SAFEGUARD_COLUMN_TEXT},
       SAFEGUARD_YEAR_PLACE,
       {NULL},
   };
-  SafeguardListing *listing = safeguard_listing_new ("duties", "Duties of the year", columns);
+  SafeguardListing *listing = safeguard_listing_new ("duties", "Duties during the year", columns);
 
   tell_duties (asked, put_duty, listing);
 

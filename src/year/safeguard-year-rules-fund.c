@@ -144,15 +144,15 @@ SafeguardListing *
 safeguard_year_list_statement (const SafeguardYearAsked *asked)
 {
   static const SafeguardListingColumn columns[] = {
-      {"part", "Part", SAFEGUARD_COLUMN_TEXT},
+      {"part", "Section", SAFEGUARD_COLUMN_TEXT},
       {"name", "Heading", SAFEGUARD_COLUMN_TEXT},
       {"pence", "Amount", SAFEGUARD_COLUMN_PENCE},
       {"note", "Note", SAFEGUARD_COLUMN_TEXT},
       SAFEGUARD_YEAR_PLACE,
       {NULL},
   };
-  SafeguardListing *listing
-      = safeguard_listing_new ("statement", "The fund under the area's headings", columns);
+  SafeguardListing *listing = safeguard_listing_new (
+      "statement", "Fund statement, using the area's budget headings", columns);
   g_autoptr (GError) error = NULL;
 
   if (asked->area != NULL && asked->records->entries->len > 0 && asked->owner == NULL

@@ -99,8 +99,8 @@ settle_local_review (const SafeguardYearIncident *incident,
       if (step->timing == SAFEGUARD_YEAR_TIMING_LATE
           || step->timing == SAFEGUARD_YEAR_TIMING_DONE_LATE || by_rules == 0)
         step->timing = SAFEGUARD_YEAR_TIMING_NOT_KNOWN;
-      return day != NULL ? g_strdup ("the local review is counted from the rapid review, as the "
-                                     "day of the decision is not recorded")
+      return day != NULL ? g_strdup ("the due date of the local review is counted from the rapid "
+                                     "review, because the date of the decision is not recorded")
                          : NULL;
     }
   step->due = own;
@@ -111,8 +111,8 @@ settle_local_review (const SafeguardYearIncident *incident,
     step->timing = own < on ? SAFEGUARD_YEAR_TIMING_LATE : SAFEGUARD_YEAR_TIMING_DUE;
 
   return day != NULL && by_rules < own
-             ? g_strdup_printf ("if the rapid review decided on it, the rules have the local "
-                                "review due on %s",
+             ? g_strdup_printf ("if the decision was made at the rapid review, the local review is "
+                                "due on %s under the rules",
                                 day)
              : NULL;
 }
@@ -272,9 +272,9 @@ safeguard_year_tell_incidents (const SafeguardYearAsked *asked, GPtrArray *lines
         g_autofree char *day = safeguard_year_say_day (owed->due);
 
         g_ptr_array_add (texts,
-                         g_strdup_printf ("%c%s of %s (%s %s)", g_ascii_tolower (*owed->what),
+                         g_strdup_printf ("%c%s for %s (%s %s)", g_ascii_tolower (*owed->what),
                                           owed->what + 1, safeguard_year_name (owed->ref, NULL),
-                                          owed->due < asked->on ? "late, was due" : "by", day));
+                                          owed->due < asked->on ? "overdue, was due" : "by", day));
       }
   safeguard_year_tell_some (lines, "Serious incidents", texts);
 }

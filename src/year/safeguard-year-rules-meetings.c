@@ -165,8 +165,8 @@ put_meeting (SafeguardListing *listing,
       [SAFEGUARD_QUORATE_NO] = {"no"},
       [SAFEGUARD_QUORATE_CHAIR_DECIDES] = {"the chair decides"},
       [SAFEGUARD_QUORATE_UNDETERMINED]
-      = {"not known", "it hangs on who came for each agency, which is not recorded"},
-      [SAFEGUARD_QUORATE_UNDECIDED] = {"undecided", "the area's documents leave it open"},
+      = {"not known", "this depends on who attended for each agency, which is not recorded"},
+      [SAFEGUARD_QUORATE_UNDECIDED] = {"undecided", "the area's documents do not say"},
   };
   g_autoptr (GError) error = NULL;
   g_autoptr (GString) away = g_string_new (NULL);
@@ -203,7 +203,7 @@ safeguard_year_list_meetings (const SafeguardYearAsked *asked)
       {"day", "Date", SAFEGUARD_COLUMN_DAY},
       {"present", "Present", SAFEGUARD_COLUMN_COUNT},
       {"expected", "Expected", SAFEGUARD_COLUMN_COUNT},
-      {"partners_away", "Safeguarding partners away", SAFEGUARD_COLUMN_TEXT},
+      {"partners_away", "Safeguarding partners absent", SAFEGUARD_COLUMN_TEXT},
       {"quorate", "Quorate", SAFEGUARD_COLUMN_TEXT},
       {"note", "Note", SAFEGUARD_COLUMN_TEXT},
       SAFEGUARD_YEAR_PLACE,

@@ -52,14 +52,14 @@ safeguard_year_list_limits (const SafeguardYearAsked *asked)
 {
   static const SafeguardListingColumn columns[] = {
       {"group", "Group", SAFEGUARD_COLUMN_TEXT},
-      {"limit", "Highest score it keeps", SAFEGUARD_COLUMN_COUNT},
+      {"limit", "Risk limit", SAFEGUARD_COLUMN_COUNT},
       {"passes_to", "Higher risks go to", SAFEGUARD_COLUMN_TEXT},
-      {"area_limit", "By the area's rules", SAFEGUARD_COLUMN_COUNT},
+      {"area_limit", "Limit in the area's rules", SAFEGUARD_COLUMN_COUNT},
       {"note", "Note", SAFEGUARD_COLUMN_TEXT},
       SAFEGUARD_YEAR_PLACE,
       {NULL},
   };
-  SafeguardListing *listing = safeguard_listing_new ("limits", "Limits of risks", columns);
+  SafeguardListing *listing = safeguard_listing_new ("limits", "Risk limits", columns);
   const GArray *groups = asked->records->groups;
 
   for (guint i = 0; i < groups->len; i++)
@@ -76,10 +76,10 @@ safeguard_year_list_limits (const SafeguardYearAsked *asked)
       safeguard_listing_put_count (listing, has_own ? group->limit : of_area);
       safeguard_listing_put_text (listing, group->passes_to != NULL ? group->passes_to : to);
       safeguard_listing_put_count (listing, of_area);
-      safeguard_listing_put_text (listing, has_own && of_area != SAFEGUARD_NOT_COUNTED
-                                                   && of_area != group->limit
-                                               ? "the office's own limit differs, and stands"
-                                               : NULL);
+      safeguard_listing_put_text (
+          listing, has_own && of_area != SAFEGUARD_NOT_COUNTED && of_area != group->limit
+                       ? "the business unit's records set a different limit, which is the one used"
+                       : NULL);
       safeguard_year_put_place (listing, &group->at);
     }
 
@@ -100,8 +100,8 @@ safeguard_year_tell_limits (const SafeguardYearAsked *asked, GPtrArray *lines)
 
       if (safeguard_year_asks_group (asked, group->name) && of_area != SAFEGUARD_NOT_COUNTED
           && group->limit > of_area)
-        g_ptr_array_add (texts,
-                         g_strdup_printf ("%s (%d, not %d)", group->name, group->limit, of_area));
+        g_ptr_array_add (
+            texts, g_strdup_printf ("%s (%d instead of %d)", group->name, group->limit, of_area));
     }
-  safeguard_year_tell_some (lines, "Limits of risks above the area's", texts);
+  safeguard_year_tell_some (lines, "Risk limits higher than the area's rules allow", texts);
 }

@@ -24,7 +24,7 @@ safeguard_year_get_local_policy (const SafeguardYearAsked *asked,
   if (asked->area != NULL)
     return safeguard_year_get_policy (asked, day, error);
   safeguard_error_set (error, SAFEGUARD_ERROR_UNKNOWN_AREA, NULL, NULL,
-                       "only an area's own rules say, and no area is named");
+                       "this depends on local rules, and no area was given");
 
   return NULL;
 }
@@ -56,7 +56,7 @@ safeguard_year_find_body (SafeguardGovernance *governance, const char *group, GE
       && safeguard_governance_find_body (governance, id, NULL) != NULL)
     return g_steal_pointer (&id);
   safeguard_error_set (error, SAFEGUARD_ERROR_UNKNOWN_BODY, NULL, NULL,
-                       "the area's rules have no group of this name");
+                       "the area's rules have no group with this name");
 
   return NULL;
 }

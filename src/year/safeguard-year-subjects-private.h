@@ -47,7 +47,7 @@ GPtrArray *safeguard_year_name_pages (const GPtrArray *groups);
 /* --- what subjects have in common */
 
 /* clang-format off */
-#define SAFEGUARD_YEAR_PLACE {"place", "Place", SAFEGUARD_COLUMN_TEXT}
+#define SAFEGUARD_YEAR_PLACE {"place", "Location", SAFEGUARD_COLUMN_TEXT}
 /* clang-format on */
 void safeguard_year_put_place (SafeguardListing *listing, const SafeguardCellPlace *at);
 /* Of a day that may be SAFEGUARD_SOME_DAY, or lie after @on: empty then. */
@@ -80,6 +80,7 @@ void safeguard_year_sort_refs (GPtrArray *refs);
 /* --- the subjects */
 
 #define SAFEGUARD_YEAR_NO_OWNER "No owner"
+#define SAFEGUARD_YEAR_NOT_SAID "Not said"
 
 /* Those that are asked for, by reference. (transfer container) */
 GPtrArray *safeguard_year_select_open_actions (const SafeguardYearAsked *asked);

@@ -99,10 +99,10 @@ say_owner (const Owner *owner)
 
   g_string_append_c (said, ':');
   if (owner->late->len > 0)
-    g_string_append_printf (said, " %u late (%s)%s", owner->late->len, late,
+    g_string_append_printf (said, " %u overdue (%s)%s", owner->late->len, late,
                             owner->soon->len > 0 ? "," : "");
   if (owner->soon->len > 0)
-    g_string_append_printf (said, " %u due (%s)", owner->soon->len, soon);
+    g_string_append_printf (said, " %u due soon (%s)", owner->soon->len, soon);
 
   return g_string_free (g_string_append_c (said, '.'), FALSE);
 }
@@ -111,17 +111,17 @@ say_owner (const Owner *owner)
 static char *
 say_headline (const SafeguardYearAsked *asked, guint n_late, guint n_soon)
 {
-  g_autofree char *late = n_late > 1
-                              ? g_strdup_printf ("%u actions are late", n_late)
-                              : g_strdup (n_late == 1 ? "1 action is late" : "No action is late");
+  g_autofree char *late
+      = n_late > 1 ? g_strdup_printf ("%u actions are overdue", n_late)
+                   : g_strdup (n_late == 1 ? "1 action is overdue" : "No actions are overdue");
 
   if (asked->records->actions->len == 0)
-    return g_strdup ("The files hold no actions.");
+    return g_strdup ("The files contain no actions.");
   if (n_soon == 0)
-    return g_strdup_printf ("%s; none %s due within four weeks.", late,
-                            n_late > 0 ? "more is" : "is");
+    return g_strdup_printf ("%s. %s due within four weeks.", late,
+                            n_late > 0 ? "No others are" : "None are");
 
-  return g_strdup_printf ("%s; %u %s%s due within four weeks.", late, n_soon,
+  return g_strdup_printf ("%s. %u %s%s due within four weeks.", late, n_soon,
                           n_late > 0 ? "more " : "", n_soon == 1 ? "is" : "are");
 }
 
@@ -135,7 +135,7 @@ safeguard_year_say_scope (const SafeguardYearAsked *asked)
   for (guint i = 0; i < G_N_ELEMENTS (names); i++)
     if (names[i] != NULL)
       g_string_append_printf (said, "%s, ", names[i]);
-  g_string_append_printf (said, "%s %s.", said->len > 0 ? "on" : "As things stood on", day);
+  g_string_append_printf (said, "%s %s.", said->len > 0 ? "on" : "As at", day);
 
   return g_string_free (said, FALSE);
 }
@@ -178,7 +178,7 @@ move_fitting (GPtrArray *lines, const GPtrArray *from, guint rows, const char *w
       if (used + needed + (i + 1 < from->len) > rows)
         {
           g_ptr_array_add (lines,
-                           g_strdup_printf ("And %u more %s%s, in the tables.", from->len - i, what,
+                           g_strdup_printf ("See the tables for %u more %s%s.", from->len - i, what,
                                             i + 1 < from->len ? "s" : ""));
           return used + 1;
         }
@@ -209,11 +209,13 @@ tell_doubts (const SafeguardYearAsked *asked, GPtrArray *told)
     return;
 
   g_autofree char *place = safeguard_cell_place_to_text (&first->at);
-  g_autofree char *more
-      = n > 1 ? g_strdup_printf (" (and %u more among the faults)", n - 1) : g_strdup ("");
+  g_autofree char *more = n > 1
+                              ? g_strdup_printf (" (and %u more in the list of data errors)", n - 1)
+                              : g_strdup ("");
 
-  g_ptr_array_add (told, g_strdup_printf ("More may be late or above its limit. See %s: %s%s.",
-                                          place, first->says, more));
+  g_ptr_array_add (
+      told, g_strdup_printf ("Other items may be overdue or above their limit. Check %s: %s%s.",
+                             place, first->says, more));
 }
 
 GPtrArray *
@@ -240,7 +242,7 @@ safeguard_year_summarise (const SafeguardYearAsked *asked)
   guint left = ROWS - 1 - MIN (count_rows (lines->pdata[1]), OWNERS_ROWS);
 
   left -= move_fitting (lines, of_owners, MAX (left - MIN (others, left), OWNERS_ROWS), "owner");
-  move_fitting (lines, told, left, "matter");
+  move_fitting (lines, told, left, "item");
 
   return lines;
 }

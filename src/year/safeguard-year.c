@@ -9,10 +9,10 @@
 /**
  * SafeguardYear:
  *
- * The records that a partnership's office keeps: actions, risks, meetings, figures and the rest.
- * They are read once, and asked about any day.
+ * The records that a partnership's business unit keeps, such as actions, risks, meetings and
+ * performance figures. Read the records once, and then query them for any date.
  *
- * A year never changes, and any number of threads may ask it.
+ * A year is immutable and may be shared between threads.
  *
  * Since: 1.2
  */
@@ -104,17 +104,18 @@ year_new_take (SafeguardYearRecords *records, SafeguardCatalogue *catalogue, GEr
 
 /**
  * safeguard_year_read:
- * @paths: (array zero-terminated=1) (element-type filename): workbooks, CSV files, or folders of
- * them
- * @catalogue: (nullable): where the arrangements of areas are; %NULL for those that come with the
- * library
+ * @paths: (array zero-terminated=1) (element-type filename): workbooks, CSV files, or folders that
+ *   contain them
+ * @catalogue: (nullable): the packs to use, or %NULL for those that come with the library
  * @error: return location for an error
  *
- * Reads an office's records. Sheets and files are recognised by their columns, and by the mapping
- * `safeguard-year.txt` if one stands beside them. No file is changed. What cannot be read in a file
- * stops nothing else, and is among the issues.
+ * Reads a business unit's records. The files are never changed.
  *
- * Returns: (transfer full): the year, or %NULL if the files have no records at all
+ * Sheets and files are recognised by their columns, and by the mapping file `safeguard-year.txt` if
+ * there is one in the same folder. Data that cannot be read is skipped, and the rest is still used.
+ * Call [method@Year.get_issues] for a list of the problems.
+ *
+ * Returns: (transfer full): the year, or %NULL if the files contain no records
  *
  * Since: 1.2
  */
@@ -205,14 +206,14 @@ safeguard_year_read_finish (GAsyncResult *result, GError **error)
 
 /**
  * safeguard_year_read_bytes:
- * @files: (array zero-terminated=1): what stands in the files
- * @names: (array zero-terminated=1) (nullable): the name of each, which may tell what it holds;
- *   %NULL for "file 1", "file 2" and so on
- * @catalogue: (nullable): where the arrangements of areas are; %NULL for those that come with the
- * library
+ * @files: (array zero-terminated=1): the contents of the files
+ * @names: (array zero-terminated=1) (nullable): the file names, which help to identify the
+ *   contents, or %NULL to use "file 1", "file 2" and so on
+ * @catalogue: (nullable): the packs to use, or %NULL for those that come with the library
  * @error: return location for an error
  *
- * Reads what [func@Year.read] reads, out of memory. The mapping is known by its name.
+ * Reads files from memory, in the same way as [func@Year.read]. To include a mapping file, give it
+ * the name `safeguard-year.txt`.
  *
  * Returns: (transfer full): the year, or %NULL with the errors of [func@Year.read], or
  *   %SAFEGUARD_ERROR_WRONG_VALUE if there is not one name for each file
@@ -236,10 +237,10 @@ safeguard_year_read_bytes (GBytes *const *files,
  * safeguard_year_get_name:
  * @self: a year
  *
- * Gets the partnership, where the files name it, and the year from April in which most records lie:
- * "2025-26".
+ * Gets a name for the records. It consists of the partnership's name, if the files give one, and
+ * the financial year that contains most of the records, such as "2025-26".
  *
- * Returns: (transfer none) (nullable): the name; %NULL if the files tell neither
+ * Returns: (transfer none) (nullable): the name, or %NULL if the files give neither
  *
  * Since: 1.2
  */
@@ -255,9 +256,9 @@ safeguard_year_get_name (SafeguardYear *self)
  * safeguard_year_get_tables:
  * @self: a year
  *
- * Gets the names that [method@Year.table_to_json] takes, such as "actions" and "risks".
+ * Gets the table names that [method@Year.table_to_json] accepts, such as "actions" and "risks".
  *
- * Returns: (transfer full) (array zero-terminated=1): the names, also of tables that have no rows
+ * Returns: (transfer full) (array zero-terminated=1): the names, including those of empty tables
  *
  * Since: 1.2
  */
@@ -273,8 +274,8 @@ safeguard_year_get_tables (SafeguardYear *self)
  * safeguard_year_get_issues:
  * @self: a year
  *
- * Gets the faults of the files. The source of each is the file, its path the sheet, and its line
- * and column those of the cell.
+ * Gets the data errors in the files. In each issue, the source is the file, the path is the sheet,
+ * and the line and column identify the cell.
  *
  * Returns: (transfer none): a list of [class@Issue]
  *
@@ -302,16 +303,17 @@ ask (SafeguardYear *self, const GDate *on, const char *area, const char *owner, 
 /**
  * safeguard_year_answer:
  * @self: a year
- * @on: the day at whose end things are looked at
- * @area: (nullable): the area whose arrangements add their rules; %NULL for the national ones alone
- * @owner: (nullable): only what is this agency's; %NULL for everybody's
- * @group: (nullable): only what is this group's; %NULL for that of all
+ * @on: the date to report on; results show the position at the end of that date
+ * @area: (nullable): the area whose rules apply, or %NULL for the national rules only
+ * @owner: (nullable): an agency to filter by, or %NULL for all agencies
+ * @group: (nullable): a board or subgroup to filter by, or %NULL for all groups
  * @error: return location for an error
  *
- * Answers what `safeguard year --json` answers: what is late and due, the agenda, and every table.
+ * Gets the position on a date as JSON: the items that are overdue or due soon, the agenda and every
+ * table. The result is the same as the output of `safeguard year --json`.
  *
- * Returns: (transfer full): the JSON, or %NULL if there is no such area, owner or group, or if the
- *   answer is too large
+ * Returns: (transfer full): the JSON, or %NULL if the area, owner or group is not found, or if the
+ *   result is too large
  *
  * Since: 1.2
  */
@@ -342,16 +344,17 @@ safeguard_year_answer (SafeguardYear *self,
 /**
  * safeguard_year_table_to_json:
  * @self: a year
- * @table: one of [method@Year.get_tables]
- * @on: the day at whose end things are looked at
- * @area: (nullable): the area whose arrangements add their rules; %NULL for the national ones alone
- * @owner: (nullable): only what is this agency's; %NULL for everybody's
- * @group: (nullable): only what is this group's; %NULL for that of all
+ * @table: a name from [method@Year.get_tables]
+ * @on: the date to report on; results show the position at the end of that date
+ * @area: (nullable): the area whose rules apply, or %NULL for the national rules only
+ * @owner: (nullable): an agency to filter by, or %NULL for all agencies
+ * @group: (nullable): a board or subgroup to filter by, or %NULL for all groups
  * @error: return location for an error
  *
- * Writes one table: its `id`, `title`, `columns`, each with `id`, `heading` and `type`, and `rows`.
+ * Serialises one table as a JSON object with the members `id`, `title`, `columns` and `rows`. Each
+ * column has an `id`, a `heading` and a `type`.
  *
- * Returns: (transfer full): the JSON, or %NULL if there is no such table, area, owner or group, or
+ * Returns: (transfer full): the JSON, or %NULL if the table, area, owner or group is not found, or
  *   if the table is too large
  *
  * Since: 1.2
@@ -387,15 +390,16 @@ safeguard_year_table_to_json (SafeguardYear *self,
 /**
  * safeguard_year_to_html:
  * @self: a year
- * @on: the day at whose end things are looked at
- * @area: (nullable): the area whose arrangements add their rules; %NULL for the national ones alone
- * @owner: (nullable): only what is this agency's; %NULL for everybody's
- * @group: (nullable): only what is this group's; %NULL for that of all
+ * @on: the date to report on; results show the position at the end of that date
+ * @area: (nullable): the area whose rules apply, or %NULL for the national rules only
+ * @owner: (nullable): an agency to filter by, or %NULL for all agencies
+ * @group: (nullable): a board or subgroup to filter by, or %NULL for all groups
  * @error: return location for an error
  *
- * Writes the page of a group, or of all, to print or mail. What was typed into a cell stays text.
+ * Creates an HTML page to print or email, for one group or for the whole partnership. Text from the
+ * files is escaped.
  *
- * Returns: (transfer full): the HTML, or %NULL if there is no such area, owner or group
+ * Returns: (transfer full): the HTML, or %NULL if the area, owner or group is not found
  *
  * Since: 1.2
  */
