@@ -124,8 +124,9 @@ safeguard_held_file_replace (SafeguardHeldFile *self, GBytes *content, GError **
   g_autofree char *now = tag_of (self->file);
 
   if (g_strcmp0 (now, self->before) != 0)
-    return safeguard_output_fail (self->path, "somebody else wrote to it meanwhile; try again",
-                                  NULL, error);
+    return safeguard_output_fail (self->path,
+                                  "another program changed it while this command was running",
+                                  "Run the command again.", error);
   if (!safeguard_output_write (&output, error))
     return FALSE;
   self->made = FALSE;

@@ -79,8 +79,8 @@ safeguard_held_file_new (const char *path, GError **error)
       n_before++;
     }
   safeguard_output_fail (
-      path, n_before < MOST_BEFORE ? g_strerror (errno) : "it is replaced again and again", NULL,
-      error);
+      path, n_before < MOST_BEFORE ? g_strerror (errno) : "another program keeps replacing it",
+      NULL, error);
 
   return NULL;
 }
@@ -122,8 +122,9 @@ safeguard_held_file_replace (SafeguardHeldFile *self, GBytes *content, GError **
   const SafeguardOutput output = {.path = self->path, .content = content, .force = TRUE};
 
   if (has_changed (self))
-    return safeguard_output_fail (self->path, "somebody else wrote to it meanwhile; try again",
-                                  NULL, error);
+    return safeguard_output_fail (self->path,
+                                  "another program changed it while this command was running",
+                                  "Run the command again.", error);
   if (!safeguard_output_write (&output, error))
     return FALSE;
   self->made = FALSE;

@@ -265,7 +265,7 @@ notice_of (SafeguardCommand *self, JsonObject *answer)
     return g_strdup (
         safeguard_json_text (safeguard_cli_find_finding (answer, "read-long-ago"), "message"));
   if (can_be_begun (self, area))
-    return g_strdup_printf ("%s 'safeguard policy new %s' begins a pack.", says, area);
+    return g_strdup_printf ("%s To add them, run 'safeguard policy new %s'.", says, area);
 
   return g_strdup (says);
 }
@@ -287,8 +287,8 @@ print_in_part (JsonObject *part, SafeguardPage *page)
   g_autofree char *read = safeguard_json_moment (part, "read");
   const char *url = safeguard_json_text (part, "url");
   g_autofree char *text = g_strdup_printf (
-      "This area's own document was read in part, on %s; the rest is in %s%s%s.", read,
-      safeguard_json_text (part, "open"), url != NULL ? ", " : "", url != NULL ? url : "");
+      "This area's own document is only partly included (as read on %s). For the rest, see %s%s%s.",
+      read, safeguard_json_text (part, "open"), url != NULL ? ", " : "", url != NULL ? url : "");
 
   safeguard_page_paragraph (page, SAFEGUARD_TONE_PLAIN, "", text);
 }
@@ -298,7 +298,7 @@ static void
 print_danger (JsonObject *danger, SafeguardPage *page)
 {
   g_autofree char *place = safeguard_cli_place_of (danger);
-  g_autofree char *named = g_strconcat (place, "this says so.", NULL);
+  g_autofree char *named = g_strconcat (place, "this entry indicates danger.", NULL);
 
   safeguard_page_paragraph (page, SAFEGUARD_TONE_ALARM, "!!! ", "IMMEDIATE DANGER");
   for (guint i = 0; i < safeguard_json_length (danger, "do"); i++)
@@ -346,7 +346,7 @@ print_error (SafeguardCommand *self, JsonObject *answer, const char *notice)
   safeguard_page_open (&page, stderr);
   if (self->national && is_of_the_area (error))
     safeguard_page_paragraph (&page, SAFEGUARD_TONE_PLAIN, "",
-                              "No --policy is given, so the national rules answer.");
+                              "You did not give --policy, so the national rules were used.");
   if (notice != NULL)
     safeguard_page_paragraph (&page, SAFEGUARD_TONE_PLAIN, "", notice);
   if (part != NULL && is_of_the_area (error))
@@ -436,8 +436,8 @@ static void
 print_lines_left_out (JsonObject *answer, SafeguardPage *page)
 {
   guint n = safeguard_json_length (answer, "left_out");
-  g_autofree char *all = g_strdup_printf (n == 1 ? "%u line, which the numbers below are without"
-                                                 : "%u lines, which the numbers below are without",
+  g_autofree char *all = g_strdup_printf (n == 1 ? "%u line is not counted in the figures below"
+                                                 : "%u lines are not counted in the figures below",
                                           n);
 
   safeguard_page_paragraph (page, SAFEGUARD_TONE_PLAIN, "LEFT OUT: ", all);
@@ -449,7 +449,7 @@ print_lines_left_out (JsonObject *answer, SafeguardPage *page)
 
       safeguard_page_paragraph (page, SAFEGUARD_TONE_PLAIN, "  ", text);
     }
-  safeguard_page_more (page, n > MOST_LINES ? n - MOST_LINES : 0, "lines, with --json");
+  safeguard_page_more (page, n > MOST_LINES ? n - MOST_LINES : 0, "(see --json)");
 }
 
 /* Above the answer: nobody is to think that a word was heard which no rule knows. */
@@ -480,9 +480,9 @@ print_left_out (JsonObject *answer, SafeguardPage *page)
     }
   if (n > 0)
     safeguard_page_paragraph (page, SAFEGUARD_TONE_PLAIN, "",
-                              "The answer is without it. If it may be a sign of harm, tell "
-                              "children's social care today, whatever the answer says; in "
-                              "immediate danger ring 999.");
+                              "This answer does not take that into account. If it may be a sign of "
+                              "harm, tell children's social care today, whatever the answer says. "
+                              "If a child is in immediate danger, call 999.");
 }
 
 /* Beside the answer, which is silent on them: lines that were not written to their end. */

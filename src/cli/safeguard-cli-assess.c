@@ -15,7 +15,7 @@ static struct
 
 static const GOptionEntry option_entries[] = {
     {"as", 0, 0, G_OPTION_ARG_STRING, &options.reporter,
-     "who asks: teacher, nurse, professional, police-officer, social-worker, parent or public",
+     "your role: teacher, nurse, professional, police-officer, social-worker, parent or public",
      "ROLE"},
     {NULL},
 };
@@ -41,7 +41,7 @@ print_changes (JsonObject *result, SafeguardPage *page)
   guint n = safeguard_json_length (result, "smallest_changes");
 
   if (n > 0)
-    safeguard_page_heading (page, "The smallest changes that would make it another level");
+    safeguard_page_heading (page, "The smallest changes that would give a different level");
   for (guint i = 0; i < n; i++)
     {
       JsonObject *change = safeguard_json_element (result, "smallest_changes", i);
@@ -84,7 +84,7 @@ print (SafeguardCommand *command, JsonObject *answer, SafeguardPage *page)
   if (!command->explain)
     return;
 
-  safeguard_page_heading (page, "The rules that are met");
+  safeguard_page_heading (page, "Rules that are met");
   safeguard_cli_print_rows (result, "trace", "yes", page);
   print_why_not (result, page);
   print_changes (result, page);
@@ -127,24 +127,26 @@ const SafeguardCliVerb safeguard_cli_assess = {
     .arguments = "[FILE]",
     .summary = "the level of need, the duties towards a child, and what to do now",
     .details
-    = "Without FILE it asks at the terminal, the "
-      "most serious first, and keeps nothing.\n"
-      "Without --policy the national rules answer, which hold in every area of England.\n\n"
-      "You can give a note in your own words instead of FILE. A note only suggests facts, so the\n"
-      "answer is provisional until you confirm them. At a terminal you are asked about each one.\n"
-      "Otherwise use --confirm and --reject.\n\n"
-      "FILE holds what is known of a contact; a fact that it does not name is unknown:\n"
-      "  {\"date\": DATE, \"present\": [FACT...], \"absent\": [FACT...], \"facts\": "
-      "{FACT: VALUE},\n"
-      "   \"events\": {EVENT: TIME}, \"judgements\": [{\"level\": N, \"by\": ROLE, "
-      "\"when\": DATE,\n"
+    = "Without FILE, the command asks you questions at the terminal, the most serious\n"
+      "first. It does not save your answers. Without --policy, it uses the national\n"
+      "rules, which apply everywhere in England.\n\n"
+      "You can give a note in your own words instead of FILE. A note only suggests\n"
+      "facts, so the answer is provisional until you confirm them. At a terminal you\n"
+      "are asked about each one. Otherwise use --confirm and --reject.\n\n"
+      "FILE contains the facts of a contact. Any fact that you leave out is treated as\n"
+      "unknown:\n"
+      "  {\"date\": DATE, \"present\": [FACT...], \"absent\": [FACT...], \"facts\": {FACT: "
+      "VALUE},\n"
+      "   \"events\": {EVENT: TIME}, \"judgements\": [{\"level\": N, \"by\": ROLE, \"when\": "
+      "DATE,\n"
       "   \"reason\": TEXT}]}\n"
-      "In place of a level, {\"duty\": \"early-help\", \"signs\": [FACT...], ...} says what was "
-      "decided\n"
-      "after signs of harm were weighed; the date of a sign under events, since when it is known.\n"
-      "safeguard policy show AREA lists the facts. Of a file with a case a line (JSON Lines),\n"
-      "or with a list of cases, each is answered in a line.\n\n"
-      "FILE can also be a stored record, which names its own area.\n\n"
+      "To record a decision made after considering signs of harm, give a judgement with\n"
+      "{\"duty\": \"early-help\", \"signs\": [FACT...], ...} instead of a level. To say when\n"
+      "a sign became known, give its date under \"events\".\n"
+      "To list the facts, run: safeguard policy show --section facts AREA\n\n"
+      "FILE can also contain a list of cases, or one case per line (JSON Lines). Each\n"
+      "case then gets a one-line answer. Or it can be a stored record, which names its\n"
+      "own area.\n\n"
       "Examples:\n"
       "  safeguard assess \"baby with a bruise, mum's boyfriend is violent\"\n"
       "  safeguard assess --as teacher --confirm self-harm \"she has been self-harming\"\n"

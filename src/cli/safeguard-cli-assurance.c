@@ -11,7 +11,7 @@ static struct
 } options;
 
 static const GOptionEntry risk_entries[] = {
-    {"score", 0, 0, G_OPTION_ARG_STRING, &options.score, "the score of a risk", "N"},
+    {"score", 0, 0, G_OPTION_ARG_STRING, &options.score, "the risk's score", "N"},
     {NULL},
 };
 
@@ -51,7 +51,7 @@ print_register (SafeguardCommand *command, JsonObject *answer, SafeguardPage *pa
         if (rank_risk (result) == rank && (command->explain || shown++ < MOST_RISKS))
           safeguard_page_short (page, first, safeguard_json_text (risk, "headline"));
       }
-  safeguard_page_more (page, shown > MOST_RISKS ? shown - MOST_RISKS : 0, "with --explain");
+  safeguard_page_more (page, shown > MOST_RISKS ? shown - MOST_RISKS : 0, "(see --explain)");
 }
 
 static void
@@ -66,8 +66,8 @@ print_risk (SafeguardCommand *command, JsonObject *answer, SafeguardPage *page)
   static const SafeguardColumn columns[] = {
       {"Scored", "at", safeguard_json_moment},
       {"Score", "score", safeguard_json_number},
-      {"What becomes of it", "handling"},
-      {"To", "to", safeguard_json_words},
+      {"Outcome", "handling"},
+      {"Escalated to", "to", safeguard_json_words},
       {NULL},
   };
   JsonObject *result = safeguard_json_object (answer, "result");
@@ -77,7 +77,7 @@ print_risk (SafeguardCommand *command, JsonObject *answer, SafeguardPage *page)
   safeguard_page_field (page, "register", holder);
   if (safeguard_json_length (answer, "undecided") > 0)
     safeguard_page_field (
-        page, "open",
+        page, "not settled",
         safeguard_json_text (safeguard_json_element (answer, "undecided", 0), "says"));
   /* The last one is the answer. */
   if (safeguard_json_length (result, "scores") > 1)
@@ -96,7 +96,9 @@ run_risk (SafeguardCommand *command)
   if (options.score == NULL)
     return safeguard_command_ask_record (command, print_risk);
   if (!safeguard_whole_number_parse (options.score, 0, G_MAXINT64, &score))
-    return safeguard_command_misuse (command, "--score is a whole number from 0, not '%s'",
+    return safeguard_command_misuse (command,
+                                     "--score cannot be '%s'\n"
+                                     "Give a whole number, 0 or more.",
                                      options.score);
 
   g_autoptr (SafeguardJson) request = safeguard_command_begin (command);
@@ -111,16 +113,15 @@ const SafeguardCliVerb safeguard_cli_risk = {
     .name = "risk",
     .ask = "risk",
     .arguments = "--score N | FILE",
-    .summary = "whether a risk is kept or escalated, based on its score",
-    .details
-    = "FILE holds one risk of a register, or a list of them:\n"
-      "  {\"id\": ID, \"events\": [{\"type\": \"raised\", \"at\": TIME, \"by\": BODY},\n"
-      "   {\"type\": \"scored\", \"at\": TIME, \"score\": N}, ...]}; also escalated and closed.\n"
-      "If the policy has a scale, you can give \"likelihood\" and \"impact\" instead of a "
-      "score.\n\n"
-      "Examples:\n"
-      "  safeguard risk --policy stockport --score 12\n"
-      "  safeguard risk --policy stockport --at 2020-03-31 risk.json",
+    .summary = "whether a risk needs to be escalated, based on its score",
+    .details = "FILE contains one risk from a risk register, or a list of risks:\n"
+               "  {\"id\": ID, \"events\": [{\"type\": \"raised\", \"at\": TIME, \"by\": BODY},\n"
+               "   {\"type\": \"scored\", \"at\": TIME, \"score\": N}, ...]}\n"
+               "The other event types are escalated and closed. If the policy has a scoring\n"
+               "scale, you can give \"likelihood\" and \"impact\" instead of a score.\n\n"
+               "Examples:\n"
+               "  safeguard risk --policy stockport --score 12\n"
+               "  safeguard risk --policy stockport --at 2020-03-31 risk.json",
     .options = {SAFEGUARD_CLI_CASE_OPTIONS, risk_entries},
     .run = run_risk,
 };
@@ -134,7 +135,7 @@ static const struct
   const char *before;
 } tests[] = {
     {"no", "  not passed: "},
-    {"undecided", "  depends on the reading: "},
+    {"undecided", "  depends on interpretation: "},
     {"undetermined", "  not known yet: "},
     {"yes", "  passed: "},
 };
@@ -169,7 +170,10 @@ run_check (SafeguardCommand *command)
   if (!safeguard_command_check_policy (command, 2, 2))
     return SAFEGUARD_EXIT_MISUSED;
   if (!g_utf8_validate (command->rest[0], -1, NULL))
-    return safeguard_command_misuse (command, "'%s' is not valid UTF-8", command->rest[0]);
+    return safeguard_command_misuse (command,
+                                     "'%s' is not valid UTF-8\n"
+                                     "Type it again, with the terminal set to UTF-8.",
+                                     command->rest[0]);
 
   g_autoptr (SafeguardJson) request = safeguard_command_begin (command);
 
@@ -183,7 +187,7 @@ const SafeguardCliVerb safeguard_cli_check = {
     .ask = "check",
     .arguments = "CHECKLIST FILE",
     .summary = "the result of a checklist, such as who may be a lay member",
-    .details = "FILE holds what is known; a fact that it does not name is unknown:\n"
+    .details = "FILE contains the facts. Any fact that you leave out is treated as unknown:\n"
                "  {\"present\": [FACT...], \"absent\": [FACT...]}\n\n"
                "Examples:\n"
                "  safeguard check --policy stockport --on 2012-04-02 lay-member person.json\n"
@@ -207,7 +211,7 @@ key_of (JsonObject *due)
     return NULL;
 
   return g_strdup_printf ("%s: %s from %s", safeguard_json_text (due, "name"),
-                          missing != NULL ? "nothing" : "still to come",
+                          missing != NULL ? "nothing received" : "still to come",
                           missing != NULL ? missing : to_come);
 }
 
@@ -265,7 +269,7 @@ print_not_covered (JsonObject *result, const char *name, const char *what, Safeg
   if (open == 0)
     return;
 
-  g_autofree char *line = g_strdup_printf ("%s, %u of %u: %s", what, open, n, names->str);
+  g_autofree char *line = g_strdup_printf ("%s (%u of %u): %s", what, open, n, names->str);
   safeguard_page_paragraph (page, SAFEGUARD_TONE_PLAIN, "  * ", line);
 }
 
@@ -294,7 +298,7 @@ print_assurance (SafeguardCommand *command, JsonObject *answer, SafeguardPage *p
       {"To", "to", safeguard_json_moment},
       {"Supplied by", "supplied", safeguard_json_names},
       {"Missing", "missing", safeguard_json_names},
-      {"To come", "to_come", safeguard_json_names},
+      {"Still to come", "to_come", safeguard_json_names},
       {NULL},
   };
   JsonObject *result = safeguard_json_object (answer, "result");
@@ -321,7 +325,7 @@ const SafeguardCliVerb safeguard_cli_assurance = {
     .arguments = "FILE",
     .summary = "missing returns, and gaps in evidence, scrutiny or ratings",
     .details
-    = "FILE holds what is in hand over a period:\n"
+    = "FILE lists the returns, evidence, scrutiny and ratings for a period:\n"
       "  {\"id\": ID, \"from\": DATE, \"to\": DATE, \"events\": [\n"
       "   {\"type\": \"submitted\", \"at\": TIME, \"by\": AGENCY, \"submission\": ID, \"for\": "
       "DATE},\n"
@@ -330,7 +334,8 @@ const SafeguardCliVerb safeguard_cli_assurance = {
       "   {\"type\": \"rated\", \"at\": TIME, \"by\": AGENCY, \"expectation\": ID, \"rating\": "
       "\"met\"},\n"
       "   {\"type\": \"action-opened\", \"at\": TIME, \"expectation\": ID, \"action\": ID}, ...]}\n"
-      "also action-closed. \"for\" is any day of the quarter that the submission is for.\n\n"
+      "You can also use the event type action-closed. \"for\" is any date in the quarter\n"
+      "that the submission covers.\n\n"
       "Examples:\n"
       "  safeguard assurance --policy stockport --on 2018-03-31 year.json",
     .options = {SAFEGUARD_CLI_CASE_OPTIONS},

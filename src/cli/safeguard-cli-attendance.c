@@ -36,19 +36,19 @@ say_of_seat (JsonObject *seat)
   g_autofree char *last = safeguard_json_moment (seat, "last_to_miss");
 
   if (g_strcmp0 (reachable, "no") == 0)
-    return g_strdup_printf ("cannot reach %s any more (%s so far, %s at most)", minimum,
+    return g_strdup_printf ("can no longer reach %s (%s so far, %s at most)", minimum,
                             safeguard_or_dash (rate),
                             safeguard_or_dash (safeguard_json_text (seat, "highest")));
   if (g_strcmp0 (reachable, "yes") != 0)
-    return g_strdup_printf ("%s so far; which minimum is theirs is not said",
-                            rate != NULL ? rate : "no meeting");
+    return g_strdup_printf ("%s so far; the documents do not say which minimum applies",
+                            rate != NULL ? rate : "no meetings");
   if (last != NULL)
-    return g_strdup_printf ("%s so far; may miss %s more, the last on %s", safeguard_or_dash (rate),
+    return g_strdup_printf ("%s so far; can miss %s more, the last on %s", safeguard_or_dash (rate),
                             safeguard_or_dash (may_miss), last);
 
-  return g_strdup_printf ("%s so far, against a minimum of %s%s", safeguard_or_dash (rate), minimum,
-                          json_object_get_int_member (seat, "planned") > 0 ? "; may miss none"
-                                                                           : "");
+  return g_strdup_printf (
+      "%s so far, against a minimum of %s%s", safeguard_or_dash (rate), minimum,
+      json_object_get_int_member (seat, "planned") > 0 ? "; cannot miss any more meetings" : "");
 }
 
 /* So much stands on the first screen; --explain has the table. */
@@ -94,7 +94,7 @@ print_group (JsonObject *result, const char *state, SafeguardPage *page)
       safeguard_page_paragraph (page, SAFEGUARD_TONE_PLAIN, "      ", names->str);
       g_ptr_array_add (told, g_steal_pointer (&line));
     }
-  safeguard_page_more (page, more, "seats, with --explain");
+  safeguard_page_more (page, more, "(see --explain)");
 }
 
 static void
@@ -102,15 +102,15 @@ print_attendance (SafeguardCommand *command, JsonObject *answer, SafeguardPage *
 {
   static const char *const states[] = {"no", "undecided", "undetermined", "yes"};
   static const SafeguardColumn columns[] = {
-      {"Seat", "name"},
+      {"Member", "name"},
       {"Attended", "attended", safeguard_json_number},
-      {"Held", "held", safeguard_json_number},
+      {"Meetings held", "held", safeguard_json_number},
       {"Rate", "rate"},
       {"Minimum", "minimum", per_cent},
-      {"Can be met", "reachable"},
-      {"Highest", "highest"},
-      {"May miss", "may_miss", safeguard_json_number},
-      {"Last to miss", "last_to_miss", safeguard_json_moment},
+      {"Can meet minimum", "reachable"},
+      {"Highest possible", "highest"},
+      {"Can miss", "may_miss", safeguard_json_number},
+      {"Last they can miss", "last_to_miss", safeguard_json_moment},
       {NULL},
   };
   JsonObject *result = safeguard_json_object (answer, "result");
@@ -135,14 +135,14 @@ const SafeguardCliVerb safeguard_cli_attendance = {
     .name = "attendance",
     .ask = "attendance",
     .arguments = "FILE",
-    .summary = "who attended, and whether each minimum can still be met",
-    .details
-    = "FILE holds the meetings of one body over a period:\n"
-      "  {\"body\": BODY, \"from\": DATE, \"to\": DATE,\n"
-      "   \"meetings\": [{\"at\": TIME, \"held\": true, \"present\": [SEAT or AGENCY...]}, ...],\n"
-      "   \"planned\": [DATE...], \"classes\": {SEAT: CLASS or PER CENT}}\n\n"
-      "Examples:\n"
-      "  safeguard attendance --policy stockport --on 2012-04-02 meetings.json",
+    .summary = "who attended, and whether each member can still reach their minimum",
+    .details = "FILE lists the meetings of one board or group over a period:\n"
+               "  {\"body\": BODY, \"from\": DATE, \"to\": DATE,\n"
+               "   \"meetings\": [{\"at\": TIME, \"held\": true, \"present\": [MEMBER or "
+               "AGENCY...]}, ...],\n"
+               "   \"planned\": [DATE...], \"classes\": {MEMBER: CLASS or PER CENT}}\n\n"
+               "Examples:\n"
+               "  safeguard attendance --policy stockport --on 2012-04-02 meetings.json",
     .options = {SAFEGUARD_CLI_CASE_OPTIONS, safeguard_cli_svg_options, safeguard_cli_force_options},
     .run = run_attendance,
 };

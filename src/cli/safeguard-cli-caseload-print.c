@@ -240,7 +240,7 @@ print_heading (const Printer *self)
   if (last != NULL)
     {
       g_autofree char *text = g_strdup_printf (
-          "The last day in the files is %s; --year names another year or day.", last);
+          "The latest date in the files is %s. Use --year to choose another year or date.", last);
 
       safeguard_page_line (self->page, SAFEGUARD_TONE_FAINT, text);
     }
@@ -273,7 +273,7 @@ print_overview (const Printer *self)
 
   print_table (self, NULL, duties, columns);
   print_rows (self,
-              n > FEW_CHILDREN ? "Longest overdue (--overdue lists all)"
+              n > FEW_CHILDREN ? "Longest overdue (--overdue lists them all)"
                                : safeguard_table_get_title (overdue),
               &(Rows){overdue, deadline_columns}, MIN (n, FEW_CHILDREN));
 }
@@ -308,7 +308,7 @@ print_activity (const Printer *self)
   g_autoptr (GArray) chosen = g_array_new (FALSE, FALSE, sizeof (guint));
   g_autofree char *heading
       = g_strconcat (safeguard_table_get_title (table),
-                     in_full ? "" : " (--activity has ages and categories)", NULL);
+                     in_full ? "" : " (--activity adds ages and categories)", NULL);
 
   for (guint i = 0; i < safeguard_table_get_n_rows (table); i++)
     {
@@ -320,13 +320,15 @@ print_activity (const Printer *self)
     }
   print_rows (self, heading, &(Rows){table, columns, chosen}, chosen->len);
   if (in_part)
-    safeguard_page_paragraph (self->page, SAFEGUARD_TONE_PLAIN, "",
-                              "\"Or more\": the files seem to have a part of these days alone.");
+    safeguard_page_paragraph (
+        self->page, SAFEGUARD_TONE_PLAIN, "",
+        "\"Or more\" means that the files seem to cover only part of this period.");
   if (!has_last_year && in_full)
-    safeguard_page_paragraph (self->page, SAFEGUARD_TONE_FAINT, "",
-                              chosen->len > 0
-                                  ? "To compare with last year, add the files of last year."
-                                  : "No activity is counted: the files do not cover these days.");
+    safeguard_page_paragraph (
+        self->page, SAFEGUARD_TONE_FAINT, "",
+        chosen->len > 0
+            ? "To compare with last year, add last year's files."
+            : "There is no activity to count, because the files do not cover this period.");
   if (chosen->len > 0)
     print_notes (self, "population", SAFEGUARD_TONE_FAINT);
 }
@@ -343,7 +345,7 @@ print_counted (const Printer *self)
   print_table (self, safeguard_table_get_title (table), table, columns);
   if (safeguard_table_get_n_rows (table) == 0)
     safeguard_page_paragraph (self->page, SAFEGUARD_TONE_PLAIN, "",
-                              "The files have nobody whom this measure counts.");
+                              "This measure does not count any child in the files.");
 }
 
 static void
@@ -389,7 +391,7 @@ print_files (const Printer *self)
   for (guint i = 0, j = 0; i < safeguard_table_get_n_rows (files); i++)
     {
       g_autofree char *file
-          = g_strdup_printf ("%s: %s; read: %.0f", get_text (files, i, "name"),
+          = g_strdup_printf ("%s: %s; children read: %.0f", get_text (files, i, "name"),
                              get_text (files, i, "kind"), get_number (files, i, "children"));
 
       safeguard_page_line (self->page, SAFEGUARD_TONE_PLAIN, file);
@@ -429,7 +431,7 @@ print_faults (const Printer *self)
   g_autoptr (SafeguardTable) faults = make_table (self, "faults");
   g_autofree char *heading
       = g_strconcat (safeguard_table_get_title (faults),
-                     self->view->explain ? ":" : "; --explain lists them", NULL);
+                     self->view->explain ? ":" : " (--explain lists them)", NULL);
 
   if (safeguard_table_get_n_rows (faults) == 0)
     return;

@@ -36,32 +36,33 @@ static struct
 } options = {.threshold = SAFEGUARD_NO_THRESHOLD};
 
 static const GOptionEntry option_entries[] = {
-    {"ics", 0, 0, G_OPTION_ARG_NONE, &options.ics, "as an iCalendar file, with alarms", NULL},
+    {"ics", 0, 0, G_OPTION_ARG_NONE, &options.ics, "print an iCalendar file with reminders", NULL},
     {"measures", 0, 0, G_OPTION_ARG_NONE, &options.measures,
-     "what is counted over all children, as it is published", NULL},
+     "show the performance measures, defined as in the published statistics", NULL},
     {"activity", 0, 0, G_OPTION_ARG_NONE, &options.activity,
-     "referrals, plans and children by age and category, beside last year's", NULL},
+     "count referrals, plans and children by age and category, compared with last year", NULL},
     {"period", 0, 0, G_OPTION_ARG_STRING_ARRAY, &options.periods,
-     "count \"2024-25 Q3\", 2024-25 or rolling; several stand side by side", "PERIOD"},
+     "the period to count: \"2024-25 Q3\", 2024-25 or rolling; repeat to compare periods",
+     "PERIOD"},
     {"rolling", 0, 0, G_OPTION_ARG_NONE, &options.rolling, "count the last 12 months", NULL},
     {"population", 0, 0, G_OPTION_ARG_STRING, &options.population,
-     "the children of the area, for rates (default: as published)", "N"},
+     "the area's child population, for rates (default: the published figure)", "N"},
     {"overdue", 0, 0, G_OPTION_ARG_NONE, &options.overdue,
-     "every child for whom something is overdue, or due within ten working days", NULL},
+     "list every child with a duty that is overdue, or due within 10 working days", NULL},
     {"children", 0, 0, G_OPTION_ARG_NONE, &options.children,
-     "what was owed to each child, as JSON, a child a line", NULL},
+     "print the duties towards each child as JSON, one child per line", NULL},
     {"csv", 0, 0, G_OPTION_ARG_NONE, &options.csv,
-     "for a spreadsheet: the children, or the --measures, or the --activity", NULL},
+     "print CSV: the list of children, or the table from --measures or --activity", NULL},
     {"publish", 0, 0, G_OPTION_ARG_NONE, &options.publish,
-     "the measures without numbers from 1 to 5, and without what would tell them", NULL},
+     "suppress numbers from 1 to 5 in the measures, and any numbers that would reveal them", NULL},
     {"threshold", 0, 0, G_OPTION_ARG_INT, &options.threshold,
-     "the least number that --publish shows (default: 6)", "N"},
+     "the smallest number that --publish shows (default: 6)", "N"},
     {"list", 0, 0, G_OPTION_ARG_STRING, &options.list,
-     "every child whom a measure counts, the latest first", "MEASURE"},
+     "list every child counted in a measure, the latest first", "MEASURE"},
     {"output", 'o', 0, G_OPTION_ARG_FILENAME, &options.output,
-     "a workbook too: the measures, and the children behind each", "FILE.xlsx"},
+     "also write a workbook with the measures and the children counted in each", "FILE.xlsx"},
     {"by", 0, 0, G_OPTION_ARG_STRING, &options.by,
-     "the measures for each team, ethnicity or whatever the column holds", "COLUMN"},
+     "break the measures down by a column, such as team or ethnicity", "COLUMN"},
     {NULL},
 };
 
@@ -72,19 +73,26 @@ static const char *
 find_clash (const SafeguardCommand *command)
 {
   if (command->json + options.csv + options.ics + options.children > 1)
-    return "it takes one of --json, --csv, --ics and --children";
+    return "more than one output format was given\n"
+           "Use only one of --json, --csv, --ics and --children.";
   if (options.publish && options.overdue)
-    return "--publish has measures alone, and names no child";
+    return "--publish cannot be used with --overdue, because published figures never identify a "
+           "child\n"
+           "Remove one of these options.";
   if (options.list != NULL
       && (command->json || options.ics || options.children || options.overdue || options.measures
           || options.activity))
-    return "--list is a table by itself, or with --csv";
+    return "--list cannot be used with --json, --ics, --children, --overdue, --measures or "
+           "--activity\n"
+           "Use --list by itself or with --csv.";
   if (options.activity
       && (options.ics || options.children
           || (options.csv && (options.measures || options.overdue))))
-    return "--activity is a table by itself in --csv, and has no --ics or --children";
+    return "--activity cannot be used with --ics or --children, or with another table in --csv\n"
+           "Run a separate command for --activity.";
   if (options.output != NULL && !safeguard_cli_has_ending (options.output, ".xlsx"))
-    return "--output writes a workbook, whose name ends in .xlsx";
+    return "--output can only write an Excel workbook\n"
+           "Give a file name that ends in .xlsx.";
 
   return NULL;
 }
@@ -185,8 +193,9 @@ report_error (SafeguardCommand *command, const GError *error)
     if (g_str_has_prefix (path, keys[i].key))
       {
         g_autofree char *text = safeguard_cli_with_hints (safeguard_issue_get_message (issue));
+        g_autofree char *fix = safeguard_cli_with_hints (safeguard_issue_get_remedy (issue));
 
-        return safeguard_command_misuse (command, "--%s: %s", keys[i].option, text);
+        return safeguard_command_misuse (command, "--%s: %s\n%s", keys[i].option, text, fix);
       }
 
   return safeguard_command_refuse (command, error);
@@ -316,11 +325,11 @@ const SafeguardCliVerb safeguard_cli_caseload = {
     .arguments = "FILE...",
     .summary = "overdue duties and published measures, from a council's files",
     .details
-    = "FILEs are the children in need census, the looked-after return (SSDA903), lists of Annex "
-      "A,\n"
-      "or tables with a column for the id of a child, in a workbook (.xlsx, .ods) or as CSV.\n"
-      "Those of the same children go together.\n"
-      "--json gives totals and measures, and names no child.\n\n"
+    = "Each FILE is a children in need census, a children looked after return\n"
+      "(SSDA903), an Annex A list, or any table with a child ID column. Tables can be\n"
+      "workbooks (.xlsx, .ods) or CSV files. Give all the files about the same children\n"
+      "in one command.\n"
+      "--json gives totals and measures, and does not identify any child.\n\n"
       "Examples:\n"
       "  safeguard caseload census.xml\n"
       "  safeguard caseload census.xml --measures\n"

@@ -89,14 +89,14 @@ say (JsonObject *answer)
   if (danger != NULL)
     return g_strconcat (
         "IMMEDIATE DANGER: ", safeguard_json_text (danger, "says"),
-        refused && !is_of_role (error) ? " Its record cannot be read to the end." : NULL, NULL);
+        refused && !is_of_role (error) ? " Part of this record could not be read." : NULL, NULL);
 
   if (is_of_role (error))
-    return g_strdup ("NOT ASSESSED, because the role given with --as is not known. Correct it and "
-                     "run the command again now.");
+    return g_strdup ("NOT ASSESSED, because the role given with --as is not recognised. Correct it "
+                     "and run the command again now.");
   if (refused)
-    return g_strdup ("LEFT OUT, as its record cannot be read: danger or harm is possible "
-                     "until somebody has looked. Look at it now.");
+    return g_strdup ("LEFT OUT, because the record cannot be read. The child may be in danger or "
+                     "at risk of harm. Check this case now.");
 
   return safeguard_json_boolean (summary, "danger")
              ? g_strconcat (safeguard_cli_name_danger (summary), ": ",
@@ -372,9 +372,11 @@ check_end (const char *from, const char *end, guint line)
 
   if (closed && skip_blanks (from + 1, end, &line) == end)
     return TRUE;
-  safeguard_cli_print_line (stderr, "line %u: %s", line,
-                            closed ? "the text goes on behind the end of the list"
-                                   : "the list has no end: cases may be missing");
+  safeguard_cli_print_line (
+      stderr, "line %u: %s", line,
+      closed ? "there is more text after the end of the list. Remove it, or move it into the list."
+             : "the list has no closing bracket, so cases may be missing. Check that the file is "
+               "complete.");
 
   return FALSE;
 }

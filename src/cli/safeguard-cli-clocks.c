@@ -79,9 +79,9 @@ due_or_why_not (JsonObject *clock, const char *member)
     return g_strdup ("not started");
 
   if (safeguard_json_object (clock, "at_once") != NULL)
-    return g_strdup ("at once");
+    return g_strdup ("immediately");
 
-  return g_strdup (g_strcmp0 (state, "undecided") == 0 ? "not known" : "no limit given");
+  return g_strdup (g_strcmp0 (state, "undecided") == 0 ? "not known" : "no timescale set");
 }
 
 static char *
@@ -97,16 +97,16 @@ void
 safeguard_cli_print_readings (JsonObject *clock, SafeguardPage *page)
 {
   static const SafeguardColumn columns[] = {
-      {"Reading", "id"},
+      {"Interpretation", "id"},
       {"Due", "due", safeguard_json_moment},
-      {"Binds here", "binds", safeguard_json_yes_or_no},
+      {"Binding here", "binds", safeguard_json_yes_or_no},
       {"Started", "started", started_or_assumed},
-      {"Starts with", "starts"},
+      {"Starts from", "starts"},
       {NULL},
   };
   gboolean any_assumed = FALSE;
-  g_autofree char *heading
-      = g_strdup_printf ("%s: how the documents can be read", safeguard_json_text (clock, "name"));
+  g_autofree char *heading = g_strdup_printf ("%s: ways to interpret the documents",
+                                              safeguard_json_text (clock, "name"));
 
   for (guint i = 0; i < safeguard_json_length (clock, "readings"); i++)
     if (safeguard_json_length (safeguard_json_element (clock, "readings", i), "assumed") > 0)
@@ -114,8 +114,8 @@ safeguard_cli_print_readings (JsonObject *clock, SafeguardPage *page)
   safeguard_page_list (page, heading, columns, clock, "readings");
   if (any_assumed)
     safeguard_page_paragraph (page, SAFEGUARD_TONE_PLAIN, "  ",
-                              "assumed: no date was given for that event, so the due day of the "
-                              "clock that it meets stands in for it; an event gives one.");
+                              "\"Assumed\" means that the event has no date, so its due date is "
+                              "used instead. Add the event to use its actual date.");
 }
 
 void
@@ -145,11 +145,11 @@ safeguard_cli_print_clocks (SafeguardCommand *command, JsonObject *ruling, Safeg
 {
   static const SafeguardColumn columns[] = {
       {"Due", "due", due_or_why_not},          {"What", "name"},
-      {"Who", "holder", safeguard_json_words}, {"Limit", "limit"},
-      {"State", "state", state_with_caveats},  {NULL},
+      {"Who", "holder", safeguard_json_words}, {"Timescale", "limit"},
+      {"Status", "state", state_with_caveats}, {NULL},
   };
 
-  safeguard_page_list (page, "Clocks", columns, ruling, "clocks");
+  safeguard_page_list (page, "Due dates", columns, ruling, "clocks");
   for (guint i = 0; i < safeguard_json_length (ruling, "clocks"); i++)
     {
       JsonObject *clock = safeguard_json_element (ruling, "clocks", i);

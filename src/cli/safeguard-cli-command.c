@@ -68,21 +68,30 @@ refuse_options (SafeguardCommand *self,
   g_autofree char *name = dashes != NULL ? g_strndup (dashes + 2, strcspn (dashes + 2, "=")) : NULL;
 
   if (error->domain == G_CONVERT_ERROR)
-    return safeguard_command_misuse (self, "an argument is not in the encoding of this terminal: "
-                                           "set LC_ALL to C.UTF-8, or to en_GB.UTF-8");
+    return safeguard_command_misuse (self, "an argument is not in this terminal's encoding\n"
+                                           "Set LC_ALL to C.UTF-8 or en_GB.UTF-8.");
   if (name == NULL)
-    return safeguard_command_misuse (self, "%s", error->message);
+    return safeguard_command_misuse (self, "%s\nSee the help for how to use each option.",
+                                     error->message);
 
   for (guint i = 0; verbs[i] != NULL; i++)
     if (has_option (verbs[i], name))
-      return safeguard_command_misuse (self, "it does not take --%s", name);
+      return safeguard_command_misuse (self,
+                                       "this command does not take --%s\n"
+                                       "Remove the option.",
+                                       name);
 
   g_autofree char *nearest = nearest_option (entries, name);
   if (nearest != NULL)
-    return safeguard_command_misuse (self, "there is no option --%s; did you mean --%s?", name,
-                                     nearest);
+    return safeguard_command_misuse (self,
+                                     "there is no option --%s\n"
+                                     "Did you mean --%s?",
+                                     name, nearest);
 
-  return safeguard_command_misuse (self, "there is no option --%s", name);
+  return safeguard_command_misuse (self,
+                                   "there is no option --%s\n"
+                                   "See the help for a list of options.",
+                                   name);
 }
 
 /* Reports shared options that do not go together. */
@@ -92,12 +101,15 @@ check_shared_options (SafeguardCommand *self)
   const char *mistake = NULL;
 
   if (self->model && self->no_model)
-    mistake = "give --model or --no-model, not both";
+    mistake = "--model and --no-model cannot be used together\n"
+              "Remove one of these options.";
   else if (self->require_signed && self->keys == NULL)
-    mistake = "--require-signed takes a --key at least";
+    mistake = "--key is missing\n"
+              "With --require-signed, give at least one trusted public key.";
   /* A key that nothing is held against would look like a check that was made. */
   else if (self->keys != NULL && !self->require_signed)
-    mistake = "--key goes with --require-signed";
+    mistake = "--key only works with --require-signed\n"
+              "Add --require-signed, or remove --key.";
   if (mistake != NULL)
     safeguard_command_misuse (self, "%s", mistake);
 
@@ -205,15 +217,20 @@ safeguard_command_misuse (SafeguardCommand *self, const char *format, ...)
   g_autofree char *message = g_strdup_vprintf (format, arguments);
   va_end (arguments);
   g_autofree char *valid = g_utf8_make_valid (message, -1);
+  char *fix = strrchr (valid, '\n');
   g_autofree char *first = g_strdup_printf ("safeguard %s: ", self->verb->name);
   g_autofree char *usage
       = g_strdup_printf ("safeguard %s [OPTIONS] %s", self->verb->name, self->verb->arguments);
   g_autofree char *more = g_strdup_printf ("safeguard %s --help", self->verb->name);
 
+  if (fix != NULL)
+    *fix++ = '\0';
   safeguard_page_open (&page, stderr);
   safeguard_page_paragraph (&page, SAFEGUARD_TONE_PLAIN, first, valid);
+  if (fix != NULL)
+    safeguard_page_paragraph (&page, SAFEGUARD_TONE_PLAIN, "  ", fix);
   safeguard_page_paragraph (&page, SAFEGUARD_TONE_PLAIN, "Usage: ", g_strchomp (usage));
-  safeguard_page_paragraph (&page, SAFEGUARD_TONE_PLAIN, "More:  ", more);
+  safeguard_page_paragraph (&page, SAFEGUARD_TONE_PLAIN, "Help:  ", more);
   safeguard_page_close (&page, stderr);
 
   return SAFEGUARD_EXIT_MISUSED;
@@ -232,11 +249,20 @@ safeguard_command_check_arguments (SafeguardCommand *self, guint least, guint mo
       g_auto (GStrv) parts = g_strsplit_set (self->verb->arguments, "[]", -1);
       const char *arguments = g_strchomp (parts[self->verb->arguments[0] == '[' ? 1 : 0]);
 
-      safeguard_command_misuse (self, "%s is missing%s", arguments,
-                                strcmp (arguments, "FILE") == 0 ? "; - reads standard input" : "");
+      safeguard_command_misuse (self,
+                                "%s is missing\n"
+                                "%s",
+                                arguments,
+                                strcmp (arguments, "FILE") == 0
+                                    ? "Give a file name, or - to read standard input."
+                                    : "Add it after the name of the command.");
     }
   else
-    safeguard_command_misuse (self, "one argument too many: '%s'", self->rest[n - 1]);
+    safeguard_command_misuse (
+        self,
+        "there are too many arguments: '%s'\n"
+        "Remove the extra argument, or put quotes around a value that contains spaces.",
+        self->rest[n - 1]);
 
   return FALSE;
 }
@@ -247,7 +273,9 @@ safeguard_command_check_policy (SafeguardCommand *self, guint least, guint most)
   if (!safeguard_command_check_arguments (self, least, most))
     return FALSE;
   if (self->policy == NULL)
-    safeguard_command_misuse (self, "--policy is missing: whose arrangements are meant?");
+    safeguard_command_misuse (
+        self, "--policy is missing\n"
+              "Give the area whose arrangements apply, such as --policy stockport.");
 
   return self->policy != NULL;
 }

@@ -55,7 +55,7 @@ note_guess (SafeguardCommand *self, const char *typed, SafeguardDayNumber day)
 
   if (self->guesses == NULL)
     self->guesses = g_string_new (NULL);
-  g_string_append_printf (self->guesses, "%s'%s' is taken as %s",
+  g_string_append_printf (self->guesses, "%s'%s' was read as %s",
                           self->guesses->len > 0 ? "; " : "", typed, text);
 }
 

@@ -37,8 +37,10 @@ find (const char *library, Function *function)
   found.address = handle != NULL ? dlsym (handle, function->name) : NULL;
   if (found.address == NULL)
     {
-      fprintf (stderr, "safeguard: this takes %s, which has to be installed: %s\n", library,
-               dlerror ());
+      fprintf (stderr,
+               "safeguard: this command needs %s, which could not be loaded: %s\n"
+               "  Install the library and try again.\n",
+               library, dlerror ());
       exit (EXIT_NOT_INSTALLED);
     }
   g_atomic_pointer_set (&function->address, found.address);

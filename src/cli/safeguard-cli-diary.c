@@ -14,15 +14,15 @@ static struct
 } options;
 
 static const GOptionEntry calendar_entries[] = {
-    {"from", 0, 0, G_OPTION_ARG_STRING, &options.from, "the first day of the window", "DATE"},
-    {"to", 0, 0, G_OPTION_ARG_STRING, &options.to, "the last day of the window", "DATE"},
-    {"ics", 0, 0, G_OPTION_ARG_NONE, &options.ics, "as an iCalendar file, with alarms", NULL},
+    {"from", 0, 0, G_OPTION_ARG_STRING, &options.from, "the first date of the period", "DATE"},
+    {"to", 0, 0, G_OPTION_ARG_STRING, &options.to, "the last date of the period", "DATE"},
+    {"ics", 0, 0, G_OPTION_ARG_NONE, &options.ics, "print an iCalendar file with reminders", NULL},
     {NULL},
 };
 
 static const GOptionEntry redate_entries[] = {
     {"holidays", 0, 0, G_OPTION_ARG_FILENAME, &options.holidays,
-     "the bank holidays that were announced", "FILE"},
+     "a file of newly announced bank holidays", "FILE"},
     {NULL},
 };
 
@@ -49,7 +49,7 @@ say_what (JsonObject *entry, const char *member)
   g_autofree char *later = safeguard_json_moment (entry, "may_run_until");
 
   if (later != NULL)
-    return g_strconcat (safeguard_json_text (entry, member), " ends, or may run until ", later,
+    return g_strconcat (safeguard_json_text (entry, member), " ends, or may continue until ", later,
                         NULL);
 
   return g_strconcat (safeguard_json_text (entry, member),
@@ -60,7 +60,7 @@ static char *
 left_or_later (JsonObject *entry, const char *member)
 {
   return g_strdup (safeguard_json_boolean (entry, "later_round")
-                       ? "a later round"
+                       ? "a later occurrence"
                        : safeguard_json_text (entry, member));
 }
 
@@ -68,16 +68,16 @@ static const SafeguardColumn entries[] = {
     {"Due", "due", safeguard_json_moment},
     {"", "overdue", say_overdue},
     {"What", "name", say_what},
-    {"Whose move", "holder", safeguard_json_words},
+    {"Who acts next", "holder", safeguard_json_words},
     {"Record", "record", NULL, TRUE},
-    {"Left", "left", left_or_later},
+    {"Time left", "left", left_or_later},
     {NULL},
 };
 
 /* As entries, without the record: all are of one partnership. */
 static const SafeguardColumn duties[] = {
-    {"Due", "due", safeguard_json_moment},          {"", "overdue", say_overdue}, {"What", "name"},
-    {"Whose duty", "holder", safeguard_json_words}, {"How often", "limit"},       {NULL},
+    {"Due", "due", safeguard_json_moment},           {"", "overdue", say_overdue}, {"What", "name"},
+    {"Responsible", "holder", safeguard_json_words}, {"How often", "limit"},       {NULL},
 };
 
 /* That no source gives a limit is no reason to wait where a child's safety depends on it. */
@@ -87,23 +87,23 @@ limit_or_at_once (JsonObject *entry, const char *member)
   gboolean open = safeguard_json_text (entry, "due") == NULL
                   && safeguard_json_object (entry, "at_once") != NULL;
 
-  return g_strdup (open ? "at once" : safeguard_json_text (entry, member));
+  return g_strdup (open ? "immediately" : safeguard_json_text (entry, member));
 }
 
 static const SafeguardColumn undated_entries[] = {
     {"When", "limit", limit_or_at_once},
     {"What", "name"},
-    {"Whose move", "holder", safeguard_json_words},
+    {"Who acts next", "holder", safeguard_json_words},
     {"Record", "record", NULL, TRUE},
-    {"Last", "last", safeguard_json_moment},
+    {"Last done", "last", safeguard_json_moment},
     {NULL},
 };
 
 static const SafeguardColumn undated_duties[] = {
     {"When", "limit"},
     {"What", "name"},
-    {"Whose duty", "holder", safeguard_json_words},
-    {"Last", "last", safeguard_json_moment},
+    {"Responsible", "holder", safeguard_json_words},
+    {"Last done", "last", safeguard_json_moment},
     {NULL},
 };
 
@@ -120,7 +120,7 @@ print_calendar (SafeguardCommand *command, JsonObject *answer, SafeguardPage *pa
 #define MOST_NEXT 6
 #define MOST_UNDATED 9
 #define MOST_ENDING 3
-#define ENDING "Ends by itself, perhaps sooner"
+#define ENDING "Due to expire (may end sooner)"
 #define MOST_OFF 2
 #define MAX_SUGGESTED 6
 #define SUGGESTED "Suggested dates (not deadlines)"
@@ -193,7 +193,7 @@ say_last (JsonObject *entry, const char *member)
 {
   g_autofree char *day = safeguard_json_moment (entry, member);
 
-  return day != NULL ? g_strconcat ("last on ", day, NULL) : NULL;
+  return day != NULL ? g_strconcat ("last done on ", day, NULL) : NULL;
 }
 
 /* "Wed 30 Oct 2019  OVERDUE  review-9: Rapid review (3 working days late; safeguarding partners)"
@@ -283,9 +283,10 @@ static void
 print_nothing (JsonObject *answer, const char *nothing, SafeguardPage *page)
 {
   guint outside = (guint)json_object_get_int_member_with_default (answer, "outside", 0);
-  g_autofree char *more = safeguard_cli_count (outside, "entry falls", "entries fall");
-  g_autofree char *text = outside > 0 ? g_strdup_printf ("%s; %s due outside of it", nothing, more)
-                                      : g_strdup (nothing);
+  g_autofree char *more = safeguard_cli_count (outside, "item is", "items are");
+  g_autofree char *text = outside > 0
+                              ? g_strdup_printf ("%s; %s due outside this period", nothing, more)
+                              : g_strdup (nothing);
 
   safeguard_page_heading (page, text);
 }
@@ -378,15 +379,15 @@ print_not_kept (JsonObject *answer, SafeguardPage *page)
       g_autofree char *missed = list_missed (rounds, NULL);
       g_autofree char *first = g_strdup_printf ("  %s: ", done);
       g_autofree char *text
-          = g_strdup_printf ("%s (missed by %s)", safeguard_json_text (rounds, "name"), missed);
+          = g_strdup_printf ("%s (missed: %s)", safeguard_json_text (rounds, "name"), missed);
 
       if (is_told_as_overdue (answer, rounds) || n++ >= MOST_NOT_KEPT)
         continue;
       if (n == 1)
-        safeguard_page_line (page, SAFEGUARD_TONE_STRONG, "Not done each time");
+        safeguard_page_line (page, SAFEGUARD_TONE_STRONG, "Recurring duties that were missed");
       safeguard_page_short (page, first, text);
     }
-  safeguard_page_more (page, n > MOST_NOT_KEPT ? n - MOST_NOT_KEPT : 0, "with --explain");
+  safeguard_page_more (page, n > MOST_NOT_KEPT ? n - MOST_NOT_KEPT : 0, "(see --explain)");
 
   return n > 0 ? MIN (n, MOST_NOT_KEPT + 1) + 1 : 0;
 }
@@ -410,11 +411,11 @@ print_first (JsonObject *answer, const char *nothing, SafeguardPage *page)
   g_autofree char *at = safeguard_json_moment (answer, "at");
   g_autofree char *n_suggested
       = suggested->len > 0 ? g_strdup_printf (", %u suggested", suggested->len) : g_strdup ("");
-  g_autofree char *undated = n_undated > 0
-                                 ? g_strdup_printf (", %u without a date%s", n_undated, n_suggested)
-                                 : g_strdup (n_suggested);
+  g_autofree char *undated
+      = n_undated > 0 ? g_strdup_printf (", %u with no due date%s", n_undated, n_suggested)
+                      : g_strdup (n_suggested);
   g_autofree char *heading
-      = g_strdup_printf ("%u overdue, %u due later%s, as of %s", n_overdue, n_next, undated, at);
+      = g_strdup_printf ("%u overdue, %u due later%s, as at %s", n_overdue, n_next, undated, at);
   /* Without a moment nobody can say what is overdue. */
   g_autofree char *plain = g_strdup_printf ("%u due%s", n_next, undated);
 
@@ -441,7 +442,7 @@ print_first (JsonObject *answer, const char *nothing, SafeguardPage *page)
     }
   if (n_undated > 0)
     {
-      safeguard_page_line (page, SAFEGUARD_TONE_STRONG, "To be done, without a date");
+      safeguard_page_line (page, SAFEGUARD_TONE_STRONG, "To do, with no due date");
       print_some (answer, loose, FALSE, most, page);
     }
   if (suggested->len > 0)
@@ -468,17 +469,17 @@ print_off (JsonObject *answer, SafeguardPage *page)
       if (g_str_has_prefix (edition, "england-") || n++ >= MOST_OFF)
         continue;
       if (n == 1)
-        safeguard_page_line (page, SAFEGUARD_TONE_STRONG, "Switched off here");
+        safeguard_page_line (page, SAFEGUARD_TONE_STRONG, "Rules that do not apply in this area");
       safeguard_page_short (page, first, safeguard_json_text (off, "reason"));
     }
-  safeguard_page_more (page, n > MOST_OFF ? n - MOST_OFF : 0, "with --explain");
+  safeguard_page_more (page, n > MOST_OFF ? n - MOST_OFF : 0, "(see --explain)");
 }
 
 static const SafeguardColumn rounds_columns[] = {
     {"What", "name"},
-    {"Whose duty", "holder", safeguard_json_words},
+    {"Responsible", "holder", safeguard_json_words},
     {"Done", "done", say_done},
-    {"Missed by", "missed", list_missed},
+    {"Due dates missed", "missed", list_missed},
     {NULL},
 };
 
@@ -510,11 +511,11 @@ print_tables (JsonObject *answer,
   g_autoptr (GPtrArray) suggested = list_undated (answer, TRUE);
   g_autoptr (GPtrArray) not_kept = list_not_kept (answer);
 
-  safeguard_page_table (page, "Not done each time", rounds_columns, not_kept);
-  safeguard_page_table (page, "In the order in which it falls due", dated, inside);
-  safeguard_page_table (page, "Running by then, and due after it", dated, later);
+  safeguard_page_table (page, "Recurring duties that were missed", rounds_columns, not_kept);
+  safeguard_page_table (page, "In order of due date", dated, inside);
+  safeguard_page_table (page, "Started by the end of the period, and due after it", dated, later);
   safeguard_page_table (page, ENDING, dated, ending);
-  safeguard_page_table (page, "To be done, without a date", undated, loose);
+  safeguard_page_table (page, "To do, with no due date", undated, loose);
   safeguard_page_table (page, SUGGESTED, suggestions, suggested);
 }
 
@@ -527,10 +528,11 @@ print_duties (SafeguardCommand *command, JsonObject *answer, SafeguardPage *page
 
   if (is_unknown)
     json_object_set_array_member (answer, "rounds", json_array_new ());
-  print_first (answer, "Nothing is owed in this window", page);
+  print_first (answer, "No duties are due in this period", page);
   if (is_unknown)
     safeguard_page_field (
-        page, "note", "You gave no record, so this list may include things that have been done.");
+        page, "note",
+        "You did not give a record, so this list may include duties that have been done.");
   safeguard_page_field (page, "rule", safeguard_json_text (answer, "rule"));
   if (!command->explain)
     {
@@ -566,7 +568,7 @@ print_matters (SafeguardCommand *command, JsonObject *answer, SafeguardPage *pag
   guint shown = command->explain || n <= MOST_MATTERS ? n : MOST_MATTERS;
 
   if (n > 0)
-    safeguard_page_line (page, SAFEGUARD_TONE_STRONG, "Open, and no time limit is set");
+    safeguard_page_line (page, SAFEGUARD_TONE_STRONG, "Open, with no timescale set");
   for (guint i = 0; i < shown; i++)
     {
       JsonObject *matter = safeguard_json_element (answer, "matters", i);
@@ -579,7 +581,7 @@ print_matters (SafeguardCommand *command, JsonObject *answer, SafeguardPage *pag
 
       safeguard_page_short (page, first, text);
     }
-  safeguard_page_more (page, n - shown, "with --explain");
+  safeguard_page_more (page, n - shown, "(see --explain)");
 }
 
 static void
@@ -591,7 +593,7 @@ print_diary (SafeguardCommand *command, JsonObject *answer, SafeguardPage *page)
 
   print_alarms (answer, page);
   if (any)
-    print_first (answer, "Nothing is open in this window", page);
+    print_first (answer, "Nothing is open in this period", page);
   print_matters (command, answer, page);
   if (!command->explain)
     {
@@ -726,9 +728,9 @@ print_moves (SafeguardCommand *command, JsonObject *answer, SafeguardPage *page)
   const SafeguardColumn columns[] = {
       {"Record", "record", NULL, TRUE},
       {"What", "name"},
-      {"Whose move", "holder", safeguard_json_words},
-      {"From", "from", safeguard_json_moment},
-      {"To", "to", safeguard_json_moment},
+      {"Who acts next", "holder", safeguard_json_words},
+      {"Old due date", "from", safeguard_json_moment},
+      {"New due date", "to", safeguard_json_moment},
       {command->explain ? "Why" : NULL, "why"},
       {NULL},
   };
@@ -737,11 +739,11 @@ print_moves (SafeguardCommand *command, JsonObject *answer, SafeguardPage *page)
   g_autoptr (GPtrArray) rows = g_ptr_array_new ();
   g_autofree char *holidays = list_new_holidays (answer);
   g_autofree char *lacking = list_lacking (answer);
-  g_autofree char *count = safeguard_cli_count (n, "open date moves", "open dates move");
+  g_autofree char *count = safeguard_cli_count (n, "due date changes", "due dates change");
 
-  safeguard_page_heading (page, n > 0 ? count : "No open clock moves");
+  safeguard_page_heading (page, n > 0 ? count : "No due dates change");
   safeguard_page_field (page, "because of",
-                        holidays != NULL ? holidays : "No bank holiday among these is new");
+                        holidays != NULL ? holidays : "None of these bank holidays is new");
   safeguard_page_field (page, "still holidays", lacking);
   if (n == 0)
     return;
@@ -749,7 +751,7 @@ print_moves (SafeguardCommand *command, JsonObject *answer, SafeguardPage *page)
   g_ptr_array_set_size (rows, (int)shown);
   safeguard_page_break (page);
   safeguard_page_table (page, NULL, columns, rows);
-  safeguard_page_more (page, n - shown, "with --explain");
+  safeguard_page_more (page, n - shown, "(see --explain)");
 }
 
 static int
@@ -758,8 +760,8 @@ run_redate (SafeguardCommand *command)
   if (!safeguard_command_check_policy (command, 1, MANY))
     return SAFEGUARD_EXIT_MISUSED;
   if (options.holidays == NULL)
-    return safeguard_command_misuse (command,
-                                     "--holidays is missing: which bank holidays were announced?");
+    return safeguard_command_misuse (command, "--holidays is missing\n"
+                                              "Give a file of the newly announced bank holidays.");
 
   g_autoptr (SafeguardJson) request = safeguard_command_begin (command);
   g_autoptr (GPtrArray) files = g_ptr_array_new ();
@@ -780,7 +782,7 @@ name_holder (JsonObject *holder, const char *member)
 {
   char *name = safeguard_json_words (holder, member);
 
-  return name != NULL ? name : g_strdup ("nobody named");
+  return name != NULL ? name : g_strdup ("not named");
 }
 
 static void
@@ -788,28 +790,28 @@ print_statistics (SafeguardCommand *command, JsonObject *answer, SafeguardPage *
 {
   static const SafeguardColumn stages[] = {
       {"Stage", "name"},
-      {"Reached by", "reached", safeguard_json_number},
-      {"Stays over", "left", safeguard_json_number},
+      {"Cases", "reached", safeguard_json_number},
+      {"Times completed", "left", safeguard_json_number},
       {"Shortest", "shortest_days", safeguard_json_number},
       {"Median", "median_days", safeguard_json_number},
       {"Longest", "longest_days", safeguard_json_number},
       {NULL},
   };
   static const SafeguardColumn holders[] = {
-      {"Whose duties", "holder", name_holder},
-      {"In time", "in_time", safeguard_json_number},
+      {"Responsible", "holder", name_holder},
+      {"On time", "in_time", safeguard_json_number},
       {"Late", "late", safeguard_json_number},
       {"Overdue", "overdue", safeguard_json_number},
-      {"Running", "running", safeguard_json_number},
-      {"Days late: median", "median_days_late", safeguard_json_number},
-      {"Longest", "longest_days_late", safeguard_json_number},
+      {"In progress", "running", safeguard_json_number},
+      {"Median days late", "median_days_late", safeguard_json_number},
+      {"Most days late", "longest_days_late", safeguard_json_number},
       {NULL},
   };
   JsonObject *outcomes = safeguard_json_object (answer, "outcomes");
   g_autoptr (GList) states = json_object_get_members (outcomes);
   GString *heading = g_string_new (NULL);
 
-  g_string_printf (heading, "Matters: %" G_GINT64_FORMAT,
+  g_string_printf (heading, "Cases: %" G_GINT64_FORMAT,
                    json_object_get_int_member (answer, "matters"));
   for (GList *state = states; state != NULL; state = state->next)
     {
@@ -821,8 +823,9 @@ print_statistics (SafeguardCommand *command, JsonObject *answer, SafeguardPage *
     }
   safeguard_page_heading (page, heading->str);
   g_string_free (heading, TRUE);
-  safeguard_page_list (page, "Stages; stays in calendar days", stages, answer, "stages");
-  safeguard_page_list (page, "Time limits; lateness in calendar days", holders, answer, "holders");
+  safeguard_page_list (page, "Time at each stage, in calendar days", stages, answer, "stages");
+  safeguard_page_list (page, "Timescales (delays are in calendar days)", holders, answer,
+                       "holders");
 }
 
 static int
@@ -840,15 +843,15 @@ run_statistics (SafeguardCommand *command)
   "FILE can also be a stored record, which names its own area, or a folder of records.\n\n"
 
 #define FILES                                                                                      \
-  "Each FILE holds one record, or a list of records, as for safeguard dispute and safeguard\n"     \
-  "review; \"kind\" is review (or left out), a kind of dispute, or duties: the recurring duties\n" \
-  "of the partnership, with the events that met them.\n\n"
+  "Each FILE contains one record or a list of records, in the format used by safeguard\n"          \
+  "dispute and safeguard review. \"kind\" is review (the default), a kind of dispute, or\n"        \
+  "duties. A duties record lists the events that met the partnership's recurring duties.\n\n"
 
 const SafeguardCliVerb safeguard_cli_diary = {
     .name = "diary",
     .ask = "diary",
     .arguments = "FILE...",
-    .summary = "everything that is open in many records, by due date",
+    .summary = "all open items in a set of records, by due date",
     .details = FILES STORED
     "Examples:\n"
     "  safeguard diary --policy stockport --at 2019-10-16 examples/stockport/diary/*.json\n"
@@ -867,14 +870,15 @@ const SafeguardCliVerb safeguard_cli_duties = {
     .arguments = "[FILE]",
     .summary = "the meetings, reports and reviews that are due in a period",
     .details
-    = "FILE, if given, holds what was done: {\"id\": ID, \"events\": [{\"type\": EVENT, "
-      "\"at\": TIME}, ...]}.\n"
-      "With the partnership's own year and meetings, in FILE or an overlay, it is a planner:\n"
+    = "FILE is optional. It lists the duties that have been done:\n"
+      "  {\"id\": ID, \"events\": [{\"type\": EVENT, \"at\": TIME}, ...]}\n"
+      "To plan a year, add your partnership's start of year and meeting dates to FILE\n"
+      "or to an overlay:\n"
       "  \"year-begins\": \"1 April\", \"meetings\": {\"mid-year-review\": \"2020-10-06\", ...}\n"
-      "Without --at nothing is said to be overdue; without any day, it is the year to come.\n\n"
+      "Duties are only shown as overdue if you give --at. If you give no dates, the\n"
+      "period is the next 12 months.\n\n"
       "Examples:\n"
-      "  safeguard duties --policy cheshire-west-and-chester --from 2019-06-01 --to "
-      "2020-05-31\n"
+      "  safeguard duties --policy cheshire-west-and-chester --from 2019-06-01 --to 2020-05-31\n"
       "  safeguard duties -p stockport --from 2017-04-01 --to 2018-03-31 --at 2018-03-31 \\\n"
       "    examples/stockport/year-2017-18/what-was-done.json\n"
       "  safeguard duties -p salford --from 2023-01-01 --to 2023-12-31 --ics > duties.ics",
@@ -890,11 +894,10 @@ const SafeguardCliVerb safeguard_cli_redate = {
     .arguments = "--holidays FILE FILE...",
     .summary = "which due dates move when bank holidays are announced",
     .details
-    = "--holidays takes the government's file of bank holidays (JSON or .ics), a table (CSV) with\n"
-      "a day and a name in each row, a list of {\"date\", \"name\", \"published\"}, or a pack "
-      "whose\n"
-      "calendar has them. What moves comes with the event to append to the record (--json).\n"
-      "\n" FILES "Examples:\n"
+    = "--holidays takes the government's bank holiday file (JSON or .ics), a CSV file\n"
+      "with a date and a name in each row, a list of {\"date\", \"name\", \"published\"}, or\n"
+      "a pack with the holidays in its calendar. With --json, each changed due date\n"
+      "comes with an event to append to the record.\n\n" FILES "Examples:\n"
       "  safeguard redate --policy stockport --known-on 2022-09-08 --at 2022-09-10 \\\n"
       "    --holidays examples/stockport/holidays/state-funeral.json \\\n"
       "    examples/stockport/reviews/in-september-2022.json",

@@ -14,13 +14,14 @@ static struct
 } options;
 
 static const GOptionEntry option_entries[] = {
-    {"clock", 'c', 0, G_OPTION_ARG_STRING, &options.clock, "which timescale", "ID"},
-    {"from", 'f', 0, G_OPTION_ARG_STRING, &options.from, "when its start event happened",
+    {"clock", 'c', 0, G_OPTION_ARG_STRING, &options.clock, "the timescale, by id or usual name",
+     "ID"},
+    {"from", 'f', 0, G_OPTION_ARG_STRING, &options.from, "when the timescale started",
      "DATE-OR-TIME"},
     {"event", 'e', 0, G_OPTION_ARG_STRING_ARRAY, &options.events,
      "when another event happened; may be repeated", "ID=DATE"},
     {"readings", 0, 0, G_OPTION_ARG_NONE, &options.readings,
-     "each reading of the document, saying which binds", NULL},
+     "show each interpretation of the document, and which one is binding", NULL},
     {NULL},
 };
 
@@ -61,10 +62,11 @@ print (SafeguardCommand *command, JsonObject *answer, SafeguardPage *page)
   safeguard_page_field (page, "due",
                         is_several_times (clock) ? NULL : safeguard_json_text (clock, "due"));
   safeguard_page_field (page, "window opens", opens);
-  safeguard_page_field (page, "state", *state != '\0' ? state : NULL);
+  safeguard_page_field (page, "status", *state != '\0' ? state : NULL);
   print_notes (answer, page);
   if (safeguard_json_boolean (clock, "rests_on_rules_alone"))
-    safeguard_page_field (page, "may move", "the bank holidays of that year are not published yet");
+    safeguard_page_field (page, "may change",
+                          "that year's bank holidays have not been published yet");
 
   /* Among all that explains it they stand already. */
   if (options.readings && !command->explain)
@@ -98,7 +100,10 @@ add_events (SafeguardCommand *command, SafeguardJson *request)
 
       if (sign == NULL || sign == options.events[i] || sign[1] == '\0')
         {
-          safeguard_command_misuse (command, "--event takes ID=DATE, not '%s'", options.events[i]);
+          safeguard_command_misuse (command,
+                                    "--event cannot be '%s'\n"
+                                    "Use the form ID=DATE.",
+                                    options.events[i]);
           return FALSE;
         }
 
@@ -106,7 +111,10 @@ add_events (SafeguardCommand *command, SafeguardJson *request)
       g_autofree char *id = g_strndup (options.events[i], length);
       if (is_given_before (options.events, options.events + i, length))
         {
-          safeguard_command_misuse (command, "--event gives '%s' twice: which is meant?", id);
+          safeguard_command_misuse (command,
+                                    "--event gives '%s' twice\n"
+                                    "Give one date for each event.",
+                                    id);
           return FALSE;
         }
 
@@ -158,12 +166,16 @@ run (SafeguardCommand *command)
   if (!safeguard_command_check_arguments (command, 0, 0))
     return SAFEGUARD_EXIT_MISUSED;
   if (options.clock == NULL)
-    return safeguard_command_misuse (command, "--clock is missing: which timescale?");
+    return safeguard_command_misuse (command,
+                                     "--clock is missing\n"
+                                     "Name the timescale, such as icpc or \"rapid review\".");
   if (options.from == NULL)
-    return safeguard_command_misuse (command, "--from is missing: when did it start?");
+    return safeguard_command_misuse (command, "--from is missing\n"
+                                              "Give the date or time when the timescale started.");
 
   if (!g_utf8_validate (options.clock, -1, NULL) || !g_utf8_validate (options.from, -1, NULL))
-    return safeguard_command_misuse (command, "an argument is not valid UTF-8");
+    return safeguard_command_misuse (command, "an argument is not valid UTF-8\n"
+                                              "Type it again, with the terminal set to UTF-8.");
 
   safeguard_command_take_day (command, &options.from, SAFEGUARD_DATE_PAST, NULL);
   if (began_lately (options.from))
@@ -184,18 +196,16 @@ run (SafeguardCommand *command)
 const SafeguardCliVerb safeguard_cli_due = {
     .name = "due",
     .ask = "due",
-    .arguments = "WHAT WHEN",
+    .arguments = "TIMESCALE START",
     .summary = "the due date for a timescale",
     .details
-    = "WHAT, or --clock, is named as people name it: icpc, \"rapid review\", lado. WHEN, or "
-      "--from, is\n"
-      "when its start event happened: 2026-01-05, 5/1/2026, \"Mon 5 Jan 2026 2.30pm\", now, \"2am "
-      "today\",\n"
-      "Monday. Without --policy, national guidance answers. A reading of the document that starts "
-      "from\n"
-      "another event takes its date from --event; without it, the due day of the clock which that "
-      "event\n"
-      "meets is assumed, and marked so.\n\n"
+    = "TIMESCALE (or --clock) is an id or a usual name, such as icpc, \"rapid review\" or\n"
+      "lado. START (or --from) is when the timescale started, such as 2026-01-05,\n"
+      "5/1/2026, \"Mon 5 Jan 2026 2.30pm\", now, \"2am today\" or Monday. Without --policy,\n"
+      "the command uses national guidance.\n\n"
+      "Some interpretations of a document count from a different event. Give that\n"
+      "event's date with --event. Otherwise its due date is used, and is marked as\n"
+      "assumed.\n\n"
       "Examples:\n"
       "  safeguard due icpc today\n"
       "  safeguard due \"police protection\" \"yesterday 23:30\"\n"

@@ -69,7 +69,7 @@ safeguard_page_cut (SafeguardPage *self, guint below)
   for (guint n = 0; n < kept; end++)
     n += self->text->str[end] == '\n' ? 1 : 0;
   g_string_truncate (self->text, end);
-  safeguard_page_more (self, lines - kept, "lines, with --explain");
+  safeguard_page_more (self, lines - kept, "lines (see --explain)");
 }
 
 gboolean

@@ -71,7 +71,9 @@ safeguard_command_ask_records (SafeguardCommand *self,
     else
       g_ptr_array_add (files, g_strdup (*path));
   if (files->len == 0)
-    return safeguard_command_misuse (self, "the folder has no .json or .yaml files");
+    return safeguard_command_misuse (self,
+                                     "the folder has no .json or .yaml files\n"
+                                     "Give a folder that contains records, or name the files.");
   g_ptr_array_add (files, NULL);
 
   g_autoptr (JsonNode) answer
@@ -79,7 +81,8 @@ safeguard_command_ask_records (SafeguardCommand *self,
 
   if (lacks_policy (self, answer))
     return safeguard_command_misuse (
-        self, "--policy is missing: a file that is not a stored record needs it");
+        self, "--policy is missing, and a file does not name its own area\n"
+              "Give the area whose arrangements apply, such as --policy stockport.");
 
   return safeguard_command_print (self, answer, print);
 }

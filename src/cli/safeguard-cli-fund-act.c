@@ -15,22 +15,21 @@ static struct
 } options;
 
 const GOptionEntry safeguard_cli_fund_options[] = {
-    {"fund", 0, 0, G_OPTION_ARG_FILENAME, &options.fund, "what happened to the fund so far",
-     "FILE"},
+    {"fund", 0, 0, G_OPTION_ARG_FILENAME, &options.fund, "the fund's events so far", "FILE"},
     {"append", 0, 0, G_OPTION_ARG_FILENAME, &options.append,
-     "as --fund, and the answer is written into it, whole or not at all", "FILE"},
+     "like --fund, but also add the new events to FILE (all of them or none)", "FILE"},
     {NULL},
 };
 
 static const GOptionEntry meeting_entries[] = {
     {"meeting", 0, 0, G_OPTION_ARG_FILENAME, &options.meeting,
-     "the meeting that decided, or its vote", "FILE"},
+     "the meeting or vote that made the decision", "FILE"},
     {NULL},
 };
 
 const GOptionEntry safeguard_cli_fund_force_options[] = {
     {"force", 0, 0, G_OPTION_ARG_NONE, &safeguard_cli_command.force,
-     "not needed, because --append keeps what the file contains", NULL},
+     "not needed, because --append keeps the file's contents", NULL},
     {NULL},
 };
 
@@ -108,7 +107,9 @@ run_act (SafeguardCommand *command)
                          safeguard_cli_get_fund_file (), options.meeting, NULL};
 
   if (safeguard_cli_get_fund_file () == NULL)
-    return safeguard_command_misuse (command, "--fund is missing: what happened before?");
+    return safeguard_command_misuse (
+        command, "--fund is missing\n"
+                 "Give the file of the fund's events so far, with --fund or --append.");
 
   return safeguard_cli_ask_fund (command, files, print_act);
 }
@@ -118,17 +119,17 @@ const SafeguardCliVerb safeguard_cli_fund_approve = {
     .ask = "fund-approve",
     .arguments = "FILE",
     .summary = "whether a business case can be approved",
-    .details
-    = "FILE holds the decision, to be appended to the fund if nothing stands in its way:\n"
-      "  {\"type\": \"decided\", \"at\": DATE, \"by\": \"board\", \"case\": ID}\n"
-      "It goes to standard output with the ruling on the meeting, if one is named; what "
-      "stands in its\n"
-      "way is told on standard error, with exit status 1; so is a recommended criterion that "
-      "is\n"
-      "answered no, which bars nothing.\n\n"
-      "Examples:\n"
-      "  safeguard fund approve --policy stockport --fund examples/fund/fund.jsonl \\\n"
-      "    examples/fund/decision.json",
+    .details = "FILE contains the decision:\n"
+               "  {\"type\": \"decided\", \"at\": DATE, \"by\": \"board\", \"case\": ID}\n"
+               "If the decision is allowed, it is printed on standard output, ready to append to\n"
+               "the fund. With --meeting, it includes the result of checking the meeting. If it\n"
+               "is not allowed, the reasons are printed on standard error and the exit status is\n"
+               "1.\n"
+               "A recommended criterion that is answered no gives a warning on standard error,\n"
+               "but does not prevent approval.\n\n"
+               "Examples:\n"
+               "  safeguard fund approve --policy stockport --fund examples/fund/fund.jsonl \\\n"
+               "    examples/fund/decision.json",
     .options = {safeguard_cli_policy_options, safeguard_cli_on_options, safeguard_cli_packs_options,
                 safeguard_cli_json_options, safeguard_cli_fund_options, meeting_entries,
                 safeguard_cli_fund_force_options},
@@ -141,9 +142,10 @@ const SafeguardCliVerb safeguard_cli_fund_commit = {
     .ask = "fund-commit",
     .arguments = "FILE",
     .summary = "whether money can be committed",
-    .details = "FILE holds the commitment, as for fund approve:\n"
+    .details = "FILE contains the commitment. The command works in the same way as fund approve:\n"
                "  {\"type\": \"committed\", \"at\": DATE, \"id\": ID, \"case\": ID, \"pence\": N}\n"
-               "It is refused where a test, the decision, the signature or cover is lacking.\n\n"
+               "The commitment is rejected if a test, the decision or the signature is missing,\n"
+               "or if there is not enough money to cover it.\n\n"
                "Examples:\n"
                "  safeguard fund commit --policy stockport --fund examples/fund/fund.jsonl \\\n"
                "    examples/fund/order.json",

@@ -60,7 +60,8 @@ safeguard_cli_append_answer (SafeguardCommand *command,
                              SafeguardCliPrint print)
 {
   if (strcmp (path, "-") == 0)
-    return safeguard_command_misuse (command, "--append takes the name of a file");
+    return safeguard_command_misuse (command, "--append cannot use standard input\n"
+                                              "Give the name of a file.");
 
   g_autoptr (GError) error = NULL;
   g_autofree char *name = g_filename_display_name (path);

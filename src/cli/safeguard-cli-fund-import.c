@@ -11,7 +11,8 @@ static struct
 } options;
 
 static const GOptionEntry option_entries[] = {
-    {"mapping", 0, 0, G_OPTION_ARG_FILENAME, &options.mapping, "how the extract is read", "FILE"},
+    {"mapping", 0, 0, G_OPTION_ARG_FILENAME, &options.mapping,
+     "a file that says how to read the extract", "FILE"},
     {NULL},
 };
 
@@ -79,8 +80,9 @@ print_faults (JsonObject *answer, SafeguardPage *page)
       g_autofree char *more = fault->n_others > MAX_LINES
                                   ? g_strdup_printf (" and %u more", fault->n_others - MAX_LINES)
                                   : g_strdup ("");
-      g_autofree char *text = g_strdup_printf (
-          "The same in line%s %s%s", fault->n_others > 1 ? "s" : "", fault->others->str, more);
+      g_autofree char *text
+          = g_strdup_printf ("The same problem is on line%s %s%s", fault->n_others > 1 ? "s" : "",
+                             fault->others->str, more);
 
       safeguard_cli_print_issue (fault->first, page);
       if (fault->n_others > 0)
@@ -95,10 +97,9 @@ print_import (SafeguardCommand *command, JsonObject *answer, SafeguardPage *page
   guint n_events = safeguard_json_length (answer, "events");
   gint64 n_repeated = json_object_get_int_member_with_default (answer, "repeated", 0);
   gint64 n_left_out = json_object_get_int_member_with_default (answer, "left_out", 0);
-  g_autofree char *summary
-      = g_strdup_printf ("%u imported, %u refused, %" G_GINT64_FORMAT
-                         " on the record already, %" G_GINT64_FORMAT " left out",
-                         n_events, n_refused, n_repeated, n_left_out);
+  g_autofree char *summary = g_strdup_printf ("%u imported, %u rejected, %" G_GINT64_FORMAT
+                                              " already recorded, %" G_GINT64_FORMAT " left out",
+                                              n_events, n_refused, n_repeated, n_left_out);
   SafeguardPage beside;
 
   for (guint i = 0; i < n_events; i++)
@@ -116,7 +117,8 @@ run_import (SafeguardCommand *command)
                          safeguard_cli_get_fund_file (), NULL};
 
   if (options.mapping == NULL)
-    return safeguard_command_misuse (command, "--mapping is missing: how is the extract read?");
+    return safeguard_command_misuse (command, "--mapping is missing\n"
+                                              "Give the file that says how to read the extract.");
 
   return safeguard_cli_ask_fund (command, files, print_import);
 }
@@ -126,19 +128,17 @@ const SafeguardCliVerb safeguard_cli_fund_import = {
     .ask = "fund-import",
     .arguments = "FILE",
     .summary = "turn a bank's or finance system's extract into fund events",
-    .details
-    = "FILE is the extract, in CSV; the mapping says which column holds what and which row is "
-      "what.\n"
-      "The events go to standard output, one a line, to be appended to the fund. Rows that are\n"
-      "refused are told on standard error with their line; then the exit status is 1, and the "
-      "others\n"
-      "are imported all the same. With --fund what was imported before is not imported again; "
-      "--append\n"
-      "names the same file, and writes the events into it, whole or not at all.\n"
-      "--at is kept as when it was recorded.\n\n"
-      "Examples:\n"
-      "  safeguard fund import --policy stockport --mapping examples/fund/bank.yaml \\\n"
-      "    examples/fund/april.csv >>fund.jsonl",
+    .details = "FILE is the extract, in CSV. The mapping says what each column contains and\n"
+               "which kind of event each row is. The events are printed on standard output, one\n"
+               "per line, ready to append to the fund.\n\n"
+               "Rejected rows are reported on standard error with their line numbers, and the\n"
+               "exit status is 1. The other rows are still imported.\n\n"
+               "With --fund, rows that are already in the fund are skipped. --append does the\n"
+               "same, and also adds the new events to that file (all of them or none). --at is\n"
+               "saved as the time when the events were recorded.\n\n"
+               "Examples:\n"
+               "  safeguard fund import --policy stockport --mapping examples/fund/bank.yaml \\\n"
+               "    examples/fund/april.csv >>fund.jsonl",
     .options = {safeguard_cli_policy_options, safeguard_cli_on_options, safeguard_cli_at_options,
                 safeguard_cli_packs_options, safeguard_cli_json_options, option_entries,
                 safeguard_cli_fund_options, safeguard_cli_fund_force_options},

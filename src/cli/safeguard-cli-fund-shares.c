@@ -9,8 +9,8 @@ static struct
 } options;
 
 static const GOptionEntry option_entries[] = {
-    {"against", 0, 0, G_OPTION_ARG_STRING, &options.against,
-     "the financial year to compare it with", "YEAR"},
+    {"against", 0, 0, G_OPTION_ARG_STRING, &options.against, "the financial year to compare with",
+     "YEAR"},
     {"total", 0, 0, G_OPTION_ARG_STRING, &options.total,
      "a new total to divide by the same shares, such as £250,000", "POUNDS"},
     {NULL},
@@ -71,7 +71,7 @@ print_open (JsonObject *answer, SafeguardPage *page)
         page, "not settled",
         safeguard_json_text (safeguard_json_element (answer, "undecided", i), "says"));
   if (safeguard_json_length (answer, "shares") > 0)
-    safeguard_page_field (page, "no share said", without);
+    safeguard_page_field (page, "no share stated", without);
   for (guint i = 0; i < safeguard_json_length (answer, "ruled_out"); i++)
     safeguard_page_field (
         page, "ruled out",
@@ -87,7 +87,7 @@ print (SafeguardCommand *command, JsonObject *answer, SafeguardPage *page)
       {before != NULL ? safeguard_json_text (answer, "year") : "Pounds", "pence", pounds},
       {before != NULL ? safeguard_json_text (before, "year") : "Before", "before", pounds},
       {"Change", "change", change},
-      {"How", "steps", safeguard_json_joined},
+      {"Calculation", "steps", safeguard_json_joined},
       {NULL},
   };
   const char *says = safeguard_json_text (answer, "says");
@@ -114,11 +114,13 @@ run (SafeguardCommand *command)
   if (!safeguard_command_check_arguments (command, 0, 1))
     return SAFEGUARD_EXIT_MISUSED;
   if (command->rest == NULL && command->policy == NULL)
-    return safeguard_command_misuse (command,
-                                     "a FILE is missing, or --policy AREA for what its documents "
-                                     "say");
+    return safeguard_command_misuse (command, "FILE or --policy is missing\n"
+                                              "Give a file with the total, or use --policy AREA "
+                                              "for the amounts in that area's documents.");
   if (against != NULL && year == NULL)
-    return safeguard_command_misuse (command, "--against takes a --year to compare");
+    return safeguard_command_misuse (
+        command, "--against needs --year\n"
+                 "Add --year with the financial year that you want to compare.");
 
   g_autoptr (SafeguardJson) request = safeguard_command_begin (command);
   safeguard_command_add (request, "year", year);
@@ -135,17 +137,15 @@ const SafeguardCliVerb safeguard_cli_fund_shares = {
     .arguments = "[FILE]",
     .summary = "how much each contributor pays, with the calculation",
     .details
-    = "Without a FILE each gives what the documents of the area say. FILE says the sum, and how "
-      "it\n"
-      "is divided if not as the policy has it:\n"
+    = "Without FILE, the command shows the contributions in the area's documents. FILE\n"
+      "gives the total. It can also give the shares, if they differ from the policy's:\n"
       "  {\"total\": \"£240,000\", \"shares\": {WHO: \"£20,000\", WHO: \"30%\", WHO: \"the "
       "rest\"}}\n"
-      "In the long form, amounts are whole pence:\n"
+      "In the long form, amounts are in whole pence:\n"
       "  {\"pence\": 10000000, \"flat\": {WHO: PENCE}, \"proportions\": {WHO: PARTS},\n"
       "   \"for-each\": [{\"of\": [WHO...], \"pence\": PENCE, \"count\": HOW-MANY}],\n"
       "   \"caps\": {WHO: PENCE}, \"floors\": {WHO: PENCE}, \"uplift\": HUNDREDTHS-OF-A-PER-CENT}\n"
-      "The sums of two years, {\"pence\": {\"2026-27\": PENCE, \"2027-28\": PENCE}}, are "
-      "compared.\n\n"
+      "To compare two years, give {\"pence\": {\"2026-27\": PENCE, \"2027-28\": PENCE}}.\n\n"
       "Examples:\n"
       "  safeguard fund shares examples/fund/shares.json\n"
       "  safeguard fund shares examples/fund/two-years.json",

@@ -114,11 +114,11 @@ say_once (JsonObject *answer, const char *list, guint first)
   JsonObject *finding = safeguard_json_element (answer, list, first);
   const char *code = safeguard_json_text (finding, "code");
   GString *text = g_string_new (safeguard_json_text (finding, "message"));
-  const char *before = ". Likewise: ";
+  const char *before = ". The same applies to: ";
   guint n = 0;
 
   if (text->len > 0 && text->str[text->len - 1] == '.')
-    before = " Likewise: ";
+    before = " The same applies to: ";
   for (guint i = first + 1; i < safeguard_json_length (answer, list); i++)
     {
       JsonObject *other = safeguard_json_element (answer, list, i);
@@ -163,7 +163,7 @@ print_doubts (JsonObject *answer, const char *list, guint lines, SafeguardPage *
         g_autofree char *text = say_once (answer, list, j);
         safeguard_page_paragraph (page, SAFEGUARD_TONE_PLAIN, "  - ", text);
       }
-  safeguard_page_more (page, left_out, "kinds, with --explain");
+  safeguard_page_more (page, left_out, "(see --explain)");
 }
 
 static guint
@@ -210,12 +210,12 @@ print_statement (SafeguardCommand *command, JsonObject *answer, SafeguardPage *p
     {
       safeguard_page_list (page, "Income", lines, result, "income");
       safeguard_page_list (page, "Expenditure", lines, result, "expenditure");
-      safeguard_page_list (page, "Sub-totals", lines, result, "subtotals");
+      safeguard_page_list (page, "Subtotals", lines, result, "subtotals");
       safeguard_cli_print_ruling (command, answer, page);
       return;
     }
   if (count_doubts (answer, "findings") > 0)
-    safeguard_page_line (page, SAFEGUARD_TONE_STRONG, "To look at");
+    safeguard_page_line (page, SAFEGUARD_TONE_STRONG, "Needs attention");
   print_doubts (answer, "findings", 17, page);
   safeguard_cli_print_policy (answer, page);
 }
@@ -227,8 +227,8 @@ print_check (SafeguardCommand *command, JsonObject *answer, SafeguardPage *page)
   const char *year = safeguard_json_text (answer, "year");
   g_autofree char *count = safeguard_cli_count (n, "exception", "exceptions");
   g_autofree char *heading
-      = n > 0 ? g_strdup_printf ("%s: %s, what an auditor would ask about", year, count)
-              : g_strdup_printf ("%s: nothing that an auditor would ask about", year);
+      = n > 0 ? g_strdup_printf ("%s: %s that an auditor would query", year, count)
+              : g_strdup_printf ("%s: nothing that an auditor would query", year);
 
   safeguard_page_heading (page, heading);
   if (!command->explain)
@@ -269,9 +269,11 @@ ask (SafeguardCommand *command, SafeguardCliPrint print)
   if (!is_stored && !safeguard_command_check_policy (command, 1, 1))
     return SAFEGUARD_EXIT_MISUSED;
   if (!is_stored && command->year == NULL && safeguard_command_has_option (command, "year"))
-    return safeguard_command_misuse (command, "--year is missing: which financial year?");
+    return safeguard_command_misuse (command, "--year is missing\n"
+                                              "Give the financial year, such as --year 2017-18.");
   if (options.format == NULL && safeguard_command_has_option (command, "format"))
-    return safeguard_command_misuse (command, "--format is missing: hledger, ledger or beancount?");
+    return safeguard_command_misuse (command, "--format is missing\n"
+                                              "Choose hledger, ledger or beancount.");
 
   default_to_today (command, command->year);
 
@@ -309,21 +311,21 @@ const SafeguardCliVerb safeguard_cli_fund_statement = {
     .ask = "fund-statement",
     .arguments = "FILE",
     .summary = "the fund's income and spending in a financial year",
-    .details
-    = "FILE holds what happened to the fund: {\"entries\": [EVENT...]}, or one event a line:\n"
-      "  {\"type\": \"received\", \"at\": DATE, \"from\": CONTRIBUTOR, \"pence\": 55000, \"id\": "
-      "ID}\n"
-      "Events: pledged, due, received, lapsed, waived, in-kind, undertaken, budgeted, paid, "
-      "spent,\n"
-      "reserved, reservation-posted, reservation-voided, case-submitted, tested, decided, signed,\n"
-      "committed, released, reserve-added, reserve-drawn, carried-forward, corrected, entry,\n"
-      "period-locked, price-index, contributions-agreed. Amounts are whole pence.\n\n"
-      "FILE can also be a stored record, which names its own area.\n\n"
-      "Examples:\n"
-      "  safeguard fund statement --policy stockport --year 2017-18 \\\n"
-      "    examples/stockport-2017-18/fund.json\n"
-      "  safeguard fund statement -p stockport --year 2017-18 --at 2018-03-31 --json \\\n"
-      "    examples/stockport-2017-18/fund.json",
+    .details = "FILE contains the fund's events, either as {\"entries\": [EVENT...]} or one per\n"
+               "line:\n"
+               "  {\"type\": \"received\", \"at\": DATE, \"from\": CONTRIBUTOR, \"pence\": 55000, "
+               "\"id\": ID}\n"
+               "The event types are pledged, due, received, lapsed, waived, in-kind, undertaken,\n"
+               "budgeted, paid, spent, reserved, reservation-posted, reservation-voided,\n"
+               "case-submitted, tested, decided, signed, committed, released, reserve-added,\n"
+               "reserve-drawn, carried-forward, corrected, entry, period-locked, price-index and\n"
+               "contributions-agreed. Amounts are in whole pence.\n\n"
+               "FILE can also be a stored record, which names its own area.\n\n"
+               "Examples:\n"
+               "  safeguard fund statement --policy stockport --year 2017-18 \\\n"
+               "    examples/stockport-2017-18/fund.json\n"
+               "  safeguard fund statement -p stockport --year 2017-18 --at 2018-03-31 --json \\\n"
+               "    examples/stockport-2017-18/fund.json",
     .options = {SAFEGUARD_CLI_CASE_OPTIONS, safeguard_cli_svg_options, safeguard_cli_year_options,
                 safeguard_cli_force_options},
     .max_file_bytes = SAFEGUARD_FUND_MAX_BYTES,
@@ -334,8 +336,8 @@ const SafeguardCliVerb safeguard_cli_fund_check = {
     .name = "fund check",
     .ask = "fund-check",
     .arguments = "FILE",
-    .summary = "what an auditor would ask about a financial year of the fund",
-    .details = "FILE holds what happened to the fund, as for fund statement.\n\n"
+    .summary = "items in a financial year that an auditor would query",
+    .details = "FILE contains the fund's events, as for fund statement.\n\n"
                "Examples:\n"
                "  safeguard fund check --policy stockport --year 2017-18 \\\n"
                "    examples/stockport-2017-18/fund.json",
@@ -348,8 +350,8 @@ const SafeguardCliVerb safeguard_cli_fund_export = {
     .name = "fund export",
     .ask = "fund-export",
     .arguments = "FILE",
-    .summary = "the fund's ledger as plain-text accounting",
-    .details = "FILE holds what happened to the fund, as for fund statement.\n\n"
+    .summary = "export the fund's ledger for a plain-text accounting program",
+    .details = "FILE contains the fund's events, as for fund statement.\n\n"
                "Examples:\n"
                "  safeguard fund export --policy stockport --format hledger \\\n"
                "    examples/stockport-2017-18/fund.json",

@@ -12,7 +12,7 @@ print_missing (SafeguardCommand *command, JsonObject *result, SafeguardPage *pag
   guint n = safeguard_json_length (result, "missing");
 
   if (n > 0)
-    safeguard_page_heading (page, "What would make it quorate, each by itself");
+    safeguard_page_heading (page, "Any one of these would make the meeting quorate");
   for (guint i = 0; i < (command->explain ? n : MIN (n, FIRST_WAYS)); i++)
     {
       JsonObject *way = safeguard_json_element (result, "missing", i);
@@ -57,7 +57,7 @@ print_meeting (SafeguardCommand *command, JsonObject *answer, SafeguardPage *pag
 {
   static const SafeguardColumn items[] = {
       {"Item", "id"},
-      {"At", "at", safeguard_json_moment},
+      {"Time", "at", safeguard_json_moment},
       {"Quorate", "quorate", safeguard_json_words},
       {NULL},
   };
@@ -66,15 +66,15 @@ print_meeting (SafeguardCommand *command, JsonObject *answer, SafeguardPage *pag
   g_autofree char *absent = list_absent (command, result);
 
   safeguard_cli_print_summary (answer, page);
-  safeguard_page_field (page, "met", when);
+  safeguard_page_field (page, "held on", when);
   safeguard_page_field (page, "absent", absent);
   print_missing (command, result, page);
-  safeguard_page_list (page, "At its items", items, result, "items");
+  safeguard_page_list (page, "Agenda items", items, result, "items");
   safeguard_cli_print_ruling (command, answer, page);
   if (!command->explain)
     return;
 
-  safeguard_page_heading (page, "The rules of the quorum");
+  safeguard_page_heading (page, "Quorum rules");
   safeguard_cli_print_rows (result, "trace", NULL, page);
 }
 
@@ -93,7 +93,7 @@ print_vote (SafeguardCommand *command, JsonObject *answer, SafeguardPage *page)
   if (!command->explain)
     return;
 
-  safeguard_page_heading (page, "The rules of the vote");
+  safeguard_page_heading (page, "Voting rules");
   safeguard_cli_print_rows (result, "trace", NULL, page);
 }
 
@@ -107,7 +107,9 @@ static int
 run_vote (SafeguardCommand *command)
 {
   if (command->at != NULL && !safeguard_command_take_stored (command))
-    return safeguard_command_misuse (command, "it does not take --at, except for a stored record");
+    return safeguard_command_misuse (
+        command, "--at only works with a stored record\n"
+                 "Remove --at, and give the time of the vote as \"at\" in the file.");
 
   return safeguard_command_ask_record (command, print_vote);
 }
@@ -116,17 +118,18 @@ const SafeguardCliVerb safeguard_cli_meeting = {
     .name = "meeting",
     .ask = "meeting",
     .arguments = "FILE",
-    .summary = "whether a meeting was quorate, and what would make it so",
+    .summary = "whether a meeting was quorate and, if not, who was needed",
     .details
-    = "FILE holds who was there; those whom it does not name were not:\n"
+    = "FILE lists who attended. Anyone who is not listed is treated as absent:\n"
       "  {\"body\": BODY, \"at\": TIME, \"present\": [{\"person\": ID, \"agency\": AGENCY,\n"
-      "   \"role\": SEAT, \"as\": \"member|substitute|observer|adviser\", \"for\": SEAT,\n"
+      "   \"role\": MEMBER, \"as\": \"member|substitute|observer|adviser\", \"for\": MEMBER,\n"
       "   \"authority\": true, \"nominated\": false}, ...],\n"
       "   \"events\": [{\"type\": \"arrived|left\", \"at\": TIME, \"by\": ID}, ...],\n"
       "   \"items\": [{\"id\": ID, \"at\": TIME}, ...]}\n"
-      "A substitute counts only with equivalent authority on record. With --at the ruling\n"
-      "is of who was there at that moment. safeguard policy show --section\n"
-      "governance AREA lists the bodies.\n\n"
+      "A substitute only counts if they are recorded as having equivalent authority.\n"
+      "With --at, the result is based on who was present at that time.\n"
+      "To list the boards and groups, run: safeguard policy show --section governance\n"
+      "AREA\n\n"
       "FILE can also be a stored record, which names its own area.\n\n"
       "Examples:\n"
       "  safeguard meeting --policy stockport meeting.json\n"
@@ -141,11 +144,13 @@ const SafeguardCliVerb safeguard_cli_vote = {
     .arguments = "FILE",
     .summary = "the outcome of a vote, and whose vote decided it",
     .details
-    = "FILE holds who voted how; a vote that it does not name is not known:\n"
+    = "FILE says how each agency voted. Any vote that you leave out is treated as\n"
+      "unknown:\n"
       "  {\"decision\": VOTE, \"at\": TIME,\n"
       "   \"votes\": {AGENCY: \"yes|no|abstain|absent\", ...}, \"conflicts\": [AGENCY...],\n"
       "   \"events\": [{\"type\": \"signed-off\", \"at\": TIME, \"by\": ACTOR}]}\n"
-      "safeguard policy show --section governance AREA lists the votes, and who has one.\n\n"
+      "To list the kinds of vote and who can vote, run:\n"
+      "safeguard policy show --section governance AREA\n\n"
       "FILE can also be a stored record, which names its own area.\n\n"
       "Examples:\n"
       "  safeguard vote --policy cheshire-west-and-chester --on 2019-10-01 vote.json\n"

@@ -32,11 +32,11 @@ static void
 print_money (JsonObject *money, SafeguardPage *page)
 {
   static const SafeguardColumn contributors[]
-      = {{"Who contributes", "name"}, {"Share", "share"}, {NULL}};
+      = {{"Contributor", "name"}, {"Share", "share"}, {NULL}};
   static const SafeguardColumn reserves[]
-      = {{"Reserve", "name"}, {"For", "purpose"}, {"Drawn on", "draw_down"}, {NULL}};
+      = {{"Reserve", "name"}, {"Purpose", "purpose"}, {"When it can be used", "draw_down"}, {NULL}};
 
-  safeguard_page_heading (page, "Money");
+  safeguard_page_heading (page, "Funding");
   for (guint i = 0; i < safeguard_json_length (money, "clauses"); i++)
     safeguard_page_paragraph (
         page, SAFEGUARD_TONE_PLAIN, "  * ",
@@ -78,10 +78,10 @@ static void
 print_decisions (JsonObject *answer, gboolean remarks, SafeguardPage *page)
 {
   static const SafeguardColumn with_remarks[]
-      = {{"Who", "holders"}, {"May", "words", may_or_not}, {"Remark", "note"}, {NULL}};
+      = {{"Who", "holders"}, {"May", "words", may_or_not}, {"Note", "note"}, {NULL}};
   static const SafeguardColumn alone[] = {{"Who", "holders"}, {"May", "words", may_or_not}, {NULL}};
 
-  safeguard_page_list (page, "Who decides what", remarks ? with_remarks : alone, answer,
+  safeguard_page_list (page, "Decision-making powers", remarks ? with_remarks : alone, answer,
                        "decisions");
 }
 
@@ -95,8 +95,10 @@ print_absence (JsonObject *answer, SafeguardPage *page)
   for (guint i = 0; i < G_N_ELEMENTS (lists); i++)
     if (json_object_has_member (answer, lists[i]) && safeguard_json_length (answer, lists[i]) == 0)
       {
-        g_autofree char *text = g_strdup_printf ("No document held for %s has %s.",
-                                                 safeguard_json_text (answer, "area"), lists[i]);
+        g_autofree char *text
+            = g_strdup_printf ("The documents included for %s do not list any %s.",
+                               safeguard_json_text (answer, "area"),
+                               strcmp (lists[i], "seats") == 0 ? "members" : lists[i]);
 
         safeguard_page_paragraph (page, SAFEGUARD_TONE_PLAIN, "", text);
       }
@@ -105,28 +107,28 @@ print_absence (JsonObject *answer, SafeguardPage *page)
 void
 safeguard_cli_print_held (JsonObject *answer, gboolean remarks, SafeguardPage *page)
 {
-  static const SafeguardColumn seats[] = {{"Seat", "name"},
-                                          {"On", "bodies", ids_in_words},
-                                          {"For", "agency", safeguard_json_words},
-                                          {"As", "class"},
+  static const SafeguardColumn seats[] = {{"Member", "name"},
+                                          {"Member of", "bodies", ids_in_words},
+                                          {"Represents", "agency", safeguard_json_words},
+                                          {"Type", "class"},
                                           {NULL}};
   static const SafeguardColumn agencies[] = {{"Agency", "name"},
-                                             {"Is a", "partner", partner_or_not},
+                                             {"Status", "partner", partner_or_not},
                                              {"Takes part in", "takes_part", ids_in_words},
                                              {NULL}};
   static const SafeguardColumn of_board[]
       = {{"Agency", "name"}, {"Takes part in", "takes_part", ids_in_words}, {NULL}};
   static const SafeguardColumn reports[] = {{"Report", "name"},
                                             {"By", "by_names"},
-                                            {"Has in it", "contents", ids_in_words},
-                                            {"Goes to", "recipients", ids_in_words},
+                                            {"Contents", "contents", ids_in_words},
+                                            {"Sent to", "recipients", ids_in_words},
                                             {"When", "limit"},
                                             {NULL}};
   static const SafeguardColumn expectations[]
-      = {{"What is expected", "name"}, {"In the set", "set", safeguard_json_words}, {NULL}};
+      = {{"Expectation", "name"}, {"Set", "set", safeguard_json_words}, {NULL}};
   static const SafeguardColumn audits[] = {{"Audit", "name"},
                                            {"By", "by_names"},
-                                           {"Of", "topics", ids_in_words},
+                                           {"Topics", "topics", ids_in_words},
                                            {"When", "limit"},
                                            {NULL}};
 
@@ -135,7 +137,7 @@ safeguard_cli_print_held (JsonObject *answer, gboolean remarks, SafeguardPage *p
   if (alone)
     {
       print_absence (answer, page);
-      safeguard_page_list (page, "Seats", seats, answer, "seats");
+      safeguard_page_list (page, "Members", seats, answer, "seats");
       print_checklists (answer, page);
     }
   print_decisions (answer, remarks, page);
@@ -143,7 +145,7 @@ safeguard_cli_print_held (JsonObject *answer, gboolean remarks, SafeguardPage *p
                        "agencies");
   safeguard_page_list (page, "Reports", reports, answer, "reports");
   safeguard_page_list (page, "Audits", audits, answer, "audits");
-  safeguard_page_list (page, "What is expected", expectations, answer, "expectations");
+  safeguard_page_list (page, "Expectations", expectations, answer, "expectations");
   if (safeguard_json_object (answer, "money") != NULL)
     print_money (safeguard_json_object (answer, "money"), page);
 }

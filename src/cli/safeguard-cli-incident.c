@@ -9,7 +9,7 @@ print_all (JsonObject *result, SafeguardPage *page)
   g_autofree char *by = safeguard_json_words (result, "by");
   g_autofree char *to = safeguard_json_names (result, "to");
 
-  safeguard_page_heading (page, "The notification");
+  safeguard_page_heading (page, "Notification");
   safeguard_page_field (page, "notifiable", safeguard_json_text (result, "notifiable"));
   safeguard_page_field (page, "by", by);
   safeguard_page_field (page, "to", to);
@@ -27,7 +27,7 @@ print_rest (SafeguardCommand *command, JsonObject *answer, SafeguardPage *page)
   if (!command->explain)
     return;
 
-  safeguard_page_heading (page, "The criteria");
+  safeguard_page_heading (page, "Criteria");
   safeguard_cli_print_rows (result, "trace", NULL, page);
 }
 
@@ -67,13 +67,14 @@ const SafeguardCliVerb safeguard_cli_incident = {
     .arguments = "FILE",
     .summary = "whether a serious incident is notifiable, to whom and by when",
     .details
-    = "You can give a note in your own words instead of FILE. A note only suggests facts, so the\n"
-      "answer is provisional until you confirm them. At a terminal you are asked about each one.\n"
-      "Otherwise use --confirm and --reject.\n\n"
-      "FILE holds what is known of the incident; a fact that it does not name is unknown:\n"
+    = "You can give a note in your own words instead of FILE. A note only suggests\n"
+      "facts, so the answer is provisional until you confirm them. At a terminal you\n"
+      "are asked about each one. Otherwise use --confirm and --reject.\n\n"
+      "FILE contains the facts of the incident. Any fact that you leave out is treated\n"
+      "as unknown:\n"
       "  {\"aware\": {\"local-authority\": TIME, \"partners\": TIME}, \"notified\": TIME,\n"
       "   \"present\": [FACT...], \"absent\": [FACT...], \"events\": {EVENT: TIME}}\n"
-      "safeguard policy show --section facts AREA lists the facts.\n\n"
+      "To list the facts, run: safeguard policy show --section facts AREA\n\n"
       "FILE can also be a stored record, which names its own area.\n\n"
       "Examples:\n"
       "  safeguard incident \"baby found dead this morning, bruises on his head\"\n"

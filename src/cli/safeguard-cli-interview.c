@@ -235,7 +235,7 @@ tell_answers (JsonObject *question)
     g_string_append_printf (
         text, "%s, ",
         json_array_get_string_element (json_object_get_array_member (question, "values"), i));
-  g_string_append (text, "Enter: not known");
+  g_string_append (text, "or Enter if not known");
 
   return g_string_free (g_steal_pointer (&text), FALSE);
 }
@@ -321,12 +321,12 @@ ask_which (const Told *told, const GPtrArray *kinds)
   for (;;)
     {
       g_free (line);
-      line = safeguard_cli_prompt ("Which of these?", "numbers, Enter: not known");
+      line = safeguard_cli_prompt ("Which of these apply?", "numbers, or Enter if not known");
       if (line == NULL)
         return FALSE;
       if (read_numbers (line, kinds->len, chosen))
         break;
-      printf ("Please type numbers of the list, such as 1 or 1, 2.\n");
+      printf ("Please type numbers from the list, such as 1 or 1, 2.\n");
     }
   for (guint i = 0; i < kinds->len; i++)
     g_ptr_array_add (chosen[i] ? told->present : told->unknown,

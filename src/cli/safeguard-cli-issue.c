@@ -76,7 +76,7 @@ safeguard_cli_print_issue (JsonObject *issue, SafeguardPage *page)
   if (nearest != NULL)
     {
       g_autofree char *question = g_strdup_printf (
-          g_strcmp0 (code, "no-edition") == 0 ? "the nearest is '%s'" : "did you mean '%s'?",
+          g_strcmp0 (code, "no-edition") == 0 ? "The nearest is '%s'." : "Did you mean '%s'?",
           nearest);
       safeguard_page_paragraph (page, SAFEGUARD_TONE_PLAIN, "  ", question);
     }

@@ -15,8 +15,8 @@ static struct
 } options;
 
 static const GOptionEntry option_entries[] = {
-    {"child", 0, 0, G_OPTION_ARG_STRING, &options.child, "one child of a council's own files",
-     "ID"},
+    {"child", 0, 0, G_OPTION_ARG_STRING, &options.child,
+     "show the child with this ID from a council's own files", "ID"},
     {NULL},
 };
 
@@ -52,7 +52,7 @@ head (JsonObject *result)
   if (strcmp (length, "0 days") == 0)
     return g_strdup_printf ("%s: %s since %s", safeguard_json_text (result, "id"), level, since);
 
-  return g_strdup_printf ("%s: %s since %s, %s", safeguard_json_text (result, "id"), level, since,
+  return g_strdup_printf ("%s: %s since %s (%s)", safeguard_json_text (result, "id"), level, since,
                           length);
 }
 
@@ -68,14 +68,15 @@ print_late (JsonObject *result, SafeguardPage *page)
       g_autofree char *due = safeguard_json_moment (late, "due");
       g_autofree char *done = safeguard_json_moment (late, "done");
       g_autofree char *text
-          = done != NULL ? g_strdup_printf ("%s: done %s, %s", safeguard_json_text (late, "name"),
-                                            done, safeguard_json_text (late, "left"))
-                         : g_strdup_printf ("%s: never done; it was due by %s",
-                                            safeguard_json_text (late, "name"), due);
+          = done != NULL
+                ? g_strdup_printf ("%s: done on %s, %s", safeguard_json_text (late, "name"), done,
+                                   safeguard_json_text (late, "left"))
+                : g_strdup_printf ("%s: not done, and was due by %s",
+                                   safeguard_json_text (late, "name"), due);
 
       safeguard_page_field (page, "was late", text);
     }
-  safeguard_page_more (page, n > A_FEW ? n - A_FEW : 0, "earlier, with --explain");
+  safeguard_page_more (page, n > A_FEW ? n - A_FEW : 0, "earlier (see --explain)");
 }
 
 static void
@@ -90,15 +91,16 @@ print_unknown (JsonObject *result, SafeguardPage *page)
       const char *id = safeguard_json_text (unknown, "id");
       gboolean conference = strcmp (id, "initial-conference") == 0;
       g_autofree char *text
-          = strcmp (id, "transfer-in-conference") == 0
-                ? g_strdup_printf ("%s: due by %s if the child came with a child protection plan",
-                                   safeguard_json_text (unknown, "name"), due)
+          = strcmp (id, "transfer-in-conference") == 0 ? g_strdup_printf (
+                "%s: due by %s if the child moved here with a child protection plan",
+                safeguard_json_text (unknown, "name"), due)
             : conference
                 ? g_strdup_printf ("%s: if the enquiry found that the child is at risk, a "
-                                   "conference was due by %s. If none was held, hold it now",
+                                   "conference was due by %s. If it has not been held, hold it now",
                                    safeguard_json_text (unknown, "name"), due)
-                : g_strdup_printf ("%s, due by %s: not on record. If it was not done, do it now",
-                                   safeguard_json_text (unknown, "name"), due);
+                : g_strdup_printf (
+                    "%s, due by %s: not recorded. If it has not been done, do it now",
+                    safeguard_json_text (unknown, "name"), due);
 
       safeguard_page_field (page, "not known", text);
     }
@@ -122,18 +124,18 @@ static void
 print_levels (JsonObject *result, const char *name, guint most, SafeguardPage *page)
 {
   static const SafeguardColumn columns[] = {{"Level", "name", NULL},
-                                            {"Strand", "strand", NULL},
+                                            {"Episode", "strand", NULL},
                                             {"From", "from", safeguard_json_moment},
                                             {"Until", "to", until_when},
-                                            {"Lasted", "days", length_of},
+                                            {"Length", "days", length_of},
                                             {NULL, NULL, NULL}};
   g_autoptr (GPtrArray) rows = g_ptr_array_new ();
   guint n = safeguard_json_length (result, name);
 
   for (guint i = n > most ? n - most : 0; i < n; i++)
     g_ptr_array_add (rows, safeguard_json_element (result, name, i));
-  safeguard_page_table (page, strcmp (name, "levels") == 0 ? "The way so far" : "Each strand",
-                        columns, rows);
+  safeguard_page_table (page, strcmp (name, "levels") == 0 ? "Chronology" : "Episodes", columns,
+                        rows);
 }
 
 /* What the record itself leaves unclear: an event that was left out, or put where it may not
@@ -163,7 +165,7 @@ print_doubts (JsonObject *answer, SafeguardPage *page)
       if (g_strv_contains (codes, safeguard_json_text (finding, "code")) && n++ < A_FEW)
         safeguard_page_field (page, "check", safeguard_json_text (finding, "message"));
     }
-  safeguard_page_more (page, n > A_FEW ? n - A_FEW : 0, "to check, with --explain");
+  safeguard_page_more (page, n > A_FEW ? n - A_FEW : 0, "to check (see --explain)");
 }
 
 /* The events of a note take the place of the chronology. */
@@ -255,16 +257,19 @@ const SafeguardCliVerb safeguard_cli_journey = {
     .name = "journey",
     .ask = "journey",
     .arguments = "FILE",
-    .summary = "the status of a child's case, the next steps, and what was late",
+    .summary = "the status of a child's case, the next steps, and any delays",
     .details
-    = "In place of FILE it takes a note of what happened and when, and says what it understood.\n"
-      "Harm that the note describes is only a suggestion until you use --confirm or --reject.\n\n"
-      "FILE holds what happened:\n"
-      "  {\"id\": ID, \"events\": [{\"type\": \"referral-received\", \"at\": DAY}, ...]}\n"
-      "Events go by their usual names too: Referral, ICPC, Core group, Looked after, Closed.\n"
-      "Where several plans or referrals are open at once, \"strand\" names the one that is meant.\n"
-      "With --child, FILEs are a council's own: the census, the SSDA903, lists of Annex A.\n"
-      "Without --policy the national time limits answer.\n\n"
+    = "Instead of FILE, you can give a note of what happened and when. The answer shows\n"
+      "how the note was read. Any harm that the note describes is only a suggestion\n"
+      "until you use --confirm or --reject.\n\n"
+      "FILE lists the events in the case:\n"
+      "  {\"id\": ID, \"events\": [{\"type\": \"referral-received\", \"at\": DATE}, ...]}\n"
+      "You can also use the usual names for events, such as Referral, ICPC, Core group,\n"
+      "Looked after and Closed. If several plans or referrals are open at once, use\n"
+      "\"strand\" to say which one an event belongs to.\n\n"
+      "With --child, each FILE is one of a council's own files: the children in need\n"
+      "census, the SSDA903 or an Annex A list. Without --policy, the command uses the\n"
+      "national timescales.\n\n"
       "Examples:\n"
       "  safeguard journey \"referral 3 days ago, strat held yesterday\"\n"
       "  safeguard journey journey.json\n"

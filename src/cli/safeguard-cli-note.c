@@ -45,8 +45,10 @@ safeguard_cli_check_answers (SafeguardCommand *command)
   if ((command->confirmed == NULL && command->rejected == NULL)
       || (command->rest != NULL && safeguard_cli_is_note (command->rest)))
     return TRUE;
-  safeguard_command_misuse (command, "--confirm and --reject need a note. For a file, write the "
-                                     "facts in the file. If a child is in danger, call 999");
+  safeguard_command_misuse (
+      command,
+      "--confirm and --reject only work with a note\n"
+      "If you are using a file, put the facts in the file. If a child is in danger, call 999.");
 
   return FALSE;
 }
@@ -179,7 +181,7 @@ append_fact (char ***facts, const char *fact)
 static gboolean
 ask (SafeguardCommand *command, JsonObject *question)
 {
-  static const char *const choices = "yes, no, Enter: not sure";
+  static const char *const choices = "yes, no, or Enter if not sure";
   const char *fact = safeguard_json_text (question, "fact");
   const char *words = safeguard_json_text (question, "words");
   const char *text = safeguard_json_text (question, "ask");

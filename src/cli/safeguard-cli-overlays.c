@@ -7,14 +7,14 @@ print_decided (JsonObject *answer, SafeguardPage *page)
   guint n = safeguard_json_length (answer, "decided");
 
   if (n > 0)
-    safeguard_page_heading (page, "Left open by the documents, decided locally");
+    safeguard_page_heading (page, "Local decisions on points that the documents do not settle");
   for (guint i = 0; i < n; i++)
     {
       JsonObject *decided = safeguard_json_element (answer, "decided", i);
       g_autofree char *day = safeguard_json_moment (decided, "decided");
       g_autofree char *first = g_strdup_printf ("  %s: ", safeguard_json_text (decided, "id"));
       g_autofree char *text = g_strdup_printf (
-          "%s, by %s on %s (%s): %s", safeguard_json_text (decided, "as"),
+          "%s, decided by %s on %s (%s): %s", safeguard_json_text (decided, "as"),
           safeguard_json_text (decided, "by"), day, safeguard_json_text (decided, "edition"),
           safeguard_json_text (decided, "because"));
 
@@ -56,6 +56,7 @@ void
 safeguard_cli_print_overlays (JsonObject *answer, SafeguardPage *page)
 {
   print_decided (answer, page);
-  print_rules (answer, "replaced", "Rules replaced", ", in place of that of ", "in_place_of", page);
+  print_rules (answer, "replaced", "Rules replaced", ", replacing the rule in ", "in_place_of",
+               page);
   safeguard_cli_print_switched_off (answer, page);
 }

@@ -92,6 +92,6 @@ safeguard_cli_print_packs_version (void)
   else if (g_strv_contains ((const char *const *)held, pinned))
     printf ("packs %s, pinned by " SAFEGUARD_PACKS_VARIABLE "\n", pinned);
   else
-    puts ("no packs: " SAFEGUARD_PACKS_VARIABLE " pins a version that is not held");
-  printf ("versions of the packs that can be pinned: %s\n", all);
+    puts ("no packs: " SAFEGUARD_PACKS_VARIABLE " pins a version that is not installed");
+  printf ("pack versions that can be pinned: %s\n", all);
 }

@@ -102,7 +102,7 @@ void
 safeguard_cli_print_responsibilities (JsonObject *answer, SafeguardPage *page)
 {
   static const SafeguardColumn columns[]
-      = {{"Who", "who"}, {"What they are there to do", "name", name_with_note}, {NULL}};
+      = {{"Who", "who"}, {"Responsibility", "name", name_with_note}, {NULL}};
   g_autoptr (GPtrArray) rows = g_ptr_array_new ();
   g_autofree char *above = NULL;
 
@@ -162,7 +162,7 @@ print_disagreements (JsonObject *answer, SafeguardPage *page)
       if (gap == NULL || says == NULL || !g_hash_table_add (told, (gpointer)gap))
         continue;
       if (g_hash_table_size (told) == 1)
-        safeguard_page_heading (page, "[!] Where the document's figures disagree");
+        safeguard_page_heading (page, "[!] Inconsistent figures in the document");
       safeguard_page_paragraph (page, SAFEGUARD_TONE_PLAIN, "  * ", says);
     }
 }
@@ -172,24 +172,24 @@ safeguard_cli_print_particulars (JsonObject *answer, SafeguardPage *page)
 {
   static const SafeguardColumn contacts[] = {
       {"Contact", "name"},
-      {"For", "for"},
-      {"Reached by", NULL, reached_by},
+      {"Purpose", "for"},
+      {"Details", NULL, reached_by},
       {"Last checked", "checked", when_checked},
       {NULL},
   };
   static const SafeguardColumn priorities[] = {
-      {"Priority", "name"},   {"Of", "set", safeguard_json_words},
-      {"Years", "period"},    {"Led by", "lead", safeguard_json_names},
-      {"What it is", "says"}, {NULL},
+      {"Priority", "name"},    {"Set", "set", safeguard_json_words},
+      {"Years", "period"},     {"Led by", "lead", safeguard_json_names},
+      {"Description", "says"}, {NULL},
   };
   static const SafeguardColumn figures[]
-      = {{"Figure", "name"}, {"In", "unit"}, {"As printed", "values", values_of}, {NULL}};
+      = {{"Figure", "name"}, {"Unit", "unit"}, {"As published", "values", values_of}, {NULL}};
 
   safeguard_page_list (page, "Contacts", contacts, answer, "contacts");
-  print_list (answer, "definitions", "What words mean", page);
+  print_list (answer, "definitions", "Definitions", page);
   safeguard_page_list (page, "Priorities", priorities, answer, "priorities");
   print_commitments (answer, page);
   safeguard_page_list (page, "Figures", figures, answer, "figures");
   print_disagreements (answer, page);
-  print_list (answer, "not_shown", "What the source could not show", page);
+  print_list (answer, "not_shown", "Not included from the source document", page);
 }

@@ -17,9 +17,9 @@ static void
 print_seats (SafeguardCommand *command, JsonObject *result, SafeguardPage *page)
 {
   static const SafeguardColumn columns[] = {
-      {"Seat", "name"},
-      {"Class", "class"},
-      {"Held by", "holders", safeguard_json_joined},
+      {"Member", "name"},
+      {"Type", "class"},
+      {"Filled by", "holders", safeguard_json_joined},
       {"Delegated to", "delegates", safeguard_json_joined},
       {"Substitutes", "substitutes", safeguard_json_joined},
       {NULL},
@@ -37,7 +37,7 @@ print_seats (SafeguardCommand *command, JsonObject *result, SafeguardPage *page)
   guint more = rows->len > FIRST_ROWS && !command->explain ? rows->len - FIRST_ROWS : 0;
   g_ptr_array_set_size (rows, (int)(rows->len - more));
   safeguard_page_table (page, NULL, columns, rows);
-  safeguard_page_more (page, more, "with --explain");
+  safeguard_page_more (page, more, "(see --explain)");
 }
 
 /* The objects of the lists @inner of all objects of the list @outer, each with @name of the one
@@ -65,16 +65,16 @@ static void
 print_history (JsonObject *result, SafeguardPage *page)
 {
   static const SafeguardColumn columns[] = {
-      {"Seat", "in"},
+      {"Member", "in"},
       {"Person", "person"},
-      {"As", "as"},
+      {"Role", "as"},
       {"From", "from", safeguard_json_moment},
       {"Until", "until", safeguard_json_moment},
       {NULL},
   };
   g_autoptr (GPtrArray) rows = list_inner (result, "seats", "history", "name");
 
-  safeguard_page_table (page, "Who held which seat", columns, rows);
+  safeguard_page_table (page, "Membership history", columns, rows);
 }
 
 /* Of those of whom something is on record. */
@@ -98,12 +98,12 @@ print_partnership (SafeguardCommand *command, JsonObject *answer, SafeguardPage 
       {"Acts as", "agency", safeguard_json_words},
       {"From", "from", safeguard_json_moment},
       {"Until", "until", safeguard_json_moment},
-      {"In place of", "succeeds"},
+      {"Replaces", "succeeds"},
       {NULL},
   };
   static const SafeguardColumn meetings[] = {
-      {"Met", "at", safeguard_json_moment},
-      {"Body", "name"},
+      {"Date", "at", safeguard_json_moment},
+      {"Group", "name"},
       {"Edition", "edition"},
       {"Carried over", "carried_over", yes_or_nothing},
       {NULL},
@@ -115,7 +115,7 @@ print_partnership (SafeguardCommand *command, JsonObject *answer, SafeguardPage 
   print_seats (command, result, page);
   if (command->explain)
     {
-      safeguard_page_list (page, "Its meetings", meetings, result, "meetings");
+      safeguard_page_list (page, "Meetings", meetings, result, "meetings");
       print_history (result, page);
       print_responsibilities (result, "organisations", page);
       print_responsibilities (result, "seats", page);
@@ -135,16 +135,18 @@ const SafeguardCliVerb safeguard_cli_partnership = {
     .arguments = "FILE",
     .summary = "members, vacancies, delegations and successor organisations",
     .details
-    = "FILE holds what the partnership is made of, with days; a day left out is no limit:\n"
+    = "FILE describes the partnership's organisations and members, with dates. If you\n"
+      "leave out \"from\" or \"until\", there is no limit at that end:\n"
       "  {\"organisations\": [{\"organisation\": ID, \"agency\": AGENCY, \"from\": DATE,\n"
       "    \"until\": DATE}, ...],\n"
       "   \"successions\": [{\"organisation\": ID, \"successor\": ID, \"when\": DATE}, ...],\n"
-      "   \"seats\": [{\"seat\": SEAT, \"person\": ID, \"from\": DATE, \"until\": DATE}, ...],\n"
-      "   \"delegations\": [...], \"substitutes\": [...]: as seats,\n"
-      "   \"meetings\": [...]: each as safeguard meeting takes it}\n"
-      "A seat is held by no more people at once than it is for. Whoever delegates stays\n"
-      "accountable. A meeting stands under the rules of its own day. --explain shows who held\n"
-      "what before, and what each is there to do. The day is that of --at, or else --on.\n\n"
+      "   \"seats\": [{\"seat\": MEMBER, \"person\": ID, \"from\": DATE, \"until\": DATE}, ...],\n"
+      "   \"delegations\": [...], \"substitutes\": [...] (the same format as \"seats\"),\n"
+      "   \"meetings\": [...] (the same format as for safeguard meeting)}\n"
+      "A post cannot have more people at one time than the arrangements allow. Anyone\n"
+      "who delegates remains accountable. Each meeting is checked against the rules in\n"
+      "force on its date. The answer is as at --at, or otherwise --on. --explain shows\n"
+      "past members and each member's responsibilities.\n\n"
       "Examples:\n"
       "  safeguard partnership --policy salford --at 2022-07-01 partnership.json\n"
       "  safeguard partnership --policy stockport --at 2019-10-01 --explain partnership.json",
@@ -159,8 +161,8 @@ print_requests (JsonObject *result, SafeguardPage *page)
 {
   static const SafeguardColumn columns[] = {
       {"Request", "in"},
-      {"By", "agency", safeguard_json_words},
-      {"Has to answer", "has_to", safeguard_json_yes_or_no},
+      {"Agency", "agency", safeguard_json_words},
+      {"Must answer", "has_to", safeguard_json_yes_or_no},
       {"Answered", "answered", safeguard_json_moment},
       {"Exemptions considered", "exemptions_considered", safeguard_json_moment},
       {NULL},
@@ -177,14 +179,14 @@ print_information (SafeguardCommand *command, JsonObject *answer, SafeguardPage 
       {"Handed over or agreed", "item", safeguard_json_words},
       {"", "state", safeguard_json_words},
       {"When", "when", safeguard_json_moment},
-      {"Trail", "trail", yes_or_nothing},
+      {"Audit trail", "trail", yes_or_nothing},
       {NULL},
   };
   JsonObject *result = safeguard_json_object (answer, "result");
   g_autofree char *controllers = safeguard_json_names (result, "controllers");
 
   safeguard_cli_print_summary (answer, page);
-  safeguard_page_field (page, "controller", controllers);
+  safeguard_page_field (page, "data controller", controllers);
   print_requests (result, page);
   safeguard_page_list (page, NULL, things, result, "items");
   safeguard_cli_print_ruling (command, answer, page);
@@ -202,14 +204,15 @@ const SafeguardCliVerb safeguard_cli_information = {
     .arguments = "FILE",
     .summary = "data controllers, unanswered requests and missing handovers",
     .details
-    = "FILE holds what was asked and answered, and what passed from the board before:\n"
-      "  {\"id\": ID, \"events\": [{\"type\": \"requested\", \"at\": TIME, \"about\": WHICH},\n"
+    = "FILE lists requests for information, the replies, and anything handed over by\n"
+      "the former safeguarding children board:\n"
+      "  {\"id\": ID, \"events\": [{\"type\": \"requested\", \"at\": TIME, \"about\": ID},\n"
       "   {\"type\": \"answered|exemptions-considered\", \"at\": TIME, \"by\": AGENCY,\n"
-      "    \"about\": WHICH},\n"
+      "    \"about\": ID},\n"
       "   {\"type\": \"handed-over|agreed|retained\", \"at\": TIME, \"item\": ITEM,\n"
       "    \"trail\": WHERE}, ...]}\n"
-      "Whether a partnership may itself ask for information: safeguard check "
-      "information-request.\n\n"
+      "To check whether a partnership can request information itself, use safeguard\n"
+      "check information-request.\n\n"
       "Examples:\n"
       "  safeguard information --policy cheshire-west-and-chester information.json",
     .options = {SAFEGUARD_CLI_CASE_OPTIONS},

@@ -15,9 +15,9 @@ static struct
 
 static const GOptionEntry option_entries[] = {
     {"profile", 0, 0, G_OPTION_ARG_FILENAME, &options.profile,
-     "how much each complaint matters: author, release, or a file", "NAME|FILE"},
+     "how severe each issue is: author, release, or your own profile file", "NAME|FILE"},
     {"explain", 0, 0, G_OPTION_ARG_STRING, &options.code,
-     "what the code of a complaint or a finding means, and what to do", "CODE"},
+     "explain the code of an issue or finding, and what to do about it", "CODE"},
     {NULL},
 };
 
@@ -33,8 +33,8 @@ describe_scenarios (JsonObject *answer, const char *member)
   if (n == 0)
     return NULL;
 
-  return failed > 0 ? g_strdup_printf ("%u of %u scenarios fail", failed, n)
-                    : g_strdup_printf (n > 1 ? "%u scenarios hold" : "%u scenario holds", n);
+  return failed > 0 ? g_strdup_printf ("%u of %u scenarios failed", failed, n)
+                    : g_strdup_printf (n > 1 ? "%u scenarios passed" : "%u scenario passed", n);
 }
 
 static gint64
@@ -51,10 +51,10 @@ print_off (JsonObject *answer, SafeguardPage *page)
     {
       JsonObject *off = safeguard_json_element (answer, "off", i);
       g_autofree char *text = g_strdup_printf (
-          "%s: %" G_GINT64_FORMAT " not told: %s", safeguard_json_text (off, "code"),
+          "%s: %" G_GINT64_FORMAT " not shown: %s", safeguard_json_text (off, "code"),
           count_of (off, "count"), safeguard_json_text (off, "because"));
 
-      safeguard_page_paragraph (page, SAFEGUARD_TONE_FAINT, "off: ", text);
+      safeguard_page_paragraph (page, SAFEGUARD_TONE_FAINT, "switched off: ", text);
     }
 }
 
@@ -118,7 +118,7 @@ join_alike (JsonObject *answer)
           continue;
         }
       g_string_append_printf (alike->lines, "%s %" G_GINT64_FORMAT,
-                              alike->lines->len > 0 ? "," : "the same on line",
+                              alike->lines->len > 0 ? "," : "The same problem is on line",
                               json_object_get_int_member_with_default (at, "line", 0));
       json_object_set_boolean_member (issue, "told", TRUE);
     }
@@ -150,7 +150,7 @@ print (SafeguardCommand *command, JsonObject *answer, SafeguardPage *page)
   const char *file = safeguard_json_text (answer, "file");
   guint n = safeguard_json_length (answer, "issues");
   g_autofree char *scenarios = describe_scenarios (answer, "scenarios");
-  g_autofree char *clean = g_strconcat (file, ": no complaints", NULL);
+  g_autofree char *clean = g_strconcat (file, ": no issues found", NULL);
   g_autofree char *told = scenarios != NULL ? g_strconcat (file, ": ", scenarios, NULL) : NULL;
 
   if (n == 0)
@@ -195,7 +195,7 @@ print_summary (GPtrArray *answers)
       {"Errors", "errors", count_errors},
       {"Warnings", "warnings", count_others},
       {"Information", "information", count_others},
-      {"Off", "off", count_off},
+      {"Switched off", "off", count_off},
       {"Scenarios", "scenarios", describe_scenarios},
       {NULL},
   };
@@ -427,9 +427,11 @@ explain (SafeguardCommand *command)
   static SafeguardCliVerb verb;
 
   if (command->rest != NULL)
-    return safeguard_command_misuse (command, "with --explain there is no FILE to check");
+    return safeguard_command_misuse (command, "--explain cannot be used with a FILE\n"
+                                              "Give either a code to explain or files to check.");
   if (!g_utf8_validate (options.code, -1, NULL))
-    return safeguard_command_misuse (command, "CODE is not valid UTF-8");
+    return safeguard_command_misuse (command, "CODE is not valid UTF-8\n"
+                                              "Type it again, with the terminal set to UTF-8.");
 
   verb = *command->verb;
   verb.ask = "explain";
@@ -481,17 +483,17 @@ const SafeguardCliVerb safeguard_cli_policy_check = {
     .ask = "policy-check",
     .arguments = "FILE...",
     .summary = "find errors and warnings in policy packs",
-    .details
-    = "FILE may be a folder: then each *.yaml, *.yml and *.json in it is checked. Each is checked\n"
-      "on top of the packs that are held, and of the others given with it if these can be read.\n"
-      "The scenarios beside a pack (town.scenarios.yaml beside town.yaml) are run.\n"
-      "The exit status is 1 if any has an error; warnings and information alone leave it at 0.\n"
-      "What weighs how much, a --profile says. With --json, the answers about several files are\n"
-      "one list.\n\n"
-      "Examples:\n"
-      "  safeguard policy check examples/writing-a-pack/borchester-2027.yaml\n"
-      "  safeguard policy check --profile author examples/writing-a-pack/\n"
-      "  safeguard policy check --explain shadowed-row",
+    .details = "If FILE is a folder, every *.yaml, *.yml and *.json file in it is checked. Each\n"
+               "pack is checked on top of the installed packs and any other valid packs that you\n"
+               "give. Its scenarios are run too: for town.yaml, they are in town.scenarios.yaml\n"
+               "in the same folder.\n\n"
+               "The exit status is 1 if any pack has an error, and 0 if there are only warnings\n"
+               "and information. --profile sets the severity of each issue. With --json, the\n"
+               "results for several files are printed as one list.\n\n"
+               "Examples:\n"
+               "  safeguard policy check examples/writing-a-pack/borchester-2027.yaml\n"
+               "  safeguard policy check --profile author examples/writing-a-pack/\n"
+               "  safeguard policy check --explain shadowed-row",
     .options = {safeguard_cli_packs_options, safeguard_cli_json_options, option_entries},
     .run = run,
 };

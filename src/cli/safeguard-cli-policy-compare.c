@@ -9,14 +9,14 @@ print_side (JsonObject *answer, JsonObject *one, const char *key, SafeguardPage 
   const char *rule = safeguard_json_text (side, "rule");
   g_autofree char *unheard = safeguard_json_names (side, "unheard");
   g_autofree char *text
-      = g_strconcat (safeguard_json_text (side, "answer"), rule != NULL ? ", by the rule " : "",
+      = g_strconcat (safeguard_json_text (side, "answer"), rule != NULL ? ", under the rule " : "",
                      rule != NULL ? rule : "", NULL);
   g_autofree char *first = g_strdup_printf ("  %s: ", label);
 
   safeguard_page_paragraph (page, SAFEGUARD_TONE_PLAIN, first, text);
   for (guint i = 0; i < safeguard_json_length (side, "gaps"); i++)
     safeguard_page_paragraph (
-        page, SAFEGUARD_TONE_FAINT, "      left open: ",
+        page, SAFEGUARD_TONE_FAINT, "      not stated: ",
         safeguard_json_text (safeguard_json_element (side, "gaps", i), "says"));
   if (safeguard_json_length (side, "gaps") > 0)
     safeguard_cli_print_sources (side, label, page);
@@ -42,12 +42,12 @@ static void
 print_moves (JsonObject *answer, SafeguardPage *page)
 {
   static const SafeguardColumn columns[]
-      = {{"Move", "move"}, {"Cases", "cases", safeguard_json_number}, {NULL}};
+      = {{"Change", "move"}, {"Cases", "cases", safeguard_json_number}, {NULL}};
   JsonObject *moves = safeguard_json_object (answer, "moves");
   g_autoptr (GList) keys = json_object_get_members (moves);
   g_autoptr (GPtrArray) rows = g_ptr_array_new_with_free_func ((GDestroyNotify)json_object_unref);
   g_autofree char *heading = g_strdup_printf (
-      "%" G_GINT64_FORMAT " of %" G_GINT64_FORMAT " cases change",
+      "%" G_GINT64_FORMAT " of %" G_GINT64_FORMAT " cases would change",
       json_object_get_int_member (answer, "changed"), json_object_get_int_member (answer, "of"));
 
   for (GList *key = keys; key != NULL; key = key->next)
@@ -116,9 +116,9 @@ print_answer (JsonObject *one, const char *key, const char *first, SafeguardPage
                             safeguard_or_dash (safeguard_json_text (side, "answer")));
   /* Where no level is decided, the law still asks for something. */
   if (duty != NULL && !safeguard_json_boolean (side, "has_level"))
-    safeguard_page_paragraph (page, SAFEGUARD_TONE_PLAIN, "      in any case: ", duty);
+    safeguard_page_paragraph (page, SAFEGUARD_TONE_PLAIN, "      at any level: ", duty);
   for (guint i = 0; i < safeguard_json_length (side, "gaps"); i++)
-    safeguard_page_short (page, "      left open: ",
+    safeguard_page_short (page, "      not stated: ",
                           safeguard_json_text (safeguard_json_element (side, "gaps", i), "says"));
   if (unheard != NULL && *unheard != '\0')
     safeguard_page_paragraph (page, SAFEGUARD_TONE_FAINT, "      does not ask about: ", unheard);
@@ -151,7 +151,7 @@ print_single (JsonObject *answer, SafeguardPage *page)
     safeguard_page_paragraph (
         page, SAFEGUARD_TONE_PLAIN, "  - ",
         safeguard_json_text (safeguard_json_element (one, "reasons", i), "message"));
-  safeguard_page_more (page, n > MOST_REASONS ? n - MOST_REASONS : 0, "reasons, with --explain");
+  safeguard_page_more (page, n > MOST_REASONS ? n - MOST_REASONS : 0, "(see --explain)");
 }
 
 static void
@@ -184,18 +184,19 @@ const SafeguardCliVerb safeguard_cli_policy_compare = {
     .name = "policy compare",
     .ask = "policy-compare",
     .arguments = "A [B]",
-    .summary = "the same cases under two policies",
-    .details
-    = "A and B as for safeguard policy diff. --facts is a case, a list of them, or one a line; of\n"
-      "many, those that change are shown, and how many change and which way. A case is the FILE\n"
-      "of safeguard assess, incident, vote, meeting, dispute, review, workstream, risk or check,\n"
-      "or a request with its verb and input. Each policy hears what it has a rule for, and says\n"
-      "what it does not.\n\n"
-      "Examples:\n"
-      "  safeguard policy compare --on 2019-10-01 --to 2024-06-01 stockport \\\n"
-      "    --facts examples/stockport/contacts/07-significant-harm.json\n"
-      "  safeguard policy compare stockport-2017 stockport-2019 \\\n"
-      "    --facts examples/comparing/contacts.jsonl",
+    .summary = "compare the results of the same cases under two policies",
+    .details = "Give A and B as for safeguard policy diff. The --facts file contains one case, a\n"
+               "list of cases, or one case per line. For several cases, the command shows which\n"
+               "ones change, how many, and in which direction.\n\n"
+               "A case is a FILE for safeguard assess, incident, vote, meeting, dispute, review,\n"
+               "workstream, risk or check, or a JSON request with \"verb\" and \"input\". Each\n"
+               "policy uses the facts that it has rules for, and lists the facts that it does\n"
+               "not use.\n\n"
+               "Examples:\n"
+               "  safeguard policy compare --on 2019-10-01 --to 2024-06-01 stockport \\\n"
+               "    --facts examples/stockport/contacts/07-significant-harm.json\n"
+               "  safeguard policy compare stockport-2017 stockport-2019 \\\n"
+               "    --facts examples/comparing/contacts.jsonl",
     .options
     = {safeguard_cli_on_options, safeguard_cli_at_options, safeguard_cli_known_on_options,
        safeguard_cli_packs_options, safeguard_cli_json_options, safeguard_cli_explain_options,

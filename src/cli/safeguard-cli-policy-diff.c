@@ -10,7 +10,8 @@ static struct
 } options;
 
 static const GOptionEntry option_entries[] = {
-    {"release-note", 0, 0, G_OPTION_ARG_NONE, &options.release_note, "as a note in Markdown", NULL},
+    {"release-note", 0, 0, G_OPTION_ARG_NONE, &options.release_note,
+     "print the differences as a release note in Markdown", NULL},
     {NULL},
 };
 
@@ -25,7 +26,7 @@ static const struct
   const char *heading; /* NULL: that of the room */
 } parts[] = {
     {"thresholds", "", 3},  {"reviews", "", 2},
-    {"timescales", "", 3},  {"particulars", "contacts", 1, "Whom to ring, and where to write"},
+    {"timescales", "", 3},  {"particulars", "contacts", 1, "Contacts"},
     {"governance", "", 2},  {"escalation", "", 1},
     {"funding", "", 1},     {"gaps", "", 0},
     {"particulars", "", 0},
@@ -49,7 +50,8 @@ print_whole (JsonObject *answer, SafeguardPage *page)
 
   safeguard_cli_print_sides (answer, page);
   if (n == 0)
-    safeguard_page_paragraph (page, SAFEGUARD_TONE_STRONG, "", "Nothing is decided differently.");
+    safeguard_page_paragraph (page, SAFEGUARD_TONE_STRONG, "",
+                              "The two policies give the same results.");
   for (guint i = 0; i < n; i++)
     {
       JsonObject *difference = safeguard_json_element (answer, "told", i);
@@ -158,12 +160,12 @@ in_short (JsonObject *difference)
     g_string_append_printf (text, ", %s", term);
   append_facts (text, difference);
   if (only_counts (difference))
-    g_string_append_printf (text, ": counts towards %s %s", was != NULL ? first : second,
-                            was != NULL ? "no longer" : "now");
+    g_string_append_printf (text, ": %s counts towards %s", was != NULL ? "no longer" : "now",
+                            was != NULL ? first : second);
   else if (was != NULL || is != NULL)
     g_string_append_printf (text, ": %s -> %s", first, second);
   else if (code != NULL && g_str_has_suffix (code, "-first"))
-    g_string_append (text, ": no longer there");
+    g_string_append (text, ": removed");
   else if (code != NULL && g_str_has_suffix (code, "-second"))
     g_string_append (text, ": new");
   if (names != NULL)
@@ -251,7 +253,8 @@ print (SafeguardCommand *command, JsonObject *answer, SafeguardPage *page)
   safeguard_page_heading (page, heading);
   for (guint i = 0; i < G_N_ELEMENTS (parts); i++)
     print_part (answer, i, page);
-  safeguard_page_line (page, SAFEGUARD_TONE_FAINT, "--explain shows them all, with their sources.");
+  safeguard_page_line (page, SAFEGUARD_TONE_FAINT,
+                       "Use --explain to see them all, with their sources.");
 }
 
 static int
@@ -273,16 +276,16 @@ const SafeguardCliVerb safeguard_cli_policy_diff = {
     .ask = "policy-diff",
     .arguments = "A [B]",
     .summary = "the differences between two policies",
-    .details
-    = "A and B are each an edition, an area (today, or as in force --on a day), an area\n"
-      "and its day as AREA@DATE, or the file of a pack. One area on two days is A with\n"
-      "--on and --to. What is only worded, named or ordered otherwise is no difference.\n"
-      "--explain shows every difference with its sources; --release-note writes them as a note in\n"
-      "Markdown.\n\n"
-      "Examples:\n"
-      "  safeguard policy diff england-2018 england-2023\n"
-      "  safeguard policy diff --on 2019-10-01 --to 2024-06-01 stockport\n"
-      "  safeguard policy diff england-2018 england-2023 --release-note",
+    .details = "A and B can each be an edition, an area, AREA@DATE or a pack file. An area means\n"
+               "its arrangements in force today, or on the date given with --on. To compare one\n"
+               "area on two dates, give only A, with --on and --to.\n\n"
+               "Changes to wording, names or order are not counted as differences. --explain\n"
+               "shows every difference with its sources. --release-note prints them as a release\n"
+               "note in Markdown.\n\n"
+               "Examples:\n"
+               "  safeguard policy diff england-2018 england-2023\n"
+               "  safeguard policy diff --on 2019-10-01 --to 2024-06-01 stockport\n"
+               "  safeguard policy diff england-2018 england-2023 --release-note",
     .options = {safeguard_cli_on_options, safeguard_cli_known_on_options,
                 safeguard_cli_packs_options, safeguard_cli_json_options,
                 safeguard_cli_explain_options, safeguard_cli_second_day_options, option_entries},

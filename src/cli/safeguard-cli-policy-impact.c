@@ -8,9 +8,10 @@ static struct
 } options = {.threshold = SAFEGUARD_NO_THRESHOLD};
 
 static const GOptionEntry option_entries[] = {
-    {"group", 0, 0, G_OPTION_ARG_STRING, &options.group, "the key that groups the cases", "KEY"},
+    {"group", 0, 0, G_OPTION_ARG_STRING, &options.group,
+     "group the cases by this key, such as ward", "KEY"},
     {"threshold", 0, 0, G_OPTION_ARG_INT, &options.threshold,
-     "the least number that is shown (default: 6)", "N"},
+     "the smallest number to show (default: 6)", "N"},
     {NULL},
 };
 
@@ -66,10 +67,10 @@ print (SafeguardCommand *command, JsonObject *answer, SafeguardPage *page)
   g_autoptr (GPtrArray) rows = g_ptr_array_new ();
   guint n = safeguard_json_length (answer, "groups");
   guint shown = command->explain || n <= MOST_GROUPS + 1 ? n : MOST_GROUPS;
-  g_autofree char *note
-      = g_strdup_printf ("* stands for a number that is suppressed: one under %" G_GINT64_FORMAT
-                         " that is not 0, or one from which such a number could be worked out.",
-                         json_object_get_int_member (answer, "threshold"));
+  g_autofree char *note = g_strdup_printf (
+      "* means that a number is suppressed, because it is under %" G_GINT64_FORMAT
+      " (but not 0) or could be used to work out such a number.",
+      json_object_get_int_member (answer, "threshold"));
 
   json_object_set_string_member (all, "group", "All");
   g_ptr_array_add (rows, all);
@@ -77,9 +78,9 @@ print (SafeguardCommand *command, JsonObject *answer, SafeguardPage *page)
   g_ptr_array_set_size (rows, (int)shown + 1);
   for (guint i = 0; i < rows->len; i++)
     name_counts (g_ptr_array_index (rows, i), moves);
-  safeguard_page_table (page, "Cases that move, by group",
+  safeguard_page_table (page, "Cases that would change, by group",
                         (const SafeguardColumn *)(void *)columns->data, rows);
-  safeguard_page_more (page, n - shown, "groups, with --explain");
+  safeguard_page_more (page, n - shown, "(see --explain)");
   safeguard_page_paragraph (page, SAFEGUARD_TONE_FAINT, "", note);
   safeguard_cli_print_sides (answer, page);
 }
@@ -107,15 +108,15 @@ const SafeguardCliVerb safeguard_cli_policy_impact = {
     .ask = "policy-impact",
     .arguments = "A [B]",
     .summary = "how many cases would change under another policy, by group",
-    .details
-    = "A and B as for safeguard policy diff, --facts as for safeguard policy compare. --group is\n"
-      "a key of the cases, such as ward: a case without it, or with an empty text, is counted as\n"
-      "not recorded, and a key that no case has is refused. Numbers under --threshold (6) are "
-      "suppressed, and with\n"
-      "them as many others as it takes that none can be worked out from the totals.\n\n"
-      "Examples:\n"
-      "  safeguard policy impact stockport-2017 stockport-2019 --group ward \\\n"
-      "    --facts examples/comparing/contacts.jsonl",
+    .details = "Give A and B as for safeguard policy diff, and --facts as for safeguard policy\n"
+               "compare. --group is a key in the cases, such as ward. A case is counted as \"not\n"
+               "recorded\" if that key is missing or empty. It is an error if no case has the\n"
+               "key.\n\n"
+               "Numbers under --threshold (default: 6) are suppressed. So are any other numbers\n"
+               "that could be used to work them out from the totals.\n\n"
+               "Examples:\n"
+               "  safeguard policy impact stockport-2017 stockport-2019 --group ward \\\n"
+               "    --facts examples/comparing/contacts.jsonl",
     .options
     = {safeguard_cli_on_options, safeguard_cli_at_options, safeguard_cli_known_on_options,
        safeguard_cli_packs_options, safeguard_cli_json_options, safeguard_cli_explain_options,

@@ -11,11 +11,11 @@ static struct
 
 static const GOptionEntry option_entries[] = {
     {"to-check", 0, 0, G_OPTION_ARG_NONE, &options.to_check,
-     "what answers rest on that nobody has read, or not for a year", NULL},
+     "list source documents that have not been read, or were last read over a year ago", NULL},
     {"on", 0, 0, G_OPTION_ARG_STRING, &safeguard_cli_command.on,
-     "with --to-check: the answers of which day (default: today)", "DATE"},
+     "with --to-check, use the rules in force on this date (default: today)", "DATE"},
     {"explain", 0, 0, G_OPTION_ARG_NONE, &safeguard_cli_command.explain,
-     "with --to-check: every document, and each rule", NULL},
+     "with --to-check, list every document and rule", NULL},
     {NULL},
 };
 
@@ -41,11 +41,11 @@ state_of (JsonObject *answer, guint i, const char *today)
   if (today == NULL)
     return NULL;
   if (from != NULL && strcmp (today, from) < 0)
-    return "still to come";
+    return "not yet in force";
   if (to == NULL || strcmp (today, to) <= 0)
     return "in force";
 
-  return is_followed (answer, i) ? "replaced" : "has run out";
+  return is_followed (answer, i) ? "replaced" : "expired";
 }
 
 /* "30 Sep 2019": without the day of the week all fits on one screen. */
@@ -161,7 +161,7 @@ print_in_part (JsonObject *answer, SafeguardPage *page)
         {
           g_autofree char *day = short_day (part, "read");
 
-          g_string_printf (line, "Held in part, as read on %s:", day);
+          g_string_printf (line, "Partly included, as read on %s:", day);
           first = part;
         }
       if (line->len + strlen (area) + 2 > LINE)
@@ -206,7 +206,7 @@ print (SafeguardCommand *command, JsonObject *answer, SafeguardPage *page)
       last = area;
       const char *state = state_of (answer, i, today);
       g_autofree char *part = state != NULL && safeguard_json_object (edition, "in_part") != NULL
-                                  ? g_strconcat (state, ", in part", NULL)
+                                  ? g_strconcat (state, ", partly included", NULL)
                                   : NULL;
 
       json_object_set_string_member (edition, "state", part != NULL ? part : state);
@@ -228,7 +228,8 @@ run (SafeguardCommand *command)
     return SAFEGUARD_EXIT_MISUSED;
 
   if (!options.to_check && (command->on != NULL || command->explain))
-    return safeguard_command_misuse (command, "--on and --explain go with --to-check");
+    return safeguard_command_misuse (command, "--on and --explain only work with --to-check\n"
+                                              "Add --to-check, or remove them.");
 
   g_autoptr (SafeguardJson) request = safeguard_command_begin (command);
 

@@ -12,20 +12,21 @@
 static SafeguardCliNewOptions options;
 
 static const GOptionEntry option_entries[] = {
-    {"name", 0, 0, G_OPTION_ARG_STRING, &options.name, "what people call the partnership", "NAME"},
+    {"name", 0, 0, G_OPTION_ARG_STRING, &options.name, "the partnership's name", "NAME"},
     {"from", 0, 0, G_OPTION_ARG_STRING, &options.from,
-     "the first day in force, or its month (default: today)", "DATE"},
+     "the date or month when the arrangements come into force (default: today)", "DATE"},
     {"output", 'o', 0, G_OPTION_ARG_FILENAME, &options.output, "write the pack to a file", "FILE"},
     {"model", 0, 0, G_OPTION_ARG_NONE, &safeguard_cli_command.model,
      "without a terminal, write a short file that adopts the model", NULL},
     {"full", 0, 0, G_OPTION_ARG_NONE, &options.full,
      "ask about a whole document, instead of starting from the model", NULL},
     {"recipe", 0, 0, G_OPTION_ARG_STRING_ARRAY, &options.recipes,
-     "a rule to begin with: quorum-and-chair, timed-ladder, stricter-limit or flat-grant", "NAME"},
+     "start with a common rule: quorum-and-chair, timed-ladder, stricter-limit or flat-grant",
+     "NAME"},
     {"answer", 0, 0, G_OPTION_ARG_STRING_ARRAY, &options.answers,
-     "a number for a recipe, such as members=5", "WHAT=N"},
+     "a number for a recipe, such as members=5", "NAME=N"},
     {"answers", 0, 0, G_OPTION_ARG_FILENAME, &options.answers_file,
-     "answers to the questions, as a run keeps them", "FILE"},
+     "read the answers saved by an earlier run", "FILE"},
     {NULL},
 };
 
@@ -66,14 +67,14 @@ save_as_asked (const SafeguardCommand *command, const char *pack, const char *id
       if (n == 2)
         safeguard_cli_say (
             SAFEGUARD_TONE_PLAIN, "",
-            "%s is there already. Keep only one of the two files, because they have the same id.",
+            "%s already exists. Keep only one of the two files, because they have the same id.",
             usual);
       g_free (usual);
       usual = g_strdup_printf ("%s-%u.yaml", id, n);
     }
 
   g_autofree char *hint = g_strdup_printf ("Enter: %s%s", usual, back != NULL ? "; back" : "");
-  safeguard_cli_say (SAFEGUARD_TONE_STRONG, "", "Which file is it written to?");
+  safeguard_cli_say (SAFEGUARD_TONE_STRONG, "", "What do you want to call the file?");
   for (;;)
     {
       g_autofree char *line = safeguard_cli_read_typed (hint);
@@ -92,10 +93,10 @@ save_as_asked (const SafeguardCommand *command, const char *pack, const char *id
           = *line == '\0' ? g_strdup (usual) : g_strconcat (line, has_ending ? "" : ".yaml", NULL);
 
       if (!command->force && g_file_test (path, G_FILE_TEST_EXISTS))
-        safeguard_cli_print_line (
-            stdout,
-            "%s already exists, and is never overwritten without --force. Name another file.",
-            path);
+        safeguard_cli_print_line (stdout,
+                                  "%s already exists. Choose another name, or run the command with "
+                                  "--force to replace it.",
+                                  path);
       else if (save (command, path, pack, stdout))
         return g_steal_pointer (&path);
     }
@@ -173,7 +174,8 @@ ask_area (SafeguardCommand *command)
   if (command->rest == NULL)
     command->rest = g_new0 (char *, 2);
   while (command->rest[0] == NULL)
-    if (!ask_for (&command->rest[0], "Whose arrangements are they?", "such as Milton Keynes"))
+    if (!ask_for (&command->rest[0], "Which area are these arrangements for?",
+                  "such as Milton Keynes"))
       return FALSE;
 
   return TRUE;
@@ -184,10 +186,11 @@ static JsonNode *
 begin_pack_as_asked (SafeguardCommand *command)
 {
   if (!ask_area (command)
-      || !ask_for (&options.name, "What do people call the partnership?", "Enter: not known"))
+      || !ask_for (&options.name, "What is the partnership called?", "Enter: not known"))
     return NULL;
 
-  while (ask_area (command) && ask_for (&options.from, "From when is it in force?", "Enter: today"))
+  while (ask_area (command)
+         && ask_for (&options.from, "When do the arrangements come into force?", "Enter: today"))
     {
       g_autoptr (JsonNode) answer = begin_pack (command);
       JsonObject *error = safeguard_json_object (json_node_get_object (answer), "error");
@@ -208,7 +211,7 @@ begin_pack_as_asked (SafeguardCommand *command)
 static int
 stop (void)
 {
-  safeguard_cli_say (SAFEGUARD_TONE_PLAIN, "", "No pack is written.");
+  safeguard_cli_say (SAFEGUARD_TONE_PLAIN, "", "No pack was written.");
 
   return SAFEGUARD_EXIT_REFUSED;
 }
@@ -237,10 +240,11 @@ begin (SafeguardCommand *command)
     return SAFEGUARD_EXIT_REFUSED;
 
   g_autofree char *name = g_filename_display_name (options.output);
-  safeguard_cli_print_line (stdout, "%s: %s", name,
-                            command->model
-                                ? "written. Edit it to give your own rules"
-                                : "begun; safeguard policy check lists what is to be filled in");
+  safeguard_cli_print_line (
+      stdout, "%s: %s", name,
+      command->model
+          ? "written. Edit it to add your own rules"
+          : "written. Run 'safeguard policy check' on it to see what you need to fill in");
 
   return SAFEGUARD_EXIT_ANSWERED;
 }
@@ -278,7 +282,8 @@ tell_what_next (const SafeguardCliAnswers *answers, const char *path)
       area, from);
   if (answers->path != NULL)
     safeguard_cli_say (SAFEGUARD_TONE_PLAIN, "",
-                       "To change an answer, run this again: they stay in %s.", answers->path);
+                       "To change an answer, run this command again. Your answers are saved in %s.",
+                       answers->path);
 }
 
 static int
@@ -288,7 +293,8 @@ stop_asking (const SafeguardCliAnswers *answers)
     return safeguard_command_print (answers->command, answers->reply, print_pack);
   if (answers->path != NULL)
     safeguard_cli_say (SAFEGUARD_TONE_PLAIN, "",
-                       "Your answers are in %s. Run this again to go on with them.", answers->path);
+                       "Your answers are saved in %s. Run this command again to continue.",
+                       answers->path);
 
   return stop ();
 }
@@ -315,7 +321,7 @@ ask (SafeguardCliAnswers *answers)
     {
       if (path == NULL)
         return stop_asking (answers);
-      safeguard_cli_say (SAFEGUARD_TONE_STRONG, "", "%s is written. Try:", path);
+      safeguard_cli_say (SAFEGUARD_TONE_STRONG, "", "Wrote %s. Next, try:", path);
     }
   else
     {
@@ -323,7 +329,9 @@ ask (SafeguardCliAnswers *answers)
 
       if (status != SAFEGUARD_EXIT_ANSWERED)
         return status;
-      safeguard_cli_say (SAFEGUARD_TONE_STRONG, "", "The pack is written. With its FILE, try:");
+      safeguard_cli_say (
+          SAFEGUARD_TONE_STRONG, "",
+          "Wrote the pack. Next, try these commands, with your file's name in place of FILE:");
     }
   tell_what_next (answers, path != NULL ? path : "FILE");
 
@@ -346,7 +354,7 @@ write_answered (const SafeguardCliAnswers *answers)
       safeguard_error_set (
           &error, problem != NULL ? SAFEGUARD_ERROR_WRONG_VALUE : SAFEGUARD_ERROR_MISSING_KEY, NULL,
           NULL, "the answer to '%s' (%s) %s%s", next, safeguard_json_text (open, "ask"),
-          problem != NULL ? "is not taken. " : "is missing", problem != NULL ? problem : "");
+          problem != NULL ? "is not valid. " : "is missing", problem != NULL ? problem : "");
       return refuse (command, error);
     }
   if (options.output == NULL || safeguard_cli_answers_are_refused (answers))
@@ -403,7 +411,9 @@ join_area (SafeguardCommand *command)
     if (safeguard_cli_has_ending (command->rest[i], ".yaml")
         || safeguard_cli_has_ending (command->rest[i], ".yml"))
       {
-        safeguard_command_misuse (command, "one argument too many: '%s'; a file follows --output",
+        safeguard_command_misuse (command,
+                                  "there are too many arguments: '%s'\n"
+                                  "To write the pack to a file, use --output FILE.",
                                   command->rest[i]);
         return FALSE;
       }
@@ -414,7 +424,8 @@ join_area (SafeguardCommand *command)
   command->rest = g_strdupv ((char *[]){area, NULL});
   if (g_utf8_validate (area, -1, NULL))
     return TRUE;
-  safeguard_command_misuse (command, "AREA is not valid UTF-8");
+  safeguard_command_misuse (command, "AREA is not valid UTF-8\n"
+                                     "Type it again, with the terminal set to UTF-8.");
 
   return FALSE;
 }
@@ -428,10 +439,12 @@ run (SafeguardCommand *command)
   if (command->rest != NULL && !join_area (command))
     return SAFEGUARD_EXIT_MISUSED;
   if (has_recipe && options.answers_file != NULL)
-    return safeguard_command_misuse (command, "--answers goes with no --recipe and no --answer");
+    return safeguard_command_misuse (command, "--answers cannot be used with --recipe or --answer\n"
+                                              "Use either saved answers or a recipe.");
   if (command->model && (has_recipe || options.full || options.name != NULL))
     return safeguard_command_misuse (
-        command, "--model cannot be used with --full, --name, --recipe or --answer");
+        command, "--model cannot be used with --full, --name, --recipe or --answer\n"
+                 "Remove --model or the other options.");
 
   return options.answers_file != NULL || (!has_recipe && is_asked (command))
              ? use_questions (command)
@@ -444,19 +457,21 @@ const SafeguardCliVerb safeguard_cli_policy_new = {
     .arguments = "[AREA]",
     .summary = "write a policy pack by answering questions",
     .details
-    = "At a terminal it starts from the model arrangements and asks what differs. Enter keeps the\n"
-      "suggestion. With --full it asks what a whole document says; type - where the document does\n"
-      "not say. Type ? for help, or back for the question before; any answer can be changed at "
-      "the\n"
-      "end. The answers are kept in AREA.answers, and the next run offers to go on with\n"
-      "them. --answers takes such a file, without a terminal too; - reads standard input.\n\n"
-      "It asks nothing without a terminal, with --recipe, or with --from or --name and a file to\n"
-      "write. It then writes a whole pack to fill in, or with --model a short file to edit.\n"
-      "Recipes are rules that many documents have, with their numbers:\n"
-      "  quorum-and-chair  a quorum, and the chair decides where it is missed: members=5\n"
-      "  timed-ladder      disagreements go up in steps: managers=5, executive=10 (working days)\n"
-      "  stricter-limit    a rapid review sooner than the guidance asks: days=10\n"
-      "  flat-grant        each partner gives the fund the same sum: pounds=50000\n\n"
+    = "At a terminal, the command starts from the model arrangements and asks how yours\n"
+      "differ. Press Enter to keep a suggestion. With --full, it asks about a whole\n"
+      "document instead. Type - if the document does not say, ? for help, or back for\n"
+      "the previous question. You can change any answer at the end.\n\n"
+      "Your answers are saved in AREA.answers, and the next run offers to continue from\n"
+      "them. --answers reads such a file, and works without a terminal. Use - for\n"
+      "standard input.\n\n"
+      "The command asks no questions if there is no terminal, if you give --recipe, or\n"
+      "if you give --from or --name with a file to write. It then writes a whole pack\n"
+      "for you to fill in. With --model, it writes a short file to edit instead.\n\n"
+      "Recipes are common rules. Use --answer to set their numbers:\n"
+      "  quorum-and-chair  a quorum; the chair decides if it is not met: members=5\n"
+      "  timed-ladder      escalation in stages: managers=5, executive=10 (working days)\n"
+      "  stricter-limit    a rapid review sooner than the guidance requires: days=10\n"
+      "  flat-grant        each partner pays the same amount into the fund: pounds=50000\n\n"
       "Examples:\n"
       "  safeguard policy new Milton Keynes\n"
       "  safeguard policy new --model --from \"April 2027\" rutland > rutland.yaml\n"

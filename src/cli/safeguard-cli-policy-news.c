@@ -11,7 +11,7 @@ static struct
 
 static const GOptionEntry option_entries[] = {
     {"since", 0, 0, G_OPTION_ARG_STRING, &options.since,
-     "a day, or a version of the packs (default: the release before)", "DAY"},
+     "a date or a version of the packs (default: the previous release)", "DATE"},
     {NULL},
 };
 
@@ -24,16 +24,16 @@ static const struct
   guint first;
 } topics[] = {
     {"problems", "Packs that cannot be used", "packs that cannot be used", 2},
-    {"contacts", "Whom to contact", "contacts", 2},
-    {"limits", "Time limits", "time limits", 2},
+    {"contacts", "Contacts", "contacts", 2},
+    {"limits", "Timescales", "timescales", 2},
     {"levels", "Levels of need", "levels", 2},
     {"editions", "Editions", "editions", 1},
-    {"law", "What the law asks", "law", 0},
+    {"law", "Legal duties", "legal duties", 0},
     {"incidents", "Serious incidents and reviews", "serious incidents", 0},
-    {"disagreements", "Disagreements", "disagreements", 0},
-    {"seats", "Who sits, decides and scrutinises", "seats and decisions", 0},
-    {"money", "The pooled fund", "money", 0},
-    {"other", "Beside the rules", "other matters", 0},
+    {"disagreements", "Escalation", "escalation", 0},
+    {"seats", "Membership, decisions and scrutiny", "membership and decisions", 0},
+    {"money", "The pooled fund", "funding", 0},
+    {"other", "Other changes", "other matters", 0},
 };
 
 #define N_TOPICS G_N_ELEMENTS (topics)
@@ -102,7 +102,7 @@ print_change (JsonObject *change, gboolean explain, SafeguardPage *page)
         g_autofree char *areas = safeguard_json_joined (change, but ? "but" : "areas");
 
         safeguard_page_paragraph (page, SAFEGUARD_TONE_FAINT,
-                                  but ? "      not in: " : "      in: ", areas);
+                                  but ? "      except in: " : "      in: ", areas);
       }
   safeguard_cli_print_sources (is, "now", page);
   safeguard_cli_print_sources (was, "before", page);
@@ -153,7 +153,7 @@ print_past (JsonObject *answer, SafeguardPage *page)
     {
       JsonObject *edition = safeguard_json_element (answer, "past", i);
       g_autofree char *to = short_day (edition, "to");
-      g_autofree char *heading = g_strdup_printf ("A past edition: %s, which ended on %s",
+      g_autofree char *heading = g_strdup_printf ("Past edition %s, which ended on %s",
                                                   safeguard_json_text (edition, "edition"), to);
 
       safeguard_page_heading (page, heading);
@@ -177,7 +177,7 @@ print_details (JsonObject *answer, SafeguardPage *page)
           was != NULL ? was : "");
 
       if (i == 0)
-        safeguard_page_heading (page, "Further details of the packs");
+        safeguard_page_heading (page, "Other details that changed");
       safeguard_page_paragraph (page, SAFEGUARD_TONE_PLAIN, "  - ", text);
     }
 }
@@ -205,7 +205,7 @@ print_rest (const Layout *self, SafeguardPage *page)
 
   for (guint i = 0; i < N_TOPICS; i++)
     if (self->shown[i] < self->all[i])
-      g_string_append_printf (more, "%s%u%s on %s", more->len > 0 ? ", " : "",
+      g_string_append_printf (more, "%s%u%s about %s", more->len > 0 ? ", " : "",
                               self->all[i] - self->shown[i], self->shown[i] > 0 ? " more" : "",
                               topics[i].brief);
   if (n_details > 0)
@@ -216,8 +216,8 @@ print_rest (const Layout *self, SafeguardPage *page)
       page,
       safeguard_json_length (self->answer, "new_areas") > 1 ? "New areas: " : "New area: ", areas);
   print_sentence (page, "Changes to past editions: ", past);
-  print_sentence (page, "Wording or sources alone changed in ", n_reworded > 0 ? places : NULL);
-  print_sentence (page, "With --explain: ", more->str);
+  print_sentence (page, "Only the wording or sources changed in ", n_reworded > 0 ? places : NULL);
+  print_sentence (page, "--explain also shows: ", more->str);
 }
 
 static void
@@ -331,7 +331,8 @@ run (SafeguardCommand *command)
   g_autofree char *area = command->rest != NULL ? g_strjoinv (" ", command->rest) : NULL;
 
   if (area != NULL && command->policy != NULL)
-    return safeguard_command_misuse (command, "name the area once, with --policy or without");
+    return safeguard_command_misuse (command, "the area was given twice\n"
+                                              "Give either AREA or --policy.");
   safeguard_command_take_day (command, &options.since, SAFEGUARD_DATE_PAST | SAFEGUARD_DATE_NO_TIME,
                               NULL);
 
@@ -348,10 +349,10 @@ const SafeguardCliVerb safeguard_cli_policy_news = {
     .ask = "policy-news",
     .arguments = "[AREA]",
     .summary = "what changed in the packs, and who is affected",
-    .details = "Compares the packs with those of the release before, or with those that were\n"
-               "the newest on the day of --since.\n"
-               "With --packs it tells what a draft or a new package would change. With AREA,\n"
-               "only what concerns that area, the national rules included.\n\n"
+    .details = "Compares the packs with the previous release, or with the packs that were\n"
+               "current on the date given with --since. With --packs, it shows what a draft or a\n"
+               "new package would change. With AREA, it shows only the changes that affect that\n"
+               "area, including changes to the national rules.\n\n"
                "Examples:\n"
                "  safeguard policy news\n"
                "  safeguard policy news --since 2026-12-23 kent\n"

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "safeguard-cli-first-private.h"
 #include "safeguard-names-private.h"
+#include "safeguard-authorities-private.h"
 
 static struct
 {
@@ -9,10 +10,9 @@ static struct
 } options;
 
 static const GOptionEntry option_entries[] = {
-    {"section", 0, 0, G_OPTION_ARG_STRING, &options.section, "only this part of what it says",
-     "NAME"},
+    {"section", 0, 0, G_OPTION_ARG_STRING, &options.section, "show only this section", "NAME"},
     {"of", 0, 0, G_OPTION_ARG_STRING, &options.of,
-     "only what an agency, a body or a seat is there to do", "WHO"},
+     "show only the responsibilities of this agency, group or member", "WHO"},
     {NULL},
 };
 
@@ -54,7 +54,7 @@ print_layers (JsonObject *answer, SafeguardPage *page)
       {NULL},
   };
   static const SafeguardColumn status[]
-      = {{"Layer", "id"}, {"Whose reading it is", "reading", status_of}, {NULL}};
+      = {{"Layer", "id"}, {"Interpreted by", "reading", status_of}, {NULL}};
   g_autoptr (GPtrArray) said = g_ptr_array_new ();
 
   for (guint i = 0; i < safeguard_json_length (answer, "layers"); i++)
@@ -64,7 +64,7 @@ print_layers (JsonObject *answer, SafeguardPage *page)
       if (safeguard_json_text (layer, "reading") != NULL)
         g_ptr_array_add (said, layer);
     }
-  safeguard_page_list (page, "Layers, the lowest first", columns, answer, "layers");
+  safeguard_page_list (page, "Layers, lowest first", columns, answer, "layers");
   safeguard_page_table (page, "Status", status, said);
 }
 
@@ -113,7 +113,7 @@ print_levels (JsonObject *answer, SafeguardPage *page)
   if (n == 0)
     safeguard_page_paragraph (
         page, SAFEGUARD_TONE_PLAIN, "  ",
-        "none that are held as text; --section not-shown names where they stand");
+        "The levels are not included. Use --section not-shown to see where to find them.");
   if (note != NULL)
     safeguard_page_paragraph (page, SAFEGUARD_TONE_PLAIN, "  ", note);
   for (guint i = 0; i < n; i++)
@@ -138,7 +138,7 @@ static void
 print_facts_of (JsonObject *answer, const char *group, const char *name, SafeguardPage *page)
 {
   static const SafeguardColumn columns[]
-      = {{"Fact", "id"}, {"Type", "type"}, {"What is asked", "ask", ask_of}, {NULL}};
+      = {{"Fact", "id"}, {"Type", "type"}, {"Question", "ask", ask_of}, {NULL}};
   g_autoptr (GPtrArray) rows = g_ptr_array_new ();
   g_autofree char *heading
       = group != NULL ? g_strconcat ("Facts: ", name, NULL) : g_strdup ("Facts");
@@ -214,20 +214,20 @@ name_policy (JsonObject *answer)
   if (g_strcmp0 (get_asked_area (answer), safeguard_json_text (answer, "area")) == 0)
     return safeguard_cli_name_edition (answer);
 
-  return g_strdup_printf ("%s, with the national rules of %s, as in force on %s",
+  return g_strdup_printf ("%s, using the national rules (%s) in force on %s",
                           get_asked_area (answer), safeguard_json_text (answer, "edition"), on);
 }
 
 static void
 print_governance (JsonObject *answer, SafeguardPage *page)
 {
-  static const SafeguardColumn bodies[] = {{"Body", "id"},
+  static const SafeguardColumn bodies[] = {{"Group", "id"},
                                            {"Name", "name", mark_suggestion},
                                            {"Quorum", "quorum_held", held_or_not},
                                            {NULL}};
-  static const SafeguardColumn seats[] = {{"Seat", "id"},
+  static const SafeguardColumn seats[] = {{"Member", "id"},
                                           {"Name", "name", mark_suggestion},
-                                          {"On", "bodies", safeguard_json_names},
+                                          {"Member of", "bodies", safeguard_json_names},
                                           {NULL}};
   static const SafeguardColumn votes[] = {{"Vote", "id"},
                                           {"Name", "name", mark_suggestion},
@@ -236,8 +236,8 @@ print_governance (JsonObject *answer, SafeguardPage *page)
   /* What `safeguard check` takes. */
   static const SafeguardColumn checklists[] = {{"Checklist", "id"}, {"Name", "name"}, {NULL}};
 
-  safeguard_page_list (page, "Bodies", bodies, answer, "bodies");
-  safeguard_page_list (page, "Seats", seats, answer, "seats");
+  safeguard_page_list (page, "Boards and groups", bodies, answer, "bodies");
+  safeguard_page_list (page, "Members", seats, answer, "seats");
   safeguard_page_list (page, "Votes", votes, answer, "votes");
   safeguard_page_list (page, "Checklists", checklists, answer, "checklists");
 }
@@ -249,7 +249,7 @@ print_gaps (JsonObject *answer, SafeguardPage *page)
   guint n = safeguard_json_length (answer, "gaps");
 
   if (json_object_has_member (answer, "gaps"))
-    safeguard_page_heading (page, n > 0 ? "Left open by the documents" : "No gap is declared.");
+    safeguard_page_heading (page, n > 0 ? "Not settled by the documents" : "No gaps are recorded.");
   for (guint i = n; i > 0; i--)
     {
       JsonObject *gap = safeguard_json_element (answer, "gaps", i - 1);
@@ -271,8 +271,8 @@ static void
 print_whole (JsonObject *answer, gboolean remarks, SafeguardPage *page)
 {
   static const SafeguardColumn timescales[] = {
-      {"Timescale", "id"},
-      {"Limit", "limit"},
+      {"Name", "id"},
+      {"Timescale", "limit"},
       {"Who", "holder", safeguard_json_words},
       {"Counted", "starts", counted_from},
       {NULL},
@@ -347,10 +347,10 @@ print_in_part (JsonObject *own, SafeguardPage *page)
   if (part == NULL)
     return;
 
-  g_autofree char *text
-      = g_strdup_printf ("on %s; the rest is in %s%s%s", read, safeguard_json_text (part, "open"),
-                         url != NULL ? ", " : "", url != NULL ? url : "");
-  safeguard_page_field (page, "read in part", text);
+  g_autofree char *text = g_strdup_printf ("as read on %s; for the rest, see %s%s%s", read,
+                                           safeguard_json_text (part, "open"),
+                                           url != NULL ? ", " : "", url != NULL ? url : "");
+  safeguard_page_field (page, "partly included", text);
 }
 
 /* "Safeguarding Children in Stockport (2019), until Tue 31 Dec 2024" */
@@ -376,10 +376,10 @@ print_documents (JsonObject *answer, SafeguardPage *page)
   g_autofree char *title = name_document (own);
   g_autoptr (GString) below = g_string_new (NULL);
 
-  safeguard_page_field (page, "from", title);
+  safeguard_page_field (page, "document", title);
   print_in_part (own, page);
   if (beside != NULL)
-    safeguard_page_field (page, "known of today", safeguard_json_text (beside, "title"));
+    safeguard_page_field (page, "latest details", safeguard_json_text (beside, "title"));
   for (guint i = n - 1; i > 0; i--)
     {
       g_autofree char *one = name_document (safeguard_json_element (answer, "layers", i - 1));
@@ -387,7 +387,7 @@ print_documents (JsonObject *answer, SafeguardPage *page)
       g_string_append_printf (below, "%s%s", below->len > 0 ? "; " : "", one);
     }
   if (below->len > 0)
-    safeguard_page_field (page, "on top of", below->str);
+    safeguard_page_field (page, "builds on", below->str);
 }
 
 static void
@@ -410,7 +410,7 @@ print_numbered_levels (JsonObject *answer, SafeguardPage *page)
   if (json_object_has_member (answer, "levels_note"))
     g_string_append (text, " (suggested)");
   safeguard_page_field (page, "levels of need",
-                        text->len > 0 ? text->str : "none of its own are held as text");
+                        text->len > 0 ? text->str : "the area's own levels are not included");
   g_string_free (text, TRUE);
 }
 
@@ -433,7 +433,7 @@ print_local (JsonObject *answer, SafeguardPage *page)
       if (n > 0)
         g_string_append_printf (text, "%s%u %s", text->len > 0 ? ", " : "", n, kinds[i].words);
     }
-  safeguard_page_field (page, "rules settled", text->len > 0 ? text->str : NULL);
+  safeguard_page_field (page, "local changes", text->len > 0 ? text->str : NULL);
   g_string_free (text, TRUE);
 }
 
@@ -442,30 +442,31 @@ print_held (JsonObject *answer, gboolean has_room, SafeguardPage *page)
 {
   g_autofree char *on = safeguard_json_moment (answer, "on");
   const char *area = get_asked_area (answer);
-  g_autofree char *heading = g_strdup_printf ("What is held for %s, as in force on %s", area, on);
+  g_autofree char *name = safeguard_area_to_name (area);
+  g_autofree char *heading = g_strdup_printf ("Arrangements for %s as at %s", name, on);
   g_autofree char *ask = g_strdup_printf (
-      "safeguard policy show --section NAME %s, where NAME is layers, levels, governance, seats, "
+      "safeguard policy show --section NAME %s. NAME is layers, levels, governance, seats, "
       "decisions, agencies, reports, audits, expectations, money, checklists, responsibilities, "
       "facts, timescales, procedures, contacts, definitions, priorities, commitments, figures, "
-      "not-shown or gaps; --explain shows everything",
+      "not-shown or gaps. --explain shows everything.",
       area);
 
   safeguard_page_heading (page, heading);
   print_documents (answer, page);
   print_local (answer, page);
   print_numbered_levels (answer, page);
-  print_first_of (answer, "timescales", "time limits", "limit", 3, page);
+  print_first_of (answer, "timescales", "timescales", "limit", 3, page);
   print_first_of (answer, "bodies", "who decides", NULL, 3, page);
-  print_first_of (answer, "ladders", "disagreements", NULL, 2, page);
+  print_first_of (answer, "ladders", "escalation", NULL, 2, page);
   print_first_of (answer, "priorities", "priorities", NULL, 4, page);
   if (has_room)
     {
       print_first_of (answer, "audits", "audits", NULL, 2, page);
-      print_first_of (answer, "expectations", "expected", NULL, 1, page);
+      print_first_of (answer, "expectations", "expectations", NULL, 1, page);
     }
   print_first_of (answer, "contacts", "contacts", "telephone", 3, page);
-  print_first_of (answer, "not_shown", "not held", NULL, 2, page);
-  safeguard_page_field (page, "ask for more", ask);
+  print_first_of (answer, "not_shown", "not included", NULL, 2, page);
+  safeguard_page_field (page, "for more", ask);
 }
 
 static void
@@ -497,7 +498,8 @@ find_section (const char *typed)
       {"timescales", "clocks"},      {"procedures", "disagreements"},
       {"procedures", "escalation"},  {"procedures", "disputes"},
       {"procedures", "reviews"},     {"contacts", "telephone numbers"},
-      {"not-shown", "not held"},     {"gaps", "left open"},
+      {"not-shown", "not held"},     {"not-shown", "not included"},
+      {"gaps", "left open"},         {"gaps", "not settled"},
   };
   g_autoptr (SafeguardNames) names = safeguard_names_new ();
   const char *found = NULL;
@@ -544,7 +546,8 @@ run (SafeguardCommand *command)
   if (!safeguard_command_check_arguments (command, 1, 1))
     return SAFEGUARD_EXIT_MISUSED;
   if (!g_utf8_validate (command->rest[0], -1, NULL))
-    return safeguard_command_misuse (command, "AREA is not valid UTF-8");
+    return safeguard_command_misuse (command, "AREA is not valid UTF-8\n"
+                                              "Type it again, with the terminal set to UTF-8.");
 
   command->policy = g_strdup (command->rest[0]);
   g_autoptr (SafeguardJson) request = safeguard_command_begin (command);
@@ -558,20 +561,19 @@ const SafeguardCliVerb safeguard_cli_policy_show = {
     .name = "policy show",
     .ask = "policy-show",
     .arguments = "AREA",
-    .summary = "what the policy of an area says",
+    .summary = "show an area's arrangements",
     .details
-    = "What is held, on one screen, today or as in force --on a day. --explain shows everything: "
-      "its\n"
-      "layers and whose reading they are, levels of need, bodies, votes, facts, timescales, "
-      "ladders\n"
-      "and the life of a review with its events, contacts and when they were checked, "
-      "definitions,\n"
-      "priorities, commitments, figures and what the source could not show. --json lists the\n"
-      "agencies, bodies and roles too.\n\n"
-      "--section NAME shows one part: layers, levels, governance, seats, decisions, agencies,\n"
-      "reports, audits, expectations, money, checklists, responsibilities, facts, timescales,\n"
-      "procedures, contacts, definitions, priorities, commitments, figures, not-shown or gaps.\n"
-      "--of WHO shows what an agency, a body or the holder of a seat is there to do.\n\n"
+    = "Summarises the arrangements in force today, or on the date given with --on.\n\n"
+      "--explain shows everything: the layers and who interpreted them, levels of need,\n"
+      "boards and groups, votes, facts, timescales, escalation processes, the stages\n"
+      "and events of a review, contacts and when they were checked, definitions,\n"
+      "priorities, commitments, figures, and anything in the source document that is\n"
+      "not included. --json also lists the agencies, groups and roles.\n\n"
+      "--section NAME shows one section: layers, levels, governance, seats, decisions,\n"
+      "agencies, reports, audits, expectations, money, checklists, responsibilities,\n"
+      "facts, timescales, procedures, contacts, definitions, priorities, commitments,\n"
+      "figures, not-shown or gaps.\n"
+      "--of WHO shows the responsibilities of an agency, group or member.\n\n"
       "Examples:\n"
       "  safeguard policy show --section priorities --on 2019-10-01 cheshire-west-and-chester\n"
       "  safeguard policy show --section reports salford\n"

@@ -16,7 +16,8 @@ static struct
 
 static const GOptionEntry option_entries[] = {
     {"key", 0, 0, G_OPTION_ARG_FILENAME_ARRAY, &options.keys,
-     "a key: the public one of who may sign packs (may be repeated)", "FILE"},
+     "the private key to sign with, or a trusted public key to verify with (may be repeated)",
+     "FILE"},
     {NULL},
 };
 
@@ -69,7 +70,8 @@ sign (SafeguardCommand *command)
   if (!safeguard_command_check_arguments (command, 1, 1))
     return SAFEGUARD_EXIT_MISUSED;
   if (options.keys == NULL || g_strv_length (options.keys) != 1)
-    return safeguard_command_misuse (command, "it takes one --key, the private key to sign with");
+    return safeguard_command_misuse (command, "exactly one --key is needed\n"
+                                              "Give the private key to sign with.");
 
   char *key = safeguard_sign_file_full (command->rest[0], options.keys[0], command->force, &error);
 
@@ -85,7 +87,8 @@ verify (SafeguardCommand *command)
   if (!safeguard_command_check_arguments (command, 1, 1))
     return SAFEGUARD_EXIT_MISUSED;
   if (options.keys == NULL)
-    return safeguard_command_misuse (command, "--key is missing: whose signature is trusted?");
+    return safeguard_command_misuse (command, "--key is missing\n"
+                                              "Give the public key of a signer that you trust.");
 
   g_autoptr (SafeguardTrustedKeys) keys
       = safeguard_trusted_keys_new ((const char *const *)options.keys, &error);
@@ -99,8 +102,8 @@ const SafeguardCliVerb safeguard_cli_policy_sign = {
     .name = "policy sign",
     .arguments = "FILE",
     .summary = "sign a pack, and write the signature to FILE.sig",
-    .details = "The key is an Ed25519 private key, as PEM without a passphrase. To make one, and "
-               "its public half:\n"
+    .details = "The key is an Ed25519 private key in PEM format, without a passphrase. To create\n"
+               "a private key and its public key, run:\n"
                "  openssl genpkey -algorithm ed25519 -out private.pem\n"
                "  openssl pkey -in private.pem -pubout -out public.pem\n\n"
                "Examples:\n"
@@ -113,9 +116,9 @@ const SafeguardCliVerb safeguard_cli_policy_verify = {
     .name = "policy verify",
     .arguments = "FILE",
     .summary = "check that a pack is unchanged since a trusted key signed it",
-    .details = "Looks at FILE.sig; the exit status is 1 if FILE is not as the holder of a --key "
-               "signed it.\n"
-               "Of any other verb, --require-signed --key FILE checks all --packs so.\n\n"
+    .details = "Checks the signature in FILE.sig. The exit status is 1 if FILE has changed since\n"
+               "it was signed, or was not signed with a key given in --key. To make other\n"
+               "commands check their packs in the same way, use --require-signed --key FILE.\n\n"
                "Examples:\n"
                "  safeguard policy verify --key public.pem our-town-2027.yaml\n"
                "  safeguard risk --require-signed --key public.pem --packs our-town-2027.yaml \\\n"

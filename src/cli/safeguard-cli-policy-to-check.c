@@ -33,7 +33,7 @@ say_what_rests (JsonObject *document)
       limits += strcmp (section, "timescales") == 0;
       contacts += strcmp (section, "contacts") == 0;
     }
-  add_count (text, limits, "time limit", "time limits");
+  add_count (text, limits, "timescale", "timescales");
   add_count (text, contacts, "contact", "contacts");
   add_count (text, n - limits - contacts, text->len > 0 ? "other rule" : "rule",
              text->len > 0 ? "other rules" : "rules");
@@ -62,12 +62,12 @@ say_why (JsonObject *document)
   g_autofree char *read = safeguard_json_moment (document, "read");
 
   if (strcmp (state, "not-read") == 0)
-    return g_strdup (because != NULL ? because : "nobody has read it");
+    return g_strdup (because != NULL ? because : "it has not been read");
   if (strcmp (state, "not-checked") == 0)
-    return g_strdup ("nobody has checked its contacts");
+    return g_strdup ("its contacts have not been checked");
 
-  return g_strconcat (strcmp (state, "read-in-part") == 0 ? "read in part, on " : "last read on ",
-                      read, NULL);
+  return g_strconcat (
+      strcmp (state, "read-in-part") == 0 ? "only partly read, on " : "last read on ", read, NULL);
 }
 
 static void
@@ -99,7 +99,7 @@ print_document (JsonObject *document, guint number, SafeguardPage *page)
   safeguard_page_field (page, "why", why);
   /* An address that is broken over two lines cannot be opened. */
   g_autofree char *open = g_strdup_printf (
-      "  %-16s%s", "open", url != NULL ? url : "no address is held: search for its title");
+      "  %-16s%s", "link", url != NULL ? url : "none recorded; search for the title");
   safeguard_page_line (page, SAFEGUARD_TONE_PLAIN, open);
 }
 
@@ -129,6 +129,6 @@ safeguard_cli_print_to_check (SafeguardCommand *command, JsonObject *answer, Saf
     }
   if (n > 0 && !command->explain)
     safeguard_page_paragraph (page, SAFEGUARD_TONE_PLAIN, "",
-                              shown < n ? "--explain lists them all, each with its rules."
-                                        : "--explain lists their rules.");
+                              shown < n ? "Use --explain to list all the documents and their rules."
+                                        : "Use --explain to list their rules.");
 }

@@ -110,7 +110,8 @@ gboolean safeguard_command_parse (SafeguardCommand *self,
 /* Whether the command accepts the option --@name. */
 gboolean safeguard_command_has_option (const SafeguardCommand *self, const char *name);
 void safeguard_command_clear (SafeguardCommand *self);
-/* Says on stderr what is wrong with the command line; the exit status. */
+/* Prints a usage error on stderr and returns the exit status. @format gives the problem, a newline
+ * and then the fix. */
 int safeguard_command_misuse (SafeguardCommand *self, const char *format, ...) G_GNUC_PRINTF (2, 3);
 /* Whether there are @least to @most arguments; says so if not. */
 gboolean safeguard_command_check_arguments (SafeguardCommand *self, guint least, guint most);

@@ -7,7 +7,7 @@ holder_of (JsonObject *term)
 {
   g_autofree char *from = safeguard_json_moment (term, "from");
   g_autofree char *until = safeguard_json_moment (term, "until");
-  const char *doubt = safeguard_json_text (term, "gap") != NULL ? "undecided " : "";
+  const char *doubt = safeguard_json_text (term, "gap") != NULL ? "unclear " : "";
   const char *other = safeguard_json_text (term, "or_name");
   g_autofree char *name = g_strconcat (safeguard_json_text (term, "name"),
                                        other != NULL ? " or " : NULL, other, NULL);
@@ -42,7 +42,7 @@ holders_of (JsonObject *stage, const char *member)
 
 static const SafeguardColumn stages[] = {
     {"Stage", "label"},
-    {"Whose it is", "holders", holders_of},
+    {"Responsible", "holders", holders_of},
     {"Leads to", "leads_to_labels", safeguard_json_joined},
     {NULL},
 };
@@ -50,8 +50,9 @@ static const SafeguardColumn stages[] = {
 static void
 print_ladder (JsonObject *ladder, SafeguardPage *page)
 {
-  g_autofree char *heading = g_strdup_printf ("Ladder %s: %s", safeguard_json_text (ladder, "kind"),
-                                              safeguard_json_text (ladder, "name"));
+  g_autofree char *heading
+      = g_strdup_printf ("Escalation process %s: %s", safeguard_json_text (ladder, "kind"),
+                         safeguard_json_text (ladder, "name"));
 
   safeguard_page_heading (page, heading);
   safeguard_page_field (page, "follows", safeguard_json_text (ladder, "by_reference"));
@@ -63,7 +64,7 @@ void
 safeguard_cli_print_procedures (JsonObject *answer, SafeguardPage *page)
 {
   static const SafeguardColumn acts[]
-      = {{"Event", "id"}, {"What it is", "name"}, {"To the stage", "enters"}, {NULL}};
+      = {{"Event", "id"}, {"Description", "name"}, {"Leads to stage", "enters"}, {NULL}};
   JsonObject *review = safeguard_json_object (answer, "review");
 
   for (guint i = 0; i < safeguard_json_length (answer, "ladders"); i++)
@@ -72,5 +73,5 @@ safeguard_cli_print_procedures (JsonObject *answer, SafeguardPage *page)
     return;
 
   safeguard_page_list (page, safeguard_json_text (review, "name"), stages, review, "stages");
-  safeguard_page_list (page, "Events of a review", acts, review, "acts");
+  safeguard_page_list (page, "Review events", acts, review, "acts");
 }

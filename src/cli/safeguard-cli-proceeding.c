@@ -9,7 +9,7 @@ until_when (JsonObject *visit, const char *member)
 {
   char *left = safeguard_json_moment (visit, member);
 
-  return left != NULL ? left : g_strdup ("here now");
+  return left != NULL ? left : g_strdup ("now");
 }
 
 /* "(b)" for the second of those who may do something; they are named once, below the table. */
@@ -77,7 +77,7 @@ print_next (JsonObject *result, SafeguardPage *page)
 
       json_object_set_string_member (step, "mark", mark);
     }
-  safeguard_page_list (page, "What may come next", columns, result, "next");
+  safeguard_page_list (page, "Possible next steps", columns, result, "next");
   print_who (who, page);
 }
 
@@ -103,19 +103,19 @@ print_all (JsonObject *result, SafeguardPage *page)
       {"Stage", "name"},
       {"From", "entered", safeguard_json_moment},
       {"Until", "left", until_when},
-      {"Whose it was", "holder_name"},
+      {"Responsible", "holder_name"},
       {NULL},
   };
   g_autofree char *kind = safeguard_json_words (result, "kind");
   g_autofree char *state = safeguard_json_words (result, "state");
   g_autofree char *parties = safeguard_json_names (result, "parties");
 
-  safeguard_page_heading (page, "The matter");
+  safeguard_page_heading (page, "Details");
   safeguard_page_field (page, "kind", kind);
   safeguard_page_field (page, "parties", parties);
-  safeguard_page_field (page, "state", state);
-  safeguard_page_field (page, "whose move", safeguard_json_text (result, "holder_name"));
-  safeguard_page_list (page, "The way so far", visits, result, "visits");
+  safeguard_page_field (page, "status", state);
+  safeguard_page_field (page, "who acts next", safeguard_json_text (result, "holder_name"));
+  safeguard_page_list (page, "Chronology", visits, result, "visits");
   print_next (result, page);
 }
 
@@ -180,18 +180,20 @@ const SafeguardCliVerb safeguard_cli_dispute = {
     .arguments = "FILE",
     .summary = "the stage that a disagreement has reached, and who acts next",
     .details
-    = "In place of FILE it takes a note of what happened and when, and says what it understood.\n\n"
-      "FILE holds what happened:\n"
+    = "Instead of FILE, you can give a note of what happened and when. The answer shows\n"
+      "how the note was read.\n\n"
+      "FILE lists the events in the disagreement:\n"
       "  {\"id\": ID, \"kind\": \"between-partners\", \"parties\": [AGENCY...],\n"
       "   \"events\": [{\"type\": \"raised\", \"at\": TIME, \"by\": AGENCY}, ...]}\n"
-      "Kinds: between-partners, between-practitioners, and what else the policy has. With\n"
-      "\"about\" in its place, the ladder that covers the matter is found.\n"
-      "Names and short words do as well as ids: \"Chief officers\", DCS, ICB.\n"
-      "Events: raised, acknowledged, responded, escalated (which may name the stage: \"to\"),\n"
-      "partners-split, mediated, adviser-commissioned, adviser-reported, decided, resolved,\n"
-      "withdrawn, at-risk, at-risk-ended, immediate-risk, immediate-risk-ended, paused,\n"
-      "resumed, redated.\n"
-      "An event may have an \"id\", and \"recorded\": when it was written down.\n\n"
+      "\"kind\" is between-partners, between-practitioners, or another kind in the\n"
+      "policy. If you give \"about\" instead, the command finds the escalation process\n"
+      "for that subject. You can use names and abbreviations as well as ids, such as\n"
+      "\"Chief officers\", DCS or ICB.\n\n"
+      "The event types are raised, acknowledged, responded, escalated (with an optional\n"
+      "stage in \"to\"), partners-split, mediated, adviser-commissioned,\n"
+      "adviser-reported, decided, resolved, withdrawn, at-risk, at-risk-ended,\n"
+      "immediate-risk, immediate-risk-ended, paused, resumed and redated. An event can\n"
+      "also have an \"id\", and a \"recorded\" time for when it was written down.\n\n"
       "FILE can also be a stored record, which names its own area.\n\n"
       "Examples:\n"
       "  safeguard dispute \"school disagrees with social care, raised on Monday\"\n"
@@ -206,17 +208,18 @@ const SafeguardCliVerb safeguard_cli_review = {
     .name = "review",
     .ask = "review",
     .arguments = "FILE",
-    .summary = "the status of the review of a serious incident, and the next steps",
-    .details
-    = "FILE holds what happened, from the first awareness to the last action signed off:\n"
-      "  {\"id\": ID, \"events\": [{\"type\": \"authority-aware\", \"at\": TIME, \"by\": "
-      "AGENCY}, ...]}\n"
-      "With \"vote\", as for 'safeguard vote', the partners' view on notifying stands beside it.\n"
-      "safeguard policy show --section procedures AREA lists the events.\n\n"
-      "FILE can also be a stored record, which names its own area.\n\n"
-      "Examples:\n"
-      "  safeguard review review.json\n"
-      "  safeguard review --policy stockport --at 2019-10-25T09:00 --explain review.json",
+    .summary = "the status of a serious incident's review, and the next steps",
+    .details = "FILE lists the events in the review, from when the incident first became known\n"
+               "until the last action is signed off:\n"
+               "  {\"id\": ID, \"events\": [{\"type\": \"authority-aware\", \"at\": TIME, \"by\": "
+               "AGENCY}, ...]}\n"
+               "To include the partners' vote on whether to notify the incident, add \"vote\" in\n"
+               "the format used by safeguard vote.\n"
+               "To list the event types, run: safeguard policy show --section procedures AREA\n\n"
+               "FILE can also be a stored record, which names its own area.\n\n"
+               "Examples:\n"
+               "  safeguard review review.json\n"
+               "  safeguard review --policy stockport --at 2019-10-25T09:00 --explain review.json",
     .options = {SAFEGUARD_CLI_CASE_OPTIONS, safeguard_cli_svg_options, safeguard_cli_force_options},
     .defaults_to_national = TRUE,
     .run = run,
@@ -227,11 +230,12 @@ const SafeguardCliVerb safeguard_cli_workstream = {
     .ask = "workstream",
     .arguments = "FILE",
     .summary = "the status of a remedy, action plan, audit or task group",
-    .details = "FILE holds what happened:\n"
+    .details = "FILE lists the events so far:\n"
                "  {\"id\": ID, \"kind\": \"remedies\", \"parties\": [AGENCY...],\n"
                "   \"events\": [{\"type\": EVENT, \"at\": TIME, \"by\": BODY}, ...],\n"
                "   \"vote\": {\"decision\": VOTE, \"votes\": {AGENCY: \"yes\", ...}}}\n"
-               "An act that rests on a vote, as a summons does, counts as that vote came out.\n\n"
+               "If a step depends on a vote, as a summons does, it only counts if the vote\n"
+               "allows it.\n\n"
                "Examples:\n"
                "  safeguard workstream --policy stockport remedies.json\n"
                "  safeguard workstream --policy stockport --at 2012-04-20 --json remedies.json",

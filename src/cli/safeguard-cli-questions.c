@@ -88,8 +88,8 @@ safeguard_cli_read_typed (const char *hint)
       if (text != NULL)
         return g_strstrip (text);
       safeguard_cli_say (SAFEGUARD_TONE_ALARM, "  ",
-                         "That holds a sign that cannot be read, such as an arrow key leaves. Type "
-                         "it again.");
+                         "That contains a character that cannot be read, perhaps from an arrow "
+                         "key. Type it again.");
     }
 }
 
@@ -178,19 +178,19 @@ show_question (Dialogue *self, guint at)
           safeguard_json_text (safeguard_json_element (question, "choices", i), "label"));
     }
   if (problem != NULL)
-    safeguard_cli_say (SAFEGUARD_TONE_ALARM, "  ", "'%s' was given. %s",
+    safeguard_cli_say (SAFEGUARD_TONE_ALARM, "  ", "You answered '%s'. %s",
                        safeguard_json_text (question, "answer"), problem);
   else if (is_answered (question))
-    safeguard_cli_say (SAFEGUARD_TONE_PLAIN, "  So far: ", "%s", tell_answer (question));
+    safeguard_cli_say (SAFEGUARD_TONE_PLAIN, "  Current answer: ", "%s", tell_answer (question));
 }
 
 /* What can be typed. (transfer full) */
 static char *
 write_hint (JsonObject *question)
 {
-  static const char *const kinds[][2] = {{"day", "a day or a month; "},
+  static const char *const kinds[][2] = {{"day", "a date or a month; "},
                                          {"number", "a number; "},
-                                         {"money", "a sum; "},
+                                         {"money", "an amount; "},
                                          {"choice", "one number; "},
                                          {"choices", "numbers, such as 1, 3; "}};
   GString *hint = g_string_new (NULL);
@@ -199,7 +199,7 @@ write_hint (JsonObject *question)
     if (g_strcmp0 (safeguard_json_text (question, "kind"), kinds[i][0]) == 0)
       g_string_append (hint, kinds[i][1]);
   if (is_answered (question))
-    g_string_append (hint, "Enter: as it is; ");
+    g_string_append (hint, "Enter: keep this answer; ");
   else if (safeguard_json_text (question, "suggests") != NULL)
     g_string_append_printf (hint, "Enter: %s; ", safeguard_json_text (question, "suggests"));
   else if (safeguard_json_boolean (question, "may_skip"))
@@ -220,9 +220,10 @@ show_help (JsonObject *question)
     safeguard_cli_say (SAFEGUARD_TONE_PLAIN, "  ", "%s", help);
   if (safeguard_json_boolean (question, "may_not_say"))
     safeguard_cli_say (SAFEGUARD_TONE_PLAIN, "  ",
-                       "Type - where the document does not say: do not fill in what is usual.");
-  safeguard_cli_say (SAFEGUARD_TONE_PLAIN, "  ",
-                     "Type back for the question before. Ctrl-C stops; the answers are kept.");
+                       "Type - if the document does not say. Do not fill in what usually happens.");
+  safeguard_cli_say (
+      SAFEGUARD_TONE_PLAIN, "  ",
+      "Type back for the previous question. Press Ctrl-C to stop. Your answers are saved.");
 }
 
 /* Answers that cannot be kept still make a pack. */
@@ -235,7 +236,7 @@ keep (Dialogue *self)
     {
       if (!self->told_unkept)
         safeguard_cli_say (SAFEGUARD_TONE_ALARM, "  ",
-                           "The answers cannot be kept, and are lost if you stop: %s",
+                           "Your answers cannot be saved, and will be lost if you stop: %s",
                            error->message);
       self->told_unkept = TRUE;
       return;
@@ -247,7 +248,7 @@ keep (Dialogue *self)
   self->kept_in = g_strdup (self->answers->path);
 
   g_autofree char *name = g_filename_display_name (self->kept_in);
-  safeguard_cli_say (SAFEGUARD_TONE_FAINT, "  ", "Your answers are kept in %s.", name);
+  safeguard_cli_say (SAFEGUARD_TONE_FAINT, "  ", "Your answers are saved in %s.", name);
 }
 
 static Turn
@@ -295,7 +296,7 @@ take_turn (Dialogue *self, const char *key)
   else if (is_help (line))
     show_help (question);
   else if (*line == '\0' && !safeguard_json_boolean (question, "may_skip"))
-    safeguard_cli_say (SAFEGUARD_TONE_ALARM, "  ", "This one needs an answer.");
+    safeguard_cli_say (SAFEGUARD_TONE_ALARM, "  ", "You need to answer this question.");
   else
     return give (self, key, line);
 
@@ -350,7 +351,7 @@ look_over (Dialogue *self, guint *at)
   safeguard_cli_say (SAFEGUARD_TONE_STRONG, "", "%s",
                      safeguard_cli_answers_are_from_model (self->answers)
                          ? "Are these answers right?"
-                         : "Is all as the document has it?");
+                         : "Do these answers match the document?");
   for (;;)
     {
       g_autofree char *line
@@ -421,15 +422,15 @@ safeguard_cli_ask_questions (SafeguardCliAnswers *answers)
 
   if (answers->path == NULL)
     safeguard_cli_say (SAFEGUARD_TONE_PLAIN, "",
-                       "%s Every answer can be changed at the end. Ctrl-C stops, and the next run "
-                       "goes on from there.",
+                       "%s You can change any answer at the end. Press Ctrl-C to stop, and run the "
+                       "command again to continue.",
                        safeguard_cli_answers_are_from_model (answers)
                            ? "Answer where your arrangements differ from the suggestion, or press "
                              "Enter to keep it."
-                           : "Have the document beside you, and answer from it alone.");
+                           : "Have the document open, and answer only from what it says.");
   /* It may be a slip, and is not asked again. */
   if (area < find_open (answers))
-    safeguard_cli_say (SAFEGUARD_TONE_PLAIN, "The area: ", "%s",
+    safeguard_cli_say (SAFEGUARD_TONE_PLAIN, "Area: ", "%s",
                        tell_answer (answers->questions->pdata[area]));
 
   gboolean is_done = converse (&self);
@@ -464,7 +465,8 @@ read_kept (const SafeguardCliAnswers *answers)
       JsonObject *error = safeguard_json_object (json_node_get_object (failure), "error");
       g_autofree char *place = safeguard_cli_place_of (error);
 
-      safeguard_cli_say (SAFEGUARD_TONE_ALARM, "", "%s cannot be read, and is left as it is: %s%s",
+      safeguard_cli_say (SAFEGUARD_TONE_ALARM, "",
+                         "%s cannot be read, and has not been changed: %s%s",
                          (char *)paths->pdata[i], place, safeguard_json_text (error, "message"));
     }
 
@@ -481,7 +483,7 @@ show_kept (const SafeguardCliAnswers *one, guint position)
     safeguard_cli_say (SAFEGUARD_TONE_PLAIN, number, "%s: stopped at \"%s\"", one->path,
                        (char *)one->titles->pdata[at]);
   else
-    safeguard_cli_say (SAFEGUARD_TONE_PLAIN, number, "%s: all is answered, and can be changed",
+    safeguard_cli_say (SAFEGUARD_TONE_PLAIN, number, "%s: complete, but you can change the answers",
                        one->path);
 }
 
@@ -492,13 +494,13 @@ safeguard_cli_offer_kept (SafeguardCliAnswers **answers)
 
   if (kept->len == 0)
     return TRUE;
-  safeguard_cli_say (SAFEGUARD_TONE_STRONG, "", "Go on with answers that were kept?");
+  safeguard_cli_say (SAFEGUARD_TONE_STRONG, "", "Do you want to continue from your saved answers?");
   for (guint i = 0; i < kept->len; i++)
     show_kept (kept->pdata[i], i);
   for (;;)
     {
       g_autofree char *line = safeguard_cli_read_typed (
-          kept->len == 1 ? "Enter: yes; no: begin anew" : "a number; Enter: 1; no: begin anew");
+          kept->len == 1 ? "Enter: yes; no: start again" : "a number; Enter: 1; no: start again");
       guint64 number = 1;
 
       if (line == NULL || is_one_of (line, (const char *const[]){"n", "no", "new", NULL}))

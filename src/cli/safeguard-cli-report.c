@@ -22,13 +22,14 @@ static struct
 
 static const GOptionEntry option_entries[] = {
     {"on", 0, 0, G_OPTION_ARG_STRING, &safeguard_cli_command.on,
-     "the day on which the report is made (default: today)", "DAY"},
+     "the date of the report (default: today)", "DATE"},
     {"returns", 0, 0, G_OPTION_ARG_FILENAME_ARRAY, &options.returns,
-     "a return of the council, as for safeguard caseload; may be repeated", "FILE"},
+     "one of the council's returns, as for safeguard caseload; may be repeated", "FILE"},
     {"missing", 0, 0, G_OPTION_ARG_NONE, &options.missing,
-     "what is still owed, by whom, and when the report is due", NULL},
+     "list the missing parts, who needs to provide them, and when the report is due", NULL},
     {"output", 'o', 0, G_OPTION_ARG_FILENAME, &options.output,
-     "the public page (.html), the office's workbook (.xlsx), or a folder of CSV", "PATH"},
+     "write the public web page (.html), an internal workbook (.xlsx), or a folder of CSV files",
+     "PATH"},
     {NULL},
 };
 
@@ -47,8 +48,8 @@ print_missing (SafeguardPage *page, SafeguardResponse *response)
 
       g_autofree char *said = g_strconcat (
           safeguard_cli_get_cell (contents, row, "part"), ": ", missing,
-          ". Owed by: ", safeguard_cli_get_cell (contents, row, "owed_by"),
-          asked_by != NULL ? ". Asked for by: " : "", asked_by != NULL ? asked_by : "", ".", NULL);
+          ". Responsible: ", safeguard_cli_get_cell (contents, row, "owed_by"),
+          asked_by != NULL ? ". Required by: " : "", asked_by != NULL ? asked_by : "", ".", NULL);
 
       safeguard_page_paragraph (page, SAFEGUARD_TONE_PLAIN, "- ", said);
     }
@@ -61,10 +62,10 @@ print_approvals (SafeguardPage *page, SafeguardResponse *response)
   g_autoptr (SafeguardTable) withheld = safeguard_response_make_table (response, "withheld", NULL);
 
   if (safeguard_table_get_n_rows (withheld) > 0)
-    safeguard_page_paragraph (page, SAFEGUARD_TONE_STRONG, "",
-                              "These labels are counted under \"Other\" or left out. If one is "
-                              "safe to publish, copy its line into safeguard-year.txt "
-                              "beside the records:");
+    safeguard_page_paragraph (
+        page, SAFEGUARD_TONE_STRONG, "",
+        "These labels are counted under \"Other\" or left out. If a label is safe to publish, copy "
+        "its line into safeguard-year.txt in the same folder as the records:");
   for (guint row = 0; row < safeguard_table_get_n_rows (withheld); row++)
     safeguard_page_line (page, SAFEGUARD_TONE_PLAIN,
                          safeguard_cli_get_cell (withheld, row, "approve_with"));
@@ -138,8 +139,9 @@ print_proof (SafeguardResponse *response)
 
   safeguard_page_open (&page, stdout);
   if (lines->len > 0)
-    safeguard_page_paragraph (&page, SAFEGUARD_TONE_STRONG, "",
-                              "It has this text from your files. Read it before you publish:");
+    safeguard_page_paragraph (
+        &page, SAFEGUARD_TONE_STRONG, "",
+        "The report includes this text from your files. Read it before you publish:");
   for (guint i = 0; i < lines->len; i++)
     safeguard_page_paragraph (&page, SAFEGUARD_TONE_PLAIN, "- ", ((GString *)lines->pdata[i])->str);
   if (!options.missing)
@@ -169,7 +171,7 @@ print_text (SafeguardResponse *response)
   else if (options.output == NULL)
     safeguard_page_paragraph (
         &page, SAFEGUARD_TONE_FAINT, "",
-        "More: --missing lists what to add or approve; --output report.html writes it.");
+        "Use --missing to see what to add or approve, or --output report.html to write it.");
 
   return safeguard_page_close (&page, stdout) ? SAFEGUARD_EXIT_ANSWERED : SAFEGUARD_EXIT_REFUSED;
 }
@@ -302,8 +304,8 @@ save (SafeguardCommand *command, SafeguardResponse *response)
   if (command->json)
     return SAFEGUARD_EXIT_ANSWERED;
   safeguard_cli_print_line (stdout, "Wrote %s%s.", options.output,
-                            is_folder     ? "; its report.json is not for the public"
-                            : is_workbook ? ", which is not for the public"
+                            is_folder     ? ". Do not publish the report.json in it"
+                            : is_workbook ? ". Do not publish it"
                                           : "");
 
   return is_workbook || print_proof (response) ? SAFEGUARD_EXIT_ANSWERED : SAFEGUARD_EXIT_REFUSED;
@@ -316,7 +318,8 @@ run_report (SafeguardCommand *command)
 
   if (options.output != NULL && !safeguard_cli_year_is_output (options.output))
     return safeguard_command_misuse (command,
-                                     "--output is a page (.html), a workbook (.xlsx) or a folder");
+                                     "--output cannot write this kind of file\n"
+                                     "Give a web page (.html), a workbook (.xlsx) or a folder.");
   if (!safeguard_command_check_arguments (command, 1, G_MAXUINT))
     return SAFEGUARD_EXIT_MISUSED;
 
@@ -346,17 +349,17 @@ const SafeguardCliVerb safeguard_cli_report = {
     .ask = "report",
     .arguments = "FILE-OR-FOLDER...",
     .summary = "draft the yearly (annual) report from your own records",
-    .details
-    = "The files are those of safeguard year. What people write stands beside them: foreword.txt,\n"
-      "effect.txt, scrutineer.txt, and one for each agency, such as police.txt; or the same in\n"
-      "Word (.docx). The page and the CSV files are for the public; --json, report.json and the\n"
-      "workbook are for the office. A label that libsafeguard does not recognise is published "
-      "only\n"
-      "if you approve it: --missing shows how.\n\n"
-      "Examples:\n"
-      "  safeguard report office --year 2025-26\n"
-      "  safeguard report office --year 2025-26 --missing\n"
-      "  safeguard report office --year 2025-26 --output yearly-report.html",
+    .details = "Give the same files as for safeguard year. Put the written sections in the same\n"
+               "folder: foreword.txt, effect.txt, scrutineer.txt, and one for each agency, such\n"
+               "as police.txt. They can also be Word (.docx) files.\n\n"
+               "The web page and the CSV files are for publication. The --json output,\n"
+               "report.json and the workbook are for the business unit only. A label that\n"
+               "libsafeguard does not recognise is published only if you approve it. --missing\n"
+               "shows you how.\n\n"
+               "Examples:\n"
+               "  safeguard report office --year 2025-26\n"
+               "  safeguard report office --year 2025-26 --missing\n"
+               "  safeguard report office --year 2025-26 --output yearly-report.html",
     .options
     = {safeguard_cli_policy_options, safeguard_cli_packs_options, safeguard_cli_json_options,
        safeguard_cli_year_options, option_entries, safeguard_cli_force_options},

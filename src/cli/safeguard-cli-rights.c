@@ -37,7 +37,7 @@ print_may (SafeguardCommand *command, JsonObject *answer, SafeguardPage *page)
 
   safeguard_cli_print_summary (answer, page);
   safeguard_page_field (page, "by when", safeguard_json_text (result, "by_when"));
-  safeguard_page_field (page, "what it may", held);
+  safeguard_page_field (page, "its powers", held);
   safeguard_cli_print_ruling (command, answer, page);
 }
 
@@ -50,7 +50,10 @@ run_may (SafeguardCommand *command)
     return SAFEGUARD_EXIT_MISUSED;
   for (guint i = 0; i < G_N_ELEMENTS (names); i++)
     if (!g_utf8_validate (command->rest[i], -1, NULL))
-      return safeguard_command_misuse (command, "'%s' is not valid UTF-8", command->rest[i]);
+      return safeguard_command_misuse (command,
+                                       "'%s' is not valid UTF-8\n"
+                                       "Type it again, with the terminal set to UTF-8.",
+                                       command->rest[i]);
 
   g_autoptr (SafeguardJson) request = safeguard_command_begin (command);
 
@@ -65,14 +68,14 @@ const SafeguardCliVerb safeguard_cli_may = {
     .ask = "may",
     .arguments = "BODY ACT MATTER",
     .summary = "whether a board or group may decide, sign or direct something",
-    .details
-    = "BODY is a body, an organisation or a seat. The answer is no only where a document\n"
-      "forbids it, keeps it to another, or gave it for a time that has passed; where another is\n"
-      "named for it, that is said. MATTER may be whom an incident is notified to.\n\n"
-      "Examples:\n"
-      "  safeguard may --policy stockport executive sign action-plan\n"
-      "  safeguard may --policy salford executive approve annual-report\n"
-      "  safeguard may --policy stockport --on 2012-04-02 partnership direct partners",
+    .details = "BODY is a board, group, organisation or member. The answer is only \"no\" if a\n"
+               "document forbids the action, reserves it for someone else, or allowed it for a\n"
+               "period that has ended. If the documents name someone else for the action, the\n"
+               "answer says who. MATTER can also be the recipient of an incident notification.\n\n"
+               "Examples:\n"
+               "  safeguard may --policy stockport executive sign action-plan\n"
+               "  safeguard may --policy salford executive approve annual-report\n"
+               "  safeguard may --policy stockport --on 2012-04-02 partnership direct partners",
     .options
     = {safeguard_cli_policy_options, safeguard_cli_on_options, safeguard_cli_known_on_options,
        safeguard_cli_packs_options, safeguard_cli_json_options},
@@ -87,14 +90,14 @@ state_in_words (JsonObject *act, const char *member)
 {
   const char *state = safeguard_json_text (act, member);
   static const char *const words[][2] = {{"in-order", "in order"},
-                                         {"by-another", "kept to another body"},
-                                         {"by-nobody", "who did it is not recorded"},
+                                         {"by-another", "reserved for someone else"},
+                                         {"by-nobody", "not recorded who did it"},
                                          {"out-of-order", "too early"},
-                                         {"silent", "nobody is named for it"},
-                                         {"undecided", "left open"},
-                                         {"not-named", "another is named for it"},
-                                         {"ended", "its part had ended"},
-                                         {"forbidden", "forbidden"}};
+                                         {"silent", "the documents name nobody for this"},
+                                         {"undecided", "not settled by the documents"},
+                                         {"not-named", "the documents name someone else"},
+                                         {"ended", "their role had ended"},
+                                         {"forbidden", "not allowed"}};
 
   for (guint i = 0; i < G_N_ELEMENTS (words); i++)
     if (g_strcmp0 (words[i][0], state) == 0)
@@ -108,8 +111,8 @@ print_decisions (SafeguardCommand *command, JsonObject *answer, SafeguardPage *p
 {
   static const SafeguardColumn columns[] = {
       {"When", "at", safeguard_json_moment},
-      {"Act", "act"},
-      {"Matter", "matter", safeguard_json_words},
+      {"Action", "act"},
+      {"Subject", "matter", safeguard_json_words},
       {"About", "about"},
       {"By", "by", safeguard_json_words},
       {"", "state", state_in_words},
@@ -133,9 +136,10 @@ const SafeguardCliVerb safeguard_cli_decisions = {
     .ask = "decisions",
     .arguments = "FILE",
     .summary = "whether decisions were made by the right people, in order",
-    .details = "FILE holds what was done; the type of an event is the act:\n"
+    .details = "FILE lists the decisions and other actions taken. Each event's type is the\n"
+               "action:\n"
                "  {\"id\": ID, \"events\": [{\"type\": \"sign\", \"at\": TIME, \"by\": BODY,\n"
-               "   \"matter\": MATTER, \"about\": WHICH}, ...]}\n\n"
+               "   \"matter\": MATTER, \"about\": ID}, ...]}\n\n"
                "Examples:\n"
                "  safeguard decisions --policy stockport decisions.json",
     .options = {SAFEGUARD_CLI_CASE_OPTIONS},

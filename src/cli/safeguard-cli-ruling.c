@@ -23,7 +23,7 @@ safeguard_cli_name_edition (JsonObject *policy)
 {
   g_autofree char *on = safeguard_json_moment (policy, "on");
 
-  return g_strdup_printf ("%s, edition %s, as in force on %s", safeguard_json_text (policy, "area"),
+  return g_strdup_printf ("%s, edition %s, in force on %s", safeguard_json_text (policy, "area"),
                           safeguard_json_text (policy, "edition"), on);
 }
 
@@ -33,9 +33,8 @@ safeguard_cli_print_policy (JsonObject *ruling, SafeguardPage *page)
   const char *name = safeguard_json_text (safeguard_json_object (ruling, "policy"), "name");
   g_autofree char *at = safeguard_json_moment (ruling, "at");
   g_autofree char *known = safeguard_json_moment (ruling, "known");
-  g_autofree char *text
-      = g_strconcat (name, at != NULL ? "; speaking for " : "", at != NULL ? at : "",
-                     known != NULL ? "; as known on " : "", known, NULL);
+  g_autofree char *text = g_strconcat (name, at != NULL ? "; as at " : "", at != NULL ? at : "",
+                                       known != NULL ? "; as known on " : "", known, NULL);
 
   safeguard_page_paragraph (page, SAFEGUARD_TONE_FAINT, "", text);
 }
@@ -56,7 +55,7 @@ citation_text (JsonObject *citation)
   append_part (text, ", ", safeguard_json_text (citation, "paragraph"));
   append_part (text, ", page ", safeguard_json_text (citation, "page"));
   if (!safeguard_json_boolean (citation, "verified"))
-    g_string_append (text, "  (NOT VERIFIED: nobody on the project has read it for this)");
+    g_string_append (text, "  (not checked against the source)");
 
   return g_string_free (text, FALSE);
 }
@@ -130,7 +129,7 @@ print_questions (JsonObject *ruling, SafeguardPage *page)
   guint n = safeguard_json_length (ruling, "questions");
 
   if (n > 0)
-    safeguard_page_heading (page, "To know next");
+    safeguard_page_heading (page, "Questions to answer next");
   for (guint i = 0; i < n; i++)
     {
       JsonObject *question = safeguard_json_element (ruling, "questions", i);
@@ -138,9 +137,9 @@ print_questions (JsonObject *ruling, SafeguardPage *page)
       g_autofree char *to = safeguard_json_joined (question, "to");
       /* It may also bring another rule with the same answer, and so another duty. */
       gboolean changes = to != NULL && g_strcmp0 (to, safeguard_json_text (question, "from")) != 0;
-      g_autofree char *effect
-          = g_strconcat (safeguard_json_text (question, "fact"), changes ? " (could make it: " : "",
-                         changes ? to : "", changes ? ")" : "", NULL);
+      g_autofree char *effect = g_strconcat (safeguard_json_text (question, "fact"),
+                                             changes ? " (could change the answer to: " : "",
+                                             changes ? to : "", changes ? ")" : "", NULL);
 
       safeguard_page_paragraph (page, SAFEGUARD_TONE_PLAIN, "  ? ", effect);
       if (ask != NULL)
@@ -154,7 +153,7 @@ print_undecided (JsonObject *ruling, GPtrArray *sources, SafeguardPage *page)
   guint n = safeguard_json_length (ruling, "undecided");
 
   if (n > 0)
-    safeguard_page_heading (page, "Left open by the documents; nothing is guessed");
+    safeguard_page_heading (page, "Not settled by the documents");
   for (guint i = 0; i < n; i++)
     {
       JsonObject *gap = safeguard_json_element (ruling, "undecided", i);
@@ -166,12 +165,12 @@ print_undecided (JsonObject *ruling, GPtrArray *sources, SafeguardPage *page)
       for (guint j = 0; j < safeguard_json_length (gap, "readings"); j++)
         {
           JsonObject *reading = safeguard_json_element (gap, "readings", j);
-          g_autofree char *first
-              = g_strdup_printf ("    read as '%s': ", safeguard_json_text (reading, "id"));
+          g_autofree char *first = g_strdup_printf ("    if interpreted as '%s': ",
+                                                    safeguard_json_text (reading, "id"));
           const char *answer = safeguard_json_text (reading, "answer");
 
           safeguard_page_paragraph (page, SAFEGUARD_TONE_PLAIN, first,
-                                    answer != NULL ? answer : "not determined");
+                                    answer != NULL ? answer : "not known");
         }
     }
 }
@@ -243,7 +242,7 @@ print_first_findings (
 static void
 print_first_screen (JsonObject *ruling, SafeguardPage *page)
 {
-  print_first_findings (ruling, 0, "Not as it should be", 3, page);
+  print_first_findings (ruling, 0, "Requirements not met", 3, page);
   /* Of what stood in for it the first line has told. */
   if (safeguard_json_object (ruling, "lapsed") == NULL)
     {
@@ -305,7 +304,7 @@ safeguard_cli_print_rows (JsonObject *result,
           g_string_append_printf (text, "%s%s is %s", j == 0 ? "; " : ", ",
                                   safeguard_json_text (need, "fact"), is);
           if (g_strcmp0 (is, needed) != 0)
-            g_string_append_printf (text, " where %s is needed", needed);
+            g_string_append_printf (text, " (the rule needs %s)", needed);
         }
       safeguard_page_paragraph (page, SAFEGUARD_TONE_PLAIN, first, text->str);
       g_string_free (text, TRUE);

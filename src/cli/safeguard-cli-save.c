@@ -149,8 +149,8 @@ safeguard_cli_files_add_picture (SafeguardCliFiles *self, const char *svg, GErro
   const SafeguardCommand *command = self->command;
 
   if (strcmp (command->svg, "-") == 0)
-    return safeguard_output_fail (command->svg, "--svg needs the name of a file",
-                                  "Name a file, or /dev/stdout.", error);
+    return safeguard_output_fail (command->svg, "--svg cannot write to -",
+                                  "Give a file name, or /dev/stdout.", error);
   safeguard_cli_files_add_text (self, command->svg, g_strdup (svg),
                                 command->picture_is_public ? SAFEGUARD_CLI_PUBLIC
                                                            : SAFEGUARD_CLI_PRIVATE);
@@ -274,7 +274,7 @@ check_all (const SafeguardCliFiles *self, GError **error)
         return FALSE;
       for (guint j = 0; j < i; j++)
         if (safeguard_path_is_same_file (file->path, ((File *)self->files->pdata[j])->path))
-          return safeguard_output_fail (file->path, "two outputs would go to this file",
+          return safeguard_output_fail (file->path, "two outputs would be written to this file",
                                         "Give each output its own file.", error);
     }
 

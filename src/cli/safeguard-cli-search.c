@@ -3,6 +3,7 @@
 
 #include "safeguard-cli-first-private.h"
 #include "safeguard-cli-private.h"
+#include "safeguard-authorities-private.h"
 
 /* The line that counts the other results, and the blank line above it. */
 #define FOOTER_LINES 2
@@ -72,13 +73,18 @@ describe_source (JsonObject *result)
   for (guint i = 0; i < G_N_ELEMENTS (bases); i++)
     if (g_strcmp0 (basis, bases[i][0]) == 0)
       basis = bases[i][1];
-  if (strcmp (found_in, "policy") != 0)
-    g_string_append_printf (
-        text, "From another %s: ", strcmp (found_in, "other-area") == 0 ? "area" : "edition");
+  if (strcmp (found_in, "other-area") == 0)
+    {
+      g_autofree char *area = safeguard_area_to_name (safeguard_json_text (result, "area"));
+
+      g_string_append_printf (text, "From another area (%s): ", area);
+    }
+  else if (strcmp (found_in, "policy") != 0)
+    g_string_append (text, "From another edition: ");
   if (strcmp (edition, "telephones") == 0)
     g_string_append (text, "Public web page");
   else
-    g_string_append_printf (text, "%s, %s", basis, edition);
+    g_string_append (text, basis);
 
   return safeguard_cli_with_source (text->str, result);
 }
@@ -169,7 +175,7 @@ print (SafeguardCommand *command, JsonObject *answer, SafeguardPage *page)
   if (shown < total)
     {
       safeguard_page_break (page);
-      safeguard_page_more (page, total - shown, "with --explain");
+      safeguard_page_more (page, total - shown, "(see --explain)");
     }
 }
 
@@ -177,12 +183,15 @@ static int
 run (SafeguardCommand *command)
 {
   if (command->rest == NULL || command->rest[0] == NULL)
-    return safeguard_command_misuse (command, "give the words to search for");
+    return safeguard_command_misuse (command, "WORDS is missing\n"
+                                              "Give the words to search for.");
 
   g_autofree char *query = g_strjoinv (" ", command->rest);
 
   if (!g_utf8_validate (query, -1, NULL))
-    return safeguard_command_misuse (command, "the words are not valid UTF-8");
+    return safeguard_command_misuse (command,
+                                     "WORDS is not valid UTF-8\n"
+                                     "Type the words again, with the terminal set to UTF-8.");
 
   g_autoptr (SafeguardJson) request = safeguard_command_begin (command);
 
@@ -196,15 +205,15 @@ const SafeguardCliVerb safeguard_cli_search = {
     .ask = "search",
     .arguments = "WORDS...",
     .summary = "find a group, role, timescale, figure, definition or other rule",
-    .details
-    = "Lists the best matches, each with its source and a command that tells you more. --explain\n"
-      "lists them all. Other editions are searched too, and so are other areas if you give no\n"
-      "--policy or the area has no match.\n\n"
-      "Examples:\n"
-      "  safeguard search --policy essex out of hours\n"
-      "  safeguard search rapid review\n"
-      "  safeguard search --policy salford independent scrutiny\n"
-      "  safeguard search --policy stockport --on 2018-03-31 police contribution",
+    .details = "Lists the best matches, each with its source and a command that shows more\n"
+               "detail. --explain lists all the matches. Other editions are searched too. Other\n"
+               "areas are searched if you do not give --policy, or if nothing matches in your\n"
+               "area.\n\n"
+               "Examples:\n"
+               "  safeguard search --policy essex out of hours\n"
+               "  safeguard search rapid review\n"
+               "  safeguard search --policy salford independent scrutiny\n"
+               "  safeguard search --policy stockport --on 2018-03-31 police contribution",
     .options
     = {safeguard_cli_policy_options, safeguard_cli_on_options, safeguard_cli_known_on_options,
        safeguard_cli_packs_options, safeguard_cli_json_options, safeguard_cli_explain_options},

@@ -35,7 +35,7 @@ answer_line (SafeguardDoor *door, const GString *line)
   g_autoptr (GError) error = NULL;
 
   safeguard_error_set (&error, SAFEGUARD_ERROR_CONTAINS_NUL, NULL, NULL,
-                       "there is a NUL byte in the line");
+                       "the line contains a NUL byte");
 
   return safeguard_door_refuse_in_a_line (door, safeguard_cli_peek_packs (), error, line->str,
                                           line->len, &nothing);
@@ -73,10 +73,9 @@ const SafeguardCliVerb safeguard_cli_serve = {
     .name = "serve",
     .arguments = "",
     .summary = "answer JSON requests from standard input",
-    .details = "One request a line, one answer a line, in the same order, until the input ends. A "
-               "request\n"
-               "that cannot be answered gets {\"error\": {...}} and spoils no other. The packs are "
-               "read once.\n\n"
+    .details = "Reads one request per line and prints one answer per line, in the same order,\n"
+               "until the input ends. A request that fails gets {\"error\": {...}} and does not\n"
+               "affect the others. The packs are only read once.\n\n"
                "Examples:\n"
                "  echo '{\"safeguard-request\": 1, \"verb\": \"policy-list\"}' | safeguard serve",
     .options = {safeguard_cli_packs_options, safeguard_cli_json_options},

@@ -13,16 +13,16 @@ static struct
 } options;
 
 const GOptionEntry safeguard_cli_second_day_options[] = {
-    {"to", 0, 0, G_OPTION_ARG_STRING, &options.to, "the other day, of one area on two days",
-     "DATE"},
+    {"to", 0, 0, G_OPTION_ARG_STRING, &options.to,
+     "the second date, when comparing one area on two dates", "DATE"},
     {NULL},
 };
 
 const GOptionEntry safeguard_cli_facts_options[] = {
-    {"facts", 0, 0, G_OPTION_ARG_FILENAME, &options.facts, "a case, a list of cases, or one a line",
-     "FILE"},
+    {"facts", 0, 0, G_OPTION_ARG_FILENAME, &options.facts,
+     "a file with one case, a list of cases, or one case per line", "FILE"},
     {"as", 0, 0, G_OPTION_ARG_STRING, &options.as,
-     "what the cases are, where they do not show it: assess, incident, vote, ...", "KIND"},
+     "the kind of case, if the file does not make it clear: assess, incident, vote, ...", "KIND"},
     {NULL},
 };
 
@@ -82,7 +82,8 @@ check_facts (SafeguardCommand *self)
 {
   if (options.facts != NULL || !safeguard_command_has_option (self, "facts"))
     return TRUE;
-  safeguard_command_misuse (self, "--facts is missing: the FILE of the cases");
+  safeguard_command_misuse (self, "--facts is missing\n"
+                                  "Give the file that contains the cases.");
 
   return FALSE;
 }
@@ -95,14 +96,16 @@ safeguard_command_check_sides (SafeguardCommand *self)
   for (guint i = 0; i < n; i++)
     if (!is_file (self->rest[i]) && !g_utf8_validate (self->rest[i], -1, NULL))
       {
-        safeguard_command_misuse (self, "the name of a policy is not valid UTF-8");
+        safeguard_command_misuse (self, "a policy's name is not valid UTF-8\n"
+                                        "Type it again, with the terminal set to UTF-8.");
         return FALSE;
       }
   if (options.to == NULL)
     return safeguard_command_check_arguments (self, 2, 2) && check_facts (self);
   if (self->on == NULL)
     {
-      safeguard_command_misuse (self, "--to is the second of two days: --on is missing");
+      safeguard_command_misuse (self, "--on is missing\n"
+                                      "With --to, use --on to give the first of the two dates.");
       return FALSE;
     }
 

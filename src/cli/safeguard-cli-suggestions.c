@@ -231,5 +231,5 @@ safeguard_cli_print_suggestions (SafeguardCommand *command,
   guint n_lines = safeguard_page_count_lines (page, list);
 
   g_string_truncate (page->text, list);
-  safeguard_page_more (page, n_lines, "lines, with --explain");
+  safeguard_page_more (page, n_lines, "lines (see --explain)");
 }

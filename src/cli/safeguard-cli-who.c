@@ -10,10 +10,10 @@ static struct
 } options;
 
 static const GOptionEntry option_entries[] = {
-    {"decides", 0, 0, G_OPTION_ARG_STRING, &options.decides, "who decides, signs or publishes this",
-     "MATTER"},
-    {"format", 0, 0, G_OPTION_ARG_STRING, &options.format, "html: a page to print, of each body",
-     "html"},
+    {"decides", 0, 0, G_OPTION_ARG_STRING, &options.decides,
+     "show who decides, signs or publishes this", "MATTER"},
+    {"format", 0, 0, G_OPTION_ARG_STRING, &options.format,
+     "print a web page about each board or group", "html"},
     {NULL},
 };
 
@@ -50,7 +50,7 @@ seat_as (JsonObject *seat, const char *member)
   const char *klass = standing != NULL ? standing : safeguard_json_text (seat, member);
 
   return g_strdup (klass != NULL                                ? klass
-                   : safeguard_json_text (seat, "open") != NULL ? "not said"
+                   : safeguard_json_text (seat, "open") != NULL ? "not stated"
                                                                 : NULL);
 }
 
@@ -75,7 +75,7 @@ print_delegation (JsonObject *who, SafeguardPage *page)
     {
       JsonObject *one = safeguard_json_element (who, "delegations", i);
       g_autofree char *text
-          = g_strdup_printf ("%s, and is appointed by %s", safeguard_json_text (one, "agency_name"),
+          = g_strdup_printf ("%s, appointed by %s", safeguard_json_text (one, "agency_name"),
                              safeguard_json_text (one, "lead_name"));
 
       safeguard_page_field (page, "one acts for", text);
@@ -98,19 +98,21 @@ print_class (JsonObject *who, SafeguardPage *page)
         return;
       klass = own;
     }
-  safeguard_page_field (page, "as", klass);
+  safeguard_page_field (page, "type", klass);
 }
 
 /* @most of them. */
 static void
 print_seats (JsonObject *who, guint most, SafeguardPage *page)
 {
-  static const SafeguardColumn of_body[] = {{"Who sits there", "name", name_seat},
-                                            {"For", "agency_name"},
-                                            {"As", "class", seat_as},
+  static const SafeguardColumn of_body[] = {{"Member", "name", name_seat},
+                                            {"Represents", "agency_name"},
+                                            {"Type", "class", seat_as},
                                             {NULL}};
-  static const SafeguardColumn of_agency[]
-      = {{"Its seats", "name", name_seat}, {"On", "body_names"}, {"As", "class", seat_as}, {NULL}};
+  static const SafeguardColumn of_agency[] = {{"Representative", "name", name_seat},
+                                              {"Member of", "body_names"},
+                                              {"Type", "class", seat_as},
+                                              {NULL}};
   const char *kind = safeguard_json_text (who, "kind");
   guint n = safeguard_json_length (who, "seats");
   g_autoptr (GPtrArray) rows = g_ptr_array_new ();
@@ -123,7 +125,7 @@ print_seats (JsonObject *who, guint most, SafeguardPage *page)
   safeguard_json_add_elements (rows, who, "seats");
   g_ptr_array_set_size (rows, (int)MIN (n, most));
   safeguard_page_table (page, NULL, g_strcmp0 (kind, "body") == 0 ? of_body : of_agency, rows);
-  safeguard_page_more (page, n > most ? n - most : 0, "with --explain");
+  safeguard_page_more (page, n > most ? n - most : 0, "(see --explain)");
 }
 
 static void
@@ -174,7 +176,7 @@ print_owed (SafeguardCommand *command, JsonObject *who, SafeguardPage *page)
     }
   g_autofree char *all = end_list (text, n, most);
 
-  safeguard_page_field (page, "owes", all);
+  safeguard_page_field (page, "duties", all);
 }
 
 static void
@@ -199,7 +201,7 @@ print_open_once (JsonObject *object, GPtrArray *told, SafeguardPage *page)
   if (open == NULL || g_ptr_array_find_with_equal_func (told, open, g_str_equal, NULL))
     return;
   g_ptr_array_add (told, (gpointer)open);
-  safeguard_page_field (page, "open", open);
+  safeguard_page_field (page, "not settled", open);
 }
 
 /* What the documents leave open of it. Of the seats of a body or an agency, and of all that it may
@@ -235,12 +237,12 @@ print_why (JsonObject *cited, SafeguardPage *page)
     {
       safeguard_page_field (
           page, "rule",
-          "Suggestion: libsafeguard's model arrangements. Check your partnership's own.");
+          "Suggested by libsafeguard's model arrangements. Check your partnership's own.");
       return;
     }
 
   g_autofree char *why = safeguard_json_length (cited, "citations") > 0
-                             ? safeguard_cli_with_source ("the text says so", cited)
+                             ? safeguard_cli_with_source ("stated in the document", cited)
                              : NULL;
 
   safeguard_page_field (page, "why", why);
@@ -271,20 +273,20 @@ print_whole (SafeguardCommand *command, JsonObject *who, guint most, SafeguardPa
     safeguard_page_field (page, "note", note);
   safeguard_page_field (page, "chair", safeguard_json_text (who, "chair_name"));
   safeguard_page_field (page, "reports to", safeguard_json_text (who, "reports_to_name"));
-  print_names (who, "succeeds", "follows", page);
+  print_names (who, "succeeds", "replaces", page);
   print_names (who, "succeeded_by", "replaced by", page);
   safeguard_page_field (page, "led by", safeguard_json_text (who, "lead_name"));
   safeguard_page_field (page, "delegate", safeguard_json_text (who, "delegate_name"));
   print_delegation (who, page);
   safeguard_page_field (page, "also", safeguard_json_text (who, "others"));
-  safeguard_page_field (page, "has in it", safeguard_json_text (who, "has_in_it"));
-  safeguard_page_field (page, "goes to", safeguard_json_text (who, "goes_to"));
+  safeguard_page_field (page, "contents", safeguard_json_text (who, "has_in_it"));
+  safeguard_page_field (page, "sent to", safeguard_json_text (who, "goes_to"));
   print_seats (who, most, page);
-  print_names (who, "takes_part", "takes part", page);
+  print_names (who, "takes_part", "takes part in", page);
   print_rights (command, who, "decides", "yes", "may", page);
-  print_rights (command, who, "decides_together", NULL, "jointly", page);
+  print_rights (command, who, "decides_together", NULL, "may jointly", page);
   print_rights (command, who, "decides", "no", "may not", page);
-  print_rights (command, who, "decides", "undecided", "left open", page);
+  print_rights (command, who, "decides", "undecided", "not settled", page);
   print_owed (command, who, page);
   print_open (command, who, page);
   print_why (who, page);
@@ -319,7 +321,7 @@ print_terms (JsonObject *act, GPtrArray *told, SafeguardPage *page)
       const char *open = safeguard_json_text (right, "open");
       const char *terms = safeguard_json_text (right, "terms");
 
-      safeguard_page_field (page, "  first", before);
+      safeguard_page_field (page, "  first needs", before);
       if (terms != NULL && !g_ptr_array_find_with_equal_func (told, terms, g_str_equal, NULL))
         {
           g_ptr_array_add (told, (gpointer)terms);
@@ -328,7 +330,7 @@ print_terms (JsonObject *act, GPtrArray *told, SafeguardPage *page)
       if (open == NULL || g_ptr_array_find_with_equal_func (told, open, g_str_equal, NULL))
         continue;
       g_ptr_array_add (told, (gpointer)open);
-      safeguard_page_field (page, "  left open", open);
+      safeguard_page_field (page, "  not settled", open);
     }
 }
 
@@ -399,9 +401,9 @@ name_body (JsonObject *body, const char *member)
 static void
 print_bodies (JsonObject *answer, SafeguardPage *page)
 {
-  static const SafeguardColumn columns[] = {{"Body", "id"},
+  static const SafeguardColumn columns[] = {{"Group", "id"},
                                             {"Name", "name", name_body},
-                                            {"Seats", "places", count_seats},
+                                            {"Members", "places", count_seats},
                                             {"Chair", "chair_name"},
                                             {NULL}};
 
@@ -430,7 +432,9 @@ print (SafeguardCommand *command, JsonObject *answer, SafeguardPage *page)
   if (!command->explain)
     safeguard_page_cut (page, EDITION_LINES);
 
-  g_autofree char *edition = safeguard_cli_name_edition (answer);
+  g_autofree char *on = safeguard_json_moment (answer, "on");
+  g_autofree char *edition
+      = g_strdup_printf ("%s; as at %s", safeguard_json_text (answer, "name"), on);
   safeguard_page_break (page);
   safeguard_page_line (page, SAFEGUARD_TONE_FAINT, edition);
 }
@@ -445,7 +449,10 @@ run (SafeguardCommand *command)
 
   for (guint i = 0; i < G_N_ELEMENTS (texts); i++)
     if (texts[i] != NULL && !g_utf8_validate (texts[i], -1, NULL))
-      return safeguard_command_misuse (command, "'%s' is not valid UTF-8", texts[i]);
+      return safeguard_command_misuse (command,
+                                       "'%s' is not valid UTF-8\n"
+                                       "Type it again, with the terminal set to UTF-8.",
+                                       texts[i]);
 
   command->prints_file = options.format != NULL;
 
@@ -462,17 +469,17 @@ const SafeguardCliVerb safeguard_cli_who = {
     .name = "who",
     .ask = "who",
     .arguments = "[WHO]",
-    .summary = "who sits on a board or group, and what they decide and must do",
-    .details
-    = "WHO is a body, a seat, an agency or a multi-agency meeting, as people call it; without it\n"
-      "every body is listed. --decides MATTER tells who decides, signs or publishes something.\n"
-      "Without --policy the national rules answer. --format html writes a page to print, of one\n"
-      "body or of each.\n\n"
-      "Examples:\n"
-      "  safeguard who --policy salford the executive\n"
-      "  safeguard who --policy stockport designated-nurse\n"
-      "  safeguard who --policy stockport --decides 'action plan'\n"
-      "  safeguard who strategy discussion",
+    .summary = "who sits on a board or group, and their powers and duties",
+    .details = "WHO is the usual name of a board, group, member, agency or multi-agency meeting.\n"
+               "Without WHO, the command lists all the boards and groups. --decides MATTER shows\n"
+               "who decides, signs or publishes something. --format html prints a web page about\n"
+               "one group, or about all of them. Without --policy, the command uses the national\n"
+               "rules.\n\n"
+               "Examples:\n"
+               "  safeguard who --policy salford the executive\n"
+               "  safeguard who --policy stockport designated-nurse\n"
+               "  safeguard who --policy stockport --decides 'action plan'\n"
+               "  safeguard who strategy discussion",
     .options = {safeguard_cli_policy_options, safeguard_cli_on_options,
                 safeguard_cli_known_on_options, safeguard_cli_packs_options,
                 safeguard_cli_json_options, safeguard_cli_explain_options, option_entries},

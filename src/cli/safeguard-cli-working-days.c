@@ -12,8 +12,8 @@ print (SafeguardCommand *command, JsonObject *answer, SafeguardPage *page)
                           safeguard_json_text (answer, "text"));
   if (safeguard_json_boolean (answer, "rests_on_rules_alone"))
     safeguard_page_paragraph (page, SAFEGUARD_TONE_PLAIN, "  ",
-                              "It lies past the last published list of bank holidays and rests on "
-                              "the rules alone; an extra holiday would move it.");
+                              "Bank holidays have not been published this far ahead, so the usual "
+                              "ones are assumed. An extra bank holiday would change this date.");
   for (guint i = 0; i < safeguard_json_length (answer, "days"); i++)
     safeguard_cli_print_day (safeguard_json_element (answer, "days", i), page);
 }
@@ -62,11 +62,15 @@ run (SafeguardCommand *command)
     return SAFEGUARD_EXIT_MISUSED;
 
   if (!g_utf8_validate (command->rest[0], -1, NULL))
-    return safeguard_command_misuse (command, "an argument is not valid UTF-8");
+    return safeguard_command_misuse (command, "an argument is not valid UTF-8\n"
+                                              "Type it again, with the terminal set to UTF-8.");
 
   const char *days = command->rest[1];
   if (!read_number (days, &number))
-    return safeguard_command_misuse (command, "N is a whole number of days, not '%s'", days);
+    return safeguard_command_misuse (command,
+                                     "N cannot be '%s'\n"
+                                     "Give a whole number of days.",
+                                     days);
 
   g_autoptr (SafeguardJson) request = safeguard_command_begin (command);
 
@@ -86,8 +90,9 @@ const SafeguardCliVerb safeguard_cli_working_days = {
     .ask = "working-days",
     .arguments = "DATE N",
     .summary = "the date that is N working days after or before DATE",
-    .details = "Working days of England and Wales, bank holidays as published; the day itself is\n"
-               "day 0. With --known-on, the bank holidays that were known by then.\n\n"
+    .details = "Counts working days in England and Wales, using the published bank holidays.\n"
+               "DATE itself is day 0. With --known-on, only the bank holidays announced by that\n"
+               "date are used.\n\n"
                "Examples:\n"
                "  safeguard working-days today 15\n"
                "  safeguard working-days 2019-12-20 5\n"

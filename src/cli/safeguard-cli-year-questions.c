@@ -54,7 +54,8 @@ append_line (const char *path, const char *line, GError **error)
   const char *data = g_bytes_get_data (before, &length);
 
   if (length > 0 && !g_utf8_validate_len (data, length, NULL))
-    return safeguard_output_fail (path, "it is not saved as UTF-8", NULL, error);
+    return safeguard_output_fail (path, "it is not saved as UTF-8",
+                                  "Save it as UTF-8, and run the command again.", error);
 
   GString *text = g_string_new_len (data, (gssize)length);
 
@@ -89,7 +90,7 @@ ask (SafeguardTable *questions, guint first, const char *said)
     return STOPPED;
   while (TRUE)
     {
-      g_autofree char *typed = safeguard_cli_prompt ("Which?", answers);
+      g_autofree char *typed = safeguard_cli_prompt ("Which is right?", answers);
       guint64 choice = 0;
 
       if (typed == NULL || g_ascii_strcasecmp (typed, "q") == 0)
@@ -129,7 +130,7 @@ safeguard_cli_year_ask_question (SafeguardResponse *response, GHashTable *asked)
           safeguard_cli_print_line (stderr, "safeguard: %s", error->message);
           return FALSE;
         }
-      safeguard_cli_print_line (stdout, "Kept in %s.", mapping);
+      safeguard_cli_print_line (stdout, "Saved in %s.", mapping);
 
       return TRUE;
     }
@@ -167,8 +168,8 @@ safeguard_cli_year_print_questions (SafeguardPage *page,
 
   g_autofree char *mapping = find_mapping (response);
   g_autofree char *how
-      = g_strdup_printf ("To answer, write the line that is right into %s%s.", mapping,
-                         row < n_rows ? "; --faults has all questions" : "");
+      = g_strdup_printf ("To answer, copy the correct line into %s%s.", mapping,
+                         row < n_rows ? ". Use --faults to see all the questions" : "");
 
   safeguard_page_paragraph (page, SAFEGUARD_TONE_PLAIN, "", how);
 }

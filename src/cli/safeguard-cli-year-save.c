@@ -53,8 +53,9 @@ safeguard_cli_year_check_apart (const char *path, char **inputs, GError **error)
         return safeguard_output_fail (path, "this file is also an input", "Name another file.",
                                       error);
       if (is_within (path, *inputs) || is_within (target, *inputs))
-        return safeguard_output_fail (path, "in this folder it would be read as records next time",
-                                      "Name a place outside the folder of the records.", error);
+        return safeguard_output_fail (path,
+                                      "a file in this folder would be read as records next time",
+                                      "Choose a location outside the records folder.", error);
     }
 
   return TRUE;
@@ -114,8 +115,9 @@ safeguard_cli_year_save_pages (const SafeguardCommand *command,
       n_pages++;
     }
   if (n_pages == 0)
-    return safeguard_output_fail (
-        folder, "the records name no group; a name that ends in .html gives one page", NULL, error);
+    return safeguard_output_fail (folder, "the records do not name any group",
+                                  "To write a single page, give a file name that ends in .html.",
+                                  error);
 
   return safeguard_cli_files_save (files, error);
 }

@@ -31,17 +31,18 @@ static struct
 
 static const GOptionEntry option_entries[] = {
     {"on", 0, 0, G_OPTION_ARG_STRING, &safeguard_cli_command.on,
-     "as things stood at the end of this day (default: today)", "DAY"},
-    {"owner", 0, 0, G_OPTION_ARG_STRING, &options.owner, "only what is this agency's", "AGENCY"},
-    {"group", 0, 0, G_OPTION_ARG_STRING, &options.group, "only what is this group's", "GROUP"},
+     "show the position at the end of this date (default: today)", "DATE"},
+    {"owner", 0, 0, G_OPTION_ARG_STRING, &options.owner, "show only this agency's items", "AGENCY"},
+    {"group", 0, 0, G_OPTION_ARG_STRING, &options.group, "show only this group's items", "GROUP"},
     {"agenda", 0, 0, G_OPTION_ARG_STRING, &options.agenda,
-     "what waits for the next meeting of this group", "GROUP"},
-    {"csv", 0, 0, G_OPTION_ARG_NONE, &options.csv, "one table for a spreadsheet (default: --late)",
+     "list the items for this group's next meeting", "GROUP"},
+    {"csv", 0, 0, G_OPTION_ARG_NONE, &options.csv, "print one table as CSV (default: --late)",
      NULL},
     {"output", 'o', 0, G_OPTION_ARG_FILENAME, &options.output,
-     "a page (.html), a workbook (.xlsx), or a folder with a page for each group", "PATH"},
+     "write a web page (.html), a workbook (.xlsx), or a folder with a page for each group",
+     "PATH"},
     {"new", 0, 0, G_OPTION_ARG_FILENAME, &options.new_workbook,
-     "write an empty workbook to keep the records in", "FILE.xlsx"},
+     "write an empty workbook for your records", "FILE.xlsx"},
     {NULL},
 };
 
@@ -86,8 +87,9 @@ safeguard_cli_year_read_date (SafeguardCommand *command, SafeguardDayNumber *on)
   if (command->on != NULL && !safeguard_day_number_parse (command->on, NULL, on, &error))
     return safeguard_command_refuse (command, error);
   if (*on == 0)
-    return safeguard_command_misuse (command, "--on is missing: the time zone of London is not "
-                                              "installed, so today is not known");
+    return safeguard_command_misuse (
+        command, "today's date is not known, because the Europe/London time zone is not installed\n"
+                 "Give the date with --on.");
 
   return SAFEGUARD_EXIT_ANSWERED;
 }
@@ -223,7 +225,7 @@ print_summary (const SafeguardCommand *command, SafeguardResponse *response, Saf
   else
     safeguard_page_paragraph (
         page, SAFEGUARD_TONE_FAINT, "",
-        "More: --late, --risks, --figures, --agenda GROUP, --faults; --help has all.");
+        "For more, use --late, --risks, --figures, --agenda GROUP, --faults or --help.");
 }
 
 static void
@@ -296,20 +298,27 @@ find_misuse (const SafeguardCommand *command)
       && (command->rest != NULL || options.output != NULL || command->json || options.csv
           || options.owner != NULL || options.group != NULL || command->policy != NULL
           || count_tables () > 0))
-    return "--new writes an empty workbook, and takes nothing else but --on, a day of its year";
+    return "--new cannot be used with files or with these options\n"
+           "Use --new by itself, or with --on to choose the workbook's year.";
   if (options.new_workbook != NULL && !safeguard_cli_has_ending (options.new_workbook, ".xlsx"))
-    return "--new writes a workbook, whose name ends in .xlsx";
+    return "--new can only write an Excel workbook\n"
+           "Give a file name that ends in .xlsx.";
   if (command->json && options.csv)
-    return "it takes one of --json and --csv";
+    return "--json and --csv cannot be used together\n"
+           "Remove one of these options.";
   if (options.csv && count_tables () > 1)
-    return "--csv is one table; --output FILE.xlsx has a sheet for each";
+    return "--csv can only print one table\n"
+           "Choose one table, or use --output FILE.xlsx to get a sheet for each.";
   if (options.agenda != NULL && options.group != NULL)
-    return "--agenda names its group itself, and takes no --group";
+    return "--agenda cannot be used with --group\n"
+           "Remove --group, because --agenda already names the group.";
   if (g_strcmp0 (options.output, "-") == 0)
-    return "--output takes the name of a file or a folder";
+    return "--output cannot write to standard output\n"
+           "Give the name of a file or a folder.";
   if (options.output != NULL && !safeguard_cli_year_is_output (options.output))
-    return "--output is a page (.html), a workbook (.xlsx) or a folder; a table is printed by "
-           "--csv";
+    return "--output cannot write this kind of file\n"
+           "Give a web page (.html), a workbook (.xlsx) or a folder. To print a table as CSV, use "
+           "--csv.";
 
   return NULL;
 }
@@ -433,17 +442,17 @@ const SafeguardCliVerb safeguard_cli_year = {
     .ask = "year",
     .arguments = "FILE-OR-FOLDER...",
     .summary = "overdue actions, agendas and registers, from your own records",
-    .details
-    = "The files are workbooks (.xlsx, .ods) or CSV as the office keeps them: actions, meetings,\n"
-      "risks, figures, audits, courses. Each table is known by its columns; no file is changed.\n"
-      "--explain shows all columns of a table, and where each row stands in the files.\n\n"
-      "Examples:\n"
-      "  safeguard year office --on 2025-12-31\n"
-      "  safeguard year office --on 2025-12-31 --actions --owner police\n"
-      "  safeguard year office --on 2025-12-31 --agenda executive\n"
-      "  safeguard year office --on 2025-12-31 --risks --csv > risks.csv\n"
-      "  safeguard year office --on 2025-12-31 --output pages\n"
-      "  safeguard year --new partnership.xlsx",
+    .details = "Give the workbooks (.xlsx, .ods) or CSV files that your business unit already\n"
+               "keeps, such as actions, meetings, risks, figures, audits and courses. Each table\n"
+               "is recognised by its columns, and your files are not changed. --explain shows\n"
+               "every column, and where each row came from.\n\n"
+               "Examples:\n"
+               "  safeguard year office --on 2025-12-31\n"
+               "  safeguard year office --on 2025-12-31 --actions --owner police\n"
+               "  safeguard year office --on 2025-12-31 --agenda executive\n"
+               "  safeguard year office --on 2025-12-31 --risks --csv > risks.csv\n"
+               "  safeguard year office --on 2025-12-31 --output pages\n"
+               "  safeguard year --new partnership.xlsx",
     .options
     = {safeguard_cli_policy_options, safeguard_cli_packs_options, safeguard_cli_json_options,
        safeguard_cli_explain_options, option_entries, safeguard_cli_force_options, table_entries},

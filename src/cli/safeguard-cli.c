@@ -91,14 +91,15 @@ no_such_verb (const char *name)
 
   g_autofree char *valid = g_utf8_make_valid (name, -1);
   const char *nearest = safeguard_nearest (valid, names);
-  g_autofree char *message
-      = nearest != NULL
-            ? g_strdup_printf ("there is no verb '%.60s'; did you mean '%s'?", valid, nearest)
-            : g_strdup_printf ("there is no verb '%.60s'; safeguard --help lists them", valid);
+  g_autofree char *message = g_strdup_printf ("there is no command '%.60s'", valid);
+  g_autofree char *fix = nearest != NULL
+                             ? g_strdup_printf ("Did you mean '%s'?", nearest)
+                             : g_strdup ("Run 'safeguard --help' for a list of commands.");
   g_autofree char *whole = g_utf8_make_valid (message, -1);
 
   safeguard_page_open (&page, stderr);
   safeguard_page_paragraph (&page, SAFEGUARD_TONE_PLAIN, "safeguard: ", whole);
+  safeguard_page_paragraph (&page, SAFEGUARD_TONE_PLAIN, "  ", fix);
   safeguard_page_close (&page, stderr);
 
   return SAFEGUARD_EXIT_MISUSED;
@@ -182,8 +183,8 @@ check_output (void)
 {
   if (fflush (stdout) == 0 && !ferror (stdout))
     return;
-  fputs ("safeguard: the answer could not be written, or not to its end: the disk is full, or who "
-         "reads it has stopped\n",
+  fputs ("safeguard: some or all of the answer could not be written. Check that the disk is not "
+         "full and that the program reading the output is still running.\n",
          stderr);
   _Exit (SAFEGUARD_EXIT_REFUSED);
 }
@@ -209,7 +210,8 @@ main (int argc, char **argv)
     }
   if (argv[1][0] == '-')
     {
-      fprintf (stderr, "safeguard: the verb comes first; safeguard --help lists them\n");
+      fprintf (stderr, "safeguard: the command must come before the options\n"
+                       "  Run 'safeguard --help' for a list of commands.\n");
       return SAFEGUARD_EXIT_MISUSED;
     }
 
