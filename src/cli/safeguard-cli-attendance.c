@@ -135,7 +135,7 @@ const SafeguardCliVerb safeguard_cli_attendance = {
     .name = "attendance",
     .ask = "attendance",
     .arguments = "FILE",
-    .summary = "who attended, and whether each member can still reach their minimum",
+    .summary = "who attended, and who can still reach their minimum attendance",
     .details = "FILE lists the meetings of one board or group over a period:\n"
                "  {\"body\": BODY, \"from\": DATE, \"to\": DATE,\n"
                "   \"meetings\": [{\"at\": TIME, \"held\": true, \"present\": [MEMBER or "

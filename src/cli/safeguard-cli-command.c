@@ -253,9 +253,9 @@ safeguard_command_check_arguments (SafeguardCommand *self, guint least, guint mo
                                 "%s is missing\n"
                                 "%s",
                                 arguments,
-                                strcmp (arguments, "FILE") == 0
+                                strcmp (arguments, "FILE") == 0 && self->verb->ask != NULL
                                     ? "Give a file name, or - to read standard input."
-                                    : "Add it after the name of the command.");
+                                    : "Give the arguments shown below.");
     }
   else
     safeguard_command_misuse (

@@ -94,7 +94,7 @@ state_in_words (JsonObject *act, const char *member)
                                          {"by-nobody", "not recorded who did it"},
                                          {"out-of-order", "too early"},
                                          {"silent", "the documents name nobody for this"},
-                                         {"undecided", "not settled by the documents"},
+                                         {"undecided", "not settled"},
                                          {"not-named", "the documents name someone else"},
                                          {"ended", "their role had ended"},
                                          {"forbidden", "not allowed"}};
