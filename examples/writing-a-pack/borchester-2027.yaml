@@ -78,7 +78,7 @@ thresholds:
   routes:
     emergency:
       id: police-999
-      name: ring 999
+      name: call 999
       when: immediate-danger
       cite: {document: arrangements, section: "2"}
 
@@ -118,5 +118,5 @@ governance:
 gaps:
   - id: terms-of-reference
     where: governance/bodies/executive
-    says: the Executive's terms of reference, and with them its quorum, are published separately and are not held
+    says: the Executive's quorum is in its terms of reference, which are published separately and are not included
     cite: {document: arrangements, section: "1"}

@@ -49,7 +49,7 @@ def pasted(text, block, words):
     under = UNDER.search(words)
     if under:
         return inserted(text, block, under[1])
-    return replaced(text, block) if 'take the place of' in words else text + block
+    return replaced(text, block) if 'replace the entries' in words else text + block
 
 
 class Writing(unittest.TestCase):
@@ -116,7 +116,7 @@ class Writing(unittest.TestCase):
 
     def test_the_first_attempt_that_the_page_warns_of_is_complained_of(self):
         self.with_the_files()
-        attempt, = re.findall(r'A first attempt at that row often reads `when: (.*?)`', PAGE)
+        attempt, = re.findall(r'A common mistake is to write `when: (.*?)`', PAGE)
         path = self.folder / 'borchester-2027.yaml'
         text, old = path.read_text(encoding='utf-8'), '{none: [significant-harm, needs-met]}'
         self.assertEqual(text.count(old), 1)
@@ -161,7 +161,7 @@ class Writing(unittest.TestCase):
         pack = (FILES / 'borchester-2027.yaml').read_text(encoding='utf-8')
         for said, held in (('within three working days', 'limit: 3 working days'),
                            ('within ten\nworking days', 'limit: 10 working days'),
-                           ('calls 999', 'ring 999')):
+                           ('calls 999', 'call 999')):
             self.assertIn(said, textwrap.dedent(document))
             self.assertIn(held, pack)
 

@@ -1,0 +1,1 @@
+../../overlay/rutland-arrangements.yaml
