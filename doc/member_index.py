@@ -14,7 +14,7 @@ Slug: answer-members
 
 # JSON answer reference
 
-This page lists the members of the answers from [the JSON interface](json-door.html). Most answers are a
+This page lists the members of the answers from [the JSON interface](requests.html). Most answers are a
 [ruling](#ruling), whose `result` is described under the name of the request type. The other sections describe the
 objects that answers share. Later releases may add members.
 

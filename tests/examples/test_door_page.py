@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
-"""The manual's page on the JSON door shows each verb with a request and an answer of the conformance vectors.
+"""Checks that doc/requests.md shows each request type with a request and an answer from the conformance vectors.
 
-Those run through every door, so that what the page shows stays true.
+The vectors run in every language, so the page's examples stay correct.
 """
 import json
 import os
@@ -16,7 +16,7 @@ CONFORMANCE = ROOT / 'tests' / 'conformance'
 sys.path.insert(0, str(CONFORMANCE))
 from matching import missing  # noqa: E402
 
-PAGE = (ROOT / 'doc' / 'json-door.md').read_text(encoding='utf-8')
+PAGE = (ROOT / 'doc' / 'requests.md').read_text(encoding='utf-8')
 BLOCK = re.compile(r'^```(\w+)\n(.*?)^```$', re.M | re.S)
 
 
@@ -38,7 +38,7 @@ class DoorPageTest(unittest.TestCase):
 
     @classmethod
     def setUpClass(cls):
-        verbs = PAGE.partition('\n## Verbs\n')[2].partition('\n## ')[0]
+        verbs = PAGE.partition('\n## Request types\n')[2].partition('\n## ')[0]
         cls.sections = {section.partition('\n')[0]: section for section in verbs.split('\n### ')[1:]}
 
     def test_each_verb_has_a_heading(self):
