@@ -30,7 +30,7 @@ safeguard_acts_reject (const SafeguardProcedure *procedure, const char *type, GE
         nearest = safeguard_procedure_suggest_act (procedure, type, NULL, NULL);
     }
   safeguard_field_error (error, SAFEGUARD_ERROR_UNKNOWN_EVENT, "type", nearest,
-                         "this kind of record has no such type of event");
+                         "this kind of record does not have that type of event");
 }
 
 void

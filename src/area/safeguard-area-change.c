@@ -61,8 +61,9 @@ describe (SafeguardAreaRecord *self,
     safeguard_field_error (error, SAFEGUARD_ERROR_NOT_UTF8, "type", NULL,
                            "the type is not valid UTF-8");
   else if (strcmp (id, SAFEGUARD_EVENT_RETRACTED) == 0)
-    safeguard_field_error (error, SAFEGUARD_ERROR_UNKNOWN_EVENT, "type", NULL,
-                           "to retract an event, use retract()");
+    safeguard_field_error_with_remedy (error, SAFEGUARD_ERROR_UNKNOWN_EVENT, "type",
+                                       "Use retract() instead.",
+                                       "a retraction cannot be added as an event");
   else
     return self->kind->describe (context, id, error);
 
@@ -79,7 +80,7 @@ find_replaced (SafeguardAreaRecord *self, const SafeguardEventChange *change, GE
   if (event == NULL)
     safeguard_field_error (error, SAFEGUARD_ERROR_UNKNOWN_ENTRY, "id", NULL, "%s",
                            safeguard_record_has_id (SAFEGUARD_RECORD (self), change->corrects)
-                               ? "the event has been retracted, so add a new one instead"
+                               ? "the event has been retracted. Add a new event instead"
                                : "the record has no event with this id");
   else if (change->reason == NULL || change->reason[strspn (change->reason, " \t\r\n")] == '\0')
     safeguard_field_error (error, SAFEGUARD_ERROR_MISSING_KEY, "reason", NULL,
@@ -290,7 +291,7 @@ safeguard_area_record_add (SafeguardAreaRecord *self,
  * safeguard_area_record_correct:
  * @self: a record
  * @id: the id of the event
- * @reason: why it is corrected
+ * @reason: the reason for the correction
  * @fields: the fields that change, as an `a{sv}`. A floating reference is consumed
  * @error: return location for an error
  *
@@ -321,7 +322,7 @@ safeguard_area_record_correct (
  * safeguard_area_record_retract:
  * @self: a record
  * @id: the id of the event
- * @reason: why it is retracted
+ * @reason: the reason for the retraction
  * @fields: (nullable): `recorded-by` and any fields of your own, as an `a{sv}`. A floating
  * reference is consumed
  * @error: return location for an error

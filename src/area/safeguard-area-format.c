@@ -165,9 +165,9 @@ check_head (const SafeguardNode *root, GError **error)
   gint64 number = 0;
 
   if (format == NULL)
-    return safeguard_field_error (
-        error, SAFEGUARD_ERROR_MISSING_KEY, SAFEGUARD_RECORD_FORMAT_KEY, NULL,
-        "this is not a stored record. To convert a file in an older format, give its kind");
+    return safeguard_field_error_with_remedy (
+        error, SAFEGUARD_ERROR_MISSING_KEY, SAFEGUARD_RECORD_FORMAT_KEY,
+        "To convert a file in an older format, give its kind.", "this is not a stored record");
   if (safeguard_node_as_integer (format, 1, G_MAXINT, log, &number) && number > RECORD_FORMAT)
     return safeguard_field_error (
         error, SAFEGUARD_ERROR_NEWER_FORMAT, SAFEGUARD_RECORD_FORMAT_KEY, NULL,
@@ -194,8 +194,7 @@ check_area (SafeguardArea *area, const char *name, GError **error)
 
   return strcmp (found, own) == 0
          || safeguard_field_error (error, SAFEGUARD_ERROR_OTHER_POLICY, "area", NULL,
-                                   "the record belongs to '%s', so open that area instead of '%s'",
-                                   found, own);
+                                   "the record belongs to '%s', not '%s'", found, own);
 }
 
 SafeguardAreaRecord *
@@ -286,9 +285,10 @@ safeguard_area_load (SafeguardArea *self, const char *json, const char *kind, GE
   record = load_stored (self, json, error);
   if (record == NULL || expected == NULL || record->kind == expected)
     return g_steal_pointer (&record);
-  safeguard_field_error (error, SAFEGUARD_ERROR_UNKNOWN_KIND, "kind", NULL,
-                         "expected a record of the kind '%s', but this one is '%s'", expected->name,
-                         record->kind->name);
+  safeguard_field_error_with_remedy (error, SAFEGUARD_ERROR_UNKNOWN_KIND, "kind",
+                                     "Load it as its own kind, or give a different record.",
+                                     "expected a record of the kind '%s', but this one is '%s'",
+                                     expected->name, record->kind->name);
 
   return NULL;
 }

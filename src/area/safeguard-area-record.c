@@ -219,7 +219,7 @@ safeguard_area_check_id (const char *id, GError **error)
 
   return (*id != '\0' && strlen (id) <= MAX_ID_BYTES)
          || safeguard_field_error (error, SAFEGUARD_ERROR_WRONG_VALUE, "id", NULL,
-                                   "an id must have from 1 to %d bytes", MAX_ID_BYTES);
+                                   "an id must be between 1 and %d bytes long", MAX_ID_BYTES);
 }
 
 gboolean

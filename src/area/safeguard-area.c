@@ -165,7 +165,7 @@ safeguard_area_open (const char *name, GError **error)
  * the installed packs, make @catalogue with [ctor@Catalogue.new_installed].
  *
  * The current time is the default for an event's `at`, for its `recorded`, and for
- * [method@AreaRecord.evaluate]. Fix it in tests.
+ * [method@AreaRecord.evaluate]. Set it in tests.
  *
  * Returns: (transfer full): the area
  *
@@ -223,7 +223,7 @@ safeguard_area_get_id (SafeguardArea *self)
  * safeguard_area_get_name: (get-property name)
  * @self: an area
  *
- * Gets the name to show to people, such as "Leeds".
+ * Gets the area's display name, such as "Leeds".
  *
  * Returns: (transfer none): the name
  *

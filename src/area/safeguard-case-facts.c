@@ -74,7 +74,7 @@ safeguard_facts_event_describe (SafeguardPolicy *policy)
   fields->unknown_field = SAFEGUARD_ERROR_UNKNOWN_FACT;
   for (guint i = 0; i < safeguard_vocabulary_get_n_facts (vocabulary); i++)
     add_field (fields, vocabulary, i);
-  safeguard_fields_add (fields, SAFEGUARD_FACT_REPORTER, "Who reports the concern?",
+  safeguard_fields_add (fields, SAFEGUARD_FACT_REPORTER, "Who is reporting the concern?",
                         SAFEGUARD_FIELD_TEXT);
   for (guint i = 0; i < safeguard_vocabulary_get_n_facts (vocabulary); i++)
     {
@@ -144,10 +144,10 @@ safeguard_facts_event_check (SafeguardPolicy *policy, SafeguardEvent *event, GEr
          || find_role (vocabulary, safeguard_vocabulary_find (vocabulary, SAFEGUARD_FACT_REPORTER),
                        role)
                 >= 0
-         || safeguard_field_error (error, SAFEGUARD_ERROR_WRONG_VALUE, SAFEGUARD_FACT_REPORTER,
-                                   NULL,
-                                   "the role is not known. Use one from the event's schema, such "
-                                   "as teacher, professional or public");
+         || safeguard_field_error_with_remedy (
+             error, SAFEGUARD_ERROR_WRONG_VALUE, SAFEGUARD_FACT_REPORTER,
+             "Use a role from the event's schema, such as teacher, professional or public.",
+             "the role is not recognised");
 }
 
 /* --- filling in a case */
@@ -193,9 +193,10 @@ warn_of_disagreement (SafeguardFactsFill *self, SafeguardEvent *event, guint fac
       = safeguard_vocabulary_name_fact (safeguard_facts_get_vocabulary (self->record->facts), fact);
 
   safeguard_result_take_warning (
-      self->result, g_strdup_printf ("Entries for %s disagree about '%s'. This result takes the "
-                                     "answer as yes. Give both entries a time, or correct one.",
-                                     date, name));
+      self->result,
+      g_strdup_printf ("Entries for %s disagree about '%s'. This result assumes that the answer is "
+                       "yes. Add a time to both entries, or correct one of them.",
+                       date, name));
 }
 
 /* Harm that was ruled out on an earlier date has to be considered again after a new sign. */
@@ -304,9 +305,10 @@ safeguard_facts_fill_value (SafeguardFactsFill *self,
   g_autofree char *date = safeguard_day_number_to_text (safeguard_event_peek_moment (event)->day);
 
   safeguard_result_take_warning (
-      self->result, g_strdup_printf ("This result leaves out %s in the event '%s' of %s. The rules "
-                                     "in use do not have this fact or value. Correct the entry.",
-                                     field, safeguard_event_get_event_type (event), date));
+      self->result,
+      g_strdup_printf ("This result leaves out %s in the event '%s' on %s, because the rules in "
+                       "use do not have this fact or value. Correct the entry.",
+                       field, safeguard_event_get_event_type (event), date));
   /* It may be a sign of harm under a name that these rules do not know. */
   if (SAFEGUARD_IS_CONCERN (self->record)
       && (value == NULL || safeguard_word_to_answer (value) != 0))

@@ -134,8 +134,8 @@ confirm (Notes *self, SafeguardEvent *review)
 
   safeguard_result_take_warning (
       self->fill->result,
-      g_strdup_printf ("The review of %s confirms facts from a note that was retracted or has a "
-                       "later date. They still count. If they are wrong, retract the review.",
+      g_strdup_printf ("The review on %s confirms facts from a note that was retracted or has a "
+                       "later date. The facts still count. If they are wrong, retract the review.",
                        date));
 }
 

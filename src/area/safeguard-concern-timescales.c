@@ -25,8 +25,8 @@ check_type (SafeguardThresholds *thresholds, const char *type, GError **error)
       error, SAFEGUARD_ERROR_UNKNOWN_EVENT, "type",
       nearest != NULL ? nearest
                       : safeguard_issue_get_nearest (safeguard_error_peek_issue (failure)),
-      "a concern has no such type of event. Use facts, note, note-reviewed, judgement, or an event "
-      "of a timescale such as referral-received");
+      "a concern does not have that type of event. The types are facts, note, note-reviewed, "
+      "judgement, and timescale events such as referral-received");
 }
 
 SafeguardFields *

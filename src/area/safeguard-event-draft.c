@@ -61,7 +61,7 @@ reject_field (const SafeguardFields *fields, const char *name, GError **error)
   return safeguard_field_error (
       error, fields->unknown_field, safeguard_field_name_safely (name),
       safeguard_nearest (id, (const char *const *)names->pdata),
-      "this type of event has no such field (start the name of a field of your own with 'x-')");
+      "this type of event does not have that field (your own field names must start with 'x-')");
 }
 
 /* @seen has the names of the fields that were given, even if they were empty. */

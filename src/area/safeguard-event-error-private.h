@@ -12,6 +12,13 @@ gboolean safeguard_field_error (GError **error,
                                 const char *nearest,
                                 const char *format,
                                 ...) G_GNUC_PRINTF (5, 6);
+/* The same, for a problem that the usual remedy of @code would not fix. */
+gboolean safeguard_field_error_with_remedy (GError **error,
+                                            SafeguardError code,
+                                            const char *field,
+                                            const char *remedy,
+                                            const char *format,
+                                            ...) G_GNUC_PRINTF (5, 6);
 /* @name if an error may repeat it, or NULL if it could be the name of a person. */
 const char *safeguard_field_name_safely (const char *name);
 /* Reads a date, or a date and time, that is the value of @field. */

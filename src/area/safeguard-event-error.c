@@ -25,9 +25,9 @@ static const struct
     {SAFEGUARD_ERROR_MISSING_KEY, "Give a value for the field."},
     {SAFEGUARD_ERROR_WRONG_VALUE, "Correct the value."},
     {SAFEGUARD_ERROR_UNKNOWN_AREA, "Open the area with the packs that were used for the record."},
-    {SAFEGUARD_ERROR_UNKNOWN_EVENT,
-     "Use a type of event for this kind of record. A result's next steps list the likely ones."},
-    {SAFEGUARD_ERROR_UNKNOWN_KIND, "Use one of the kinds in this message."},
+    {SAFEGUARD_ERROR_UNKNOWN_EVENT, "Use an event type that this kind of record accepts. The "
+                                    "result's next steps list the likely ones."},
+    {SAFEGUARD_ERROR_UNKNOWN_KIND, "Use one of the listed kinds."},
     {SAFEGUARD_ERROR_UNKNOWN_ENTRY, "Use the id of one of the record's current events."},
     {SAFEGUARD_ERROR_OTHER_POLICY, "Load the record in its own area."},
 };
@@ -54,6 +54,26 @@ safeguard_field_error (GError **error,
     if (remedies[i].code == code)
       safeguard_issue_set_remedy (issue, remedies[i].remedy);
   safeguard_error_set_issue (error, issue);
+
+  return FALSE;
+}
+
+gboolean
+safeguard_field_error_with_remedy (GError **error,
+                                   SafeguardError code,
+                                   const char *field,
+                                   const char *remedy,
+                                   const char *format,
+                                   ...)
+{
+  va_list args;
+
+  va_start (args, format);
+  g_autofree char *message = g_strdup_vprintf (format, args);
+  va_end (args);
+
+  safeguard_error_set_with_remedy (error, code, &(SafeguardPlace){.path = field}, remedy, "%s",
+                                   message);
 
   return FALSE;
 }

@@ -51,10 +51,10 @@ check_unlocked (const SafeguardPosted *posted, SafeguardEvent *event, GError **e
 
   g_autofree char *date = safeguard_day_number_to_text (safeguard_event_peek_moment (event)->day);
 
-  return safeguard_field_error (error, SAFEGUARD_ERROR_PERIOD_LOCKED, "at", NULL,
-                                "%s is in a locked period. To change an amount, add the fund's own "
-                                "event 'corrected' with a later date",
-                                date);
+  return safeguard_field_error_with_remedy (
+      error, SAFEGUARD_ERROR_PERIOD_LOCKED, "at",
+      "To change an amount, add a 'corrected' event with a later date.", "%s is in a locked period",
+      date);
 }
 
 /* Whether no other event needs @event in order to be accepted. */

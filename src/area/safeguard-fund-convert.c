@@ -6,6 +6,7 @@
 
 #include "safeguard-area-record-private.h"
 #include "safeguard-fund-text-private.h"
+#include "safeguard-node-remedy-private.h"
 #include "safeguard-request-keys-private.h"
 
 static gboolean
@@ -21,8 +22,9 @@ import_part (SafeguardAreaRecord *record, const SafeguardNode *root, GError **er
   if (list != root)
     safeguard_node_check_keys (root, safeguard_request_fund_keys, log);
   if (safeguard_node_get (root, "entries") != NULL && safeguard_node_get (root, "events") != NULL)
-    safeguard_node_complain (root, log, SAFEGUARD_ERROR_DUPLICATE_KEY, NULL,
-                             "a fund has its events under \"entries\" or \"events\", not both");
+    safeguard_node_complain_with_remedy (root, log, SAFEGUARD_ERROR_DUPLICATE_KEY,
+                                         "Put all the events under one of these keys.",
+                                         "the fund has both \"entries\" and \"events\"");
   safeguard_node_is_list (list, log);
   if (!safeguard_issue_log_check (log, error)
       || !safeguard_area_record_set_id (record, safeguard_node_say (root, "id"), error))
@@ -59,9 +61,9 @@ check_complete (SafeguardFundText *text, GError **error)
   const GPtrArray *cut = safeguard_fund_text_get_cut (text);
 
   return cut->len == 0
-         || safeguard_field_error (error, SAFEGUARD_ERROR_MALFORMED_TEXT, NULL, NULL,
-                                   "line %u is cut short. Complete it or remove it",
-                                   safeguard_issue_get_line (cut->pdata[0]));
+         || safeguard_field_error_with_remedy (
+             error, SAFEGUARD_ERROR_MALFORMED_TEXT, NULL, "Complete the line or remove it.",
+             "line %u is incomplete", safeguard_issue_get_line (cut->pdata[0]));
 }
 
 gboolean

@@ -84,7 +84,7 @@ name_head_field (const GError *failure,
 
   if (code == SAFEGUARD_ERROR_UNKNOWN_KIND)
     safeguard_field_error (error, code, "kind", nearest, "%s, so give one of these: %s",
-                           has_kind ? "the area has no such escalation process"
+                           has_kind ? "the area does not have that escalation process"
                                     : "more than one escalation process fits",
                            kinds);
   else
@@ -191,7 +191,7 @@ describe_act (SafeguardDispute *dispute, const SafeguardActRule *act)
     add_head_fields (fields, dispute->escalation);
   if (act->role == SAFEGUARD_ACT_RISK || act->role == SAFEGUARD_ACT_ESCALATES
       || strcmp (act->id, SAFEGUARD_EVENT_AT_RISK) == 0)
-    safeguard_fields_add (fields, SAFEGUARD_FIELD_SUGGESTED_BY, "The words that suggest it",
+    safeguard_fields_add (fields, SAFEGUARD_FIELD_SUGGESTED_BY, "Words that suggest this",
                           SAFEGUARD_FIELD_TEXT)
         ->is_hidden
         = TRUE;
@@ -241,10 +241,11 @@ check (const SafeguardContext *context,
   if (!is_raised (event) || (head != NULL && is_description (head) && !has_head_field (event)))
     return safeguard_acts_append (dispute, event, error);
   if (head != NULL && head != replaced && is_raised (head) && has_head_field (head))
-    return has_head_field (event) ? safeguard_field_error (
-               error, SAFEGUARD_ERROR_DUPLICATE_EVENT, "type", NULL,
-               "the dispute has already been raised, so correct that event")
-                                  : safeguard_acts_append (dispute, event, error);
+    return has_head_field (event)
+               ? safeguard_field_error_with_remedy (error, SAFEGUARD_ERROR_DUPLICATE_EVENT, "type",
+                                                    "Correct the existing event instead.",
+                                                    "the disagreement has already been raised")
+               : safeguard_acts_append (dispute, event, error);
 
   g_autoptr (SafeguardDispute) described
       = new_described (dispute->escalation, context->id, event, error);

@@ -150,8 +150,9 @@ add_movement (SafeguardMeeting *meeting, SafeguardEvent *event, GError **error)
   const char *person = require (event, "by", error);
 
   if (person != NULL && safeguard_index_find (meeting->people, person) == SAFEGUARD_NOWHERE)
-    return safeguard_field_error (error, SAFEGUARD_ERROR_UNKNOWN_PERSON, "by", NULL,
-                                  "the person needs an event 'attended' first");
+    return safeguard_field_error_with_remedy (error, SAFEGUARD_ERROR_UNKNOWN_PERSON, "by",
+                                              "Add an 'attended' event for them first.",
+                                              "the person is not recorded as attending");
 
   return person != NULL && safeguard_record_append (SAFEGUARD_RECORD (meeting), event, error);
 }
@@ -175,9 +176,10 @@ read_event (SafeguardPolicy *policy,
   switch (safeguard_meeting_event_get_type_of (event))
     {
     case SAFEGUARD_MEETING_OPENED:
-      return safeguard_field_error (error, SAFEGUARD_ERROR_DUPLICATE_EVENT, "type", NULL,
-                                    "the meeting has already been opened. Correct that event, or "
-                                    "create another record for another meeting");
+      return safeguard_field_error_with_remedy (
+          error, SAFEGUARD_ERROR_DUPLICATE_EVENT, "type",
+          "Correct the existing event, or create a new record for another meeting.",
+          "the meeting has already been opened");
     case SAFEGUARD_MEETING_ATTENDED:
       return meeting == NULL || add_attendee (meeting, event, error);
     case SAFEGUARD_MEETING_ARRIVED:

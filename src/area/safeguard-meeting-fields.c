@@ -59,8 +59,8 @@ describe_attended (SafeguardGovernance *governance, const char *body)
               governance->actors);
 
   SafeguardField *role = add_open_choice (fields, "role", "What is their role?");
-  SafeguardField *as
-      = safeguard_fields_add (fields, "as", "What did they attend as?", SAFEGUARD_FIELD_CHOICE);
+  SafeguardField *as = safeguard_fields_add (fields, "as", "In what capacity did they attend?",
+                                             SAFEGUARD_FIELD_CHOICE);
   SafeguardField *member = add_open_choice (fields, "for", "Who did the substitute stand in for?");
 
   for (guint i = 0; safeguard_meeting_presences[i] != NULL; i++)

@@ -197,9 +197,9 @@ safeguard_note_review_check (const SafeguardContext *context, SafeguardEvent *ev
   SAFEGUARD_NODE_FOREACH (value, safeguard_event_peek_payload (event, NULL))
     if (safeguard_vocabulary_find (vocabulary, value->key) != SAFEGUARD_NO_FACT
         && !safeguard_note_can_review (note, value->key))
-      return safeguard_field_error (
-          error, SAFEGUARD_ERROR_UNKNOWN_FACT, value->key, NULL,
-          "the note does not suggest this fact. Record it in a facts event instead");
+      return safeguard_field_error_with_remedy (error, SAFEGUARD_ERROR_UNKNOWN_FACT, value->key,
+                                                "Record it in a 'facts' event instead.",
+                                                "the note does not suggest this fact");
 
   return TRUE;
 }

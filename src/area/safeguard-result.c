@@ -121,7 +121,8 @@ summarise (SafeguardRuling *ruling, SafeguardSummaryParts *parts)
   if (n > MAX_WARNINGS_SHOWN)
     g_ptr_array_add (
         parts->notices,
-        g_strdup_printf ("There are %u such warnings in all. The findings list them.", n));
+        g_strdup_printf (
+            "There are %u of these warnings in total. They are listed in the findings.", n));
 }
 
 static void

@@ -150,10 +150,11 @@ gboolean
 safeguard_stored_note_check (const char *field, const char *text, GError **error)
 {
   return strlen (text) <= SAFEGUARD_WORDS_MAX_LENGTH
-         || safeguard_field_error (error, SAFEGUARD_ERROR_TOO_LARGE, field, NULL,
-                                   "the note is longer than %d bytes, so it was not read. Split it "
-                                   "into shorter notes. If a child is in danger, call 999",
-                                   SAFEGUARD_WORDS_MAX_LENGTH);
+         || safeguard_field_error_with_remedy (error, SAFEGUARD_ERROR_TOO_LARGE, field,
+                                               "Split it into shorter notes.",
+                                               "the note is longer than %d bytes, so it was not "
+                                               "read. If a child is in danger, call 999",
+                                               SAFEGUARD_WORDS_MAX_LENGTH);
 }
 
 /* --- the stored form. A member is left out if it is false or has no value. */

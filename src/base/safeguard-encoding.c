@@ -63,7 +63,7 @@ refuse_byte (const char *name, const char *text, const char *at, GError **error)
   safeguard_encoding_place (text, offset, &place);
   if (*at == '\0')
     safeguard_error_set (error, SAFEGUARD_ERROR_CONTAINS_NUL, &place, NULL,
-                         "there is a NUL byte at byte %" G_GSIZE_FORMAT, offset);
+                         "the text contains a NUL byte, at byte %" G_GSIZE_FORMAT, offset);
   else
     safeguard_error_set (error, SAFEGUARD_ERROR_NOT_UTF8, &place, NULL,
                          "byte %" G_GSIZE_FORMAT " (0x%02x) is not valid UTF-8", offset,
@@ -95,10 +95,9 @@ convert_utf16 (const char *name,
 
   if (before != NULL)
     safeguard_encoding_place (before, n, &place);
-  safeguard_error_set (error, SAFEGUARD_ERROR_NOT_UTF8, &place, NULL,
-                       "the text is saved as UTF-16, and byte %" G_GSIZE_FORMAT
-                       " begins no character of it",
-                       n_read);
+  safeguard_error_set (
+      error, SAFEGUARD_ERROR_NOT_UTF8, &place, NULL,
+      "the text is saved as UTF-16, but byte %" G_GSIZE_FORMAT " is not valid UTF-16", n_read);
 
   return NULL;
 }

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
-#include "safeguard-issue-private.h"
+#include "safeguard-issue-remedy-private.h"
 
 typedef struct
 {
@@ -117,6 +117,24 @@ safeguard_error_set (GError **error,
 
   g_autoptr (SafeguardIssue) issue
       = safeguard_issue_new (code, SAFEGUARD_ISSUE_SEVERITY_ERROR, place, nearest, message);
+  safeguard_error_set_issue (error, issue);
+}
+
+void
+safeguard_error_set_with_remedy (GError **error,
+                                 SafeguardError code,
+                                 const SafeguardPlace *place,
+                                 const char *remedy,
+                                 const char *format,
+                                 ...)
+{
+  va_list args;
+
+  va_start (args, format);
+  g_autofree char *message = g_strdup_vprintf (format, args);
+  va_end (args);
+
+  g_autoptr (SafeguardIssue) issue = safeguard_issue_new_advised (code, place, message, remedy);
   safeguard_error_set_issue (error, issue);
 }
 

@@ -26,14 +26,14 @@ safeguard_file_fail (const char *name, const GError *cause, GError **error)
   if (g_error_matches (cause, G_IO_ERROR, G_IO_ERROR_IS_DIRECTORY))
     {
       g_autoptr (SafeguardIssue) issue = safeguard_issue_new_advised (
-          SAFEGUARD_ERROR_FILE_UNREADABLE, &place, "it cannot be read, because it is a folder",
-          "Name a file instead.");
+          SAFEGUARD_ERROR_FILE_UNREADABLE, &place, "this is a folder, not a file",
+          "Give the name of a file.");
 
       safeguard_error_set_issue (error, issue);
     }
   else
     safeguard_error_set (error, SAFEGUARD_ERROR_FILE_UNREADABLE, &place, NULL,
-                         "it cannot be read: %s", cause->message);
+                         "the file cannot be read: %s", cause->message);
 
   return NULL;
 }

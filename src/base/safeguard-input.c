@@ -6,6 +6,7 @@
 #include "safeguard-cancellable-stream-private.h"
 #include "safeguard-error-private.h"
 #include "safeguard-file-private.h"
+#include "safeguard-issue-remedy-private.h"
 
 /**
  * SafeguardInput:
@@ -347,9 +348,10 @@ load (SafeguardInput *self, gsize max_bytes, gsize *room, GError **error)
     return NULL;
   if (g_bytes_get_size (bytes) > *room)
     {
-      safeguard_error_set (error, SAFEGUARD_ERROR_TOO_LARGE, &(SafeguardPlace){.source = source},
-                           NULL, "the files are larger than %" G_GSIZE_FORMAT " MiB in total",
-                           max_bytes >> 20);
+      safeguard_error_set_with_remedy (
+          error, SAFEGUARD_ERROR_TOO_LARGE, &(SafeguardPlace){.source = source},
+          "Give fewer or smaller files.",
+          "the files are larger than %" G_GSIZE_FORMAT " MiB in total", max_bytes >> 20);
       return NULL;
     }
   *room -= g_bytes_get_size (bytes);

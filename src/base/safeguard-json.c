@@ -345,9 +345,9 @@ safeguard_json_end_limited (SafeguardJson *self, GError **error)
   g_autofree char *message = g_strdup_printf ("the answer is longer than %" G_GSIZE_FORMAT
                                               " MiB, or does not fit in memory",
                                               self->max_bytes >> 20);
-  g_autoptr (SafeguardIssue) issue = safeguard_issue_new_advised (
-      SAFEGUARD_ERROR_TOO_LARGE, NULL, message,
-      "Give fewer records, or use the safeguard command, which has no limit on its output.");
+  g_autoptr (SafeguardIssue) issue
+      = safeguard_issue_new_advised (SAFEGUARD_ERROR_TOO_LARGE, NULL, message,
+                                     "Give fewer records, or write the answer to a stream.");
 
   safeguard_error_set_issue (error, issue);
 

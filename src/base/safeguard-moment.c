@@ -78,7 +78,8 @@ refuse (SafeguardError code, const char *written, const SafeguardPlace *place, G
 {
   g_autofree char *shown = is_like_a_day (written) ? g_strdup_printf ("'%s'", written) : NULL;
 
-  safeguard_error_set (error, code, place, NULL, "%s is not a %s", shown != NULL ? shown : "this",
+  safeguard_error_set (error, code, place, NULL, "%s is not a valid %s",
+                       shown != NULL ? shown : "this",
                        code == SAFEGUARD_ERROR_IMPOSSIBLE_TIME ? "time" : "date");
 
   return FALSE;
@@ -90,9 +91,8 @@ check_year (guint year, const char *written, const SafeguardPlace *place, GError
   if (year >= MIN_YEAR && year <= MAX_YEAR)
     return TRUE;
   safeguard_error_set (error, SAFEGUARD_ERROR_OUTSIDE_CALENDAR, place, NULL,
-                       "'%.40s' lies outside the years %d to %d, beyond which nothing is "
-                       "computed",
-                       written, MIN_YEAR, MAX_YEAR);
+                       "'%.40s' is outside the years that libsafeguard can read, %d to %d", written,
+                       MIN_YEAR, MAX_YEAR);
 
   return FALSE;
 }
@@ -141,7 +141,7 @@ find_fault (const SafeguardWrittenDay *written)
 
   return written->by == SAFEGUARD_WRITTEN_YEARLESS
              ? "the year is missing"
-             : "which day this is changes from day to day: write its date";
+             : "a relative date cannot be used here, because its meaning changes each day";
 }
 
 static gboolean
@@ -334,9 +334,9 @@ moment_at (SafeguardDayNumber day,
     }
   if (london_instant (day, time, out))
     return TRUE;
-  safeguard_error_set (error, SAFEGUARD_ERROR_IMPOSSIBLE_TIME, place, NULL,
-                       "'%.40s' does not exist in London, where the clocks go forward that day",
-                       written);
+  safeguard_error_set (
+      error, SAFEGUARD_ERROR_IMPOSSIBLE_TIME, place, NULL,
+      "'%.40s' does not exist in UK time, because the clocks go forward on that date", written);
 
   return FALSE;
 }

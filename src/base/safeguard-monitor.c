@@ -49,7 +49,8 @@ safeguard_monitor_add (SafeguardMonitor *self, gsize n_bytes, GError **error)
 {
   if (safeguard_monitor_advance (n_bytes, self))
     return TRUE;
-  safeguard_error_set (error, SAFEGUARD_ERROR_STOPPED, NULL, NULL, "the reading was stopped");
+  safeguard_error_set (error, SAFEGUARD_ERROR_STOPPED, NULL, NULL,
+                       "the files were not read to the end");
 
   return FALSE;
 }

@@ -647,9 +647,9 @@ refuse (SafeguardNames *self,
   else
     safeguard_error_set (error, code, NULL, n_likely > 0 ? ids[0] : NULL, "%s %s; %s %s", subject,
                          said,
-                         n_likely == 0  ? "it has"
-                         : n_listed > 1 ? "the nearest are"
-                                        : "the nearest is",
+                         n_likely == 0  ? "the choices are"
+                         : n_listed > 1 ? "the closest matches are"
+                                        : "the closest match is",
                          text->str);
 }
 

@@ -22,12 +22,12 @@ safeguard_output_replace (const SafeguardOutput *output,
                                 &cause))
     return TRUE;
 
-  return safeguard_output_fail (
-      output->path,
-      g_error_matches (cause, G_FILE_ERROR, G_FILE_ERROR_ACCES)
-          ? "you may not write to it, or another program has it open, such as a spreadsheet"
-          : cause->message,
-      NULL, error);
+  return safeguard_output_fail (output->path,
+                                g_error_matches (cause, G_FILE_ERROR, G_FILE_ERROR_ACCES)
+                                    ? "you do not have permission to write to the file, or it is "
+                                      "open in another program, such as Excel"
+                                    : cause->message,
+                                NULL, error);
 }
 
 gboolean

@@ -211,13 +211,13 @@ write_draft (Draft *draft,
   if (!open_draft (draft, checked != NULL || output->is_private ? 0600 : 0666))
     return g_strerror (errno);
   if (checked != NULL && !copy_permissions (target, checked, draft->file))
-    return "its permissions could not be kept";
+    return "the file's permissions could not be kept";
   if (!write_all (draft->file, output->content) || fsync (draft->file) != 0)
     return g_strerror (errno);
   if (!reads_back (draft->file, output->content))
     return "the disk did not store the file correctly";
   if (has_changed (target, checked))
-    return "somebody else wrote to it meanwhile; try again";
+    return "another program changed the file while it was being written";
 
   return move_into_place (draft, target, checked == NULL) ? NULL : g_strerror (errno);
 }

@@ -185,19 +185,19 @@ check_folder (const SafeguardOutput *self, GError **error)
   g_autofree char *folder = g_path_get_dirname (target);
 
   if (!g_file_test (folder, G_FILE_TEST_IS_DIR))
-    return safeguard_output_fail (self->path, "its folder does not exist",
-                                  "Create the folder, or name another file.", error);
+    return safeguard_output_fail (self->path, "the folder does not exist",
+                                  "Create the folder, or choose another location.", error);
 
   return g_access (folder, W_OK) == 0
-         || safeguard_output_fail (self->path, "you cannot create files in its folder", NULL,
-                                   error);
+         || safeguard_output_fail (
+             self->path, "you do not have permission to create files in the folder", NULL, error);
 }
 
 static gboolean
 check (const SafeguardOutput *self, Target *target, GError **error)
 {
   if (self->path[0] == '\0')
-    return safeguard_output_fail ("''", "the file name is empty", "Name a file.", error);
+    return safeguard_output_fail ("''", "the file name is empty", "Give a file name.", error);
   target->exists = g_stat (self->path, &target->state) == 0;
   if (!target->exists && errno != ENOENT)
     return safeguard_output_fail (self->path, g_strerror (errno), NULL, error);
@@ -205,13 +205,14 @@ check (const SafeguardOutput *self, Target *target, GError **error)
   guint mode = target->exists ? target->state.st_mode : 0;
 
   if (S_ISREG (mode) && is_input (self))
-    return safeguard_output_fail (self->path, "this file is also an input", "Name another file.",
-                                  error);
+    return safeguard_output_fail (self->path, "this file is also an input",
+                                  "Choose another file name.", error);
   target->is_stream = S_ISFIFO (mode) || S_ISCHR (mode) || find_descriptor (self->path) >= 0;
   if (target->is_stream)
     return TRUE;
   if (target->exists && !S_ISREG (mode))
-    return safeguard_output_fail (self->path, "it is not a file", "Name a file.", error);
+    return safeguard_output_fail (self->path, "this is not an ordinary file",
+                                  "Give the name of a file.", error);
   if (!check_folder (self, error))
     return FALSE;
 
@@ -219,7 +220,8 @@ check (const SafeguardOutput *self, Target *target, GError **error)
 
   return reason == NULL
          || safeguard_output_fail (
-             self->path, reason, self->remedy != NULL ? self->remedy : "Name another file.", error);
+             self->path, reason, self->remedy != NULL ? self->remedy : "Choose another file name.",
+             error);
 }
 
 gboolean

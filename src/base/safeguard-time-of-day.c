@@ -202,15 +202,15 @@ safeguard_time_of_day_read (const char **at,
     return FALSE;
   if (behind == MIDNIGHT || (out->hour == 24 && out->minute == 0))
     {
-      *fault = "midnight ends one day and begins the next: write 00:00 with the day that it begins";
+      *fault = "'midnight' could mean the start or the end of the day (use 00:00 for the start of "
+               "a day)";
       return FALSE;
     }
   if (!count_from_midnight (out, behind))
     return FALSE;
   if (digits == 1 && behind == NOTHING && out->hour > 0)
     {
-      *fault = "the time may be of the night or of the afternoon: write am or pm, or the hour with "
-               "two digits";
+      *fault = "the time could be am or pm (add am or pm, or use two digits for the hour)";
       return FALSE;
     }
   *at = from;

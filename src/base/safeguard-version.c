@@ -6,7 +6,7 @@
 /**
  * safeguard_get_version:
  *
- * Gets the version of the library that answers, which may be newer than the
+ * Gets the version of the library in use, which may be newer than the
  * one that a program was built with. Each answer of a [class@Door] has it as
  * `library_version`.
  *

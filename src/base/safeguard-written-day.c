@@ -178,7 +178,7 @@ take_year (const char **at, SafeguardWrittenDay *out)
     return FALSE;
   out->year = is_short ? whole_year (year) : year;
   if (out->year == 0)
-    out->fault = "the year could be of two centuries: write it with four digits";
+    out->fault = "the century is not clear (use four digits for the year)";
   *at = from;
 
   return out->year != 0;
@@ -240,7 +240,7 @@ take_numbers (const char **at, SafeguardWrittenDay *out)
     return FALSE;
   if (strspn (year, DIGITS) == 2 && is_either_way (*at, out->day, out->year % 100))
     {
-      out->fault = "the year may stand first or last: write it with four digits";
+      out->fault = "the year could be the first or the last number (use four digits for the year)";
       return FALSE;
     }
   *at = from;
@@ -338,11 +338,11 @@ find_nearby (const Nearby *said, SafeguardWrittenDay *out)
             || (out->time.hour >= nearby[i].first_hour && out->time.hour < nearby[i].end)))
       {
         if (found != NULL)
-          out->fault = "a night is of two days: write the time as well";
+          out->fault = "'last night' could be either of two dates (add the time)";
         found = nearby + i;
       }
   if (found == NULL)
-    out->fault = "the time is of another part of the day";
+    out->fault = "the time does not match the part of the day";
   else
     out->from_today = found->from_today;
 

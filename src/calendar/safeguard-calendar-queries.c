@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "safeguard-calendar-private.h"
 
+#include "safeguard-issue-remedy-private.h"
 #include "safeguard-list-private.h"
 
 #include <string.h>
@@ -287,9 +288,10 @@ safeguard_calendar_add_to_rows (SafeguardCalendar *self, GBytes *rows, GError **
 
   if (size % sizeof (Row) != 0)
     {
-      safeguard_error_set (error, SAFEGUARD_ERROR_OUT_OF_RANGE, NULL, NULL,
-                           "%" G_GSIZE_FORMAT " bytes are no whole number of rows of %d", size,
-                           (int)sizeof (Row));
+      safeguard_error_set_with_remedy (
+          error, SAFEGUARD_ERROR_OUT_OF_RANGE, NULL, "Pass a buffer of complete rows.",
+          "%" G_GSIZE_FORMAT " bytes is not a whole number of %d-byte rows", size,
+          (int)sizeof (Row));
       return NULL;
     }
 

@@ -326,9 +326,10 @@ safeguard_calendar_check (SafeguardCalendar *self, SafeguardDayNumber day, GErro
   if (safeguard_calendar_covers (self, day))
     return TRUE;
 
-  safeguard_error_set (error, SAFEGUARD_ERROR_OUTSIDE_CALENDAR, NULL, NULL,
-                       "the calendar covers %d to %d, and the day or the answer lies outside",
-                       SAFEGUARD_CALENDAR_FIRST_YEAR, SAFEGUARD_CALENDAR_LAST_YEAR);
+  safeguard_error_set (
+      error, SAFEGUARD_ERROR_OUTSIDE_CALENDAR, NULL, NULL,
+      "the date or the result is outside the years that the calendar covers, %d to %d",
+      SAFEGUARD_CALENDAR_FIRST_YEAR, SAFEGUARD_CALENDAR_LAST_YEAR);
   return FALSE;
 }
 

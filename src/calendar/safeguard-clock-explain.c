@@ -24,7 +24,7 @@ remark_on (const SafeguardClock *self, SafeguardDayNumber day)
   gboolean late_receipt = self->dates.due.from != self->started.day;
 
   if (day == self->started.day && late_receipt && !self->rule->before)
-    return "start, after hours: received on the next working day";
+    return "start: out of hours, so treated as received on the next working day";
   if (day == self->dates.due.from && late_receipt)
     return "received";
   if (day == self->dates.due.day && day == self->started.day)
@@ -66,7 +66,7 @@ add_if_room (GPtrArray *days, SafeguardDayFields *fields, gboolean last, guint *
       return;
     }
   if (*left_out > 0)
-    told = g_strdup_printf ("%s%s%u days before it are not listed", remark != NULL ? remark : "",
+    told = g_strdup_printf ("%s%searlier days not listed: %u", remark != NULL ? remark : "",
                             remark != NULL ? "; " : "", *left_out);
   if (told != NULL)
     fields->remark = told;
@@ -114,8 +114,8 @@ describe_hours (const SafeguardClock *self, SafeguardDayNumber day, gint64 from,
 
   return g_strdup_printf ("%d h %02d min%s%s%s", (int)(span / G_TIME_SPAN_HOUR),
                           (int)(span % G_TIME_SPAN_HOUR / G_TIME_SPAN_MINUTE),
-                          length < 24   ? " (the clocks go forward: a day of 23 hours)"
-                          : length > 24 ? " (the clocks go back: a day of 25 hours)"
+                          length < 24   ? " (the clocks go forward, so this day has 23 hours)"
+                          : length > 24 ? " (the clocks go back, so this day has 25 hours)"
                                         : "",
                           paused > 0 ? ", paused" : "",
                           day == self->dates.opens.day ? ", window opens" : "");
@@ -161,7 +161,7 @@ describe_due (const SafeguardClock *self)
   if (n == 0)
     return g_strdup_printf ("due: %s", self->rule->limit_text);
 
-  return g_strdup_printf ("due: %s, and %u %s paused", self->rule->limit_text, n,
+  return g_strdup_printf ("due: %s, plus %u %s paused", self->rule->limit_text, n,
                           n == 1 ? "day" : "days");
 }
 

@@ -58,8 +58,9 @@ safeguard_clock_new (SafeguardCircumstances *circumstances,
 {
   if (safeguard_timescales_peek_calendar (circumstances->set) == NULL)
     {
-      safeguard_error_set (error, SAFEGUARD_ERROR_SECTION_ABSENT, NULL, NULL,
-                           "the policy has no calendar to count '%s' on", rule->id);
+      safeguard_error_set (
+          error, SAFEGUARD_ERROR_SECTION_ABSENT, NULL, NULL,
+          "the policy has no calendar, so the due date for '%s' cannot be calculated", rule->id);
       return NULL;
     }
 

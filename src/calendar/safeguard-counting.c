@@ -44,7 +44,8 @@ safeguard_counting_check (const SafeguardCounting *self, SafeguardDayNumber day,
 
   g_autofree char *text = safeguard_day_number_to_iso (day);
   safeguard_error_set (error, SAFEGUARD_ERROR_NEEDS_SCHOOL_CALENDAR, NULL, NULL,
-                       "school days are counted, and no school term is known for %s", text);
+                       "the timescale counts school days, but the term dates for %s are not known",
+                       text);
   return FALSE;
 }
 

@@ -222,18 +222,18 @@ take_event (Reading *self, const Event *event, GError **error)
   if (event->left_out)
     return TRUE;
   if (event->repeats)
-    return refuse (
-        self, event->line, SAFEGUARD_ERROR_WRONG_VALUE,
-        "found an event that repeats from day to day (RRULE), expected single bank holidays",
-        error);
+    return refuse (self, event->line, SAFEGUARD_ERROR_WRONG_VALUE,
+                   "an event repeats daily (RRULE). List each bank holiday as a separate event",
+                   error);
   if (event->start == NULL || !read_day (event->start, &first))
     return refuse (self, event->line, SAFEGUARD_ERROR_IMPOSSIBLE_DATE,
-                   "found an event without a day, expected DTSTART with one such as 20200508",
-                   error);
+                   "an event has no valid DTSTART, such as 20200508", error);
   n = count_days (event, first);
   if (n > MOST_DAYS)
     return refuse (self, event->line, SAFEGUARD_ERROR_WRONG_VALUE,
-                   "found an event of more than a week, expected single bank holidays", error);
+                   "an event lasts more than a week, so it is not a bank holiday. Use a calendar "
+                   "that lists only bank holidays",
+                   error);
   if (!add_days (self, event, first, n, error))
     return FALSE;
   for (guint i = 0; others[i] != NULL; i++)
@@ -247,7 +247,7 @@ take_event (Reading *self, const Event *event, GError **error)
         continue;
       if (!read_day (others[i], &first))
         return refuse (self, event->line, SAFEGUARD_ERROR_IMPOSSIBLE_DATE,
-                       "found an RDATE without a day, expected one such as 20200508", error);
+                       "an RDATE has no valid date, such as 20200508", error);
       if (!add_days (self, event, first, n, error))
         return FALSE;
     }
@@ -462,13 +462,14 @@ safeguard_holiday_list_read_icalendar (SafeguardHolidayList *self, const char *t
   good = reading.components->len == 0
              ? take_events (&reading, error)
              : refuse (&reading, reading.line, SAFEGUARD_ERROR_MALFORMED_TEXT,
-                       "the calendar breaks off before its end", error);
+                       "the calendar file is incomplete", error);
   if (good && self->holidays->len == 0 && self->not_ours->len == 0)
-    good = refuse (&reading, 0, SAFEGUARD_ERROR_MISSING_KEY,
-                   reading.takes_back
-                       ? "no bank holidays found: the calendar only takes events back"
-                       : "no bank holidays found: the calendar has no event with a day",
-                   error);
+    good = refuse (
+        &reading, 0, SAFEGUARD_ERROR_MISSING_KEY,
+        reading.takes_back
+            ? "no bank holidays were found, because the calendar has only cancellations"
+            : "no bank holidays were found, because the calendar has no event with a date",
+        error);
   g_ptr_array_unref (reading.events);
   g_free (reading.calendar);
   g_ptr_array_unref (reading.components);

@@ -3,6 +3,7 @@
 
 #include "safeguard-holiday-day-private.h"
 #include "safeguard-holiday-heading-private.h"
+#include "safeguard-node-remedy-private.h"
 
 #include <string.h>
 
@@ -52,8 +53,8 @@ check_covered (const SafeguardNode *node, SafeguardDayNumber day, SafeguardIssue
     return TRUE;
 
   safeguard_node_complain (node, log, SAFEGUARD_ERROR_OUTSIDE_CALENDAR, NULL,
-                           "the calendar covers %d to %d", SAFEGUARD_CALENDAR_FIRST_YEAR,
-                           SAFEGUARD_CALENDAR_LAST_YEAR);
+                           "the date is outside the years that the calendar covers, %d to %d",
+                           SAFEGUARD_CALENDAR_FIRST_YEAR, SAFEGUARD_CALENDAR_LAST_YEAR);
   return FALSE;
 }
 
@@ -76,9 +77,8 @@ read_day (const SafeguardNode *node,
 
   g_autofree char *day = safeguard_day_number_to_text (*out);
 
-  safeguard_node_complain (
-      node, log, SAFEGUARD_ERROR_WRONG_VALUE, NULL,
-      "found '%.40s' for %s: is it of that year, and the day before the month?", text, day);
+  safeguard_node_complain (node, log, SAFEGUARD_ERROR_WRONG_VALUE, NULL,
+                           "the weekday or year in '%.40s' does not match %s", text, day);
   return FALSE;
 }
 
@@ -176,8 +176,8 @@ read_move (SafeguardHolidayList *self, const SafeguardNode *node, SafeguardIssue
   if (listed_year != year)
     {
       safeguard_node_complain (to, log, SAFEGUARD_ERROR_WRONG_VALUE, NULL,
-                               "found a day of %u, expected one of %" G_GINT64_FORMAT, listed_year,
-                               year);
+                               "the date is in %u, but it is listed under %" G_GINT64_FORMAT,
+                               listed_year, year);
       return;
     }
   listed.holiday = g_strdup (holiday);
@@ -301,9 +301,10 @@ safeguard_holiday_list_read_node (const SafeguardNode *root, SafeguardIssueLog *
 
   if (!read_root (self, root, log))
     {
-      safeguard_node_complain (root, log, SAFEGUARD_ERROR_MISSING_KEY, NULL,
-                               "no bank holidays found: expected a list of {date, name, "
-                               "published}, or the government's file of bank holidays");
+      safeguard_node_complain_with_remedy (
+          root, log, SAFEGUARD_ERROR_MISSING_KEY,
+          "Give the bank holidays file from GOV.UK, or a list of {date, name, published}.",
+          "no bank holidays were found");
       return NULL;
     }
   if (safeguard_issue_log_get_n_errors (log) > 0 || !safeguard_holiday_list_check (self, error))

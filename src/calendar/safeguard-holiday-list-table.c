@@ -4,6 +4,7 @@
 #include "safeguard-heading-private.h"
 #include "safeguard-holiday-columns-private.h"
 #include "safeguard-holiday-day-private.h"
+#include "safeguard-issue-remedy-private.h"
 
 #include <string.h>
 
@@ -239,13 +240,11 @@ read_cell (const Reading *self, const SafeguardExtractRow *row, Cell *cell, GErr
       && !safeguard_holiday_day_read (text, find_year (self, row, cell), &cell->day,
                                       &cell->month_first))
     {
-      message = g_strdup_printf (
-          is_day (row, cell->column)
-              ? "found '%.40s' and no one year for it: write the year in the day, or "
-                "above it"
-              : "found '%.40s', expected a day such as 2020-05-08, or 08/05/2020 with "
-                "the day before the month",
-          text);
+      message = g_strdup_printf (is_day (row, cell->column)
+                                     ? "the year of '%.40s' is not clear (add it to the date, or "
+                                       "put it in a heading above)"
+                                     : "'%.40s' is not a valid date",
+                                 text);
       return refuse (self, row, SAFEGUARD_ERROR_IMPOSSIBLE_DATE, message, error);
     }
   if (!safeguard_holiday_list_covers (cell->day, &place, error))
@@ -254,7 +253,8 @@ read_cell (const Reading *self, const SafeguardExtractRow *row, Cell *cell, GErr
   safeguard_day_number_to_ymd (cell->day, &year, &month, &day);
   if (above == 0 || above == year)
     return TRUE;
-  message = g_strdup_printf ("found '%.40s' in the column of %u", text, above);
+  message
+      = g_strdup_printf ("'%.40s' is in the column for %u, but is not in that year", text, above);
 
   return refuse (self, row, SAFEGUARD_ERROR_WRONG_VALUE, message, error);
 }
@@ -270,8 +270,8 @@ refuse_weekday (const Reading *self,
 {
   g_autofree char *found = trim (written);
   g_autofree char *text = safeguard_day_number_to_text (day);
-  g_autofree char *message = g_strdup_printf (
-      "found '%.40s' for %s: is it of that year, and the day before the month?", found, text);
+  g_autofree char *message
+      = g_strdup_printf ("the weekday or year in '%.40s' does not match %s", found, text);
 
   return refuse (self, row, SAFEGUARD_ERROR_WRONG_VALUE, message, error);
 }
@@ -410,9 +410,9 @@ check_one_day (const Reading *self,
   for (guint i = 1; self->columns->len == 0 && i < cells->len; i++)
     {
       const Cell *first = &g_array_index (cells, Cell, 0), *other = &g_array_index (cells, Cell, i);
-      g_autofree char *message
-          = g_strdup_printf ("found '%.40s' and '%.40s', and no row that says what each column has",
-                             first->text, other->text);
+      g_autofree char *message = g_strdup_printf ("the row has both '%.40s' and '%.40s', but there "
+                                                  "are no column headings to say what each means",
+                                                  first->text, other->text);
 
       if (other->day != first->day)
         return refuse (self, row, SAFEGUARD_ERROR_WRONG_VALUE, message, error);
@@ -450,8 +450,7 @@ take_row (Reading *self, const SafeguardExtractRow *row, GError **error)
   g_autoptr (GArray) cells = find_cells (self, row);
 
   if (cells->len == 0 && n_filled > 1 && self->columns->len > 0)
-    return refuse (self, row, SAFEGUARD_ERROR_IMPOSSIBLE_DATE,
-                   "found no day in the row, expected one such as 2020-05-08", error);
+    return refuse (self, row, SAFEGUARD_ERROR_IMPOSSIBLE_DATE, "the row has no date", error);
   if (cells->len == 0 || (n_filled == 1 && !is_day (row, g_array_index (cells, Cell, 0).column)))
     {
       take_title (self, row);
@@ -539,9 +538,10 @@ safeguard_holiday_list_read_rows (SafeguardHolidayList *self,
   if (self->holidays->len > 0 || self->not_ours->len > 0)
     return TRUE;
 
-  safeguard_error_set (error, SAFEGUARD_ERROR_MISSING_KEY, &place, NULL,
-                       "no bank holidays found: expected the government's file of bank holidays, "
-                       "or rows with a day and a name");
+  safeguard_error_set_with_remedy (
+      error, SAFEGUARD_ERROR_MISSING_KEY, &place,
+      "Give the bank holidays file from GOV.UK, or a table with a date and a name in each row.",
+      "no bank holidays were found");
   return FALSE;
 }
 

@@ -4,6 +4,7 @@
 #include "safeguard-encoding-private.h"
 
 #include "safeguard-extract-private.h"
+#include "safeguard-issue-remedy-private.h"
 #include "safeguard-workbook-private.h"
 
 #include <string.h>
@@ -173,10 +174,10 @@ safeguard_holiday_list_check (SafeguardHolidayList *self, GError **error)
 
   if (self->holidays->len == 0 && self->not_ours->len > 0)
     {
-      safeguard_error_set (error, SAFEGUARD_ERROR_WRONG_VALUE, &place, NULL,
-                           "found the bank holidays of %s only, expected those of England and "
-                           "Wales",
-                           (const char *)g_ptr_array_index (self->not_ours, 0));
+      safeguard_error_set_with_remedy (error, SAFEGUARD_ERROR_WRONG_VALUE, &place,
+                                       "Use a list for England and Wales.",
+                                       "the list only has bank holidays for %s",
+                                       (const char *)g_ptr_array_index (self->not_ours, 0));
       return FALSE;
     }
   for (guint i = 0; i < self->holidays->len; i++)
@@ -188,10 +189,11 @@ safeguard_holiday_list_check (SafeguardHolidayList *self, GError **error)
       place.line = listed->line;
       if (nation == NULL)
         continue;
-      safeguard_error_set (error, SAFEGUARD_ERROR_WRONG_VALUE, &place, NULL,
-                           "'%.60s' is a bank holiday of %s, and the list does not say which days "
-                           "are those of England and Wales",
-                           listed->name, nation);
+      safeguard_error_set_with_remedy (error, SAFEGUARD_ERROR_WRONG_VALUE, &place,
+                                       "Use a list for England and Wales only.",
+                                       "'%.60s' is a bank holiday in %s, and the list does not say "
+                                       "which dates apply to England and Wales",
+                                       listed->name, nation);
       return FALSE;
     }
 
@@ -208,8 +210,8 @@ safeguard_holiday_list_covers (SafeguardDayNumber day, const SafeguardPlace *pla
     return TRUE;
 
   safeguard_error_set (error, SAFEGUARD_ERROR_OUTSIDE_CALENDAR, place, NULL,
-                       "the calendar covers %d to %d", SAFEGUARD_CALENDAR_FIRST_YEAR,
-                       SAFEGUARD_CALENDAR_LAST_YEAR);
+                       "the date is outside the years that the calendar covers, %d to %d",
+                       SAFEGUARD_CALENDAR_FIRST_YEAR, SAFEGUARD_CALENDAR_LAST_YEAR);
   return FALSE;
 }
 
@@ -294,9 +296,10 @@ check_length (const char *source, gsize length, GError **error)
 
   if (length <= SAFEGUARD_DOCUMENT_MAX_BYTES)
     return TRUE;
-  safeguard_error_set (error, SAFEGUARD_ERROR_TOO_LARGE, &place, NULL,
-                       "the list has %" G_GSIZE_FORMAT " bytes, at most %d are read", length,
-                       SAFEGUARD_DOCUMENT_MAX_BYTES);
+  safeguard_error_set_with_remedy (error, SAFEGUARD_ERROR_TOO_LARGE, &place,
+                                   "Use a file that lists only bank holidays.",
+                                   "the list has %" G_GSIZE_FORMAT " bytes, but the limit is %d",
+                                   length, SAFEGUARD_DOCUMENT_MAX_BYTES);
 
   return FALSE;
 }
@@ -329,12 +332,14 @@ read_sheet (const char *source, GBytes *bytes, GError **error)
                ? safeguard_extract_read_sheet (source, found, FALSE, error)
                : NULL;
   if (failure == NULL)
-    safeguard_error_set (
-        error, SAFEGUARD_ERROR_WRONG_VALUE, &place, NULL,
-        "found %u sheets that are not empty, expected one: save that of the holidays as CSV", n);
+    safeguard_error_set_with_remedy (
+        error, SAFEGUARD_ERROR_WRONG_VALUE, &place,
+        "Save the sheet of bank holidays as CSV, and use that file.",
+        "the workbook has %u sheets with data, but only one can be read", n);
   else if (g_error_matches (failure, SAFEGUARD_ERROR, SAFEGUARD_ERROR_MALFORMED_TEXT))
-    safeguard_error_set (error, SAFEGUARD_ERROR_MALFORMED_TEXT, &place, NULL,
-                         "the workbook is damaged: copy it again, or save the sheet as CSV");
+    safeguard_error_set_with_remedy (error, SAFEGUARD_ERROR_MALFORMED_TEXT, &place,
+                                     "Get a new copy, or save the sheet as CSV.",
+                                     "the workbook is damaged");
   else
     g_propagate_error (error, g_steal_pointer (&failure));
 

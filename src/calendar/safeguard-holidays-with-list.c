@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "safeguard-holiday-list-private.h"
 
+#include "safeguard-issue-remedy-private.h"
 #include "safeguard-nearest-private.h"
 
 #include <string.h>
@@ -153,8 +154,8 @@ refuse (const Taking *self,
   g_autofree char *expected = safeguard_day_number_to_text (holiday->day);
 
   safeguard_error_set (error, SAFEGUARD_ERROR_WRONG_VALUE, &place, NULL,
-                       "found %.60s on %s, expected it on %s%s", holiday->name, found, expected,
-                       why);
+                       "%.60s is listed on %s, but it falls on %s%s", holiday->name, found,
+                       expected, why);
 
   return FALSE;
 }
@@ -183,9 +184,9 @@ check_move (const Taking *self,
 {
   if (line->month_first != 0
       && distance (line->month_first, holiday->day) < distance (line->day, holiday->day))
-    return refuse (self, line, holiday, ": is the month written before the day?", error);
+    return refuse (self, line, holiday, " (check that the day comes before the month)", error);
   if (!can_move (self, holiday))
-    return refuse (self, line, holiday, ", which is never moved", error);
+    return refuse (self, line, holiday, " and is never moved", error);
 
   return TRUE;
 }
@@ -219,10 +220,9 @@ check_order (const Taking *self, GError **error)
   g_autofree char *found = safeguard_day_number_to_text (example->day);
   g_autofree char *meant = safeguard_day_number_to_text (example->month_first);
 
-  safeguard_error_set (error, SAFEGUARD_ERROR_WRONG_VALUE, &place, NULL,
-                       "found %s, where %s is a bank holiday: write the day before the month, or "
-                       "the year first",
-                       found, meant);
+  safeguard_error_set_with_remedy (error, SAFEGUARD_ERROR_WRONG_VALUE, &place,
+                                   "Write the day before the month, or put the year first.",
+                                   "the list has %s, but the bank holiday is %s", found, meant);
 
   return FALSE;
 }
@@ -330,7 +330,7 @@ refuse_days (const Taking *self,
   g_autofree char *to = safeguard_day_number_to_text (line->day);
 
   safeguard_error_set (error, SAFEGUARD_ERROR_WRONG_VALUE, &place, NULL,
-                       "found %.60s on %s and %s: %s",
+                       "%.60s is listed on both %s and %s: %s",
                        line->name != NULL ? line->name : "a bank holiday", from, to, why);
 
   return FALSE;
@@ -346,17 +346,15 @@ take_move (Taking *self, SafeguardListedHoliday *line, gboolean is_holiday, GErr
     return TRUE;
   if (from < 0 || current_at (self, (guint)from)->yearly < 0)
     return refuse_days (self, line, line->from,
-                        "on the first of them there is no holiday that each year has and that "
-                        "could move",
+                        "there is no regular bank holiday on the first date that could be moved",
                         error);
   if (is_holiday)
-    return refuse_days (self, line, line->from,
-                        "both are bank holidays; if the row means all days from one to the other, "
-                        "give each a row",
-                        error);
+    return refuse_days (
+        self, line, line->from,
+        "both dates are already bank holidays (give each date in a range its own row)", error);
   if (year_of (line->from) != year_of (line->day) || safeguard_day_number_weekday (line->day) > 5)
     return refuse_days (self, line, line->from,
-                        "a bank holiday moves to a weekday of the same year", error);
+                        "a bank holiday can only move to a weekday in the same year", error);
   if (!check_move (self, line, current_at (self, (guint)from), error))
     return FALSE;
   move (self, (guint)from, line);
@@ -418,7 +416,7 @@ match_names (Taking *self, GError **error)
         named = find_twice (self, line);
       if (named >= 0 && self->listed[named])
         return refuse_days (self, line, current_at (self, (guint)named)->day,
-                            "each year has it once", error);
+                            "this holiday happens only once a year", error);
       if (named < 0)
         continue;
       if (!check_move (self, line, current_at (self, (guint)named), error))
@@ -570,7 +568,7 @@ check_ids (const Taking *self, GError **error)
 
       safeguard_error_set (error, SAFEGUARD_ERROR_WRONG_VALUE, &place,
                            safeguard_nearest (line->holiday, ids),
-                           "the calendar has no holiday '%.60s' to move, expected one of %s",
+                           "the calendar has no holiday '%.60s' to move. The choices are: %s",
                            line->holiday, expected);
       return FALSE;
     }

@@ -57,8 +57,7 @@ check_start (const Check *check,
     {
       safeguard_node_complain (node, log, SAFEGUARD_ERROR_UNKNOWN_TIMESCALE,
                                safeguard_nearest (other, (const char *const *)check->ids->pdata),
-                               "the policy has no timescale '%.60s' from whose due day to count",
-                               other);
+                               "the policy has no timescale '%.60s' to count from", other);
       return FALSE;
     }
   if (strcmp (other, rule->id) != 0
@@ -66,8 +65,8 @@ check_start (const Check *check,
     return TRUE;
 
   safeguard_node_complain (node, log, SAFEGUARD_ERROR_TIMESCALE_CIRCLE, NULL,
-                           "'%.60s' counts from the due day of '%.60s', and so on in a circle or "
-                           "through more than %d clocks",
+                           "'%.60s' counts from the due date of '%.60s', which leads to a loop or "
+                           "a chain of more than %d timescales",
                            rule->id, other, MAX_CHAIN);
   return FALSE;
 }

@@ -76,10 +76,9 @@ check_time (const SafeguardMoment *moment, const SafeguardTimescaleRule *rule, G
   if (moment->has_time)
     return TRUE;
 
-  safeguard_error_set (error, SAFEGUARD_ERROR_NEEDS_TIME, NULL, NULL,
-                       "'%s' counts hours, and a pause of it begins or ends on a day without a "
-                       "time",
-                       rule->id);
+  safeguard_error_set (
+      error, SAFEGUARD_ERROR_NEEDS_TIME, NULL, NULL,
+      "'%s' counts hours, so the start and end of a pause need a time as well as a date", rule->id);
   return FALSE;
 }
 

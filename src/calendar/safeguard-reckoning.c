@@ -79,7 +79,7 @@ add_limit (const SafeguardTimescaleRule *rule,
       && safeguard_calendar_peek_school (calendar) == NULL)
     {
       safeguard_error_set (error, SAFEGUARD_ERROR_NEEDS_SCHOOL_CALENDAR, NULL, NULL,
-                           "'%s' counts school days, and no school calendar is loaded", rule->id);
+                           "'%s' counts school days, but no school calendar is loaded", rule->id);
       return FALSE;
     }
   if (!safeguard_calendar_check (calendar, from, error))
@@ -121,8 +121,8 @@ find_day_of_receipt (const SafeguardTimescaleRule *rule,
   if (!late && time == NULL)
     {
       safeguard_error_set (error, SAFEGUARD_ERROR_NEEDS_TIME, NULL, NULL,
-                           "what happens after hours counts for '%s' as the next working day's, so "
-                           "the time of day is needed",
+                           "'%s' needs a time as well as a date, because an out-of-hours event "
+                           "counts from the next working day",
                            rule->id);
       return FALSE;
     }
@@ -142,7 +142,7 @@ add_hours (const SafeguardTimescaleRule *rule,
   if (!start->has_time)
     {
       safeguard_error_set (error, SAFEGUARD_ERROR_NEEDS_TIME, NULL, NULL,
-                           "'%s' counts %s and was given a day without a time", rule->id,
+                           "'%s' has a limit of %s, so it needs a time as well as a date", rule->id,
                            rule->limit_text);
       return FALSE;
     }

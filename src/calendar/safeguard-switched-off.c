@@ -98,7 +98,7 @@ tell (const SafeguardOffTimescale *self, SafeguardIssueLog *log)
   if (n > MAX_TOLD)
     g_string_append_printf (places, " and %u more", n - MAX_TOLD);
   safeguard_node_complain (self->off, log, SAFEGUARD_ERROR_NAMED_RULE_SWITCHED_OFF, NULL,
-                           "'%.60s' is switched off, and what names it goes without it: %s",
+                           "'%.60s' is switched off, so these rules now have no timescale: %s",
                            self->id, places->str);
   g_string_free (places, TRUE);
 }

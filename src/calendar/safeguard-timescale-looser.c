@@ -54,16 +54,16 @@ check_comparable (const SafeguardTimescaleRule *self,
 
   if (!starts_as (self, below))
     safeguard_node_complain (node, log, SAFEGUARD_ERROR_INCOMPARABLE_TIMESCALE, NULL,
-                             "it starts with %s, and that of %s, with %s: whether it is the looser "
-                             "cannot be told",
+                             "this timescale starts from %s, but the one in %s, starts from %s, so "
+                             "they cannot be compared",
                              self->starts_text, whose, below->starts_text);
   else if (added > stretch_hours (&below->limit)
            && safeguard_limit_estimate_hours (&self->limit) + added
                   > safeguard_limit_estimate_hours (&below->limit))
-    safeguard_node_complain (node, log, SAFEGUARD_ERROR_INCOMPARABLE_TIMESCALE, NULL,
-                             "the limit is %s; %s, gives %s, and a holiday can make that the "
-                             "shorter",
-                             self->limit_text, whose, below->limit_text);
+    safeguard_node_complain (
+        node, log, SAFEGUARD_ERROR_INCOMPARABLE_TIMESCALE, NULL,
+        "the limit is %s, but %s, allows %s, which can end sooner if there is a holiday",
+        self->limit_text, whose, below->limit_text);
 }
 
 /* Of two limits from one start the one that is over sooner. */
@@ -92,7 +92,7 @@ compare (const SafeguardTimescaleRule *self,
 
   if (longest_hours (self) > safeguard_limit_estimate_hours (&below->limit))
     safeguard_node_complain (node, log, SAFEGUARD_ERROR_LOOSER_TIMESCALE, NULL,
-                             "the limit is %s; %s, gives %s", self->limit_text, whose,
+                             "the limit is %s, but %s, allows only %s", self->limit_text, whose,
                              below->limit_text);
   else
     check_comparable (self, below, whose, node, log);
@@ -225,7 +225,7 @@ safeguard_timescales_check_looser (SafeguardTimescales *self,
             continue;
 
           g_autofree char *whose
-              = g_strdup_printf ("%s, which has it as '%s'", below->edition, below->id);
+              = g_strdup_printf ("%s, which calls it '%s'", below->edition, below->id);
           compare (rule, below, whose, stands->node, log);
         }
     }

@@ -304,7 +304,7 @@ safeguard_timescales_check_event (SafeguardTimescales *self,
 
   safeguard_error_set (error, SAFEGUARD_ERROR_UNKNOWN_EVENT, place,
                        safeguard_nearest (event, (const char *const *)events->pdata),
-                       "no timescale of the policy knows the event '%.80s'", event);
+                       "no timescale in the policy uses the event '%.80s'", event);
   return FALSE;
 }
 

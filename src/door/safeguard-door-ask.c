@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "safeguard-fund-text-private.h"
+#include "safeguard-issue-remedy-private.h"
 #include "safeguard-job-private.h"
 #include "safeguard-json-summary-private.h"
 #include "safeguard-request-inputs-private.h"
@@ -58,10 +59,12 @@ load_record (SafeguardInput *input, gsize *n_loaded, GError **error)
       return g_bytes_ref (files->pdata[0]);
     }
   if (*n_loaded > 0 && g_error_matches (failure, SAFEGUARD_ERROR, SAFEGUARD_ERROR_TOO_LARGE))
-    safeguard_error_set (error, SAFEGUARD_ERROR_TOO_LARGE,
-                         &(SafeguardPlace){.source = safeguard_input_get_source (input)}, NULL,
-                         "the files are larger than %" G_GSIZE_FORMAT " MiB in total",
-                         (gsize)SAFEGUARD_FUND_MAX_BYTES >> 20);
+    safeguard_error_set_with_remedy (
+        error, SAFEGUARD_ERROR_TOO_LARGE,
+        &(SafeguardPlace){.source = safeguard_input_get_source (input)},
+        "Give fewer or smaller files.",
+        "the files are larger than %" G_GSIZE_FORMAT " MiB in total",
+        (gsize)SAFEGUARD_FUND_MAX_BYTES >> 20);
   else
     g_propagate_error (error, g_steal_pointer (&failure));
 

@@ -5,11 +5,12 @@
 
 #include "safeguard-case-periods-private.h"
 #include "safeguard-disclosure-private.h"
+#include "safeguard-node-remedy-private.h"
 
 /* Reads and checks a caseload request. The command shows these messages after the name of its
  * option, so they must make sense for both. */
 
-#define NAMES_CHILDREN "this would name children, so it cannot be published"
+#define NAMES_CHILDREN "this output would identify children, so it cannot be published"
 
 /* Does nothing if @reason is NULL. */
 static void
@@ -80,9 +81,10 @@ read_measure (const SafeguardNode *node, SafeguardIssueLog *log)
     }
   if (n_matches == 1)
     return found;
-  safeguard_node_complain (node, log, SAFEGUARD_ERROR_WRONG_VALUE, NULL,
-                           "this matches %s measure. Use one of %s",
-                           n_matches == 0 ? "no" : "more than one", ids->str);
+  safeguard_node_complain_with_remedy (node, log, SAFEGUARD_ERROR_WRONG_VALUE,
+                                       "Use one of the listed measures.",
+                                       "this matches %s measure. The choices are: %s",
+                                       n_matches == 0 ? "no" : "more than one", ids->str);
 
   return SAFEGUARD_MEASURE_N;
 }
@@ -92,8 +94,8 @@ check_period (const SafeguardNode *node, SafeguardIssueLog *log)
 {
   if (!safeguard_case_periods_understand (safeguard_node_as_text (node, log)))
     reject (node, log,
-            "expected a quarter such as \"2024-25 Q3\" (Q1 is April to June), a year, a day, or "
-            "rolling");
+            "expected a quarter such as \"2024-25 Q3\" (Q1 is April to June), a year, a date or "
+            "\"rolling\"");
 }
 
 static void
@@ -104,9 +106,9 @@ read_periods (SafeguardCaseloadRequest *self, const SafeguardNode *node, Safegua
     return;
   self->is_list = node->kind == SAFEGUARD_NODE_LIST;
   if (self->said.year != NULL)
-    reject (node, log, "found a period and a year, expected one of them");
+    reject (node, log, "a period and a year cannot both be given");
   else if (self->periods[0] == NULL)
-    reject (node, log, "found an empty list, expected one period at least");
+    reject (node, log, "the list of periods is empty");
   else if (!self->is_list)
     check_period (node, log);
   else
@@ -212,8 +214,9 @@ read_csv (SafeguardCaseloadRequest *self, const SafeguardNode *node, SafeguardIs
 
   g_autofree char *all = g_strjoinv (", ", (char **)ids);
 
-  safeguard_node_complain (node, log, SAFEGUARD_ERROR_WRONG_VALUE, NULL,
-                           "the answer has no such table. Use one of %s", all);
+  safeguard_node_complain_with_remedy (node, log, SAFEGUARD_ERROR_WRONG_VALUE,
+                                       "Use one of the listed tables.",
+                                       "the answer has no such table. The choices are: %s", all);
 }
 
 static void
@@ -246,9 +249,9 @@ read_child (SafeguardCaseloadRequest *self, const SafeguardNode *node, Safeguard
   reject (node, log, safeguard_caseload_request_check_list (self));
   if (self->tables.measure != SAFEGUARD_MEASURE_N || self->csv != NULL || self->deadlines
       || self->workbook || self->svg || self->ics || self->jsonl)
-    reject (
-        node, log,
-        "the answer for one child is their journey. Ask for lists and files in another request");
+    reject (node, log,
+            "a request about one child only returns that child's journey. Ask for lists and files "
+            "in a separate request");
 }
 
 gboolean

@@ -8,6 +8,7 @@
 #include "safeguard-caseload-publish-private.h"
 #include "safeguard-caseload-workbook-private.h"
 #include "safeguard-door-place-private.h"
+#include "safeguard-issue-remedy-private.h"
 #include "safeguard-ledger-private.h"
 #include "safeguard-summary-private.h"
 
@@ -92,8 +93,8 @@ make_document_notes (const char *id, const GError *gap)
   SafeguardListing *notes = safeguard_caseload_begin_notes (id);
 
   if (gap != NULL)
-    safeguard_caseload_add_note (notes, "last-year",
-                                 g_strconcat ("The year before is left out: ", gap->message, NULL));
+    safeguard_caseload_add_note (
+        notes, "last-year", g_strconcat ("The previous year is left out: ", gap->message, NULL));
 
   return notes;
 }
@@ -362,8 +363,10 @@ check_started (const SafeguardCaseload *caseload,
 
   if (today == 0 || today >= caseload->year.from)
     return TRUE;
-  safeguard_error_set (error, SAFEGUARD_ERROR_WRONG_VALUE, NULL, NULL,
-                       "the day lies before the year that is looked at, which begins on %s", from);
+  safeguard_error_set_with_remedy (error, SAFEGUARD_ERROR_WRONG_VALUE, NULL,
+                                   "Give that date or a later one, or choose an earlier year.",
+                                   "the date is before the year being reported, which starts on %s",
+                                   from);
   safeguard_request_place_at (safeguard_node_get (root, "on"), error);
 
   return FALSE;

@@ -8,6 +8,7 @@
 #include "safeguard-code-private.h"
 #include "safeguard-json-private.h"
 #include "safeguard-list-private.h"
+#include "safeguard-node-remedy-private.h"
 #include "safeguard-pack-begun-private.h"
 #include "safeguard-pack-recipes-private.h"
 #include "safeguard-severity-profile-private.h"
@@ -328,9 +329,9 @@ reject_with_model (SafeguardRequest *request)
 
   for (guint i = 0; i < G_N_ELEMENTS (keys); i++)
     if (safeguard_node_get (request->root, keys[i]) != NULL)
-      safeguard_node_complain (safeguard_node_get (request->root, keys[i]), request->log,
-                               SAFEGUARD_ERROR_WRONG_VALUE, NULL,
-                               "'%s' cannot be used with 'model'. Leave one of them out", keys[i]);
+      safeguard_node_complain_with_remedy (
+          safeguard_node_get (request->root, keys[i]), request->log, SAFEGUARD_ERROR_WRONG_VALUE,
+          "Leave one of them out.", "'%s' cannot be used with 'model'", keys[i]);
 }
 
 gboolean

@@ -5,6 +5,7 @@
 #include "safeguard-clock-holiday-end-private.h"
 #include "safeguard-clock-rounds-private.h"
 #include "safeguard-diary-entry-private.h"
+#include "safeguard-issue-remedy-private.h"
 #include "safeguard-json-private.h"
 #include "safeguard-list-private.h"
 #include "safeguard-policy-show-private.h"
@@ -47,8 +48,9 @@ read_window (SafeguardRequest *request, Window *out, GError **error)
   if (out->from == NULL || out->to == NULL || g_date_compare (out->from, out->to) <= 0)
     return TRUE;
 
-  safeguard_error_set (error, SAFEGUARD_ERROR_WRONG_VALUE, NULL, NULL,
-                       "the window ends before it begins");
+  safeguard_error_set_with_remedy (error, SAFEGUARD_ERROR_WRONG_VALUE, NULL,
+                                   "Correct one of the dates.",
+                                   "the end date is before the start date");
   safeguard_request_locate (safeguard_node_get (request->root, "to"), error);
 
   return FALSE;

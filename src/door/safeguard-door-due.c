@@ -269,7 +269,7 @@ start (SafeguardRequest *request,
   if (n_given > 0 && says_otherwise (rule, from, SAFEGUARD_RECORD (others)))
     {
       safeguard_error_set (error, SAFEGUARD_ERROR_CONTRADICTION, NULL, NULL,
-                           "'%s' starts this clock, and \"from\" already says when",
+                           "'%s' starts this timescale, but 'from' gives a different start",
                            rule->start.events[0]);
       safeguard_request_locate (safeguard_node_get (request->root, "events"), error);
       return NULL;

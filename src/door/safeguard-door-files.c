@@ -2,6 +2,7 @@
 #include "safeguard-request-types-private.h"
 
 #include "safeguard-json-private.h"
+#include "safeguard-node-remedy-private.h"
 #include "safeguard-place-names-private.h"
 #include "safeguard-request-note-private.h"
 
@@ -52,7 +53,7 @@ find_type (const SafeguardNode *node, SafeguardIssueLog *log)
       g_string_append_printf (known, "%s\"%s\"", known->len > 0 ? ", " : "", type->name);
     }
   safeguard_node_complain (node, log, SAFEGUARD_ERROR_UNKNOWN_VERB, NULL,
-                           "files are only read for the verbs %s", known->str);
+                           "only these request types can read files: %s", known->str);
 
   return NULL;
 }
@@ -65,9 +66,10 @@ read_names (const SafeguardNode *root, guint n_inputs, SafeguardIssueLog *log)
   const char **names = safeguard_node_as_texts (node, log);
 
   if (names != NULL && g_strv_length ((char **)names) != n_inputs)
-    safeguard_node_complain (node, log, SAFEGUARD_ERROR_WRONG_VALUE, NULL,
-                             "found %u names, expected one for each file, of which there are %u",
-                             g_strv_length ((char **)names), n_inputs);
+    safeguard_node_complain_with_remedy (
+        node, log, SAFEGUARD_ERROR_WRONG_VALUE, "Give one name for each file.",
+        "the number of names (%u) does not match the number of files (%u)",
+        g_strv_length ((char **)names), n_inputs);
 
   return names;
 }

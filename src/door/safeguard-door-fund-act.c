@@ -4,6 +4,7 @@
 #include "safeguard-answer-summary-private.h"
 #include "safeguard-finding-private.h"
 #include "safeguard-fund-private.h"
+#include "safeguard-issue-remedy-private.h"
 #include "safeguard-json-private.h"
 #include "safeguard-list-private.h"
 #include "safeguard-mapped-private.h"
@@ -202,10 +203,9 @@ check_length (SafeguardEvent *event, const SafeguardNode *node, GError **error)
   text = safeguard_json_to_text (json);
   if (strlen (text) <= SAFEGUARD_DOCUMENT_MAX_BYTES)
     return TRUE;
-  safeguard_error_set (error, SAFEGUARD_ERROR_TOO_LARGE, NULL, NULL,
-                       "the event has %" G_GSIZE_FORMAT " bytes as it is written, at most %d are "
-                       "read",
-                       strlen (text), SAFEGUARD_DOCUMENT_MAX_BYTES);
+  safeguard_error_set_with_remedy (error, SAFEGUARD_ERROR_TOO_LARGE, NULL, "Shorten the event.",
+                                   "the event has %" G_GSIZE_FORMAT " bytes, but the limit is %d",
+                                   strlen (text), SAFEGUARD_DOCUMENT_MAX_BYTES);
   safeguard_request_locate (node, error);
 
   return FALSE;

@@ -8,6 +8,7 @@
 #include "safeguard-gap-private.h"
 #include "safeguard-json-private.h"
 #include "safeguard-list-private.h"
+#include "safeguard-node-remedy-private.h"
 #include "safeguard-request-keys-private.h"
 #include "safeguard-summary-private.h"
 
@@ -72,7 +73,7 @@ read_sums (SafeguardRequest *request, const SafeguardNode *sums, Year years[2], 
 
   if (sums->n_children == 0 || sums->n_children > 2)
     safeguard_node_complain (sums, request->log, SAFEGUARD_ERROR_WRONG_VALUE, NULL,
-                             "expected the sum of one financial year, or of two");
+                             "expected a total for one or two financial years");
   if (!safeguard_request_check (request, error))
     return FALSE;
   SAFEGUARD_NODE_FOREACH (child, sums)
@@ -103,8 +104,9 @@ read_total (SafeguardRequest *request, gboolean has_pence, Year *year)
   const SafeguardNode *total = safeguard_node_get (request->input, "total");
 
   if (total != NULL && has_pence)
-    safeguard_node_complain (total, request->log, SAFEGUARD_ERROR_DUPLICATE_KEY, NULL,
-                             "the total is given twice. Use either \"total\" or \"pence\"");
+    safeguard_node_complain_with_remedy (total, request->log, SAFEGUARD_ERROR_DUPLICATE_KEY,
+                                         "Use either \"total\" or \"pence\".",
+                                         "the total is given twice");
   safeguard_division_read_pounds (total, request->log, &year->said);
   safeguard_division_read_pounds (safeguard_node_get (request->root, "total"), request->log,
                                   &year->said);
@@ -168,9 +170,9 @@ read_proposal (SafeguardRequest *request)
         /* Caps and floors alone divide nothing. */
         is_long |= i < 3;
         if (shares != NULL)
-          safeguard_node_complain (shares, request->log, SAFEGUARD_ERROR_WRONG_VALUE, NULL,
-                                   "\"shares\" cannot be used with \"%s\". Remove one of them",
-                                   ways[i]);
+          safeguard_node_complain_with_remedy (shares, request->log, SAFEGUARD_ERROR_WRONG_VALUE,
+                                               "Remove one of them.",
+                                               "\"shares\" cannot be used with \"%s\"", ways[i]);
       }
   if (shares != NULL)
     return safeguard_division_read_short (safeguard_node_get (request->input, "total"), shares,

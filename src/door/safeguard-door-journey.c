@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "safeguard-journey-private.h"
+#include "safeguard-issue-remedy-private.h"
 #include "safeguard-record-kinds-private.h"
 
 /* The day that picks the editions: the one that is asked for, or that of the last event. A day that
@@ -210,8 +211,9 @@ add_event (SafeguardRequest *request,
   /* Among the complaints of the request it would end the answer. */
   if (has_no_day (node))
     {
-      safeguard_error_set (error, SAFEGUARD_ERROR_IMPOSSIBLE_DATE, NULL, NULL,
-                           "it does not say when: 'at' is missing");
+      safeguard_error_set_with_remedy (error, SAFEGUARD_ERROR_IMPOSSIBLE_DATE, NULL,
+                                       "Add 'at', with the date of the event.",
+                                       "the event has no date");
       safeguard_request_locate (node, error);
       return FALSE;
     }

@@ -148,17 +148,16 @@ make_headline (const Compared *self, const SafeguardNews *news)
   g_autofree char *second = say_version (self->versions[1]);
 
   if (self->is_pinned)
-    return g_strdup_printf (any ? "The packs of %s are pinned; what those of %s would change%s"
-                                : "The packs of %s are pinned; those of %s would change nothing%s.",
+    return g_strdup_printf (any ? "The %s packs are pinned. Changes in the %s packs%s"
+                                : "The %s packs are pinned. The %s packs would change nothing%s.",
                             first, second, whom);
   if (self->has_given && self->since == 0)
-    return g_strdup_printf (any ? "What the given packs would change%s"
-                                : "The given packs would change nothing%s.",
-                            whom);
+    return g_strdup_printf (
+        any ? "Changes in the given packs%s" : "The given packs would change nothing%s.", whom);
 
-  return g_strdup_printf (any ? "What has changed%s since the packs of %s%s"
-                              : "Nothing has changed%s since the packs of %s%s.",
-                          whom, first, self->has_given ? ", with the given packs" : "");
+  return g_strdup_printf (any ? "Changes%s since the %s packs%s"
+                              : "Nothing has changed%s since the %s packs%s.",
+                          whom, first, self->has_given ? ", including the given packs" : "");
 }
 
 /* NULL if the release that was asked for is kept. */
@@ -170,8 +169,8 @@ make_notice (const Compared *self)
 
   g_autofree char *oldest = say_version (self->versions[0]);
 
-  return g_strdup_printf ("No packs from before %s are kept: what changed until then is not told.",
-                          oldest);
+  return g_strdup_printf (
+      "Packs from before %s are not included, so earlier changes are not shown.", oldest);
 }
 
 static void
@@ -191,12 +190,12 @@ write_summary (const SafeguardRequest *request,
   if (!safeguard_news_has_any (news))
     parts.headline = make_headline (compared, news);
   else
-    parts.headline = g_strdup_printf ("The %s packs have %s to the rules since the packs of %s.%s",
-                                      compared->has_given   ? "given"
-                                      : compared->is_pinned ? "newest"
-                                                            : "current",
-                                      changes, first,
-                                      news->changes->len == 0 ? " They differ in other ways." : "");
+    parts.headline = g_strdup_printf (
+        "The %s packs have %s to the rules since the %s packs.%s",
+        compared->has_given   ? "given"
+        : compared->is_pinned ? "newest"
+                              : "current",
+        changes, first, news->changes->len == 0 ? " They also differ in other ways." : "");
   safeguard_summary_add_notice (&parts, notice);
   safeguard_summary_add_notice (&parts, place != NULL ? place->says : NULL);
   safeguard_answer_summary_write (request, &parts, builder);

@@ -315,7 +315,7 @@ advise_lines (GError **error)
   SafeguardPlace place = {safeguard_issue_get_source (issue), 0, 0, NULL};
   g_autoptr (SafeguardIssue) advised = safeguard_issue_new_advised (
       SAFEGUARD_ERROR_TOO_LARGE, &place, safeguard_issue_get_message (issue),
-      "Write a case a line, without a list around them: then there may be any number.");
+      "Give one case per line (JSON Lines) instead of a list. That format has no limit.");
 
   g_clear_error (error);
   safeguard_error_set_issue (error, advised);
@@ -528,11 +528,11 @@ check_group (SafeguardRequest *request, const Cases *cases)
     return;
 
   g_autofree gpointer *names = g_hash_table_get_keys_as_array (cases->keys, NULL);
-  safeguard_node_complain (node, request->log, SAFEGUARD_ERROR_UNKNOWN_KEY,
-                           safeguard_nearest (node->text, (const char *const *)names),
-                           "found the group '%.60s', expected a key that at least one of the %u "
-                           "cases has",
-                           node->text, cases->n);
+  safeguard_node_complain (
+      node, request->log, SAFEGUARD_ERROR_UNKNOWN_KEY,
+      safeguard_nearest (node->text, (const char *const *)names),
+      "the cases cannot be grouped by '%.60s', because no case has that key (%u checked)",
+      node->text, cases->n);
 }
 
 /* Nobody recorded an empty ward. */

@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "safeguard-answer-summary-private.h"
+#include "safeguard-node-remedy-private.h"
 #include "safeguard-policy-show-private.h"
 #include "safeguard-responsibilities-private.h"
 #include "safeguard-to-check-private.h"
@@ -22,8 +23,9 @@ safeguard_door_policy_list (SafeguardRequest *request, SafeguardJson *builder, G
 
   safeguard_node_as_boolean (asked, request->log, &to_check);
   if (to_check && day == 0)
-    safeguard_node_complain (asked, request->log, SAFEGUARD_ERROR_DAY_NOT_GIVEN, NULL,
-                             "what is to be checked depends on the day: give 'on' or 'today'");
+    safeguard_node_complain_with_remedy (asked, request->log, SAFEGUARD_ERROR_DAY_NOT_GIVEN,
+                                         "Give 'on' or 'today'.",
+                                         "the list of things to check depends on the date");
   if (!safeguard_request_check (request, error))
     return FALSE;
 
@@ -73,7 +75,7 @@ read_of (SafeguardRequest *request, const SafeguardPolicyPart *part)
 
   if (node != NULL && part != NULL && strcmp (part->name, "responsibilities") != 0)
     safeguard_node_complain (node, request->log, SAFEGUARD_ERROR_WRONG_VALUE, "responsibilities",
-                             "'of' goes with the section 'responsibilities', not with '%s'",
+                             "'of' can only be used with the section 'responsibilities', not '%s'",
                              part->name);
 
   return safeguard_node_as_text (node, request->log);

@@ -22,9 +22,10 @@ find_saved_answers (SafeguardRequest *request, const SafeguardNode *root)
   safeguard_node_as_integer (format, 1, G_MAXINT, request->log, &version);
   if (version == SAVED_VERSION)
     return safeguard_node_require (root, "answers", request->log);
-  safeguard_node_complain (format, request->log, SAFEGUARD_ERROR_NEWER_FORMAT, NULL,
-                           "these answers are of format %d, and this version reads %d",
-                           (int)version, SAVED_VERSION);
+  safeguard_node_complain (
+      format, request->log, SAFEGUARD_ERROR_NEWER_FORMAT, NULL,
+      "these answers are in format %d, but this version of libsafeguard reads format %d",
+      (int)version, SAVED_VERSION);
 
   return NULL;
 }

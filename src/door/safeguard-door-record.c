@@ -104,8 +104,9 @@ take_kept (Opened *self, const char *token, GError **error)
   self->keeps = TRUE;
   self->held = safeguard_door_take_held (self->request->door, token);
   if (self->held == NULL)
-    return safeguard_field_error (error, SAFEGUARD_ERROR_UNKNOWN_ENTRY, "kept", NULL,
-                                  "the record is no longer kept, so send it again");
+    return safeguard_field_error_with_remedy (error, SAFEGUARD_ERROR_UNKNOWN_ENTRY, "kept",
+                                              "Send the record again.",
+                                              "the record is no longer in memory");
 
   SafeguardArea *before = self->held->record->area;
 
@@ -164,8 +165,10 @@ open_given (Opened *self, const char *kind, GError **error)
   if (!open_area (self, error))
     return FALSE;
   if ((input != NULL || text != NULL) + (token != NULL) + request->n_beside > 1)
-    return safeguard_field_error (error, SAFEGUARD_ERROR_WRONG_VALUE, NULL, NULL,
-                                  "give the record only once: as 'input', as 'kept' or as a file");
+    return safeguard_field_error_with_remedy (
+        error, SAFEGUARD_ERROR_WRONG_VALUE, NULL,
+        "Give it in only one way: as 'input', as 'kept' or as a file.",
+        "the record is given more than once");
   if (token != NULL)
     return take_kept (self, token, error);
   if (request->n_beside > 0)
@@ -235,8 +238,10 @@ safeguard_door_record_open (SafeguardRequest *request, SafeguardJson *builder, G
   if (!open_given (&self, kind, error))
     return FALSE;
   if (id != NULL && (kind == NULL || self.held != NULL))
-    return safeguard_field_error (error, SAFEGUARD_ERROR_WRONG_VALUE, "id", NULL,
-                                  "an id is only for a new record, which needs a kind");
+    return safeguard_field_error_with_remedy (
+        error, SAFEGUARD_ERROR_WRONG_VALUE, "id",
+        "Give a kind to create a record, or leave out the id.",
+        "an id can only be given for a new record");
   if (self.held == NULL && kind != NULL
       && !set_record (&self, safeguard_area_create (self.area, kind, id, error)))
     return FALSE;
@@ -270,12 +275,14 @@ read_change (SafeguardRequest *request, SafeguardEventChange *change, GError **e
     return FALSE;
   if (change->corrects == NULL)
     return change->reason == NULL
-           || safeguard_field_error (error, SAFEGUARD_ERROR_WRONG_VALUE, "reason", NULL,
-                                     "put the reason for a new event in 'fields'");
+           || safeguard_field_error_with_remedy (error, SAFEGUARD_ERROR_WRONG_VALUE, "reason",
+                                                 "Put the reason in 'fields'.",
+                                                 "a new event cannot have a separate reason");
 
   return change->type == NULL || strcmp (change->type, SAFEGUARD_EVENT_RETRACTED) == 0
-         || safeguard_field_error (error, SAFEGUARD_ERROR_WRONG_VALUE, "type", NULL,
-                                   "a correction keeps the type of its event, so leave it out");
+         || safeguard_field_error_with_remedy (error, SAFEGUARD_ERROR_WRONG_VALUE, "type",
+                                               "Leave out the type.",
+                                               "a correction cannot change the type of an event");
 }
 
 gboolean

@@ -173,7 +173,7 @@ safeguard_door_redate (SafeguardRequest *request, SafeguardJson *builder, GError
   if (records->len == 0)
     {
       safeguard_error_set (error, SAFEGUARD_ERROR_MISSING_KEY, NULL, NULL,
-                           "there is no record to re-date");
+                           "no record was given, so there are no due dates to recalculate");
       return FALSE;
     }
 

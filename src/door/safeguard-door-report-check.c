@@ -4,6 +4,7 @@
 
 #include "safeguard-draft-private.h"
 #include "safeguard-file-private.h"
+#include "safeguard-issue-remedy-private.h"
 #include "safeguard-summary-lines-private.h"
 
 typedef struct
@@ -110,9 +111,9 @@ safeguard_door_answer_report_check (const SafeguardFileRequest *request, GError 
     return NULL;
   if (request->n_inputs > 2)
     {
-      safeguard_error_set (error, SAFEGUARD_ERROR_WRONG_VALUE, NULL, NULL,
-                           "found %u files, expected the draft and at most last year's report",
-                           request->n_inputs);
+      safeguard_error_set_with_remedy (error, SAFEGUARD_ERROR_WRONG_VALUE, NULL,
+                                       "Give the draft and, if you have it, last year's report.",
+                                       "%u files were given, which is too many", request->n_inputs);
       return NULL;
     }
 

@@ -68,7 +68,7 @@ read_role (const SafeguardNode *node,
         {
           safeguard_node_complain (
               node, log, SAFEGUARD_ERROR_WRONG_VALUE, NULL,
-              "name %u is not among those under \"files\", or is given more often than there",
+              "name %u is not listed under \"files\", or appears more often than it does there",
               i + 1);
           return;
         }

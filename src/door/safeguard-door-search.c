@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "safeguard-answer-summary-private.h"
+#include "safeguard-node-remedy-private.h"
 #include "safeguard-search-private.h"
 #include "safeguard-words-private.h"
 
@@ -40,8 +41,8 @@ check_query (SafeguardRequest *request, const SafeguardNode *node, GError **erro
                              "the query has %ld characters, and the limit is %d", length,
                              SAFEGUARD_SEARCH_MAX_QUERY);
   else if (node->text[strspn (node->text, " \t\r\n")] == '\0')
-    safeguard_node_complain (node, request->log, SAFEGUARD_ERROR_WRONG_VALUE, NULL,
-                             "the query is empty; give the words to search for");
+    safeguard_node_complain_with_remedy (node, request->log, SAFEGUARD_ERROR_WRONG_VALUE,
+                                         "Give the words to search for.", "the query is empty");
 
   return safeguard_request_check (request, error);
 }

@@ -4,6 +4,7 @@
 #include "safeguard-answer-summary-private.h"
 #include "safeguard-document-write-private.h"
 #include "safeguard-json-private.h"
+#include "safeguard-node-remedy-private.h"
 #include "safeguard-who-page-private.h"
 #include "safeguard-who-private.h"
 
@@ -28,11 +29,14 @@ read_question (SafeguardRequest *request, Question *out, GError **error)
   out->decides = safeguard_node_as_text (decides, request->log);
   out->page = format != NULL && safeguard_node_as_choice (format, formats, request->log) >= 0;
   if (who != NULL && decides != NULL)
-    safeguard_node_complain (decides, request->log, SAFEGUARD_ERROR_WRONG_VALUE, NULL,
-                             "'who' asks about somebody and 'decides' about a matter; ask one");
+    safeguard_node_complain_with_remedy (
+        decides, request->log, SAFEGUARD_ERROR_WRONG_VALUE,
+        "Use 'who' for a group, agency or role, or 'decides' for a decision.",
+        "'who' and 'decides' cannot be used together");
   if (format != NULL && decides != NULL)
-    safeguard_node_complain (format, request->log, SAFEGUARD_ERROR_WRONG_VALUE, NULL,
-                             "there is a page to print for a body, and none for a matter");
+    safeguard_node_complain_with_remedy (format, request->log, SAFEGUARD_ERROR_WRONG_VALUE,
+                                         "Leave out the format, or ask about a group instead.",
+                                         "there is no printable page for a decision");
 
   return safeguard_request_check (request, error);
 }

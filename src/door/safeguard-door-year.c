@@ -4,6 +4,7 @@
 #include "safeguard-door-place-private.h"
 #include "safeguard-door-office-private.h"
 #include "safeguard-ledger-private.h"
+#include "safeguard-node-remedy-private.h"
 #include "safeguard-summary-lines-private.h"
 #include "safeguard-year-subjects-private.h"
 
@@ -119,7 +120,7 @@ summarise (const Asked *asked)
   GPtrArray *lines = g_ptr_array_new_with_free_func (g_free);
 
   g_ptr_array_add (lines, g_strdup_printf ("This is an empty workbook for %s.", year));
-  g_ptr_array_add (lines, g_strdup ("Put your records in place of its examples."));
+  g_ptr_array_add (lines, g_strdup ("Replace the examples with your own records."));
 
   return lines;
 }
@@ -320,9 +321,9 @@ safeguard_door_answer_year (const SafeguardFileRequest *request, GError **error)
   asked->year.catalogue = request->catalogue;
   read_asked (asked, request->root, log);
   if (asked->is_new && request->n_inputs > 0)
-    safeguard_node_complain (safeguard_node_get (request->root, "new"), log,
-                             SAFEGUARD_ERROR_WRONG_VALUE, NULL,
-                             "the empty workbook is made of no files: leave them out");
+    safeguard_node_complain_with_remedy (safeguard_node_get (request->root, "new"), log,
+                                         SAFEGUARD_ERROR_WRONG_VALUE, "Leave out the files.",
+                                         "files cannot be given when creating an empty workbook");
   if (!safeguard_issue_log_check (log, error) || !find_tables (asked, sheets, error)
       || (!asked->is_new && !read_records (asked, request, error)))
     return NULL;

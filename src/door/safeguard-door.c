@@ -5,6 +5,7 @@
 
 #include "safeguard-door-place-private.h"
 #include "safeguard-issue-hiding-private.h"
+#include "safeguard-issue-remedy-private.h"
 #include "safeguard-json-private.h"
 #include "safeguard-list-private.h"
 #include "safeguard-nearest-private.h"
@@ -92,7 +93,7 @@ reject_unknown_type (const char *verb, GError **error)
   g_ptr_array_add (names, NULL);
   safeguard_error_set (error, SAFEGUARD_ERROR_UNKNOWN_VERB, NULL,
                        safeguard_nearest (verb, (const char *const *)names->pdata),
-                       "nothing answers '%.40s'", verb);
+                       "'%.40s' is not a request type", verb);
 }
 
 static gboolean
@@ -108,10 +109,10 @@ answer_verb (SafeguardRequest *request, SafeguardJson *builder, GError **error)
     return safeguard_door_judge (request, safeguard_record_kind_get (type->name), type->day,
                                  builder, error);
   if (type != NULL)
-    safeguard_error_set (
-        error, SAFEGUARD_ERROR_UNKNOWN_VERB, NULL, NULL,
-        "'%s' reads files, so use safeguard_door_ask() or safeguard_plain_answer_files()",
-        type->name);
+    safeguard_error_set_with_remedy (
+        error, SAFEGUARD_ERROR_UNKNOWN_VERB, NULL,
+        "Use safeguard_door_ask() or safeguard_plain_answer_files() for this request type.",
+        "'%s' reads files", type->name);
   else
     reject_unknown_type (request->verb, error);
   safeguard_request_locate (safeguard_node_get (request->root, "verb"), error);
@@ -299,9 +300,9 @@ add_picture (SafeguardJson *answer, const SafeguardRequest *request)
       return;
     }
   if (safeguard_request_type_find_kind (request->verb) != NULL)
-    why = g_strdup ("there is no picture: nothing in this answer has a time limit to draw");
+    why = g_strdup ("there is no picture, because this answer has no timescales to draw");
   else
-    why = g_strdup_printf ("there is no picture of what '%s' answers", request->verb);
+    why = g_strdup_printf ("there is no picture for a '%s' request", request->verb);
   safeguard_json_add_text (answer, "no_svg", why);
 }
 

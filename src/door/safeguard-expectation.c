@@ -110,7 +110,7 @@ compare_some (const SafeguardNode *expected,
         continue;
 
       g_autofree char *names = name_items (found);
-      complain (item, log, NULL, "no item of %s holds this; it has %u%s%s", where,
+      complain (item, log, NULL, "no item in %s matches; the list has %u%s%s", where,
                 found->n_children, names != NULL ? ": " : "", names != NULL ? names : "");
     }
 }

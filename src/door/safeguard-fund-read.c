@@ -4,6 +4,7 @@
 #include "safeguard-event-error-private.h"
 #include "safeguard-fund-private.h"
 #include "safeguard-fund-text-private.h"
+#include "safeguard-node-remedy-private.h"
 #include "safeguard-request-keys-private.h"
 #include "safeguard-stored-input-private.h"
 
@@ -94,8 +95,9 @@ add_part (SafeguardFundEntries *self,
   if (list != root)
     safeguard_node_check_keys (root, safeguard_request_fund_keys, request->log);
   if (safeguard_node_get (root, "entries") != NULL && safeguard_node_get (root, "events") != NULL)
-    safeguard_node_complain (root, request->log, SAFEGUARD_ERROR_DUPLICATE_KEY, NULL,
-                             "a fund has its events under \"entries\" or \"events\", not both");
+    safeguard_node_complain_with_remedy (root, request->log, SAFEGUARD_ERROR_DUPLICATE_KEY,
+                                         "Put all the events under one of these keys.",
+                                         "the fund has both \"entries\" and \"events\"");
   safeguard_node_is_list (list, request->log);
   if (!safeguard_request_check (request, error))
     {

@@ -94,7 +94,7 @@ begin_answer (gint64 number, const char *request)
 
   if (door == NULL || request == NULL)
     {
-      refuse (door == NULL ? "no door of this number is open" : "the request is NULL");
+      refuse (door == NULL ? "no door is open with this handle" : "the request is NULL");
       return NULL;
     }
   keep_error (NULL);
@@ -142,16 +142,17 @@ add_up (const void *data, const int64_t *sizes, int32_t n_files, gint64 *all, GE
 {
   *all = 0;
   if (n_files < 0 || (n_files > 0 && sizes == NULL))
-    return refuse_files (error, n_files < 0 ? "the number of files is below nothing"
+    return refuse_files (error, n_files < 0 ? "the number of files is negative"
                                             : "there is no file to read");
   for (int32_t i = 0; i < n_files; i++)
     {
       if (sizes[i] < 0 || sizes[i] > (gint64)(G_MAXSSIZE - *all))
-        return refuse_files (error, "a file has a size that no file can have");
+        return refuse_files (error, "a file size is out of range");
       *all += sizes[i];
     }
 
-  return *all == 0 || data != NULL || refuse_files (error, "the files have a size and no bytes");
+  return *all == 0 || data != NULL
+         || refuse_files (error, "the files have sizes, but the data is NULL");
 }
 
 /* Nothing of them is copied. (transfer full) */
@@ -275,7 +276,7 @@ safeguard_plain_find_files (const char *verb,
 {
   gboolean for_report = g_strcmp0 (verb, "report") == 0;
   const char *misuse = !for_report && g_strcmp0 (verb, "year") != 0
-                           ? "files are only found for \"year\" and \"report\""
+                           ? "folders can only be searched for \"year\" and \"report\" requests"
                        : n_files < 0 ? "the number of files is negative"
                        : n_files > 0 && (paths == NULL || names == NULL)
                            ? "the paths or the names are NULL"
@@ -310,7 +311,7 @@ safeguard_plain_write_file (
         : size < 0 || size > G_MAXSSIZE ? "the size is out of range"
         : size > 0 && data == NULL      ? "the data is NULL"
         : (flags & ~(SAFEGUARD_PLAIN_WRITE_PRIVATE | SAFEGUARD_PLAIN_WRITE_FORCE)) != 0
-            ? "a flag is not known"
+            ? "an unknown flag is set"
             : NULL;
 
   if (misuse != NULL)
@@ -327,7 +328,7 @@ safeguard_plain_write_file (
          .inputs = inputs,
          .is_private = (flags & SAFEGUARD_PLAIN_WRITE_PRIVATE) != 0,
          .force = (flags & SAFEGUARD_PLAIN_WRITE_FORCE) != 0,
-         .remedy = "Name another file, or set the force option to replace it.",
+         .remedy = "Choose another file name, or set the force option to replace the file.",
          .recognise = is_older_workbook,
          .data = content};
   gboolean is_written = safeguard_output_write (&output, &error);

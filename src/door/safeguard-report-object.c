@@ -124,7 +124,7 @@ read_report (gpointer source,
  * @error: return location for an error
  *
  * Makes the report from the records. Written sections, such as `foreword.txt`, and last year's
- * `report.json` are found beside the records. No file is changed.
+ * `report.json` are found with the records. No file is changed.
  *
  * Returns: (transfer full): the report, or %NULL with the errors of [func@Year.read] or
  *   %G_IO_ERROR_CANCELLED
@@ -296,7 +296,7 @@ safeguard_report_make_table (SafeguardReport *self, const char *id, GError **err
  * @self: a report
  * @error: return location for an error
  *
- * Makes the page for the public, with small numbers suppressed.
+ * Generates the public HTML page, with small numbers suppressed.
  *
  * Returns: (transfer full): one HTML file, or %NULL with an error
  *

@@ -91,7 +91,7 @@ check_role (Role role, const SafeguardNode *root, guint input, SafeguardIssueLog
 
       if (node != NULL)
         safeguard_node_complain (node, log, SAFEGUARD_ERROR_WRONG_VALUE, NULL,
-                                 "input %u takes the place of '%s'", input + 1, *role);
+                                 "input %u and '%s' cannot both be given", input + 1, *role);
     }
 }
 
@@ -114,10 +114,10 @@ safeguard_request_check_inputs (const SafeguardRequestType *type,
     check_role (*role, root, n_read++, log);
   if (n_read == 0)
     safeguard_node_complain (verb, log, SAFEGUARD_ERROR_WRONG_VALUE, NULL,
-                             "this '%s' request reads no inputs", type->name);
+                             "this '%s' request does not read any inputs", type->name);
   else if (n_read < n_inputs && !roles.last_repeats)
     safeguard_node_complain (verb, log, SAFEGUARD_ERROR_WRONG_VALUE, NULL,
-                             "found %u inputs, but this '%s' request reads only %u", n_inputs,
+                             "%u inputs were given, but this '%s' request reads only %u", n_inputs,
                              type->name, n_read);
 
   if (safeguard_issue_log_check (log, &failure))
@@ -126,7 +126,7 @@ safeguard_request_check_inputs (const SafeguardRequestType *type,
   /* The usual remedy for a wrong value would not help. */
   g_autoptr (SafeguardIssue) advised = safeguard_issue_new_advised (
       failure->code, NULL, safeguard_issue_get_message (safeguard_error_peek_issue (failure)),
-      "Leave out what would be ignored, or send it in a separate request.");
+      "Leave out the extra input, or send it in a separate request.");
 
   safeguard_error_set_issue (error, advised);
 

@@ -56,7 +56,7 @@ is_one_too_many (SafeguardRequest *request, GError **error)
         request->left_out,
         safeguard_issue_new (safeguard_issue_get_code (safeguard_error_peek_issue (*error)),
                              SAFEGUARD_ISSUE_SEVERITY_ERROR, &(SafeguardPlace){0}, NULL,
-                             "there is more that cannot be read, and it is left out as well"));
+                             "more entries could not be read, and have also been left out"));
   g_clear_error (error);
 
   return TRUE;
@@ -127,8 +127,8 @@ leave_out_keys (SafeguardRequest *request, const char *const *keys, gboolean har
           || is_harmless (child) != harmless || safeguard_request_is_told (child))
         continue;
       safeguard_error_set (&error, SAFEGUARD_ERROR_UNKNOWN_KEY, NULL,
-                           safeguard_nearest (child->key, keys), "nothing reads the key '%.60s'",
-                           child->key);
+                           safeguard_nearest (child->key, keys),
+                           "the key '%.60s' is not recognised", child->key);
       safeguard_request_leave_out (request, child, &error);
     }
 }

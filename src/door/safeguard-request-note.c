@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "safeguard-document-write-private.h"
+#include "safeguard-node-remedy-private.h"
 #include "safeguard-relative-date-private.h"
 #include "safeguard-request-types-private.h"
 
@@ -213,10 +214,10 @@ get_text (SafeguardRequest *request, const SafeguardNode *record)
 
   if (text == NULL || strlen (text) <= SAFEGUARD_WORDS_MAX_LENGTH)
     return text;
-  safeguard_node_complain (node, request->log, SAFEGUARD_ERROR_TOO_LARGE, NULL,
-                           "the note is longer than %d bytes, so it was not read. If a child is in "
-                           "danger, call 999",
-                           SAFEGUARD_WORDS_MAX_LENGTH);
+  safeguard_node_complain_with_remedy (
+      node, request->log, SAFEGUARD_ERROR_TOO_LARGE, "Shorten the note.",
+      "the note is longer than %d bytes, so it was not read. If a child is in danger, call 999",
+      SAFEGUARD_WORDS_MAX_LENGTH);
 
   return NULL;
 }
@@ -230,9 +231,9 @@ divide_note (SafeguardRequest *request, const SafeguardNode *record, const char 
 
   if (now.day == 0)
     {
-      safeguard_node_complain (node, request->log, SAFEGUARD_ERROR_MISSING_KEY, NULL,
-                               "the events of a note cannot be dated. Add 'today' or 'at' to the "
-                               "request");
+      safeguard_node_complain_with_remedy (node, request->log, SAFEGUARD_ERROR_MISSING_KEY,
+                                           "Add 'today' or 'at' to the request.",
+                                           "the note's events cannot be dated");
       return NULL;
     }
 
@@ -240,10 +241,10 @@ divide_note (SafeguardRequest *request, const SafeguardNode *record, const char 
 
   if (!note->has_too_many_parts)
     return g_steal_pointer (&note);
-  safeguard_node_complain (node, request->log, SAFEGUARD_ERROR_TOO_LARGE, NULL,
-                           "the note has more than %d parts. List the events in a record instead. "
-                           "If a child is in danger, call 999",
-                           SAFEGUARD_NOTE_MAX_PARTS);
+  safeguard_node_complain_with_remedy (
+      node, request->log, SAFEGUARD_ERROR_TOO_LARGE, "List the events in a record instead.",
+      "the note has more than %d parts. If a child is in danger, call 999",
+      SAFEGUARD_NOTE_MAX_PARTS);
 
   return NULL;
 }

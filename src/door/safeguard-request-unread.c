@@ -105,13 +105,13 @@ safeguard_request_check_unread (SafeguardRequest *request,
       SafeguardPlace place = {safeguard_document_get_name (request->document), node->key_line,
                               node->key_column, node->key};
       g_autofree char *why
-          = instead != NULL ? g_strdup_printf (", as '%s' is there", instead) : g_strdup ("");
+          = instead != NULL ? g_strdup_printf (", because '%s' is given", instead) : g_strdup ("");
 
       safeguard_issue_log_add_at (
           refused ? request->log : request->unread, SAFEGUARD_ERROR_UNKNOWN_KEY,
           refused ? SAFEGUARD_ISSUE_SEVERITY_ERROR : SAFEGUARD_ISSUE_SEVERITY_WARNING, &place,
           instead != NULL ? instead : find_meant (own, keys, node->key),
-          "'%s' does not read the key '%s'%s", request->verb, node->key, why);
+          "a '%s' request does not use the key '%s'%s", request->verb, node->key, why);
     }
 
   return safeguard_request_check (request, error);

@@ -86,7 +86,7 @@ safeguard_request_set_reporter (SafeguardCase *record, const char *role, GError 
 
   safeguard_error_set (error, SAFEGUARD_ERROR_WRONG_VALUE, NULL,
                        safeguard_issue_get_nearest (safeguard_error_peek_issue (failure)),
-                       "this role is not known; the roles are %s", roles);
+                       "the role is not recognised. The choices are: %s", roles);
 
   return FALSE;
 }

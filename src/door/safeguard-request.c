@@ -28,8 +28,8 @@ safeguard_request_check_format (const SafeguardNode *root, SafeguardIssueLog *lo
 
   if (safeguard_node_as_integer (node, 1, G_MAXINT, log, &format) && format > REQUEST_FORMAT)
     safeguard_node_complain (node, log, SAFEGUARD_ERROR_NEWER_FORMAT, NULL,
-                             "the request is written in format %" G_GINT64_FORMAT
-                             ", this library reads up to %d",
+                             "the request is in format %" G_GINT64_FORMAT
+                             ", but this version of libsafeguard reads up to format %d",
                              format, REQUEST_FORMAT);
 }
 
@@ -289,7 +289,7 @@ safeguard_request_check_id (SafeguardRequest *request, const SafeguardNode *reco
 
   if (id != NULL && id->kind != SAFEGUARD_NODE_SCALAR)
     safeguard_node_complain (id, request->log, SAFEGUARD_ERROR_WRONG_TYPE, NULL,
-                             "found a list or a map, expected the id of the case");
+                             "the id of a case cannot be a list or a map");
 }
 
 void
@@ -772,7 +772,7 @@ static void
 refuse_twice (const SafeguardNode *node, const char *type, GError **error)
 {
   safeguard_error_set (error, SAFEGUARD_ERROR_CONTRADICTION, NULL, NULL,
-                       "'%s' is given twice, with a date each: which is meant?", type);
+                       "'%s' is given twice, each time with a date", type);
   safeguard_request_locate (node, error);
 }
 

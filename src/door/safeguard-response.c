@@ -182,7 +182,7 @@ find_part (
 
   safeguard_error_set (error, SAFEGUARD_ERROR_UNKNOWN_KEY, NULL,
                        safeguard_nearest (name, (const char *const *)names->pdata),
-                       "the response has no %s of that name; it has %s", kind,
+                       "the response has no %s with that name. The choices are: %s", kind,
                        *all != '\0' ? all : "none");
 
   return -1;
@@ -210,7 +210,7 @@ write_all (GOutputStream *stream,
  * safeguard_response_get_summary:
  * @self: a response
  *
- * Gets the summary, which is what to show first. If the request names immediate danger, the summary
+ * Gets the summary, which you should show first. If the request names immediate danger, the summary
  * says so.
  *
  * Returns: (transfer none) (nullable): the summary, or %NULL if the answer has none
@@ -238,7 +238,7 @@ safeguard_response_get_summary (SafeguardResponse *self)
  * use, and may identify children. The exceptions are the tables of a caseload request with
  * `"publish": true`, and the tables of a report whose ids start with `public/`.
  *
- * Returns: (transfer none) (array zero-terminated=1): the ids, which may be none
+ * Returns: (transfer none) (array zero-terminated=1): the ids, which may be empty
  *
  * Since: 1.3
  */
@@ -258,7 +258,7 @@ safeguard_response_get_table_ids (SafeguardResponse *self)
  * @id: one of the ids from [method@Response.get_table_ids]
  * @error: return location for an error
  *
- * Makes a table. The response does not keep it, so only the tables that you hold use memory.
+ * Makes a table. The response does not keep it, so only the tables that you keep use memory.
  *
  * Returns: (transfer full): the table, or %NULL with %SAFEGUARD_ERROR_UNKNOWN_KEY if there is no
  *   such table
@@ -292,7 +292,7 @@ safeguard_response_make_table (SafeguardResponse *self, const char *id, GError *
  * Gets the names of the pages, workbooks and other documents that [method@Response.make_document]
  * can make. Each is a file name, such as "report.html".
  *
- * Returns: (transfer none) (array zero-terminated=1): the names, which may be none
+ * Returns: (transfer none) (array zero-terminated=1): the names, which may be empty
  *
  * Since: 1.3
  */

@@ -206,8 +206,7 @@ read_file (SafeguardDoor *door,
   if (id != NULL && (*pack == NULL || strcmp (safeguard_pack_get_id (*pack), id) != 0))
     safeguard_node_complain (named, log, SAFEGUARD_ERROR_WRONG_VALUE,
                              *pack != NULL ? safeguard_pack_get_id (*pack) : NULL,
-                             "the scenarios are of the pack '%.60s', which is not the one that is "
-                             "checked",
+                             "these scenarios are for the pack '%.60s', not the pack being checked",
                              id);
   if (list != NULL)
     safeguard_node_is_list (list, log);

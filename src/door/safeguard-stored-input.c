@@ -152,7 +152,7 @@ check_policy (SafeguardRequest *request, SafeguardArea *area, GError **error)
     return TRUE;
 
   g_autofree char *message
-      = g_strdup_printf ("the record belongs to '%s', but the policy is a different area",
+      = g_strdup_printf ("the record belongs to '%s', but the policy is for a different area",
                          safeguard_area_get_id (area));
   SafeguardPlace place
       = {safeguard_document_get_name (node->document), node->line, node->column, "policy"};

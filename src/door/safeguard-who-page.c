@@ -51,7 +51,7 @@ add_seats (GString *page, const SafeguardNode *who)
          {"class", "As"},
          {NULL}};
   g_autoptr (SafeguardListing) seats
-      = safeguard_listing_new ("seats", of_body ? "Who sits there" : "Its seats", columns);
+      = safeguard_listing_new ("seats", of_body ? "Members" : "Memberships", columns);
 
   for (guint i = 0; i < length_of (who, "seats"); i++)
     {
@@ -61,7 +61,7 @@ add_seats (GString *page, const SafeguardNode *who)
       safeguard_listing_put_text (seats, text_of (seat, "name"));
       safeguard_listing_put_text (seats, text_of (seat, columns[1].id));
       safeguard_listing_put_text (
-          seats, klass == NULL && text_of (seat, "open") != NULL ? "not said" : klass);
+          seats, klass == NULL && text_of (seat, "open") != NULL ? "not stated" : klass);
     }
   if (safeguard_listing_get_n_rows (seats) > 0)
     safeguard_printed_page_add_listing (page, seats);
@@ -114,7 +114,7 @@ add_owed (GString *page, const SafeguardNode *who)
 
   if (n == 0)
     return;
-  g_string_append (page, "<h2>What it owes</h2>\n<ul>\n");
+  g_string_append (page, "<h2>Responsibilities</h2>\n<ul>\n");
   for (guint i = 0; i < n; i++)
     {
       const SafeguardNode *owed = nth_of (who, "owes", i);
@@ -191,11 +191,11 @@ add_article (GString *page,
   add_sentence (page, "Also: ", text_of (who, "others"));
   add_sentence (page, "Chair: ", text_of (who, "chair_name"));
   add_seats (page, who);
-  add_rights (page, who, "decides", "What it decides", "yes");
-  add_rights (page, who, "decides_together", "What it decides with the other safeguarding partners",
-              NULL);
-  add_rights (page, who, "decides", "What it may not", "no");
-  add_rights (page, who, "decides", "What the documents leave open", "undecided");
+  add_rights (page, who, "decides", "Decisions it can make", "yes");
+  add_rights (page, who, "decides_together",
+              "Decisions it makes with the other safeguarding partners", NULL);
+  add_rights (page, who, "decides", "Decisions it cannot make", "no");
+  add_rights (page, who, "decides", "Decisions that the documents do not settle", "undecided");
   add_owed (page, who);
   g_string_append (page, "<footer>");
   add_sources (page, who);
@@ -210,7 +210,7 @@ safeguard_who_page_write (const SafeguardNode *answer, const char *notice)
 {
   const SafeguardNode *one = safeguard_node_get (answer, "who");
   GString *page = safeguard_printed_page_begin_articles (one != NULL ? text_of (one, "name")
-                                                                     : "Who sits where");
+                                                                     : "Groups and their members");
 
   if (one != NULL)
     add_article (page, answer, one, notice);

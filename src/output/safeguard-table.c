@@ -94,7 +94,7 @@ get_column (SafeguardTable *self, guint column)
  * safeguard_table_get_id:
  * @self: a table
  *
- * Gets the name of the table for programs, such as "risks".
+ * Gets the table's id, such as "risks".
  *
  * Returns: (transfer none): the id
  *
@@ -112,7 +112,7 @@ safeguard_table_get_id (SafeguardTable *self)
  * safeguard_table_get_title:
  * @self: a table
  *
- * Gets the name of the table for people.
+ * Gets the table's title, for display.
  *
  * Returns: (transfer none): the title
  *
@@ -191,7 +191,7 @@ safeguard_table_find_column (SafeguardTable *self, const char *id)
  * @self: a table
  * @column: a column, from 0
  *
- * Gets the name of a column for programs, such as "days_late".
+ * Gets the id of a column, such as "days_late".
  *
  * Returns: (transfer none): the id
  *
@@ -210,7 +210,7 @@ safeguard_table_get_column_id (SafeguardTable *self, guint column)
  * @self: a table
  * @column: a column, from 0
  *
- * Gets the name of a column for people, such as "Days late".
+ * Gets the heading of a column, such as "Days late".
  *
  * Returns: (transfer none): the heading
  *
@@ -268,7 +268,7 @@ safeguard_table_is_detail_column (SafeguardTable *self, guint column)
  * @row: a row, from 0
  * @column: a column, from 0
  *
- * Gets the text in a cell, exactly as it was read. To show any cell to people, use
+ * Gets the text in a cell, exactly as it was read. To display a cell of any type, use
  * [method@Table.format_cell].
  *
  * Returns: (transfer none) (nullable): the text, or %NULL if the cell has a number or a date, or is
@@ -363,7 +363,7 @@ safeguard_table_dup_date (SafeguardTable *self, guint row, guint column)
  * @row: a row, from 0
  * @column: a column, from 0
  *
- * Formats a cell for people, such as "31 Dec 2025", "£1,240.00" or "82.1%". Control characters in
+ * Formats a cell for display, such as "31 Dec 2025", "£1,240.00" or "82.1%". Control characters in
  * text are made harmless.
  *
  * Returns: (transfer full): the text, which is empty for an empty cell

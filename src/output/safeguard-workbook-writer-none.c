@@ -2,6 +2,7 @@
 #include "safeguard-workbook-writer-private.h"
 
 #include "safeguard-error-private.h"
+#include "safeguard-issue-remedy-private.h"
 
 /* Where the library is built without libxlsxwriter. Nobody gets a writer to call the others with.
  */
@@ -9,8 +10,10 @@
 SafeguardWorkbookWriter *
 safeguard_workbook_writer_new (GError **error)
 {
-  safeguard_error_set (error, SAFEGUARD_ERROR_FILE_UNWRITABLE, NULL, NULL,
-                       "this library was built without libxlsxwriter, and writes no workbook");
+  safeguard_error_set_with_remedy (error, SAFEGUARD_ERROR_FILE_UNWRITABLE, NULL,
+                                   "Use CSV instead, or use a build that includes libxlsxwriter.",
+                                   "this build of libsafeguard cannot write workbooks, because it "
+                                   "does not include libxlsxwriter");
 
   return NULL;
 }

@@ -9,6 +9,7 @@
 
 #include "safeguard-error-private.h"
 #include "safeguard-issue-private.h"
+#include "safeguard-issue-remedy-private.h"
 #include "safeguard-seal-private.h"
 #include "safeguard-shown-private.h"
 #include "safeguard-workbook-check-private.h"
@@ -302,7 +303,7 @@ static void
 refuse (const char *why, GError **error)
 {
   g_autofree char *message
-      = g_strconcat ("the workbook could not be made in the temporary folder: ", why, NULL);
+      = g_strconcat ("the workbook could not be created in the temporary folder: ", why, NULL);
   g_autoptr (SafeguardIssue) issue
       = safeguard_issue_new_advised (SAFEGUARD_ERROR_FILE_UNWRITABLE, NULL, message,
                                      "Free some space there, or set TMPDIR to another folder.");
@@ -447,12 +448,13 @@ safeguard_workbook_writer_finish (SafeguardWorkbookWriter *self, GError **error)
     write_choices (self);
   note (self, workbook_close (self->book));
   if (self->failure == LXW_ERROR_WORKSHEET_INDEX_OUT_OF_RANGE)
-    safeguard_error_set (error, SAFEGUARD_ERROR_TOO_LARGE, NULL, NULL,
-                         "a sheet holds 1,048,575 rows");
+    safeguard_error_set_with_remedy (error, SAFEGUARD_ERROR_TOO_LARGE, NULL,
+                                     "Use CSV instead, which does not have this limit.",
+                                     "a sheet can have at most 1,048,575 rows");
   else if (self->long_cell != NULL)
-    safeguard_error_set (error, SAFEGUARD_ERROR_TOO_LARGE, NULL, NULL,
-                         "the text for %s is longer than the limit of 32,767 characters",
-                         self->long_cell);
+    safeguard_error_set_with_remedy (
+        error, SAFEGUARD_ERROR_TOO_LARGE, NULL, "Shorten the text, or use CSV instead.",
+        "the text for %s is longer than the limit of 32,767 characters", self->long_cell);
   else if (self->failure != LXW_NO_ERROR)
     refuse (lxw_strerror (self->failure), error);
   else

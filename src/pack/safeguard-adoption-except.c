@@ -127,7 +127,7 @@ reject (const SafeguardNode *name, const Units *units, SafeguardIssueLog *log)
   safeguard_node_complain (
       name, log, SAFEGUARD_ERROR_WRONG_VALUE,
       safeguard_nearest (name->text, (const char *const *)once->pdata),
-      "'%.60s' is not a part of the model that can be left out. Use one of: %s", name->text,
+      "'%.60s' is not a part of the model that can be left out. The choices are: %s", name->text,
       choices);
 }
 

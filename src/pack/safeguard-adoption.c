@@ -140,7 +140,7 @@ find_model (const SafeguardPack *adopter, const SafeguardModels *models, Safegua
 
   safeguard_node_complain (safeguard_pack_find (adopter, "in-force.from"), log,
                            SAFEGUARD_ERROR_OUT_OF_RANGE, NULL,
-                           "the model applies from %s. Give that date or a later one", first);
+                           "the model only applies from %s. Give that date or a later one", first);
   return NULL;
 }
 

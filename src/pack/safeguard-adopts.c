@@ -33,7 +33,8 @@ safeguard_adopts_check (const SafeguardNode *root, SafeguardIssueLog *log)
                              "nothing is adopted. Give 'model', 'edition' or both");
   else if (model == NULL && except != NULL)
     safeguard_node_complain (except, log, SAFEGUARD_ERROR_WRONG_VALUE, NULL,
-                             "'except' lists parts of the model. Add 'model', or remove 'except'");
+                             "'except' lists parts of the model, but the model is not adopted. Add "
+                             "'model', or remove 'except'");
   safeguard_node_as_integer (model, 0, G_MAXINT, log, &year);
   safeguard_node_as_id (edition, log);
   safeguard_node_require_text (adopts, "by", log);

@@ -50,10 +50,10 @@ safeguard_document_builder_make (SafeguardDocumentBuilder *self,
 {
   if (self->document->n_nodes >= MAX_NODES)
     {
-      g_autofree char *detail = g_strdup_printf ("at most %d values are read", MAX_NODES);
+      g_autofree char *detail = g_strdup_printf ("the limit is %d values", MAX_NODES);
 
       safeguard_document_builder_refuse (self, SAFEGUARD_ERROR_TOO_MANY_NODES, line, column,
-                                         "too many values", detail);
+                                         "the text has too many values", detail);
       return NULL;
     }
 
@@ -119,10 +119,10 @@ safeguard_document_builder_open (SafeguardDocumentBuilder *self,
   if (self->depth >= SAFEGUARD_DOCUMENT_MAX_DEPTH)
     {
       g_autofree char *detail
-          = g_strdup_printf ("at most %d levels are read", SAFEGUARD_DOCUMENT_MAX_DEPTH);
+          = g_strdup_printf ("the limit is %d levels", SAFEGUARD_DOCUMENT_MAX_DEPTH);
 
       safeguard_document_builder_refuse (self, SAFEGUARD_ERROR_TOO_DEEP, line, column,
-                                         "nested too deeply", detail);
+                                         "the text is nested too deeply", detail);
       return NULL;
     }
 
@@ -159,7 +159,7 @@ safeguard_document_builder_add_key (SafeguardDocumentBuilder *self,
           = safeguard_is_plain_key (text) ? g_strdup_printf ("'%.60s'", text) : NULL;
 
       return safeguard_document_builder_refuse (self, SAFEGUARD_ERROR_DUPLICATE_KEY, line, column,
-                                                "this map has the key twice", shown);
+                                                "this key appears twice", shown);
     }
 
   self->key = text;
@@ -188,7 +188,7 @@ const char *
 safeguard_document_builder_refuse_nul (SafeguardDocumentBuilder *self, guint line, guint column)
 {
   safeguard_document_builder_refuse (self, SAFEGUARD_ERROR_CONTAINS_NUL, line, column,
-                                     "a text spells a NUL character", NULL);
+                                     "a string contains a NUL character", NULL);
 
   return NULL;
 }

@@ -129,9 +129,8 @@ fail (Reading *reading, const char *problem)
     {
       const SafeguardNode *open = builder->stack[builder->depth - 1].node;
 
-      reading->failure->problem = open->kind == SAFEGUARD_NODE_MAP
-                                      ? "the text ends before the '}' to this '{'"
-                                      : "the text ends before the ']' to this '['";
+      reading->failure->problem = open->kind == SAFEGUARD_NODE_MAP ? "this '{' has no closing '}'"
+                                                                   : "this '[' has no closing ']'";
       reading->failure->line = open->line;
       reading->failure->column = open->column;
     }
@@ -194,13 +193,13 @@ read_unicode (Reading *reading)
   int low = -1;
 
   if (number < 0)
-    return fail (reading, "\\u takes four hexadecimal digits");
+    return fail (reading, "\\u must be followed by four hexadecimal digits");
   if (is_half (number, 0xd800) && reading->end - reading->at > 6 && reading->at[5] == '\\'
       && reading->at[6] == 'u')
     low = read_hex (reading, reading->at + 7);
   if (is_half (number, 0xdc00) || (is_half (number, 0xd800) && !is_half (low, 0xdc00)))
     return refuse (reading, reading->at + 1, SAFEGUARD_ERROR_MALFORMED_TEXT,
-                   "half a surrogate pair: this escape is a character only with its other half");
+                   "this escape is only half of a surrogate pair");
 
   reading->has_nul = reading->has_nul || number == 0;
   reading->free += g_unichar_to_utf8 (low < 0 ? (gunichar)number
@@ -223,7 +222,7 @@ read_escape (Reading *reading)
   if (next == 'u')
     return read_unicode (reading);
   if (letter == NULL)
-    return fail_json (reading, "a backslash stands before none of \" \\ / b f n r t u");
+    return fail_json (reading, "a backslash must be followed by one of \" \\ / b f n r t u");
 
   *reading->free++ = meant[letter - letters];
   reading->at++;
@@ -256,7 +255,8 @@ read_letters (Reading *reading)
     }
 
   return reading->at == reading->end || *reading->at == '"'
-         || fail_json (reading, "a text holds a control character; write a line break as \\n");
+         || fail_json (reading,
+                       "a string contains a control character (write a line break as \\n)");
 }
 
 /* At a quotation mark; NULL if there is no text. The mark is left at where it begins. */
@@ -277,7 +277,7 @@ read_text (Reading *reading)
       fail (reading, "a quotation mark is missing");
       reading->failure->line = line;
       reading->failure->column = column;
-      reading->failure->problem = "the text ends before the second of these quotation marks";
+      reading->failure->problem = "this string has no closing quotation mark";
       return NULL;
     }
 
@@ -362,8 +362,8 @@ read_scalar (Reading *reading)
     {
       reading->at = end_of_word (reading, from);
       if (reading->at == from)
-        return fail_json (reading, "a value is expected here: a text in quotation marks, a number, "
-                                   "true, false, null, a list or a map");
+        return fail_json (reading, "expected a value: a string in quotation marks, a number, true, "
+                                   "false, null, an array or an object");
       text = memcpy (reading->free, from, (gsize)(reading->at - from));
       reading->free += reading->at - from;
       *reading->free++ = '\0';
@@ -399,7 +399,7 @@ read_key (Reading *reading)
 
   skip_blanks (reading);
   if (peek (reading) != '"')
-    return fail_json (reading, "a key in quotation marks is expected here");
+    return fail_json (reading, "expected a key in quotation marks");
 
   count_places (reading, reading->at);
   line = reading->line;
@@ -409,7 +409,7 @@ read_key (Reading *reading)
     return FALSE;
   skip_blanks (reading);
   if (peek (reading) != ':')
-    return fail (reading, "a colon is expected between a key and its value");
+    return fail (reading, "expected a colon between the key and its value");
   reading->at++;
 
   return TRUE;
@@ -434,8 +434,8 @@ read_on (Reading *reading)
     {
       if (peek (reading) != ',')
         return (reading->is_plain && peek (reading) != '"' ? fail_json : fail) (
-            reading, is_map ? "a comma or the closing '}' is expected here"
-                            : "a comma or the closing ']' is expected here");
+            reading,
+            is_map ? "expected a comma or a closing '}'" : "expected a comma or a closing ']'");
       reading->at++;
     }
 
@@ -453,7 +453,7 @@ read_all (Reading *reading)
   skip_blanks (reading);
 
   return reading->at == reading->end
-         || fail (reading, "the text goes on behind the end of its value");
+         || fail (reading, "there is extra text after the end of the JSON");
 }
 
 SafeguardJsonOutcome

@@ -3,6 +3,7 @@
 
 #include "safeguard-document-builder-private.h"
 #include "safeguard-encoding-private.h"
+#include "safeguard-issue-remedy-private.h"
 #include "safeguard-surrogates-private.h"
 
 #include <string.h>
@@ -59,7 +60,7 @@ anchor (Reading *reading,
 {
   if (tag != NULL)
     return refuse (reading, SAFEGUARD_ERROR_WRONG_TYPE, event,
-                   "tags such as !!binary mean nothing here", NULL);
+                   "YAML tags such as !!binary are not supported", NULL);
   if (name != NULL)
     g_hash_table_insert (reading->anchors, g_strdup ((const char *)name), node);
 
@@ -75,7 +76,7 @@ copy_node (Reading *reading, const SafeguardNode *node, const yaml_event_t *even
 
   if (reading->builder.depth + depth >= SAFEGUARD_DOCUMENT_MAX_DEPTH)
     {
-      refuse (reading, SAFEGUARD_ERROR_TOO_DEEP, event, "nested too deeply", NULL);
+      refuse (reading, SAFEGUARD_ERROR_TOO_DEEP, event, "the text is nested too deeply", NULL);
       return NULL;
     }
   start_of (event, &line, &column);
@@ -119,12 +120,12 @@ read_alias (Reading *reading, const yaml_event_t *event)
   for (guint i = 0; target != NULL && i < reading->builder.depth; i++)
     if (reading->builder.stack[i].node == target)
       return refuse (reading, SAFEGUARD_ERROR_UNKNOWN_ALIAS, event,
-                     "an alias stands inside its own anchor", NULL);
+                     "an alias is used inside its own anchor", NULL);
   if (target == NULL)
-    return refuse (reading, SAFEGUARD_ERROR_UNKNOWN_ALIAS, event,
-                   "a word behind * is an alias, and no anchor of its name stands before it; a "
-                   "text that begins with * goes in quotation marks",
-                   NULL);
+    return refuse (
+        reading, SAFEGUARD_ERROR_UNKNOWN_ALIAS, event,
+        "a word that starts with * is an alias, but no anchor with this name comes before it",
+        NULL);
 
   SafeguardNode *copy = copy_node (reading, target, event, 0);
   if (copy == NULL)
@@ -237,8 +238,8 @@ check_no_directive (const char *from, const char *end, SafeguardPlace *place, GE
   if (content == NULL || *content != '%' || place->column != 1)
     return TRUE;
 
-  safeguard_error_set (error, SAFEGUARD_ERROR_MALFORMED_TEXT, place, NULL,
-                       "directives such as %%TAG are not read: take the line out");
+  safeguard_error_set_with_remedy (error, SAFEGUARD_ERROR_MALFORMED_TEXT, place, "Remove the line.",
+                                   "YAML directives such as %%TAG are not supported");
 
   return FALSE;
 }
@@ -321,17 +322,17 @@ cause_at (const Reading *reading, gsize offset)
   const char *at = start + MIN (offset, reading->length), *line = at;
 
   if (begins_with (at, end, "\t"))
-    return "a tab stands where only spaces indent";
+    return "a tab is used to indent the line, but only spaces are allowed";
   if (begins_with (at, end, "```"))
-    return "the marks of a code block in Markdown are no part of the text";
+    return "the text includes the backticks of a Markdown code block";
   if (begins_with (start, end, "//"))
-    return "a comment begins with #, not with //";
+    return "a comment must start with #, not //";
   /* A text that goes on in the next line is told there. */
   for (guint breaks = 0; line > start && (breaks += line[-1] == '\n' ? 1 : 0) < 2;)
     line--;
 
   return g_strstr_len (line, at - line, ":\xc2\xa0") != NULL
-             ? "a no-break space stands behind a colon, where a space is meant"
+             ? "a colon is followed by a non-breaking space instead of an ordinary space"
              : NULL;
 }
 
@@ -344,34 +345,33 @@ in_plain_words (const char *problem)
     const char *problem;
     const char *says;
   } words[] = {
-      {"did not find expected <document start>", "something stands behind the end of the text"},
-      {"did not find expected key",
-       "a key with a colon is missing here, or the indentation is off"},
-      {"did not find expected ',' or '}'", "a comma, or the } of a map, is missing"},
-      {"did not find expected ',' or ']'", "a comma, or the ] of a list, is missing"},
+      {"did not find expected <document start>",
+       "there is extra text after the end of the document"},
+      {"did not find expected key", "a key and its colon are missing, or the indentation is wrong"},
+      {"did not find expected ',' or '}'", "a comma or a closing '}' is missing"},
+      {"did not find expected ',' or ']'", "a comma or a closing ']' is missing"},
       {"did not find expected '-' indicator",
-       "a list goes on without its dash, or the indentation is off"},
-      {"could not find expected ':'", "a colon is missing behind a key"},
+       "a list item has no dash, or the indentation is wrong"},
+      {"could not find expected ':'", "a colon is missing after a key"},
       {"mapping values are not allowed in this context",
-       "a colon stands where none belongs; a text with one in it goes in quotation marks"},
-      {"block sequence entries are not allowed in this context",
-       "a dash stands where no list can begin"},
+       "there is an unexpected colon (put text that contains a colon in quotation marks)"},
+      {"block sequence entries are not allowed in this context", "a list cannot start here"},
       {"found character that cannot start any token",
-       "a text cannot begin with this character; in quotation marks it can"},
+       "text that starts with this character must be in quotation marks"},
       {"did not find expected node content", "a value is missing here"},
       {"did not find expected alphabetic or numeric character",
-       "a text cannot begin with * or &; in quotation marks it can"},
-      {"did not find expected comment or line break",
-       "something stands behind | or >, where the line has to end"},
-      {"found unexpected end of stream", "a quotation mark is never closed"},
-      {"found unknown escape character", "a backslash stands before a letter that means nothing"},
+       "text that starts with * or & must be in quotation marks"},
+      {"did not find expected comment or line break", "the line must end after | or >"},
+      {"found unexpected end of stream", "a closing quotation mark is missing"},
+      {"found unknown escape character",
+       "a backslash is followed by a character that is not a valid escape"},
   };
 
   for (guint i = 0; problem != NULL && i < G_N_ELEMENTS (words); i++)
     if (strcmp (problem, words[i].problem) == 0)
       return words[i].says;
 
-  return problem != NULL ? problem : "it cannot be read";
+  return problem != NULL ? problem : "the cause is not known";
 }
 
 /* What fails both as JSON and as YAML was meant to be the one that it is for longer. */
@@ -387,7 +387,7 @@ report_syntax (Reading *reading, const yaml_parser_t *parser)
     {
       place_at (reading, reading->as_json->line, reading->as_json->column, &place);
       safeguard_error_set (reading->builder.error, SAFEGUARD_ERROR_MALFORMED_TEXT, &place, NULL,
-                           "the text is not well formed: %s", reading->as_json->problem);
+                           "syntax error: %s", reading->as_json->problem);
       return;
     }
 
@@ -403,11 +403,11 @@ report_syntax (Reading *reading, const yaml_parser_t *parser)
   if (cause != NULL)
     {
       safeguard_error_set (reading->builder.error, SAFEGUARD_ERROR_MALFORMED_TEXT, &place, NULL,
-                           "the text is not well formed: %s", cause);
+                           "syntax error: %s", cause);
       return;
     }
   safeguard_error_set (reading->builder.error, SAFEGUARD_ERROR_MALFORMED_TEXT, &place, NULL,
-                       "the text is not well formed: %s", in_plain_words (parser->problem));
+                       "syntax error: %s", in_plain_words (parser->problem));
 }
 
 static gboolean
@@ -417,7 +417,7 @@ read_events (Reading *reading)
   gboolean good = TRUE, ended = FALSE;
 
   if (!yaml_parser_initialize (&parser))
-    g_error ("no memory for a reader of YAML");
+    g_error ("not enough memory for the YAML parser");
   yaml_parser_set_input_string (&parser, (const unsigned char *)reading->text, reading->length);
 
   while (good && !ended)

@@ -18,7 +18,7 @@ check_size (const char *name, gsize length, GError **error)
     return TRUE;
 
   safeguard_error_set (error, SAFEGUARD_ERROR_TOO_LARGE, &place, NULL,
-                       "the text has more bytes than the %d that are read",
+                       "the text is larger than the limit of %d bytes",
                        SAFEGUARD_DOCUMENT_MAX_BYTES);
   return FALSE;
 }
@@ -57,8 +57,7 @@ read_decoded (const char *name, const char *text, gsize length, GError **error)
     return g_steal_pointer (&document);
 
   SafeguardPlace place = {name, 1, 1, NULL};
-  safeguard_error_set (error, SAFEGUARD_ERROR_EMPTY_DOCUMENT, &place, NULL,
-                       "the text holds nothing");
+  safeguard_error_set (error, SAFEGUARD_ERROR_EMPTY_DOCUMENT, &place, NULL, "the text is empty");
 
   return NULL;
 }

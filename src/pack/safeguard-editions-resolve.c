@@ -57,12 +57,12 @@ describe_nearest (const SafeguardEditions *self, const char *area, SafeguardDayN
   if (after != NULL)
     {
       g_autofree char *from = safeguard_day_number_to_text (safeguard_pack_get_from (after));
-      g_string_append_printf (text, "%s'%s' begins on %s", before != NULL ? ", " : "",
+      g_string_append_printf (text, "%s'%s' starts on %s", before != NULL ? ", " : "",
                               safeguard_pack_get_id (after), from);
     }
 
   if (text->len == 0)
-    g_string_append (text, "none had been published by then");
+    g_string_append (text, "none had been published by that date");
 
   return g_string_free (text, FALSE);
 }
@@ -96,7 +96,7 @@ refuse_area (const SafeguardEditions *self, const char *area, GError **error)
 
   safeguard_error_set (error, SAFEGUARD_ERROR_UNKNOWN_AREA, NULL,
                        safeguard_nearest (area, (const char *const *)areas),
-                       "no policy covers the area '%.60s'", area);
+                       "libsafeguard has no policy for the area '%.60s'", area);
 }
 
 static void
@@ -106,7 +106,7 @@ refuse_day (const SafeguardEditions *self, const char *area, SafeguardDayNumber 
   g_autofree char *nearest = describe_nearest (self, area, day);
 
   safeguard_error_set (error, SAFEGUARD_ERROR_NO_EDITION, NULL, nearest_edition (self, area, day),
-                       "no edition for %s is in force on %s: %s", area, text, nearest);
+                       "no arrangements for %s are in force on %s: %s", area, text, nearest);
 }
 
 /* The last edition that ended before a day, or NULL. */

@@ -254,7 +254,7 @@ safeguard_editions_add (SafeguardEditions *self, SafeguardPack *pack, SafeguardI
   if (other != NULL)
     safeguard_node_complain (safeguard_pack_find (pack, "in-force"), log,
                              SAFEGUARD_ERROR_EDITIONS_OVERLAP, NULL,
-                             "the edition '%s' of %s is in force on some of the same days",
+                             "the dates overlap with those of '%s', another edition for %s",
                              safeguard_pack_get_id (other), safeguard_pack_get_area (pack));
   else
     put_in (self, pack);
@@ -405,7 +405,7 @@ safeguard_editions_check_overlays (const SafeguardEditions *self,
                                 "overlays"),
             log, SAFEGUARD_ERROR_UNKNOWN_AREA,
             safeguard_nearest (area->name, (const char *const *)areas),
-            "no policy covers the area '%.60s'", area->name);
+            "libsafeguard has no policy for the area '%.60s'", area->name);
     }
 }
 

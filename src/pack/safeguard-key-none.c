@@ -11,10 +11,10 @@ static gboolean
 refuse (const char *path, GError **error)
 {
   SafeguardPlace place = {path, 0, 0, NULL};
-  g_autoptr (SafeguardIssue) issue = safeguard_issue_new_advised (
-      SAFEGUARD_ERROR_UNUSABLE_KEY, &place,
-      "this build of the library was made without signatures, and uses no key",
-      "Sign and check with the command, or with a build that has signatures.");
+  g_autoptr (SafeguardIssue) issue
+      = safeguard_issue_new_advised (SAFEGUARD_ERROR_UNUSABLE_KEY, &place,
+                                     "this build of libsafeguard does not support signatures",
+                                     "Use a build that supports signatures.");
 
   safeguard_error_set_issue (error, issue);
 

@@ -42,10 +42,10 @@ refuse_use (const char *path, GError **error)
   SafeguardPlace place = {path, 0, 0, NULL};
   g_autoptr (SafeguardIssue) issue = safeguard_issue_new_advised (
       SAFEGUARD_ERROR_UNUSABLE_KEY, &place,
-      is_offered () ? "OpenSSL failed, and nothing could be signed or checked with it"
-                    : "OpenSSL does not offer Ed25519 on this machine, as where it is set to "
-                      "approved algorithms alone (FIPS): no signature can be made or checked",
-      "Do it on a machine that offers Ed25519, or ask who looks after this one.");
+      is_offered () ? "OpenSSL failed, so nothing could be signed or verified"
+                    : "signatures cannot be made or verified, because OpenSSL does not support "
+                      "Ed25519 on this computer (it may be in FIPS mode)",
+      "Use a computer that supports Ed25519, or ask your system administrator.");
 
   safeguard_error_set_issue (error, issue);
 }
@@ -60,7 +60,7 @@ refuse_key (const char *path, const char *expected, SafeguardKey *key, GError **
     refuse_use (path, error);
   else
     safeguard_error_set (error, SAFEGUARD_ERROR_UNUSABLE_KEY, &place, NULL,
-                         "found %s%s, expected %s", found != NULL ? "a key for " : "no such key",
+                         "found %s%s, expected %s", found != NULL ? "a key for " : "no usable key",
                          found != NULL ? found : "", expected);
   EVP_PKEY_free (key);
   ERR_clear_error ();
@@ -98,7 +98,7 @@ safeguard_key_read_public (const char *path, GError **error)
       BIO_free (source);
     }
 
-  return check_kind (path, "an Ed25519 public key, as PEM or as its 32 bytes", key, error);
+  return check_kind (path, "an Ed25519 public key, in PEM format or as 32 raw bytes", key, error);
 }
 
 SafeguardKey *
@@ -115,7 +115,7 @@ safeguard_key_read_private (const char *path, GError **error)
   SafeguardKey *key = PEM_read_bio_PrivateKey (source, NULL, no_passphrase, NULL);
   BIO_free (source);
 
-  return check_kind (path, "an Ed25519 private key, as PEM without a passphrase", key, error);
+  return check_kind (path, "an Ed25519 private key, in PEM format with no passphrase", key, error);
 }
 
 char *

@@ -239,11 +239,11 @@ amend_listed (const Deciding *d,
 
       if (where == NULL || then == NULL)
         safeguard_node_complain (item, d->log, SAFEGUARD_ERROR_MISSING_KEY, NULL,
-                                 "what an answer brings by place has 'where' and 'then'");
+                                 "each change that an answer makes needs 'where' and 'then'");
       else if (!g_hash_table_contains (used, item) && !amend_where (d, where, decided, then, cites))
-        safeguard_node_complain (safeguard_node_get (item, "where"), d->log,
-                                 SAFEGUARD_ERROR_ANSWER_WITHOUT_EFFECT, NULL,
-                                 "no rule stands at '%.120s'", where);
+        safeguard_node_complain (
+            safeguard_node_get (item, "where"), d->log, SAFEGUARD_ERROR_ANSWER_WITHOUT_EFFECT, NULL,
+            "there is no rule at '%.120s'. Correct the path in 'where'", where);
     }
 }
 

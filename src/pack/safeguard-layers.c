@@ -354,7 +354,8 @@ check_reason (const SafeguardNode *off, SafeguardIssueLog *log)
 
   if (reason != NULL && strchr (reason, ' ') == NULL)
     safeguard_node_complain (off, log, SAFEGUARD_ERROR_WRONG_VALUE, NULL,
-                             "found '%.40s', expected the reason in words", reason);
+                             "found '%.40s', expected a reason. Say why the rule is switched off",
+                             reason);
 }
 
 /* What is switched off keeps its place, without a node, until all layers are read. */
@@ -394,7 +395,8 @@ override (GArray *rules, SafeguardIndex *ids, const SafeguardRule *rule, Safegua
 
   if (off != NULL && index == SAFEGUARD_NOWHERE)
     safeguard_node_complain (off, log, SAFEGUARD_ERROR_OVERRIDES_NOTHING, NULL,
-                             "no layer below has '%.60s' to switch off", rule->id);
+                             "'%.60s' cannot be switched off, because no lower layer has that rule",
+                             rule->id);
   else if (off != NULL)
     {
       check_reason (off, log);

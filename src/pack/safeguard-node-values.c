@@ -160,7 +160,7 @@ safeguard_node_as_text (const SafeguardNode *node, SafeguardIssueLog *log)
   if (node->kind == SAFEGUARD_NODE_SCALAR && !safeguard_node_is_nothing (node))
     return node->text;
 
-  wrong_type (node, log, "a text");
+  wrong_type (node, log, "text");
   return NULL;
 }
 

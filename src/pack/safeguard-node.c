@@ -4,6 +4,8 @@
 #include "safeguard-issue-hiding-private.h"
 
 #include <string.h>
+#include "safeguard-issue-remedy-private.h"
+#include "safeguard-node-remedy-private.h"
 
 /* Of nodes that are made at once: a large document asks for many, and most are small. */
 #define MOST_NODES 256
@@ -276,7 +278,8 @@ complain (const SafeguardNode *node,
           SafeguardError code,
           int severity,
           const char *nearest,
-          const char *message)
+          const char *message,
+          const char *remedy)
 {
   /* Without a log it was told where the same was read with one. */
   if (log == NULL)
@@ -294,6 +297,7 @@ complain (const SafeguardNode *node,
       severity < 0 ? safeguard_error_lookup (code)->severity : (SafeguardIssueSeverity)severity,
       &place, nearest, discreet);
 
+  safeguard_issue_set_remedy (issue, remedy);
   safeguard_issue_set_hides_words (issue, strcmp (discreet, message) != 0);
   safeguard_issue_log_add_issue (log, issue);
 }
@@ -312,7 +316,24 @@ safeguard_node_complain (const SafeguardNode *node,
   g_autofree char *message = g_strdup_vprintf (format, args);
   va_end (args);
 
-  complain (node, FALSE, log, code, -1, nearest, message);
+  complain (node, FALSE, log, code, -1, nearest, message, NULL);
+}
+
+void
+safeguard_node_complain_with_remedy (const SafeguardNode *node,
+                                     SafeguardIssueLog *log,
+                                     SafeguardError code,
+                                     const char *remedy,
+                                     const char *format,
+                                     ...)
+{
+  va_list args;
+
+  va_start (args, format);
+  g_autofree char *message = g_strdup_vprintf (format, args);
+  va_end (args);
+
+  complain (node, FALSE, log, code, -1, NULL, message, remedy);
 }
 
 void
@@ -330,7 +351,7 @@ safeguard_node_complain_at (const SafeguardNode *node,
   g_autofree char *message = g_strdup_vprintf (format, args);
   va_end (args);
 
-  complain (node, FALSE, log, code, (int)severity, nearest, message);
+  complain (node, FALSE, log, code, (int)severity, nearest, message, NULL);
 }
 
 void
@@ -348,5 +369,5 @@ safeguard_node_complain_key_at (const SafeguardNode *node,
   g_autofree char *message = g_strdup_vprintf (format, args);
   va_end (args);
 
-  complain (node, node->key != NULL, log, code, (int)severity, nearest, message);
+  complain (node, node->key != NULL, log, code, (int)severity, nearest, message, NULL);
 }

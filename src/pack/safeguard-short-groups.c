@@ -90,8 +90,8 @@ expand_meets (SafeguardShort *self, SafeguardNode *group, const SafeguardNode *b
           safeguard_amendment_add (self->own, timescale, "repeats", SAFEGUARD_NODE_MAP, meets)))
     {
       safeguard_node_complain (meets, self->log, SAFEGUARD_ERROR_WRONG_VALUE, NULL,
-                               "'%.60s' does not say how often the group meets. Write '6 times a "
-                               "year', 'twice a term', 'monthly' or 'every 6 weeks'",
+                               "'%.60s' does not say how often the group meets. Use a phrase such "
+                               "as '6 times a year', 'twice a term', 'monthly' or 'every 6 weeks'",
                                meets->text);
       safeguard_amendment_drop (self->own, timescale);
       safeguard_amendment_drop_key (self->own, group, "meets");
@@ -168,7 +168,8 @@ check_spelling (SafeguardShort *self, const SafeguardNode *group, const char *pa
         group, self->log, SAFEGUARD_ERROR_WRONG_VALUE,
         safeguard_node_get (group, "name") != NULL ? SAFEGUARD_ISSUE_SEVERITY_WARNING
                                                    : SAFEGUARD_ISSUE_SEVERITY_ERROR,
-        meant, "'%.60s' would be a new subgroup, but its id is almost that of another group", id);
+        meant, "'%.60s' would be a new subgroup, but its id is very similar to another group's",
+        id);
 }
 
 /* Without adoption, the model gives a group its name and kind but none of its rules. */
@@ -234,9 +235,9 @@ expand_group (SafeguardShort *self, SafeguardNode *group)
     expand_quorum (self, safeguard_node_get (group, "quorum"), otherwise,
                    safeguard_node_get (group, "size"));
   else if (otherwise != NULL)
-    safeguard_node_complain (otherwise, self->log, SAFEGUARD_ERROR_MISSING_KEY, NULL,
-                             "'otherwise' goes with a quorum phrase. Add one, such as 'quorum: all "
-                             "three partners'");
+    safeguard_node_complain (
+        otherwise, self->log, SAFEGUARD_ERROR_MISSING_KEY, NULL,
+        "'otherwise' needs a quorum phrase. Add one, such as 'quorum: all three partners'");
   if (is_frequency (safeguard_node_get (group, "meets")))
     expand_meets (self, group, base);
   if (adopted != NULL)

@@ -63,10 +63,10 @@ read_duties (Levels *self, const SafeguardNode *named, guint number)
       int duty = safeguard_node_as_choice (node, duties, self->overlay->log);
 
       if (duty >= 0 && duty < below)
-        safeguard_node_complain (node, self->overlay->log, SAFEGUARD_ERROR_WRONG_VALUE, NULL,
-                                 "%s comes after %s. List the levels from the lowest need to the "
-                                 "highest",
-                                 duties[duty], duties[below]);
+        safeguard_node_complain (
+            node, self->overlay->log, SAFEGUARD_ERROR_WRONG_VALUE, NULL,
+            "%s comes after %s. List the levels from the lowest need to the highest", duties[duty],
+            duties[below]);
       if (duty < 0 || duty < below)
         return 0;
       bits |= 1u << duty;
@@ -158,8 +158,8 @@ add_levels (Levels *self, const SafeguardNode *written)
   if (written->n_children > MAX_LEVELS)
     {
       safeguard_node_complain (written, self->overlay->log, SAFEGUARD_ERROR_OUT_OF_RANGE, NULL,
-                               "there are %u levels. Give at most %d", written->n_children,
-                               MAX_LEVELS);
+                               "there are %u levels, but the limit is %d. Use fewer levels",
+                               written->n_children, MAX_LEVELS);
       return FALSE;
     }
   SAFEGUARD_NODE_FOREACH (level, written)
@@ -178,8 +178,8 @@ add_levels (Levels *self, const SafeguardNode *written)
     if (self->at[i] == NULL)
       {
         safeguard_node_complain (written, self->overlay->log, SAFEGUARD_ERROR_MISSING_KEY, NULL,
-                                 "no level has the duty %s. Add a level, or give one a list such "
-                                 "as [section-17, section-47]",
+                                 "no level has the duty %s. Add a level, or give one level a list "
+                                 "such as [section-17, section-47]",
                                  duties[i]);
         return FALSE;
       }

@@ -136,10 +136,11 @@ read_some_of (Quorum *self, guint count, const char *list)
     return FALSE;
   if (count >= ids->len)
     {
-      safeguard_node_complain (self->phrase, self->overlay->log, SAFEGUARD_ERROR_WRONG_VALUE, NULL,
-                               "'%u of' needs a list of more than %u agencies, divided by commas "
-                               "and not by 'and'. Inside {...}, put the phrase in quotation marks",
-                               count, count);
+      safeguard_node_complain (
+          self->phrase, self->overlay->log, SAFEGUARD_ERROR_WRONG_VALUE, NULL,
+          "'%u of' needs a list of more than %u agencies. Separate the agencies with commas, not "
+          "'and'. Inside {...}, put the phrase in quotation marks",
+          count, count);
       return FALSE;
     }
   add_present (self, count, ids);
@@ -170,10 +171,9 @@ static gboolean
 read_fraction (Quorum *self, const char *part, const char *fraction)
 {
   if (self->size == NULL)
-    safeguard_node_complain (self->phrase, self->overlay->log, SAFEGUARD_ERROR_MISSING_KEY, NULL,
-                             "'%.60s' needs the number of members. Give the group a 'size', such "
-                             "as 'size: 9'",
-                             part);
+    safeguard_node_complain (
+        self->phrase, self->overlay->log, SAFEGUARD_ERROR_MISSING_KEY, NULL,
+        "'%.60s' needs the number of members. Give the group a 'size', such as 'size: 9'", part);
   else
     safeguard_amendment_add_text (self->overlay->own, add_condition (self, "members"), "at-least",
                                   fraction);

@@ -226,8 +226,8 @@ check_stages (SafeguardShort *self, const SafeguardNode *list)
     }
   if (wrong != NULL)
     safeguard_node_complain (wrong, self->log, SAFEGUARD_ERROR_WRONG_VALUE, NULL,
-                             "a stage needs a name and a timescale. Write one per line, such as "
-                             "'- Team managers: 3 working days' or '- Directors: no limit'");
+                             "a stage needs a name and a timescale. Write one stage per line, such "
+                             "as '- Team managers: 3 working days' or '- Directors: no limit'");
 
   return wrong == NULL;
 }

@@ -134,7 +134,7 @@ read_signature (const char *path, GError **error)
   if (!g_file_test (beside, G_FILE_TEST_EXISTS))
     {
       safeguard_error_set (error, SAFEGUARD_ERROR_NOT_SIGNED, &of_pack, NULL,
-                           "there is no signature %s beside it", beside);
+                           "the signature file %s is missing", beside);
       return NULL;
     }
 
@@ -144,8 +144,8 @@ read_signature (const char *path, GError **error)
 
   gboolean more = g_bytes_get_size (signature) > SAFEGUARD_SIGNATURE_BYTES;
   safeguard_error_set (error, SAFEGUARD_ERROR_MALFORMED_SIGNATURE, &place, NULL,
-                       "found %s, expected the %d bytes of an Ed25519 signature",
-                       more ? "more" : "fewer bytes", SAFEGUARD_SIGNATURE_BYTES);
+                       "the signature is %s than the %d bytes of an Ed25519 signature",
+                       more ? "longer" : "shorter", SAFEGUARD_SIGNATURE_BYTES);
   return NULL;
 }
 
@@ -172,8 +172,7 @@ safeguard_trusted_keys_check_text (SafeguardTrustedKeys *self,
     }
 
   safeguard_error_set (error, SAFEGUARD_ERROR_WRONG_SIGNATURE, &place, NULL,
-                       "the signature beside it is not that of any of the %u trusted keys over "
-                       "this text",
+                       "the signature does not match this file for any trusted key (%u tried)",
                        self->keys->len);
   return NULL;
 }
@@ -188,7 +187,8 @@ read_whole (const char *path, GError **error)
     return g_steal_pointer (&text);
 
   safeguard_error_set (error, SAFEGUARD_ERROR_TOO_LARGE, &place, NULL,
-                       "a pack has at most %d bytes", SAFEGUARD_DOCUMENT_MAX_BYTES);
+                       "the pack is larger than the limit of %d bytes",
+                       SAFEGUARD_DOCUMENT_MAX_BYTES);
   return NULL;
 }
 
@@ -248,7 +248,7 @@ safeguard_sign_file_full (const char *path, const char *key, gboolean force, GEr
                                   .content = signature,
                                   .inputs = inputs,
                                   .force = force,
-                                  .remedy = "Move it away, or force its replacement.",
+                                  .remedy = "Move the existing file, or force it to be replaced.",
                                   .recognise = is_signature};
 
   if (signature != NULL && safeguard_output_write (&output, error))

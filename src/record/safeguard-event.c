@@ -3,6 +3,8 @@
 
 #include <string.h>
 
+#include "safeguard-issue-remedy-private.h"
+
 /**
  * SafeguardEvent:
  *
@@ -157,8 +159,9 @@ check_type (const char *type, GError **error)
 {
   if (is_event_type (type))
     return TRUE;
-  safeguard_error_set (error, SAFEGUARD_ERROR_WRONG_VALUE, NULL, NULL,
-                       "'%.80s' is no event; one is lower-case words divided by hyphens", type);
+  safeguard_error_set_with_remedy (error, SAFEGUARD_ERROR_WRONG_VALUE, NULL,
+                                   "Use lower-case words joined by hyphens.",
+                                   "'%.80s' is not a valid event type", type);
 
   return FALSE;
 }
@@ -261,7 +264,7 @@ safeguard_event_new_full (const char *type,
     if (texts[i] != NULL && !g_utf8_validate (texts[i], -1, NULL))
       {
         safeguard_error_set (error, SAFEGUARD_ERROR_NOT_UTF8, NULL, NULL,
-                             "a text of the event is not valid UTF-8");
+                             "the event contains text that is not valid UTF-8");
         return NULL;
       }
 

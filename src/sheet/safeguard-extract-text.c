@@ -17,7 +17,7 @@ static const struct
   const char *what;
 } others[] = {
     {"PK\x03\x04", 4, "a workbook (.xlsx or .ods)"},
-    {"\xd0\xcf\x11\xe0", 4, "an old workbook (.xls)"},
+    {"\xd0\xcf\x11\xe0", 4, "an old Excel workbook (.xls)"},
     {"%PDF", 4, "a PDF"},
     {"<", 1, "a web page or XML"},
 };
@@ -41,8 +41,8 @@ safeguard_extract_refuse_encrypted (const char *name, GError **error)
 {
   SafeguardPlace place = {name, 0, 0, NULL};
   g_autoptr (SafeguardIssue) issue = safeguard_issue_new_advised (
-      SAFEGUARD_ERROR_NOT_UTF8, &place, "the workbook is encrypted with a password",
-      "Open it with the password, save a copy without one, and read that.");
+      SAFEGUARD_ERROR_NOT_UTF8, &place, "the workbook is protected by a password",
+      "Open the workbook, save a copy with no password, and use the copy.");
 
   safeguard_error_set_issue (error, issue);
 }
@@ -64,10 +64,10 @@ is_text (const char *name, const char *text, gsize length, GError **error)
     return TRUE;
 
   SafeguardPlace place = {name, 0, 0, NULL};
-  g_autofree char *message = g_strdup_printf ("the extract is %s, expected CSV", what);
-  g_autoptr (SafeguardIssue) issue = safeguard_issue_new_advised (
-      SAFEGUARD_ERROR_NOT_UTF8, &place, message,
-      "Open it where it was written, save the sheet as CSV, and import that file.");
+  g_autofree char *message = g_strdup_printf ("the file is %s, but it must be CSV", what);
+  g_autoptr (SafeguardIssue) issue
+      = safeguard_issue_new_advised (SAFEGUARD_ERROR_NOT_UTF8, &place, message,
+                                     "Save or export the table as CSV, and use that file.");
 
   safeguard_error_set_issue (error, issue);
 

@@ -71,7 +71,7 @@ take_field (void *field, size_t length, void *data)
       = length > 0 && fields->len - reading->first_field + reading->n_empty >= MAX_COLUMNS;
 
   if (is_beyond)
-    reading->fault = "it has more fields than a sheet has columns";
+    reading->fault = "the row has more fields than a spreadsheet has columns";
   if (length == 0 || is_beyond || reading->is_full)
     {
       reading->n_empty++;
@@ -204,9 +204,9 @@ take_open_row (Reading *reading, const char *line, gsize length)
   g_ptr_array_set_size (reading->extract->fields, (int)reading->first_field);
   reading->n_empty = 0;
   reading->fault = has_text_behind_mark (line, length, (char)reading->extract->delimiter)
-                       ? "text follows the quotation mark that closes a field; one that belongs to "
-                         "the text is written twice"
-                       : "a quotation mark is never closed";
+                       ? "there is text after a closing quotation mark (a quotation mark inside a "
+                         "field must be doubled)"
+                       : "a closing quotation mark is missing";
   take_row (-1, reading);
 }
 
@@ -295,13 +295,12 @@ refuse_size (const SafeguardExtract *self, gboolean is_full, GError **error)
 {
   SafeguardPlace place = {self->name, 0, 0, NULL};
   g_autofree char *message
-      = is_full ? g_strdup_printf ("the table has more than %d rows, or more than %d fields up to "
-                                   "the last that says something in each",
+      = is_full ? g_strdup_printf ("the table has more than %d rows or more than %d fields",
                                    SAFEGUARD_EXTRACT_MAX_ROWS, SAFEGUARD_EXTRACT_MAX_FIELDS)
-                : g_strdup ("there is no memory to read the table");
+                : g_strdup ("there is not enough memory to read the table");
   g_autoptr (SafeguardIssue) issue = safeguard_issue_new_advised (
       SAFEGUARD_ERROR_TOO_LARGE, &place, message,
-      "Save the columns that are used alone, or fewer rows in each of several files.");
+      "Remove the columns that are not needed, or split the rows between several files.");
 
   safeguard_error_set_issue (error, issue);
 }
@@ -411,7 +410,7 @@ check_length (const char *name, gsize length, GError **error)
   if (length <= SAFEGUARD_EXTRACT_MAX_BYTES)
     return TRUE;
   safeguard_error_set (error, SAFEGUARD_ERROR_TOO_LARGE, &place, NULL,
-                       "the extract has %" G_GSIZE_FORMAT " bytes, at most %d are read", length,
+                       "the file has %" G_GSIZE_FORMAT " bytes, but the limit is %d", length,
                        SAFEGUARD_EXTRACT_MAX_BYTES);
 
   return FALSE;

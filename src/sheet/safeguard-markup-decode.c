@@ -75,7 +75,7 @@ convert (const char *name, GInputStream *stream, const char *encoding, GError **
   if (converter != NULL)
     return g_converter_input_stream_new (stream, G_CONVERTER (converter));
   safeguard_error_set (error, SAFEGUARD_ERROR_NOT_UTF8, &place, NULL,
-                       "the XML declares an encoding that is not known");
+                       "the XML declares an unknown encoding");
 
   return NULL;
 }

@@ -31,7 +31,7 @@ static void
 refuse_malformed (SafeguardMarkup *self)
 {
   refuse (self, SAFEGUARD_ERROR_MALFORMED_TEXT,
-          "the XML is not whole, or an element is not closed");
+          "the XML is incomplete, or an element is not closed");
 }
 
 static void
@@ -39,7 +39,7 @@ refuse_character (SafeguardMarkup *self)
 {
   refuse (
       self, SAFEGUARD_ERROR_NOT_UTF8,
-      "a character is not of the encoding that the XML declares, or of UTF-8 if it declares none");
+      "a character is not valid in the XML's encoding, which is UTF-8 unless it declares another");
 }
 
 static const char *
@@ -117,7 +117,7 @@ on_other (
   for (gsize i = 0; i < length; i++)
     line -= text[i] == '\n';
   refuse_at (self, line, SAFEGUARD_ERROR_WRONG_VALUE,
-             "found a document type declaration, which no return has");
+             "the XML has a document type declaration (DOCTYPE), which is not allowed");
   pass_error (self, error);
 }
 
@@ -164,7 +164,8 @@ parse (SafeguardMarkup *self, const char *text, gsize length)
   if (!g_markup_parse_context_parse (self->context, text, (gssize)length, &found))
     refuse_malformed (self);
   else if (self->n_open > SAFEGUARD_MARKUP_MAX_PIECE)
-    refuse (self, SAFEGUARD_ERROR_TOO_LARGE, "a text, a tag or a comment has more than 10 MiB");
+    refuse (self, SAFEGUARD_ERROR_TOO_LARGE,
+            "a tag, comment or piece of text is larger than 10 MiB");
 
   return self->error == NULL;
 }

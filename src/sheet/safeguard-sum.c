@@ -49,7 +49,7 @@ refuse_amount (SafeguardError code, const char *message, GError **error)
 
   g_autoptr (SafeguardIssue) issue = safeguard_issue_new_advised (
       code, NULL, message,
-      "Write the amount in pounds, with two places for the pence, and import the extract again.");
+      "Give the amount in pounds with two decimal places, and import the file again.");
 
   safeguard_error_set_issue (error, issue);
 
@@ -182,7 +182,7 @@ read_pounds (const char *text, gint64 *pounds, gboolean *fits)
 static gboolean
 read_figures (const char *text, gint64 *pence, GError **error)
 {
-  static const char expected[] = "expected pounds and pence such as 1,234.50";
+  static const char expected[] = "the amount is not in pounds and pence, such as 1,234.50";
   gboolean fits = TRUE;
   const char *c = read_pounds (text, pence, &fits);
   guint n_places = 0;
@@ -194,15 +194,15 @@ read_figures (const char *text, gint64 *pence, GError **error)
       fits = fits && add_digit (pence, *c);
   c += n_places == 2 ? strspn (c, "0") : 0;
   if (g_ascii_isdigit (*c))
-    return refuse_amount (SAFEGUARD_ERROR_NOT_PENCE, "found a fraction of a penny", error);
+    return refuse_amount (SAFEGUARD_ERROR_NOT_PENCE, "the amount includes a fraction of a penny",
+                          error);
   if (*c != '\0')
     return refuse_amount (SAFEGUARD_ERROR_NOT_PENCE, expected, error);
   for (; n_places < 2; n_places++)
     fits = fits && add_digit (pence, '0');
 
   return fits ? TRUE
-              : refuse_amount (SAFEGUARD_ERROR_OUT_OF_RANGE, "the amount is more than 64 bits hold",
-                               error);
+              : refuse_amount (SAFEGUARD_ERROR_OUT_OF_RANGE, "the amount is too large", error);
 }
 
 gboolean
@@ -215,7 +215,8 @@ safeguard_pounds_parse (const char *text, SafeguardPounds *out, GError **error)
   while (take_mark (bare, &marks))
     ;
   if (marks.n_signs > 1 || marks.n_pounds > 1)
-    return refuse_amount (SAFEGUARD_ERROR_NOT_PENCE, "expected one sign and one currency", error);
+    return refuse_amount (SAFEGUARD_ERROR_NOT_PENCE,
+                          "the amount has more than one sign or currency symbol", error);
   /* A dash by itself is how accounts write nothing. */
   if (*bare == '\0' && marks.negative && marks.money == SAFEGUARD_MONEY_EITHER)
     return TRUE;

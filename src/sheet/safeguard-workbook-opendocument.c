@@ -31,10 +31,10 @@ refuse_size (Reading *self)
 {
   GError *error = NULL;
 
-  safeguard_error_set (&error, SAFEGUARD_ERROR_TOO_LARGE, NULL, NULL,
-                       "a sheet has more than %d cells with the empty ones between them, or more "
-                       "than %d bytes",
-                       SAFEGUARD_WORKBOOK_MAX_CELLS, SAFEGUARD_WORKBOOK_MAX_BYTES);
+  safeguard_error_set (
+      &error, SAFEGUARD_ERROR_TOO_LARGE, NULL, NULL,
+      "a sheet has more than %d cells, including empty ones, or more than %d bytes",
+      SAFEGUARD_WORKBOOK_MAX_CELLS, SAFEGUARD_WORKBOOK_MAX_BYTES);
   safeguard_markup_stop (&self->markup, error);
 }
 

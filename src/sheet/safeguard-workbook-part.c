@@ -36,10 +36,10 @@ safeguard_workbook_part_read (
     }
   if (!self->is_over)
     safeguard_error_set (error, SAFEGUARD_ERROR_MALFORMED_TEXT, &place, NULL,
-                         "a part of the workbook cannot be unpacked");
+                         "part of the workbook is damaged and cannot be unpacked");
   else
     safeguard_error_set (error, SAFEGUARD_ERROR_TOO_LARGE, &place, NULL,
-                         "the workbook has more than %d bytes when it is unpacked",
+                         "the workbook is larger than the limit of %d bytes when unpacked",
                          SAFEGUARD_WORKBOOK_MAX_BYTES);
 
   return -1;

@@ -44,7 +44,7 @@ refuse_cells (Sheet *self)
   GError *error = NULL;
 
   safeguard_error_set (&error, SAFEGUARD_ERROR_TOO_LARGE, NULL, NULL,
-                       "a sheet has more than %d cells, with the empty ones between them",
+                       "a sheet has more than %d cells, including empty ones",
                        SAFEGUARD_WORKBOOK_MAX_CELLS);
   safeguard_markup_stop (&self->cell.markup, error);
 }
@@ -58,8 +58,7 @@ count (Sheet *self, gsize bytes)
   if (safeguard_workbook_count (self->workbook, bytes))
     return TRUE;
   safeguard_error_set (&error, SAFEGUARD_ERROR_TOO_LARGE, NULL, NULL,
-                       "the cells of the workbook have more than %d bytes, with each text counted "
-                       "wherever it stands",
+                       "the workbook's cells contain more than %d bytes of text in total",
                        SAFEGUARD_WORKBOOK_MAX_BYTES);
   safeguard_markup_stop (&self->cell.markup, error);
 
@@ -185,7 +184,7 @@ refuse_text (Sheet *self)
   GError *error = NULL;
 
   safeguard_error_set (&error, SAFEGUARD_ERROR_MALFORMED_TEXT, NULL, NULL,
-                       "a cell has a text that is not in the workbook");
+                       "the workbook is damaged: a cell refers to text that is missing");
   safeguard_markup_stop (&self->cell.markup, error);
 }
 

@@ -120,7 +120,7 @@ refuse_damaged (const char *name, GError **error)
   SafeguardPlace place = {name, 0, 0, NULL};
 
   safeguard_error_set (error, SAFEGUARD_ERROR_MALFORMED_TEXT, &place, NULL,
-                       "the workbook is damaged, or was not copied whole");
+                       "the workbook is damaged or incomplete");
 }
 
 gboolean
@@ -400,14 +400,14 @@ refuse_other (const SafeguardWorkbook *self, GError **error)
   {
     const char *part, *message, *advice;
   } kinds[] = {
-      {"xl/workbook.bin", "found a binary workbook (.xlsb), expected a workbook (.xlsx or .ods)",
+      {"xl/workbook.bin", "the file is a binary workbook (.xlsb), which cannot be read",
        "Open it in Excel and save it as an Excel Workbook (.xlsx)."},
-      {"Index/Document.iwa", "found a table of Numbers, expected a workbook (.xlsx or .ods)",
+      {"Index/Document.iwa", "the file is an Apple Numbers spreadsheet, which cannot be read",
        "Open it in Numbers and export it to Excel."},
-      {"word/document.xml", "found a text document, expected a workbook (.xlsx or .ods)",
+      {"word/document.xml", "the file is a text document, not a workbook (.xlsx or .ods)",
        "Copy its tables into a workbook."},
-      {"", "found a zip without sheets, expected a workbook (.xlsx or .ods)",
-       "If there are files in it, unpack them and name each."},
+      {"", "the file is a zip archive, not a workbook (.xlsx or .ods)",
+       "Extract the files from the archive, and use those."},
   };
   SafeguardPlace place = {self->name, 0, 0, NULL};
   guint i = 0;
@@ -444,7 +444,7 @@ check_size (SafeguardWorkbook *self, GError **error)
 
   safeguard_error_set (error, SAFEGUARD_ERROR_TOO_LARGE, &place, NULL,
                        "the workbook has %" G_GUINT64_FORMAT
-                       " bytes when it is unpacked, at most %d are read",
+                       " bytes when unpacked, but the limit is %d",
                        n, SAFEGUARD_WORKBOOK_MAX_BYTES);
 
   return FALSE;
