@@ -88,7 +88,7 @@ endif
 
 language_pages += ['c.md', 'caseload.md']
 if has_node and find_program('npm', required: false).found()
-  extended_pages += 'node.md'
+  extended_pages += 'javascript.md'
 endif
 tsc = find_program('tsc', required: false)
 if has_node and tsc.found()

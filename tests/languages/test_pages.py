@@ -13,6 +13,7 @@ import pathlib
 import re
 import shutil
 import subprocess
+import sys
 import tempfile
 import unittest
 
@@ -64,6 +65,20 @@ def write_files(page, folder):
             (folder / named[1]).write_text(text, encoding='utf-8')
 
 
+def output_pattern(text):
+    """A regular expression for output as a page prints it."""
+    return '(?s)' + re.escape(text).replace(r'\.\.\.', '.*') + r'\Z'
+
+
+def python_tutorial():
+    """The numbered steps of python.md as one program, and the pattern of its output."""
+    page = (ROOT / 'doc' / 'python.md').read_text(encoding='utf-8')
+    blocks = BLOCK.findall(page[:page.index('\n## Reference\n')])
+    program, output = (''.join(text for language, text in blocks if language == wanted)
+                       for wanted in ('python', 'text'))
+    return program, output_pattern(output)
+
+
 def follow(test, name, run=run, place=None):
     """In a new folder of the place, by a function that runs commands there."""
     page = (ROOT / 'doc' / name).read_text(encoding='utf-8')
@@ -76,7 +91,7 @@ def follow(test, name, run=run, place=None):
                 test.assertEqual(done.returncode, 0, f'{text}\n{done.stdout}{done.stderr}')
                 printed = done.stdout
             elif language == 'text':
-                test.assertRegex(printed, '(?s)' + re.escape(text).replace(r'\.\.\.', '.*') + r'\Z')
+                test.assertRegex(printed, output_pattern(text))
                 n_checked += 1
     test.assertGreater(n_checked, 0)
 
@@ -86,6 +101,12 @@ class PagesTest(unittest.TestCase):
         for name in os.environ['SAFEGUARD_PAGES'].split():
             with self.subTest(name):
                 follow(self, name)
+
+    def test_python_tutorial(self):
+        program, expected = python_tutorial()
+        done = subprocess.run([sys.executable, '-c', program], capture_output=True, encoding='utf-8', timeout=120,
+                              check=False)
+        self.assertRegex(done.stdout, expected, done.stderr)
 
     @unittest.skipUnless(CLOCK, 'faketime is not installed')
     def test_each_page_in_a_year(self):

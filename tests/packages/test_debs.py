@@ -21,7 +21,7 @@ import test_pages  # noqa: E402
 NODE = '''
 mkdir node_modules
 ln -s "$(pkg-config --variable=nodedir safeguard-1)" node_modules/libsafeguard
-node contact.mjs
+node incident.mjs
 '''
 
 
@@ -114,10 +114,11 @@ class DebsTest(unittest.TestCase):
             shutil.copy(SOURCE / 'examples' / 'python' / 'concern.py', root.folder / 'tmp')
             self.assert_judged(self.said(root, 'python3 concern.py'))
             page = (SOURCE / 'doc' / 'python.md').read_text(encoding='utf-8')
-            for module in ('safeguard', 'gi'):
-                first = next(text for _, text in test_pages.BLOCK.findall(page) if f'import {module}\n' in text)
-                (root.folder / 'tmp' / 'page.py').write_text(first, encoding='utf-8')
-                self.assertRegex(self.said(root, 'python3 page.py'), "^Tell children's social care today")
+            tutorial, expected = test_pages.python_tutorial()
+            introspected = next(text for _, text in test_pages.BLOCK.findall(page) if 'import gi\n' in text)
+            for program, pattern in ((tutorial, expected), (introspected, "^Tell children's social care today")):
+                (root.folder / 'tmp' / 'page.py').write_text(program, encoding='utf-8')
+                self.assertRegex(self.said(root, 'python3 page.py'), pattern)
 
     def test_gjs(self):
         with self.installed('gir1.2-safeguard-1', brought=['gjs']) as root:
@@ -131,9 +132,9 @@ class DebsTest(unittest.TestCase):
                 node -p "require('$folder').open().workingDays('2019-12-20', 15)" """), '2020-01-15\n')
             root.install(*with_own(['libsafeguard-dev']).values())
             root.bring(['pkg-config'])
-            page = (SOURCE / 'doc' / 'node.md').read_text(encoding='utf-8')
+            page = (SOURCE / 'doc' / 'javascript.md').read_text(encoding='utf-8')
             test_pages.write_files(page, root.folder / 'tmp')
-            self.assertIn('Start the joint agency response now.\n', self.said(root, NODE))
+            self.assertIn('Notification of a serious incident: 2026-12-30\n', self.said(root, NODE))
 
     def test_command(self):
         with self.installed('safeguard') as root:

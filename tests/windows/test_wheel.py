@@ -20,7 +20,7 @@ from matching import missing  # noqa: E402
 from test_pages import BLOCK  # noqa: E402
 
 # What follows it on the page takes introspection.
-LINUX_ALONE = '\n## All objects of the library, on Linux\n'
+LINUX_ALONE = '\n## GObject Introspection\n'
 
 
 def on_windows(path):
