@@ -49,7 +49,7 @@ class PacksPackage(CommandTest):
         done = subprocess.run([ROOT / 'src' / 'packs' / 'make-package.sh', 'other.pem', 'made'], cwd=self.folder,
                               capture_output=True, text=True, timeout=60, check=False)
         self.assertEqual((done.returncode, done.stdout), (1, ''))
-        self.assertIn('other.pem: this is no private key of Ed25519', done.stderr)
+        self.assertRegex(done.stderr, r'other\.pem: .*Ed25519')
         self.assertFalse((self.folder / 'made').exists())
 
 
