@@ -13,6 +13,7 @@ safeguard_sources += files(
   'safeguard-concern-convert.c',
   'safeguard-concern-judgement.c',
   'safeguard-concern-timescales.c',
+  'safeguard-error-danger.c',
   'safeguard-event-draft.c',
   'safeguard-event-error.c',
   'safeguard-fields-schema.c',

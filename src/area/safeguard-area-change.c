@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "safeguard-document-write-private.h"
+#include "safeguard-error-danger-private.h"
 #include "safeguard-event-draft-private.h"
 #include "safeguard-event-fields-private.h"
 #include "safeguard-variant-fields-private.h"
@@ -205,17 +206,22 @@ change_with (SafeguardAreaRecord *self,
              GVariant *fields,
              GError **error)
 {
-  g_autoptr (SafeguardDocument) read = safeguard_fields_read_variant (fields, error);
+  g_autoptr (GVariant) owned = fields != NULL ? g_variant_ref_sink (fields) : NULL;
+  g_autoptr (SafeguardDocument) read = safeguard_fields_read_variant (owned, error);
+  SafeguardEvent *event = NULL;
 
-  if (read == NULL)
+  if (read != NULL)
     {
-      safeguard_error_name_event (error, change.corrects == NULL ? change.type : NULL,
-                                  change.corrects);
-      return NULL;
+      change.fields = safeguard_document_get_root (read);
+      event = safeguard_area_record_change (self, &change, error);
     }
-  change.fields = safeguard_document_get_root (read);
+  else
+    safeguard_error_name_event (error, change.corrects == NULL ? change.type : NULL,
+                                change.corrects);
+  if (event == NULL)
+    safeguard_error_add_event_danger (error, self->area, change.type, owned, read);
 
-  return safeguard_area_record_change (self, &change, error);
+  return event;
 }
 
 gboolean
@@ -243,7 +249,11 @@ safeguard_area_record_append (SafeguardRecord *record, SafeguardEvent *event, GE
                                  .recorded = safeguard_event_get_recorded (event),
                                  .is_whole = TRUE};
 
-  return safeguard_area_record_change (self, &change, error) != NULL;
+  if (safeguard_area_record_change (self, &change, error) != NULL)
+    return TRUE;
+  safeguard_error_add_event_danger (error, self->area, change.type, NULL, fields);
+
+  return FALSE;
 }
 
 /**
@@ -266,7 +276,8 @@ safeguard_area_record_append (SafeguardRecord *record, SafeguardEvent *event, GE
  *
  * An event that is out of order or breaks a rule is accepted, and the result reports it. An unknown
  * type, field or value is rejected, and the record stays as it was. The error names the event and
- * the field.
+ * the field. If the rejected event reports immediate danger, the first line of the error's message
+ * says to call 999, so always show the message.
  *
  * Returns: (transfer none): the id of the event, which lasts as long as the record
  *

@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "safeguard-document-write-private.h"
+#include "safeguard-error-danger-private.h"
 #include "safeguard-event-draft-private.h"
 #include "safeguard-event-fields-private.h"
 #include "safeguard-record-text-private.h"
@@ -243,35 +244,9 @@ load_stored (SafeguardArea *area, const char *json, GError **error)
   return g_steal_pointer (&self);
 }
 
-/**
- * safeguard_area_load:
- * @self: an area
- * @json: the text from [method@AreaRecord.to_json]
- * @kind: (nullable): the kind of record that you expect, or %NULL for any
- * @error: return location for an error
- *
- * Loads a stored record. It checks only the structure and the area, so a change to the packs cannot
- * stop a record from loading.
- *
- * If you give @kind, @json can also be one of the older files that the command reads, such as a
- * contact or a review. It is converted to events.
- *
- * Errors: %SAFEGUARD_ERROR_NEWER_FORMAT; %SAFEGUARD_ERROR_OTHER_POLICY if the record belongs to
- * another area; %SAFEGUARD_ERROR_UNKNOWN_KIND if it is not of @kind; and the errors of a damaged
- * text, with the path of the field.
- *
- * Returns: (transfer full): the record
- *
- * Since: 1.3
- */
 SafeguardAreaRecord *
-safeguard_area_load (SafeguardArea *self, const char *json, const char *kind, GError **error)
+safeguard_area_load_text (SafeguardArea *self, const char *json, const char *kind, GError **error)
 {
-  g_return_val_if_fail (SAFEGUARD_IS_AREA (self) && safeguard_area_peek_catalogue (self) != NULL,
-                        NULL);
-  g_return_val_if_fail (json != NULL, NULL);
-  g_return_val_if_fail (error == NULL || *error == NULL, NULL);
-
   const SafeguardKind *expected = kind != NULL ? safeguard_kind_find (kind, error) : NULL;
   g_autoptr (SafeguardAreaRecord) record = NULL;
 
@@ -291,6 +266,44 @@ safeguard_area_load (SafeguardArea *self, const char *json, const char *kind, GE
                                      expected->name, record->kind->name);
 
   return NULL;
+}
+
+/**
+ * safeguard_area_load:
+ * @self: an area
+ * @json: the text from [method@AreaRecord.to_json]
+ * @kind: (nullable): the kind of record that you expect, or %NULL for any
+ * @error: return location for an error
+ *
+ * Loads a stored record. It checks only the structure and the area, so a change to the packs cannot
+ * stop a record from loading.
+ *
+ * If you give @kind, @json can also be one of the older files that the command reads, such as a
+ * contact or a review. It is converted to events.
+ *
+ * Errors: %SAFEGUARD_ERROR_NEWER_FORMAT; %SAFEGUARD_ERROR_OTHER_POLICY if the record belongs to
+ * another area; %SAFEGUARD_ERROR_UNKNOWN_KIND if it is not of @kind; and the errors of a damaged
+ * text, with the path of the field. If the text reports immediate danger, the first line of the
+ * error's message says to call 999.
+ *
+ * Returns: (transfer full): the record
+ *
+ * Since: 1.3
+ */
+SafeguardAreaRecord *
+safeguard_area_load (SafeguardArea *self, const char *json, const char *kind, GError **error)
+{
+  g_return_val_if_fail (SAFEGUARD_IS_AREA (self) && safeguard_area_peek_catalogue (self) != NULL,
+                        NULL);
+  g_return_val_if_fail (json != NULL, NULL);
+  g_return_val_if_fail (error == NULL || *error == NULL, NULL);
+
+  SafeguardAreaRecord *record = safeguard_area_load_text (self, json, kind, error);
+
+  if (record == NULL)
+    safeguard_error_add_record_danger (error, self, json);
+
+  return record;
 }
 
 /* --- writing */

@@ -62,6 +62,9 @@ SafeguardResult *safeguard_area_record_evaluate_at (SafeguardAreaRecord *self,
 /* As safeguard_area_load(), for a stored record that has been parsed. */
 SafeguardAreaRecord *
 safeguard_area_load_node (SafeguardArea *area, const SafeguardNode *root, GError **error);
+/* As safeguard_area_load(), for callers that report danger in rejected input themselves. */
+SafeguardAreaRecord *
+safeguard_area_load_text (SafeguardArea *self, const char *json, const char *kind, GError **error);
 /* Writes the record as one JSON object. */
 void safeguard_area_record_write (SafeguardAreaRecord *self, SafeguardJson *json);
 /* Stores an event in the stored format, and checks only its structure. It gets an id if it has

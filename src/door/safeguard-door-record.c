@@ -130,7 +130,7 @@ load_bytes (SafeguardArea *area, GBytes *bytes, const char *kind, GError **error
   g_autofree char *text = g_strndup (size > 0 ? data : "", size);
 
   if (strlen (text) == size)
-    return safeguard_area_load (area, text, kind, error);
+    return safeguard_area_load_text (area, text, kind, error);
   safeguard_field_error (error, SAFEGUARD_ERROR_CONTAINS_NUL, NULL, NULL,
                          "the record contains a NUL character");
 
@@ -149,7 +149,7 @@ load_input (SafeguardArea *area, const SafeguardNode *input, const char *kind, G
 
   g_autofree char *text = safeguard_json_to_text (json);
 
-  return safeguard_area_load (area, text, kind, error);
+  return safeguard_area_load_text (area, text, kind, error);
 }
 
 /* Opens the area, and the record if the request has one. */
@@ -174,7 +174,7 @@ open_given (Opened *self, const char *kind, GError **error)
   if (request->n_beside > 0)
     return set_record (self, load_bytes (self->area, request->beside[0].bytes, kind, error));
   if (text != NULL)
-    return set_record (self, safeguard_area_load (self->area, text, kind, error));
+    return set_record (self, safeguard_area_load_text (self->area, text, kind, error));
 
   return input == NULL || set_record (self, load_input (self->area, input, kind, error));
 }

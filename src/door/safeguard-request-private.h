@@ -2,7 +2,7 @@
 #pragma once
 
 #include "safeguard-catalogue-private.h"
-#include "safeguard-danger-private.h"
+#include "safeguard-door-danger-private.h"
 #include "safeguard-discretion-private.h"
 #include "safeguard-lines-private.h"
 #include "safeguard-ruling-private.h"

@@ -188,7 +188,7 @@ load (const SafeguardStoredInput *self,
   if (area == NULL)
     return NULL;
 
-  return text.next != NULL ? safeguard_area_load (area, self->text, NULL, error)
+  return text.next != NULL ? safeguard_area_load_text (area, self->text, NULL, error)
                            : safeguard_area_load_node (area, root, error);
 }
 

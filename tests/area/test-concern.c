@@ -690,6 +690,63 @@ test_conversion (void)
   g_assert_cmpuint (n, >=, 10);
 }
 
+static gboolean
+starts_with_999 (const GError *error)
+{
+  const char *end = strchr (error->message, '\n');
+
+  return end != NULL && g_strstr_len (error->message, end - error->message, "999") != NULL;
+}
+
+static void
+test_danger_in_rejected_input (void)
+{
+  static const struct
+  {
+    const char *type;
+    const char *fields;
+    gboolean is_danger;
+  } events[] = {
+      {"facts", "{'immediate-danger': <true>, 'hair': <'red'>}", TRUE},
+      {"facts", "{'immediate_danger': <'yes'>, 'at': <'2026-02-30'>}", TRUE},
+      {"fcts", "{'immediate-danger': <true>}", TRUE},
+      {"note", "{'text': <'baby is not breathing'>, 'at': <'soon'>}", TRUE},
+      {"facts", "{'immediate-danger': <true>, 'x-map': <{1: 2}>}", TRUE},
+      {"facts", "['immediate-danger']", TRUE},
+      {"facts", "{'immediate-danger': <false>, 'x-map': <{1: 2}>}", FALSE},
+      {"facts", "{'immediate-danger': <false>, 'hair': <'red'>}", FALSE},
+      {"facts", "{'neglect': <true>, 'hair': <'red'>}", FALSE},
+      {"two\nlines", "{'two\\nlines': <true>}", FALSE},
+  };
+  g_autoptr (SafeguardArea) area = open_area ("leeds", TODAY);
+
+  for (guint i = 0; i < G_N_ELEMENTS (events); i++)
+    {
+      g_autoptr (SafeguardAreaRecord) record = create ("leeds");
+      g_autoptr (GVariant) fields = g_variant_parse (NULL, events[i].fields, NULL, NULL, NULL);
+      g_autoptr (GError) error = NULL;
+
+      g_test_message ("%s", events[i].fields);
+      g_assert_nonnull (fields);
+      g_assert_null (safeguard_area_record_add (record, events[i].type, fields, &error));
+      g_assert_cmpint (starts_with_999 (error), ==, events[i].is_danger);
+      g_assert_cmpint (strchr (error->message, '\n') != NULL, ==, events[i].is_danger);
+    }
+  for (int is_danger = 0; is_danger < 2; is_danger++)
+    {
+      g_autoptr (SafeguardAreaRecord) record = create ("leeds");
+      g_autoptr (GError) error = NULL;
+
+      add (record, "facts", is_danger ? "{'immediate-danger': true}" : "{'neglect': true}");
+
+      g_autofree char *text = safeguard_area_record_to_json (record);
+
+      *strrchr (text, ']') = '\0';
+      g_assert_null (safeguard_area_load (area, text, NULL, &error));
+      g_assert_cmpint (starts_with_999 (error), ==, is_danger);
+    }
+}
+
 int
 main (int argc, char **argv)
 {
@@ -700,6 +757,7 @@ main (int argc, char **argv)
   g_test_add_func ("/concern/same-day", test_same_day);
   g_test_add_func ("/concern/new-sign-reopens-harm", test_new_sign_reopens_harm);
   g_test_add_func ("/concern/rejected-events", test_rejected_events);
+  g_test_add_func ("/concern/danger-in-rejected-input", test_danger_in_rejected_input);
   g_test_add_func ("/concern/unknown-stored-entries", test_unknown_stored_entries);
   g_test_add_func ("/concern/decision", test_decision);
   g_test_add_func ("/concern/review", test_review);

@@ -69,6 +69,13 @@ await test('an error has its code and path', () => {
     assertEqual(record.revision, 2);
 });
 
+await test('a rejected event still reports danger', () => {
+    const record = makeIncident();
+    const error = assertThrows(() => record.add('immediate-risk', {at: '2026-02-30'}), /999/);
+    assertEqual([error.danger, error.path], [error.message.split('\n')[0], 'at']);
+    assertEqual(assertThrows(() => record.add('authority-aware', {at: '2026-02-30'}), /authority-aware/).danger, null);
+});
+
 await test('JSON.stringify() writes records, events, results, summaries and clocks', () => {
     const record = makeIncident();
     record.add('facts', {'x-ours': [6000000000, {half: 0.5}]});

@@ -128,6 +128,12 @@ class Records(unittest.TestCase):
             self.assertTrue(caught.exception.matches(Safeguard.Error.quark(), caught.exception.code))
         self.assertEqual(record.revision, 2)
 
+    def test_a_rejected_event_still_reports_danger(self):
+        for danger in (True, False):
+            with self.assertRaises(GLib.Error) as caught:
+                LEEDS.create('concern').add('facts', immediate_danger=danger, at='2026-02-30')
+            self.assertEqual((caught.exception.path, '999' in (caught.exception.danger or '')), ('at', danger))
+
     def test_a_value_that_would_change_is_rejected(self):
         with self.assertRaises(ValueError):
             LEEDS.create('concern').add('note', text='fine\0not breathing')

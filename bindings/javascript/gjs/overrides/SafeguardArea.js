@@ -100,7 +100,7 @@ function findPath(message, readsFiles) {
 }
 
 /**
- * Replaces a function with one that is given the original first, and whose errors have `path` and `codeId`.
+ * Replaces a function with one that is given the original first, and whose errors have `danger`, `path` and `codeId`.
  *
  * @param {any} holder
  * @param {string} name
@@ -113,7 +113,11 @@ function replace(holder, name, replacement = (original, ...values) => original(.
             return replacement(original.bind(this), ...values);
         } catch (error) {
             if (error instanceof GLib.Error) {
-                error.path = findPath(error.message, name.startsWith('open'));
+                const readsFiles = name.startsWith('open');
+                // Any advice about danger is on a line of its own, before the problem.
+                const end = readsFiles ? -1 : error.message.indexOf('\n');
+                error.danger = end < 0 ? null : error.message.slice(0, end);
+                error.path = findPath(error.message.slice(end + 1), readsFiles);
                 error.codeId = error.nick ?? null;
             }
             throw error;

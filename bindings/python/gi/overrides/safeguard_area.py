@@ -96,14 +96,16 @@ def _find_path(message: str, reads_files: bool) -> Optional[str]:
 
 
 def _with_path(function: Callable[..., Any], reads_files: bool = False) -> Callable[..., Any]:
-    """Gives each error a `path`, and a `code` that equals its id. PyGObject keeps only the text of an error, which
-    Issue.to_text() starts with the source and the path."""
+    """Gives each error `danger`, `path`, and a `code` that equals its id. PyGObject keeps only the text of an error.
+    Any advice about danger is on its first line, and Issue.to_text() starts the rest with the source and the path."""
     @functools.wraps(function)
     def call(*arguments: Any, **named: Any) -> Any:
         try:
             return function(*arguments, **named)
         except GLib.Error as error:
-            error.path = _find_path(error.message, reads_files)
+            danger, _, problem = ('', '', error.message) if reads_files else error.message.rpartition('\n')
+            error.danger = danger or None
+            error.path = _find_path(problem, reads_files)
             if error.domain == 'SafeguardError':
                 error.code = _raw.Error(error.code)
             raise

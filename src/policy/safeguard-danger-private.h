@@ -55,5 +55,3 @@ gboolean safeguard_danger_read (const SafeguardVocabulary *words,
                                 gsize length,
                                 const SafeguardDocument *document,
                                 SafeguardDanger *out);
-/* What to do, as one JSON value. */
-void safeguard_danger_write (const SafeguardDanger *self, SafeguardJson *builder);

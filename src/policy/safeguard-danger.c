@@ -3,15 +3,10 @@
 
 #include <string.h>
 
-#include "safeguard-answer-summary-private.h"
 #include "safeguard-document-json-private.h"
 #include "safeguard-document-private.h"
 #include "safeguard-encoding-private.h"
-#include "safeguard-json-summary-private.h"
-#include "safeguard-list-private.h"
-#include "safeguard-phrase-private.h"
 #include "safeguard-scraps-private.h"
-#include "safeguard-summary-private.h"
 #include "safeguard-words-private.h"
 
 /* The danger that a record names, wherever it stands. */
@@ -381,65 +376,4 @@ safeguard_danger_read (const SafeguardVocabulary *words,
 {
   return (document != NULL && read_input_text (words, safeguard_document_get_root (document), out))
          || read_text (words, name, text, length, document, out);
-}
-
-static const char *const steps[] = {"danger-call", "danger-ambulance", "danger-social-care"};
-
-void
-safeguard_answer_summary_add_danger (SafeguardSummaryParts *parts)
-{
-  if (parts->headline != NULL)
-    g_ptr_array_insert (parts->notices, 0, parts->headline);
-  g_free (parts->brief);
-  parts->danger = TRUE;
-  parts->conditional = FALSE;
-  parts->urgency = SAFEGUARD_URGENCY_NOW;
-  parts->brief = g_strdup (safeguard_phrase (steps[0]));
-  parts->headline = g_strdup (safeguard_phrase ("danger-named"));
-  for (guint i = 0; i < G_N_ELEMENTS (steps); i++)
-    g_ptr_array_insert (
-        parts->steps, (int)i,
-        safeguard_summary_step_new (safeguard_phrase (steps[i]), NULL, NULL, 0, NULL));
-}
-
-/* Danger takes the place of a milder summary. */
-static void
-keep_summary (SafeguardJson *builder)
-{
-  SafeguardSummary *other = safeguard_json_peek_summary (builder);
-
-  if (other != NULL && safeguard_summary_is_danger (other))
-    return;
-
-  SafeguardSummaryParts parts = safeguard_answer_summary_begin ();
-
-  if (other != NULL)
-    parts.headline = g_strdup (safeguard_summary_get_headline (other));
-  safeguard_answer_summary_add_danger (&parts);
-
-  g_autoptr (SafeguardSummary) summary
-      = safeguard_summary_new_take (&parts, safeguard_list_new_empty (SAFEGUARD_TYPE_QUESTION));
-
-  safeguard_json_keep_summary (builder, summary);
-}
-
-void
-safeguard_danger_write (const SafeguardDanger *self, SafeguardJson *builder)
-{
-  keep_summary (builder);
-  safeguard_json_begin_object (builder);
-  safeguard_json_add_text (builder, "fact", SAFEGUARD_DANGER);
-  safeguard_json_add_text (builder, "says", safeguard_phrase ("danger-named"));
-  safeguard_json_begin_list (builder, "do");
-  for (guint i = 0; i < G_N_ELEMENTS (steps); i++)
-    safeguard_json_put_text (builder, safeguard_phrase (steps[i]));
-  safeguard_json_end_array (builder);
-  safeguard_json_add_text (builder, "source", self->source);
-  safeguard_json_set_name (builder, "at");
-  safeguard_json_begin_object (builder);
-  safeguard_json_add_integer (builder, "line", self->line);
-  safeguard_json_add_integer (builder, "column", self->column);
-  safeguard_json_add_text (builder, "path", self->path);
-  safeguard_json_end_object (builder);
-  safeguard_json_end_object (builder);
 }
