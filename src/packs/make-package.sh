@@ -12,7 +12,7 @@ trap 'rm -rf "$root"' EXIT
 
 # OpenSSL would sign with any key; --require-signed would take none of it.
 openssl pkey -in "$key" -noout -text | grep -q '^ED25519 Private-Key' || {
-  printf '%s: this is no private key of Ed25519; doc/updating-packs.md says how to make one\n' "$key" >&2
+  printf '%s: this is not an Ed25519 private key. To make one, see doc/updating-packs.md\n' "$key" >&2
   exit 1
 }
 
