@@ -188,8 +188,8 @@ facts:
     group: abuse-and-neglect
     cite: {document: children-act-1989, section: section 47(1)(b)}
   domestic-abuse:
-    name: exposure to domestic abuse
-    ask: Is the child exposed to domestic abuse?
+    name: domestic abuse in the child's life
+    ask: Is there domestic abuse in the child's life?
     help: Seeing or hearing domestic abuse also harms a child.
     group: abuse-and-neglect
     also: [domestic-violence, dv, coercive-control, exposed-to-domestic-abuse, domestic-abuse-in-the-family, violence,
@@ -282,7 +282,7 @@ facts:
   # Circumstances that the law ties to a duty, or that change what to do.
   young-carer:
     name: young carer
-    ask: Does the child care for someone who is ill, disabled or dependent?
+    ask: Does the child care for someone, for example because of illness, disability, or alcohol or drug misuse?
     also: [young-carers]
     cite: {document: children-act-1989, section: section 17ZA}
   privately-fostered:
@@ -409,7 +409,7 @@ facts:
     cite: {document: children-act-1989, section: sections 17 and 20}
   age-disputed:
     name: disputed age
-    ask: Is there a dispute about whether the person is under 18?
+    ask: Does anyone doubt that the person is under 18?
     also: [disputed-age, age-dispute]
     cite: {document: children-act-1989, section: sections 17 and 20}
   child-protection-plan:
@@ -476,7 +476,7 @@ facts:
     cite: *from-general-knowledge
   substance-misuse-in-the-family:
     name: parental alcohol or drug misuse
-    ask: Does a parent or carer misuse alcohol or drugs?
+    ask: Does a parent or carer misuse alcohol or take drugs?
     also: [parental-substance-misuse, parents-alcohol-or-drugs, parental-drug-misuse, parental-alcohol-misuse]
     cite: {document: children-act-1989, section: sections 17 and 47}
 
@@ -689,7 +689,8 @@ thresholds:
       clock: referral-decision
   families:
     open: >-
-      Tell the parents what you will pass on and why, unless that could put anyone at risk. Do not wait for them to agree.
+      Tell the parents what you will pass on and why, unless that could put anyone at risk. Do not wait for them to
+      agree.
     quiet: Do not ask or tell the family first. It could put the child at risk.
     not-first: Do not ask or tell the parents first. Children's social care decides who tells them, and when.
     agree: The family can accept or decline help. You can share a concern either way.
@@ -881,7 +882,7 @@ thresholds:
         - {do: Call 999 if the child may be taken away soon., who: the person with the concern, by: now, anywhere: true}
     - when: mental-health-problems-in-the-family
       steps:
-        - do: Tell children's social care at once if the parent is suicidal or has delusions that involve the child.
+        - do: Tell children's social care at once if the parent has suicidal thoughts, or has delusions about the child.
           who: someone who knows the parent
           by: now
           not-for: social-worker
@@ -984,7 +985,7 @@ thresholds:
               contact: true
             - do: If no one answers, keep the child with you. Call 999 if home may be unsafe.
               anywhere: true
-              who: safeguarding lead, or the adult with the child
+              who: safeguarding lead, or anyone with the child
               by: before the child goes home
             - strategy-discussion
         # The council must make enquiries, with no further test.
@@ -1014,7 +1015,7 @@ thresholds:
         - do: >-
             Stay with the child. Get medical help from a doctor, NHS 111 or a hospital. Call 999 if you cannot keep the
             child safe.
-          who: the adult with the child
+          who: anyone who is with the child
           by: now
         - {do: "Tell children's social care too.", who: the person with the concern, by: now, contact: true, not-for: social-worker}
       family: "Tell the parents, unless that could put anyone at risk."
@@ -1022,7 +1023,7 @@ thresholds:
       do: >-
         stay with the child and get medical help today from a doctor, NHS 111 or a hospital. Call 999 if you cannot keep
         the child safe
-      who: the adult with the child
+      who: anyone who is with the child
       by: today
       agreement: tell the parents, unless that could put anyone at risk
       once-referred:
@@ -1079,7 +1080,7 @@ thresholds:
             - {do: "Pass on the child's own words. Ask if home is safe.", who: the person who was told, by: now, contact: true}
             - do: If no one answers, keep the child with you. Call 999 if home may be unsafe.
               anywhere: true
-              who: safeguarding lead, or the adult with the child
+              who: safeguarding lead, or anyone with the child
               by: before the child goes home
         # The child who is born and hurt comes first.
         - &born-and-hurt

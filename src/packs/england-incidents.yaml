@@ -133,8 +133,8 @@ reviews:
       provided: the council learned of it today
     judge:
       do: >-
-        Decide whether the harm was serious and came from known or suspected abuse or neglect. Record why. If so, notify
-        the national panel.
+        Decide whether the harm was serious and abuse or neglect is known or suspected. If so, notify the national
+        panel. Record your reasons.
       who: the council
       clock: notify-panel
       if-open: true

@@ -1955,7 +1955,7 @@ facts:
     group: special-circumstances
     cite: {document: report, section: Children with Mental Health and Emotional Wellbeing Issues in the Criminal Justice System}
   exposed-to-domestic-abuse:
-    ask: Is the child exposed to domestic abuse?
+    ask: Is there domestic abuse in the child's life?
     group: family-environment
     cite: {document: report, section: Children exposed to Domestic abuse}
   hurt-in-domestic-abuse:
