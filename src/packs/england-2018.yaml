@@ -1133,6 +1133,7 @@ reviews:
         cite: {document: panel-questions}
   names:
     local-authority: The local authority
+    authority-where-it-happened: the local authority where it happened
     panel: the Child Safeguarding Practice Review Panel
     department-for-education: the Department for Education
     ofsted: Ofsted

@@ -6,6 +6,8 @@ area: london
 title: "London Safeguarding Children Procedures, professional conflict resolution"
 in-force: {from: 2025-01-01, verified: false, because: "no start date was found, so this is the deadline for republishing local arrangements"}
 published: 2025-01-01
+# Only the calendar, for counting working days. Each council's pack adds the national rules.
+builds-on: [england-and-wales]
 sources:
   procedures:
     title: "London Safeguarding Children Procedures, professional conflict resolution"

@@ -6,6 +6,8 @@ area: sussex
 title: "Sussex Child Protection and Safeguarding Procedures, resolving professional differences"
 in-force: {from: 2025-01-01, verified: false, because: "no start date was found, so this is the deadline for republishing local arrangements"}
 published: 2025-01-01
+# Only the calendar, for counting working days. Each council's pack adds the national rules.
+builds-on: [england-and-wales]
 sources:
   procedures:
     title: "Sussex Child Protection and Safeguarding Procedures, resolving professional differences"
