@@ -57,7 +57,7 @@ sources:
   attendance:
     title: School attendance regulations
 status:
-  reading: the project's own reading of statutes, regulations and public web pages that agree with each other
+  reading: libsafeguard's own interpretation of statutes, regulations and public web pages that agree with each other
 
 actors:
   # No safeguarding partner of the later law is among these: a board has board partners.
@@ -376,9 +376,9 @@ timescales:
     noon-after-holiday: true
     holder: local-authority
     note: >-
-      The order gives its own end date. The court can extend it once, by up to 7 days. If the police applied, count
-      from the first day of police protection. Otherwise the Act does not name day 1, so the day of the order is
-      used, which gives the earlier end.
+      The order gives its own end date. The court can extend it once, by up to 7 days. If the police applied, count from
+      the first day of police protection. In other cases the Act does not say which day is day 1. This count starts on
+      the day of the order, which gives the earlier end date.
     cite: {document: children-act-1989, section: "sections 44, 45(1) and 45(2)"}
     readings:
       - id: from-the-day-after
@@ -396,8 +396,8 @@ timescales:
     kind: expiry
     holder: local-authority
     note: >-
-      the extension ends on the date that it states. To count it, give the last day of the original order as the start
-      date
+      the court sets the date when the extension ends. To calculate the latest date, give the last day of the original
+      order as the start date
     cite: {document: children-act-1989, section: section 45}
   # Owed without a further test, and without a number of days.
   enquiries-in-protection:
@@ -409,8 +409,8 @@ timescales:
     holder: local-authority
     cite: {document: children-act-1989, section: section 47(1)(a)}
   missing-from-school:
-    name: School tells the local authority of an absence
-    also: [missing-school, absence-from-school, absent-from-school]
+    name: Report of a school absence to the local authority
+    also: [missing-school, absence-from-school, absent-from-school, school-tells-the-local-authority-of-an-absence]
     limit: 10 school days
     day-one: same
     starts: first-day-absent
@@ -501,11 +501,13 @@ reviews:
         cite: {document: board-regulations, section: regulation 5}
       ofsted-told:
         stage: [awareness, serious-case-review]
-        name: Ofsted is told
+        name: Ofsted is notified
+        also: [ofsted-is-told]
         cite: {document: working-together, section: chapter 8}
       serious-case-review-decided:
         stage: awareness
-        name: A serious case review is decided on
+        name: It is decided to hold a serious case review
+        also: [a-serious-case-review-is-decided-on]
         by: [chair-of-the-board, partnership]
         enters: serious-case-review
         expects: [criteria-met]
@@ -534,7 +536,8 @@ reviews:
         cite: {document: working-together, section: chapter 8}
       actions-completed:
         stage: learning-and-actions
-        name: Every action of the plan is completed
+        name: Every action in the plan is completed
+        also: [every-action-of-the-plan-is-completed]
         expects: [action-plan-agreed]
         cite: {document: working-together, section: chapter 8}
       review-closed:

@@ -41,7 +41,7 @@ sources:
   missing-guidance:
     title: Statutory guidance on children who run away or go missing from home or care (2014)
 status:
-  reading: the project's own reading of statutes, regulations and public web pages that agree with each other
+  reading: libsafeguard's own interpretation of statutes, regulations and public web pages that agree with each other
 
 actors:
   health:
@@ -188,7 +188,8 @@ reviews:
     acts:
       panel-of-experts-told:
         stage: [awareness, serious-case-review]
-        name: The national panel of independent experts is told what was decided
+        name: The national panel of independent experts is informed of the decision
+        also: [the-national-panel-of-independent-experts-is-told-what-was-decided]
         cite: {document: working-together, section: chapter 4}
   names:
     local-authority: The local authority

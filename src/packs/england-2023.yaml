@@ -80,7 +80,7 @@ sources:
     title: Promoting the health and well-being of looked-after children (2015)
     note: as quoted by councils and health services
 status:
-  reading: the project's own reading of statutes, regulations and public web pages that agree with each other
+  reading: libsafeguard's own interpretation of statutes, regulations and public web pages that agree with each other
   read: 2026-11-01
 
 definitions:
@@ -316,7 +316,8 @@ timescales:
     holder: safeguarding-partners
     cite: {document: panel-guidance}
   panel-answer:
-    name: The Panel's answer to a rapid review
+    name: The Panel's response to a rapid review
+    also: [the-panels-answer-to-a-rapid-review]
     limit: none
     starts: rapid-review-sent
     met-by: panel-answered
@@ -615,9 +616,9 @@ timescales:
     noon-after-holiday: true
     holder: local-authority
     note: >-
-      The order gives its own end date. The court can extend it once, by up to 7 days. If the police applied, count
-      from the first day of police protection. Otherwise the Act does not name day 1, so the day of the order is
-      used, which gives the earlier end.
+      The order gives its own end date. The court can extend it once, by up to 7 days. If the police applied, count from
+      the first day of police protection. In other cases the Act does not say which day is day 1. This count starts on
+      the day of the order, which gives the earlier end date.
     cite: {document: children-act-1989, section: "sections 44, 45(1) and 45(2)"}
     readings:
       - id: from-the-day-after
@@ -635,8 +636,8 @@ timescales:
     kind: expiry
     holder: local-authority
     note: >-
-      the extension ends on the date that it states. To count it, give the last day of the original order as the start
-      date
+      the court sets the date when the extension ends. To calculate the latest date, give the last day of the original
+      order as the start date
     cite: {document: children-act-1989, section: section 45}
   # Owed without a further test, and without a number of days.
   enquiries-in-protection:
@@ -648,8 +649,8 @@ timescales:
     holder: local-authority
     cite: {document: children-act-1989, section: section 47(1)(a)}
   missing-from-school:
-    name: School tells the local authority of an absence
-    also: [missing-school, absence-from-school, absent-from-school]
+    name: Report of a school absence to the local authority
+    also: [missing-school, absence-from-school, absent-from-school, school-tells-the-local-authority-of-an-absence]
     limit: 10 school days
     day-one: same
     starts: first-day-absent
@@ -687,9 +688,9 @@ timescales:
     met-by: fgm-reported
     holder: practitioner
     note: >-
-      This applies to girls under 18. Each professional who found it or was told must report it personally to the police
-      where the girl lives. The Act allows one month at most, but the government's procedure asks for the next working
-      day. The duty does not apply if you have reason to believe that someone in your own profession has reported it.
+      For a girl under 18, each professional who found it or was told must personally report it to the police where she
+      lives. The Act allows one month, but the procedure asks for the next working day. You need not report it if you
+      have reason to believe that someone in your profession has done so.
     cite:
       - {document: fgm-procedure, verified: false, because: the next working day comes from a single web page}
       - {document: fgm-act-2003, section: section 5B(5)}
@@ -882,7 +883,7 @@ reviews:
         cite: {document: working-together, section: chapter 5}
       - id: local-review
         name: Local child safeguarding practice review
-        do: carry out the review with the family, and have the report written
+        do: carry out the review with the family, and arrange for the report to be written
         holder: safeguarding-partners
         leads-to: [publication]
         when: local-review-decided
@@ -916,7 +917,8 @@ reviews:
         cite: {document: working-together, section: chapter 5}
       partners-aware:
         stage: [awareness, notification, rapid-review]
-        name: The other safeguarding partners are told
+        name: The other safeguarding partners are informed
+        also: [the-other-safeguarding-partners-are-told]
         cite: {document: working-together, section: chapter 5}
       partners-for-notifying:
         stage: [awareness, notification]
@@ -962,13 +964,15 @@ reviews:
           - {document: panel-questions}
       secretary-of-state-and-ofsted-notified:
         stage: [awareness, notification, rapid-review]
-        name: The Secretary of State and Ofsted are told of the death of a looked-after child
+        name: The Secretary of State and Ofsted are notified of the death of a looked-after child
+        also: [the-secretary-of-state-and-ofsted-are-told-of-the-death-of-a-looked-after-child]
         by: local-authority
         note: this applies whether or not abuse or neglect is suspected. It does not by itself require a rapid review
         cite: {document: working-together}
       secretary-of-state-and-ofsted-notified-of-care-leaver:
         stage: [awareness, notification, rapid-review]
-        name: The Secretary of State and Ofsted are told of the death of a care leaver under 25
+        name: The Secretary of State and Ofsted are notified of the death of a care leaver under 25
+        also: [the-secretary-of-state-and-ofsted-are-told-of-the-death-of-a-care-leaver-under-25]
         by: local-authority
         cite: {document: working-together, section: chapter 5}
       # The rapid review: four contents.
@@ -1005,9 +1009,9 @@ reviews:
         cite: {document: working-together, section: chapter 5}
       review-undertaken:
         stage: rapid-review
-        name: The rapid review is done
+        name: The rapid review is completed
         do: send the rapid review to the Panel
-        also: [rapid-review, rapid-review-held, rapid-review-completed]
+        also: [rapid-review, rapid-review-held, rapid-review-completed, the-rapid-review-is-done]
         after: [notification-sent]
         in: [rapid-review]
         expects: [facts-gathered, immediate-action-determined, improvements-considered]
@@ -1017,15 +1021,17 @@ reviews:
       # What is decided. That the criteria are met does not by itself make a local review follow.
       no-review-decided:
         stage: [rapid-review, with-the-panel]
-        name: No further review is decided
+        name: It is decided that no further review is needed
+        also: [no-further-review-is-decided]
         by: [safeguarding-partners, local-authority, health, police, lead-safeguarding-partners, delegated-safeguarding-partners]
         after: [notification-sent]
         expects: [facts-gathered, improvements-considered]
         cite: {document: children-act-2004, section: sections 16B and 16F}
       local-review-decided:
         stage: [rapid-review, with-the-panel]
-        name: A local child safeguarding practice review is decided
-        also: [serious-case-review, serious-case-review-decided, practice-review, lcspr, cspr, scr]
+        name: It is decided to hold a local child safeguarding practice review
+        also: [serious-case-review, serious-case-review-decided, practice-review, lcspr, cspr, scr,
+               a-local-child-safeguarding-practice-review-is-decided]
         by: [safeguarding-partners, local-authority, health, police, lead-safeguarding-partners, delegated-safeguarding-partners]
         expects: [notification-sent, facts-gathered, improvements-considered]
         note: >-
@@ -1043,7 +1049,8 @@ reviews:
         cite: {document: children-act-2004, section: section 16B}
       learning-review-decided:
         stage: [awareness, rapid-review, with-the-panel]
-        name: Another multi-agency learning review is decided
+        name: It is decided to hold another type of multi-agency learning review
+        also: [another-multi-agency-learning-review-is-decided]
         by: [safeguarding-partners, local-authority, health, police, lead-safeguarding-partners, delegated-safeguarding-partners]
         cite: {document: working-together, section: chapter 5}
       good-practice-recognised:
@@ -1066,7 +1073,8 @@ reviews:
           - {document: panel-questions}
       panel-answered:
         stage: with-the-panel
-        name: The Panel answers
+        name: The Panel responds
+        also: [the-panel-answers]
         by: panel
         after: [rapid-review-sent]
         implies: [rapid-review-sent]
@@ -1103,13 +1111,15 @@ reviews:
         cite: {document: working-together, section: chapter 5}
       review-written:
         stage: local-review
-        name: The report of the review is written
+        name: The review report is written
+        also: [the-report-of-the-review-is-written]
         enters: publication
         expects: [local-review-commissioned, family-engaged]
         cite: {document: children-act-2004, section: section 16F}
       report-sent-before-publication:
         stage: [publication, learning-and-actions]
-        name: The full report goes to the Panel and the Secretary of State, ahead of publication
+        name: The full report is sent to the Panel and the Secretary of State before publication
+        also: [the-full-report-goes-to-the-panel-and-the-secretary-of-state-ahead-of-publication]
         expects: [review-written]
         cite: {document: working-together, section: chapter 5}
       local-review-published:
@@ -1141,7 +1151,8 @@ reviews:
         cite: {document: working-together, section: chapter 5}
       learning-review-completed:
         stage: learning-review
-        name: The learning review is done
+        name: The learning review is completed
+        also: [the-learning-review-is-done]
         after: [learning-review-decided]
         enters: learning-and-actions
         implies: [learning-review-decided]
@@ -1165,7 +1176,8 @@ reviews:
         cite: {document: working-together, section: chapter 5}
       actions-completed:
         stage: learning-and-actions
-        name: Every action of the plan is completed
+        name: Every action in the plan is completed
+        also: [every-action-of-the-plan-is-completed]
         expects: [action-plan-agreed]
         verified: false
         because: this has not been checked against the guidance on action plans
@@ -1222,9 +1234,9 @@ governance:
       urgency: next
       headline: Ask the three partners to agree the budget.
       steps:
-        - {do: Agree a fair total and fair shares., who: "council, health board and police", by: now}
-        - {do: Sign off the budget., who: their chief officers, by: then}
-      why: All three share the duty.
+        - {do: "Agree a fair total, and a fair share for each partner.", who: "council, health and police", by: now}
+        - {do: Sign off the budget., who: their chief officers, by: once it is agreed}
+      why: The three partners share this duty.
       cite:
         - {document: working-together, verified: false, because: this has not been checked against the guidance on funding}
         - {document: children-act-2004, section: section 16I}

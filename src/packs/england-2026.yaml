@@ -47,7 +47,8 @@ sources:
     because: this has not been checked against the document itself
 status:
   reading: >-
-    the project's own reading of web pages about the guidance. It has not been checked against the guidance itself
+    libsafeguard's own interpretation of web pages about the guidance. It has not been checked against the guidance
+    itself
   read: 2026-11-01
 
 definitions:

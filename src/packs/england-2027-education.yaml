@@ -18,7 +18,7 @@ sources:
       Section 2, and its start date in regulation 5 of SI 2026/1165, were read in a third party's copy of
       legislation.gov.uk (legalize-dev/legalize-uk).
 status:
-  reading: the project's own reading of the Act
+  reading: libsafeguard's own interpretation of the Act
   read: 2026-12-26
 
 definitions:

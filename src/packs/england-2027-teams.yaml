@@ -18,7 +18,7 @@ sources:
       Section 3, and its start date in regulation 6 of SI 2026/1165, were read in a third party's copy of
       legislation.gov.uk (legalize-dev/legalize-uk).
 status:
-  reading: the project's own reading of the Act
+  reading: libsafeguard's own interpretation of the Act
   read: 2026-12-26
 
 definitions:
@@ -42,9 +42,9 @@ governance:
       kind: group
       members: at least one member each from social work, education, health and the police
       note: >-
-        Each member needs experience with children in their field, or in child protection for the police. The council
-        can add others after consulting the other partners. Councils that share a partnership each nominate their own
-        social worker and education member.
+        Each member needs experience of working with children in their own field. For the police member, this means
+        experience in child protection. The council can add others after consulting the other partners. Councils that
+        share a partnership each nominate their own social worker and education member.
       quorum:
         rows:
           - id: all-four-members

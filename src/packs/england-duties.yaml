@@ -58,7 +58,7 @@ sources:
   prevent-guidance:
     title: Counter-Terrorism and Security Act 2015, section 36, and the guidance on Channel
 status:
-  reading: the project's own reading of the Act, and of public web pages that agree with each other
+  reading: libsafeguard's own interpretation of the Act, and of public web pages that agree with each other
   read: 2026-12-01
 
 # A form asks for these before all that an area puts in an order of its own.
@@ -268,7 +268,7 @@ facts:
     cite: {document: children-act-1989, section: section 47(1)(b)}
   fgm-found:
     name: female genital mutilation found
-    ask: Has a girl under 18 disclosed female genital mutilation, or has it been found on her?
+    ask: Has a girl under 18 disclosed female genital mutilation, or have physical signs of it been found?
     group: harmful-practice
     cite: {document: fgm-act-2003, section: section 5B}
   radicalisation:
@@ -287,7 +287,7 @@ facts:
     cite: {document: children-act-1989, section: section 17ZA}
   privately-fostered:
     name: private fostering
-    ask: Is the child living with someone who is not a close relative, for four weeks or more?
+    ask: Is the child staying for four weeks or more with someone who is not a close relative?
     also: [private-fostering]
     cite: {document: private-fostering-regulations}
   homeless-at-16-or-17:
@@ -397,7 +397,7 @@ facts:
       {document: working-together, verified: false, because: "this is based on general knowledge, and has not been checked against a source"}
   nobody-to-care:
     name: no one able to care for the child
-    ask: Is the child without anyone who can care for them?
+    ask: Has the child been left with no one able to care for them?
     help: The child may be lost or abandoned, or their carer may be unable to look after them for any reason.
     also: [abandoned, nobody-to-care-for-the-child, carer-cannot-care]
     cite: {document: children-act-1989, section: section 20(1)}
@@ -702,10 +702,10 @@ thresholds:
       tell-family: not-first
       in-danger: true
     - when: harm-of-long-ago
-      family: Tell the child who will need to know. Do not ask or tell the family first.
+      family: Let the child know who you must tell. Do not ask or tell the family first.
       tell-family: not-first
     - when: child-told
-      family: Tell the child who needs to know. Tell the parents only once social care agrees.
+      family: Let the child know who you must tell. Only tell parents once social care agrees.
       tell-family: not-first
       in-danger: true
     - when: sexual-abuse
@@ -717,7 +717,7 @@ thresholds:
       tell-family: not-first
       in-danger: true
     - when: allegation-against-staff
-      family: Agree with the designated officer who will tell the family.
+      family: With the designated officer, agree who will tell the family.
       tell-family: not-first
     - when: {any: [unaccompanied-asylum-seeker, age-disputed]}
       family: Ask the child first if it is safe to call the family.
@@ -726,13 +726,13 @@ thresholds:
       family: Ask the young person first if it is safe to call home.
       tell-family: not-first
     - when: {any: [domestic-abuse, hurt-in-domestic-abuse, high-risk-domestic-abuse]}
-      family: Speak only to the parent who is being abused, and do so in private.
+      family: Speak only to the parent who is being abused, when they are alone.
       tell-family: victim-only
     - when: {any: [child-sexual-exploitation, criminal-exploitation, modern-slavery, exploitation]}
       family: Tell the parents, unless they may be involved.
       tell-family: "yes"
     - when: self-harm
-      family: Tell the parents, unless home may be the cause. Ask the child how best to do it.
+      family: Tell the parents, unless home may be the cause. Agree with the child how to do it.
       tell-family: "yes"
       steps:
         - {do: Listen to the child. Get any injuries treated., who: an adult the child trusts, by: now, anywhere: true}
@@ -782,7 +782,7 @@ thresholds:
           by: within 72 hours of its start
     - when: emergency-protection-order
       steps:
-        - do: Agree a safe place for the child before the order expires. The order gives the date.
+        - do: Agree a safe place for the child before the order expires. Check the date on the order.
           who: social worker
           clock: emergency-protection-order
           by: within eight days of the order
@@ -842,7 +842,8 @@ thresholds:
     - when: {age: {at-least: 18}}
       steps:
         - do: >-
-            Adult safeguarding applies from age 18, so tell adult social care. Check whether any children are there too.
+            Adult safeguarding applies from age 18, so tell adult social care. Check whether any children are affected
+            too.
           who: the person with the concern
           by: today
     - when: person-posing-a-risk
@@ -858,9 +859,7 @@ thresholds:
       steps:
         - {do: Make sure no child is left with the person accused., who: the employer, by: now, anywhere: true}
         - &designated-officer
-          do: >-
-            Tell the local authority designated officer (LADO), who handles allegations against people who work with
-            children.
+          do: Report the allegation to the local authority designated officer (LADO).
           who: the employer
           contact: allegations
           clock: lado-informed
@@ -952,7 +951,7 @@ thresholds:
       headline: Tell children's social care at once
       short: "Now: tell children's social care"
       steps:
-        - do: Tell children's social care what you know at once. Do not assume the police have told them.
+        - do: Contact children's social care at once and say what you know. Do not assume the police have told them.
           who: the person with the concern
           by: now
           contact: true
@@ -979,7 +978,7 @@ thresholds:
             {headline: *access, short: *access-short, steps: *access-steps, family: *access-family, tell-family: not-first, why: *access-why}
         - when: child-told
           steps:
-            - do: Tell children's social care what you know at once. Do not assume the police have told them.
+            - do: Contact children's social care at once and say what you know. Do not assume the police have told them.
               who: the person with the concern
               by: now
               contact: true
@@ -1071,7 +1070,7 @@ thresholds:
             - {do: "Call children's social care, and say what you know.", who: anyone present, by: now, contact: true}
             - strategy-discussion
         - when: harm-of-long-ago
-          headline: Tell children's social care today. The person may still have contact with children.
+          headline: Tell children's social care today. The alleged abuser may still have contact with children.
         - when: child-told
           urgency: now
           headline: Call social care before the child goes home
@@ -1089,12 +1088,12 @@ thresholds:
           short: "Today: tell children's social care"
           steps:
             - {do: "Describe what you have seen, and any explanation given.", who: the person with the concern, by: today, contact: true}
-            - {do: "Plan how to keep the baby safe, with a parent who does not pose a risk.", who: social worker and midwife, by: now, anywhere: true}
+            - {do: "Make a safety plan for the baby with a parent who does not pose a risk.", who: social worker and midwife, by: now, anywhere: true}
         - when: unborn-child
           headline: Tell children's social care today. Do not wait for the birth.
           steps:
             - {do: "Explain your concerns, and say when the baby is due.", who: "midwife, or anyone concerned", by: today, contact: true}
-            - {do: "Plan how to keep the baby safe, with a parent who does not pose a risk.", who: social worker and midwife, by: now, anywhere: true}
+            - {do: "Make a safety plan for the baby with a parent who does not pose a risk.", who: social worker and midwife, by: now, anywhere: true}
             - strategy-discussion
         - when: {any: [child-sexual-exploitation, criminal-exploitation, modern-slavery, exploitation]}
           headline: Tell children's social care today. Someone may be exploiting this child.
@@ -1107,11 +1106,11 @@ thresholds:
       agreement: do not wait for the family's agreement. Do not ask or tell them first if that could put anyone at risk
       once-referred:
         headline: Make sure the child is safe, then hold a strategy discussion
-        short: Make the child safe, then strategy discussion
+        short: Protect the child and hold a strategy discussion
         steps:
           - {do: Make sure the child is safe., who: social worker, by: now, contact: true}
           - strategy-discussion
-        do: make sure the child is safe, and decide today on a strategy discussion with health and the police
+        do: make sure the child is safe, and decide today whether to hold a strategy discussion with health and the police
         who: a children's social worker
         by: today
       clocks: [referral-decision, assessment]
@@ -1123,7 +1122,7 @@ thresholds:
       headline: Tell children's social care today, unless you can rule out significant harm
       short: "Today: rule out harm, or tell social care"
       steps:
-        - {do: Say what you know., who: the person with the concern, by: today, contact: true}
+        - {do: Pass on the information you have., who: the person with the concern, by: today, contact: true}
         - weigh-harm
       family: open
       tell-family: "yes"
@@ -1136,19 +1135,19 @@ thresholds:
             - {do: "Call children's social care, and say what you know.", who: anyone present, by: now, contact: true}
             - reply
         - when: {all: [neglect, help-refused]}
-          headline: Tell children's social care today, even though the parents said no
+          headline: Tell children's social care today, even though the parents refused help
           short: "Today: tell children's social care"
           steps:
             - {do: "Say what you have seen, how often, and what help was refused.", who: "safeguarding lead, or anyone concerned", by: today, contact: true}
             - reply
         - when: allegation-against-staff
-          headline: Make sure no child is left with that person, and tell social care today
-          short: "Today: keep children away from that person"
+          headline: Make sure no child is left with the person accused, and tell social care today
+          short: "Today: keep children away from the person accused"
           steps:
             - {do: Make sure no child is left with the person accused., who: the employer, by: now, anywhere: true}
             - *designated-officer
             - weigh-harm
-          family: Agree with the designated officer who will tell the family.
+          family: With the designated officer, agree who will tell the family.
           tell-family: not-first
         - when: neglect
           headline: Tell children's social care today. You do not need to be sure.
@@ -1168,7 +1167,7 @@ thresholds:
           short: "Today: tell children's social care"
           steps:
             - {do: "Explain your concerns, and say when the baby is due.", who: "midwife, or anyone concerned", by: today, contact: true}
-            - {do: "Plan how to keep the baby safe, with a parent who does not pose a risk.", who: social worker and midwife, by: now, anywhere: true}
+            - {do: "Make a safety plan for the baby with a parent who does not pose a risk.", who: social worker and midwife, by: now, anywhere: true}
         - when: signs-of-harm
           headline: Tell children's social care today. You do not need to be sure.
           short: "Today: tell children's social care"
@@ -1288,7 +1287,7 @@ thresholds:
           tell-family: not-first
           once-referred:
             urgency: today
-            headline: Find them a safe place to stay tonight
+            headline: Find the young person a safe place for tonight
             steps:
               - safe-bed
               - reply
@@ -1296,7 +1295,8 @@ thresholds:
             tell-family: not-first
         - when: privately-fostered
           urgency: today
-          headline: Tell the council today who is caring for them
+          headline: Tell the council about the private fostering today
+          short: "Today: report the private fostering"
           steps:
             - {do: Tell the council who is caring for the child. Do not assume it already knows., who: "carer, parent or anyone who finds out", by: today, contact: true}
             - {do: Visit the home and see the child., who: the council, clock: private-fostering-visit}
@@ -1323,7 +1323,7 @@ thresholds:
           once-referred:
             steps:
               - reply
-              - {do: See the child. Set an earlier deadline if the child needs it., who: social worker or lead practitioner, by: now}
+              - {do: See the child. Bring the due date forward if their needs require it., who: social worker or lead practitioner, by: now}
               - assess-disabled-child
         - when: family-without-a-home
           urgency: today
@@ -1342,7 +1342,7 @@ thresholds:
         headline: Assess which services the child needs
         steps:
           - reply
-          - {do: See the child. Set an earlier deadline if the child needs it., who: social worker or lead practitioner, by: now}
+          - {do: See the child. Bring the due date forward if their needs require it., who: social worker or lead practitioner, by: now}
           - {do: Complete the assessment., who: children's social care, clock: assessment}
         do: decide which services the child may need, and carry out an assessment
         who: children's social care, led by a social worker
@@ -1366,7 +1366,7 @@ thresholds:
       urgency: next
       headline: Offer the family an early help assessment
       steps:
-        - do: Agree with the family who will lead the early help assessment.
+        - do: With the family, agree who will lead the early help assessment.
           who: "school, health or another service"
           by: today
           contact: true
@@ -1406,8 +1406,8 @@ thresholds:
       when: fgm-found
       stays: true
       steps:
-        - {do: "Report it to the police yourself, on 101.", who: &who-reports "the teacher, nurse, doctor or social worker who found it or was told", clock: fgm-report}
-      do: report it to the police yourself, on 101
+        - {do: "Report the FGM to the police yourself, on 101.", who: &who-reports "the teacher, nurse, doctor or social worker who found it or was told", clock: fgm-report}
+      do: report the FGM to the police yourself, on 101
       who: *who-reports
       by: the end of the next working day. The Act allows one month at most
       clocks: [fgm-report]
@@ -1466,7 +1466,7 @@ escalation:
         - {do: Explain your concerns and the outcome you want. Keep supporting the child., who: those who disagree, by: today}
         - stage
         - next-stage
-        - {do: "If you cannot agree, escalate to both your managers.", who: either of you, by: today, fits: no-stage}
+        - {do: "If you cannot agree, escalate to the managers in both agencies.", who: either of you, by: today, fits: no-stage}
       family: Tell them which support will continue.
       why: Each area has its own escalation process.
       cite: {document: working-together, verified: false, because: this has not been checked against the guidance on disagreements}

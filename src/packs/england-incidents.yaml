@@ -28,7 +28,7 @@ sources:
     title: Child death review guidance
     note: based on public web pages that agree with each other, not on the full text
 status:
-  reading: the project's own reading of statutes, and of public web pages that agree with each other
+  reading: libsafeguard's own interpretation of statutes, and of public web pages that agree with each other
   read: 2026-12-01
 
 facts:
@@ -83,7 +83,7 @@ reviews:
       when: {any: [child-died, child-seriously-harmed, abuse-or-neglect-known-or-suspected]}
       unless: {any: [{immediate-danger: absent}, {all: [death-expected, {abuse-or-neglect-known-or-suspected: absent}]}]}
       do: find out which children are still at risk, starting with siblings, and make them safe
-      by: police, social care
+      by: police and social care
       anywhere: true
       cite: {document: children-act-1989, section: section 47(1)(b)}
     strategy-discussion:
@@ -96,7 +96,7 @@ reviews:
       when: child-died
       unless: death-expected
       do: begin the joint agency response to the child's sudden death
-      by: police, health, social care
+      by: police, health and social care
       verified: false
       because: the sources say that the response starts at once, but it has not been checked which deaths need one
       cite: {document: child-death-guidance}
@@ -111,7 +111,7 @@ reviews:
         - {document: panel-questions}
     child-death-review:
       when: {all: [normally-resident-here, child-died]}
-      do: send the child death notification form, as the death is reviewed in this area
+      do: send the child death notification form, because this area will review the death
       by: social care
       verified: false
       because: based on a single secondary source
@@ -133,8 +133,8 @@ reviews:
       provided: the council learned of it today
     judge:
       do: >-
-        Decide whether the harm was serious and abuse or neglect is known or suspected. If so, notify the national
-        panel. Record your reasons.
+        Decide whether the harm was serious, and whether abuse or neglect is known or suspected. If both apply, notify
+        the national panel. Record your reasons.
       who: the council
       clock: notify-panel
       if-open: true
@@ -145,13 +145,13 @@ reviews:
       clock: rapid-review
       provided: the panel is notified today
     tell-of-child-in-care:
-      do: Tell Ofsted and the Secretary of State.
+      do: Notify Ofsted and the Secretary of State of the death.
       who: the council that looked after the child
       fits: looked-after-child-died
       clock: notify-looked-after-death
       provided: the council learned of it today
     tell-of-care-leaver:
-      do: Tell Ofsted and the Secretary of State.
+      do: Notify Ofsted and the Secretary of State of the death.
       who: the council that looked after the young person
       fits: care-leaver-died
       clock: notify-care-leaver-death
@@ -160,18 +160,19 @@ reviews:
     - id: it-happened-elsewhere
       fits: authority-where-it-happened
       urgency: today
-      headline: Today, tell the council where it happened.
+      headline: Inform the other council today, because it happened in their area.
+      short: "Today: inform the other council"
       steps:
         - other-children
         - authority-where-it-happened
         - do: Notify the national panel of the serious incident.
           who: the council where it happened
           clock: notify-panel
-          provided: it learns of it today
+          provided: it is informed today
         - tell-of-child-in-care
         - tell-of-care-leaver
-      family: Agree with that council who will speak to the family.
-      why: The council where it happened must notify the panel.
+      family: With that council, agree who will speak to the family.
+      why: The council for the area where it happened must notify the national panel.
       cite: {document: children-act-2004, section: section 16C}
     - id: died-and-notified
       fits: joint-response
@@ -181,7 +182,7 @@ reviews:
       urgency: now
       headline: Make sure the joint agency response starts now.
       steps: [other-children, joint-response, review, share-recommendations, tell-of-child-in-care, tell-of-care-leaver]
-      family: Agree with the police who will speak to them. Be kind, and do not blame anyone.
+      family: With the police, agree who will speak to them. Be kind, and do not blame anyone.
       why: The national panel has been notified, and a rapid review follows.
       cite: {document: panel-questions}
     - id: notified-late
@@ -200,7 +201,7 @@ reviews:
         - tell-of-child-in-care
         - tell-of-care-leaver
       family: Explain who is being informed and why, unless that could put anyone at risk.
-      why: Notification is due five working days after the council became aware.
+      why: Notification is due within five working days of the council becoming aware.
       cite: {document: children-act-2004, section: section 16C}
     - id: review-held
       fits: review-undertaken
@@ -218,7 +219,7 @@ reviews:
         - tell-of-child-in-care
         - tell-of-care-leaver
       family: Tell them about the review, and how they can give their views.
-      why: The rapid review has been held, but the timescale is only met when it is sent.
+      why: The rapid review has been held, but it must also be sent by the due date.
       cite: {document: panel-questions}
     - id: reviewed
       fits: [abuse-here, abuse-outside-england]
@@ -236,16 +237,16 @@ reviews:
       urgency: now
       headline: Start the joint agency response now.
       steps: [other-children, joint-response, notify, notify-from-home, judge, review, share-recommendations, tell-of-child-in-care, tell-of-care-leaver]
-      family: Agree with the police who will speak to them. Be kind, and do not blame anyone.
-      why: Suspected abuse is enough to require a notification.
+      family: With the police, agree who will speak to them. Be kind, and do not blame anyone.
+      why: The duty to notify applies even if abuse is only suspected.
       cite: {document: children-act-2004, section: section 16C}
     - id: died-unexpectedly
       fits: joint-response
       urgency: now
       headline: Start the joint agency response now.
       steps: [other-children, joint-response, notify, notify-from-home, judge, review, share-recommendations, tell-of-child-in-care, tell-of-care-leaver]
-      family: Agree with the police who will speak to them. Be kind, and do not blame anyone.
-      why: Agencies investigate a sudden death together, and at once.
+      family: With the police, agree who will speak to them. Be kind, and do not blame anyone.
+      why: A sudden death needs an immediate joint investigation.
       verified: false
       because: the sources say that the response starts at once, but it has not been checked which deaths need one
       cite: {document: child-death-guidance}
@@ -257,7 +258,7 @@ reviews:
       family: >-
         Explain who will be informed and why, unless that could put anyone at risk. If a child told you, say they did
         the right thing.
-      why: The timescale starts when the council becomes aware.
+      why: The timescale for notifying the national panel starts when the council becomes aware.
       cite: {document: children-act-2004, section: section 16C}
     - id: to-be-notified
       fits: [abuse-here, abuse-outside-england]
@@ -266,13 +267,13 @@ reviews:
       short: "Notify the national panel {by}"
       steps: [notify, notify-from-home, review, share-recommendations, tell-of-child-in-care, tell-of-care-leaver]
       family: Explain who will be informed and why, unless that could put anyone at risk.
-      why: Suspected abuse is enough to require a notification.
+      why: The duty to notify applies even if abuse is only suspected.
       cite: {document: children-act-2004, section: section 16C}
     - id: child-in-care-died
       fits: looked-after-child-died
       clock: notify-looked-after-death
-      headline: "Tell Ofsted and the Secretary of State {by}."
-      short: "Tell Ofsted {by}"
+      headline: "Notify Ofsted and the Secretary of State {by}."
+      short: "Notify Ofsted {by}"
       steps: [notify, notify-from-home, judge, tell-of-child-in-care]
       family: Speak to them first, in person. Explain that this is done for every child in care.
       why: This is required whatever the cause of death.
@@ -280,7 +281,7 @@ reviews:
     - id: child-in-care-died-by-today
       fits: looked-after-child-died
       urgency: by
-      headline: Tell Ofsted and the Secretary of State.
+      headline: Notify Ofsted and the Secretary of State of the death.
       steps: [notify, notify-from-home, judge, tell-of-child-in-care]
       family: Speak to them first, in person. Explain that this is done for every child in care.
       why: This is required whatever the cause of death.
@@ -288,8 +289,8 @@ reviews:
     - id: care-leaver-died
       fits: care-leaver-died
       clock: notify-care-leaver-death
-      headline: "Tell Ofsted and the Secretary of State {by}."
-      short: "Tell Ofsted {by}"
+      headline: "Notify Ofsted and the Secretary of State {by}."
+      short: "Notify Ofsted {by}"
       steps: [notify, notify-from-home, judge, tell-of-care-leaver]
       family: Speak to them first, in person. Explain that this is done for every care leaver.
       why: This is required whatever the cause of death.
@@ -297,7 +298,7 @@ reviews:
     - id: care-leaver-died-by-today
       fits: care-leaver-died
       urgency: by
-      headline: Tell Ofsted and the Secretary of State.
+      headline: Notify Ofsted and the Secretary of State of the death.
       steps: [notify, notify-from-home, judge, tell-of-care-leaver]
       family: Speak to them first, in person. Explain that this is done for every care leaver.
       why: This is required whatever the cause of death.

@@ -13,7 +13,7 @@ sources:
     title: Working Together to Safeguard Children
     by: HM Government
 status:
-  reading: the project's own words
+  reading: libsafeguard's own wording
 
 # What starts a time limit, where it is no step of a child's way.
 event-names:
@@ -68,7 +68,7 @@ timescale-words:
         - {do: "Decide what happens next, and tell the referrer.", who: social worker}
       family: Tell them what happens next, unless that could put anyone at risk.
   assessment:
-    at-once: see the child, and set an earlier deadline if the child needs it
+    at-once: see the child, and bring the due date forward if their needs require it
     at-once-by: the social worker or lead practitioner
     first-screen:
       headline: Complete the assessment {by}
@@ -76,7 +76,7 @@ timescale-words:
       short: complete the assessment
       after: referral-decision
       steps:
-        - {do: See the child. Set an earlier deadline if the child needs it., who: social worker or lead practitioner, by: now}
+        - {do: See the child. Bring the due date forward if their needs require it., who: social worker or lead practitioner, by: now}
         - {do: Complete the assessment., who: children's social care}
       family: Tell them when you will visit and what you will ask.
   strategy-discussion:
@@ -90,7 +90,7 @@ timescale-words:
           who: duty social worker
           by: now
           contact: true
-        - do: Decide whether to begin a section 47 enquiry into significant harm. Record your reasons.
+        - do: Decide whether to begin a section 47 (child protection) enquiry. Record your reasons.
           who: duty social worker
           by: "{when}"
       family: Agree together what to tell the family, when, and who will do it.
@@ -113,17 +113,17 @@ timescale-words:
       short: hold the conference
       after: section-47-enquiry
       steps:
-        - {do: "Decide whether the child needs a conference, and record your reasons.", who: social worker, by: now}
+        - {do: "Decide whether a child protection conference is needed, and record your reasons.", who: social worker, by: now}
         - {do: Hold the conference., who: the council}
       family: Tell them the date, and how they can give their views.
   transfer-in-conference:
-    at-once: agree with the child's previous council who will visit until the conference
+    at-once: contact the child's previous council, and agree who will visit until the conference
     at-once-by: the social worker
     first-screen:
       headline: Hold the transfer-in conference {by}
       short: transfer-in conference
       steps:
-        - {do: Agree with the other council who will visit the child until the conference., who: social worker, by: now}
+        - {do: "With the other council, agree who will visit the child until the conference.", who: social worker, by: now}
         - {do: Hold the conference., who: the council where the child lives now}
       family: Tell them the date, and how they can give their views.
   conference-elsewhere:
@@ -149,11 +149,11 @@ timescale-words:
     at-once: act on any new concern about the child without waiting for the meeting
     at-once-by: the lead social worker
     first-screen: &plan-review
-      headline: Review the plan {by}
-      short: review the plan
+      headline: Hold the review conference {by}
+      short: hold the review conference
       steps:
-        - {do: Invite everyone involved., who: social worker, by: today}
-        - {do: "Ask the child what has changed, then hold the review.", who: social worker}
+        - {do: Invite everyone involved to the review conference., who: social worker, by: today}
+        - {do: "Ask the child what has changed, then hold the conference.", who: social worker}
       family: Tell them the date. If you have a new concern, do not wait for the review.
   review-conference:
     at-once: act on any new concern about the child without waiting for the meeting
@@ -163,7 +163,7 @@ timescale-words:
     at-once: act on any new concern about the child without waiting for the review
     at-once-by: the child's social worker
     first-screen:
-      headline: Hold the first review {by}
+      headline: Hold the first looked-after review {by}
       short: hold the first review
       after: looked-after-first-visit
       steps:
@@ -173,7 +173,7 @@ timescale-words:
     at-once: act on any new concern about the child without waiting for the review
     at-once-by: the child's social worker
     first-screen: &care-review
-      headline: Hold the review {by}
+      headline: Hold the looked-after review {by}
       short: hold the review
       steps:
         - {do: Hold the review., who: the council}
@@ -207,7 +207,7 @@ timescale-words:
       short: return home interview
       steps:
         - {do: Ask the child what happened., who: parent or carer, by: today}
-        - {do: Have an independent person interview the child about why they went missing., who: the council}
+        - {do: Arrange for an independent person to ask the child why they went missing., who: the council}
       family: Explain that this is to keep the child safe, not to punish them.
   lado-informed:
     at-once: make sure no child is left with the person accused, and tell children's social care if a child was harmed
@@ -217,17 +217,17 @@ timescale-words:
       short: tell the designated officer
       steps:
         - {do: Make sure no child is left with the person accused., who: the employer, by: now}
-        - {do: "Tell the local authority designated officer (LADO), who handles allegations against people who work with children.", who: the employer, contact: allegations}
-      family: Agree with the designated officer who will tell the family.
+        - {do: "Report the allegation to the local authority designated officer (LADO).", who: the employer, contact: allegations}
+      family: With the designated officer, agree who will tell the family.
   fgm-report:
     at-once: make sure the girl and her sisters are safe, and tell children's social care
     at-once-by: the person who found it or was told
     first-screen:
-      headline: Report it to the police yourself {by}
-      short: report it to the police
+      headline: Report the FGM to the police yourself {by}
+      short: report the FGM to the police
       steps:
-        - {do: Tell children's social care. Consider whether her sisters are at risk., who: the person who found it or was told, by: today, contact: true}
-        - {do: "Report it to the police on 101, or 999 if a girl is in danger. You must do this yourself.", who: "the teacher, nurse, doctor or social worker who found it or was told"}
+        - {do: Tell children's social care. Consider whether the girl's sisters are at risk., who: the person who found it or was told, by: today, contact: true}
+        - {do: "Report the FGM to the police on 101, or 999 if a girl is in danger. You must do this yourself.", who: "the teacher, nurse, doctor or social worker who found it or was told"}
       family: Do not ask or tell the family first. It could put the child at risk.
       why: The Act allows one month at most, but the government's procedure asks for a report by the next working day
   pre-birth-assessment:
@@ -256,17 +256,17 @@ timescale-words:
     at-once: get a doctor to see the child if they are hurt or ill
     at-once-by: the parent or carer
     first-screen:
-      headline: Have a doctor assess the child's health {by}
+      headline: Complete the initial health assessment {by}
       short: health assessment
       steps:
         - {do: "Request the assessment from the health team, and include the consent form.", who: social worker, by: now}
         - {do: Assess the child's health., who: a doctor}
-      family: Ask the parents about the medical history.
+      family: Ask the parents about the child's medical history.
   review-health-assessment:
     at-once: get a doctor to see the child if they are hurt or ill
     at-once-by: the parent or carer
     first-screen:
-      headline: Have the child's health assessed again {by}
+      headline: Complete the review health assessment {by}
       short: health assessment
       steps:
         - {do: Request the assessment from the health team., who: social worker, by: now}
@@ -327,7 +327,7 @@ timescale-words:
       headline: Begin the section 47 enquiry {by}
       short: section 47 enquiry
       steps:
-        - do: Begin the section 47 enquiry into significant harm, if it has not started.
+        - do: Begin the section 47 (child protection) enquiry, if it has not started.
           who: duty social worker
           by: now
           contact: true
@@ -341,7 +341,7 @@ timescale-words:
       short: tell the council
       steps:
         - {do: "Find out where the child is, and make sure someone sees them.", who: the school, by: now}
-        - {do: Tell the council., who: the school}
+        - {do: Report the absence to the council., who: the school}
       family: Ask them where the child is.
   child-death-response:
     at-once: >-
@@ -353,7 +353,7 @@ timescale-words:
       short: joint agency response
       steps:
         - {do: "Begin the joint agency response. Find out together what happened, and make sure any other children there are safe.", who: "police, health and social care", by: now, contact: true}
-      family: Agree with the police who will speak to them. Be kind, and do not blame anyone.
+      family: With the police, agree who will speak to them. Be kind, and do not blame anyone.
   rapid-review:
     first-screen:
       headline: Hold the rapid review {by}
@@ -377,31 +377,31 @@ timescale-words:
         - {do: Send the full report to the national panel and the Secretary of State., who: "council, health and police"}
   notify-looked-after-death:
     first-screen:
-      headline: Tell Ofsted and the Secretary of State {by}
-      short: tell Ofsted
+      headline: Notify Ofsted and the Secretary of State {by}
+      short: notify Ofsted
       steps:
-        - {do: "If the child was looked after and has died, tell Ofsted and the Secretary of State.", who: the council that looked after them}
+        - {do: "If the child was looked after and has died, notify Ofsted and the Secretary of State.", who: the council that looked after them}
       family: "Speak to them first, in person."
   notify-care-leaver-death:
     first-screen:
-      headline: Tell Ofsted and the Secretary of State {by}
-      short: tell Ofsted
+      headline: Notify Ofsted and the Secretary of State {by}
+      short: notify Ofsted
       steps:
-        - {do: "If a care leaver under 25 has died, tell Ofsted and the Secretary of State.", who: the council that looked after them}
+        - {do: "If a care leaver under 25 has died, notify Ofsted and the Secretary of State.", who: the council that looked after them}
       family: "Speak to them first, in person."
   yearly-report:
     first-screen:
       headline: Publish the yearly report {by}
       short: publish the yearly report
       steps:
-        - {do: "Gather evidence of the year's impact on children, and their feedback.", who: business manager, by: now}
+        - {do: "Gather evidence of the impact on children this year, including their feedback.", who: business manager, by: now}
         - {do: "Sign off the report, then publish it.", who: the partners' chief officers}
   initial-assessment:
     first-screen:
       headline: Complete the initial assessment {by}
       short: initial assessment
       steps:
-        - {do: See the child. Set an earlier deadline if the child needs it., who: social worker, by: now}
+        - {do: See the child. Bring the due date forward if their needs require it., who: social worker, by: now}
         - {do: Complete the initial assessment., who: children's social care}
       family: Tell them when you will visit and what you will ask.
   core-assessment:

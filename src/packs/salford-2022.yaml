@@ -872,7 +872,7 @@ reviews:
       - id: awareness
         name: An incident has been identified
         also: [somebody-is-aware-of-an-incident]
-        do: decide whether the incident meets the criteria and, if it does, notify the Panel
+        do: decide whether the incident meets the criteria, and notify the Panel if it does
         holder: local-authority
         leads-to: [referral-to-sub-group, notification, rapid-review, learning-review]
         clocks: [notify-panel]
@@ -1062,7 +1062,8 @@ reviews:
         cite: {document: arrangements, section: section 7, paragraph: Practice Review sub-group}
       review-written:
         stage: local-review
-        name: The report of the review is written
+        name: The review report is written
+        also: [the-report-of-the-review-is-written]
         enters: publication
         expects: [local-review-commissioned, reviewer-appointed, family-engaged]
         cite:
@@ -1215,7 +1216,7 @@ governance:
     - id: the-councillor-has-no-vote
       fits: lead-member-decides-nothing
       urgency: next
-      headline: "Hear the councillor, but do not count their vote."
+      headline: "Listen to the councillor, but do not count their vote."
       steps:
         - {do: Ask for the councillor's challenge before you decide., who: the chair, by: at the meeting}
       why: The councillor provides challenge, and the three partners decide.

@@ -3383,7 +3383,7 @@ funding:
         - {id: low-cost-tested, ask: "Has the low-cost or no-cost test been applied?", when: low-cost-tested, cite: {document: commitment, section: section 11}}
         - {id: adds-value-elsewhere, ask: "Can the proposal show that it adds value to other outcomes?", when: adds-value-elsewhere, cite: {document: commitment, section: section 11}}
   year-end:
-    says: The report does not say what happens to an underspend or overspend at the end of the year.
+    says: The document does not say what happens to an underspend or overspend at the end of the year.
     gap: overspend
     cite: {document: commitment, section: section 11}
 

@@ -3131,7 +3131,7 @@ funding:
     independent-chair: {heading: independent-chair-costs, who: independent-chair, says: The independent chair is paid from the fund., cite: {document: report, section: Appendix C}}
     cdop: {heading: cdop, who: cdop, says: The Child Death Overview Panel receives money from the fund., cite: {document: report, section: Appendix C}}
   year-end:
-    says: The report does not say what happens to an underspend or overspend at the end of the year.
+    says: The document does not say what happens to an underspend or overspend at the end of the year.
     gap: overspend
     cite: {document: report, section: Appendix C}
 
@@ -3333,7 +3333,7 @@ gaps:
       - {document: report, section: Evaluation of the Effectiveness of the SSCB}
   - id: classes-of-seats-in-the-groups
     where: governance/seats
-    says: the report does not say what role members of the groups have, or whether they take part in decisions
+    says: the document does not say what role members of the groups have, or whether they take part in decisions
     could-be: [core, adviser]
     means:
       core: {class: core}

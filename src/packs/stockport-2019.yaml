@@ -430,7 +430,7 @@ commitments:
     set: principles
     cite: {document: arrangements, section: Statutory Partners as determined in Working Together 2018}
   policies-and-people:
-    name: Policies, safe ways of working and suitable, trained staff and volunteers are in place
+    name: Policies and safe working practices are in place, and staff and volunteers are suitable and trained
     set: principles
     cite: {document: arrangements, section: Statutory Partners as determined in Working Together 2018}
   better-lives:
@@ -895,7 +895,7 @@ facts:
     cite: {document: arrangements, section: How to report a concern about a child}
   # Of a representative.
   speaks-with-authority:
-    ask: Does the person speak with authority for the partner?
+    ask: Can the person speak with authority for the partner?
     cite: {document: arrangements, section: Statutory Partners as determined in Working Together 2018}
   commits-on-policy-and-practice:
     ask: Can the person commit the organisation on policy and practice?
@@ -1307,14 +1307,16 @@ reviews:
     stages:
       # The rapid review is timed from two events that come before it.
       - id: awareness
-        name: Somebody is aware of an incident
-        do: decide whether the incident meets the criteria and, if it does, notify the Panel
+        name: An incident has been identified
+        also: [somebody-is-aware-of-an-incident]
+        do: decide whether the incident meets the criteria, and notify the Panel if it does
         holder: local-authority
         leads-to: [notification, rapid-review, learning-review]
         clocks: [notify-panel, rapid-review]
         cite: {document: arrangements, section: Reporting Serious Incidents}
       - id: notification
-        name: The incident is to be notified
+        name: The incident needs to be notified
+        also: [the-incident-is-to-be-notified]
         do: notify the Child Safeguarding Practice Review Panel
         holder: local-authority
         leads-to: [rapid-review]
@@ -1364,12 +1366,14 @@ reviews:
         cite: {document: arrangements, section: Governance arrangements, paragraph: Rapid Review Panel}
       facts-gathered:
         stage: rapid-review
-        name: The facts are gathered, as far as they are at hand
+        name: The available facts are gathered
+        also: [the-facts-are-gathered-as-far-as-they-are-at-hand]
         by: [rapid-review-panel, safeguarding-partners, local-authority, health, police]
         cite: {document: arrangements, section: Governance arrangements, paragraph: Rapid Review Panel}
       immediate-action-determined:
         stage: rapid-review
-        name: Immediate action for children's safety is settled
+        name: Immediate action for children's safety is agreed
+        also: [immediate-action-for-childrens-safety-is-settled]
         by: [rapid-review-panel, safeguarding-partners, local-authority, health, police]
         repeats: true
         cite: {document: arrangements, section: Governance arrangements, paragraph: Rapid Review Panel}
@@ -1380,12 +1384,14 @@ reviews:
         cite: {document: arrangements, section: Governance arrangements, paragraph: Rapid Review Panel}
       improvements-considered:
         stage: rapid-review
-        name: What could be improved is considered
+        name: Possible improvements are considered
+        also: [what-could-be-improved-is-considered]
         by: [rapid-review-panel, safeguarding-partners, local-authority, health, police]
         cite: {document: arrangements, section: Governance arrangements, paragraph: Rapid Review Panel}
       review-undertaken:
         stage: rapid-review
-        name: The rapid review is done
+        name: The rapid review is completed
+        also: [the-rapid-review-is-done]
         by: [rapid-review-panel, safeguarding-partners, local-authority, health, police]
         after: [notification-sent]
         in: [rapid-review]
@@ -1395,14 +1401,16 @@ reviews:
           - {document: arrangements, section: Reporting Serious Incidents}
       no-review-decided:
         stage: [rapid-review, with-the-panel]
-        name: No further review is decided
+        name: It is decided that no further review is needed
+        also: [no-further-review-is-decided]
         by: [rapid-review-panel, safeguarding-partners, local-authority, health, police]
         after: [notification-sent]
         expects: [facts-gathered, improvements-considered]
         cite: {document: arrangements, section: Governance arrangements, paragraph: Rapid Review Panel}
       local-review-decided:
         stage: [rapid-review, with-the-panel]
-        name: A local child safeguarding practice review is decided
+        name: It is decided to hold a local child safeguarding practice review
+        also: [a-local-child-safeguarding-practice-review-is-decided]
         by: [rapid-review-panel, safeguarding-partners, local-authority, health, police]
         expects: [notification-sent, facts-gathered, improvements-considered]
         cite: {document: arrangements, section: Governance arrangements, paragraph: Rapid Review Panel}
@@ -1449,7 +1457,8 @@ reviews:
           - {document: arrangements, section: Arrangements for Independent Scrutiny}
       review-written:
         stage: local-review
-        name: The report of the review is written
+        name: The review report is written
+        also: [the-report-of-the-review-is-written]
         enters: publication
         expects: [local-review-commissioned, family-engaged]
         note: by an independent author
@@ -1476,7 +1485,8 @@ reviews:
         cite: {document: arrangements, section: Local Child Safeguarding Practice Reviews}
       actions-completed:
         stage: learning-and-actions
-        name: Every action of the plan is completed
+        name: Every action in the plan is completed
+        also: [every-action-of-the-plan-is-completed]
         by: practice-improvement
         enters: moderation
         expects: [action-plan-agreed, brief-cascaded]
@@ -1520,7 +1530,7 @@ escalation:
       fits: between-partners
       headline: Meet today and resolve the disagreement.
       steps:
-        - {do: Explain how each option would affect children., who: the agencies that disagree, by: today}
+        - {do: Explain how each option would affect children., who: those who disagree, by: today}
         - stage
         - next-stage
       why: The arrangements set out these steps for any disagreement between agencies in the partnership.
@@ -2181,7 +2191,7 @@ governance:
       cite: {document: arrangements, section: Statutory Partners as determined in Working Together 2018}
       tests:
         - id: speaks-with-authority
-          ask: "Does the person speak with authority for the partner?"
+          ask: "Can the person speak with authority for the partner?"
           when: speaks-with-authority
           cite: {document: arrangements, section: Statutory Partners as determined in Working Together 2018}
         - id: commits-on-policy-and-practice
@@ -2271,7 +2281,8 @@ governance:
             - {document: arrangements, section: Local Child Safeguarding Practice Reviews}
             - {document: arrangements, section: Governance arrangements, paragraph: Practice Improvement Partnership}
         actions-completed:
-          name: Every action of the plan is completed
+          name: Every action in the plan is completed
+          also: [every-action-of-the-plan-is-completed]
           by: practice-improvement
           in: [actions]
           enters: moderation
@@ -2560,7 +2571,7 @@ governance:
       of: relevant-agencies
       cite: {document: arrangements, section: Wider Partnership Engagement, paragraph: The Partnership Offer Across All the Relevant Agencies}
     represents-the-partnership:
-      name: Speaks for the partnership within the organisation
+      name: Represents the partnership within its own organisation
       set: relevant-agencies
       of: relevant-agencies
       cite: {document: arrangements, section: Wider Partnership Engagement, paragraph: The Partnership Offer Across All the Relevant Agencies}

@@ -73,6 +73,8 @@ timescales:
       headline: Resolve the disagreement {by}
       late: Escalate the disagreement today
       short: resolve the disagreement
+      steps:
+        - {do: Resolve the disagreement., who: those who disagree}
     cite: {document: escalation, verified: false, because: this has not been checked against the current procedures}
 
 escalation:
@@ -84,7 +86,7 @@ escalation:
   first-screens:
     - id: from-an-old-slide
       fits: between-practitioners
-      headline: Talk together today about what the child needs.
+      headline: Discuss the child's needs with each other today.
       steps:
         - do: "Set out where you agree and disagree, and how that affects the risk to the child."
           who: those who disagree
@@ -106,7 +108,8 @@ escalation:
           clocks: [professionals-agree]
           cite: {document: escalation}
         - id: later-stages
-          name: The later stages, in the procedures of the West Midlands
+          name: The later stages in the West Midlands procedures
+          also: [the-later-stages-in-the-procedures-of-the-west-midlands]
           do: follow the West Midlands procedures (libsafeguard does not include their stages)
           holder: parties
           cite: {document: escalation}

@@ -81,6 +81,6 @@ escalation:
       name: A disagreement between practitioners or their agencies about a child
       by-reference:
         name: "Cheshire East's escalation procedure, which involves front-line managers at stage 2"
-        says: "The time that the managers have to respond depends on the urgency."
+        says: "The managers' timescale for responding depends on the urgency."
         cite: {document: escalation}
       cite: {document: escalation}

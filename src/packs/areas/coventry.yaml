@@ -79,6 +79,8 @@ timescales:
       headline: Resolve the disagreement {by}
       late: Escalate to your managers today
       short: resolve the disagreement
+      steps:
+        - {do: Resolve the disagreement., who: those who disagree}
     cite: {document: escalation}
   line-managers-agree:
     name: Resolution by line managers
@@ -90,6 +92,8 @@ timescales:
       headline: Line managers must resolve it {by}
       late: Escalate above the line managers today
       short: line managers resolve it
+      steps:
+        - {do: Work together to resolve the disagreement., who: the line managers}
     cite: {document: escalation}
 
 escalation:
@@ -98,7 +102,8 @@ escalation:
       name: A disagreement between practitioners or their agencies about a child
       stages:
         - id: front-line-staff
-          name: The front-line staff of the agencies
+          name: The agencies' front-line staff
+          also: [the-front-line-staff-of-the-agencies]
           do: resolve the disagreement
           holder: parties
           leads-to: [line-managers]
@@ -106,20 +111,20 @@ escalation:
           cite: {document: escalation}
         - id: line-managers
           name: Their line managers
-          do: resolve the disagreement between them
+          do: work together to resolve the disagreement
           holder: parties
           leads-to: [second-tier-managers]
           clocks: [line-managers-agree]
           cite: {document: escalation}
         - id: second-tier-managers
           name: The second-tier managers of both agencies
-          do: resolve the disagreement between them
+          do: work together to resolve the disagreement
           holder: parties
           leads-to: [heads-of-service]
           cite: {document: escalation}
         - id: heads-of-service
           name: The heads of service
-          do: resolve the disagreement between them
+          do: work together to resolve the disagreement
           holder: parties
           leads-to: [later-stages]
           cite: {document: escalation}

@@ -33,6 +33,8 @@ timescales:
       headline: Resolve the disagreement {by}
       late: Escalate to your managers today
       short: resolve the disagreement
+      steps:
+        - {do: Resolve the disagreement., who: those who disagree}
     cite: {document: document}
   line-managers-agree:
     name: Resolution by line managers
@@ -45,6 +47,8 @@ timescales:
       headline: Line managers must resolve it {by}
       late: Escalate above the line managers today
       short: line managers resolve it
+      steps:
+        - {do: Work together to resolve the disagreement., who: the line managers}
     cite: {document: document}
 
 escalation:
@@ -61,8 +65,9 @@ escalation:
           clocks: [practitioners-agree]
           cite: {document: document}
         - id: line-managers
-          name: The line managers or safeguarding leads of both sides
-          do: resolve the disagreement between them
+          name: The line managers or safeguarding leads in both agencies
+          also: [the-line-managers-or-safeguarding-leads-of-both-sides]
+          do: work together to resolve the disagreement
           holder: parties
           leads-to: [agencies-meet]
           clocks: [line-managers-agree]
@@ -70,7 +75,7 @@ escalation:
         - id: agencies-meet
           name: "A meeting of the agencies, if the manager thinks it is appropriate"
           also: [the-agencies-in-a-meeting-where-the-manager-thinks-it-right]
-          do: resolve the disagreement between them
+          do: work together to resolve the disagreement
           holder: parties
           leads-to: [later-stages]
           note: "recorded on a form, with a copy to the partnership's business unit"

@@ -35,7 +35,7 @@ definitions:
     cite: {document: levels, section: Targeted Services}
   specialist-services:
     name: Specialist Services
-    says: "statutory services are involved under section 17 or 47, for the child's safety or continued development"
+    says: "statutory support for the child's safety or continued development (sections 17 and 47)"
     cite: {document: levels, section: Specialist Services}
 
 thresholds:
@@ -62,7 +62,7 @@ escalation:
           cite: {document: resolving-concerns}
         - id: first-line-managers
           name: The first line managers or safeguarding leads
-          do: resolve the disagreement between them
+          do: work together to resolve the disagreement
           holder: parties
           leads-to: [later-stages]
           cite: {document: resolving-concerns}

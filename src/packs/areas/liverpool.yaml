@@ -109,7 +109,7 @@ escalation:
           cite: {document: escalation}
         - id: line-managers
           name: Their line managers
-          do: resolve the disagreement between them
+          do: work together to resolve the disagreement
           holder: parties
           leads-to: [later-stages]
           cite: {document: escalation}

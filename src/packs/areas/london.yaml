@@ -29,6 +29,8 @@ timescales:
       headline: Resolve the disagreement {by}
       late: Escalate to your managers today
       short: resolve the disagreement
+      steps:
+        - {do: Resolve the disagreement., who: those who disagree}
     cite: {document: procedures}
 
 escalation:
@@ -44,7 +46,7 @@ escalation:
           who: your manager
           clock: professionals-agree
       family: Tell them which support will continue.
-      why: You have one working week to resolve it before it goes to the managers.
+      why: A disagreement goes to the managers if it is not resolved within one working week.
       cite: {document: procedures}
   ladders:
     between-practitioners:
@@ -58,8 +60,9 @@ escalation:
           clocks: [professionals-agree]
           cite: {document: procedures}
         - id: managers
-          name: "A manager of children's social care and the first-line manager of the other agency"
-          do: resolve the disagreement between them
+          name: A children's social care manager and the other agency's first-line manager
+          also: [a-manager-of-childrens-social-care-and-the-first-line-manager-of-the-other-agency]
+          do: work together to resolve the disagreement
           holder: parties
           leads-to: [later-stages]
           cite: {document: procedures}

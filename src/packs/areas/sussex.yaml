@@ -33,6 +33,8 @@ timescales:
       headline: Resolve the disagreement {by}
       late: Escalate to your managers today
       short: resolve the disagreement
+      steps:
+        - {do: Resolve the disagreement., who: those who disagree}
     cite: {document: procedures}
 
 escalation:
@@ -48,14 +50,15 @@ escalation:
           clocks: [professionals-agree]
           cite: {document: procedures}
         - id: managers
-          name: A team manager of social care and the equivalent manager of the other agency
-          do: resolve the disagreement between them
+          name: A social care team manager and the other agency's equivalent manager
+          also: [a-team-manager-of-social-care-and-the-equivalent-manager-of-the-other-agency]
+          do: work together to resolve the disagreement
           holder: parties
           leads-to: [service-managers]
           cite: {document: older-text}
         - id: service-managers
           name: "Service manager, detective inspector or head teacher"
-          do: resolve the disagreement between them
+          do: work together to resolve the disagreement
           holder: parties
           leads-to: [later-stages]
           note: without delay

@@ -58,7 +58,7 @@ escalation:
         - id: steps-1-to-5
           name: "Steps 1 to 5"
           do: >-
-            check who should meet in the West Yorkshire protocol (timescales from 2019). If the child is at
+            check the West Yorkshire protocol to see who should meet (timescales from 2019). If the child is at
             significant risk, act at once or within 24 hours
           holder: parties
           leads-to: [step-6]
@@ -66,7 +66,7 @@ escalation:
           cite: {document: escalation}
         - id: step-6
           name: "Step 6"
-          do: "check who decides in the West Yorkshire protocol (timescales from 2019)"
+          do: "check the West Yorkshire protocol to see who decides (timescales from 2019)"
           holder: parties
           clocks: [sixth-step]
           cite: {document: escalation}

@@ -24,7 +24,7 @@ sources:
   model: {title: libsafeguard model arrangements (a suggestion), by: the libsafeguard project, published: 2026-12-26}
   children-act-2004: {title: Children Act 2004, law: true, url: "https://www.legislation.gov.uk/ukpga/2004/31"}
 status:
-  reading: the project's own suggestions, based on what published local arrangements have in common
+  reading: libsafeguard's own suggestions, based on what published local arrangements have in common
 
 x-citations:
   - &levels {document: model, section: Levels of need}
@@ -153,14 +153,16 @@ timescales:
   # Disagreements between practitioners. Basis: common. Of 12 areas or regions, 8 give timescales: 1 to 5 working
   # days at stage 1, 1 to 5 at stage 2, and 2 to 7 at stage 3. The 10 days at stage 4 are our own.
   model-stage-1:
-    name: The practitioners agree
+    name: Resolution by the practitioners
+    also: [the-practitioners-agree]
     limit: 2 working days
     starts: raised
     met-by: [resolved, withdrawn, left-model-practitioners]
     proposed: true
     cite: *escalation
   model-stage-2:
-    name: The line managers agree
+    name: Resolution by line managers
+    also: [the-line-managers-agree]
     limit: 3 working days
     starts: entered-model-line-managers
     met-by: [resolved, withdrawn, left-model-line-managers]
@@ -168,7 +170,8 @@ timescales:
     proposed: true
     cite: *escalation
   model-stage-3:
-    name: The senior managers agree
+    name: Resolution by senior managers
+    also: [the-senior-managers-agree]
     limit: 5 working days
     starts: entered-model-senior-managers
     met-by: [resolved, withdrawn, left-model-senior-managers]
@@ -176,7 +179,8 @@ timescales:
     proposed: true
     cite: *escalation
   model-stage-4:
-    name: The delegated safeguarding partners decide
+    name: Decision by the delegated safeguarding partners
+    also: [the-delegated-safeguarding-partners-decide]
     limit: 10 working days
     starts: entered-model-delegated-partners
     met-by: [decided, resolved, withdrawn, left-model-delegated-partners]
@@ -195,13 +199,13 @@ timescales:
 
   # Disagreements between the partners. Basis: our own. None of the five documents gives a number of days.
   model-partners-stage-1:
-    {name: The delegated partners meet and agree, limit: 5 working days, starts: raised,
+    {name: Resolution by the delegated partners, limit: 5 working days, starts: raised,
      met-by: [resolved, withdrawn, left-model-partners-meet], proposed: true, cite: *escalation}
   model-partners-stage-2:
-    {name: The executive agrees, limit: 10 working days, starts: entered-model-executive,
+    {name: Resolution by the executive, limit: 10 working days, starts: entered-model-executive,
      met-by: [resolved, withdrawn, left-model-executive], holder: executive, proposed: true, cite: *escalation}
   model-partners-stage-3:
-    {name: The lead partners decide, limit: 10 working days, starts: entered-model-lead-partners,
+    {name: Decision by the lead partners, limit: 10 working days, starts: entered-model-lead-partners,
      met-by: [decided, resolved, withdrawn, left-model-lead-partners], holder: lead-safeguarding-partners,
      proposed: true, cite: *escalation}
 
@@ -219,7 +223,7 @@ timescales:
      met-by: [returns-complete, facts-gathered], falls-away-with: *review-over, holder: relevant-agencies,
      proposed: true, cite: *reviews}
   rapid-review-meeting:
-    {name: Meet as the rapid review panel, stage: rapid-review,
+    {name: Hold the rapid review panel meeting, stage: rapid-review,
      limit: 12 working days, starts: notification-sent,
      met-by: [rapid-review-convened, review-undertaken], falls-away-with: [criteria-not-met, rapid-review-sent],
      holder: rapid-review-panel, proposed: true, cite: *reviews}
@@ -243,7 +247,7 @@ timescales:
      starts: {due-of: publish-local-review}, met-by: review-written, falls-away-with: *published,
      holder: independent-reviewer, proposed: true, cite: *reviews}
   review-sign-off:
-    {name: Have the executive sign off the report, stage: local-review,
+    {name: Get the executive to sign off the report, stage: local-review,
      limit: 20 working days, direction: before,
      starts: {due-of: publish-local-review}, met-by: local-review-signed-off, falls-away-with: *published,
      holder: executive, proposed: true, cite: *reviews}
@@ -308,7 +312,7 @@ escalation:
         - id: model-delegated-partners
           also: [stage-4, delegated-partners, DSPs, safeguarding-partners, partners, partnership]
           name: The delegated safeguarding partners
-          do: decide, and record what can be learnt
+          do: make a decision, and record any learning
           holder: delegated-safeguarding-partners
           final: true
           clocks: [model-stage-4]
@@ -340,7 +344,7 @@ escalation:
         - id: model-lead-partners
           also: [stage-3, lead-partners, LSPs, chief-officers]
           name: The lead safeguarding partners
-          do: decide together
+          do: make a joint decision
           holder: lead-safeguarding-partners
           final: true
           clocks: [model-partners-stage-3]
@@ -530,7 +534,7 @@ funding:
   pool: {says: The partners pay their contributions into one fund., clock: contribution, cite: *fund}
   contributions: {says: The lead partners agree each contribution before the financial year starts., cite: *fund}
   # Basis: our own.
-  host: {says: The council holds the fund and reports on it to the executive., agency: local-authority, cite: *fund}
+  host: {says: The council hosts the fund and reports on it to the executive., agency: local-authority, cite: *fund}
   in-kind: {says: "Staff time, rooms and other help in kind are recorded separately from money.", cite: *fund}
   # Partnerships keep their books in different ways, so any other heading or contributor is accepted too.
   accepts-any: true
@@ -570,6 +574,6 @@ gaps:
   # If the council is absent or abstains, the answer is "undecided". It must never read as a decision not to notify.
   - id: council-has-not-decided
     where: governance/votes/notify-serious-incident
-    says: the council has not decided whether to notify, so ask it today. The 5 working days do not stop
+    says: the council has not decided whether to notify, so ask it today. The timescale of 5 working days still applies
     could-be: [carried, not-carried]
     cite: *section-16c
