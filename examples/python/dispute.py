@@ -15,13 +15,13 @@ dispute = Safeguard.Dispute(
             {'type': 'mediated', 'at': '2020-03-16', 'by': 'executive'}])
 ruling = escalation.assess(dispute)
 
-print('Stands at:', ruling.stage)
-print('Whose move:', ruling.holder_name)
+print('Stage:', ruling.stage)
+print('Who needs to act next:', ruling.holder_name)
 for visit in ruling.visits:
     print(f'  {visit.entered_text} to {visit.left_text or "now"}: {visit.name}')
 for step in ruling.next:
     if step.to:
-        print(f'May go to {step.to}: {step.holder_name} ({step.answer.value_nick})')
+        print(f'Can be escalated to {step.to}: {step.holder_name} ({step.answer.value_nick})')
 for breach in ruling.breaches:
     print('Breach:', breach.message, f'[{breach.citations[0].section}]')
 print(ruling.whistleblowing)
