@@ -17,12 +17,11 @@
  * removed: a correction is a further event, so you can reproduce any earlier result.
  *
  * ```c
- * const char *id = safeguard_area_record_add (record, "authority-aware",
- *                                             g_variant_new_parsed ("{'at': <'2026-12-12'>}"),
- * &error);
+ * GVariant *entered = g_variant_new_parsed ("{'at': <'2026-12-12'>}");
+ * GVariant *corrected = g_variant_new_parsed ("{'at': <'2026-12-21'>}");
+ * const char *id = safeguard_area_record_add (record, "authority-aware", entered, &error);
  *
- * safeguard_area_record_correct (record, id, "Wrong date entered",
- *                                g_variant_new_parsed ("{'at': <'2026-12-21'>}"), &error);
+ * safeguard_area_record_correct (record, id, "Wrong date entered", corrected, &error);
  * ```
  *
  * Any number of threads can use a record at once.

@@ -18,8 +18,8 @@
  * g_autoptr (SafeguardSummary) summary = safeguard_ruling_get_summary (SAFEGUARD_RULING (result));
  * GListModel *due = safeguard_result_get_due (result);
  *
- * g_print ("%s\n%u due\n", safeguard_summary_get_headline (summary), g_list_model_get_n_items
- * (due));
+ * g_print ("%s\n", safeguard_summary_get_headline (summary));
+ * g_print ("%u due\n", g_list_model_get_n_items (due));
  * ```
  *
  * The details for each kind of record are in its parts, such as [method@Result.get_review]. The

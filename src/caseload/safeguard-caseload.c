@@ -26,6 +26,19 @@
  * files are matched by child ID. If the files cannot show whether a duty was done, it is treated as
  * not known, never as overdue.
  *
+ * ```c
+ * const char *paths[] = {"census.xml", NULL};
+ * g_autoptr (SafeguardCaseload) caseload
+ *     = safeguard_caseload_read (paths, NULL, NULL, NULL, NULL, &error);
+ *
+ * if (caseload != NULL)
+ *   {
+ *     g_autoptr (GListModel) overdue = safeguard_caseload_get_overdue (caseload);
+ *
+ *     g_print ("%u overdue\n", g_list_model_get_n_items (overdue));
+ *   }
+ * ```
+ *
  * A caseload is immutable and may be shared between threads. Its summaries contain totals only.
  * Child IDs are returned only by the functions that list children or their deadlines.
  *

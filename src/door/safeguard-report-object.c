@@ -9,6 +9,13 @@
  * The draft of a partnership's yearly (annual) report, made from the business unit's records. It
  * gives the same answer as the `report` request of [method@Door.ask].
  *
+ * ```c
+ * const char *paths[] = {"office", NULL};
+ * g_autoptr (SafeguardReport) report
+ *     = safeguard_report_read (paths, NULL, "2025-26", NULL, NULL, NULL, NULL, NULL, NULL, &error);
+ * g_autofree char *page = report != NULL ? safeguard_report_to_html (report, &error) : NULL;
+ * ```
+ *
  * Only the page and the tables whose ids start with `public/` are for the public. A report may be
  * shared between threads.
  *

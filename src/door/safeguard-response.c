@@ -21,6 +21,16 @@ typedef struct
  * The answer to a request: a summary, tables, documents and JSON. Tables and documents are made
  * only when you ask for them.
  *
+ * ```c
+ * const char *request = "{\"safeguard-request\": 1, \"verb\": \"year\"}";
+ * g_autoptr (SafeguardInput) input = safeguard_input_new_for_path ("office");
+ * SafeguardInput *inputs[] = {input, NULL};
+ * g_autoptr (SafeguardResponse) response
+ *     = safeguard_door_ask (door, request, inputs, NULL, NULL, NULL, &error);
+ * g_autoptr (GBytes) workbook
+ *     = response != NULL ? safeguard_response_make_document (response, "year.xlsx", &error) : NULL;
+ * ```
+ *
  * A response may be shared between threads. It makes one part at a time.
  *
  * Since: 1.3

@@ -22,6 +22,17 @@ G_DEFINE_ENUM_TYPE (SafeguardColumnType,
  * A table of results, with typed columns. A cell has text, a number or a date, or is empty. A
  * column of numbers can have text in place of a number, such as "*" for one that is suppressed.
  *
+ * ```c
+ * g_autoptr (SafeguardTable) table = safeguard_response_make_table (response, "late", &error);
+ *
+ * for (guint row = 0; table != NULL && row < safeguard_table_get_n_rows (table); row++)
+ *   {
+ *     g_autofree char *text = safeguard_table_format_cell (table, row, 0);
+ *
+ *     g_print ("%s\n", text);
+ *   }
+ * ```
+ *
  * A table is immutable and may be shared between threads.
  *
  * Since: 1.3

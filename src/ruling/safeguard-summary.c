@@ -266,6 +266,13 @@ write_step (gpointer step, SafeguardJson *builder)
  *
  * Get one with [method@Ruling.get_summary], and display its text unchanged.
  *
+ * ```c
+ * g_autoptr (SafeguardSummary) summary = safeguard_ruling_get_summary (SAFEGUARD_RULING (result));
+ * g_autofree char *text = safeguard_summary_to_text (summary);
+ *
+ * g_print ("%s", text);
+ * ```
+ *
  * Immutable; may be shared between threads.
  *
  * Since: 1.2

@@ -12,6 +12,14 @@
  * The records that a partnership's business unit keeps, such as actions, risks, meetings and
  * performance figures. Read the records once, and then query them for any date.
  *
+ * ```c
+ * const char *paths[] = {"office", NULL};
+ * g_autoptr (GDate) on = g_date_new_dmy (31, G_DATE_DECEMBER, 2025);
+ * g_autoptr (SafeguardYear) year = safeguard_year_read (paths, NULL, &error);
+ * g_autofree char *page
+ *     = year != NULL ? safeguard_year_to_html (year, on, NULL, NULL, NULL, &error) : NULL;
+ * ```
+ *
  * A year is immutable and may be shared between threads.
  *
  * Since: 1.2

@@ -86,7 +86,7 @@ if has_node
   endforeach
 endif
 
-language_pages += ['c.md', 'caseload.md']
+language_pages += ['api.md', 'c.md', 'caseload.md']
 if has_node and find_program('npm', required: false).found()
   extended_pages += 'javascript.md'
 endif
@@ -176,6 +176,8 @@ pages_env.set('SAFEGUARD_PAGES', ' '.join(language_pages))
 pages_env.set('PKG_CONFIG_PATH', meson.project_build_root() / 'meson-uninstalled')
 test('languages-pages', python, args: files('test_pages.py'), depends: language_programs, env: pages_env,
   suite: ['languages', 'examples'], timeout: 300)
+test('languages-reference', python, args: files('test_reference.py'), depends: libsafeguard, env: pages_env,
+  suite: ['languages', 'examples'], timeout: 120)
 if extended_pages.length() > 0
   extended_env = pages_env
   extended_env.set('SAFEGUARD_PAGES', ' '.join(extended_pages))
