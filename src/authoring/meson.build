@@ -13,6 +13,7 @@ safeguard_sources += files(
   'safeguard-interview.c',
   'safeguard-news-changes.c',
   'safeguard-news-steps.c',
+  'safeguard-news-terms.c',
   'safeguard-news-texts.c',
   'safeguard-news-words.c',
   'safeguard-news-write.c',

@@ -51,6 +51,24 @@ safeguard_news_item_free (gpointer change)
   g_free (self);
 }
 
+void
+safeguard_news_item_describe_texts (SafeguardNewsItem *self, gboolean is_rule_change)
+{
+  const char *was = self->values[0], *is = self->values[1];
+
+  self->is_wording = !is_rule_change;
+  g_free (self->says);
+  self->says = g_strdup_printf (self->is_wording ? "%s: now worded \"%s\", was \"%s\""
+                                                 : "%s: now \"%s\", was \"%s\"",
+                                self->about, is, was);
+}
+
+char *
+safeguard_news_make_text_key (const char *was, const char *is)
+{
+  return g_strconcat (was, "\n", is, NULL);
+}
+
 const char *
 safeguard_news_item_get_edition (const SafeguardNewsItem *self)
 {
@@ -69,7 +87,7 @@ say_values (const char *about, const char *was, const char *is)
     return g_strdup_printf ("%s: new, %s", about, is);
 
   return is != NULL ? g_strdup_printf ("%s: now %s, was %s", about, is, was)
-                    : g_strdup_printf ("%s: no longer there, was %s", about, was);
+                    : g_strdup_printf ("%s: removed, was %s", about, was);
 }
 
 /* --- what comparing by outcome passes over, and people go by */
@@ -99,6 +117,12 @@ add_said (GPtrArray *out,
   change->rank = was != NULL && is != NULL ? RANK_ALTERED : RANK_CAME_OR_WENT;
   change->values[0] = g_strdup (was);
   change->values[1] = g_strdup (is);
+  /* These are two names. A new id shows that the rule itself has been replaced. */
+  if (was != NULL && is != NULL)
+    safeguard_news_item_describe_texts (change, g_strcmp0 (safeguard_node_say (said[0].node, "id"),
+                                                           safeguard_node_say (said[1].node, "id"))
+                                                        != 0
+                                                    || safeguard_news_key_terms_differ (was, is));
   for (guint side = 0; side < 2; side++)
     if (said[side].node != NULL)
       change->citations[side]
@@ -110,9 +134,9 @@ add_said (GPtrArray *out,
 static void
 compare_routes (SafeguardLayers *const sides[2], GHashTable *told, GPtrArray *out)
 {
-  static const char *const routes[][2] = {{"emergency", "In immediate danger"},
-                                          {"professional", "Where professionals turn"},
-                                          {"public", "Where the public turns"}};
+  static const char *const routes[][2] = {{"emergency", "If a child is in immediate danger"},
+                                          {"professional", "Contact for professionals"},
+                                          {"public", "Contact for the public"}};
 
   for (gsize i = 0; i < G_N_ELEMENTS (routes); i++)
     {
@@ -127,10 +151,8 @@ compare_routes (SafeguardLayers *const sides[2], GHashTable *told, GPtrArray *ou
               = said[side].node != NULL ? safeguard_node_say (said[side].node, "name") : NULL;
         }
       add_said (out, SAFEGUARD_NEWS_TOPIC_CONTACTS, routes[i][1], said, names[0], names[1]);
-      if (g_strcmp0 (names[0], names[1]) == 0)
-        continue;
-      g_hash_table_add (told, g_strdup (routes[i][0]));
-      g_hash_table_add (told, g_strconcat (routes[i][0], "/name", NULL));
+      if ((names[0] == NULL) != (names[1] == NULL))
+        g_hash_table_add (told, g_strdup (routes[i][0]));
     }
 }
 
@@ -149,7 +171,7 @@ find_level (SafeguardLayers *layers, const char *number)
 }
 
 static void
-compare_level_names (SafeguardLayers *const sides[2], GHashTable *told, GPtrArray *out)
+compare_level_names (SafeguardLayers *const sides[2], GPtrArray *out)
 {
   for (char number[] = "1"; *number <= '9'; number[0]++)
     {
@@ -160,8 +182,6 @@ compare_level_names (SafeguardLayers *const sides[2], GHashTable *told, GPtrArra
       for (guint side = 0; side < 2; side++)
         names[side] = said[side].node != NULL ? safeguard_node_say (said[side].node, "name") : NULL;
       add_said (out, SAFEGUARD_NEWS_TOPIC_LEVELS, about, said, names[0], names[1]);
-      if (g_strcmp0 (names[0], names[1]) != 0)
-        g_hash_table_add (told, g_strdup ("levels/name"));
     }
 }
 
@@ -213,8 +233,8 @@ compare_held (SafeguardLayers *const sides[2],
           said[side] = (Said){rule->node, rule->pack};
           values[side] = say_first (rule->node, keys, "none");
           if (strcmp (values[side], "none") == 0)
-            values[side]
-                = topic == SAFEGUARD_NEWS_TOPIC_LIMITS ? "without a limit" : "without a number";
+            values[side] = topic == SAFEGUARD_NEWS_TOPIC_LIMITS ? "with no set time"
+                                                                : "with no telephone number";
           add_said (out, topic, say_first (rule->node, name, rule->id), said, values[0], values[1]);
         }
     }
@@ -271,6 +291,7 @@ typedef struct
   const char *code;
   gboolean is_set;      /* its values are lists in no order */
   gboolean is_of_signs; /* ... of the signs of harm */
+  gboolean is_text;     /* its values are free text */
   GPtrArray *signs; /* of char *: of the cases with the fewest facts that are there, those facts */
   guint n_facts;
 } Fold;
@@ -345,8 +366,13 @@ say_fold (const Fold *self, SafeguardLayers *second)
 {
   g_autoptr (GPtrArray) risen = self->is_of_signs ? list_standing_signs (second) : NULL;
 
-  self->change->says = safeguard_news_say_item (self->change, self->code, self->signs,
-                                                self->n_facts > 1, self->is_set, risen);
+  if (self->is_text)
+    safeguard_news_item_describe_texts (
+        self->change,
+        safeguard_news_key_terms_differ (self->change->values[0], self->change->values[1]));
+  else
+    self->change->says = safeguard_news_say_item (self->change, self->code, self->signs,
+                                                  self->n_facts > 1, self->is_set, risen);
 }
 
 /* What was filled into its sentence; NULL where nothing was. Borrowed. */
@@ -356,6 +382,20 @@ look_up (GVariant *arguments, const char *name)
   const char *text = NULL;
 
   return g_variant_lookup (arguments, name, "&s", &text) && *text != '\0' ? text : NULL;
+}
+
+/* Whether both values are free text, such as the name of a team. */
+static gboolean
+is_between_texts (SafeguardPolicyDifference *difference)
+{
+  static const char *const terms[] = {"follows", "for-whom", "members", "who-answers", NULL};
+  g_autoptr (GVariant) arguments = safeguard_policy_difference_get_arguments (difference);
+  const char *term = look_up (arguments, "term-id");
+  const char *unstated = safeguard_phrase ("is-not-said");
+
+  return term != NULL && g_strv_contains (terms, term)
+         && strcmp (safeguard_policy_difference_get_first_answer (difference), unstated) != 0
+         && strcmp (safeguard_policy_difference_get_second_answer (difference), unstated) != 0;
 }
 
 static guint
@@ -461,6 +501,7 @@ add_difference (SafeguardPolicyDifference *difference,
                      code,
                      term != NULL && g_strv_contains (sets, term),
                      g_strcmp0 (term, "harm-signs") == 0,
+                     is_between_texts (difference),
                      g_ptr_array_new_with_free_func (g_free),
                      0};
       g_hash_table_insert (folds, g_steal_pointer (&key), fold);
@@ -478,13 +519,11 @@ note_told (SafeguardPolicyDifference *difference, GHashTable *told)
       = g_strsplit_set (safeguard_policy_difference_get_rule (difference), "/.", 0);
   guint n = g_strv_length (words);
   gboolean lists = safeguard_policy_difference_get_names (difference)[0] != NULL;
-  g_autoptr (GVariant) arguments = safeguard_policy_difference_get_arguments (difference);
 
-  if (n == 0)
+  /* A changed text must not hide other changes to the same rule. */
+  if (n == 0 || is_between_texts (difference))
     return;
   g_hash_table_add (told, g_strconcat (lists ? "+" : "", words[n - 1], NULL));
-  if (g_strcmp0 (look_up (arguments, "term-id"), "who-answers") == 0)
-    g_hash_table_add (told, g_strconcat (words[n - 1], "/name", NULL));
   if (safeguard_policy_difference_get_facts (difference)[0] != NULL)
     g_hash_table_add (
         told, g_strconcat (safeguard_policy_difference_get_room (difference), "/rows", NULL));
@@ -523,9 +562,9 @@ safeguard_news_compare_policies (SafeguardPolicy *first, SafeguardPolicy *second
   g_hash_table_iter_init (&iter, folds);
   while (g_hash_table_iter_next (&iter, NULL, &fold))
     say_fold (fold, sides[1]);
-  safeguard_news_steps_compare_takers (steps, told, out);
+  safeguard_news_steps_compare_takers (steps, out);
   compare_routes (sides, told, out);
-  compare_level_names (sides, told, out);
+  compare_level_names (sides, out);
   compare_held (sides, "contacts", SAFEGUARD_NEWS_TOPIC_CONTACTS, reached, out);
   compare_held (sides, "timescales", SAFEGUARD_NEWS_TOPIC_LIMITS, limit, out);
 

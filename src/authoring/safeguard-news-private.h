@@ -36,11 +36,31 @@ typedef struct
   SafeguardDayNumber from;  /* 0: as soon as the packs are in use */
   char *past;               /* the edition that it is of, where that no longer answers */
   GPtrArray *areas;         /* of char *, as they were compared */
+  gboolean is_wording;      /* only a free text differs, so the rule may or may not have changed */
+  gboolean is_of_pack;      /* found in the text of a pack, not by comparing an area's policies */
 } SafeguardNewsItem;
 
 /* Takes @about and @says. */
 SafeguardNewsItem *safeguard_news_item_new (SafeguardNewsTopic topic, char *about, char *says);
 void safeguard_news_item_free (gpointer change);
+/* For a change whose two values are free text. Sets its message, and marks it as wording unless
+ * it @is_rule_change. */
+void safeguard_news_item_describe_texts (SafeguardNewsItem *self, gboolean is_rule_change);
+
+typedef enum
+{
+  SAFEGUARD_NUMBERS_SAME,
+  SAFEGUARD_NUMBERS_ADDED, /* only plain numbers, as when "the fourth" becomes "stage 4" */
+  SAFEGUARD_NUMBERS_CHANGED,
+} SafeguardNumbersChange;
+
+/* Compares the numbers, periods, email addresses and web addresses in two texts. */
+SafeguardNumbersChange safeguard_news_compare_numbers (const char *was, const char *is);
+/* Whether those have changed, or an agency or a word of urgency, or a name has been replaced. */
+gboolean safeguard_news_key_terms_differ (const char *was, const char *is);
+/* The key for a set of reported changes that says this pair of texts is reported. (transfer full)
+ */
+char *safeguard_news_make_text_key (const char *was, const char *is);
 /* The edition that it cites, borrowed; NULL if it cites none. */
 const char *safeguard_news_item_get_edition (const SafeguardNewsItem *self);
 /* What @second has otherwise than @first, of SafeguardNewsItem; (transfer full). The rules that are
@@ -57,25 +77,27 @@ typedef struct
   gboolean is_there[2];
 } SafeguardDetail;
 
-/* Adds such places to @details, but for those of wording or of a source, whose number it gives.
- * @told may be NULL. */
-guint safeguard_news_compare_texts (SafeguardPack *first,
-                                    SafeguardPack *second,
-                                    GHashTable *told,
-                                    GArray *details);
-
 typedef struct
 {
   SafeguardCatalogue *sides[2];
   char *area; /* that is asked about; NULL: all */
   SafeguardDayNumber today;
-  GPtrArray *changes;   /* of SafeguardNewsItem */
-  GPtrArray *new_areas; /* of borrowed names */
-  GArray *details;      /* of SafeguardDetail */
-  guint n_reworded;
+  GPtrArray *changes;      /* of SafeguardNewsItem */
+  GPtrArray *text_changes; /* of SafeguardNewsItem: reworded texts that could affect a rule */
+  GPtrArray *new_areas;    /* of borrowed names */
+  GArray *details;         /* of SafeguardDetail */
+  GArray *rewordings;      /* of SafeguardDetail: all other changes to wording and sources */
   /* From the name of an area to the set of those that were compared and stand on it. */
   GHashTable *upon;
 } SafeguardNews;
+
+/* Adds to @self the differences between two versions of a pack that are not in @told. @past is the
+ * pack's id if it is no longer used, and otherwise NULL. */
+void safeguard_news_compare_texts (SafeguardNews *self,
+                                   SafeguardPack *first,
+                                   SafeguardPack *second,
+                                   GHashTable *told,
+                                   const char *past);
 
 /* @area as people write it, or NULL for all; NULL with an error if it is none, or if no national
  * rules are of @today. */
@@ -91,7 +113,10 @@ G_DEFINE_AUTOPTR_CLEANUP_FUNC (SafeguardNews, safeguard_news_free)
 
 /* Whether anything at all differs. */
 gboolean safeguard_news_has_any (const SafeguardNews *self);
-/* The members "area", "on", "changes", "new_areas", "past", "details" and "reworded". */
+/* Whether @change affects the area that was asked about. */
+gboolean safeguard_news_affects_area (const SafeguardNews *self, const SafeguardNewsItem *change);
+/* The members "area", "on", "changes", "past", "text_changes", "new_areas", "details", "reworded"
+ * and "rewordings". */
 void safeguard_news_write (const SafeguardNews *self, SafeguardJson *builder);
 /* "1 Apr 2027"; (transfer full) */
 char *safeguard_news_say_day (SafeguardDayNumber day);

@@ -13,8 +13,7 @@ void safeguard_news_steps_free (SafeguardNewsSteps *self);
 G_DEFINE_AUTOPTR_CLEANUP_FUNC (SafeguardNewsSteps, safeguard_news_steps_free)
 
 /* Adds to @out the steps of a disagreement that have the same holder and are taken by others. */
-void
-safeguard_news_steps_compare_takers (SafeguardNewsSteps *self, GHashTable *told, GPtrArray *out);
+void safeguard_news_steps_compare_takers (SafeguardNewsSteps *self, GPtrArray *out);
 /* Whether the limit of the step @rule, "between-partners/mediation", differs only by time limits
  * that were altered, came or went: those are told by themselves. */
 gboolean safeguard_news_steps_limit_follows (const SafeguardNewsSteps *self, const char *rule);

@@ -126,7 +126,7 @@ static void
 add_takers (SafeguardNewsSteps *self,
             const SafeguardRule *const ladders[2],
             const SafeguardNode *const named[2],
-            GHashTable *told,
+
             GPtrArray *out)
 {
   const char *was = name_of (named[0]), *is = name_of (named[1]);
@@ -135,19 +135,19 @@ add_takers (SafeguardNewsSteps *self,
     return;
 
   const char *ladder = name_of (ladders[1]->node);
-  char *about
-      = g_strconcat (ladder != NULL ? ladder : "A disagreement", ", who takes a step", NULL);
+  char *about = g_strconcat (ladder != NULL ? ladder : "A disagreement",
+                             ", who is responsible at one stage", NULL);
   SafeguardNewsItem *change
-      = safeguard_news_item_new (SAFEGUARD_NEWS_TOPIC_DISAGREEMENTS, about,
-                                 g_strdup_printf ("%s: now %s, was %s", about, is, was));
+      = safeguard_news_item_new (SAFEGUARD_NEWS_TOPIC_DISAGREEMENTS, about, NULL);
 
   for (guint side = 0; side < 2; side++)
     {
       change->values[side] = g_strdup (name_of (named[side]));
       change->citations[side] = safeguard_pack_read_contact_citations (
           ladders[side]->pack, ladders[side]->node, self->ignored);
-      g_hash_table_add (told, g_strconcat (id_of (named[side]), "/name", NULL));
     }
+  safeguard_news_item_describe_texts (change, strcmp (id_of (named[0]), id_of (named[1])) != 0
+                                                  || safeguard_news_key_terms_differ (was, is));
   g_ptr_array_add (out, change);
 }
 
@@ -156,7 +156,7 @@ static void
 compare_stage (SafeguardNewsSteps *self,
                const SafeguardRule *const ladders[2],
                const SafeguardNode *const stages[2],
-               GHashTable *told,
+
                GPtrArray *out)
 {
   const SafeguardNode *holders = safeguard_node_get (stages[0], "holder");
@@ -171,7 +171,7 @@ compare_stage (SafeguardNewsSteps *self,
       const SafeguardNode *const actors[2]
           = {find_rule (self, 0, "actors", holder), find_rule (self, 1, "actors", holder)};
 
-      add_takers (self, ladders, strcmp (holder, "parties") == 0 ? stages : actors, told, out);
+      add_takers (self, ladders, strcmp (holder, "parties") == 0 ? stages : actors, out);
     }
 }
 
@@ -179,7 +179,7 @@ compare_stage (SafeguardNewsSteps *self,
 static void
 compare_ladder (SafeguardNewsSteps *self,
                 const SafeguardRule *const ladders[2],
-                GHashTable *told,
+
                 GPtrArray *out)
 {
   const SafeguardNode *first = safeguard_node_get (ladders[0]->node, "stages");
@@ -198,12 +198,12 @@ compare_ladder (SafeguardNewsSteps *self,
         if (find_stage (first, id_of (spare)) == NULL)
           pair[1] = spare;
       if (pair[1] != NULL)
-        compare_stage (self, ladders, pair, told, out);
+        compare_stage (self, ladders, pair, out);
     }
 }
 
 void
-safeguard_news_steps_compare_takers (SafeguardNewsSteps *self, GHashTable *told, GPtrArray *out)
+safeguard_news_steps_compare_takers (SafeguardNewsSteps *self, GPtrArray *out)
 {
   g_autoptr (GArray) first
       = safeguard_layers_collect (self->layers[0], "escalation.ladders", self->ignored);
@@ -217,7 +217,7 @@ safeguard_news_steps_compare_takers (SafeguardNewsSteps *self, GHashTable *told,
             = {&g_array_index (first, SafeguardRule, i), &g_array_index (second, SafeguardRule, j)};
 
         if (strcmp (ladders[0]->id, ladders[1]->id) == 0)
-          compare_ladder (self, ladders, told, out);
+          compare_ladder (self, ladders, out);
       }
 }
 
@@ -267,7 +267,7 @@ say_event (const SafeguardNewsSteps *self, guint side, const char *id)
       const char *stage = name_of (g_hash_table_lookup (self->stages[side], strchr (id, '-') + 1));
 
       if (stage != NULL)
-        return g_strdup_printf ("%s the step \"%s\"", entered ? "reaching" : "leaving", stage);
+        return g_strdup_printf ("%s the stage \"%s\"", entered ? "reaching" : "leaving", stage);
     }
   if (name == NULL)
     name = name_of (find_rule (self, side, "escalation.acts", id));

@@ -27,7 +27,7 @@ safeguard_news_say_subject (SafeguardAspect aspect,
   else
     g_string_printf (text, "%s \"%s\"", kind, name);
   if (begun != NULL)
-    g_string_append_printf (text, ", the day it is due with %s", begun);
+    g_string_append_printf (text, ", due date with %s", begun);
   else if (term != NULL)
     g_string_append_printf (text, ", %s", term);
 
@@ -108,7 +108,7 @@ append_sets (GString *text, const char *was, const char *is, const GPtrArray *ri
   g_autoptr (GPtrArray) gone = g_ptr_array_new ();
   g_autoptr (GPtrArray) graver = g_ptr_array_new ();
   const GPtrArray *const lists[] = {came, graver, gone};
-  static const char *const words[] = {"now also", "now reason enough by itself:", "no longer"};
+  static const char *const words[] = {"added", "now sufficient on its own:", "removed"};
   const char *before = ":";
 
   for (guint i = 0; i < went->len; i++)
@@ -135,9 +135,9 @@ append_values (GString *text, const char *code, const char *was, const char *is)
   const char *unsaid = safeguard_phrase ("is-not-said");
 
   if (strcmp (was, unsaid) == 0 || strcmp (was, safeguard_phrase ("is-nothing-said")) == 0)
-    g_string_append_printf (text, ": %s, where nothing was said", is);
+    g_string_append_printf (text, ": now %s, previously not stated", is);
   else if (strcmp (is, unsaid) == 0 || strcmp (is, safeguard_phrase ("is-nothing-said")) == 0)
-    g_string_append_printf (text, ": no longer said, was %s", was);
+    g_string_append_printf (text, ": no longer stated, was %s", was);
   else
     g_string_append_printf (text, ": now %s, was %s", is, was);
   if (strstr (code, "several-ways") != NULL)
@@ -170,10 +170,10 @@ safeguard_news_say_item (const SafeguardNewsItem *item,
         append_values (text, code, was, is);
     }
   else if (strstr (code, "only-under-the-") == NULL)
-    g_string_append (text, ": too large to be compared to the end; more may have changed");
+    g_string_append (text, ": too large to compare in full, so there may be other changes");
   else
     {
-      g_string_append (text, g_str_has_suffix (code, "-first") ? ": no longer there" : ": new");
+      g_string_append (text, g_str_has_suffix (code, "-first") ? " removed" : " added");
       g_string_append (text, item->cases->len > 0 ? ": " : "");
       append_some (text, item->cases, "; ");
     }

@@ -31,11 +31,12 @@ is_of (const SafeguardNewsItem *change, const char *area)
 static gboolean
 is_of_a_pack (const SafeguardNewsItem *change)
 {
-  return change->topic == SAFEGUARD_NEWS_TOPIC_EDITIONS || change->past != NULL;
+  return change->is_of_pack || change->topic == SAFEGUARD_NEWS_TOPIC_EDITIONS
+         || change->past != NULL;
 }
 
-static gboolean
-is_asked (const SafeguardNews *self, const SafeguardNewsItem *change)
+gboolean
+safeguard_news_affects_area (const SafeguardNews *self, const SafeguardNewsItem *change)
 {
   return self->area == NULL || is_of_a_pack (change) || is_of (change, self->area);
 }
@@ -132,7 +133,7 @@ write_whom (const SafeguardNews *self, const SafeguardNewsItem *change, Safeguar
   gboolean has_but = national && !of_pack && others->len > 0;
 
   if (national)
-    g_string_append (whom, has_but ? "every area but " : "every area");
+    g_string_append (whom, has_but ? "every area except " : "every area");
   if (has_but)
     append_areas (whom, others);
   if (!national && layer != NULL && (of_pack || others->len == 0)
@@ -141,7 +142,7 @@ write_whom (const SafeguardNews *self, const SafeguardNewsItem *change, Safeguar
     {
       g_autofree char *name = safeguard_area_to_name (layer);
 
-      g_string_printf (whom, "the areas of %s", name);
+      g_string_printf (whom, "all areas in %s", name);
     }
   if (whom->len == 0)
     append_areas (whom, areas);
@@ -267,32 +268,49 @@ write_detail (const SafeguardDetail *detail, SafeguardJson *builder)
 gboolean
 safeguard_news_has_any (const SafeguardNews *self)
 {
-  for (guint i = 0; i < self->changes->len; i++)
-    if (is_asked (self, g_ptr_array_index (self->changes, i)))
-      return TRUE;
+  return self->changes->len > 0 || self->text_changes->len > 0 || self->new_areas->len > 0
+         || self->details->len > 0 || self->rewordings->len > 0;
+}
 
-  return self->new_areas->len > 0 || self->details->len > 0 || self->n_reworded > 0;
+/* (transfer container) */
+static GPtrArray *
+sort (const GPtrArray *changes)
+{
+  GPtrArray *sorted = g_ptr_array_new ();
+
+  g_ptr_array_extend (sorted, (GPtrArray *)changes, NULL, NULL);
+  g_ptr_array_sort (sorted, compare_changes);
+
+  return sorted;
+}
+
+static void
+write_details (const char *name, const GArray *details, SafeguardJson *builder)
+{
+  safeguard_json_begin_list (builder, name);
+  for (guint i = 0; i < details->len; i++)
+    write_detail (&g_array_index (details, SafeguardDetail, i), builder);
+  safeguard_json_end_array (builder);
 }
 
 void
 safeguard_news_write (const SafeguardNews *self, SafeguardJson *builder)
 {
-  g_autoptr (GPtrArray) sorted = g_ptr_array_new ();
+  g_autoptr (GPtrArray) sorted = sort (self->changes);
+  g_autoptr (GPtrArray) texts = sort (self->text_changes);
 
-  for (guint i = 0; i < self->changes->len; i++)
-    if (is_asked (self, g_ptr_array_index (self->changes, i)))
-      g_ptr_array_add (sorted, g_ptr_array_index (self->changes, i));
-  g_ptr_array_sort (sorted, compare_changes);
   safeguard_json_add_text (builder, "area", self->area);
   safeguard_json_add_day (builder, "on", self->today);
   write_past (self, sorted, write_changes (self, sorted, 0, NULL, builder), builder);
+  safeguard_json_begin_list (builder, "text_changes");
+  for (guint i = 0; i < texts->len; i++)
+    write_change (self, g_ptr_array_index (texts, i), builder);
+  safeguard_json_end_array (builder);
   safeguard_json_begin_list (builder, "new_areas");
   for (guint i = 0; i < self->new_areas->len; i++)
     write_new_area (self, g_ptr_array_index (self->new_areas, i), builder);
   safeguard_json_end_array (builder);
-  safeguard_json_begin_list (builder, "details");
-  for (guint i = 0; i < self->details->len; i++)
-    write_detail (&g_array_index (self->details, SafeguardDetail, i), builder);
-  safeguard_json_end_array (builder);
-  safeguard_json_add_integer (builder, "reworded", self->n_reworded);
+  write_details ("details", self->details, builder);
+  safeguard_json_add_integer (builder, "reworded", self->rewordings->len);
+  write_details ("rewordings", self->rewordings, builder);
 }

@@ -280,8 +280,9 @@ compare_on (
       = second != NULL && !is_new ? get_policy (self, 0, area, day, &error) : NULL;
 
   if (error != NULL)
-    add_problem (self, area, second == NULL ? "Cannot be used" : "What it was cannot be read",
-                 error, past);
+    add_problem (self, area,
+                 second == NULL ? "Cannot be used" : "The previous version cannot be read", error,
+                 past);
   if (first != NULL
       && strcmp (safeguard_policy_get_digest (first), safeguard_policy_get_digest (second)) != 0)
     {
@@ -292,6 +293,15 @@ compare_on (
         {
           SafeguardNewsItem *change = g_ptr_array_index (changes, i);
 
+          /* For a past edition, wording is listed with the pack's other rewordings. */
+          if (past != NULL && change->is_wording)
+            {
+              safeguard_news_item_free (change);
+              continue;
+            }
+          if (change->values[0] != NULL && change->values[1] != NULL)
+            g_hash_table_add (told,
+                              safeguard_news_make_text_key (change->values[0], change->values[1]));
           change->past = g_strdup (past);
           change->from = day > self->news->today ? day : find_first_day (self, change, second);
           add_change (self, change, area);
@@ -444,7 +454,7 @@ tell_edition (Making *self, const Altered *altered, const char *past)
   SafeguardNewsItem *change = safeguard_news_item_new (
       SAFEGUARD_NEWS_TOPIC_EDITIONS, g_strdup (safeguard_pack_get_id (pack)),
       was == NULL  ? g_strdup_printf ("New %s \"%s\", %s", kind, title, is)
-      : is == NULL ? g_strdup_printf ("The %s \"%s\" is no longer held", kind, title)
+      : is == NULL ? g_strdup_printf ("The %s \"%s\" has been removed", kind, title)
                    : g_strdup_printf ("\"%s\": now %s, was %s", title, is, was));
 
   if (was == NULL && is_legislation (pack))
@@ -478,8 +488,8 @@ tell_pack (Making *self, const Altered *altered)
   if (in_both && is_past)
     compare_on (self, area, last, past, FALSE);
   if (in_both)
-    self->news->n_reworded += safeguard_news_compare_texts (altered->packs[0], altered->packs[1],
-                                                            altered->told, self->news->details);
+    safeguard_news_compare_texts (self->news, altered->packs[0], altered->packs[1], altered->told,
+                                  past);
 }
 
 /* Those that others stand on first: what changed in them is not told again of each edition above.
@@ -500,6 +510,24 @@ tell_packs (Making *self)
             && (below == NULL || has_name (below, area)))
           tell_pack (self, altered);
       }
+}
+
+/* Drops the changes that affect only other areas, and separates wording from changes of rule. */
+static void
+sort_changes (SafeguardNews *news)
+{
+  gsize n = 0;
+  g_autofree gpointer *all = g_ptr_array_steal (news->changes, &n);
+
+  for (gsize i = 0; i < n; i++)
+    {
+      SafeguardNewsItem *change = all[i];
+
+      if (safeguard_news_affects_area (news, change))
+        g_ptr_array_add (change->is_wording ? news->text_changes : news->changes, change);
+      else
+        safeguard_news_item_free (change);
+    }
 }
 
 static void
@@ -528,6 +556,7 @@ make (SafeguardNews *news)
     }
   compare_areas (&self, areas);
   tell_packs (&self);
+  sort_changes (news);
 }
 
 static void
@@ -570,6 +599,9 @@ safeguard_news_new (SafeguardCatalogue *before,
   self->new_areas = g_ptr_array_new ();
   self->details = g_array_new (FALSE, FALSE, sizeof (SafeguardDetail));
   g_array_set_clear_func (self->details, clear_detail);
+  self->text_changes = g_ptr_array_new_with_free_func (safeguard_news_item_free);
+  self->rewordings = g_array_new (FALSE, FALSE, sizeof (SafeguardDetail));
+  g_array_set_clear_func (self->rewordings, clear_detail);
   self->upon
       = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, (GDestroyNotify)g_hash_table_unref);
   make (self);
@@ -582,6 +614,8 @@ safeguard_news_free (SafeguardNews *self)
 {
   g_hash_table_unref (self->upon);
   g_array_unref (self->details);
+  g_array_unref (self->rewordings);
+  g_ptr_array_unref (self->text_changes);
   g_ptr_array_unref (self->new_areas);
   g_ptr_array_unref (self->changes);
   g_free (self->area);

@@ -41,12 +41,15 @@ static const struct
 #define MOST_NAMED 8
 /* Of one area: the front door, its numbers by day and by night, and the designated officer. */
 #define CONTACTS_FIRST 4
+/* In the summary, below the changes of rule. */
+#define MAX_TEXT_CHANGES 3
 
 typedef struct
 {
   JsonObject *answer;
   gboolean explain;
   guint begins[N_TOPICS], all[N_TOPICS], shown[N_TOPICS];
+  guint all_texts, shown_texts; /* of "text_changes" */
 } Layout;
 
 /* "1 Apr 2027"; (transfer full) (nullable) */
@@ -163,11 +166,11 @@ print_past (JsonObject *answer, SafeguardPage *page)
 }
 
 static void
-print_details (JsonObject *answer, SafeguardPage *page)
+print_details (JsonObject *answer, const char *list, const char *heading, SafeguardPage *page)
 {
-  for (guint i = 0; i < safeguard_json_length (answer, "details"); i++)
+  for (guint i = 0; i < safeguard_json_length (answer, list); i++)
     {
-      JsonObject *detail = safeguard_json_element (answer, "details", i);
+      JsonObject *detail = safeguard_json_element (answer, list, i);
       const char *was = safeguard_json_text (detail, "was");
       const char *is = safeguard_json_text (detail, "is");
       g_autofree char *text = g_strdup_printf (
@@ -177,9 +180,22 @@ print_details (JsonObject *answer, SafeguardPage *page)
           was != NULL ? was : "");
 
       if (i == 0)
-        safeguard_page_heading (page, "Other details that changed");
+        safeguard_page_heading (page, heading);
       safeguard_page_paragraph (page, SAFEGUARD_TONE_PLAIN, "  - ", text);
     }
+}
+
+static void
+print_text_changes (const Layout *self, SafeguardPage *page)
+{
+  static const char heading[] = "Wording changed (check that the meaning is the same)";
+
+  if (self->shown_texts > 0 && self->explain)
+    safeguard_page_heading (page, heading);
+  else if (self->shown_texts > 0)
+    safeguard_page_line (page, SAFEGUARD_TONE_STRONG, heading);
+  for (guint i = 0; i < self->shown_texts; i++)
+    print_change (safeguard_json_element (self->answer, "text_changes", i), self->explain, page);
 }
 
 static void
@@ -202,6 +218,11 @@ print_rest (const Layout *self, SafeguardPage *page)
   g_autofree char *past = self->explain ? NULL : list_some (self, "past", name_past);
   g_autofree char *details = safeguard_cli_count (n_details, "further detail", "further details");
   g_autofree char *places = safeguard_cli_count (n_reworded, "place", "places");
+  guint n_texts = self->all_texts - self->shown_texts;
+  g_autofree char *texts
+      = g_strdup_printf ("%u%s %s that could affect a rule (check %s with --explain)", n_texts,
+                         self->shown_texts > 0 ? " more" : "", n_texts == 1 ? "text" : "texts",
+                         n_texts == 1 ? "it" : "them");
 
   for (guint i = 0; i < N_TOPICS; i++)
     if (self->shown[i] < self->all[i])
@@ -210,13 +231,17 @@ print_rest (const Layout *self, SafeguardPage *page)
                               topics[i].brief);
   if (n_details > 0)
     g_string_append_printf (more, "%s%s", more->len > 0 ? ", " : "", details);
-  if (areas != NULL || past != NULL || more->len > 0 || n_reworded > 0)
+  if (areas != NULL || past != NULL || more->len > 0 || n_reworded > 0 || n_texts > 0)
     safeguard_page_break (page);
   print_sentence (
       page,
       safeguard_json_length (self->answer, "new_areas") > 1 ? "New areas: " : "New area: ", areas);
   print_sentence (page, "Changes to past editions: ", past);
-  print_sentence (page, "Only the wording or sources changed in ", n_reworded > 0 ? places : NULL);
+  print_sentence (page, "Wording changed in ", n_texts > 0 ? texts : NULL);
+  print_sentence (page,
+                  self->all_texts > 0 ? "Other wording or sources changed in "
+                                      : "Wording or sources changed in ",
+                  n_reworded > 0 ? places : NULL);
   print_sentence (page, "--explain also shows: ", more->str);
 }
 
@@ -239,27 +264,50 @@ print_layout (const Layout *self, SafeguardPage *page)
         print_change (safeguard_json_element (self->answer, "changes", self->begins[i] + j),
                       self->explain, page);
     }
+  print_text_changes (self, page);
   if (self->explain)
     {
       print_past (self->answer, page);
-      print_details (self->answer, page);
+      print_details (self->answer, "details", "Other details that changed", page);
+      print_details (self->answer, "rewordings", "Other changes to wording and sources", page);
     }
   print_rest (self, page);
+}
+
+static gboolean
+fits_summary (const Layout *self, SafeguardPage *page)
+{
+  gsize before = page->text->len;
+  gboolean fits;
+
+  print_layout (self, page);
+  fits = safeguard_page_count_lines (page, 0) <= SAFEGUARD_FIRST_SCREEN;
+  g_string_truncate (page->text, before);
+
+  return fits;
+}
+
+/* Wording only gets the space that is left when every change of rule is shown. */
+static void
+show_text_changes (Layout *self, SafeguardPage *page)
+{
+  if (memcmp (self->shown, self->all, sizeof self->all) != 0)
+    return;
+  self->shown_texts = self->explain ? self->all_texts : MIN (self->all_texts, MAX_TEXT_CHANGES);
+  while (!self->explain && self->shown_texts > 0 && !fits_summary (self, page))
+    self->shown_texts--;
 }
 
 /* Shows one more of a topic, if the first screen has room for it. */
 static gboolean
 show_one_more (Layout *self, guint topic, SafeguardPage *page)
 {
-  gsize before = page->text->len;
   gboolean fits;
 
   if (self->shown[topic] == self->all[topic])
     return FALSE;
   self->shown[topic]++;
-  print_layout (self, page);
-  fits = safeguard_page_count_lines (page, 0) <= SAFEGUARD_FIRST_SCREEN;
-  g_string_truncate (page->text, before);
+  fits = fits_summary (self, page);
   self->shown[topic] -= fits ? 0 : 1;
 
   return fits;
@@ -283,7 +331,9 @@ show_new_laws (Layout *self, guint topic, SafeguardPage *page)
 static void
 print (SafeguardCommand *command, JsonObject *answer, SafeguardPage *page)
 {
-  Layout layout = {.answer = answer, .explain = command->explain};
+  Layout layout = {.answer = answer,
+                   .explain = command->explain,
+                   .all_texts = safeguard_json_length (answer, "text_changes")};
   gboolean of_one_area = safeguard_json_text (answer, "area") != NULL;
   gboolean grew = TRUE;
 
@@ -321,6 +371,7 @@ print (SafeguardCommand *command, JsonObject *answer, SafeguardPage *page)
         if (round >= 2 || round < topics[i].first)
           grew |= show_one_more (&layout, i, page);
     }
+  show_text_changes (&layout, page);
   print_layout (&layout, page);
 }
 

@@ -197,6 +197,9 @@ write_summary (const SafeguardRequest *request,
                               : "current",
         changes, first, news->changes->len == 0 ? " They also differ in other ways." : "");
   safeguard_summary_add_notice (&parts, notice);
+  if (news->text_changes->len > 0)
+    safeguard_summary_add_notice (&parts, "Some text that could affect a rule has been reworded. "
+                                          "Check that its meaning is the same.");
   safeguard_summary_add_notice (&parts, place != NULL ? place->says : NULL);
   safeguard_answer_summary_write (request, &parts, builder);
 }

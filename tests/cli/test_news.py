@@ -59,6 +59,10 @@ def told(answer):
     return [(one['topic'], one['concerns'], one['message']) for one in answer['changes']]
 
 
+def values(changes):
+    return [(one['topic'], one['was']['says'], one['is']['says']) for one in changes]
+
+
 class NewsTest(CommandTest):
     """Ourtown is installed on the machine."""
 
@@ -94,22 +98,6 @@ class Drafts(NewsTest):
         for part in ('was 01632 960001 (The paper, Contacts)', 'was 5 working days (The paper, Referrals)',
                      'was level 2 (The paper, Levels)'):
             self.assertIn(part, said)
-
-    def test_names_that_people_go_by(self):
-        answer = self.answer(*self.draft(altered(TOWN, ('the Hub', 'the Bridge'), ('Early help', 'Family help'))))
-        self.assertEqual([one[2] for one in told(answer)], ['Where professionals turn: now the Bridge, was the Hub',
-                                                            'Level 2: now Family help, was Early help'])
-        self.assertEqual((answer['details'], answer['reworded']), ([], 0))
-
-    def test_wording_is_counted(self):
-        asked = self.draft(altered(TOWN, ('in writing', 'by letter'), ('section: Levels', 'section: Needs')))
-        self.assertEqual(self.said(*asked),
-                         'What the given packs would change Wording or sources alone changed in 2 places.')
-
-    def test_a_number_in_words_is_no_wording(self):
-        answer = self.answer(*self.draft(altered(TOWN, ('Word to the referrer', 'Word by day 2'))))
-        self.assertEqual([(one['path'], one['is']) for one in answer['details']],
-                         [('timescales/feedback/name', 'Word by day 2')])
 
     def test_nothing(self):
         self.assertEqual(self.said(*self.draft('# A remark.\n' + TOWN)), 'The given packs would change nothing.')
@@ -166,20 +154,93 @@ contacts: {at-night: {name: the duty team, telephone: 01632 960002, concerns: ou
         self.assert_refused(('policy', 'news', 'ourtwon'), 'unknown-area', 'ourtown')
 
 
-class Steps(NewsTest):
-    WHO = 'A disagreement between practitioners or their agencies about a child, who takes a step: '
+class Wording(NewsTest):
+    """Rewording is not a change of rule, and no change to a text goes unreported."""
 
+    DUTY = '''  duties:
+    - {id: local-help, name: Local help, when: complex-needs, do: offer help, cite: {document: paper},
+       who: the school nurse, by: within five working days, agreement: the family must agree}
+'''
+
+    def change(self, was, now):
+        (self.installed / 'ourtown.yaml').write_text(TOWN + self.DUTY)
+        return self.draft(altered(TOWN + self.DUTY, (was, now)))
+
+    def test_other_wording_is_counted_and_listed(self):
+        asked = self.draft(altered(TOWN, ('in writing', 'by letter'), ('section: Levels', 'section: Needs')))
+        answer = self.answer(*asked)
+        self.assertEqual((answer['changes'], answer['text_changes'], answer['reworded']), ([], [], 2))
+        self.assertEqual([(one['path'], one['was'], one['is']) for one in answer['rewordings']],
+                         [('timescales/feedback/note', 'in writing', 'by letter'),
+                          ('thresholds/table/rows/several/cite/section', 'Levels', 'Needs')])
+        self.assertIn('2 places', self.said(*asked))
+        self.assertIn('by letter', self.text(*asked, '--explain', columns=200))
+
+    def test_who_and_when_are_shown_for_the_reader_to_check(self):
+        """The first three mean the same and the others do not. The library cannot tell which is which."""
+        for topic, was, now in (('law', 'the family must agree', 'you need consent from the family'),
+                                ('law', 'within five working days', 'in no more than 5 working days'),
+                                ('contacts', 'the Hub', 'the team at the Hub'),
+                                ('law', 'the school nurse', 'the school governor'),
+                                ('law', 'the family must agree', 'the family need not agree'),
+                                ('contacts', 'the front door', 'the duty desk'),
+                                ('limits', 'Word to the referrer', 'Word by day 2'),
+                                ('levels', 'Early help', 'Family help')):
+            with self.subTest(now=now):
+                asked = self.change(was, now)
+                answer = self.answer(*asked)
+                self.assertEqual((answer['changed'], answer['changes'], answer['details'], answer['reworded']),
+                                 (True, [], [], 0))
+                self.assertEqual(values(answer['text_changes']), [(topic, was, now)])
+                self.assertRegex(self.said(*asked), f'Wording changed .*"{now}", was "{was}"')
+
+    def test_another_number_period_agency_or_name_is_a_change(self):
+        for topic, was, now in (('law', 'within five working days', 'within ten working days'),
+                                ('law', 'within five working days', 'within five days'),
+                                ('law', 'the school nurse', 'the police'),
+                                ('law', 'offer help', 'call 101'),
+                                ('law', 'offer help', 'write to help@example.org'),
+                                ('limits', 'Word to the referrer', 'Word within 2 days'),
+                                ('contacts', 'the Hub', 'the Bridge')):
+            with self.subTest(now=now):
+                asked = self.change(was, now)
+                answer = self.answer(*asked)
+                self.assertEqual((values(answer['changes']), answer['text_changes']), ([(topic, was, now)], []))
+                self.assertIn(now, self.said(*asked))
+
+    def test_a_new_id_is_a_change(self):
+        answer = self.answer(*self.change('id: door, name: the Hub', 'id: desk, name: the desk'))
+        self.assertEqual(values(answer['changes']), [('contacts', 'the Hub', 'the desk')])
+
+    def test_rewording_a_rule_does_not_hide_a_change_to_it(self):
+        asked = self.change('the front door, telephone: 01632 960001', 'the main door, telephone: 01632 960009')
+        answer = self.answer(*asked)
+        self.assertEqual((values(answer['changes']), values(answer['text_changes'])),
+                         ([('contacts', '01632 960001', '01632 960009')],
+                          [('contacts', 'the front door', 'the main door')]))
+        self.assertRegex(self.said(*asked), '960009.*Wording changed')
+
+    def test_the_reworded_release(self):
+        answer = self.answer('policy', 'news', *TODAY, '--since', '2026.12.26', 'stockport')
+        reworded = [one['was']['says'] for one in answer['text_changes']]
+        for text in ('members of the public who worry about a child', 'the social worker on duty'):
+            self.assertIn(text, reworded)
+            self.assertNotIn(text, [one['was']['says'] for one in answer['changes']])
+        self.assertFalse([one for one in answer['details']
+                          if one['how'] == 'altered' and one['path'].endswith(('/who', '/at-once', '/agreement'))])
+
+
+class Steps(NewsTest):
     def coventry(self, *pairs):
         return self.answer(*self.draft(bundled('areas/coventry.yaml', *pairs)))
 
     def test_who_takes_it(self):
         renamed = ('name: The heads of service', 'name: The directors')
         other_id = (('[heads-of-service]', '[directors]'), ('id: heads-of-service', 'id: directors'))
-        for pairs in ((renamed,), (renamed, *other_id)):
+        for pairs, member in (((renamed,), 'text_changes'), ((renamed, *other_id), 'changes')):
             answer = self.coventry(*pairs)
-            self.assertEqual(told(answer),
-                             [('disagreements', 'Coventry', self.WHO + 'now The directors, was The heads of service')])
-            self.assertEqual(answer['reworded'], 0)
+            self.assertEqual(values(answer[member]), [('disagreements', 'The heads of service', 'The directors')])
+            self.assertEqual((len(answer['changes'] + answer['text_changes']), answer['reworded']), (1, 0))
         self.assertEqual(told(self.coventry(('The heads of service', 'The Heads of Service'))), [])
 
     def test_the_name_of_its_holder(self):
@@ -191,15 +252,15 @@ escalation:
       cite: {document: paper}
 '''
         (self.installed / 'ourtown.yaml').write_text(town)
-        self.assertIn('who takes a step: now the director, was the chair',
+        self.assertIn('"the director", was "the chair"',
                       self.said(*self.draft(altered(town, ('the chair', 'the director')))))
 
     def test_events_are_named(self):
         change, = self.coventry(('starts: entered-line-managers', 'starts: authority-aware'))['changes']
         self.assertEqual((change['was']['says'], change['is']['says']),
-                         ('reaching the step "Their line managers"', '"the council became aware"'))
+                         ('reaching the stage "Their line managers"', '"the council became aware"'))
         change, = self.coventry(('withdrawn, entered-line-managers', 'withdrawn, left-front-line-staff'))['changes']
-        self.assertIn('now also leaving the step "The front-line staff of the agencies"', change['message'])
+        self.assertIn('added leaving the stage "The front-line staff of the agencies"', change['message'])
 
     def test_its_limit_is_told_once(self):
         longer = ('limit: 1 working day', 'limit: 2 working days')
@@ -231,26 +292,26 @@ class Whom(NewsTest):
         asked = self.draft(bundled('england-2023.yaml', self.NATIONAL))
         change, = self.answer(*asked)['changes']
         self.assertIn('ourtown', change['but'])
-        self.assertRegex(change['concerns'], '^every area but ')
+        self.assertRegex(change['concerns'], '^every area except ')
         self.assertEqual(told(self.answer(*asked, 'ourtown')), [])
 
     def test_a_region(self):
         asked = self.draft(bundled('areas/london.yaml', ('limit: 5 working days', 'limit: 4 working days')))
         change = self.answer(*asked)['changes'][0]
-        self.assertEqual((change['topic'], change['concerns']), ('limits', 'the areas of London'))
+        self.assertEqual((change['topic'], change['concerns']), ('limits', 'all areas in London'))
         self.assertLessEqual({'islington', 'sutton'}, set(change['areas']))
         self.assertFalse(self.answer(*asked, 'ourtown')['changed'])
 
     def test_what_came_to_a_list(self):
         asked = self.draft(bundled('england-duties.yaml',
                                    ('any: [immediate-danger, overdose', 'any: [suicidal, immediate-danger, overdose')))
-        self.assertIn(('law', 'every area', 'Duty "Immediate protection", when it is owed: now also suicidal'),
+        self.assertIn(('law', 'every area', 'Duty "Immediate protection", when it is owed: added suicidal'),
                       told(self.answer(*asked, 'ourtown')))
 
     def test_a_sign_that_became_graver_is_not_said_to_be_gone(self):
         asked = self.draft(bundled('england-duties.yaml', ('      - radicalisation\n', ''),
                                    ('    stand:\n', '    stand:\n      - radicalisation\n')))
-        self.assertIn('Significant harm, its signs: now reason enough by itself: radicalisation',
+        self.assertIn('Significant harm, its signs: now sufficient on its own: radicalisation',
                       [one[2] for one in told(self.answer(*asked, 'ourtown'))])
 
     def test_an_edition_that_has_run_out_and_still_answers(self):
@@ -307,7 +368,7 @@ class Releases(NewsTest):
         (package / 'london.yaml').write_text(bundled('areas/london.yaml', ('limit: 5 working', 'limit: 4 working')))
         answer = self.answer('policy', 'news', *TODAY)
         self.assertEqual((answer['first_version'], answer['second_version'], answer['changes'][0]['concerns']),
-                         ((PACKS / 'VERSION').read_text().strip(), '2098.01.01', 'the areas of London'))
+                         ((PACKS / 'VERSION').read_text().strip(), '2098.01.01', 'all areas in London'))
         self.assertFalse(self.answer('policy', 'news', '--since', '2098-01-01')['changed'])
 
     def test_what_a_pin_holds_back(self):
@@ -378,7 +439,8 @@ class NothingIsUntold(NewsTest):
         if status == 0:
             answer = json.loads(out)
             self.assertTrue(answer['changed'])
-            self.assertTrue(answer['changes'] or answer['past'] or answer['details'] or answer['reworded'])
+            self.assertTrue(answer['changes'] or answer['past'] or answer['details'] or answer['reworded']
+                            or answer['text_changes'])
         return status == 0
 
 
