@@ -15,9 +15,9 @@ G_BEGIN_DECLS
  * SafeguardAnswerKind:
  * @SAFEGUARD_ANSWER_KIND_YES_NO: yes or no
  * @SAFEGUARD_ANSWER_KIND_NUMBER: a whole number
- * @SAFEGUARD_ANSWER_KIND_CHOICE: one of named values
+ * @SAFEGUARD_ANSWER_KIND_CHOICE: one value from a list
  *
- * How a question of a form is answered.
+ * The type of answer that a [class@FormQuestion] takes.
  *
  * Since: 1.2
  */

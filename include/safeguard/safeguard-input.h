@@ -12,9 +12,9 @@ G_BEGIN_DECLS
 
 /**
  * SafeguardProgressCallback:
- * @done: how many bytes have been read
- * @total: how many bytes there are, or 0 if that is not known, as for a stream or a folder
- * @user_data: (closure): the data that was given with the callback
+ * @done: the number of bytes read so far
+ * @total: the total number of bytes, or 0 if it is not known, as for a stream or a folder
+ * @user_data: (closure): the data passed with the callback
  *
  * Reports progress while inputs are read. A request that works through many records, such as
  * `policy-impact`, counts records instead of bytes.

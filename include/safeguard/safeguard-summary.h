@@ -13,13 +13,13 @@ G_BEGIN_DECLS
 
 /**
  * SafeguardUrgency:
- * @SAFEGUARD_URGENCY_UNKNOWN: what is known does not say
- * @SAFEGUARD_URGENCY_NEXT: a next step, for which no day is set
- * @SAFEGUARD_URGENCY_BY: by a day
- * @SAFEGUARD_URGENCY_TODAY: today
- * @SAFEGUARD_URGENCY_NOW: hours matter
+ * @SAFEGUARD_URGENCY_UNKNOWN: there is not enough information to say
+ * @SAFEGUARD_URGENCY_NEXT: there is a next step, but it has no due date
+ * @SAFEGUARD_URGENCY_BY: act by a due date
+ * @SAFEGUARD_URGENCY_TODAY: act today
+ * @SAFEGUARD_URGENCY_NOW: act now
  *
- * How soon somebody has to act.
+ * How soon someone must act.
  *
  * Since: 1.2
  */
@@ -41,7 +41,8 @@ GType safeguard_urgency_get_type (void) G_GNUC_CONST;
  * SafeguardAction:
  * @SAFEGUARD_ACTION_NONE: no safeguarding response is needed, or the answer is not about a
  *   concern for a child
- * @SAFEGUARD_ACTION_RECORD: write it down, tell the safeguarding lead and look at earlier entries
+ * @SAFEGUARD_ACTION_RECORD: record the concern, tell the safeguarding lead and check earlier
+ * records
  * @SAFEGUARD_ACTION_EARLY_HELP: offer the family early help
  * @SAFEGUARD_ACTION_CHILD_IN_NEED: ask children's social care to assess the child's needs
  * @SAFEGUARD_ACTION_REFER_TODAY: refer to children's social care today

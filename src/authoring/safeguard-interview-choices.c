@@ -184,9 +184,9 @@ safeguard_reply_read_choice (const SafeguardInterview *interview,
   if (chosen != 0)
     take (reply, chosen);
   else
-    safeguard_reply_refuse (reply,
-                            "Choose one from the list, by its words or its number (1 to %u).",
-                            reply->values->len);
+    safeguard_reply_refuse (
+        reply, "Choose one option from the list. Type its text or its number (1 to %u).",
+        reply->values->len);
 }
 
 void
@@ -199,7 +199,7 @@ safeguard_reply_read_choices (const SafeguardInterview *interview,
   if (chosen != 0)
     take (reply, chosen);
   else
-    safeguard_reply_refuse (
-        reply, "Choose from the list, by numbers from 1 to %u with commas between them.",
-        reply->values->len);
+    safeguard_reply_refuse (reply,
+                            "Choose from the list. Type numbers from 1 to %u, separated by commas.",
+                            reply->values->len);
 }

@@ -19,15 +19,18 @@ static const char *
 list_silences (SafeguardNewPack *self, guint nth)
 {
   static const char *const parts[][2] = {{"contact-N-when", "when it takes concerns"},
-                                         {"contact-N-hours", "its hours"},
-                                         {"contact-N-for", "whom it is for"},
+                                         {"contact-N-hours", "its opening hours"},
+                                         {"contact-N-for", "who it is for"},
                                          {"contact-N-telephone", "its telephone number"}};
   const char *says = NULL;
 
   for (guint i = 0; i < G_N_ELEMENTS (parts); i++)
     if (safeguard_interview_is_silent (self->interview, parts[i][0], nth))
-      says = safeguard_new_pack_print (self, "%s%s %s", says != NULL ? says : "not said",
-                                       says != NULL ? ";" : ":", parts[i][1]);
+      says
+          = safeguard_new_pack_print (self, "%s %s",
+                                      says != NULL ? safeguard_new_pack_print (self, "%s, or", says)
+                                                   : "the document does not state",
+                                      parts[i][1]);
 
   return says;
 }
@@ -108,7 +111,7 @@ safeguard_new_pack_write_contacts (SafeguardNewPack *self)
 
   if (safeguard_interview_is_silent (self->interview, "contacts", 0))
     safeguard_new_pack_add_gap (self, "whom-to-contact", "contacts",
-                                "whom to contact about a child is not said",
+                                "the document does not say who to contact about a child",
                                 "{document: arrangements}");
   for (guint nth = 1; nth <= n; nth++)
     ids[nth] = write_contact (self, nth);

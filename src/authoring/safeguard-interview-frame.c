@@ -66,12 +66,12 @@ refuse_for (SafeguardReply *reply, const SafeguardPack *pack)
   g_autofree char *last = to != 0 ? safeguard_day_number_to_text (to) : NULL;
 
   if (to != 0)
-    safeguard_reply_refuse (reply, "The edition %s is in force until %s. Give a later day.",
+    safeguard_reply_refuse (reply, "The edition %s is in force until %s. Give a later date.",
                             safeguard_pack_get_id (pack), last);
   else
     safeguard_reply_refuse (reply,
-                            "The edition %s is in force and has no last day: give it one first, "
-                            "or write an overlay.",
+                            "The edition %s is in force and has no end date. Give it an end date "
+                            "first, or write an overlay.",
                             safeguard_pack_get_id (pack));
 }
 
@@ -84,10 +84,10 @@ take_unknown_area (SafeguardReply *reply, const char *text)
 
   if (!g_ascii_isalpha (*id) || strlen (id) > LONGEST_AREA)
     {
-      safeguard_reply_refuse (reply,
-                              "Type the name of the area, such as Milton Keynes, in %d "
-                              "letters at most.",
-                              LONGEST_AREA);
+      safeguard_reply_refuse (
+          reply,
+          "Type the name of the area, such as Milton Keynes. Use no more than %d characters.",
+          LONGEST_AREA);
       return;
     }
 
@@ -198,19 +198,20 @@ safeguard_reply_read_first_day (const SafeguardInterview *interview,
   reply->sort = is_about ? "about" : NULL;
 
   if (day == 0)
-    safeguard_reply_refuse (reply, "That is no day. Type it with its year, such as 1 April 2027, "
-                                   "1/4/27, April 2027 or 2027.");
+    safeguard_reply_refuse (reply,
+                            "That is not a valid date. Include the year, for example 1 April 2027, "
+                            "1/4/27, April 2027 or 2027.");
   else if (year_of (day) <= FIRST_YEAR || year_of (day) > LAST_YEAR)
-    safeguard_reply_refuse (reply, "These questions are for arrangements that begin from %d to %d.",
+    safeguard_reply_refuse (reply, "The start date must be in a year from %d to %d.",
                             FIRST_YEAR + 1, LAST_YEAR);
   else if (area != NULL && find_in_the_way (interview, area, day) != NULL)
     refuse_for (reply, find_in_the_way (interview, area, day));
   else
     {
       g_autofree char *words = safeguard_day_number_to_text (day);
-      g_autofree char *said
-          = g_strconcat (words + strlen ("Mon "), reply->sort != NULL ? ", as no day is given" : "",
-                         is_period ? "; the pack gets no last day" : "", NULL);
+      g_autofree char *said = g_strconcat (
+          words + strlen ("Mon "), reply->sort != NULL ? ", because no exact date was given" : "",
+          is_period ? "; the end date is not recorded in the pack" : "", NULL);
 
       reply->number = day;
       safeguard_reply_take (reply, text, said);
@@ -311,16 +312,18 @@ safeguard_new_pack_write_frame (SafeguardNewPack *self, GString *text)
   g_autofree char *iso = safeguard_day_number_to_iso (from);
   g_autofree char *name = safeguard_area_to_name (area);
   const char *id = make_id (self, area, from, iso);
-  const char *because
-      = first->state == SAFEGUARD_REPLY_NOT_STATED
-            ? "the document gives no first day; this one stands in for it"
-        : first->value == NULL ? "the first day was not asked yet; this one stands in for it"
-        : first->sort != NULL
-            ? safeguard_new_pack_print (self, "the document says %s and gives no day", first->value)
-            : NULL;
+  const char *because = first->state == SAFEGUARD_REPLY_NOT_STATED
+                            ? "the document gives no start date, so this date is a placeholder"
+                        : first->value == NULL
+                            ? "the start date has not been given yet, so this date is a placeholder"
+                        : first->sort != NULL ? safeguard_new_pack_print (
+                              self, "the document says %s and gives no exact date", first->value)
+                                              : NULL;
 
   title = safeguard_new_pack_quote (
-      self, title != NULL ? title : safeguard_new_pack_print (self, "Arrangements of %s", name));
+      self, title != NULL
+                ? title
+                : safeguard_new_pack_print (self, "Safeguarding arrangements for %s", name));
   g_string_append_printf (text,
                           "# yaml-language-server: $schema=safeguard-pack.schema.json\n"
                           "safeguard-pack: 1\nid: %s\narea: %s\ntitle: %s\nin-force:\n  from: %s\n",

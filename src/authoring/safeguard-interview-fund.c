@@ -88,7 +88,7 @@ safeguard_new_pack_write_fund (SafeguardNewPack *self)
   if (open->len > 0)
     safeguard_new_pack_add_gap (
         self, "what-partners-give", sums->len > 0 ? "funding/shares" : "funding",
-        safeguard_new_pack_print (self, "no sum is given for %s", open->str), cite);
+        safeguard_new_pack_print (self, "the document gives no amount for %s", open->str), cite);
   if (sums->len == 0)
     return;
 
@@ -108,7 +108,7 @@ safeguard_new_pack_write_fund (SafeguardNewPack *self)
           safeguard_new_pack_quote (self, giver->name), giver->cite);
     }
   safeguard_new_pack_add (self, SAFEGUARD_PART_FUNDING,
-                          "  shares:\n    says: Each gives its sum every year.\n"
+                          "  shares:\n    says: Each contributor pays a fixed amount every year.\n"
                           "    flat:  # in pence\n%s    cite: %s",
                           sums->str, cite);
 }

@@ -65,10 +65,10 @@ write_open_points (SafeguardNewPack *self,
                  spell_days (self, SAFEGUARD_UNIT_WORKING_DAYS, count));
   safeguard_new_pack_add_gap (
       self, gap, safeguard_new_pack_print (self, "timescales/%s", clock),
-      !start_is_open ? "whether these are working days is not said"
+      !start_is_open ? "the document does not say whether these are working days"
       : kind_is_open
-          ? "from when the days are counted, and whether they are working days, is not said"
-          : "from when the time is counted is not said",
+          ? "the document does not say when the timescale starts, or whether it is in working days"
+          : "the document does not say when the timescale starts",
       step->cite);
 }
 
@@ -97,12 +97,13 @@ write_clock (SafeguardNewPack *self, const Step *step)
 
   safeguard_new_pack_add (
       self, SAFEGUARD_PART_TIMESCALES,
-      "  %s:\n    name: Step %u of a disagreement\n    limit: %s\n    starts: %s\n"
+      "  %s:\n    name: Stage %u of an escalation\n    limit: %s\n    starts: %s\n"
       "    met-by: [resolved, withdrawn, left-%s%s]\n"
-      "    first-screen:\n      headline: Settle it {by}\n      late: %s\n      short: settle it",
+      "    first-screen:\n      headline: Resolve the disagreement {by}\n      late: %s\n      "
+      "short: resolve the disagreement",
       id, step->nth, limit, starts, step->id,
       is (self, "step-N-final", step->nth, "yes") ? ", decided" : "",
-      step->next != NULL ? "Take it to the next step today" : "Settle it today");
+      step->next != NULL ? "Escalate to the next stage today" : "Resolve the disagreement today");
   if (kind_is_open || start_is_open)
     write_open_points (self, step, id, kind_is_open, start_is_open);
   safeguard_new_pack_add (self, SAFEGUARD_PART_TIMESCALES, "    cite: %s", step->cite);
@@ -114,15 +115,16 @@ write_clock (SafeguardNewPack *self, const Step *step)
 static const char *
 write_gap (SafeguardNewPack *self, const Step *step)
 {
-  static const char *const parts[][2] = {{"step-N-who", "who settles it at this step"},
-                                         {"step-N-limit", "how long this step may take"},
-                                         {"step-N-final", "whether this step ends the matter"}};
+  static const char *const parts[][2] = {{"step-N-who", "who is responsible at this stage"},
+                                         {"step-N-limit", "how long this stage can take"},
+                                         {"step-N-final", "whether this stage is final"}};
   const char *says = NULL;
 
   for (guint i = 0; i < G_N_ELEMENTS (parts); i++)
     if (safeguard_interview_is_silent (self->interview, parts[i][0], step->nth))
-      says = says != NULL ? safeguard_new_pack_print (self, "%s, nor %s", says, parts[i][1])
-                          : safeguard_new_pack_print (self, "%s is not said", parts[i][1]);
+      says = says != NULL
+                 ? safeguard_new_pack_print (self, "%s, or %s", says, parts[i][1])
+                 : safeguard_new_pack_print (self, "the document does not say %s", parts[i][1]);
   if (says == NULL)
     return NULL;
 
@@ -155,9 +157,9 @@ write_step (SafeguardNewPack *self, const Step *step)
   safeguard_new_pack_add (self, SAFEGUARD_PART_ESCALATION, "        - id: %s", step->id);
   add_key (self, "name",
            step->name != NULL ? safeguard_new_pack_quote (self, step->name)
-                              : safeguard_new_pack_print (self, "Step %u", step->nth),
+                              : safeguard_new_pack_print (self, "Stage %u", step->nth),
            FALSE);
-  add_key (self, "do", is_final ? "decide" : "settle it", FALSE);
+  add_key (self, "do", is_final ? "decide" : "resolve the disagreement", FALSE);
   add_key (self, "holder", holder, FALSE);
   add_key (self, "leads-to", step->next, TRUE);
   add_key (self, "final", is_final ? "true" : NULL, FALSE);
@@ -216,7 +218,7 @@ safeguard_new_pack_write_ladder (SafeguardNewPack *self)
 
   if (safeguard_interview_is_silent (self->interview, "steps", 0))
     safeguard_new_pack_add_gap (self, "steps-of-a-disagreement", "escalation",
-                                "how a disagreement is settled is not said", cite);
+                                "the document does not say how a disagreement is resolved", cite);
   if (safeguard_interview_count (self->interview, "steps") == 0)
     return;
 
@@ -230,10 +232,11 @@ safeguard_new_pack_write_ladder (SafeguardNewPack *self)
   safeguard_new_pack_add (self, SAFEGUARD_PART_ESCALATION, "      cite: %s", cite);
   if (of_both)
     safeguard_new_pack_add (self, SAFEGUARD_PART_ESCALATION,
-                            "    # The partners take the same steps.\n    " PARTNERS
+                            "    # The partners follow the same stages.\n    " PARTNERS
                             ":\n      when: partners-only\n      stages: *steps\n%s      cite: %s",
                             has_acts ? "      acts: *decision\n" : "", cite);
   if (safeguard_interview_is_silent (self->interview, "ladder-for", 0))
     safeguard_new_pack_add_gap (self, "whom-the-steps-are-for", "escalation/ladders/" PRACTITIONERS,
-                                "whose disagreements the steps are for is not said", cite);
+                                "the document does not say whose disagreements the process covers",
+                                cite);
 }

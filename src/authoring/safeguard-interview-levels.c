@@ -81,8 +81,8 @@ safeguard_reply_read_duty (const SafeguardInterview *interview,
             && find_harm (interview, safeguard_interview_get (interview, "level-N-facts", lower))
                    != 0))
       safeguard_reply_refuse (reply,
-                              "That is less than is owed at level %u. Levels go from the lowest "
-                              "up: change one of the two.",
+                              "That is a lower duty than the one at level %u. Levels must go from "
+                              "lowest to highest, so change one of the two answers.",
                               lower);
 }
 
@@ -99,8 +99,8 @@ safeguard_reply_read_facts (const SafeguardInterview *interview,
 
   if (harm != 0 && duty != NULL && !is_protection (duty))
     safeguard_reply_refuse (reply,
-                            "Number %u (%s) calls for child protection in every area. Choose it "
-                            "at the level of section 47.",
+                            "Option %u (%s) requires child protection in every area. Choose it for "
+                            "the level that covers section 47.",
                             harm, (const char *)g_ptr_array_index (reply->labels, harm - 1));
 }
 
@@ -179,7 +179,7 @@ write_level (SafeguardNewPack *self, guint nth, gboolean has_rows)
 
   safeguard_new_pack_add (
       self, SAFEGUARD_PART_THRESHOLDS, "    - number: %u\n      id: %s\n      name: %s", nth, id,
-      name != NULL ? safeguard_new_pack_quote (self, name) : "(no name is given)");
+      name != NULL ? safeguard_new_pack_quote (self, name) : "(name not given)");
   if (duty != NULL && strcmp (duty, BOTH) != 0)
     safeguard_new_pack_add (self, SAFEGUARD_PART_THRESHOLDS, "      duty: %s", duty);
   safeguard_new_pack_add (self, SAFEGUARD_PART_THRESHOLDS, "      cite: %s", cite);
@@ -189,7 +189,8 @@ write_level (SafeguardNewPack *self, guint nth, gboolean has_rows)
     safeguard_new_pack_add_gap (
         self, safeguard_new_pack_print (self, "what-leads-to-level-%u", nth),
         safeguard_new_pack_print (self, "thresholds/levels/%s", id),
-        safeguard_new_pack_print (self, "what leads to level %u, and no higher, is not said", nth),
+        safeguard_new_pack_print (self, "the document does not say which needs belong at level %u",
+                                  nth),
         cite);
 }
 
@@ -200,10 +201,11 @@ say_in_part (SafeguardNewPack *self)
   g_autofree char *day = safeguard_day_number_to_iso (
       self->interview->today != 0 ? self->interview->today : self->from);
 
-  safeguard_new_pack_add (self, SAFEGUARD_PART_STATUS,
-                          "  reading: of some levels; that of child protection is not among them\n"
-                          "  in-part: {read: %s, open: arrangements}",
-                          day);
+  safeguard_new_pack_add (
+      self, SAFEGUARD_PART_STATUS,
+      "  reading: covers only some levels of need, and not the child protection level\n"
+      "  in-part: {read: %s, open: arrangements}",
+      day);
 }
 
 void
@@ -231,8 +233,8 @@ safeguard_new_pack_write_levels (SafeguardNewPack *self)
   if (rows->len > 0)
     g_string_append_printf (self->parts[SAFEGUARD_PART_THRESHOLDS],
                             "  table:\n    pick: highest\n    rows:\n%s", rows->str);
-  safeguard_new_pack_add_gap (self, "level-of-other-cases", "thresholds",
-                              "the level of a child for whom none of these questions is answered "
-                              "yes is not said",
-                              "{document: arrangements}");
+  safeguard_new_pack_add_gap (
+      self, "level-of-other-cases", "thresholds",
+      "the document does not say which level applies if none of these questions is answered yes",
+      "{document: arrangements}");
 }

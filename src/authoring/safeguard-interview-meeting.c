@@ -55,7 +55,7 @@ write_quorum (SafeguardNewPack *self, const char *cite)
       safeguard_new_pack_add (self, SAFEGUARD_PART_GOVERNANCE, "      gap: quorum\n      cite: %s",
                               cite);
       safeguard_new_pack_add_gap (self, "quorum", "governance/quorum/" BODY,
-                                  "who must be present is not said", cite);
+                                  "the document does not say who must be present", cite);
       return;
     }
 
@@ -64,8 +64,9 @@ write_quorum (SafeguardNewPack *self, const char *cite)
   if (!safeguard_interview_is_silent (interview, "quorum-of-them", 0))
     add_row (self, "too-few", "otherwise", missed, cite);
   else
-    safeguard_new_pack_add_gap (self, "quorum", "governance/quorum/" BODY,
-                                "whether some of the agencies are enough is not said", cite);
+    safeguard_new_pack_add_gap (
+        self, "quorum", "governance/quorum/" BODY,
+        "the document does not say whether all of the agencies must be present", cite);
   safeguard_new_pack_add (self, SAFEGUARD_PART_GOVERNANCE, "      cite: %s", cite);
 }
 
@@ -88,8 +89,8 @@ write_votes (SafeguardNewPack *self)
   guint carry = g_strcmp0 (rule, "all") == 0 ? n : n / 2 + 1;
 
   if (safeguard_interview_is_silent (self->interview, "voters", 0))
-    safeguard_new_pack_add_gap (self, "who-votes", "governance/votes", "who has a vote is not said",
-                                cite);
+    safeguard_new_pack_add_gap (self, "who-votes", "governance/votes",
+                                "the document does not say who has a vote", cite);
   if (voters == NULL)
     return;
 
@@ -105,10 +106,11 @@ write_votes (SafeguardNewPack *self)
                "not-carried", cite);
     }
   safeguard_new_pack_add (self, SAFEGUARD_PART_GOVERNANCE, "      cite: %s", cite);
-  safeguard_new_pack_add_gap (self, "what-carries", "governance/votes/decision",
-                              rule != NULL ? "how an abstention or an absence counts is not said"
-                                           : "how many votes carry a decision is not said",
-                              cite);
+  safeguard_new_pack_add_gap (
+      self, "what-carries", "governance/votes/decision",
+      rule != NULL ? "the document does not say how an abstention or an absence counts"
+                   : "the document does not say how many votes a decision needs",
+      cite);
 }
 
 void
@@ -118,9 +120,9 @@ safeguard_new_pack_write_meeting (SafeguardNewPack *self)
   const char *cite = safeguard_new_pack_cite (self, "quorum", 0);
 
   if (safeguard_interview_is_silent (self->interview, "body", 0))
-    safeguard_new_pack_add_gap (self, "who-decides", "governance/bodies",
-                                "which meeting takes the partnership's decisions is not said",
-                                cite);
+    safeguard_new_pack_add_gap (
+        self, "who-decides", "governance/bodies",
+        "the document does not say which meeting takes the partnership's decisions", cite);
   if (name == NULL)
     return;
 

@@ -300,7 +300,7 @@ safeguard_interview_start_overlay (SafeguardCatalogue *catalogue,
 
   const SafeguardPack *expired = find_expired (catalogue, area, day);
   GString *text = g_string_new (
-      "## This file makes the model your own rules. Check the date and who agreed them.\n");
+      "## This file adopts the model as your own rules. Check the date and who agreed them.\n");
 
   write_adoption (text, area, day, NULL, LEAD_PARTNERS);
   if (expired != NULL)
@@ -436,7 +436,7 @@ safeguard_interview_suggest (SafeguardInterview *self, const SafeguardNode *ques
   GString *text = g_string_new (NULL);
   const char *divider = ": ";
 
-  g_string_printf (text, "what libsafeguard already includes for %s",
+  g_string_printf (text, "the existing rule for %s",
                    safeguard_interview_get (self, "area", 0)->understood);
   SAFEGUARD_NODE_FOREACH (entry, own)
     if (safeguard_node_say (entry, "name") != NULL && !is_from_model (entry))
@@ -460,7 +460,7 @@ safeguard_reply_read_council (const SafeguardInterview *interview,
     safeguard_reply_take (reply, area, name);
   else
     safeguard_reply_refuse (reply, "That is not the name of a council in England. Check the "
-                                   "spelling, or use policy new --full for a new area.");
+                                   "spelling. A new area needs a full pack instead of the model.");
 }
 
 void
@@ -476,7 +476,8 @@ safeguard_reply_read_start_date (const SafeguardInterview *interview,
   anywhere.replies = none;
   safeguard_reply_read_first_day (&anywhere, reply, text);
   if (reply->value != NULL && reply->number < get_model_start ())
-    safeguard_reply_refuse (reply, "The model applies from %s. Give a later date.", start);
+    safeguard_reply_refuse (reply, "The model applies from %s. Give that date or a later one.",
+                            start);
 }
 
 /* Sets the number of @reply only if the list is not of the usual length. */
@@ -501,7 +502,7 @@ read_list (SafeguardReply *reply, const char *text, const char *dividers, gboole
 
   if (!is_valid || g_hash_table_contains (ids, "") || n < 2 || n > MAX_LIST)
     {
-      safeguard_reply_refuse (reply, "Type from 2 to %d %s, separated by commas.", MAX_LIST,
+      safeguard_reply_refuse (reply, "Type between 2 and %d %s, separated by commas.", MAX_LIST,
                               has_numbers ? "numbers of days" : "different names");
       return;
     }

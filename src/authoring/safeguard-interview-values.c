@@ -137,14 +137,15 @@ safeguard_reply_read_money (const SafeguardInterview *interview,
   if (times == 1 && point != NULL && strspn (point + 1, DIGITS) > 2)
     {
       safeguard_reply_refuse (
-          reply, "Pence have two figures. Type thousands with a comma, such as £20,000.");
+          reply, "Use two digits for pence, and a comma for thousands, such as £20,000.");
       return;
     }
   if (!safeguard_pounds_parse (is_nothing ? "0" : sum, &pounds, NULL) || pounds.pence < 0
       || pounds.pence > (gint64)MOST_POUNDS * 100 / times)
     {
-      safeguard_reply_refuse (reply, "Type a sum in pounds, such as £20,000 or 20k, and of "
-                                     "£1,000,000,000 at most.");
+      safeguard_reply_refuse (
+          reply,
+          "Type an amount in pounds, such as £20,000 or 20k. The maximum is £1,000,000,000.");
       return;
     }
   reply->number = pounds.pence * times;
@@ -273,13 +274,14 @@ safeguard_reply_read_limit (const SafeguardInterview *interview,
   if (g_strv_contains (same_day, length))
     {
       safeguard_reply_take (reply, "at once",
-                            "at once, the nearest to the same day that is not later");
+                            "at once, because a pack cannot store 'the same day'");
       return;
     }
   if (!read_length (length, &limit, &is_bare) || safeguard_limit_estimate_hours (&limit) > 366 * 24)
     {
-      safeguard_reply_refuse (reply, "Type a time of a year at most, such as 5 working days, two "
-                                     "weeks, 48 hours or at once.");
+      safeguard_reply_refuse (reply,
+                              "Type a timescale of up to a year, such as 5 working days, two "
+                              "weeks, 48 hours or at once.");
       return;
     }
 
@@ -360,8 +362,8 @@ safeguard_reply_read_hours (const SafeguardInterview *interview,
 
   if (closes <= opens)
     {
-      safeguard_reply_refuse (reply, "Type from when until when on a working day, such as 8.30am "
-                                     "to 5pm. Where days differ, give the shortest.");
+      safeguard_reply_refuse (reply, "Type the opening and closing times on a working day, such as "
+                                     "8.30am to 5pm. If they vary, give the shortest day.");
       return;
     }
 
@@ -384,7 +386,7 @@ safeguard_reply_read_telephone (const SafeguardInterview *interview,
   if (digits >= 10 || (digits == 3 && strlen (text) == 3))
     safeguard_reply_take (reply, text, text);
   else
-    safeguard_reply_refuse (reply, "Type the whole number, with its dialling code.");
+    safeguard_reply_refuse (reply, "Type the full telephone number, including the area code.");
 }
 
 void

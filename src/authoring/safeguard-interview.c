@@ -207,17 +207,19 @@ read_reply (const SafeguardInterview *self, SafeguardReply *reply)
       reply->understood = g_strdup (reply->suggests);
     }
   else if (*text == '\0' || (says_not_stated (text) && !may_not_say (self, reply)))
-    safeguard_reply_refuse (reply, "This needs an answer%s.",
-                            may_not_say (self, reply) ? ", or that the document does not say" : "");
+    safeguard_reply_refuse (reply, "Answer this question%s.",
+                            may_not_say (self, reply) ? ", or choose 'the document does not say'"
+                                                      : "");
   else if (says_not_stated (text))
     {
       reply->state = SAFEGUARD_REPLY_NOT_STATED;
       reply->understood = g_strdup ("the document does not say");
     }
   else if (g_utf8_strlen (text, -1) > most)
-    safeguard_reply_refuse (reply, "That is too long: %d letters at most.", most);
+    safeguard_reply_refuse (reply, "That is too long. Use no more than %d characters.", most);
   else if (!is_printable (text))
-    safeguard_reply_refuse (reply, "That has a sign that cannot be printed. Type it again.");
+    safeguard_reply_refuse (reply,
+                            "That contains a character that cannot be printed. Type it again.");
   else
     find_reading (reply->question)->read (self, reply, text);
   if (reply->state == SAFEGUARD_REPLY_GIVEN)

@@ -66,31 +66,31 @@ add_facts (SafeguardConcern *concern,
 
 /**
  * safeguard_assess_contact:
- * @area: an area as people write it, such as "leeds" or "Hull City Council"
- * @present: (array zero-terminated=1): what is known of the child, as ids of facts or in
- *   people's own words, such as "bruise on a baby"
- * @absent: (nullable) (array zero-terminated=1): what is known not to be so; what is in neither
+ * @area: the name or id of an area, such as "leeds" or "Hull City Council"
+ * @present: (array zero-terminated=1): the facts known to be true, as ids or in everyday words,
+ *   such as "bruise on a baby"
+ * @absent: (nullable) (array zero-terminated=1): the facts known to be false. A fact in neither
  *   list is unknown, not absent
- * @at: (nullable): the moment that is asked about; %NULL for now
+ * @at: (nullable): the date and time of the assessment, or %NULL for now
  * @error: return location for an error
  *
- * Says what is owed to a child, in any area of England: the first function to call.
- * @area may also be a district or a council's code. For a place in Wales, Scotland or
- * Northern Ireland, the summary says that England's law does not apply, and who to call.
+ * Assesses a concern about a child in any area of England, and returns the duties towards the
+ * child.
  *
- * Where the area's own arrangements have run out, or none are held, the national
- * rules answer, and a notice of the first screen says so. Installed packs, such as an
- * overlay with your council's telephone numbers, are read once, as by the command. It
- * is the only function of the library that reads a clock or a user's folder by itself:
- * for an answer that can be made again, take a [class@Policy] of a [class@Catalogue]
- * and a [class@Concern].
+ * @area can also be a district or a council's code. For a place in Wales, Scotland or Northern
+ * Ireland, the summary says that England's law does not apply, and who to call. If the area's own
+ * arrangements have expired or are not included, the national rules are used and the summary has a
+ * notice that says so.
  *
- * Errors: %SAFEGUARD_ERROR_UNKNOWN_FACT, naming the nearest;
- * %SAFEGUARD_ERROR_CONTRADICTION if a fact is in both lists;
- * %SAFEGUARD_ERROR_NO_EDITION on a day that not even the national rules cover.
+ * This function reads the installed packs once, such as an overlay with your council's telephone
+ * numbers, and reads the system clock if @at is %NULL. For a result that can be reproduced, get a
+ * [class@Policy] from a [class@Catalogue] and assess a [class@Concern] instead.
  *
- * Returns: (transfer full): the ruling; [method@Ruling.get_summary] is its first
- *   screen
+ * Errors: %SAFEGUARD_ERROR_UNKNOWN_FACT, with the closest match; %SAFEGUARD_ERROR_CONTRADICTION if
+ * a fact is in both lists; %SAFEGUARD_ERROR_NO_EDITION if the national rules do not cover the
+ * date.
+ *
+ * Returns: (transfer full): the result. Call [method@Ruling.get_summary] for its summary
  *
  * Since: 1.2
  */

@@ -46,13 +46,13 @@ check_beside (const SafeguardLayers *layers, const SafeguardPack *pack, Safeguar
     return;
   if (!safeguard_pack_is_overlay (pack))
     safeguard_node_complain (node, log, SAFEGUARD_ERROR_WRONG_VALUE, NULL,
-                             "only an overlay stands beside an edition; expected 'overlays' in the "
-                             "place of 'area'");
+                             "only an overlay can have 'beside'. Use 'overlays' instead of 'area'");
   else if (!g_strv_contains (safeguard_layers_get_ids (layers), safeguard_pack_get_id (pack)))
-    safeguard_node_complain (node, log, SAFEGUARD_ERROR_MISSING_LAYER, NULL,
-                             "on the first day in force '%s' answers; expected '%s', run out, and "
-                             "no other overlay with levels of need",
-                             safeguard_layers_get_edition (layers), beside);
+    safeguard_node_complain (
+        node, log, SAFEGUARD_ERROR_MISSING_LAYER, NULL,
+        "'%s' applies on this pack's start date. 'beside' requires '%s' to be the expired edition "
+        "in use, and no other overlay to have levels of need",
+        safeguard_layers_get_edition (layers), beside);
 }
 
 static void
@@ -71,11 +71,11 @@ check_layers (const SafeguardLayers *layers, const SafeguardPack *pack, Safeguar
   for (guint i = 0; missing[i] != NULL; i++)
     if (edition != NULL && g_strcmp0 (edition->text, missing[i]) == 0)
       safeguard_node_complain (edition, log, SAFEGUARD_ERROR_MISSING_LAYER, NULL,
-                               "the edition '%s' is not held", missing[i]);
+                               "the edition '%s' is not in the catalogue", missing[i]);
     else
       safeguard_node_complain (safeguard_node_get (root, "builds-on"), log,
                                SAFEGUARD_ERROR_MISSING_LAYER, NULL,
-                               "no pack covers '%s' on the first day in force", missing[i]);
+                               "no pack covers '%s' on this pack's start date", missing[i]);
 }
 
 /* What is under the pack, without it. */
@@ -290,7 +290,7 @@ check_with_model (const SafeguardEditions *editions, SafeguardPack *pack, Safegu
   safeguard_node_complain (
       safeguard_pack_get_root (pack), log, SAFEGUARD_ERROR_WRONG_VALUE, NULL,
       "this pack does not load with the model arrangements, which the command uses by default. "
-      "Keep what the other errors name, or replace the model's rule with your own");
+      "Keep the items named in the other errors, or replace the model's rule with your own");
   for (guint i = 0; i < g_list_model_get_n_items (found); i++)
     if (safeguard_issue_get_severity (safeguard_list_peek (found, i))
         == SAFEGUARD_ISSUE_SEVERITY_ERROR)
@@ -319,8 +319,8 @@ check_pack (SafeguardCatalogue *self, SafeguardPack *pack, SafeguardIssueLog *lo
   g_autoptr (SafeguardLayers) kept = safeguard_layers_ref (layers);
   if (!safeguard_policy_check (layers, log))
     safeguard_node_complain (root, log, SAFEGUARD_ERROR_CHECK_INCOMPLETE, NULL,
-                             "facts, calendar or time limits have errors, and everything else "
-                             "refers to them");
+                             "the rest of the pack was not checked, because the facts, calendar or "
+                             "timescales have errors");
   if (safeguard_issue_log_get_n_errors (log) == 0)
     check_later_days (editions, pack, kept, log);
   safeguard_pack_check_sections (pack, log);

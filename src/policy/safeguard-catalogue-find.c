@@ -31,7 +31,7 @@ refuse_unknown (const SafeguardEditions *editions, const char *name, GError **er
   g_ptr_array_add (names, NULL);
   safeguard_error_set (error, SAFEGUARD_ERROR_UNKNOWN_EDITION, NULL,
                        safeguard_nearest (name, (const char *const *)names->pdata),
-                       "'%.60s' is neither an area nor an edition", name);
+                       "'%.60s' is not a known area or edition", name);
 }
 
 static gboolean
@@ -52,11 +52,12 @@ check_in_force (const SafeguardPack *pack, SafeguardDayNumber day, GError **erro
 
   g_autofree char *asked = safeguard_day_number_to_text (day);
   g_autofree char *first = safeguard_day_number_to_text (safeguard_pack_get_from (pack));
-  g_autofree char *last = to != 0 ? safeguard_day_number_to_text (to) : g_strdup ("now on");
+  g_autofree char *last = to != 0 ? safeguard_day_number_to_text (to) : NULL;
 
   safeguard_error_set (error, SAFEGUARD_ERROR_EDITION_NOT_IN_FORCE, NULL, NULL,
-                       "'%.60s' is in force from %s to %s, and not on %s",
-                       safeguard_pack_get_id (pack), first, last, asked);
+                       "'%.60s' is not in force on %s. It applies from %s%s%s",
+                       safeguard_pack_get_id (pack), asked, first, last != NULL ? " to " : "",
+                       last != NULL ? last : "");
   return FALSE;
 }
 
@@ -90,7 +91,7 @@ safeguard_catalogue_find_policy_on (SafeguardCatalogue *self,
     safeguard_place_refuse (place, error);
   else if (place != NULL || is_area (editions, name))
     safeguard_error_set (error, SAFEGUARD_ERROR_DAY_NOT_GIVEN, NULL, NULL,
-                         "'%.60s' is an area; which of its editions is meant, a day tells", name);
+                         "'%.60s' is an area, so a date is needed to choose its edition", name);
   else
     refuse_unknown (editions, name, error);
 

@@ -77,7 +77,7 @@ safeguard_catalogue_refuse_area (SafeguardCatalogue *self, const char *name, GEr
     {
       safeguard_error_set (error, SAFEGUARD_ERROR_UNKNOWN_AREA, NULL,
                            area != NULL ? area : nearest_area (editions, name),
-                           "no policy covers the area '%.60s'", name);
+                           "the area '%.60s' is not recognised", name);
       return;
     }
 
@@ -139,9 +139,9 @@ tell_national (SafeguardLayers *layers, const char *area, const char *why)
       = safeguard_layers_wants_model (layers) && why == NULL
             ? g_strdup_printf ("libsafeguard does not include %s's own arrangements.", name)
         : safeguard_layers_wants_model (layers) ? g_strdup_printf ("%s.", why)
-        : why != NULL ? g_strdup_printf ("%s; the national rules answer.", why)
-                      : g_strdup_printf ("%s: no arrangements of its own are held, so the national "
-                                         "rules answer.",
+        : why != NULL ? g_strdup_printf ("%s. This answer uses the national rules.", why)
+                      : g_strdup_printf ("libsafeguard does not include %s's own arrangements. "
+                                         "This answer uses the national rules.",
                                          name);
 
   safeguard_layers_take_notice (layers, g_strdup (area), notice);
@@ -218,8 +218,8 @@ safeguard_catalogue_get_national_for (SafeguardCatalogue *self,
   if (area != NULL)
     {
       g_autofree char *called = safeguard_area_to_name (area);
-      g_autofree char *why = g_strdup_printf (
-          "%s: what is held of its own arrangements has no rule for this", called);
+      g_autofree char *why
+          = g_strdup_printf ("libsafeguard does not include a local rule for this in %s", called);
 
       return safeguard_policy_take_for_place (get_national (self, area, day, why, FALSE, error),
                                               place);
@@ -229,7 +229,7 @@ safeguard_catalogue_get_national_for (SafeguardCatalogue *self,
   g_autofree char *meant
       = nearest != NULL ? g_strdup_printf (" (did you mean '%s'?)", nearest) : g_strdup ("");
   g_autofree char *why
-      = g_strdup_printf ("No arrangements are held of the area '%.60s'%s", name, meant);
+      = g_strdup_printf ("libsafeguard does not include arrangements for '%.60s'%s", name, meant);
 
   return get_national (self, name, day, why, FALSE, error);
 }
@@ -277,7 +277,7 @@ get_ended (SafeguardCatalogue *self,
     }
 
   g_autofree char *why
-      = g_strconcat (ended, ", and cannot be read on top of the national rules of today", NULL);
+      = g_strconcat (ended, ", and cannot be combined with the current national rules", NULL);
 
   return get_national (self, area, day, why, with_model, error);
 }
@@ -311,7 +311,7 @@ get_before (SafeguardCatalogue *self,
   g_autofree char *name = safeguard_area_to_name (area);
   g_autofree char *first = day_to_text (first_day (safeguard_catalogue_peek_editions (self), area));
   g_autofree char *why
-      = g_strdup_printf ("%s: what is held of its own arrangements begins on %s", name, first);
+      = g_strdup_printf ("libsafeguard includes %s's own arrangements only from %s", name, first);
 
   return get_national (self, area, day, why, with_model, error);
 }
@@ -398,25 +398,24 @@ safeguard_catalogue_get_best (SafeguardCatalogue *self,
 /**
  * safeguard_catalogue_get_policy_or_lapsed:
  * @self: a catalogue
- * @name: an area as people write it, such as "stockport" or "Hull City Council"
- * @on: the day that is asked about
+ * @name: the name or id of an area, such as "stockport" or "Hull City Council"
+ * @on: the date on which the rules apply
  * @error: return location for an error
  *
- * Gets what answers for an area on a day, for people who would else be sent
- * away. Where the area has an edition in force, that is
- * [method@Catalogue.get_policy]. Where its last edition has run out, it answers
- * for what is the area's own, while clocks and duties are the national ones of
- * the day. Before its first edition, the national rules of the day answer. An
- * English local authority of which no pack is held is answered by the
- * national rules alone. [method@Policy.get_notice] says which it is, and is to be
- * shown above the answer.
+ * Gets the policy for an area on a date. If the area has no arrangements in force,
+ * [method@Catalogue.get_policy] fails, but this function falls back to other rules.
  *
- * @name may also be a district, an abolished council, or an ONS or DfE code. The
- * notice then says which council it was taken for.
+ * If the area's last edition has expired, the policy has that edition's local rules, with the
+ * national duties and timescales in force on @on. Before the area's first edition, and for an
+ * English local authority that has no pack, it has only the national rules.
+ * [method@Policy.get_notice] says which applies. Show that notice above each answer.
  *
- * Errors: %SAFEGUARD_ERROR_UNKNOWN_AREA, naming the nearest;
- * %SAFEGUARD_ERROR_NO_EDITION on a day that not even the national rules cover;
- * %SAFEGUARD_ERROR_IMPOSSIBLE_DATE; those of [method@Catalogue.get_policy].
+ * @name can also be a district, an abolished council, or an ONS or DfE code. The notice then says
+ * which council was used.
+ *
+ * Errors: %SAFEGUARD_ERROR_UNKNOWN_AREA, with the closest match; %SAFEGUARD_ERROR_NO_EDITION if
+ * the national rules do not cover the date; %SAFEGUARD_ERROR_IMPOSSIBLE_DATE; and the errors of
+ * [method@Catalogue.get_policy].
  *
  * Returns: (transfer full): the policy
  *
@@ -446,18 +445,18 @@ safeguard_catalogue_get_policy_or_lapsed (SafeguardCatalogue *self,
 /**
  * safeguard_catalogue_get_policy_with_model:
  * @self: a catalogue
- * @name: an area as people write it, such as "Hull"
- * @on: the date whose rules are wanted
+ * @name: the name or id of an area, such as "Hull"
+ * @on: the date on which the rules apply
  * @error: return location for an error
  *
- * Gets the same policy as [method@Catalogue.get_policy_or_lapsed], and fills what it lacks with
- * libsafeguard's model arrangements. The model applies from 15 December 2023. It never replaces a
- * national or local rule.
+ * Gets the same policy as [method@Catalogue.get_policy_or_lapsed], and uses libsafeguard's model
+ * arrangements for any rules that are missing. The model applies from 15 December 2023. It never
+ * replaces a national or local rule.
  *
  * A rule from the model is only a suggestion. Show [method@Summary.get_rule] with each answer, so
  * that the reader knows whose rule it is.
  *
- * Errors: those of [method@Catalogue.get_policy_or_lapsed].
+ * Errors: the same as [method@Catalogue.get_policy_or_lapsed].
  *
  * Returns: (transfer full): the policy
  *
@@ -488,12 +487,12 @@ safeguard_catalogue_get_policy_with_model (SafeguardCatalogue *self,
  * safeguard_policy_get_notice:
  * @self: a policy
  *
- * Gets what people are to know before they read any answer of the policy: that
- * the area's own arrangements have run out, or that none of them are held. It also
- * says which council a district, an abolished council or a code was taken for.
+ * Gets the notice to show above any answer from this policy. It says if the area's own
+ * arrangements have expired or are not included. If the policy was requested by district,
+ * abolished council or code, it also says which council was used.
  *
- * Returns: (transfer none) (nullable): a sentence or two, or %NULL if the policy
- *   is the one in force for a council that was asked for by name
+ * Returns: (transfer none) (nullable): one or two sentences, or %NULL if the council was requested
+ *   by name and its own policy is in force
  *
  * Since: 1.1
  */
@@ -510,10 +509,11 @@ safeguard_policy_get_notice (SafeguardPolicy *self)
  * safeguard_policy_get_lapsed:
  * @self: a policy
  *
- * Gets the last day of the area's own edition, where that had run out by the day
+ * Gets the last date on which the area's own edition was in force, if it had expired by the date
  * of the policy.
  *
- * Returns: (transfer full) (nullable): a new date, or %NULL
+ * Returns: (transfer full) (nullable): a new date, or %NULL if the policy does not use an expired
+ *   edition
  *
  * Since: 1.1
  */

@@ -136,23 +136,22 @@ safeguard_catalogue_new_installed_but (const char *version,
 /**
  * safeguard_catalogue_new_pinned:
  * @version: a version of the packs, such as "2026.12.23"
- * @paths: (nullable) (array zero-terminated=1) (element-type filename):
- *   files and directories with more
- *   packs, or %NULL
- * @keys: (nullable): whose packs are trusted, or %NULL if no signature is wanted
+ * @paths: (nullable) (array zero-terminated=1) (element-type filename): files and directories with
+ *   more packs, or %NULL
+ * @keys: (nullable): the trusted signing keys, or %NULL if signatures are not required
  * @error: return location for an error
  *
- * As [ctor@Catalogue.new_installed], but of the published packs it has those of
- * @version and no others, whatever newer library or package of packs is installed.
- * The library keeps the packs of each of its releases, and an installed package may
- * be pinned too. Your own packs and overlays apply, installed or in @paths.
+ * Creates a catalogue like [ctor@Catalogue.new_installed], but uses only @version of the published
+ * packs, even if a newer library or package of packs is installed. You can pin the packs from any
+ * release of the library, or an installed package. Your own packs and overlays still apply,
+ * whether they are installed or in @paths.
  *
- * Older packs may lack duties that newer ones know. Where newer ones are held, the
- * summary of each ruling has a notice that says so, and a [class@Door] asks the
- * newest packs too whether a child is in danger, or is owed more.
+ * Older packs may lack duties that newer packs include. If newer packs are available, each
+ * result's summary has a notice that says so. A [class@Door] also checks the newest packs for
+ * danger to the child and for further duties.
  *
- * Errors: %SAFEGUARD_ERROR_PACKS_NOT_HELD, naming the versions that are; those of
- * [ctor@Catalogue.new_installed].
+ * Errors: %SAFEGUARD_ERROR_PACKS_NOT_HELD, with a list of the available versions; and the errors
+ * of [ctor@Catalogue.new_installed].
  *
  * Returns: (transfer full): a new catalogue
  *

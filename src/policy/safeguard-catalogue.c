@@ -209,8 +209,9 @@ check_signature (SafeguardTrustedKeys *keys, const SafeguardPackText *text, GErr
   if (text->path != NULL)
     return safeguard_trusted_keys_check_text (keys, text->path, text->bytes, error);
 
-  safeguard_error_set (error, SAFEGUARD_ERROR_NOT_SIGNED, &place, NULL,
-                       "only a file has a signature beside it, and the text is from none");
+  safeguard_error_set (
+      error, SAFEGUARD_ERROR_NOT_SIGNED, &place, NULL,
+      "the pack's signature cannot be checked, because the pack was not read from a file");
   return NULL;
 }
 
@@ -322,7 +323,7 @@ add_directory (const Loading *loading, const char *path, gboolean is_given)
 
   if (names->len == 0 && is_given)
     safeguard_issue_log_add (loading->log, SAFEGUARD_ERROR_FILE_UNREADABLE, &place, NULL,
-                             "the directory has no pack in it (*.yaml, *.yml, *.json)");
+                             "the directory does not contain any packs (*.yaml, *.yml or *.json)");
   g_ptr_array_sort (names, safeguard_catalogue_compare_names);
   for (guint i = 0; i < names->len; i++)
     {

@@ -13,8 +13,8 @@ G_DEFINE_ENUM_TYPE (SafeguardAnswerKind,
 /**
  * SafeguardFormQuestion:
  *
- * A question of a form, with what was answered so far. Immutable; may be shared
- * between threads.
+ * A question in a [class@Form], with its current answer. It is immutable and can be shared between
+ * threads.
  *
  * Since: 1.2
  */
@@ -114,7 +114,7 @@ safeguard_form_question_new (SafeguardQuestion *question, const SafeguardFacts *
  * safeguard_form_question_get_fact:
  * @self: a question
  *
- * Gets the fact that is asked about, to record the answer by.
+ * Gets the id of the fact that the question asks about. Use this id to record the answer.
  *
  * Returns: (transfer none): the id of the fact
  *
@@ -132,8 +132,7 @@ safeguard_form_question_get_fact (SafeguardFormQuestion *self)
  * safeguard_form_question_get_name:
  * @self: a question
  *
- * Gets what people call the fact where they list what is known, such as "signs
- * of neglect".
+ * Gets the short name of the fact, for use in lists, such as "signs of neglect".
  *
  * Returns: (transfer none): the name
  *
@@ -151,7 +150,7 @@ safeguard_form_question_get_name (SafeguardFormQuestion *self)
  * safeguard_form_question_get_ask:
  * @self: a question
  *
- * Gets the question as a person would ask it.
+ * Gets the text of the question.
  *
  * Returns: (transfer none): the question
  *
@@ -205,7 +204,7 @@ safeguard_form_question_get_group (SafeguardFormQuestion *self)
  * safeguard_form_question_get_group_name:
  * @self: a question
  *
- * Gets the heading under which the group is shown.
+ * Gets the heading of the question's group.
  *
  * Returns: (transfer none) (nullable): the name of the group, or %NULL
  *
@@ -223,10 +222,10 @@ safeguard_form_question_get_group_name (SafeguardFormQuestion *self)
  * safeguard_form_question_get_narrows:
  * @self: a question
  *
- * Gets the fact of which this question asks the kind: after "any sign of harm",
- * which.
+ * Gets the broader fact that this question follows up. For example, questions about particular
+ * signs of harm follow up "any sign of harm".
  *
- * Returns: (transfer none) (nullable): the id of that fact, or %NULL
+ * Returns: (transfer none) (nullable): the id of the broader fact, or %NULL if there is none
  *
  * Since: 1.2
  */
@@ -242,9 +241,9 @@ safeguard_form_question_get_narrows (SafeguardFormQuestion *self)
  * safeguard_form_question_get_kind:
  * @self: a question
  *
- * Gets how the question is answered.
+ * Gets the type of answer that the question takes.
  *
- * Returns: the kind of answer
+ * Returns: the type of answer
  *
  * Since: 1.2
  */
@@ -260,10 +259,10 @@ safeguard_form_question_get_kind (SafeguardFormQuestion *self)
  * safeguard_form_question_get_choices:
  * @self: a question
  *
- * Gets the values that a choice is made from.
+ * Gets the values that the user can choose from.
  *
- * Returns: (transfer none) (array zero-terminated=1): the values; empty if the
- *   answer is no choice
+ * Returns: (transfer none) (array zero-terminated=1): the values, which are empty unless the type
+ *   of answer is %SAFEGUARD_ANSWER_KIND_CHOICE
  *
  * Since: 1.2
  */
@@ -278,11 +277,11 @@ safeguard_form_question_get_choices (SafeguardFormQuestion *self)
 /**
  * safeguard_form_question_has_least:
  * @self: a question
- * @least: (out): the least number that is taken
+ * @least: (out): return location for the minimum
  *
- * Tells whether a number has a lower bound, and which.
+ * Gets the minimum value for a numeric answer, if there is one.
  *
- * Returns: %FALSE if there is none; @least is then 0
+ * Returns: %TRUE if there is a minimum. Otherwise @least is set to 0
  *
  * Since: 1.2
  */
@@ -302,11 +301,11 @@ safeguard_form_question_has_least (SafeguardFormQuestion *self, gint64 *least)
 /**
  * safeguard_form_question_has_most:
  * @self: a question
- * @most: (out): the greatest number that is taken
+ * @most: (out): return location for the maximum
  *
- * Tells whether a number has an upper bound, and which.
+ * Gets the maximum value for a numeric answer, if there is one.
  *
- * Returns: %FALSE if there is none; @most is then 0
+ * Returns: %TRUE if there is a maximum. Otherwise @most is set to 0
  *
  * Since: 1.2
  */
@@ -327,10 +326,10 @@ safeguard_form_question_has_most (SafeguardFormQuestion *self, gint64 *most)
  * safeguard_form_question_get_answer:
  * @self: a question
  *
- * Gets what was answered: "yes" or "no", the number, or the value chosen.
+ * Gets the current answer: "yes", "no", a number or the chosen value.
  *
- * Returns: (transfer none) (nullable): the answer, or %NULL if none was given,
- *   which is no "no"
+ * Returns: (transfer none) (nullable): the answer, or %NULL if the question is unanswered. Do not
+ *   treat %NULL as "no"
  *
  * Since: 1.2
  */

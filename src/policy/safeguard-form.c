@@ -12,8 +12,8 @@
 /**
  * SafeguardForm:
  *
- * What to ask of a contact or a serious incident, with what was answered so far,
- * and the first screen of the answer. Immutable; may be shared between threads.
+ * The questions to ask about a concern or a serious incident, with the answers so far and a
+ * summary of the result. It is immutable and can be shared between threads.
  *
  * Since: 1.2
  */
@@ -395,18 +395,20 @@ safeguard_form_new_of_ruling (SafeguardPolicy *policy,
 
 /**
  * safeguard_form_new:
- * @policy: whose questions are asked
- * @record: a [class@Concern] or an [class@Incident] with what is known so far, made for the
- *   policy; nothing needs to be known
- * @at: (nullable): the moment that the answer speaks for; %NULL for none
+ * @policy: the policy that provides the questions
+ * @record: a [class@Concern] or an [class@Incident] created for @policy, with the facts known so
+ *   far. It can be empty
+ * @at: (nullable): the date and time of the result, or %NULL for none
  * @error: return location for an error
  *
- * Fills in a form: the questions that matter now, the most serious first, and the
- * first screen of the answer so far. Make it again after each answer: new questions
- * come, those that no longer matter go, and answered ones stay in their place.
+ * Creates a form with the questions that are relevant now, the most serious first, and a summary
+ * of the result so far.
  *
- * Errors: %SAFEGUARD_ERROR_WRONG_TYPE if @record is of another kind; those of
- * [method@Thresholds.assess_at] and [method@Reviews.assess_at].
+ * Create a new form after each answer. New questions are added, questions that are no longer
+ * relevant are removed, and answered questions keep their position.
+ *
+ * Errors: %SAFEGUARD_ERROR_WRONG_TYPE if @record is not a concern or an incident; and the errors
+ * of [method@Thresholds.assess_at] and [method@Reviews.assess_at].
  *
  * Returns: (transfer full): a new form
  *
@@ -422,7 +424,7 @@ safeguard_form_new (SafeguardPolicy *policy, SafeguardCase *record, GDateTime *a
   if (!SAFEGUARD_IS_CONCERN (record) && !SAFEGUARD_IS_INCIDENT (record))
     {
       safeguard_error_set (error, SAFEGUARD_ERROR_WRONG_TYPE, NULL, NULL,
-                           "a form is filled in for a contact or an incident");
+                           "a form can only be created for a concern or an incident");
       return NULL;
     }
 
@@ -436,7 +438,7 @@ safeguard_form_new (SafeguardPolicy *policy, SafeguardCase *record, GDateTime *a
  * safeguard_form_get_questions:
  * @self: a form
  *
- * Gets the questions, those that were answered too.
+ * Gets the questions, including those that have been answered.
  *
  * Returns: (transfer full): a list of [class@FormQuestion]
  *
@@ -454,8 +456,8 @@ safeguard_form_get_questions (SafeguardForm *self)
  * safeguard_form_get_summary:
  * @self: a form
  *
- * Gets the first screen of the answer so far, which is that of a ruling on the
- * same record.
+ * Gets the summary of the result so far. It is the same as the summary from assessing the record
+ * directly.
  *
  * Returns: (transfer full): the summary
  *

@@ -79,8 +79,8 @@ compare (const Kind *self)
               || !safeguard_nearly_alike (one->name, other))
             continue;
           safeguard_node_complain (one->node, self->log, SAFEGUARD_ERROR_NEARLY_ALIKE, other,
-                                   "'%.60s' stands here alone, and '%.60s' elsewhere", one->name,
-                                   other);
+                                   "'%.60s' is used only here, but '%.60s' is used elsewhere",
+                                   one->name, other);
           break;
         }
     }

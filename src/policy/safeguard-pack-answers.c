@@ -137,7 +137,8 @@ try_one (const Trial *self, const SafeguardNode *gap, guint n)
 
   safeguard_node_complain (
       answer, self->log, SAFEGUARD_ERROR_IMPOSSIBLE_ANSWER, safeguard_issue_get_nearest (issue),
-      "'%.60s' decided as '%.60s' makes a rule wrong, at %.120s: %.200s", id_of (gap), answer->key,
+      "if the gap '%.60s' is decided as '%.60s', there is an error in %.120s: %.200s", id_of (gap),
+      answer->key,
       safeguard_issue_get_path (issue) != NULL ? safeguard_issue_get_path (issue) : "the pack",
       safeguard_issue_get_message (issue));
 }

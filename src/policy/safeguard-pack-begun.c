@@ -8,9 +8,8 @@
 
 #define SOURCES "\nsources:\n"
 #define PART                                                                                       \
-  "\n## What is here already was read in part: check it against the document, and add the rest. "  \
-  "Then "                                                                                          \
-  "take\n## the line in-part away: until then no level is told as settled.\n"
+  "\n## The rules below cover only part of the document. Check them and add the rest.\n"           \
+  "## Then remove the in-part line. Until you do, no level of need is shown as certain.\n"
 
 /* A key at the left margin with all that is under it, borrowed. */
 typedef struct

@@ -14,8 +14,7 @@ check_met (const SafeguardRule *rule, SafeguardIssueLog *log)
     return;
 
   safeguard_node_complain (rule->node, log, SAFEGUARD_ERROR_CLOCK_OUT_OF_REACH, NULL,
-                           "nothing meets '%.60s': a duty says by which event it is met-by",
-                           rule->id);
+                           "'%.60s' can never be met, because it has no 'met-by' event", rule->id);
 }
 
 /* The later of one event is that event: another was forgotten, or its line taken out. */
@@ -27,7 +26,7 @@ check_choice (const SafeguardNode *starts, const char *key, SafeguardIssueLog *l
   if (events != NULL && events->n_children < 2)
     safeguard_node_complain_at (events, log, SAFEGUARD_ERROR_WRONG_VALUE,
                                 SAFEGUARD_ISSUE_SEVERITY_WARNING, NULL,
-                                "found one event under %s, expected two or more", key);
+                                "'%s' has one event, but it needs at least two", key);
 }
 
 void

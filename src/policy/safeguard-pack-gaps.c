@@ -77,7 +77,7 @@ compare_readings (const Gaps *self, const SafeguardNode *rule, const SafeguardNo
       g_ptr_array_add (ids, (gpointer)id);
       if (!is_among (could_be, id))
         safeguard_node_complain (reading, self->log, SAFEGUARD_ERROR_UNKNOWN_READING, NULL,
-                                 "the gap does not list the reading '%.60s' under could-be", id);
+                                 "the gap does not list the reading '%.60s' under 'could-be'", id);
     }
   /* The own terms of a timescale bind, under whatever name the gap has for them. */
   if (safeguard_node_get (rule, "starts") != NULL)
@@ -87,7 +87,8 @@ compare_readings (const Gaps *self, const SafeguardNode *rule, const SafeguardNo
     if (item->text != NULL && !g_strv_contains ((const char *const *)ids->pdata, item->text))
       safeguard_node_complain (item, self->log, SAFEGUARD_ERROR_UNKNOWN_READING,
                                safeguard_nearest (item->text, (const char *const *)ids->pdata),
-                               "the rule that names this gap has no reading '%.60s'", item->text);
+                               "the rule that refers to this gap has no reading '%.60s'",
+                               item->text);
 }
 
 static void
@@ -105,7 +106,7 @@ check_named (const Gaps *self, const SafeguardNode *rule)
   if (gap == NULL)
     safeguard_node_complain (named, self->log, SAFEGUARD_ERROR_UNKNOWN_GAP,
                              nearest_gap (self, named->text),
-                             "no gap '%.60s' is declared under gaps", named->text);
+                             "the gap '%.60s' is not declared under 'gaps'", named->text);
   else if (could_be != NULL && could_be->kind == SAFEGUARD_NODE_LIST && readings != NULL
            && readings->kind == SAFEGUARD_NODE_LIST)
     compare_readings (self, rule, could_be);
@@ -281,7 +282,7 @@ check_place (const Gaps *self, const SafeguardNode *where)
 
   g_autofree char *nearest = put_right (keys, names);
   safeguard_node_complain (where, self->log, SAFEGUARD_ERROR_UNKNOWN_PLACE, nearest,
-                           "nothing stands at '%.80s'", where->text);
+                           "the path '%.80s' does not exist in the pack", where->text);
 }
 
 /* Where a ruling asks which combinations a gap is about. */
@@ -348,7 +349,8 @@ check_told (const Gaps *self, const SafeguardNode *gap)
     if (is_named_in (safeguard_pack_get_root (safeguard_layers_get_pack (self->layers, i - 1)), id))
       return;
   safeguard_node_complain (gap, self->log, SAFEGUARD_ERROR_GAP_NOT_TOLD, NULL,
-                           "no rule names the gap '%.60s', so that no ruling tells of it", id);
+                           "no rule refers to the gap '%.60s', so it will not appear in any result",
+                           id);
 }
 
 static void
@@ -362,8 +364,8 @@ check_where (const Gaps *self, const SafeguardNode *gap)
     check_place (self, where);
   if (when != NULL && (!is_text || !is_asked_when (where->text)))
     safeguard_node_complain (when, self->log, SAFEGUARD_ERROR_CONDITION_WITHOUT_EFFECT, NULL,
-                             "no ruling asks when a gap bites that stands at '%.80s'",
-                             is_text ? where->text : "no place");
+                             "'when' has no effect on a gap at '%.80s'",
+                             is_text ? where->text : "(not given)");
 }
 
 void

@@ -165,9 +165,10 @@ check_name (const Names *self,
     return;
 
   safeguard_node_complain (node, self->log, code_of (place), safeguard_nearest (name, allowed),
-                           place->names != NULL ? "a ruling would say '%.60s', which has no name"
-                           : place->of == 0     ? "found '%.60s', which is none of the words for it"
-                                                : "nothing in the packs goes by the name '%.60s'",
+                           place->names != NULL
+                               ? "'%.60s' has no name, so results would show its id"
+                           : place->of == 0 ? "'%.60s' is not an allowed value here"
+                                            : "'%.60s' is not defined in any of the packs",
                            name);
 }
 

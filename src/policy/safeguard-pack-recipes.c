@@ -71,8 +71,8 @@ refuse (GError **error, const char *nearest, const char *what, const char *given
 {
   g_autofree char *all = g_strjoinv (", ", known);
 
-  safeguard_error_set (error, SAFEGUARD_ERROR_WRONG_VALUE, NULL, nearest, "%s '%.60s'; there is %s",
-                       what, given, *all != '\0' ? all : "none");
+  safeguard_error_set (error, SAFEGUARD_ERROR_WRONG_VALUE, NULL, nearest,
+                       "%s '%.60s'. Available: %s", what, given, *all != '\0' ? all : "none");
 
   return FALSE;
 }
@@ -173,8 +173,8 @@ safeguard_pack_add_recipe (const char *pack,
     {
       g_auto (GStrv) ids = list_ids ();
 
-      refuse (error, safeguard_nearest (recipe, (const char *const *)ids), "there is no recipe",
-              recipe, ids);
+      refuse (error, safeguard_nearest (recipe, (const char *const *)ids),
+              "there is no recipe called", recipe, ids);
       return NULL;
     }
   text = g_string_new (found->text);
@@ -216,14 +216,15 @@ safeguard_pack_check_recipe_answers (const char *const *recipes,
 
       if (!g_strv_contains ((const char *const *)asked, what))
         return refuse (error, safeguard_nearest (what, (const char *const *)asked),
-                       "no recipe that was chosen asks for", what, asked);
+                       "none of the chosen recipes asks for", what, asked);
       if (value == NULL)
         {
           gboolean is_sum = strcmp (what, POUNDS) == 0;
 
           safeguard_error_set (error, SAFEGUARD_ERROR_WRONG_VALUE, NULL, NULL,
-                               "'%.60s' takes %s above nothing, as in %.60s=%s", what,
-                               is_sum ? "a sum" : "a whole number", what, is_sum ? "£20,000" : "5");
+                               "'%.60s' must be %s greater than zero, such as %.60s=%s", what,
+                               is_sum ? "an amount" : "a whole number", what,
+                               is_sum ? "£20,000" : "5");
           return FALSE;
         }
     }

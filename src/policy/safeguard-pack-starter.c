@@ -92,11 +92,12 @@ check_follows (SafeguardPack *last, gboolean short_pack, SafeguardDayNumber from
 
   g_autofree char *day = to != 0 ? safeguard_day_number_to_text (to) : NULL;
   g_autofree char *message
-      = to != 0
-            ? g_strdup_printf ("the edition '%s' is in force until %s; the new one begins after",
-                               safeguard_pack_get_id (last), day)
-            : g_strdup_printf ("the edition '%s' has no last day in force yet: give it one first",
-                               safeguard_pack_get_id (last));
+      = to != 0 ? g_strdup_printf (
+            "the edition '%s' is in force until %s, so the new edition must start later",
+            safeguard_pack_get_id (last), day)
+                : g_strdup_printf (
+                    "the edition '%s' has no end date. Give it one before you add a new edition",
+                    safeguard_pack_get_id (last));
 
   return refuse (error, SAFEGUARD_ERROR_EDITIONS_OVERLAP, message);
 }
@@ -282,13 +283,13 @@ safeguard_catalogue_start_pack_with (SafeguardCatalogue *self,
   if (!is_id (area))
     {
       refuse (error, SAFEGUARD_ERROR_WRONG_VALUE,
-              "an area is written by its name, or in lower-case letters, digits and hyphens, as in "
-              "'cheshire-west-and-chester'");
+              "the area must be a name, or an id made of lower-case letters, digits and hyphens, "
+              "such as 'cheshire-west-and-chester'");
       return NULL;
     }
   if (day == 0)
     {
-      refuse (error, SAFEGUARD_ERROR_IMPOSSIBLE_DATE, "the first day in force is no day");
+      refuse (error, SAFEGUARD_ERROR_IMPOSSIBLE_DATE, "the start date is not valid");
       return NULL;
     }
 

@@ -73,8 +73,8 @@ check_deadline (const SafeguardTimescaleRule *step,
       safeguard_node_get ((is_error ? step : deadline)->node, "limit"), log,
       SAFEGUARD_ERROR_OUT_OF_RANGE,
       is_error ? SAFEGUARD_ISSUE_SEVERITY_ERROR : SAFEGUARD_ISSUE_SEVERITY_WARNING, NULL,
-      "the step '%s' has %s, but '%s' is due within %s. Give the step a shorter limit", step->id,
-      step->limit_text, deadline->id, deadline->limit_text);
+      "the step '%s' allows %s, but '%s' is due within %s. Give the step a shorter timescale",
+      step->id, step->limit_text, deadline->id, deadline->limit_text);
 }
 
 static void
@@ -128,8 +128,8 @@ check_order (SafeguardTimescales *timescales,
         longest = rule;
       else if (g_strcmp0 (safeguard_node_say (rule->node, "starts"), "raised") == 0)
         safeguard_node_complain (rule->node, log, SAFEGUARD_ERROR_OUT_OF_RANGE, NULL,
-                                 "this stage is due %s from the start, but an earlier stage has "
-                                 "%s. Give a longer limit, or remove 'from the start'",
+                                 "this stage is due %s from the start, but an earlier stage allows "
+                                 "%s. Give a longer timescale, or remove 'from the start'",
                                  rule->limit_text, longest->limit_text);
     }
 }

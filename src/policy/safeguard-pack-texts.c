@@ -15,15 +15,15 @@ check_verified (const SafeguardNode *node, SafeguardIssueLog *log)
 {
   if (g_strcmp0 (node->key, "verified") == 0 && strcmp (node->text, "false") == 0)
     safeguard_node_complain (node, log, SAFEGUARD_ERROR_UNVERIFIED_RULE, NULL,
-                             "nobody on the project has read the source of this");
+                             "this has not been checked against its source");
 }
 
 static void
 check_filled_in (const SafeguardNode *node, SafeguardIssueLog *log)
 {
   if (g_str_has_prefix (node->text, TO_FILL_IN))
-    safeguard_node_complain (node, log, SAFEGUARD_ERROR_TO_FILL_IN, NULL, "still to be written%s",
-                             node->text + strlen (TO_FILL_IN));
+    safeguard_node_complain (node, log, SAFEGUARD_ERROR_TO_FILL_IN, NULL,
+                             "this has not been filled in%s", node->text + strlen (TO_FILL_IN));
 }
 
 /* The day that an unquoted scalar is; 0 if it is none. */
@@ -77,7 +77,7 @@ check_facts (const SafeguardNode *facts, SafeguardIssueLog *log)
     if (fact->kind == SAFEGUARD_NODE_MAP && safeguard_node_get (fact, "off") == NULL
         && safeguard_node_get (fact, "cite") == NULL)
       safeguard_node_complain (fact, log, SAFEGUARD_ERROR_NO_CITATION, NULL,
-                               "the fact does not say which document asks for it");
+                               "this fact does not cite a source");
 }
 
 static void
@@ -96,7 +96,7 @@ check_citation (const SafeguardNode *citation, const SafeguardNode *sources, Saf
   g_ptr_array_add (known, NULL);
   safeguard_node_complain (document, log, SAFEGUARD_ERROR_UNKNOWN_SOURCE,
                            safeguard_nearest (document->text, (const char *const *)known->pdata),
-                           "the pack lists no source '%.60s'", document->text);
+                           "the source '%.60s' is not listed under 'sources'", document->text);
 }
 
 /* Every citation, also those that no ruling shows: of a section as a whole, of the days in force.
@@ -143,7 +143,7 @@ check_heading (SafeguardLayers *layers, const char *section, const char *id, Saf
 
   if (heading != NULL && safeguard_layers_get (layers, cite, NULL) == NULL)
     safeguard_node_complain (heading, log, SAFEGUARD_ERROR_NO_CITATION, NULL,
-                             "it does not say which document has it");
+                             "this does not cite a source");
 }
 
 static void

@@ -288,7 +288,7 @@ safeguard_policy_comparison_check_policies (SafeguardPolicyComparison *self,
       if (strcmp (digest, safeguard_policy_get_digest (policies[side])) == 0)
         continue;
       safeguard_error_set (error, SAFEGUARD_ERROR_OTHER_POLICY, NULL, NULL,
-                           "the case was compared under the edition '%s', expected '%s'",
+                           "the case was compared under the edition '%s', not '%s'",
                            safeguard_policy_get_edition (self->policies[side]),
                            safeguard_policy_get_edition (policies[side]));
       return FALSE;
@@ -359,7 +359,7 @@ check_ruling (SafeguardRuling *ruling, SafeguardPolicy *policy, GError **error)
       || strcmp (safeguard_ruling_get_digest (ruling), safeguard_policy_get_digest (policy)) == 0)
     return TRUE;
   safeguard_error_set (error, SAFEGUARD_ERROR_OTHER_POLICY, NULL, NULL,
-                       "the ruling was made by the edition '%s', expected one by '%s'",
+                       "the result comes from the edition '%s', not '%s'",
                        safeguard_ruling_get_edition (ruling),
                        safeguard_policy_get_edition (policy));
 
@@ -383,11 +383,9 @@ check_alike (SafeguardRuling *first, SafeguardRuling *second, GError **error)
 
   if (!alike)
     {
-      safeguard_error_set (
-          error, SAFEGUARD_ERROR_NOT_COMPARABLE, NULL, NULL,
-          "found rulings of the kinds '%s' and '%s', expected two of one kind that "
-          "can be compared",
-          or_none (kind_of (first)), or_none (kind_of (second)));
+      safeguard_error_set (error, SAFEGUARD_ERROR_NOT_COMPARABLE, NULL, NULL,
+                           "results of the types '%s' and '%s' cannot be compared",
+                           or_none (kind_of (first)), or_none (kind_of (second)));
       return FALSE;
     }
   if (first == NULL || second == NULL)
@@ -398,7 +396,7 @@ check_alike (SafeguardRuling *first, SafeguardRuling *second, GError **error)
   alike = g_strcmp0 (stances[0].subject, stances[1].subject) == 0;
   if (!alike)
     safeguard_error_set (error, SAFEGUARD_ERROR_NOT_COMPARABLE, NULL, NULL,
-                         "found rulings on '%.80s' and on '%.80s', expected two on the same",
+                         "the results are about different subjects: '%.80s' and '%.80s'",
                          or_none (stances[0].subject), or_none (stances[1].subject));
   safeguard_stance_clear (&stances[0]);
   safeguard_stance_clear (&stances[1]);

@@ -109,12 +109,12 @@ make_labels (SafeguardPolicy *first, SafeguardPolicy *second)
 const SafeguardDiffPart safeguard_policy_diff_parts[] = {
     {"thresholds", "Levels of need"},
     {"reviews", "Serious incidents and reviews"},
-    {"timescales", "Time limits"},
-    {"governance", "Who sits, decides and scrutinises"},
+    {"timescales", "Timescales"},
+    {"governance", "Membership, decisions and scrutiny"},
     {"escalation", "Disagreements"},
     {"funding", "The pooled fund"},
-    {"gaps", "What is left open"},
-    {"particulars", "Beside the rules"},
+    {"gaps", "Gaps in the documents"},
+    {"particulars", "Reference information"},
     {NULL, NULL},
 };
 

@@ -196,14 +196,14 @@ static const struct
     [REVIEWS] = {"reviews", "rules for serious incidents", reviews_compile, reviews_on,
                  reviews_check, reviews_diff, SAFEGUARD_ASPECT_NOTIFIABLE},
     [ESCALATION]
-    = {"escalation", "ladders for disagreements", escalation_compile, escalation_on,
-       escalation_check, escalation_diff, SAFEGUARD_ASPECT_PROCEDURE, "part-escalation"},
-    [FUNDING] = {"funding", "rules of a pooled fund", funding_compile, funding_on, funding_check,
+    = {"escalation", "escalation process", escalation_compile, escalation_on, escalation_check,
+       escalation_diff, SAFEGUARD_ASPECT_PROCEDURE, "part-escalation"},
+    [FUNDING] = {"funding", "rules for a pooled fund", funding_compile, funding_on, funding_check,
                  funding_diff, SAFEGUARD_ASPECT_FUND},
     [GOVERNANCE]
-    = {"governance", "rules of who sits where and who decides what", governance_compile,
-       governance_on, governance_check, governance_diff, SAFEGUARD_ASPECT_BODY, "part-governance"},
-    [JOURNEYS] = {NULL, "all time limits of a child's way", journeys_compile, journeys_on, NULL},
+    = {"governance", "rules on membership and decisions", governance_compile, governance_on,
+       governance_check, governance_diff, SAFEGUARD_ASPECT_BODY, "part-governance"},
+    [JOURNEYS] = {NULL, "timescales for a child's case", journeys_compile, journeys_on, NULL},
 };
 
 /* A room has complained of a gap that is declared wrongly; once is enough. */
@@ -660,7 +660,7 @@ static void
 refuse_absent (SafeguardPolicy *self, const char *what, GError **error)
 {
   safeguard_error_set (error, SAFEGUARD_ERROR_SECTION_ABSENT, NULL, NULL,
-                       "the documents held for %s on that day (%s) have no %s",
+                       "the policy for %s on that date (%s) has no %s",
                        safeguard_layers_get_area (self->layers),
                        safeguard_layers_get_edition (self->layers), what);
 }

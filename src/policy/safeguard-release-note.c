@@ -112,7 +112,7 @@ append_heading (GString *out, SafeguardPolicyDiff *diff)
 
   g_string_append (out, "# ");
   append_plain (out, safeguard_pack_get_title (pack));
-  g_string_append (out, ": what changes\n\n");
+  g_string_append (out, ": summary of changes\n\n");
   append_plain (out, labels[1]);
   g_string_append (out, " compared with ");
   append_plain (out, labels[0]);
@@ -143,7 +143,7 @@ safeguard_policy_diff_get_release_note (SafeguardPolicyDiff *self)
 
   append_heading (out, self);
   if (told->len == 0)
-    g_string_append (out, "\nNothing is decided differently.\n");
+    g_string_append (out, "\nThere are no changes to the rules.\n");
   for (const SafeguardDiffPart *part = safeguard_policy_diff_parts; part->room != NULL; part++)
     append_part (out, self, told, part->room, part->heading);
 

@@ -11,7 +11,7 @@
 #define KEPT "/org/safeguard/releases"
 
 #ifdef __EMSCRIPTEN__
-#define WHY_NO_MORE " (the library for web pages keeps no packs of earlier releases)"
+#define WHY_NO_MORE " (the web version of the library does not include earlier releases)"
 
 static char **
 list_kept (void)
@@ -126,7 +126,7 @@ safeguard_releases_unpack (const char *version,
     zip_discard (zip);
   if (!good)
     safeguard_error_set (error, SAFEGUARD_ERROR_FILE_UNREADABLE, NULL, NULL,
-                         "the packs of %s cannot be unpacked from the library", version);
+                         "version %s of the packs cannot be extracted from the library", version);
 
   return good;
 }
@@ -139,8 +139,8 @@ safeguard_releases_refuse (const char *version, const char *const *held, GError 
   g_autofree char *versions = g_strjoinv (", ", (char **)held);
 
   safeguard_error_set (error, SAFEGUARD_ERROR_PACKS_NOT_HELD, NULL, NULL,
-                       "no packs of the version '%s' are held, only those of %s" WHY_NO_MORE, asked,
-                       versions);
+                       "version '%s' of the packs is not available. Available: %s" WHY_NO_MORE,
+                       asked, versions);
 }
 
 SafeguardCatalogue *

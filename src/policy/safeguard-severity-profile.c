@@ -84,9 +84,10 @@ find_code (const SafeguardNode *node, SafeguardIssueLog *log)
         return &entries[i];
       nicks[i] = entries[i].nick;
     }
-  safeguard_node_complain_key_at (
-      node, log, SAFEGUARD_ERROR_UNKNOWN_CODE, SAFEGUARD_ISSUE_SEVERITY_ERROR,
-      safeguard_nearest (node->key, nicks), "no complaint has the code '%.60s'", node->key);
+  safeguard_node_complain_key_at (node, log, SAFEGUARD_ERROR_UNKNOWN_CODE,
+                                  SAFEGUARD_ISSUE_SEVERITY_ERROR,
+                                  safeguard_nearest (node->key, nicks),
+                                  "'%.60s' is not a known error or warning code", node->key);
 
   return NULL;
 }
@@ -101,7 +102,7 @@ read_reason (const SafeguardNode *node, SafeguardIssueLog *log)
     return g_strdup (reason);
   if (reason != NULL)
     safeguard_node_complain (node, log, SAFEGUARD_ERROR_WRONG_VALUE, NULL,
-                             "found '%.40s', expected the reason in words", reason);
+                             "'%.40s' is not a reason. Give the reason in words", reason);
 
   return NULL;
 }
@@ -125,7 +126,7 @@ read_weight (SafeguardSeverityProfile *self, const SafeguardNode *node, Safeguar
   else if (node->text != NULL && strcmp (node->text, "off") == 0)
     {
       safeguard_node_complain (node, log, SAFEGUARD_ERROR_MISSING_KEY, NULL,
-                               "to switch a complaint off needs its reason: "
+                               "a reason is needed to switch off a check: "
                                "{\"off\": the reason}");
       return;
     }
@@ -138,7 +139,8 @@ read_weight (SafeguardSeverityProfile *self, const SafeguardNode *node, Safeguar
   if (entry->severity == SAFEGUARD_ISSUE_SEVERITY_ERROR
       && (weight.off || weight.severity != SAFEGUARD_ISSUE_SEVERITY_ERROR))
     safeguard_node_complain (node, log, SAFEGUARD_ERROR_STAYS_AN_ERROR, NULL,
-                             "'%s' is an error, and stays one", entry->nick);
+                             "'%s' is an error, so it cannot be downgraded or switched off",
+                             entry->nick);
   g_array_append_val (self->weights, weight);
 }
 
@@ -241,11 +243,11 @@ safeguard_severity_profile_load (const char *name, GError **error)
   g_auto (GStrv) names = safeguard_severity_profile_list_names ();
   g_autofree char *all = g_strjoinv (", ", names);
   g_autofree char *valid = g_utf8_make_valid (name, -1);
-  safeguard_error_set (error, SAFEGUARD_ERROR_FILE_UNREADABLE, NULL,
-                       safeguard_nearest (valid, (const char *const *)names),
-                       "'%.80s' is neither a file that can be read nor one of the profiles that "
-                       "come with the library: %s",
-                       valid, all);
+  safeguard_error_set (
+      error, SAFEGUARD_ERROR_FILE_UNREADABLE, NULL,
+      safeguard_nearest (valid, (const char *const *)names),
+      "'%.80s' is not a readable file or a built-in profile. The built-in profiles are %s", valid,
+      all);
 
   return NULL;
 }

@@ -411,9 +411,10 @@ safeguard_to_check_write (SafeguardCatalogue *catalogue,
     write_document (documents->pdata[i], n_areas, builder);
   safeguard_json_end_array (builder);
 
-  g_autofree char *headline = g_strdup_printf (
-      documents->len == 1 ? "%u document to check." : "%u documents to check, the most used first.",
-      documents->len);
+  g_autofree char *headline
+      = g_strdup_printf (documents->len == 1 ? "%u document to check."
+                                             : "%u documents to check, with the most used first.",
+                         documents->len);
 
   safeguard_headline_keep (builder, NULL, documents->len > 0 ? headline : "Nothing to check.",
                            NULL);

@@ -33,7 +33,7 @@ add_telephone (SafeguardSearchIndex *index,
   g_autofree char *council = safeguard_area_to_name (scope->area);
   g_autofree char *title = g_strdup_printf ("%s (%s)", safeguard_phrase (at->name), council);
   g_autofree char *text = g_strconcat (
-      "Not confirmed. telephone ", safeguard_telephone_get_number (telephone), "; ", at->when,
+      "Not confirmed. Telephone ", safeguard_telephone_get_number (telephone), "; ", at->when,
       "; for ", safeguard_telephone_get_callers (telephone), how != NULL ? "; " : NULL, how, NULL);
   g_autoptr (GListModel) citations = safeguard_telephone_cite (telephone);
 

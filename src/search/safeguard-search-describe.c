@@ -15,7 +15,7 @@ static const struct
     {"says", ""}, {"ask", ""}, {"do", ""}, {"route", ""}, {"telephone", "telephone "},
     {"email", "email "}, {"url", ""}, {"number", "level "}, {"per-cent", "percentage: "},
     {"kind", "type: "}, {"lead", "lead: "}, {"delegate", "delegate: "}, {"chair", "chair: "},
-    {"body", "body: "}, {"with", "together with "}, {"reports-to", "reports to "}, {"agency", "agency: "},
+    {"body", "group: "}, {"with", "together with "}, {"reports-to", "reports to "}, {"agency", "agency: "},
     {"holder", "responsible: "}, {"who", "who: "}, {"by", "by "}, {"of", "of "}, {"for", "for "},
     {"voters", "voters: "}, {"takes-part", "takes part: "}, {"recipients", "goes to "},
     {"goes-to", "goes to "}, {"share", "share: "}, {"purpose", ""}, {"others", "also "},
@@ -180,7 +180,7 @@ append_limit (GString *out, const SafeguardSearchEntry *entry)
     return;
   if (strcmp (limit, "none") == 0)
     {
-      begin_part (out, "no time limit is given");
+      begin_part (out, "no timescale is given");
       return;
     }
   begin_part (out, "");

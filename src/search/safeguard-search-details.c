@@ -14,7 +14,7 @@ static const char *const labels[][2] = {
     {"clocks", "timescales"},
     {"do", "what to do"},
     {"family", "the family"},
-    {"headline", "in short"},
+    {"headline", "summary"},
     {"holder", "responsible"},
     {"in-case", "special case"},
     {"readings", "reading"},

@@ -22,7 +22,9 @@ screens:
         ask: The arrangements that libsafeguard includes for your area have expired. Do you still follow them?
         choices:
           replace: No. Replace them with the model
-          adopt: Yes. Adopt them again, and use the model for what they lack
+          adopt: Yes. Adopt them again, and use the model for anything they do not cover
+        also:
+          adopt: ["Yes. Adopt them again, and use the model for what they lack"]
 
   - id: contacts
     title: Who to contact

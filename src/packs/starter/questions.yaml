@@ -9,6 +9,7 @@
 #   least, most  of a number; `of`: no more than were chosen there
 #   skip     an empty answer is one
 # A list of choices never depends on an answer: people type their numbers.
+# A saved answer can be the text of a choice. If you reword a choice, add the old text to `also`.
 screens:
   - id: document
     title: The document
@@ -81,12 +82,12 @@ screens:
         choices:
           office-hours: In office hours
           out-of-hours: Out of office hours
-          always: At any hour
+          always: At any time
           allegations: It takes allegations against people who work with children
         also:
           office-hours: [daytime, working hours]
           out-of-hours: [outside office hours, after hours]
-          always: [24/7, 24 hours, any time, at any time, all hours]
+          always: [24/7, 24 hours, any time, at any hour, all hours]
       - key: contact-N-hours
         when: {contact-N-when: office-hours}
         read: hours
@@ -96,7 +97,7 @@ screens:
         read: choices
         ask: Who is it for?
         choices:
-          anybody: Anybody
+          anybody: Anyone
           professional: All professionals
           teacher: Teachers
           nurse: Nurses
@@ -123,12 +124,13 @@ screens:
         ask: Whose disagreements does the process cover?
         help: If the document does not say, choose any agencies.
         choices:
-          anybody: "Any agencies, such as a school and social care, and the partners too"
-          practitioners: "Practitioners of any agency, about a child; the partners have other steps"
+          anybody: "Any agencies, such as a school and social care, including the safeguarding partners"
+          practitioners: "Practitioners of any agency, about a child. The partners have a separate process"
           partners: "Only the safeguarding partners: the council, health and the police"
         also:
-          anybody: [everyone, everybody, anyone, all, any agency, any agencies, all agencies]
-          practitioners: [professionals]
+          anybody: [everyone, everybody, anyone, all, any agency, any agencies, all agencies,
+                    "Any agencies, such as a school and social care, and the partners too"]
+          practitioners: [professionals, "Practitioners of any agency, about a child; the partners have other steps"]
           partners: [safeguarding partners, statutory partners, three partners]
       - *page
 
@@ -141,7 +143,8 @@ screens:
         when: {step-N-who: given}
         read: choice
         ask: Do they work for the agencies that disagree?
-        choices: {"yes": "Yes", "no": "No, they stand above or outside them"}
+        choices: {"yes": "Yes", "no": "No, they are above or independent of those agencies"}
+        also: {"no": ["No, they stand above or outside them"]}
       - {key: step-N-limit, read: limit, ask: "How long do they have?", help: "For example, 5 working days, two weeks or 48 hours."}
       - key: step-N-days
         when: {step-N-limit: days}
@@ -159,7 +162,8 @@ screens:
         when: {step-N-limit: given}
         read: choice
         ask: When does that time start?
-        choices: {step: From when it reaches this step, raised: From when the disagreement was first raised}
+        choices: {step: From when it reaches this stage, raised: From when the disagreement was first raised}
+        also: {step: [From when it reaches this step]}
       - key: step-N-final
         only: last
         read: choice

@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later. A pack begun from this is its author's: this line is left out.
 # yaml-language-server: $schema=safeguard-pack.schema.json
-## The arrangements of @NAME@, in your own words.
+## The safeguarding arrangements for @NAME@, in your own words.
 ##
 ## Each file covers one edition of one published document. Work through the document a section at a
 ## time. Add each rule, timescale, membership, referral route and duty, and cite where it appears.
