@@ -69,6 +69,15 @@ word_at (const GPtrArray *words, guint i)
   return i < words->len ? g_ptr_array_index (words, i) : NULL;
 }
 
+/* "School" is a unit in "school days", but not in "school forums". */
+static gboolean
+is_unit (const GPtrArray *words, guint i)
+{
+  static const char *const qualifiers[] = {"|working|school|calendar|", NULL};
+
+  return find (units, word_at (words, i + (find (qualifiers, word_at (words, i)) != 0))) != 0;
+}
+
 /* The numbers in order, each followed by a letter for each of its units. "One" is a number only
  * before a unit. */
 static GPtrArray *
@@ -80,7 +89,7 @@ list_numbers (const char *text)
   for (guint i = 0; i < words->len; i++)
     {
       const char *word = word_at (words, i);
-      guint spelt = find (units, word_at (words, i + 1)) != 0 ? find (numbers, word) : 0;
+      guint spelt = is_unit (words, i + 1) ? find (numbers, word) : 0;
 
       if (spelt == 0 && !g_ascii_isdigit (*word))
         continue;
@@ -89,7 +98,7 @@ list_numbers (const char *text)
 
       if (spelt != 0)
         g_string_printf (number, "%u", spelt);
-      while (find (units, word_at (words, i + 1)) != 0)
+      while (is_unit (words, i + 1))
         g_string_append_c (number, (char)('a' + find (units, word_at (words, ++i))));
       g_ptr_array_add (found, g_string_free (number, FALSE));
     }

@@ -39,8 +39,9 @@ static const struct
 #define N_TOPICS G_N_ELEMENTS (topics)
 /* Of a list in a sentence, on the first screen. */
 #define MOST_NAMED 8
-/* Of one area: the front door, its numbers by day and by night, and the designated officer. */
-#define CONTACTS_FIRST 4
+/* Of one area: the emergency route, the front door, its numbers by day and by night, and the
+ * designated officer. */
+#define CONTACTS_FIRST 5
 /* In the summary, below the changes of rule. */
 #define MAX_TEXT_CHANGES 3
 

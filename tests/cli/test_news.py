@@ -90,7 +90,7 @@ class Drafts(NewsTest):
         asked = self.draft(altered(TOWN, ('960001', '960009'), ('5 working', '3 working'), ('level: 2', 'level: 3')))
         answer = self.answer(*asked)
         self.assertEqual(told(answer), [
-            ('contacts', 'Ourtown', 'the front door, its telephone number: now 01632 960009, was 01632 960001'),
+            ('contacts', 'Ourtown', 'the front door, telephone number: now 01632 960009, was 01632 960001'),
             ('limits', 'Ourtown', 'Word to the referrer: now 3 working days, was 5 working days'),
             ('levels', 'Ourtown', 'Level of need, with complex needs or goes missing: now level 3, was level 2')])
         self.assertEqual((answer['details'], answer['reworded'], answer['past']), ([], 0, []))
@@ -131,7 +131,7 @@ contacts: {at-night: {name: the duty team, telephone: 01632 960002, concerns: ou
 
     def test_new_areas_are_one_line(self):
         asked = self.draft(*(TOWN.replace('ourtown', f'town-{letter}') for letter in 'abcdefghijkl'))
-        self.assertRegex(self.said(*asked), '^What the given packs would change New areas: Town A, .* and 5 more.$')
+        self.assertRegex(self.said(*asked), '^Changes in the given packs New areas: Town A, .* and 5 more.$')
         self.assertIn(('contacts', 'Town C', 'the front door: new, 01632 960001'),
                       told(self.answer(*asked, 'town', 'c')))
 
@@ -305,13 +305,13 @@ class Whom(NewsTest):
     def test_what_came_to_a_list(self):
         asked = self.draft(bundled('england-duties.yaml',
                                    ('any: [immediate-danger, overdose', 'any: [suicidal, immediate-danger, overdose')))
-        self.assertIn(('law', 'every area', 'Duty "Immediate protection", when it is owed: added suicidal'),
+        self.assertIn(('law', 'every area', 'Duty "Immediate protection", when it applies: added suicidal'),
                       told(self.answer(*asked, 'ourtown')))
 
     def test_a_sign_that_became_graver_is_not_said_to_be_gone(self):
         asked = self.draft(bundled('england-duties.yaml', ('      - radicalisation\n', ''),
                                    ('    stand:\n', '    stand:\n      - radicalisation\n')))
-        self.assertIn('Significant harm, its signs: now sufficient on its own: radicalisation',
+        self.assertIn('Significant harm, signs: now sufficient on its own: radicalisation',
                       [one[2] for one in told(self.answer(*asked, 'ourtown'))])
 
     def test_an_edition_that_has_run_out_and_still_answers(self):
@@ -340,7 +340,7 @@ class Releases(NewsTest):
             answer = self.answer('policy', 'news', *TODAY, '--since', since, 'ourtown')
             self.assertEqual((answer['first_version'], answer['notice'] is not None), ('2026.12.23', notice))
             self.assertIn('Transfer-in conference', [one['about'] for one in answer['changes']])
-        self.assertIn('No packs from before 23 Dec 2026 are kept', self.said('policy', 'news', '--since', '2020-01-01'))
+        self.assertIn('from before 23 Dec 2026', self.said('policy', 'news', '--since', '2020-01-01'))
 
     def test_a_part_of_the_national_rules_is_a_detail(self):
         answer = self.answer('policy', 'news', *TODAY, '--since', '2026-12-23', 'ourtown')
@@ -350,7 +350,7 @@ class Releases(NewsTest):
 
     def test_who_is_rung_is_said_in_words(self):
         answer = self.answer('policy', 'news', *TODAY, '--since', '2026-12-23', 'ourtown')
-        self.assertEqual([one['is']['says'] for one in answer['changes'] if 'who is rung' in one['about']],
+        self.assertEqual([one['is']['says'] for one in answer['changes'] if one['about'].endswith(', contact')],
                          ['the designated officer'])
 
     def test_nothing_since(self):
@@ -358,7 +358,7 @@ class Releases(NewsTest):
 
     def test_a_draft_too(self):
         answer = self.answer(*self.draft(altered(TOWN, ('960001', '960009'))), '--since', '2026-12-23', 'ourtown')
-        self.assertLessEqual({'Transfer-in conference', 'the front door, its telephone number'},
+        self.assertLessEqual({'Transfer-in conference', 'the front door, telephone number'},
                              {one['about'] for one in answer['changes']})
 
     def test_a_package_that_was_installed(self):
@@ -374,7 +374,7 @@ class Releases(NewsTest):
     def test_what_a_pin_holds_back(self):
         with unittest.mock.patch.dict(os.environ, SAFEGUARD_PACKS_VERSION='2026.12.23'):
             answer = self.answer('policy', 'news', *TODAY, 'ourtown')
-        self.assertRegex(answer['headline'], '^The packs of 23 Dec 2026 are pinned; what those of ')
+        self.assertRegex(answer['headline'], '^The 23 Dec 2026 packs are pinned')
         self.assertIn('Transfer-in conference', [one['about'] for one in answer['changes']])
 
     def test_no_day(self):
