@@ -394,8 +394,11 @@ add_steps (const SafeguardContext *context, SafeguardResult *result, GPtrArray *
     safeguard_acts_add_step (result, out, "immediate-risk-ended", NULL);
   if (ruling != NULL && ruling->progress->outcome != NULL)
     return;
-  if (ruling != NULL && ruling->progress->at_risk)
-    safeguard_acts_add_step (result, out, SAFEGUARD_EVENT_AT_RISK_ENDED, NULL);
+  safeguard_acts_add_step (result, out,
+                           ruling != NULL && ruling->progress->at_risk
+                               ? SAFEGUARD_EVENT_AT_RISK_ENDED
+                               : SAFEGUARD_EVENT_AT_RISK,
+                           NULL);
   /* If the packs do not include the stages, the rules offer no stage to go to. */
   if (ruling != NULL && safeguard_procedure_get_n_stages (ruling->procedure) == 0)
     safeguard_acts_add_step (result, out, "escalated", NULL);
