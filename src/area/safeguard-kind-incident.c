@@ -276,13 +276,51 @@ has_event (const SafeguardContext *context, const char *type)
   return FALSE;
 }
 
+/* Whether the rapid review is the incident's first open duty, and so the subject of its headline.
+ */
+static gboolean
+is_review_next (SafeguardIncidentRuling *incident)
+{
+  SafeguardClock *first = NULL;
+
+  for (guint i = 0; i < incident->clocks.clocks->len; i++)
+    {
+      SafeguardClock *clock = incident->clocks.clocks->pdata[i];
+
+      if (safeguard_summary_is_owed (clock)
+          && (first == NULL || clock->dates.due.day < first->dates.due.day))
+        first = clock;
+    }
+
+  return first != NULL && strcmp (first->rule->id, "rapid-review") == 0;
+}
+
+/* The review knows what has to be done by its due date, so its headline is used for that duty. */
+static void
+use_review_headline (SafeguardReviewRuling *review, SafeguardSummaryParts *parts)
+{
+  g_autoptr (SafeguardSummary) summary = safeguard_ruling_get_summary (SAFEGUARD_RULING (review));
+
+  if (safeguard_summary_get_urgency (summary) < parts->urgency)
+    return;
+  g_free (parts->headline);
+  g_free (parts->brief);
+  parts->headline = g_strdup (safeguard_summary_get_headline (summary));
+  parts->brief = g_strdup (safeguard_summary_get_short (summary));
+}
+
 static void
 summarise (const SafeguardContext *context, SafeguardResult *result, SafeguardSummaryParts *parts)
 {
   SafeguardReviewRuling *review = safeguard_result_get_review (result);
+  SafeguardIncidentRuling *incident = safeguard_result_get_incident (result);
 
   if (review != NULL)
-    safeguard_review_ruling_join_summary (review, safeguard_result_get_incident (result), parts);
+    safeguard_review_ruling_join_summary (review, incident, parts);
+  if (review != NULL && parts->urgency < SAFEGUARD_URGENCY_NOW && !parts->conditional
+      && safeguard_incident_ruling_get_notifiable (incident) == SAFEGUARD_ANSWER_YES
+      && is_review_next (incident))
+    use_review_headline (review, parts);
   if (safeguard_history_get_events (context->history)->len == 0)
     safeguard_summary_add_notice (
         parts, "Record when the local authority became aware of the incident, and what is known.");
