@@ -12,6 +12,7 @@ safeguard_sources += files(
   'safeguard-case-notes.c',
   'safeguard-concern-convert.c',
   'safeguard-concern-judgement.c',
+  'safeguard-concern-progress.c',
   'safeguard-concern-timescales.c',
   'safeguard-error-danger.c',
   'safeguard-event-draft.c',

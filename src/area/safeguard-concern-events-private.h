@@ -30,6 +30,19 @@ void safeguard_timescale_event_add_steps (SafeguardResult *result,
                                           SafeguardLevelRuling *ruling,
                                           GPtrArray *out);
 
+/* --- safeguard-concern-progress.c. These do nothing unless an event starts or meets a timescale.
+ */
+
+/* Evaluates the concern's events as a journey. @sources has the event that gave each fact. */
+void safeguard_concern_progress_follow (SafeguardResult *result,
+                                        SafeguardConcern *concern,
+                                        SafeguardEvent *const *sources);
+/* Gives @ruling the journey's due dates. Call it before anything reads @ruling. */
+void safeguard_concern_progress_add_clocks (SafeguardResult *result, SafeguardLevelRuling *ruling);
+void safeguard_concern_progress_summarise (const SafeguardContext *context,
+                                           SafeguardResult *result,
+                                           SafeguardSummaryParts *parts);
+
 /* --- safeguard-concern-convert.c */
 
 gboolean safeguard_concern_convert (SafeguardAreaRecord *record, const char *text, GError **error);

@@ -110,12 +110,14 @@ evaluate (const SafeguardContext *context, SafeguardResult *result, GError **err
   safeguard_case_events_fill (result, SAFEGUARD_CASE (concern), sources);
   for (guint i = 0; i < events->len; i++)
     apply (result, concern, events->pdata[i]);
+  safeguard_concern_progress_follow (result, concern, sources);
   if (!date_signs (result, concern, sources, error))
     return FALSE;
   safeguard_result_take_part (
       result, safeguard_level_ruling_new (thresholds, concern,
                                           safeguard_facts_copy (SAFEGUARD_CASE (concern)->facts),
                                           context->at));
+  safeguard_concern_progress_add_clocks (result, safeguard_result_get_concern (result));
 
   return TRUE;
 }
@@ -137,6 +139,7 @@ const SafeguardKind safeguard_kind_concern = {
     .complete = safeguard_case_events_complete,
     .check = check,
     .evaluate = evaluate,
+    .summarise = safeguard_concern_progress_summarise,
     .add_steps = add_steps,
     .convert = safeguard_concern_convert,
 };

@@ -15,3 +15,6 @@ test('area-core', test_area_core,
   env: {'G_TEST_SRCDIR': meson.current_source_dir()}, suite: ['unit', 'area'], protocol: 'tap', timeout: 120)
 test('area-record-schema', python, args: [files('test_record_schema.py'), meson.project_source_root(), test_area_core],
   env: {'PYTHONDONTWRITEBYTECODE': '1'}, suite: 'area')
+test('area-progress',
+  executable('test-area-progress', 'test-progress.c', dependencies: safeguard_dep),
+  suite: ['unit', 'area'], protocol: 'tap', timeout: 120)

@@ -1,0 +1,391 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* What a concern's recorded steps change. The thresholds say which duty applies, and the rules for
+ * a journey say what is due once work has begun. */
+#include "safeguard-concern-events-private.h"
+
+#include <string.h>
+
+#include "safeguard-clock-private.h"
+#include "safeguard-journey-private.h"
+#include "safeguard-journey-steps-private.h"
+#include "safeguard-layers-place-private.h"
+#include "safeguard-list-private.h"
+#include "safeguard-phrase-private.h"
+#include "safeguard-result-private.h"
+
+typedef struct
+{
+  SafeguardJourneyRuling *journey;
+  gboolean is_discussed; /* a strategy discussion followed everything that is known about harm */
+} Progress;
+
+static void
+progress_free (gpointer data)
+{
+  g_object_unref (((Progress *)data)->journey);
+  g_free (data);
+}
+
+static GQuark
+progress_quark (void)
+{
+  static gsize quark;
+
+  if (g_once_init_enter (&quark))
+    g_once_init_leave (&quark, g_quark_from_static_string ("safeguard-concern-progress"));
+
+  return (GQuark)quark;
+}
+
+static const Progress *
+get_progress (SafeguardResult *result)
+{
+  return g_object_get_qdata (G_OBJECT (result), progress_quark ());
+}
+
+/* --- the journey */
+
+/* Returns NULL if no event starts or meets a timescale. (transfer full) */
+static SafeguardJourneyRuling *
+follow (SafeguardResult *result, SafeguardConcern *concern)
+{
+  SafeguardRecord *record = SAFEGUARD_RECORD (concern);
+  g_autoptr (SafeguardJourney) journey = NULL;
+
+  for (guint i = 0; i < safeguard_record_get_n_events (record); i++)
+    {
+      SafeguardEvent *event = safeguard_record_peek_event (record, i);
+
+      if (!safeguard_timescales_check_event (concern->thresholds->timescales,
+                                             safeguard_event_get_event_type (event), NULL, NULL))
+        continue;
+      if (journey == NULL)
+        {
+          SafeguardJourneys *rules = safeguard_policy_get_journeys (result->context.policy, NULL);
+
+          /* Without these rules, the duty's own timescales are all that is known. */
+          if (rules == NULL)
+            return NULL;
+          journey = safeguard_journey_new (rules, "concern", NULL);
+        }
+      safeguard_record_store (SAFEGUARD_RECORD (journey), event);
+    }
+
+  return journey != NULL ? safeguard_journey_ruling_new (journey, result->context.at) : NULL;
+}
+
+/* --- due dates */
+
+static gboolean
+is_open (SafeguardClock *clock)
+{
+  return clock->state == SAFEGUARD_CLOCK_STATE_RUNNING
+         || clock->state == SAFEGUARD_CLOCK_STATE_OVERDUE
+         || clock->state == SAFEGUARD_CLOCK_STATE_PAST_SUGGESTED;
+}
+
+static gboolean
+is_same_timescale (gconstpointer a, gconstpointer b)
+{
+  return strcmp (((const SafeguardClock *)a)->rule->id, ((const SafeguardClock *)b)->rule->id) == 0;
+}
+
+/* The thresholds start each of the duty's timescales once. A journey also knows about the others,
+ * about those that repeat, and about steps that a later step implies. */
+static void
+merge_clocks (GPtrArray *own, SafeguardJourneyRuling *journey)
+{
+  g_autoptr (GListModel) next = safeguard_journey_ruling_get_next (journey);
+  g_autoptr (GPtrArray) added = g_ptr_array_copy (safeguard_list_peek_all (next), NULL, NULL);
+
+  g_ptr_array_set_free_func (added, NULL);
+  /* Protection ends automatically, so it is not one of the journey's next steps. */
+  if (journey->protection.clock != NULL && journey->protection.ended.day == 0)
+    g_ptr_array_add (added, journey->protection.clock);
+  for (guint i = own->len; i > 0; i--)
+    {
+      SafeguardClock *clock = own->pdata[i - 1];
+      guint place;
+
+      if (!g_ptr_array_find_with_equal_func (added, clock, is_same_timescale, &place))
+        {
+          if (is_open (clock) && clock->rule->kind != SAFEGUARD_TIMESCALE_KIND_EXPIRY)
+            g_ptr_array_remove_index (own, i - 1);
+          continue;
+        }
+
+      SafeguardClock *other = g_ptr_array_steal_index (added, place);
+
+      /* For the same start, keep the clock that has seen any pause. */
+      if (clock->started.day != other->started.day)
+        {
+          own->pdata[i - 1] = g_object_ref (other);
+          g_object_unref (clock);
+        }
+    }
+  g_ptr_array_extend (own, added, safeguard_list_copy_object, NULL);
+}
+
+/* --- whether the strategy discussion has been held */
+
+static gboolean
+is_step (SafeguardEvent *event, SafeguardStep step)
+{
+  const SafeguardStepEntry *entry = safeguard_step_find_id (safeguard_event_get_event_type (event));
+
+  return entry != NULL && entry->step == step;
+}
+
+/* Whether event @a is after event @b. On one date without times, the order of entry decides. */
+static gboolean
+is_after (const GPtrArray *events, guint a, guint b)
+{
+  const SafeguardMoment *one = safeguard_event_peek_moment (events->pdata[a]);
+  const SafeguardMoment *other = safeguard_event_peek_moment (events->pdata[b]);
+
+  if (one->day != other->day)
+    return one->day > other->day;
+
+  return one->has_time && other->has_time && one->instant != other->instant
+             ? one->instant > other->instant
+             : a > b;
+}
+
+static gboolean
+reports_harm (SafeguardResult *result,
+              SafeguardConcern *concern,
+              SafeguardEvent *event,
+              SafeguardEvent *const *sources)
+{
+  const SafeguardThresholds *thresholds = concern->thresholds;
+  const char *type = safeguard_event_get_event_type (event);
+
+  if (strcmp (type, SAFEGUARD_EVENT_NOTE) == 0 && safeguard_case_events_need_review (result))
+    return TRUE;
+  for (guint i = 0; i < safeguard_vocabulary_get_n_facts (thresholds->vocabulary); i++)
+    if (sources[i] == event
+        && safeguard_vocabulary_get_fact (thresholds->vocabulary, i)->type == SAFEGUARD_FACT_FLAG
+        && safeguard_facts_get_flag (SAFEGUARD_CASE (concern)->facts, i) == SAFEGUARD_TRUTH_PRESENT
+        && safeguard_duties_is_grave (thresholds->duties, i))
+      return TRUE;
+
+  return FALSE;
+}
+
+static gboolean
+is_discussed (SafeguardResult *result, SafeguardConcern *concern, SafeguardEvent *const *sources)
+{
+  const GPtrArray *events = safeguard_history_get_events (result->context.history);
+  guint latest = events->len;
+
+  for (guint i = 0; i < events->len; i++)
+    if (is_step (events->pdata[i], SAFEGUARD_STEP_ENQUIRY)
+        && (latest == events->len || is_after (events, i, latest)))
+      latest = i;
+  if (latest == events->len)
+    return FALSE;
+
+  SafeguardDayNumber day = safeguard_event_peek_moment (events->pdata[latest])->day;
+
+  for (guint i = 0; i < events->len; i++)
+    if (is_step (events->pdata[i], SAFEGUARD_STEP_REFERRAL)
+            ? safeguard_event_peek_moment (events->pdata[i])->day > day
+            : is_after (events, i, latest)
+                  && reports_harm (result, concern, events->pdata[i], sources))
+      return FALSE;
+
+  return TRUE;
+}
+
+void
+safeguard_concern_progress_follow (SafeguardResult *result,
+                                   SafeguardConcern *concern,
+                                   SafeguardEvent *const *sources)
+{
+  SafeguardJourneyRuling *journey = follow (result, concern);
+
+  if (journey == NULL)
+    return;
+
+  Progress *progress = g_new (Progress, 1);
+
+  *progress = (Progress){journey, is_discussed (result, concern, sources)};
+  g_object_set_qdata_full (G_OBJECT (result), progress_quark (), progress, progress_free);
+}
+
+void
+safeguard_concern_progress_add_clocks (SafeguardResult *result, SafeguardLevelRuling *ruling)
+{
+  const Progress *progress = get_progress (result);
+
+  if (progress != NULL)
+    merge_clocks (safeguard_level_ruling_peek_advice (ruling)->clocks.clocks, progress->journey);
+}
+
+/* --- the summary */
+
+static gboolean
+is_present (SafeguardLevelRuling *advice, const char *id)
+{
+  int fact = safeguard_vocabulary_find (safeguard_facts_get_vocabulary (advice->in_law), id);
+
+  return fact != SAFEGUARD_NO_FACT
+         && safeguard_facts_get_flag (advice->in_law, (guint)fact) == SAFEGUARD_TRUTH_PRESENT;
+}
+
+/* A discussion does not find a missing child, or get anyone in to see the child. */
+static gboolean
+is_met_by_discussion (SafeguardLevelRuling *advice)
+{
+  static const char *const duties[] = {SAFEGUARD_DUTY_ENQUIRIES, SAFEGUARD_DUTY_SUSPECTED_HARM,
+                                       SAFEGUARD_DUTY_POSSIBLE_HARM, NULL};
+
+  return advice->duty != NULL && g_strv_contains (duties, safeguard_duty_get_id (advice->duty))
+         && !safeguard_level_ruling_is_unclear (advice) && !is_present (advice, "access-refused")
+         && (!is_present (advice, "goes-missing") || is_present (advice, "child-back"));
+}
+
+static gboolean
+has_act (gconstpointer step, gconstpointer act)
+{
+  return strcmp (safeguard_summary_step_get_act ((SafeguardSummaryStep *)step), act) == 0;
+}
+
+static void
+remove_act (SafeguardSummaryParts *parts, const char *act)
+{
+  guint place;
+
+  if (g_ptr_array_find_with_equal_func (parts->steps, act, has_act, &place))
+    g_object_unref (g_ptr_array_steal_index (parts->steps, place));
+}
+
+static void
+set_text (char **place, const char *text)
+{
+  g_free (*place);
+  *place = g_strdup (text);
+}
+
+/* Adds the steps of @summary, starting at @place. */
+static void
+insert_steps (SafeguardSummary *summary, guint place, SafeguardSummaryParts *parts)
+{
+  const GPtrArray *steps = safeguard_list_peek_all (safeguard_summary_get_steps (summary));
+
+  for (guint i = 0; i < steps->len; i++)
+    if (!g_ptr_array_find_with_equal_func (
+            parts->steps, safeguard_summary_step_get_act (steps->pdata[i]), has_act, NULL))
+      g_ptr_array_insert (parts->steps, (int)place++, g_object_ref (steps->pdata[i]));
+}
+
+static void
+lead_with (SafeguardSummary *summary, SafeguardSummaryParts *parts)
+{
+  parts->danger = safeguard_summary_is_danger (summary);
+  parts->service = safeguard_summary_get_emergency_service (summary);
+  parts->urgency = safeguard_summary_get_urgency (summary);
+  parts->basis = safeguard_summary_get_basis (summary);
+  parts->conditional = FALSE;
+  set_text (&parts->headline, safeguard_summary_get_headline (summary));
+  set_text (&parts->brief, safeguard_summary_get_short (summary));
+  set_text (&parts->why, safeguard_summary_get_why (summary));
+  set_text (&parts->rule, safeguard_summary_get_rule (summary));
+  if (parts->tell_family != SAFEGUARD_TELL_FAMILY_NOT_FIRST)
+    safeguard_summary_set_family (parts, safeguard_summary_get_family (summary),
+                                  safeguard_summary_get_tell_family (summary));
+  insert_steps (summary, 0, parts);
+}
+
+static gboolean
+is_for_now (gconstpointer step, gconstpointer unused)
+{
+  return g_strcmp0 (safeguard_summary_step_get_by ((SafeguardSummaryStep *)step),
+                    safeguard_phrase ("summary-now"))
+         == 0;
+}
+
+/* Removes the steps that lead up to the discussion, including the referrer's. */
+static void
+remove_done (SafeguardDuty *duty, SafeguardSummaryParts *parts)
+{
+  const GPtrArray *steps = safeguard_duty_peek_steps (duty);
+
+  for (guint i = 0; steps != NULL && i < steps->len; i++)
+    remove_act (parts, ((const SafeguardDutyStep *)steps->pdata[i])->act);
+  remove_act (parts, safeguard_phrase ("summary-tell-lead"));
+}
+
+/* The headline for something that still cannot wait, or NULL. */
+static const char *
+find_urgent (SafeguardLevelRuling *advice, const SafeguardSummaryParts *parts)
+{
+  guint place;
+
+  for (guint i = 0; i < g_list_model_get_n_items (advice->also_owed); i++)
+    {
+      SafeguardDuty *duty = safeguard_list_peek (advice->also_owed, i);
+      const char *headline = safeguard_duty_peek_texts (duty)->headline;
+
+      if (safeguard_duty_peek_urgency (duty) == SAFEGUARD_URGENCY_NOW && headline != NULL)
+        return headline;
+    }
+
+  return g_ptr_array_find_with_equal_func (parts->steps, NULL, is_for_now, &place)
+             ? safeguard_summary_step_get_act (parts->steps->pdata[place])
+             : NULL;
+}
+
+/* Replaces the duty's steps with the journey's. Other advice, such as medical help, stays. */
+static void
+move_on (SafeguardLevelRuling *advice, SafeguardSummary *summary, SafeguardSummaryParts *parts)
+{
+  remove_done (advice->duty, parts);
+
+  const char *urgent = find_urgent (advice, parts);
+
+  if (urgent != NULL && !safeguard_summary_is_danger (summary))
+    {
+      parts->urgency = SAFEGUARD_URGENCY_NOW;
+      set_text (&parts->headline, urgent);
+      set_text (&parts->brief, NULL);
+      insert_steps (summary, parts->steps->len, parts);
+      return;
+    }
+
+  SafeguardUrgency least
+      = parts->steps->len > 0 ? MIN (parts->urgency, SAFEGUARD_URGENCY_TODAY) : 0;
+
+  lead_with (summary, parts);
+  parts->urgency = MAX (parts->urgency, least);
+  /* The response is not lowered while the enquiry is still urgent. */
+  if (parts->urgency < SAFEGUARD_URGENCY_NOW || parts->danger)
+    parts->action = safeguard_summary_get_action (summary);
+}
+
+void
+safeguard_concern_progress_summarise (const SafeguardContext *context,
+                                      SafeguardResult *result,
+                                      SafeguardSummaryParts *parts)
+{
+  const Progress *progress = get_progress (result);
+
+  if (progress == NULL || parts->danger
+      || safeguard_layers_are_outside_england (SAFEGUARD_RULING (result)->layers))
+    return;
+
+  SafeguardLevelRuling *advice
+      = safeguard_level_ruling_peek_advice (safeguard_result_get_concern (result));
+  g_autoptr (SafeguardSummary) summary
+      = safeguard_ruling_get_summary (SAFEGUARD_RULING (progress->journey));
+
+  if (progress->is_discussed && is_met_by_discussion (advice))
+    move_on (advice, summary, parts);
+  else if (safeguard_summary_is_danger (summary)
+           || ((progress->is_discussed || safeguard_summary_get_action (summary) > parts->action)
+               && safeguard_summary_get_urgency (summary) > parts->urgency))
+    {
+      lead_with (summary, parts);
+      parts->action = MAX (parts->action, safeguard_summary_get_action (summary));
+    }
+}

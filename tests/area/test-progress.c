@@ -1,0 +1,290 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* How recorded steps change a result. June 2026 starts on a Monday and has no bank holiday. */
+#include <safeguard/safeguard.h>
+#include <string.h>
+
+#define HARM "'significant-harm': <true>, 'immediate-danger': <false>"
+
+static SafeguardArea *area;
+static GDateTime *now;
+
+static void
+add (SafeguardAreaRecord *record, const char *type, int day, const char *fields)
+{
+  g_autoptr (GError) error = NULL;
+  g_autofree char *text
+      = g_strdup_printf ("{'at': <'2026-06-%02d'>%s%s}", day, fields != NULL ? ", " : "",
+                         fields != NULL ? fields : "");
+
+  safeguard_area_record_add (record, type, g_variant_new_parsed (text), &error);
+  g_assert_no_error (error);
+}
+
+static SafeguardResult *
+evaluate (SafeguardAreaRecord *record)
+{
+  g_autoptr (GError) error = NULL;
+  SafeguardResult *result = safeguard_area_record_evaluate (record, NULL, NULL, &error);
+
+  g_assert_no_error (error);
+
+  return result;
+}
+
+static SafeguardSummary *
+summarise (SafeguardAreaRecord *record)
+{
+  g_autoptr (SafeguardResult) result = evaluate (record);
+
+  return safeguard_ruling_get_summary (SAFEGUARD_RULING (result));
+}
+
+/* Returns NULL if the timescale is not listed, and "" if it has no date. */
+static const char *
+find_due (GListModel *clocks, const char *id)
+{
+  for (guint i = 0; i < g_list_model_get_n_items (clocks); i++)
+    {
+      g_autoptr (SafeguardClock) clock = g_list_model_get_item (clocks, i);
+      const char *due = safeguard_clock_get_due_text (clock);
+
+      if (strcmp (safeguard_clock_get_id (clock), id) == 0)
+        return due != NULL ? due : "";
+    }
+
+  return NULL;
+}
+
+static gboolean
+offers (SafeguardAreaRecord *record, const char *act)
+{
+  g_autoptr (SafeguardResult) result = evaluate (record);
+  GListModel *steps = safeguard_result_get_next_steps (result);
+
+  for (guint i = 0; i < g_list_model_get_n_items (steps); i++)
+    {
+      g_autoptr (SafeguardNextStep) step = g_list_model_get_item (steps, i);
+
+      if (strcmp (safeguard_next_step_get_act (step), act) == 0)
+        return TRUE;
+    }
+
+  return FALSE;
+}
+
+static SafeguardAreaRecord *
+create_discussed (const char *facts)
+{
+  SafeguardAreaRecord *record = safeguard_area_create (area, "concern", NULL, NULL);
+
+  add (record, "facts", 1, facts);
+  add (record, "referral-received", 1, NULL);
+  add (record, "strategy-discussion", 2, NULL);
+
+  return record;
+}
+
+/* Whether the headline is that of a journey with only the events of create_discussed(). */
+static gboolean
+has_moved_on (SafeguardAreaRecord *record)
+{
+  g_autoptr (SafeguardPolicy) policy = safeguard_area_find_policy (area, NULL, NULL);
+  SafeguardJourneys *journeys = safeguard_policy_get_journeys (policy, NULL);
+  g_autoptr (SafeguardJourney) journey = safeguard_journey_new (journeys, "c-1", NULL);
+
+  g_assert_true (safeguard_record_append_event (SAFEGUARD_RECORD (journey), "referral-received",
+                                                "2026-06-01", NULL));
+  g_assert_true (safeguard_record_append_event (SAFEGUARD_RECORD (journey), "strategy-discussion",
+                                                "2026-06-02", NULL));
+
+  g_autoptr (SafeguardJourneyRuling) ruling
+      = safeguard_journeys_follow_at (journeys, journey, now, NULL);
+  g_autoptr (SafeguardSummary) expected = safeguard_ruling_get_summary (SAFEGUARD_RULING (ruling));
+  g_autoptr (SafeguardSummary) summary = summarise (record);
+
+  return g_str_equal (safeguard_summary_get_headline (summary),
+                      safeguard_summary_get_headline (expected));
+}
+
+static void
+test_discussed (void)
+{
+  g_autoptr (SafeguardAreaRecord) record = create_discussed (HARM);
+  g_autoptr (SafeguardResult) result = evaluate (record);
+  g_autoptr (SafeguardSummary) summary = summarise (record);
+  GListModel *due = safeguard_result_get_due (result);
+
+  /* 15 working days are three weeks. */
+  g_assert_cmpstr (find_due (due, "initial-conference"), ==, "2026-06-23");
+  g_assert_null (find_due (due, "referral-decision"));
+  g_assert_true (offers (record, "initial-conference-held"));
+  g_assert_true (has_moved_on (record));
+  g_assert_cmpint (safeguard_summary_get_action (summary), ==, SAFEGUARD_ACTION_REFER_NOW);
+  g_assert_cmpstr (safeguard_duty_get_id (
+                       safeguard_level_ruling_get_duty (safeguard_result_get_concern (result))),
+                   ==, "section-47");
+}
+
+static void
+test_later_harm (void)
+{
+  static const char *const events[][2] = {
+      {"facts", "'sexual-abuse': <true>"},
+      {"facts", "'significant-harm': <true>"},
+      {"facts", "'immediate-danger': <true>"},
+      {"neglect", NULL},
+      {"note", "'text': <'he says dad hits him with a belt'>"},
+      {"significant-harm-suspected", NULL},
+      {"taken-into-police-protection", NULL},
+  };
+
+  /* The discussion was on the 2nd. */
+  for (int day = 2; day <= 3; day++)
+    for (guint i = 0; i < G_N_ELEMENTS (events); i++)
+      {
+        g_autoptr (SafeguardAreaRecord) record = create_discussed (HARM);
+
+        add (record, events[i][0], day, events[i][1]);
+
+        g_autoptr (SafeguardSummary) summary = summarise (record);
+
+        g_test_message ("%s on day %d", events[i][0], day);
+        g_assert_false (has_moved_on (record));
+        g_assert_cmpint (safeguard_summary_get_urgency (summary), ==, SAFEGUARD_URGENCY_NOW);
+        g_assert_cmpint (safeguard_summary_get_action (summary), >=, SAFEGUARD_ACTION_REFER_NOW);
+      }
+}
+
+static void
+test_still_urgent (void)
+{
+  static const char *const facts[]
+      = {"'immediate-danger': <true>", HARM ", 'suicidal': <true>", HARM ", 'goes-missing': <true>",
+         HARM ", 'access-refused': <true>"};
+
+  for (guint i = 0; i < G_N_ELEMENTS (facts); i++)
+    {
+      g_autoptr (SafeguardAreaRecord) record = create_discussed (facts[i]);
+      g_autoptr (SafeguardSummary) summary = summarise (record);
+
+      g_assert_cmpint (safeguard_summary_get_urgency (summary), ==, SAFEGUARD_URGENCY_NOW);
+      g_assert_false (has_moved_on (record));
+      g_assert_cmpint (safeguard_summary_is_danger (summary), ==, i == 0);
+    }
+}
+
+static void
+test_referral_alone (void)
+{
+  g_autoptr (SafeguardAreaRecord) record = safeguard_area_create (area, "concern", NULL, NULL);
+
+  add (record, "referral-received", 3, NULL);
+
+  g_autoptr (SafeguardResult) result = evaluate (record);
+
+  g_assert_cmpstr (find_due (safeguard_result_get_due (result), "referral-decision"), ==,
+                   "2026-06-04");
+  /* 45 working days are nine weeks. */
+  g_assert_cmpstr (find_due (safeguard_result_get_due (result), "assessment"), ==, "2026-08-05");
+}
+
+static void
+test_same_as_journey (void)
+{
+  g_autoptr (SafeguardPolicy) policy = safeguard_area_find_policy (area, NULL, NULL);
+  SafeguardJourneys *journeys = safeguard_policy_get_journeys (policy, NULL);
+  const char *const facts[] = {NULL, HARM, "'good-progress': <true>"};
+  guint compared = 0;
+
+  for (const char *const *type = safeguard_journeys_get_events (journeys); *type != NULL; type++)
+    for (guint i = 0; i < G_N_ELEMENTS (facts); i++)
+      {
+        g_autoptr (SafeguardAreaRecord) record
+            = safeguard_area_create (area, "concern", NULL, NULL);
+        g_autofree char *schema = safeguard_area_record_describe (record, *type, NULL);
+        g_autoptr (SafeguardJourney) journey = safeguard_journey_new (journeys, "c-1", NULL);
+
+        if (schema == NULL)
+          continue;
+        if (facts[i] != NULL)
+          add (record, "facts", 1, facts[i]);
+        add (record, *type, 2, NULL);
+        g_assert_true (
+            safeguard_record_append_event (SAFEGUARD_RECORD (journey), *type, "2026-06-02", NULL));
+
+        g_autoptr (SafeguardResult) result = evaluate (record);
+        g_autoptr (SafeguardJourneyRuling) ruling
+            = safeguard_journeys_follow_at (journeys, journey, now, NULL);
+        g_autoptr (GListModel) next = safeguard_journey_ruling_get_next (ruling);
+
+        for (guint j = 0; j < g_list_model_get_n_items (next); j++, compared++)
+          {
+            g_autoptr (SafeguardClock) clock = g_list_model_get_item (next, j);
+            const char *id = safeguard_clock_get_id (clock);
+
+            g_test_message ("%s starts %s", *type, id);
+            g_assert_cmpstr (find_due (safeguard_result_get_due (result), id), ==,
+                             find_due (next, id));
+          }
+      }
+  g_assert_cmpuint (compared, >, 30);
+}
+
+static void
+test_review_headline (void)
+{
+  g_autoptr (SafeguardAreaRecord) record = safeguard_area_create (area, "incident", NULL, NULL);
+
+  add (record, "authority-aware", 1, NULL);
+  add (record, "facts", 1,
+       "'child-seriously-harmed': <true>, 'abuse-or-neglect-known-or-suspected': <true>, "
+       "'in-area': <true>");
+  add (record, "notification-sent", 2, NULL);
+
+  g_autoptr (SafeguardResult) result = evaluate (record);
+  g_autoptr (SafeguardSummary) whole = summarise (record);
+  g_autoptr (SafeguardSummary) review
+      = safeguard_ruling_get_summary (SAFEGUARD_RULING (safeguard_result_get_review (result)));
+
+  g_assert_cmpstr (find_due (safeguard_result_get_due (result), "rapid-review"), ==, "2026-06-23");
+  g_assert_cmpstr (safeguard_summary_get_headline (whole), ==,
+                   safeguard_summary_get_headline (review));
+  g_assert_cmpint (safeguard_summary_get_action (whole), ==, SAFEGUARD_ACTION_REFER_NOW);
+}
+
+static void
+test_dispute_at_risk (void)
+{
+  g_autoptr (SafeguardAreaRecord) record = safeguard_area_create (area, "dispute", NULL, NULL);
+
+  add (record, "raised", 1, "'by': <'school'>, 'kind': <'between-practitioners'>");
+  g_assert_true (offers (record, "at-risk"));
+  g_assert_false (offers (record, "at-risk-ended"));
+  add (record, "at-risk", 2, NULL);
+  g_assert_false (offers (record, "at-risk"));
+  g_assert_true (offers (record, "at-risk-ended"));
+  g_assert_true (offers (record, "immediate-risk"));
+}
+
+int
+main (int argc, char **argv)
+{
+  g_test_init (&argc, &argv, NULL);
+  now = g_date_time_new_utc (2026, 6, 3, 12, 0, 0);
+  area = safeguard_area_open_full ("leeds", NULL, now, NULL);
+  g_assert_nonnull (area);
+  g_test_add_func ("/area/progress/discussed", test_discussed);
+  g_test_add_func ("/area/progress/later-harm", test_later_harm);
+  g_test_add_func ("/area/progress/still-urgent", test_still_urgent);
+  g_test_add_func ("/area/progress/referral-alone", test_referral_alone);
+  g_test_add_func ("/area/progress/same-as-journey", test_same_as_journey);
+  g_test_add_func ("/area/progress/review-headline", test_review_headline);
+  g_test_add_func ("/area/progress/dispute-at-risk", test_dispute_at_risk);
+
+  int status = g_test_run ();
+
+  g_object_unref (area);
+  g_date_time_unref (now);
+
+  return status;
+}
