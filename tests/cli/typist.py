@@ -7,7 +7,7 @@ import subprocess
 import termios
 
 PROMPT = '\n> '
-REVIEW = 'Is all as the document has it?'
+REVIEW = 'Do these answers match the document?'
 # Only a command that hangs gets there.
 PATIENCE = 240
 
