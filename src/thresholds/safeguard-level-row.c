@@ -18,6 +18,7 @@ typedef struct
   SafeguardLevel *reached; /* what the confirmed facts reach; or NULL */
   SafeguardLevel *could;   /* a higher level that matches the advice; or NULL */
   const char *status;      /* says that social care already has the child's case; or NULL */
+  gboolean is_unmapped;    /* the pack does not say which level has the duty */
   gboolean is_brief;       /* leave out the criteria of a level that is only possible */
 } Placing;
 
@@ -64,11 +65,11 @@ find_status (SafeguardLevelRuling *advice)
                                                      : NULL;
 }
 
-/* The level that the area's table gives to a child who meets the test in section 17; or NULL. */
+/* The level that the area's table gives if only the fact @id is known; or NULL. */
 static SafeguardLevel *
-find_level_in_need (SafeguardThresholds *thresholds)
+find_level_of_fact (SafeguardThresholds *thresholds, const char *id)
 {
-  int fact = safeguard_vocabulary_find (thresholds->vocabulary, "health-or-development-impaired");
+  int fact = safeguard_vocabulary_find (thresholds->vocabulary, id);
 
   if (fact == SAFEGUARD_NO_FACT)
     return NULL;
@@ -86,39 +87,31 @@ find_level_in_need (SafeguardThresholds *thresholds)
                       safeguard_table_get_row (thresholds->table, (guint)match->winner)->rank));
 }
 
-/* The level that carries @duty. Where the pack ties none to it, this is a guess from the order of
- * the levels that carry no duty, so it is only ever shown as what the level could be. */
+/* The level that the pack ties to @duty, or to the fact that is the test for it; or NULL. The
+ * order of the levels is not enough, because areas divide the duties between them differently. */
 static SafeguardLevel *
-guess_level (SafeguardThresholds *thresholds, const char *duty)
+find_level_of_duty (SafeguardThresholds *thresholds, const char *duty)
 {
+  static const char *const tests[][2] = {
+      {SAFEGUARD_DUTY_ENQUIRIES, "significant-harm"},
+      {SAFEGUARD_DUTY_CHILD_IN_NEED, "health-or-development-impaired"},
+      {SAFEGUARD_DUTY_EARLY_HELP, "additional-need"},
+      {SAFEGUARD_DUTY_UNIVERSAL, "good-progress"},
+  };
   SafeguardLevel *tied = safeguard_thresholds_find_level_of (thresholds, duty);
-  guint n = g_list_model_get_n_items (thresholds->levels);
-  int highest = 0;
 
-  if (tied == NULL && strcmp (duty, SAFEGUARD_DUTY_CHILD_IN_NEED) == 0)
-    tied = find_level_in_need (thresholds);
-  if (tied != NULL)
-    return tied;
-  for (guint i = 0; i < n; i++)
-    highest = MAX (highest, number_of (safeguard_list_peek (thresholds->levels, i)));
+  for (guint i = 0; tied == NULL && i < G_N_ELEMENTS (tests); i++)
+    if (strcmp (tests[i][0], duty) == 0)
+      tied = find_level_of_fact (thresholds, tests[i][1]);
 
-  int first = strcmp (duty, SAFEGUARD_DUTY_ENQUIRIES) == 0       ? highest
-              : strcmp (duty, SAFEGUARD_DUTY_CHILD_IN_NEED) == 0 ? MIN (3, highest)
-              : strcmp (duty, SAFEGUARD_DUTY_EARLY_HELP) == 0    ? 2
-                                                                 : 1;
-  int last = safeguard_duties_is_statutory (duty) ? highest : first;
+  return tied;
+}
 
-  for (int number = first; number <= last; number++)
-    {
-      SafeguardLevel *level = safeguard_thresholds_find_level (thresholds, number);
-
-      if (level != NULL
-          && (safeguard_level_get_duty (level) == NULL
-              || safeguard_duties_is_statutory (safeguard_level_get_duty (level))))
-        return level;
-    }
-
-  return NULL;
+static gboolean
+is_highest (SafeguardThresholds *thresholds, SafeguardLevel *level)
+{
+  return level != NULL
+         && safeguard_thresholds_find_level (thresholds, number_of (level) + 1) == NULL;
 }
 
 /* The universal level, if its rule is met and there is no sign of harm. It is not the result until
@@ -158,9 +151,14 @@ place (SafeguardLevelRuling *self)
     placing.duty = SAFEGUARD_DUTY_ENQUIRIES;
   if (placing.duty == NULL)
     return placing;
-  /* Several levels can share early help, so the area's own table comes before a guess. */
+  /* Several levels can share early help, so the area's own table comes first. */
   if (safeguard_duties_is_statutory (placing.duty) || advice->points_to == NULL)
-    could = guess_level (self->thresholds, placing.duty);
+    could = find_level_of_duty (self->thresholds, placing.duty);
+  placing.is_unmapped = could == NULL && safeguard_duties_is_statutory (placing.duty)
+                        && !is_highest (self->thresholds, placing.reached)
+                        && !is_highest (self->thresholds, advice->points_to);
+  if (placing.is_unmapped)
+    return placing;
   if ((placing.reached == NULL || advice != self)
       && number_of (advice->points_to) > number_of (could))
     could = advice->points_to;
@@ -289,7 +287,8 @@ append_names (SafeguardLevelRuling *self, const Placing *placing, GString *row)
 {
   if (placing->reached != NULL)
     append_name (row, self->thresholds,
-                 placing->could == NULL && is_settled (self, placing) && !is_below_advice (self)
+                 placing->could == NULL && !placing->is_unmapped && is_settled (self, placing)
+                         && !is_below_advice (self)
                      ? "level-is"
                      : "level-is-at-least",
                  placing->reached);
@@ -400,7 +399,7 @@ describe_national (SafeguardLevelRuling *self,
   g_string_append_printf (row, " %s", check);
 }
 
-/* Returns whether the row names a level. */
+/* Returns whether the row names a level that matches the advice. */
 static gboolean
 describe (SafeguardLevelRuling *self, const Placing *placing, GString *row)
 {
@@ -409,6 +408,11 @@ describe (SafeguardLevelRuling *self, const Placing *placing, GString *row)
   const SafeguardNode *unnumbered = safeguard_thresholds_find_unnumbered (thresholds, &definitions);
 
   append_names (self, placing, row);
+  if (row->len > 0 && placing->is_unmapped)
+    {
+      g_string_append (row, ". ");
+      return FALSE;
+    }
   if (row->len > 0 && placing->status != NULL)
     append_criteria (row, thresholds->suggested, placing->status);
   else if (placing->could != NULL)

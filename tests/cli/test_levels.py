@@ -45,16 +45,24 @@ class Levels(CommandTest):
         self.assertEqual(len(answers), len(requests))
         return answers
 
-    def test_harm_a_plan_or_care_names_the_highest_level_in_every_area_with_levels(self):
+    def test_harm_a_plan_or_care_names_the_highest_level_only_if_the_pack_puts_harm_there(self):
         levels = {area: shown['levels'] for area, shown in zip(NAMES, self.ask([show_levels(one) for one in NAMES]))}
         areas = [area for area in NAMES if levels[area]]
         highest = [levels[area][-1]['number'] for area in areas]
         self.assertGreaterEqual(len(areas), 30)
+        harmed = self.ask([concern(area, ['significant-harm']) for area in areas])
+        mapped = {area for area, answer in zip(areas, harmed) if answer['result']['level']}
+        self.assertIn('kent', mapped)
+        self.assertNotIn('barnsley', mapped)
         for fact in ('neglect', 'non-mobile-baby-with-bruise', 'child-protection-plan', 'looked-after'):
             for area, number, answer in zip(areas, highest, self.ask([concern(area, [fact]) for area in areas])):
                 with self.subTest(area=area, fact=fact):
                     is_decided = (answer['result']['level'] or {}).get('number') == number
-                    self.assertIn(f'Level {number}' if is_decided else f'Could be level {number}', level_row(answer))
+                    if is_decided or area in mapped:
+                        self.assertIn(f'{"Level" if is_decided else "Could be level"} {number}', level_row(answer))
+                    else:
+                        self.assertNotIn('Could be', level_row(answer))
+                        self.assertIn('National criteria', level_row(answer))
 
     def test_a_plan_or_care_needs_no_new_assessment(self):
         for answer in self.ask([concern(area, [fact, *more], SAFE, model=True)
@@ -69,7 +77,7 @@ class Levels(CommandTest):
                     for fact, absent in (('additional-need', SAFE), ('disabled', SAFE), ('neglect', []))]
         for request, answer in zip(requests, self.ask(requests)):
             with self.subTest(area=request['policy'], fact=request['input']['present']):
-                self.assertRegex(level_row(answer), r'^(National criteria|.*[:.]) .{20,}\. (Requires|Would require) ')
+                self.assertRegex(level_row(answer), r'^(National criteria|.*[:.]) .{20,}\. This (requires|would require) ')
                 self.assertNotIn('name not known', level_row(answer))
 
     def test_a_child_in_need_is_not_guessed_above_the_level_in_the_table(self):
