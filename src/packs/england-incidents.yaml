@@ -139,7 +139,7 @@ reviews:
       clock: notify-panel
       if-open: true
     review:
-      do: Hold the rapid review to identify early learning.
+      do: Hold the rapid review, and send it to the national panel.
       who: council, health and police
       fits: [abuse-here, abuse-outside-england]
       clock: rapid-review
@@ -225,8 +225,8 @@ reviews:
       fits: [abuse-here, abuse-outside-england]
       recorded: notification-sent
       clock: rapid-review
-      headline: "Hold the rapid review {by}."
-      short: "Rapid review {by}"
+      headline: "Send the rapid review to the national panel {by}."
+      short: "Send the rapid review {by}"
       steps: [strategy-discussion, other-children, joint-response, review, share-recommendations, tell-of-child-in-care, tell-of-care-leaver]
       family: Tell them about the review, and how they can give their views.
       why: The national panel has been notified, and a rapid review follows.

@@ -53,7 +53,7 @@ timescale-words:
       steps:
         - {do: Make sure the child and any other children there are safe., who: duty social worker, by: now, contact: true}
         - {do: Notify the national panel of the serious incident., who: the council where it happened}
-        - do: Hold the rapid review to identify early learning.
+        - do: Hold the rapid review, and send it to the national panel.
           who: council, health and police
           clock: rapid-review
           provided: the panel is notified today
@@ -356,8 +356,8 @@ timescale-words:
       family: With the police, agree who will speak to them. Be kind, and do not blame anyone.
   rapid-review:
     first-screen:
-      headline: Hold the rapid review {by}
-      short: hold the rapid review
+      headline: Send the rapid review to the national panel {by}
+      short: send the rapid review
       steps:
         - {do: "Hold the rapid review to identify early learning, and send it to the national panel.", who: "council, health and police"}
       family: Tell them about the review, and how they can give their views.
