@@ -101,7 +101,7 @@ print_questions (JsonObject *answer, gboolean is_tight, SafeguardPage *page)
       if (n == 0 && !is_tight && page->text->len > 0)
         safeguard_page_break (page);
       if (n++ == 0)
-        safeguard_page_line (page, SAFEGUARD_TONE_STRONG, "What would change this");
+        safeguard_page_line (page, SAFEGUARD_TONE_STRONG, "What could change this answer");
       print_question (safeguard_json_text (question, "ask"), page);
     }
 }
