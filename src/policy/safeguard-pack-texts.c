@@ -96,7 +96,7 @@ check_citation (const SafeguardNode *citation, const SafeguardNode *sources, Saf
   g_ptr_array_add (known, NULL);
   safeguard_node_complain (document, log, SAFEGUARD_ERROR_UNKNOWN_SOURCE,
                            safeguard_nearest (document->text, (const char *const *)known->pdata),
-                           "the source '%.60s' is not listed under 'sources'", document->text);
+                           "'%.60s' is not listed under the pack's 'sources'", document->text);
 }
 
 /* Every citation, also those that no ruling shows: of a section as a whole, of the days in force.
