@@ -50,9 +50,8 @@ static const SafeguardColumn stages[] = {
 static void
 print_ladder (JsonObject *ladder, SafeguardPage *page)
 {
-  g_autofree char *heading
-      = g_strdup_printf ("Escalation process %s: %s", safeguard_json_text (ladder, "kind"),
-                         safeguard_json_text (ladder, "name"));
+  g_autofree char *heading = g_strdup_printf (
+      "Process %s: %s", safeguard_json_text (ladder, "kind"), safeguard_json_text (ladder, "name"));
 
   safeguard_page_heading (page, heading);
   safeguard_page_field (page, "follows", safeguard_json_text (ladder, "by_reference"));
