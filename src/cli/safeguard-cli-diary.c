@@ -742,8 +742,8 @@ print_moves (SafeguardCommand *command, JsonObject *answer, SafeguardPage *page)
   g_autofree char *count = safeguard_cli_count (n, "due date changes", "due dates change");
 
   safeguard_page_heading (page, n > 0 ? count : "No due dates change");
-  safeguard_page_field (page, "because of",
-                        holidays != NULL ? holidays : "None of these bank holidays is new");
+  safeguard_page_field (page, holidays != NULL ? "because of" : "because",
+                        holidays != NULL ? holidays : "none of these bank holidays is new");
   safeguard_page_field (page, "still holidays", lacking);
   if (n == 0)
     return;

@@ -118,7 +118,7 @@ join_alike (JsonObject *answer)
           continue;
         }
       g_string_append_printf (alike->lines, "%s %" G_GINT64_FORMAT,
-                              alike->lines->len > 0 ? "," : "The same problem is on line",
+                              alike->lines->len > 0 ? ", line" : "The same problem is on line",
                               json_object_get_int_member_with_default (at, "line", 0));
       json_object_set_boolean_member (issue, "told", TRUE);
     }
