@@ -79,8 +79,8 @@ add_measure_notes (SafeguardListing *notes, const SafeguardCaseload *self)
                                                       entry->without));
     }
   if (self->published->len > 0)
-    safeguard_caseload_add_note (
-        notes, "source", g_strdup ("Source of published figures: " SAFEGUARD_PUBLISHED_CREDIT "."));
+    safeguard_caseload_add_note (notes, "source",
+                                 g_strdup ("Published figures: " SAFEGUARD_PUBLISHED_CREDIT "."));
 }
 
 SafeguardListing *

@@ -489,8 +489,7 @@ safeguard_caseload_list_uncovered (const SafeguardCaseload *self)
           safeguard_day_number_get_financial_year (self->year.from) - 1);
 
       g_ptr_array_add (
-          unknown, g_strdup_printf (
-                       "referrals in %s (so the figure for \"Referred again\" is too low)", year));
+          unknown, g_strdup_printf ("referrals in %s (so \"Referred again\" is too low)", year));
     }
   if (self->rows->since > self->year.from)
     {
