@@ -15,7 +15,7 @@ safeguard_news_say_subject (SafeguardAspect aspect,
                             const char *begun)
 {
   const char *name = about[strlen (kind)] == ' ' ? about + strlen (kind) + 1 : NULL;
-  /* "Level of need 3", "Incident, told to ofsted" */
+  /* "Level of need 3", "Incident, notification to ofsted" */
   gboolean runs_on = aspect == SAFEGUARD_ASPECT_LEVEL || aspect == SAFEGUARD_ASPECT_RIGHT
                      || strchr (kind, ',') != NULL;
   GString *text = g_string_new (NULL);

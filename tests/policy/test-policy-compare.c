@@ -296,7 +296,7 @@ test_criteria (void)
   g_assert_true (has_reason (comparison, "Incident, followed by a rapid review: with abuse or "
                                          "neglect known or suspected present, child died present "
                                          "and in area present, no under stockport-2017"));
-  g_assert_true (has_reason (comparison, "Incident, told to panel: "));
+  g_assert_true (has_reason (comparison, "Incident, notification to panel: "));
   /* Not for what is not so here. */
   g_assert_false (has_reason (comparison, "Incident, to be notified: "));
 }
