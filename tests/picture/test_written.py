@@ -67,7 +67,7 @@ class WrittenTest(unittest.TestCase):
         self.assertEqual(picture.findtext(f'{SVG}desc'),
                          'Rapid review: due by Wed 30 Oct 2019, 13 working days left')
         self.assertEqual(rows(picture), [
-            'Notification of a serious incident: done on Fri 11 Oct 2019, in time; due by Mon 14 Oct 2019; '
+            'Notification of a serious incident: done on Fri 11 Oct 2019, on time; due by Mon 14 Oct 2019; '
             'local authority; 5 working days from Mon 7 Oct 2019',
             'Rapid review: due by Wed 30 Oct 2019, 13 working days left; '
             'safeguarding partners; 15 working days from Wed 9 Oct 2019'])
@@ -77,22 +77,22 @@ class WrittenTest(unittest.TestCase):
         picture = self.draw('review', '-p', 'stockport', '--at', '2019-10-16T12:00',
                             self.record(id=AWKWARD, events=events))
         self.assertIn('OVERDUE, was due by Mon 14 Oct 2019, 2 working days late', picture.findtext(f'{SVG}desc'))
-        self.assertTrue(any('HERE NOW, since' in row for row in rows(picture)))
+        self.assertTrue(any('CURRENT STAGE, since' in row for row in rows(picture)))
 
     def test_a_ladder(self):
         picture = self.draw('dispute', '-p', 'stockport', '--at', '2020-03-20T12:00', FILES / 'dispute.json')
         steps = rows(picture)
-        self.assertEqual([step for step in steps if 'HERE NOW' in step],
-                         ['3. The three statutory partners determine the resolution: HERE NOW, since Thu 12 Mar 2020; '
+        self.assertEqual([step for step in steps if 'CURRENT STAGE' in step],
+                         ['3. The three statutory partners determine the resolution: CURRENT STAGE, since Thu 12 Mar 2020; '
                           'the three safeguarding partners together'])
         self.assertTrue(any('may come next' in step for step in steps))
 
     def test_attendance(self):
         picture = self.draw('attendance', '-p', 'stockport', '--on', '2012-04-02', FILES / 'meetings.json')
-        self.assertIn('27 of 31 seats can no longer attend as often as they must', picture.findtext(f'{SVG}title'))
-        self.assertIn('the Corporate Director, Children and Young People: 2 of 2; can reach 50 % or 80 %; '
-                      'may miss none of 1 to come', rows(picture))
-        self.assertIn('the independent chair: 2 of 2; no minimum is said', rows(picture))
+        self.assertIn('27 of 31 members can no longer reach the minimum', picture.findtext(f'{SVG}title'))
+        self.assertIn('the Corporate Director, Children and Young People: 2 of 2; '
+                      'can reach the minimum of 50 % or 80 %; cannot miss any more meetings (1 remaining)', rows(picture))
+        self.assertIn('the independent chair: 2 of 2; no minimum is set', rows(picture))
 
     def test_a_year_of_the_fund(self):
         picture = self.draw('fund', 'statement', '-p', 'stockport', '--year', '2017-18',
@@ -100,7 +100,7 @@ class WrittenTest(unittest.TestCase):
         answer = json.loads(self.ask('fund', 'statement', '-p', 'stockport', '--year', '2017-18', '--json',
                                      EXAMPLES / 'stockport-2017-18' / 'fund.json'))['result']
         pounds = f"£{answer['income_total'] // 100:,}"
-        self.assertIn(f'{pounds} came in', picture.findtext(f'{SVG}title'))
+        self.assertIn(f'income {pounds},', picture.findtext(f'{SVG}title'))
         self.assertEqual(len(rows(picture)), len(answer['income']) + len(answer['expenditure']))
 
     def test_a_diary(self):
@@ -117,7 +117,8 @@ class WrittenTest(unittest.TestCase):
         picture = self.draw('caseload', FILES / 'census.xml', '--measures')
         self.assertEqual(picture.findtext(f'{SVG}title'), "Children's social care, year to Sun 31 Mar 2024")
         self.assertEqual(rows(picture)[0], 'Assessments within 45 working days: 85.7 %, 6 of 7')
-        self.assertIn('The year before is not in the files.', [text.text for text in picture.iter(f'{SVG}text')])
+        self.assertIn('The files do not include the previous year.',
+                      [text.text for text in picture.iter(f'{SVG}text')])
         self.assertNotIn('C-0', self.path.read_text(encoding='utf-8'))
 
     def test_the_year_before_in_the_same_file(self):
@@ -129,7 +130,7 @@ class WrittenTest(unittest.TestCase):
         table.write_text('\n'.join(lines), encoding='utf-8')
         picture = self.draw('caseload', table, '--year', '2023-24')
         self.assertEqual(rows(picture)[0],
-                         'Assessments within 45 working days: 100.0 %, 4 of 4; the year before: 75.0 %, 3 of 4')
+                         'Assessments within 45 working days: 100.0 %, 4 of 4; previous year: 75.0 %, 3 of 4')
 
     def test_text_stays_text(self):
         table = self.path.with_suffix('.csv')

@@ -45,7 +45,7 @@ class ApartTest(unittest.TestCase):
     def test_a_payment_names_no_incident(self):
         self.assertEqual(self.write('out'), 0)
         spending = (self.here / 'out' / 'spending.csv').read_text()
-        self.assertIn('A single review', spending)
+        self.assertIn('Individual reviews', spending)
         self.assertNotIn('SI1', spending)
 
 

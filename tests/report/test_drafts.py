@@ -25,14 +25,14 @@ FAULTS = [
     'Assessed: Referrals, 2017/18 is 3,532, but 3442',
     'Assessed: Assessments as % of referrals, 2017/18 is 96.8%, but 3,529 of 3,532 is 99.9%',
     'Conferences: Enquiries that led to a conference (%), 2017/18 is 84.1%, but 450 of 1,084 is 41.5%',
-    'Growth of plans: Children on a plan, Increase is 40%, but from 239 to 332 is up 38.9%',
-    'Plans by category: Total, 2017/2018 is 332, but its parts come to 331',
+    'Growth of plans: Children on a plan, Increase is 40%, but the change from 239 to 332 is up 38.9%',
+    'Plans by category: Total, 2017/2018 is 332, but its parts add up to 331',
     'Shares of plans: Neglect, Share is 0.43, but 140 of 332 is 42.2%',
     'Shares of plans: Sexual, Share is 0.01, but 1 of 332 is 0.3%',
-    'Shares of plans: Total, Plans is 332, but its parts come to 331',
+    'Shares of plans: Total, Plans is 332, but its parts add up to 331',
     'Placed here: Children placed by other authorities, 2017/18 is 457, but 445',
-    'Placed here: Children placed by other authorities, Increase is 171%, but from 267 to 457 is up 71.2%',
-    'Designated officer: Total, 2017-18 is 315, but its parts come to 531',
+    'Placed here: Children placed by other authorities, Increase is 171%, but the change from 267 to 457 is up 71.2%',
+    'Designated officer: Total, 2017-18 is 315, but its parts add up to 531',
 ]
 MENDS = {',445': ',457', ',455': ',457', ',3442': ',3532', '21.6%': '22.1%', '96.8%': '99.9%', '84.1%': '41.5%',
          '40%': '39%', ',177': ',178', '0.53': '0.54', '0.43': '0.42', '0.01': '0.00', '171%': '71%',
@@ -162,7 +162,7 @@ class DraftTest(unittest.TestCase):
         for name, content in (('d.docx', document), ('d.html', page), ('d.csv', sheet)):
             with self.subTest(name):
                 self.assertEqual([s.replace('–', '-') for s in self.faults({name: content})],
-                                 ['Total, 2025-26 Number is 11, but its parts come to 10'])
+                                 ['Total, 2025-26 Number is 11, but its parts add up to 10'])
 
     def test_tables_anywhere_on_a_sheet(self):
         sheet = b'\n,Kind,n,,Who,n\n,A,1,,C,5\n,B,2,,Other,7\n,Total,3,,D,9\n\n,,,,Total,22\n'
@@ -176,11 +176,11 @@ class DraftTest(unittest.TestCase):
 
     def test_refusals(self):
         for content, cause in ((b'', 'no table'), (word(f'<w:p>{run("Only 3 words")}</w:p>'), 'no table'),
-                               (b'%PDF-1.7\n', 'save it as .docx'),
+                               (b'%PDF-1.7\n', 'Save it as .docx'),
                                (as_word(OLD)[:300], 'damaged'), (word('<w:tbl>'), 'damaged'),
-                               (b'<table><td>' * 100, 'at most'), (b'<table><tr>' + b'<td>1' * 501, 'at most'),
-                               (b'<table>' + b'<tr><td colspan=500>1' * 1001, 'at most'),
-                               (b'a,1\n' * 250_001, 'at most')):
+                               (b'<table><td>' * 100, 'too large'), (b'<table><tr>' + b'<td>1' * 501, 'too large'),
+                               (b'<table>' + b'<tr><td colspan=500>1' * 1001, 'too large'),
+                               (b'a,1\n' * 250_001, 'too large')):
             with self.subTest(content[:20]):
                 self.assertIn(cause, ' '.join(self.check({'d': content}, status=1).split()))
         self.assertIn('none.docx', self.check({}, 'none.docx', status=1))

@@ -40,16 +40,16 @@ class EdgesTest(unittest.TestCase):
             self.assertEqual(parts['foreword']['written'], long + '\n\nThank you.')
             self.assertEqual(parts['effect']['written'], '• The 1st step')
             self.assertEqual((parts['police']['written'], parts['police']['missing']), ('We came.', None))
-            self.assertIn('tables in effect.docx is left out', told)
+            self.assertIn('tables of effect.docx is not included', told)
             self.assertEqual([one['file'] for one in self.answer(*paths)[0]['published'] if one['part'] == 'police'
                               and one['basis'] == 'written'], ['Police.docx'])
             self.assertNotIn('Police.docx', told)
             self.assertNotIn('minutes', told)
-            self.assertNotIn('Faults in the records', told.replace(self.faults_before(), ''))
+            self.assertNotIn('Data errors in the records', told.replace(self.faults_before(), ''))
 
     def faults_before(self):
         answer, _ = self.answer(*(f'office/{name}' for name in test_verb.FILES))
-        return next((line for line in answer['summary']['lines'] if line.startswith('Faults in')), 'none')
+        return next((line for line in answer['summary']['lines'] if line.startswith('Data errors in')), 'none')
 
     def test_notices_leave_out_what_is_listed_in_full(self):
         answer, _ = self.answer()
@@ -74,16 +74,16 @@ class EdgesTest(unittest.TestCase):
 
     def test_a_part_that_cannot_be_read_is_named(self):
         for name, content, cause in (
-                ('effect.pdf', b'%PDF-1.7', 'save it as .docx'), ('police.doc', b'\xd0\xcf\x11\xe0..', '.docx'),
+                ('effect.pdf', b'%PDF-1.7', 'Save it as .docx'), ('police.doc', b'\xd0\xcf\x11\xe0..', '.docx'),
                 ('effect.docx', paragraphs('Cut short')[:60], 'damaged'), ('effect.docx', b'', 'empty'),
-                ('effect.docx', paragraphs(' '), 'no words'), ('effect.txt', b' \n', 'no words'),
-                ('Foreword v2.docx', paragraphs('Hello'), 'no part'),
+                ('effect.docx', paragraphs(' '), 'no text'), ('effect.txt', b' \n', 'no text'),
+                ('Foreword v2.docx', paragraphs('Hello'), 'does not match a section'),
                 ('police.txt', b'one\ttwo\nthree\tfour\nfive\tsix\n', 'table')):
             with self.subTest(name):
                 (self.office / name).write_bytes(content)
                 told, parts = self.told()
                 (self.office / name).unlink()
-                self.assertRegex(told, f'{name} is left out: .*{cause}')
+                self.assertRegex(told, f'{name} is not included: .*{cause}')
                 self.assertFalse([part for part in parts.values() if part['written']])
 
     def test_an_edited_page_is_kept(self):
@@ -120,7 +120,7 @@ class EdgesTest(unittest.TestCase):
         self.write('came.json', record.read_text().replace('fostering-health', 'fostering-helth'))
         answer = json.loads(self.call('office', '--year', '2017-18', '--policy', 'stockport', '--json').stdout)
         self.assertNotIn('attendance', answer['tables'])
-        self.assertIn('Who came in came.json is left out', ' '.join(answer['summary']['lines']))
+        self.assertIn('Attendance in came.json is not included', ' '.join(answer['summary']['lines']))
 
     def check(self, draft, *more):
         (self.home / 'd.csv').write_text(draft, 'utf-8')
@@ -145,7 +145,7 @@ class EdgesTest(unittest.TestCase):
                 self.assertEqual([one['says'][one['says'].index(' is ') + 1:] for one in answer['faults']], says)
         (self.home / 'odd.json').write_text('[1]')
         for files in (['out/report.json', 'd.csv'], ['d.csv', 'odd.json']):
-            self.assertIn('Name the draft first', self.check('What,2025-26\nCalls,7\n', *files).stderr)
+            self.assertIn('Give the draft first', self.check('What,2025-26\nCalls,7\n', *files).stderr)
 
     def test_remedies(self):
         self.assertIn('outside the folder', self.refusal('--output', 'office/out'))

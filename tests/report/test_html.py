@@ -43,7 +43,7 @@ class HtmlTest(unittest.TestCase):
     def test_text(self):
         page = SHEET + ''.join(f'<table>{HEAD}{PARTS}{piece}{TOTAL}</table>' for piece in LEFT_OUT + SHOWN)
         self.assertEqual(self.faults(page), [
-            (n, 4, f'Total, Plans is 99, but its parts come to {parts}')
+            (n, 4, f'Total, Plans is 99, but its parts add up to {parts}')
             for n, parts in enumerate([3] * len(LEFT_OUT) + [12] * len(SHOWN), 1)])
 
     def test_rows_and_cells(self):
@@ -58,7 +58,7 @@ class HtmlTest(unittest.TestCase):
         ]
         page = f'<table hidden>{HEAD}{PARTS}{TOTAL}</table>' + ''.join(f'<table>{rows}</table>' for rows in tables)
         self.assertEqual(self.faults(page),
-                         [(n + 1, 4, 'Total, Plans is 99, but its parts come to 3') for n in range(len(tables))])
+                         [(n + 1, 4, 'Total, Plans is 99, but its parts add up to 3') for n in range(len(tables))])
 
     def test_references(self):
         titles = ['2025&#150;26', '&#x96;&#128;&#146;', '&pound5 &amp co', '&eacute;&yuml&frac12;',
@@ -71,7 +71,7 @@ class HtmlTest(unittest.TestCase):
     def test_spaces_in_figures(self):
         for space in ('&thinsp;', '&nbsp;', '&nbsp', '&#8239;', '&numsp;'):
             page = f'<table>{HEAD}<tr><td>A<td>1{space}200<tr><td>B<td>{space}1{space}<tr><td>Total<td>1210</table>'
-            self.assertEqual(self.faults(page), [(1, 4, 'Total, Plans is 1210, but its parts come to 1,201')])
+            self.assertEqual(self.faults(page), [(1, 4, 'Total, Plans is 1210, but its parts add up to 1,201')])
 
     def test_limits(self):
         selectors = ','.join(f'.a{n}' for n in range(100_001))

@@ -86,13 +86,13 @@ class PageTest(unittest.TestCase):
     def test_actions(self):
         actions = [one for one in sheet('Actions') if day(one['Raised']) <= LAST and day(one['Finished']) >= FIRST]
         counted = {
-            'Open at the start': lambda one: day(one['Raised']) < FIRST,
+            'Open at start of year': lambda one: day(one['Raised']) < FIRST,
             'Raised': lambda one: day(one['Raised']) >= FIRST,
-            'Done': lambda one: day(one['Finished']) <= LAST and one['Status'] == 'Done',
-            'Open at the end': lambda one: day(one['Finished']) > LAST,
-            'Late at the end': lambda one: day(one['Finished']) > LAST > day(one['Due']),
+            'Completed': lambda one: day(one['Finished']) <= LAST and one['Status'] == 'Done',
+            'Open at year end': lambda one: day(one['Finished']) > LAST,
+            'Overdue at year end': lambda one: day(one['Finished']) > LAST > day(one['Due']),
         }
-        for caption, by in (('Actions by priority', 'Priority'), ('Actions by where they came from', 'From')):
+        for caption, by in (('Actions by priority', 'Priority'), ('Actions by source', 'From')):
             for heading, counts in counted.items():
                 self.assertEqual(self.column(caption, heading),
                                  add_up((one[by] or 'No priority', counts(one)) for one in actions), heading)
@@ -101,8 +101,8 @@ class PageTest(unittest.TestCase):
         seats = [one for one in sheet('Attendance') if FIRST <= day(one['Date']) <= LAST]
         present = add_up((one['Agency'], one['Present'] in ('Yes', 'Deputy')) for one in seats)
         expected = add_up((one['Agency'], 1) for one in seats)
-        self.assertEqual(self.column('Attendance by agency', 'Present'), present)
-        self.assertEqual(self.column('Attendance by agency', 'Expected'), expected)
+        self.assertEqual(self.column('Attendance by agency', 'Meetings attended'), present)
+        self.assertEqual(self.column('Attendance by agency', 'Meetings expected'), expected)
         self.assertEqual(self.column('Attendance by agency', 'Attendance'),
                          {name: int(100 * present[name] / expected[name] + .5) for name in present})
 
@@ -114,15 +114,16 @@ class PageTest(unittest.TestCase):
 
     def test_training(self):
         held = [one for one in sheet('Training') if one['State'] == 'Held']
-        for heading in ('Places', 'Booked', 'Came', 'Stayed away'):
+        for heading, source in (('Places', 'Places'), ('Booked', 'Booked'), ('Attended', 'Came'),
+                                ('Did not attend', 'Stayed away')):
             self.assertEqual([number(row[heading]) for row in self.page.tables['Courses held']],
-                             [int(one[heading]) for one in held] + [sum(int(one[heading]) for one in held)])
-        self.assertEqual(self.column('Who came to training', 'Came'),
+                             [int(one[source]) for one in held] + [sum(int(one[source]) for one in held)])
+        self.assertEqual(self.column('Training attendance by agency', 'Attended'),
                          add_up((agency, int(one[agency]))
                                 for one in held for agency in list(one)[8:15]))
 
     def test_activity(self):
-        shown = {row['Indicator']: row for row in self.page.tables['Activity beside last year']}
+        shown = {row['Indicator']: row for row in self.page.tables['Activity compared with last year']}
         recounted = 0
         for one in sheet('Scorecard'):
             for year in ('2024-25', '2025-26') if one['Kind'] != 'Percent' else ():
@@ -137,7 +138,7 @@ class PageTest(unittest.TestCase):
         for one in sheet('Incidents'):
             self.assertNotIn(one['Ref'], self.text)
             self.assertNotIn(one['What'], self.text)
-        for caption in ('Reviews of the year', 'Audits of the year', 'Activity beside last year'):
+        for caption in ('Reviews during the year', 'Audits during the year', 'Activity compared with last year'):
             cells = {cell for row in self.page.tables[caption] for cell in row.values()}
             self.assertFalse(cells & set('12345'), caption)
 

@@ -117,7 +117,7 @@ class PrivateTest(unittest.TestCase):
     def test_the_same_office_without_markers_has_its_labels(self):
         self.generate(0, 0)
         text, tables = self.publish()
-        self.assertIn('Leeds Safeguarding Children Partnership: yearly report', text)
+        self.assertIn('Leeds Safeguarding Children Partnership: yearly (annual) report', text)
         self.assertEqual([name for name, rows in tables.items() if 'Other' in rows], [])
         self.assertEqual([one['text'] for one in self.answer()[0]['withheld']], ['Plans are too long', 'A short plan'])
 
@@ -189,7 +189,7 @@ class PrivateTest(unittest.TestCase):
                               ('See no. 7 now.', False), ('We saw 254 and 148213.', True)):
             self.write('foreword.txt', f'First line.\n{text}\nLast line.')
             page = re.search('<p>First line.<br>\n(.*)<br>\nLast line.', self.page()[1], re.DOTALL)[1]
-            self.assertEqual(page, text if is_kept else '[Words on a single review are left out here.]')
+            self.assertEqual(page, text if is_kept else '[Text about an individual review has been removed.]')
 
     def test_only_the_top_folder_or_a_named_file(self):
         (self.office / 'cases').mkdir()

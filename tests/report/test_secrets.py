@@ -20,8 +20,9 @@ from test_page import Page
 CENSUS = pathlib.Path(os.environ['SAFEGUARD_SOURCE_ROOT']) / 'examples' / 'files' / 'census.xml'
 YEARS = ('2024-25', '2025-26')
 HEAD = ['Indicator', 'Kind'] + [f'{year} Q{n}' for year in YEARS for n in (1, 2, 3, 4)]
-CAPTIONS = {'activity': 'Activity beside last year', 'activity_by_quarter': 'Percentages, by quarter',
-            'audits': 'Audits of the year', 'reviews': 'Reviews of the year', 'returns': "From the council's returns"}
+CAPTIONS = {'activity': 'Activity compared with last year', 'activity_by_quarter': 'Percentages by quarter',
+            'audits': 'Audits during the year', 'reviews': 'Reviews during the year',
+            'returns': "Figures from the local authority's returns"}
 # The groups that each row adds up, and whether the rows stand together. A group may have no row of its own.
 SHAPES = [(('ab', 'a'), False), (('ab', 'a', 'b'), False), (('abc', 'a', 'b', 'c'), False),
           (('abc', 'ab', 'a'), False), (('ab', 'cd', 'ac', 'bd'), False), (('abc', 'a', 'b'), True),
@@ -209,7 +210,7 @@ class SecretsTest(unittest.TestCase):
             Fund=[['Date', 'Kind', 'Agency or supplier', 'For', 'Amount']]
             + [['28/04/2025', 'Spending', 'Author', what, 500] for what in ('Review/si1', "Child B's review", 'Rooms')])
         self.assertEqual({at[1]: float(cell) for at, cell in shown.items() if at[0] == 'spending' and at[2] == 1},
-                         {'A single review, or several': 1000, 'Rooms': 500, 'Total': 1500})
+                         {'Individual reviews': 1000, 'Rooms': 500, 'Total': 1500})
         self.assertNotRegex(text, '(?i)si1|child b')
 
 

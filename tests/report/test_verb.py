@@ -63,14 +63,14 @@ class VerbTest(unittest.TestCase):
         self.assertNotRegex(page, r'(?i)SI-2|quill|child ?k\b|Nobody listened')
         for kept in ('A full year.', 'A child knows.', 'Buses are late'):
             self.assertIn(kept, page)
-        self.assertIn('left off the public page, in: Foreword', told)
+        self.assertIn('removed from these sections of the public page: Foreword', told)
 
     def test_the_page_says_that_its_year_goes_on(self):
         self.assertIn('The year has not ended', self.page('2026-27')[1])
         self.assertNotIn('The year has not ended', self.page()[1])
 
     def test_the_guidance_in_force_is_named(self):
-        self.assertIn('Children 2026, taken to ask what', self.answer()[1]['effect']['asked_by'])
+        self.assertIn('Children 2026 (assumed to have', self.answer()[1]['effect']['asked_by'])
 
     def test_the_edges_of_the_year(self):
         answer, _ = self.answer()
@@ -93,7 +93,7 @@ class VerbTest(unittest.TestCase):
         self.assertNotIn('probation', parts)
         said = ' '.join(self.call('office', '--missing').stdout.split())
         self.assertIn('due by 30 Sep 2026', said)
-        self.assertIn('police.txt. Owed by: Police', said)
+        self.assertIn('(police.txt). To be provided by: Police', said)
 
     def test_what_people_wrote(self):
         before = self.call('office', '--faults', verb='year').stdout
@@ -110,7 +110,7 @@ class VerbTest(unittest.TestCase):
             for name in ('foreword', 'police', 'probation', 'reviews'):
                 self.assertIsNone(parts[name]['missing'], name)
             self.assertIsNotNone(parts['effect']['missing'])
-            self.assertIn('polise.txt is left out', ' '.join(answer['summary']['lines']))
+            self.assertIn('polise.txt is not included', ' '.join(answer['summary']['lines']))
         self.assertEqual(self.call('office', '--faults', verb='year').stdout, before)
 
     def test_a_table_in_a_text_file_stays_one(self):
@@ -133,7 +133,7 @@ class VerbTest(unittest.TestCase):
             self.write('report.json', text)
             answer, _ = self.answer()
             self.assertIsNone(answer['figures']['I2']['last_year'])
-            self.assertIn('report.json is left out', ' '.join(answer['summary']['lines']))
+            self.assertIn('report.json is not included', ' '.join(answer['summary']['lines']))
 
     def test_the_folder_serves_next_year(self):
         for _ in range(2):
@@ -156,13 +156,13 @@ class VerbTest(unittest.TestCase):
         # Three files tell of the board's meeting in September.
         self.assertEqual(max(one['held'] for one in answer['meetings'].values()), 6)
         self.assertEqual((answer['risks']['opened'], answer['risks']['closed'], answer['faults']), (1, 1, []))
-        self.assertIn('fund.json is left out', ' '.join(self.call(*files, '--year', '2017-18').stdout.split()))
+        self.assertIn('fund.json is not included', ' '.join(self.call(*files, '--year', '2017-18').stdout.split()))
 
     def test_json_that_is_no_record(self):
         for text in ('', '[1]', '{"entries": [1, {}]}', '{"meetings": 3, "events": [[]]}', '{'):
             self.write('odd.json', text)
             answer, _ = self.answer('office', '--policy', 'salford')
-            self.assertIn('odd.json is left out', ' '.join(answer['summary']['lines']), text)
+            self.assertIn('odd.json is not included', ' '.join(answer['summary']['lines']), text)
 
     def test_returns(self):
         census = EXAMPLES / 'files' / 'census.xml'

@@ -173,7 +173,7 @@ class TableTest(unittest.TestCase):
     def test_runs(self):
         body = ''.join(self.sum(row('B', cell('1', more=piece))) for piece in LEFT_OUT + SHOWN)
         self.assertEqual(self.faults(body), [
-            (n, 4, 2, f'Total, Plans is 99, but its parts come to {parts}')
+            (n, 4, 2, f'Total, Plans is 99, but its parts add up to {parts}')
             for n, parts in enumerate([3] * len(LEFT_OUT) + [12] * len(SHOWN), 1)])
 
     def test_rows_and_cells(self):
@@ -184,7 +184,7 @@ class TableTest(unittest.TestCase):
             row(deleted, 'C', cell('50').replace('<w:p>', self.sum() + '<w:p>')),
             row('<w:trPr><w:hidden/></w:trPr>', 'C', '50'), row(hidden), row(struck),
             row('B', cell('50', '<w:cellDel/>'), f'<w:tc>{p(run("1", val("position", 6)))}</w:tc>'))
-        self.assertEqual(self.faults(body), [(1, 5, 2, 'Total, Plans is 99, but its parts come to 3')])
+        self.assertEqual(self.faults(body), [(1, 5, 2, 'Total, Plans is 99, but its parts add up to 3')])
 
     def test_table_styles(self):
         last = f'<w:trPr>{val("cnfStyle", "010000000000")}</w:trPr>'
@@ -194,7 +194,7 @@ class TableTest(unittest.TestCase):
                 + self.table(row('Old', '50'), row('Kind', 'Plans'), row('A', '2'), row('B', '1'), row('Total', '99'),
                              properties=val('tblStyle', 'Tops') + val('tblLook', '0020')))
         self.assertEqual([fault[1:] for fault in self.faults(body)],
-                         [(4, 2, 'Total, Plans is 99, but its parts come to 3')])
+                         [(4, 2, 'Total, Plans is 99, but its parts add up to 3')])
 
     def test_errors(self):
         unclosed = p('<w:r><w:fldChar w:fldCharType="begin"/></w:r>')

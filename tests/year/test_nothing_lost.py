@@ -11,7 +11,7 @@ ACTIONS = 'Ref,Action,Owner,Raised,Due,Status,Notes\n'
 ROW = 'A1,Write the guide,Police,01/05/2027,'
 RISKS = 'Ref,Risk,Group,Owner,Likelihood,Impact,Score,Status,Notes\n'
 GROUPS = 'Group,Risk limit\nStrategic Board,15\nNeglect Group,9\n'
-MAY_HIDE = 'More may be late or above its limit'
+MAY_HIDE = 'may be overdue or above their limit'
 
 
 def answer(files):
