@@ -67,7 +67,8 @@ tell_faults (const SafeguardYearlyReport *self, GPtrArray *lines)
   if (n_in_files > 0)
     g_ptr_array_add (lines,
                      g_strdup_printf ("Data errors in the records: %u. These may affect the "
-                                      "figures, and are listed in the year's \"faults\" table.",
+                                      "figures, and are listed in the year's \"faults\" table "
+                                      "(safeguard year --faults).",
                                       n_in_files));
 }
 
