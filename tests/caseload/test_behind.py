@@ -101,7 +101,7 @@ class BehindTest(unittest.TestCase):
         book = self.workbook('2024.xml', '2023.xml', '--year', '2023-09-30')
         self.assertEqual(list(book['Measures'].values)[1][2:6], (1, 1, 1, 1))
         self.assertIn('cases that closed before Sat 1 Apr 2023', self.ask('2024.xml', '--period', '2022-23 Q4'))
-        self.assertIn('what was done after Sun 31 Mar 2024', self.ask('2024.xml', '--period', '2024-25 Q1'))
+        self.assertIn('work done after Sun 31 Mar 2024', self.ask('2024.xml', '--period', '2024-25 Q1'))
         book = self.workbook('2024.xml', '2023.xml', '--publish', '--population', '1000')
         self.assertEqual(list(book['Activity'].values)[1][2:7], ('All', '*', '*', None, '*'))
 
@@ -149,7 +149,7 @@ class BehindTest(unittest.TestCase):
         out = self.ask(name, '--year', '2023-11-30', '--list', 'Assessments')
         self.assertIn('Assessments within 45 working days: 1 of 2', out)
         self.assertRegex(out, r'0012 +no .* 7 +North +W1')
-        self.assertIn('nobody', self.ask(name, '--list', 'plans reviewed'))
+        self.assertIn('does not count any child', self.ask(name, '--list', 'plans reviewed'))
         for unclear in ('plans', 'weather', ''):
             self.assertIn('plans-reviewed-in-time', self.ask(name, '--list', unclear, status=2))
 

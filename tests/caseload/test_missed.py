@@ -158,7 +158,7 @@ class MissedTest(unittest.TestCase):
         totals = self.totals(old, new, reviews)
         self.assertEqual(totals['measures']['looked-after-reviewed-in-time'], (1, 1))
         # Whom only the earlier return has is not known of, and not late.
-        self.assertEqual(totals['unknown'], ['what became of 1 child who only an earlier return has'])
+        self.assertEqual(totals['unknown'], ['the outcome for 1 child found only in an earlier return'])
         self.assertNotIn('overdue', totals['duties']['looked-after-review'])
         again = self.totals(new, reviews, old)
         self.assertEqual((again['measures'], again['duties']), (totals['measures'], totals['duties']))
@@ -209,7 +209,8 @@ class MissedTest(unittest.TestCase):
         december = CARE + 'A,2023-01-09,2023-11-06,2023-09-04\n' + every_day(
             '2023-12-08', 30, lambda child, day: f'{child},2023-01-09,2023-11-06,{day}')
         self.assertEqual(self.overdue(december, held), {'A': ['2023-10-16']})
-        self.assertIn('how 30 looked-after visits stood on Sun 31 Mar 2024', self.totals(december, held)['unknown'])
+        self.assertIn('the status of 30 looked-after visits on Sun 31 Mar 2024',
+                      self.totals(december, held)['unknown'])
         # The latest visit of September does not say that there was none before April.
         september = CARE + 'A,2023-06-05,2024-07-01,2024-09-02\n'
         self.assertEqual(self.overdue(september, held), {})
@@ -222,7 +223,8 @@ class MissedTest(unittest.TestCase):
         episodes += every_day('2024-03-25', 6, lambda child, day: f'M{child},{day},S,C2,,')
         reviews = REVIEWS + every_day('2023-03-24', 12, lambda child, day: f'{child},,{day}')
         self.assertEqual(self.overdue(episodes, reviews), {})
-        self.assertIn('how 18 looked-after reviews stood on Sun 31 Mar 2024', self.totals(episodes, reviews)['unknown'])
+        self.assertIn('the status of 18 looked-after reviews on Sun 31 Mar 2024',
+                      self.totals(episodes, reviews)['unknown'])
         self.assert_journeys_agree((episodes, reviews), 'N0', 'MN5')
 
     def test_what_only_an_earlier_return_has_of_a_child(self):
@@ -233,7 +235,7 @@ class MissedTest(unittest.TestCase):
             new = census(('A', '', case))
             for files in ((old, new), (new, old)):
                 self.assertEqual(self.overdue(*files), {})
-                self.assertIn('what became of open work with 1 child that only an earlier return has',
+                self.assertIn('the outcome of open work with 1 child that is recorded only in an earlier return',
                               self.totals(*files)['unknown'])
                 self.assert_journeys_agree(files, 'A')
         self.assertEqual(self.overdue(old, census(('A', '', referral('2023-03-02') + plan))), {'A': ['2023-06-20']})
@@ -300,11 +302,11 @@ class MissedTest(unittest.TestCase):
         first = holds('Section47', S47ActualStartDate='2023-06-06', DateOfInitialCPC='2023-06-26')
         within = holds('Section47', S47ActualStartDate='2023-06-12')
         for said, *texts in (
-                ('began within another', census(('A', '', referral('2023-06-05') + within + first))),
-                ('the day on which a child became looked after is missing', CARE + 'A,,2023-06-01,2023-07-03\n'),
-                ('neither a start nor a referral', CASES + 'A,,,2023-10-12\n'),
-                ('differ only by noughts', CASES + '0012345,2023-09-11,,\n', CASES + '12345,2023-09-11,,\n'),
-                ('different days of birth', 'DOB,' + CASES + '2010-01-04,A,2023-09-11,,\n2015-03-02,A,2023-10-11,,\n')):
+                ('started during another', census(('A', '', referral('2023-06-05') + within + first))),
+                ('the date the child became looked after is missing', CARE + 'A,,2023-06-01,2023-07-03\n'),
+                ('no start date and no referral', CASES + 'A,,,2023-10-12\n'),
+                ('leading zeros', CASES + '0012345,2023-09-11,,\n', CASES + '12345,2023-09-11,,\n'),
+                ('dates of birth', 'DOB,' + CASES + '2010-01-04,A,2023-09-11,,\n2015-03-02,A,2023-10-11,,\n')):
             with self.subTest(said):
                 fault, = self.faults(*texts)
                 self.assertIn(said, fault)

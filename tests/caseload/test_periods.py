@@ -250,8 +250,8 @@ class Periods(unittest.TestCase):
         self.assertRegex(reason('--publish', '--threshold', '1'), '--threshold: .* 2 or more')
         self.assertRegex(reason('--threshold', '6'), '--threshold: .* Add --publish')
         self.assertRegex(reason('--rolling', '--svg', f'{path}.svg'), '--svg: .* Leave out --period and --rolling')
-        self.assertIn('40 at most', self.ask(path, *options(['2023-24'] * 41), status=1))
-        self.assertIn('1000 at most', self.ask(path, '--publish', '--by', 'Child ID', *options(QUARTERS), status=1))
+        self.assertIn('limit is 40', self.ask(path, *options(['2023-24'] * 41), status=1))
+        self.assertIn('limit is 1000', self.ask(path, '--publish', '--by', 'Child ID', *options(QUARTERS), status=1))
 
     def test_the_published_population(self):
         """Stockport had 63,554 children in the middle of 2022, and 64,311 a year later."""

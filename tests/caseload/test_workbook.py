@@ -91,7 +91,7 @@ class WorkbookTest(unittest.TestCase):
         self.write(holidays, sheet([(1, [None])]))
         self.assertIn('Mon 21 Oct 2019, A day of mourning', redate().stdout)
         self.write(holidays, holidays)
-        self.assertIn('found 2 sheets', redate().stderr)
+        self.assertIn('has 2 sheets', redate().stderr)
 
     def test_texts_that_cells_share(self):
         texts = ['<si><t>Child Unique ID</t></si>', '<si><r><t>Date of </t></r><r><t>Referral</t></r></si>',
@@ -100,7 +100,8 @@ class WorkbookTest(unittest.TestCase):
                    '<c t="s"><v>2</v></c><c><v>45327</v></c></row><row><c><v>1.23456789E8</v></c>'
                    '<c t="e"><v>#N/A</v></c></row></sheetData></worksheet>', texts=texts)
         self.assertEqual(self.children(), {'A-1': [], '123456789': []})
-        self.assertIn('1 fault in the files:\n  lists.xlsx, List 1:3: a row has no day', self.ask('--explain').stdout)
+        self.assertIn('1 data error in the files:\n  lists.xlsx, List 1:3: a row has no dates',
+                      self.ask('--explain').stdout)
 
     def test_as_other_programs_write_it(self):
         """Names with a prefix, another one for the ids of the parts, sections of characters, and UTF-16."""
@@ -145,7 +146,7 @@ class WorkbookTest(unittest.TestCase):
 
     def test_a_row_is_named_as_excel_numbers_it(self):
         self.write(sheet([(3, ['Child ID', 'Date of referral']), (7, ['A-1', 'soon']), (8, ['A-2', 45327])]))
-        self.assertIn('lists.xlsx, List 1:7: a referral has no day that can be read', self.ask('--explain').stdout)
+        self.assertIn('lists.xlsx, List 1:7: the referral date is not a valid date', self.ask('--explain').stdout)
 
     def test_what_is_no_workbook(self):
         self.write(sheet([(1, ['Child ID', 'Date of referral']), (2, ['A-1', 45327])]))
@@ -154,7 +155,7 @@ class WorkbookTest(unittest.TestCase):
         self.assertIn('damaged', self.refused())
         with zipfile.ZipFile(self.path, 'w') as file:
             file.writestr('content.xml', '<a/>')
-        self.assertIn('expected a workbook', self.refused())
+        self.assertIn('not a workbook', self.refused())
         self.write(f'<worksheet {MAIN}><sheetData><row>')
         self.assertIn('damaged', self.refused())
 
@@ -245,7 +246,7 @@ class WorkbookTest(unittest.TestCase):
                    '</sheetData></worksheet>')
         self.assertEqual(list(self.children()), ['A-1', 'A-2', 'A-3'])
         said = self.ask('--explain').stdout
-        self.assertEqual(said.count('never calculated'), 1, said)
+        self.assertEqual(said.count('not been calculated'), 1, said)
         self.assertIn('List 1:3', said)
 
     def write_opendocument(self, rows, **more):
@@ -278,18 +279,19 @@ class WorkbookTest(unittest.TestCase):
             '</table:table-row>'
             f'<table:table-row table:number-rows-repeated="1048000">{empty.format(16384)}</table:table-row>')
         self.assertEqual(self.children(), {'100001': self.OWED, 'A-2': []})
-        self.assertIn('List 3:6: a referral is a formula that was never calculated', self.ask('--explain').stdout)
+        self.assertIn('List 3:6: the referral date is a formula that has not been calculated',
+                      self.ask('--explain').stdout)
         row = f'<table:table-row table:number-rows-repeated="1048576">{texts("a" * 1000)}</table:table-row>'
         self.write_opendocument(row)
         self.assertIn('too-large', self.refused())
 
     def test_passwords_and_other_files(self):
         self.write_opendocument('', **{'META-INF_manifest': '<manifest><encryption-data/></manifest>'})
-        self.assertIn('encrypted with a password', self.refused())
+        self.assertIn('protected by a password', self.refused())
         self.path.write_bytes(b'\xd0\xcf\x11\xe0' + bytes(508) + 'EncryptedPackage'.encode('utf-16-le') + bytes(64))
-        self.assertIn('encrypted with a password', self.refused())
+        self.assertIn('protected by a password', self.refused())
         for part, told in (('xl/workbook.bin', '.xlsb'), ('word/document.xml', 'text document'),
-                           ('list.csv', 'unpack them')):
+                           ('list.csv', 'Extract the files')):
             with zipfile.ZipFile(self.path, 'w') as file:
                 file.writestr(part, 'Child ID')
             self.assertIn(told, ' '.join(self.refused().split()))

@@ -23,7 +23,7 @@
 - name: a level row that a row of higher rank always comes before
   code: shadowed-row
   path: thresholds.table.rows[1]
-  says: of higher rank
+  says: higher-ranked
   pack: |
     facts: {seen: {ask: "Seen?", cite: {document: doc}}, heard: {ask: "Heard?", cite: {document: doc}}}
     thresholds:
@@ -44,7 +44,7 @@
 - name: a second row of the same rank and answer, which stands first
   code: shadowed-row
   path: thresholds.table.rows[0]
-  says: makes no difference
+  says: has no effect
   pack: |
     facts: {seen: {ask: "Seen?", cite: {document: doc}}, heard: {ask: "Heard?", cite: {document: doc}}}
     thresholds:
@@ -268,7 +268,7 @@
 - name: a checklist that nobody passes
   code: impossible-row
   path: governance.checklists.lay-member.tests
-  says: rule one another out
+  says: can never all be passed
   pack: |
     facts: {lives-here: {ask: "Here?", cite: {document: doc}}, works-here: {ask: "Works?", cite: {document: doc}}}
     governance:
@@ -546,7 +546,7 @@
 - name: a looser limit for the same duty under an id of its own
   code: looser-timescale
   path: timescales.seen-and-assessed
-  says: which has it as 'assessment'
+  says: which calls it 'assessment'
   over: [england]
   pack: |
     timescales: {seen-and-assessed: {limit: 10 weeks, starts: referral-received, met-by: assessment-completed, cite: {document: doc}}}
@@ -556,7 +556,7 @@
 - name: a looser limit for a duty that goes by the national name, with events of its own
   code: looser-timescale
   path: timescales.meeting
-  says: which has it as 'initial-conference'
+  says: which calls it 'initial-conference'
   over: [england]
   pack: |
     timescales: {meeting: {name: Initial case conference, limit: 20 working days, starts: strategy-discussion, met-by: met, cite: {document: doc}}}
@@ -596,7 +596,7 @@
 - name: as many days from another event
   code: incomparable-timescale
   path: timescales.assessment
-  says: starts with allocated, and that of
+  says: starts from allocated, but the one in
   over: [england]
   pack: |
     timescales: {assessment: {limit: 45 working days, starts: allocated, met-by: assessment-completed, cite: {document: doc}}}

@@ -215,10 +215,10 @@ class CheckOfTables(unittest.TestCase):
         told = [issue.message.split(': ', 1)[1] for issue in issues
                 if issue.code.value_nick == 'silent-combination']
         self.assertEqual(bool(told), bool(sample.silent))
-        more = any(text.endswith('; and more like it') for text in told)
+        more = any(text.endswith('; and other similar cases') for text in told)
         found = set()
         for text in told:
-            words = text.removesuffix('; and more like it')
+            words = text.removesuffix('; and other similar cases')
             about = {number for number, case in enumerate(sample.table.cases)
                      if words == 'always' or all(sample.table.tells(part, case)
                                                  for part in words.split(', '))}

@@ -61,7 +61,7 @@ class Page(unittest.TestCase):
         self.assertEqual(self.source.unexplained(), ['When'])
         text = coverage.page([self.source])
         self.assertIn('| Aims | [1](#town-1-1) |', text)
-        self.assertIn('| Cover | nothing: a picture |', text)
+        self.assertIn('| Cover | no rules: a picture |', text)
         self.assertIn('| Work | [1](#town-1-3) |', text)
         self.assertIn('* governance/seats: `chair`', text)
         self.assertIn('### Work\n\n* left out: the thanks, because nothing follows from them\n', text)

@@ -95,7 +95,7 @@ class WhatFits(unittest.TestCase):
 
     def test_the_training_of_stockport_homes_adds_up(self):
         kinds = [name for name, figure in figures(REPORT).items()
-                 if figure['name'].startswith('Of those, in ')]
+                 if figure['name'].startswith('Stockport Homes attendees: ')]
         self.assertEqual(len(kinds), 9)
         self.assertEqual(total(REPORT, kinds, '2017/18'), value(REPORT, 'homes-staff-trained', '2017/18'))
 

@@ -164,7 +164,7 @@ class WrittenTest(unittest.TestCase):
         self.assertIn('folder.svg', answer['no_svg'])
 
     def test_where_there_is_none(self):
-        self.assertIn('it does not take --svg', self.ask('who', '--svg', self.path, status=2))
+        self.assertIn('does not take --svg', self.ask('who', '--svg', self.path, status=2))
         message = self.ask('caseload', FILES / 'census.xml', '--publish', '--svg', self.path, status=2)
         self.assertIn('cannot be published', message)
         self.assertFalse(self.path.exists())

@@ -148,7 +148,7 @@ class EdgesTest(unittest.TestCase):
             self.assertIn('Give the draft first', self.check('What,2025-26\nCalls,7\n', *files).stderr)
 
     def test_remedies(self):
-        self.assertIn('outside the folder', self.refusal('--output', 'office/out'))
+        self.assertIn('outside the records folder', self.refusal('--output', 'office/out'))
         self.assertRegex(self.refusal('--year', '2024'), 'Write 2024-25 .* or 2023-24')
 
 

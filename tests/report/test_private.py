@@ -150,7 +150,7 @@ class PrivateTest(unittest.TestCase):
                          {'Our Trust': ['1', '3', '33'], 'Other': ['1', '2', '50'], 'Total': ['2', '5', '40']})
         self.write('safeguard-year.txt', 'publish Zyx = perhaps\n')
         self.assertNotIn('Zyx', self.publish()[0])
-        self.assertIn('line 1 is left out', self.call('office', '--faults', verb='year').stdout)
+        self.assertIn('line 1 is ignored', self.call('office', '--faults', verb='year').stdout)
 
     def test_a_private_output_does_not_inherit_public_permissions(self):
         census = test_verb.EXAMPLES / 'files' / 'census.xml'

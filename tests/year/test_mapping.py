@@ -55,7 +55,7 @@ class MappingTest(unittest.TestCase):
         self.file.write_text(ACTIONS)
         self.mapping.write_text('# ours\n\nlimit Executive = high\n')
         answer = self.answer()
-        self.assertIn('line 3 is left out', ' '.join(remark['says'] for remark in answer['remarks']))
+        self.assertIn('line 3 is ignored', ' '.join(remark['says'] for remark in answer['remarks']))
         self.assertEqual(answer['actions']['late_refs'], ['A1'])
 
     def test_terminal_appends(self):

@@ -37,7 +37,7 @@ class VerbTest(unittest.TestCase):
         lines = self.year().stdout.splitlines()
         self.assertEqual(lines[0], '2 actions are overdue. 2 more are due within four weeks.')
         self.assertIn('Police: 2 overdue (A2, A3).', lines)
-        self.assertIn('Figures of 2025-26 Q3 are missing from: Police (F3).', lines)
+        self.assertIn('Figures for 2025-26 Q3 are missing from: Police (F3).', lines)
         self.assertIn("Risks above their group's limit: R2 (12, limit 9).", lines)
         self.assertIn('Next meeting: Executive on Thu 15 Jan 2026.', lines)
         self.assertLessEqual(len(lines), 25)
