@@ -302,7 +302,7 @@ add_picture (SafeguardJson *answer, const SafeguardRequest *request)
   if (safeguard_request_type_find_kind (request->verb) != NULL)
     why = g_strdup ("there is no picture, because this answer has no timescales to draw");
   else
-    why = g_strdup_printf ("there is no picture for a '%s' request", request->verb);
+    why = g_strdup_printf ("there is no picture for the '%s' request", request->verb);
   safeguard_json_add_text (answer, "no_svg", why);
 }
 

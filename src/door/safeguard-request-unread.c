@@ -111,7 +111,7 @@ safeguard_request_check_unread (SafeguardRequest *request,
           refused ? request->log : request->unread, SAFEGUARD_ERROR_UNKNOWN_KEY,
           refused ? SAFEGUARD_ISSUE_SEVERITY_ERROR : SAFEGUARD_ISSUE_SEVERITY_WARNING, &place,
           instead != NULL ? instead : find_meant (own, keys, node->key),
-          "a '%s' request does not use the key '%s'%s", request->verb, node->key, why);
+          "the '%s' request does not use the key '%s'%s", request->verb, node->key, why);
     }
 
   return safeguard_request_check (request, error);
