@@ -214,7 +214,7 @@ class MissedTest(unittest.TestCase):
         # The latest visit of September does not say that there was none before April.
         september = CARE + 'A,2023-06-05,2024-07-01,2024-09-02\n'
         self.assertEqual(self.overdue(september, held), {})
-        self.assertIn('after Sun 31 Mar 2024', self.faults(september, held)[0])
+        self.assertIn('after the reporting date, Sun 31 Mar 2024', self.faults(september, held)[0])
         self.assert_journeys_agree((december, held), 'A', 'N0', 'C')
         self.assert_journeys_agree((september, held), 'A')
 

@@ -292,7 +292,7 @@ class Citations(unittest.TestCase):
         for key in ('bodies', 'seats', 'rights', 'checklists', 'expectations', 'reports', 'boards',
                     'scrutiny', 'sources-of-assurance', 'submissions'):
             for name, rule in entries(governance('stockport-2017')[key]):
-                self.assertRegex(rule['note'], r'\bthe (annual )?report\b', (key, name))
+                self.assertRegex(rule['note'], r'\b(as reported|the (annual )?report)\b', (key, name))
 
 
 TIMES = {

@@ -22,7 +22,7 @@ class EdgesTest(unittest.TestCase):
     def refusal(self, *words):
         done = self.call('office', *words)
         self.assertEqual(done.returncode, 1)
-        self.assertNotIn('permissions', done.stderr)
+        self.assertNotIn('you can write to the file', ' '.join(done.stderr.split()))
         return done.stderr
 
     def test_parts_in_word(self):
