@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "safeguard-case-private.h"
 
+#include "safeguard-issue-remedy-private.h"
+
 /**
  * SafeguardCase:
  *
@@ -207,9 +209,9 @@ safeguard_case_set_choice (SafeguardCase *self, const char *fact, const char *va
   if (answer >= 0)
     return safeguard_facts_set_flag (self->facts, (guint)index, answer == 1, error);
 
-  safeguard_error_set (error, SAFEGUARD_ERROR_WRONG_TYPE, NULL, NULL,
-                       "the fact '%s' needs a yes or no answer. If you do not know, leave it out",
-                       declared->id);
+  safeguard_error_set_with_remedy (error, SAFEGUARD_ERROR_WRONG_TYPE, NULL,
+                                   "If you do not know, leave it out.",
+                                   "the fact '%s' needs a yes or no answer", declared->id);
   return FALSE;
 }
 

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "safeguard-escalation-private.h"
 
+#include "safeguard-node-remedy-private.h"
+
 /* What both cover, for whomever; NULL if nothing. */
 static const char *
 find_shared (const SafeguardLadder *one, const SafeguardLadder *other)
@@ -28,10 +30,10 @@ check_covered_once (SafeguardEscalation *self, guint n, SafeguardIssueLog *log)
       const char *shared = find_shared (ladder, other);
 
       if (shared != NULL)
-        safeguard_node_complain (ladder->node, log, SAFEGUARD_ERROR_CONTRADICTING_ROWS, NULL,
-                                 "'%s' also covers '%.60s'. Use 'when' to say which parties each "
-                                 "escalation process applies to",
-                                 other->kind, shared);
+        safeguard_node_complain_with_remedy (
+            ladder->node, log, SAFEGUARD_ERROR_CONTRADICTING_ROWS,
+            "Use 'when' to say which parties each escalation process applies to.",
+            "'%s' also covers '%.60s'", other->kind, shared);
     }
 }
 

@@ -4,6 +4,7 @@
 
 #include "safeguard-keys-private.h"
 #include "safeguard-list-private.h"
+#include "safeguard-node-remedy-private.h"
 #include "safeguard-split-amount-private.h"
 #include "safeguard-sum-private.h"
 
@@ -232,10 +233,10 @@ check_sums (const SafeguardDivision *self, const SafeguardNode *node, SafeguardI
 
   if (sums.percent > WHOLE || (sums.percent < WHOLE && sums.pence == 0 && !sums.has_rest))
     {
-      safeguard_node_complain (node, log, SAFEGUARD_ERROR_OUT_OF_RANGE, NULL,
-                               "the percentages add up to %s. Make them add up to 100%%, or write "
-                               "'the rest' for one contributor",
-                               percent);
+      safeguard_node_complain_with_remedy (
+          node, log, SAFEGUARD_ERROR_OUT_OF_RANGE,
+          "Make them add up to 100%, or write 'the rest' for one contributor.",
+          "the percentages add up to %s", percent);
       return;
     }
   if (self->pence < 0)
@@ -249,10 +250,10 @@ check_sums (const SafeguardDivision *self, const SafeguardNode *node, SafeguardI
   g_autofree char *difference = safeguard_pence_to_text (ABS (left - sums.pence));
   g_autofree char *total = safeguard_pence_to_text (self->pence);
 
-  safeguard_node_complain (node, log, SAFEGUARD_ERROR_OUT_OF_RANGE, NULL,
-                           "the shares add up to %s %s than the total of %s. Change the total or "
-                           "a share",
-                           difference, left > sums.pence ? "less" : "more", total);
+  safeguard_node_complain_with_remedy (node, log, SAFEGUARD_ERROR_OUT_OF_RANGE,
+                                       "Change the total or a share.",
+                                       "the shares add up to %s %s than the total of %s",
+                                       difference, left > sums.pence ? "less" : "more", total);
 }
 
 /* Inside {...}, YAML reads "£240,000" as "£240" and a key "000". */

@@ -2,6 +2,7 @@
 #include "safeguard-fund-keys-private.h"
 
 #include "safeguard-nearest-private.h"
+#include "safeguard-node-remedy-private.h"
 #include "safeguard-request-keys-private.h"
 
 #include <errno.h>
@@ -287,9 +288,9 @@ read_heading (Reading *reading)
     return;
   heading = safeguard_funding_get_heading (*reading->funding, (guint)reading->act->heading);
   if (heading->is_group && reading->act->type != SAFEGUARD_FUND_BUDGETED)
-    safeguard_node_complain (
-        get (reading, "heading"), reading->log, SAFEGUARD_ERROR_WRONG_VALUE, NULL,
-        "'%.60s' is a subtotal, so it cannot be used here. Use one of the headings under it",
+    safeguard_node_complain_with_remedy (
+        get (reading, "heading"), reading->log, SAFEGUARD_ERROR_WRONG_VALUE,
+        "Use one of the headings under it.", "'%.60s' is a subtotal, so it cannot be used here",
         heading->id);
   else if ((heading->kind == SAFEGUARD_ACCOUNT_INCOME)
                != (reading->act->type == SAFEGUARD_FUND_RECEIVED)

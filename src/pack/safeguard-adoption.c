@@ -7,6 +7,7 @@
 #include "safeguard-adopts-private.h"
 #include "safeguard-document-private.h"
 #include "safeguard-model-private.h"
+#include "safeguard-node-remedy-private.h"
 #include "safeguard-short-private.h"
 
 #define ADOPTED "-adopted"
@@ -138,9 +139,9 @@ find_model (const SafeguardPack *adopter, const SafeguardModels *models, Safegua
 
   g_autofree char *first = safeguard_day_number_to_iso (safeguard_pack_get_from (model));
 
-  safeguard_node_complain (safeguard_pack_find (adopter, "in-force.from"), log,
-                           SAFEGUARD_ERROR_OUT_OF_RANGE, NULL,
-                           "the model only applies from %s. Give that date or a later one", first);
+  safeguard_node_complain_with_remedy (
+      safeguard_pack_find (adopter, "in-force.from"), log, SAFEGUARD_ERROR_OUT_OF_RANGE,
+      "Give that date or a later one.", "the model only applies from %s", first);
   return NULL;
 }
 

@@ -3,6 +3,7 @@
 #include "safeguard-adopts-private.h"
 
 #include "safeguard-keys-private.h"
+#include "safeguard-node-remedy-private.h"
 
 const SafeguardNode *
 safeguard_adopts_get (const SafeguardPack *pack, const char *key)
@@ -25,16 +26,17 @@ safeguard_adopts_check (const SafeguardNode *root, SafeguardIssueLog *log)
     return;
 
   if (safeguard_node_get (root, "overlays") == NULL || safeguard_node_get (root, "beside") != NULL)
-    safeguard_node_complain (adopts, log, SAFEGUARD_ERROR_WRONG_VALUE, NULL,
-                             "only a partnership's overlay can adopt rules. Name the area with "
-                             "'overlays', and leave out 'area' and 'beside'");
+    safeguard_node_complain_with_remedy (
+        adopts, log, SAFEGUARD_ERROR_WRONG_VALUE,
+        "Name the area with 'overlays', and leave out 'area' and 'beside'.",
+        "only a partnership's overlay can adopt rules");
   if (model == NULL && edition == NULL)
-    safeguard_node_complain (adopts, log, SAFEGUARD_ERROR_MISSING_KEY, NULL,
-                             "nothing is adopted. Give 'model', 'edition' or both");
+    safeguard_node_complain_with_remedy (adopts, log, SAFEGUARD_ERROR_MISSING_KEY,
+                                         "Give 'model', 'edition' or both.", "nothing is adopted");
   else if (model == NULL && except != NULL)
-    safeguard_node_complain (except, log, SAFEGUARD_ERROR_WRONG_VALUE, NULL,
-                             "'except' lists parts of the model, but the model is not adopted. Add "
-                             "'model', or remove 'except'");
+    safeguard_node_complain_with_remedy (
+        except, log, SAFEGUARD_ERROR_WRONG_VALUE, "Add 'model', or remove 'except'.",
+        "'except' lists parts of the model, but the model is not adopted");
   safeguard_node_as_integer (model, 0, G_MAXINT, log, &year);
   safeguard_node_as_id (edition, log);
   safeguard_node_require_text (adopts, "by", log);

@@ -2,6 +2,7 @@
 /* Reads the indicators that a partnership adds to its levels of need. */
 #include "safeguard-indicators-private.h"
 
+#include "safeguard-node-remedy-private.h"
 #include "safeguard-short-private.h"
 
 static void
@@ -25,9 +26,10 @@ add_indicator (GArray *out, SafeguardPack *pack, const SafeguardNode *node, Safe
 
   if (!g_ascii_isalpha (fact[0]))
     {
-      safeguard_node_complain (node, log, SAFEGUARD_ERROR_WRONG_VALUE, NULL,
-                               "an indicator must start with a letter. Reword it, or give it an "
-                               "id, as in {often-absent: 10 days off school}");
+      safeguard_node_complain_with_remedy (
+          node, log, SAFEGUARD_ERROR_WRONG_VALUE,
+          "Reword it, or give it an id, as in {often-absent: 10 days off school}.",
+          "an indicator must start with a letter");
       return;
     }
 

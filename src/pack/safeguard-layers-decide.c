@@ -7,6 +7,7 @@
 #include "safeguard-beside-private.h"
 #include "safeguard-decides-private.h"
 #include "safeguard-list-private.h"
+#include "safeguard-node-remedy-private.h"
 
 /* A local decision takes effect before the layers are compiled: the rules that leave its gap open
  * are amended, once for every room. Each amended rule also cites the decision, so that a ruling
@@ -241,9 +242,9 @@ amend_listed (const Deciding *d,
         safeguard_node_complain (item, d->log, SAFEGUARD_ERROR_MISSING_KEY, NULL,
                                  "each change that an answer makes needs 'where' and 'then'");
       else if (!g_hash_table_contains (used, item) && !amend_where (d, where, decided, then, cites))
-        safeguard_node_complain (
-            safeguard_node_get (item, "where"), d->log, SAFEGUARD_ERROR_ANSWER_WITHOUT_EFFECT, NULL,
-            "there is no rule at '%.120s'. Correct the path in 'where'", where);
+        safeguard_node_complain_with_remedy (
+            safeguard_node_get (item, "where"), d->log, SAFEGUARD_ERROR_ANSWER_WITHOUT_EFFECT,
+            "Correct the path in 'where'.", "there is no rule at '%.120s'", where);
     }
 }
 

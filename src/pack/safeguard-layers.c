@@ -9,6 +9,7 @@
 #include "safeguard-json-private.h"
 #include "safeguard-layers-place-private.h"
 #include "safeguard-list-private.h"
+#include "safeguard-node-remedy-private.h"
 #include "safeguard-phrase-private.h"
 #include "safeguard-same-private.h"
 
@@ -353,9 +354,9 @@ check_reason (const SafeguardNode *off, SafeguardIssueLog *log)
   const char *reason = safeguard_node_as_text (off, log);
 
   if (reason != NULL && strchr (reason, ' ') == NULL)
-    safeguard_node_complain (off, log, SAFEGUARD_ERROR_WRONG_VALUE, NULL,
-                             "found '%.40s', expected a reason. Say why the rule is switched off",
-                             reason);
+    safeguard_node_complain_with_remedy (off, log, SAFEGUARD_ERROR_WRONG_VALUE,
+                                         "Say why the rule is switched off.",
+                                         "found '%.40s', expected a reason", reason);
 }
 
 /* What is switched off keeps its place, without a node, until all layers are read. */

@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "safeguard-nearest-private.h"
+#include "safeguard-node-remedy-private.h"
 
 #define BODIES "governance/bodies"
 
@@ -89,10 +90,10 @@ expand_meets (SafeguardShort *self, SafeguardNode *group, const SafeguardNode *b
           self, meets->text,
           safeguard_amendment_add (self->own, timescale, "repeats", SAFEGUARD_NODE_MAP, meets)))
     {
-      safeguard_node_complain (meets, self->log, SAFEGUARD_ERROR_WRONG_VALUE, NULL,
-                               "'%.60s' does not say how often the group meets. Use a phrase such "
-                               "as '6 times a year', 'twice a term', 'monthly' or 'every 6 weeks'",
-                               meets->text);
+      safeguard_node_complain_with_remedy (
+          meets, self->log, SAFEGUARD_ERROR_WRONG_VALUE,
+          "Use a phrase such as '6 times a year', 'twice a term', 'monthly' or 'every 6 weeks'.",
+          "'%.60s' does not say how often the group meets", meets->text);
       safeguard_amendment_drop (self->own, timescale);
       safeguard_amendment_drop_key (self->own, group, "meets");
       return;
@@ -235,9 +236,9 @@ expand_group (SafeguardShort *self, SafeguardNode *group)
     expand_quorum (self, safeguard_node_get (group, "quorum"), otherwise,
                    safeguard_node_get (group, "size"));
   else if (otherwise != NULL)
-    safeguard_node_complain (
-        otherwise, self->log, SAFEGUARD_ERROR_MISSING_KEY, NULL,
-        "'otherwise' needs a quorum phrase. Add one, such as 'quorum: all three partners'");
+    safeguard_node_complain_with_remedy (otherwise, self->log, SAFEGUARD_ERROR_MISSING_KEY,
+                                         "Add one, such as 'quorum: all three partners'.",
+                                         "'otherwise' needs a quorum phrase");
   if (is_frequency (safeguard_node_get (group, "meets")))
     expand_meets (self, group, base);
   if (adopted != NULL)

@@ -3,6 +3,8 @@
  * national duties. */
 #include "safeguard-short-private.h"
 
+#include "safeguard-node-remedy-private.h"
+
 #define MAX_LEVELS 9
 
 /* From the lowest need to the highest. */
@@ -63,10 +65,9 @@ read_duties (Levels *self, const SafeguardNode *named, guint number)
       int duty = safeguard_node_as_choice (node, duties, self->overlay->log);
 
       if (duty >= 0 && duty < below)
-        safeguard_node_complain (
-            node, self->overlay->log, SAFEGUARD_ERROR_WRONG_VALUE, NULL,
-            "%s comes after %s. List the levels from the lowest need to the highest", duties[duty],
-            duties[below]);
+        safeguard_node_complain_with_remedy (node, self->overlay->log, SAFEGUARD_ERROR_WRONG_VALUE,
+                                             "List the levels from the lowest need to the highest.",
+                                             "%s comes after %s", duties[duty], duties[below]);
       if (duty < 0 || duty < below)
         return 0;
       bits |= 1u << duty;
@@ -157,9 +158,9 @@ add_levels (Levels *self, const SafeguardNode *written)
 
   if (written->n_children > MAX_LEVELS)
     {
-      safeguard_node_complain (written, self->overlay->log, SAFEGUARD_ERROR_OUT_OF_RANGE, NULL,
-                               "there are %u levels, but the limit is %d. Use fewer levels",
-                               written->n_children, MAX_LEVELS);
+      safeguard_node_complain_with_remedy (
+          written, self->overlay->log, SAFEGUARD_ERROR_OUT_OF_RANGE, "Use fewer levels.",
+          "there are %u levels, but the limit is %d", written->n_children, MAX_LEVELS);
       return FALSE;
     }
   SAFEGUARD_NODE_FOREACH (level, written)
@@ -177,10 +178,10 @@ add_levels (Levels *self, const SafeguardNode *written)
   for (guint i = 1; i < N_DUTIES; i++)
     if (self->at[i] == NULL)
       {
-        safeguard_node_complain (written, self->overlay->log, SAFEGUARD_ERROR_MISSING_KEY, NULL,
-                                 "no level has the duty %s. Add a level, or give one level a list "
-                                 "such as [section-17, section-47]",
-                                 duties[i]);
+        safeguard_node_complain_with_remedy (
+            written, self->overlay->log, SAFEGUARD_ERROR_MISSING_KEY,
+            "Add a level, or give one level a list such as [section-17, section-47].",
+            "no level has the duty %s", duties[i]);
         return FALSE;
       }
 

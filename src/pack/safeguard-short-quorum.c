@@ -2,6 +2,8 @@
 /* Reads a quorum phrase, such as "half of the members and all three partners". */
 #include "safeguard-short-private.h"
 
+#include "safeguard-node-remedy-private.h"
+
 #include <string.h>
 
 #define MAX_LENGTH 500
@@ -136,11 +138,11 @@ read_some_of (Quorum *self, guint count, const char *list)
     return FALSE;
   if (count >= ids->len)
     {
-      safeguard_node_complain (
-          self->phrase, self->overlay->log, SAFEGUARD_ERROR_WRONG_VALUE, NULL,
-          "'%u of' needs a list of more than %u agencies. Separate the agencies with commas, not "
-          "'and'. Inside {...}, put the phrase in quotation marks",
-          count, count);
+      safeguard_node_complain_with_remedy (
+          self->phrase, self->overlay->log, SAFEGUARD_ERROR_WRONG_VALUE,
+          "Separate the agencies with commas, not 'and'. Inside {...}, put the phrase in quotation "
+          "marks.",
+          "'%u of' needs a list of more than %u agencies", count, count);
       return FALSE;
     }
   add_present (self, count, ids);
@@ -171,9 +173,9 @@ static gboolean
 read_fraction (Quorum *self, const char *part, const char *fraction)
 {
   if (self->size == NULL)
-    safeguard_node_complain (
-        self->phrase, self->overlay->log, SAFEGUARD_ERROR_MISSING_KEY, NULL,
-        "'%.60s' needs the number of members. Give the group a 'size', such as 'size: 9'", part);
+    safeguard_node_complain_with_remedy (
+        self->phrase, self->overlay->log, SAFEGUARD_ERROR_MISSING_KEY,
+        "Give the group a 'size', such as 'size: 9'.", "'%.60s' needs the number of members", part);
   else
     safeguard_amendment_add_text (self->overlay->own, add_condition (self, "members"), "at-least",
                                   fraction);
@@ -191,10 +193,10 @@ read_at_least (Quorum *self, const char *key, guint count)
       && g_ascii_string_to_unsigned (self->size->text, 10, 1, G_MAXUINT, &size, NULL)
       && size < count)
     {
-      safeguard_node_complain (
-          self->phrase, self->overlay->log, SAFEGUARD_ERROR_OUT_OF_RANGE, NULL,
-          "the quorum needs %u %s, but the size of the group is %u. Correct the quorum or the size",
-          count, key, (guint)size);
+      safeguard_node_complain_with_remedy (
+          self->phrase, self->overlay->log, SAFEGUARD_ERROR_OUT_OF_RANGE,
+          "Correct the quorum or the size.",
+          "the quorum needs %u %s, but the size of the group is %u", count, key, (guint)size);
       return FALSE;
     }
   add_count (self, add_condition (self, key), "at-least", count);
@@ -275,9 +277,9 @@ safeguard_short_read_quorum (SafeguardShort *self,
     return FALSE;
   if (strlen (phrase->text) > MAX_LENGTH)
     {
-      safeguard_node_complain (phrase, self->log, SAFEGUARD_ERROR_OUT_OF_RANGE, NULL,
-                               "a quorum phrase can have at most %d characters. Use 'rows' instead",
-                               MAX_LENGTH);
+      safeguard_node_complain_with_remedy (
+          phrase, self->log, SAFEGUARD_ERROR_OUT_OF_RANGE, "Use 'rows' instead.",
+          "a quorum phrase can have at most %d characters", MAX_LENGTH);
       return FALSE;
     }
 

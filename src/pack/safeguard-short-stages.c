@@ -5,6 +5,7 @@
 
 #include <string.h>
 
+#include "safeguard-node-remedy-private.h"
 #include "safeguard-short-mark-private.h"
 
 #define LADDERS "escalation/ladders"
@@ -225,9 +226,10 @@ check_stages (SafeguardShort *self, const SafeguardNode *list)
         wrong = item;
     }
   if (wrong != NULL)
-    safeguard_node_complain (wrong, self->log, SAFEGUARD_ERROR_WRONG_VALUE, NULL,
-                             "a stage needs a name and a timescale. Write one stage per line, such "
-                             "as '- Team managers: 3 working days' or '- Directors: no limit'");
+    safeguard_node_complain_with_remedy (wrong, self->log, SAFEGUARD_ERROR_WRONG_VALUE,
+                                         "Write one stage per line, such as '- Team managers: 3 "
+                                         "working days' or '- Directors: no limit'.",
+                                         "a stage needs a name and a timescale");
 
   return wrong == NULL;
 }

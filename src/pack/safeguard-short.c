@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "safeguard-beside-private.h"
+#include "safeguard-node-remedy-private.h"
 
 #define MAX_SHORT_FORMS 500
 
@@ -102,9 +103,9 @@ gboolean
 safeguard_short_count (SafeguardShort *self, const SafeguardNode *at)
 {
   if (++self->n_expanded == MAX_SHORT_FORMS + 1)
-    safeguard_node_complain (at, self->log, SAFEGUARD_ERROR_OUT_OF_RANGE, NULL,
-                             "an overlay can have at most %d short forms. Split it into two files",
-                             MAX_SHORT_FORMS);
+    safeguard_node_complain_with_remedy (
+        at, self->log, SAFEGUARD_ERROR_OUT_OF_RANGE, "Split it into two files.",
+        "an overlay can have at most %d short forms", MAX_SHORT_FORMS);
 
   return self->n_expanded <= MAX_SHORT_FORMS;
 }
