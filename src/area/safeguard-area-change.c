@@ -78,11 +78,12 @@ find_replaced (SafeguardAreaRecord *self, const SafeguardEventChange *change, GE
   SafeguardEvent *event
       = safeguard_history_find (safeguard_area_record_peek_history (self), change->corrects);
 
-  if (event == NULL)
-    safeguard_field_error (error, SAFEGUARD_ERROR_UNKNOWN_ENTRY, "id", NULL, "%s",
-                           safeguard_record_has_id (SAFEGUARD_RECORD (self), change->corrects)
-                               ? "the event has been retracted. Add a new event instead"
-                               : "the record has no event with this id");
+  if (event == NULL && safeguard_record_has_id (SAFEGUARD_RECORD (self), change->corrects))
+    safeguard_field_error_with_remedy (error, SAFEGUARD_ERROR_UNKNOWN_ENTRY, "id",
+                                       "Add a new event instead.", "the event has been retracted");
+  else if (event == NULL)
+    safeguard_field_error (error, SAFEGUARD_ERROR_UNKNOWN_ENTRY, "id", NULL,
+                           "the record has no event with this id");
   else if (change->reason == NULL || change->reason[strspn (change->reason, " \t\r\n")] == '\0')
     safeguard_field_error (error, SAFEGUARD_ERROR_MISSING_KEY, "reason", NULL,
                            "a correction needs a reason");

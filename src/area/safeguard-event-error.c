@@ -108,7 +108,7 @@ safeguard_field_read_date (const char *field,
 
 /* Replaces the path and the message of @error, and keeps the rest. */
 static void
-reword (GError **error, const char *path, const char *message)
+reword_as (GError **error, const char *path, const char *message, gboolean names_field)
 {
   SafeguardIssue *issue = safeguard_error_peek_issue (*error);
   SafeguardError code = safeguard_issue_get_code (issue);
@@ -119,8 +119,16 @@ reword (GError **error, const char *path, const char *message)
       = safeguard_issue_new (code, SAFEGUARD_ISSUE_SEVERITY_ERROR, &place, nearest, message);
 
   safeguard_issue_set_remedy (reworded, remedy);
+  if (names_field)
+    safeguard_issue_set_names_field (reworded);
   g_clear_error (error);
   safeguard_error_set_issue (error, reworded);
+}
+
+static void
+reword (GError **error, const char *path, const char *message)
+{
+  reword_as (error, path, message, FALSE);
 }
 
 static SafeguardIssue *
@@ -154,7 +162,7 @@ safeguard_error_name_event (GError **error, const char *type, const char *id)
   if (field != NULL)
     g_string_append_printf (message, ", field '%s'", field);
   g_string_append_printf (message, ": %s", safeguard_issue_get_message (issue));
-  reword (error, field, message->str);
+  reword_as (error, field, message->str, TRUE);
 
   return FALSE;
 }
@@ -201,8 +209,9 @@ safeguard_error_blame_other_event (GError **error, SafeguardEvent *other)
   g_autoptr (GString) message = g_string_new ("the event");
 
   append_name (message, safeguard_event_get_event_type (other), safeguard_event_get_id (other));
-  g_string_append (message, " would no longer be valid, so correct or retract it first");
+  g_string_append (message, " would no longer be valid");
   reword (error, NULL, message->str);
+  safeguard_error_set_remedy (error, "Correct or retract that event first.");
 
   return FALSE;
 }

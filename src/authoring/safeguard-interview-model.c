@@ -7,6 +7,7 @@
 #include "safeguard-authorities-private.h"
 #include "safeguard-bundled-model-private.h"
 #include "safeguard-error-private.h"
+#include "safeguard-issue-remedy-private.h"
 #include "safeguard-short-private.h"
 
 #define MAX_LIST 9
@@ -293,8 +294,9 @@ safeguard_interview_start_overlay (SafeguardCatalogue *catalogue,
     }
   if (day < get_model_start ())
     {
-      safeguard_error_set (error, SAFEGUARD_ERROR_OUT_OF_RANGE, NULL, NULL,
-                           "the model applies from %s. Give that date or a later one", start);
+      safeguard_error_set_with_remedy (error, SAFEGUARD_ERROR_OUT_OF_RANGE, NULL,
+                                       "Give that date or a later one.",
+                                       "the model applies from %s", start);
       return NULL;
     }
 
@@ -352,8 +354,12 @@ load (const SafeguardInterview *interview, const char *lines, GError **error)
 static void
 refuse_for (SafeguardReply *reply, const GError *error)
 {
-  safeguard_reply_refuse (reply, "That cannot be used: %s.",
-                          safeguard_issue_get_message (safeguard_error_peek_issue (error)));
+  SafeguardIssue *issue = safeguard_error_peek_issue (error);
+  const char *remedy = safeguard_issue_peek_own_remedy (issue);
+
+  safeguard_reply_refuse (reply, "That cannot be used: %s.%s%s",
+                          safeguard_issue_get_message (issue), remedy != NULL ? " " : "",
+                          remedy != NULL ? remedy : "");
 }
 
 void

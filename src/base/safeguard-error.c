@@ -138,6 +138,24 @@ safeguard_error_set_with_remedy (GError **error,
   safeguard_error_set_issue (error, issue);
 }
 
+void
+safeguard_error_set_remedy (GError **error, const char *remedy)
+{
+  SafeguardIssue *issue = error != NULL ? safeguard_error_peek_issue (*error) : NULL;
+
+  if (issue == NULL)
+    return;
+
+  const SafeguardPlace place
+      = {safeguard_issue_get_source (issue), safeguard_issue_get_line (issue),
+         safeguard_issue_get_column (issue), safeguard_issue_get_path (issue)};
+  g_autoptr (SafeguardIssue) copy = safeguard_issue_new_at (issue, &place);
+
+  safeguard_issue_set_remedy (copy, remedy);
+  g_clear_error (error);
+  safeguard_error_set_issue (error, copy);
+}
+
 SafeguardIssue *
 safeguard_error_peek_issue (const GError *error)
 {

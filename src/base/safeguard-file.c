@@ -2,6 +2,7 @@
 #include "safeguard-file-private.h"
 
 #include "safeguard-issue-private.h"
+#include "safeguard-issue-remedy-private.h"
 
 static void (*input_watch) (const char *path);
 
@@ -31,6 +32,10 @@ safeguard_file_fail (const char *name, const GError *cause, GError **error)
 
       safeguard_error_set_issue (error, issue);
     }
+  else if (g_error_matches (cause, G_IO_ERROR, G_IO_ERROR_NOT_FOUND))
+    safeguard_error_set_with_remedy (error, SAFEGUARD_ERROR_FILE_UNREADABLE, &place,
+                                     "Check the file's name and folder.",
+                                     "the file cannot be read, because it does not exist");
   else
     safeguard_error_set (error, SAFEGUARD_ERROR_FILE_UNREADABLE, &place, NULL,
                          "the file cannot be read: %s", cause->message);

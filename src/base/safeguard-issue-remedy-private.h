@@ -12,3 +12,9 @@ void safeguard_error_set_with_remedy (GError **error,
                                       const char *remedy,
                                       const char *format,
                                       ...) G_GNUC_PRINTF (5, 6);
+/* Replaces the remedy of @error, which may be NULL or unset. */
+void safeguard_error_set_remedy (GError **error, const char *remedy);
+/* The remedy that was given for this issue, or NULL if it has the usual remedy of its code. */
+const char *safeguard_issue_peek_own_remedy (SafeguardIssue *self);
+/* Before the issue is shared: its message names the field, so its text leaves out the path. */
+void safeguard_issue_set_names_field (SafeguardIssue *self);

@@ -30,6 +30,7 @@ struct _SafeguardIssue
   char *nearest;
   char *remedy; /* NULL: that of the code */
   gboolean hides_words;
+  gboolean names_field;
 };
 
 G_DEFINE_FINAL_TYPE (SafeguardIssue, safeguard_issue, G_TYPE_OBJECT)
@@ -114,6 +115,18 @@ safeguard_issue_set_remedy (SafeguardIssue *self, const char *remedy)
 {
   g_free (self->remedy);
   self->remedy = g_strdup (remedy);
+}
+
+const char *
+safeguard_issue_peek_own_remedy (SafeguardIssue *self)
+{
+  return self->remedy;
+}
+
+void
+safeguard_issue_set_names_field (SafeguardIssue *self)
+{
+  self->names_field = TRUE;
 }
 
 void
@@ -332,13 +345,15 @@ safeguard_issue_to_text (SafeguardIssue *self)
     g_string_append_printf (text, "%u:%u:", self->line, self->column);
   if (text->len > 0)
     g_string_append_c (text, ' ');
-  if (self->path != NULL)
+  if (self->path != NULL && !self->names_field)
     g_string_append_printf (text, "%s: ", self->path);
   g_string_append (text, self->message);
   if (self->nearest != NULL)
     g_string_append_printf (text, "; did you mean '%s'?", self->nearest);
-  g_string_append_printf (text, " [%s] %s", safeguard_error_lookup (self->code)->nick,
-                          safeguard_issue_get_remedy (self));
+  else if (!g_str_has_suffix (self->message, ".") && !g_str_has_suffix (self->message, "?"))
+    g_string_append_c (text, '.');
+  g_string_append_printf (text, " %s [%s]", safeguard_issue_get_remedy (self),
+                          safeguard_error_lookup (self->code)->nick);
 
   return g_string_free (text, FALSE);
 }

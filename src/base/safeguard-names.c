@@ -3,6 +3,7 @@
 
 #include <string.h>
 
+#include "safeguard-issue-remedy-private.h"
 #include "safeguard-name-words-private.h"
 #include "safeguard-nearest-private.h"
 
@@ -651,6 +652,8 @@ refuse (SafeguardNames *self,
                          : n_listed > 1 ? "the closest matches are"
                                         : "the closest match is",
                          text->str);
+  if (n > 0 && code == SAFEGUARD_ERROR_WRONG_VALUE)
+    safeguard_error_set_remedy (error, "Use one of the listed names.");
 }
 
 void

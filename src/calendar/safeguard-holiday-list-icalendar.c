@@ -2,6 +2,7 @@
 #include "safeguard-holiday-list-private.h"
 
 #include "safeguard-holiday-day-private.h"
+#include "safeguard-issue-remedy-private.h"
 
 #include <string.h>
 
@@ -155,6 +156,21 @@ refuse (const Reading *self, guint line, SafeguardError code, const char *messag
   return FALSE;
 }
 
+static gboolean
+reject_event (const Reading *self,
+              const Event *event,
+              const char *message,
+              const char *remedy,
+              GError **error)
+{
+  SafeguardPlace place = {self->list->source, event->line, 0, NULL};
+
+  safeguard_error_set_with_remedy (error, SAFEGUARD_ERROR_WRONG_VALUE, &place, remedy, "%s",
+                                   message);
+
+  return FALSE;
+}
+
 /* How many days it takes from the first: the end is the first day that is not in it, and of an
  * event with hours the day counts. */
 static guint
@@ -222,18 +238,16 @@ take_event (Reading *self, const Event *event, GError **error)
   if (event->left_out)
     return TRUE;
   if (event->repeats)
-    return refuse (self, event->line, SAFEGUARD_ERROR_WRONG_VALUE,
-                   "an event repeats daily (RRULE). List each bank holiday as a separate event",
-                   error);
+    return reject_event (self, event, "an event repeats daily (RRULE)",
+                         "List each bank holiday as a separate event.", error);
   if (event->start == NULL || !read_day (event->start, &first))
     return refuse (self, event->line, SAFEGUARD_ERROR_IMPOSSIBLE_DATE,
                    "an event has no valid DTSTART, such as 20200508", error);
   n = count_days (event, first);
   if (n > MOST_DAYS)
-    return refuse (self, event->line, SAFEGUARD_ERROR_WRONG_VALUE,
-                   "an event lasts more than a week, so it is not a bank holiday. Use a calendar "
-                   "that lists only bank holidays",
-                   error);
+    return reject_event (self, event,
+                         "an event lasts more than a week, so it is not a bank holiday",
+                         "Use a calendar that lists only bank holidays.", error);
   if (!add_days (self, event, first, n, error))
     return FALSE;
   for (guint i = 0; others[i] != NULL; i++)

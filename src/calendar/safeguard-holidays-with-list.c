@@ -570,6 +570,7 @@ check_ids (const Taking *self, GError **error)
                            safeguard_nearest (line->holiday, ids),
                            "the calendar has no holiday '%.60s' to move. The choices are: %s",
                            line->holiday, expected);
+      safeguard_error_set_remedy (error, "Use one of the listed values.");
       return FALSE;
     }
 

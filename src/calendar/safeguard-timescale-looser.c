@@ -2,6 +2,7 @@
 #include "safeguard-timescales-private.h"
 
 #include "safeguard-name-words-private.h"
+#include "safeguard-node-remedy-private.h"
 #include "safeguard-short-mark-private.h"
 
 /* A duty may be due sooner here than in the layer below, and should not be due later. */
@@ -128,11 +129,11 @@ check_short_form (const SafeguardTimescaleRule *self,
   if (national == NULL || safeguard_node_get (node, SAFEGUARD_SHORT_MARK) == NULL
       || !may_be_later (self, national))
     return TRUE;
-  safeguard_node_complain_at (node, log, SAFEGUARD_ERROR_LOOSER_TIMESCALE,
-                              SAFEGUARD_ISSUE_SEVERITY_ERROR, NULL,
-                              "%s can end after the national limit, which is %s. Give a stricter "
-                              "limit, or remove this line",
-                              self->limit_text, national->limit_text);
+  safeguard_node_complain_full (
+      node, log,
+      &(SafeguardComplaint){SAFEGUARD_ERROR_LOOSER_TIMESCALE,
+                            "Give a stricter limit, or remove this line."},
+      "%s can end after the national limit, which is %s", self->limit_text, national->limit_text);
 
   return FALSE;
 }

@@ -324,6 +324,16 @@ print_danger_first (SafeguardCommand *self, JsonObject *danger)
   safeguard_page_close (&page, stream);
 }
 
+/* If the value at fault was typed as an argument, names that and not its option. */
+static void
+name_argument (SafeguardCommand *self, JsonObject *at)
+{
+  for (guint i = 0; i < G_N_ELEMENTS (self->arguments); i++)
+    if (self->arguments[i].key != NULL
+        && g_strcmp0 (safeguard_json_text (at, "path"), self->arguments[i].key) == 0)
+      json_object_set_string_member (at, "path", self->arguments[i].name);
+}
+
 /* Whoever is refused by rules other than those of an area in force is told of that first. */
 static int
 print_error (SafeguardCommand *self, JsonObject *answer, const char *notice)
@@ -343,6 +353,7 @@ print_error (SafeguardCommand *self, JsonObject *answer, const char *notice)
         self->on != NULL && g_strcmp0 (safeguard_json_text (error, "code"), "no-edition") == 0
             ? "on"
             : "AREA");
+  name_argument (self, safeguard_json_object (error, "at"));
   safeguard_page_open (&page, stderr);
   if (self->national && is_of_the_area (error))
     safeguard_page_paragraph (&page, SAFEGUARD_TONE_PLAIN, "",
@@ -519,19 +530,18 @@ print_guesses (SafeguardCommand *self, SafeguardPage *page)
 /* The picture goes into its file and not into what is printed. One that cannot be written costs
  * nobody the answer, which says so as it does where there is none. */
 static void
-take_picture (SafeguardCommand *self, JsonObject *answer)
+take_picture (SafeguardCommand *self, JsonObject *answer, GError **error)
 {
   const char *svg = self->svg != NULL ? safeguard_json_text (answer, "svg") : NULL;
-  g_autoptr (GError) error = NULL;
 
   if (svg == NULL)
     return;
 
   g_autoptr (SafeguardCliFiles) files = safeguard_cli_files_new (self, NULL);
 
-  if (!safeguard_cli_files_add_picture (files, svg, &error)
-      || !safeguard_cli_files_save (files, &error))
-    json_object_set_string_member (answer, "no_svg", error->message);
+  if (!safeguard_cli_files_add_picture (files, svg, error)
+      || !safeguard_cli_files_save (files, error))
+    json_object_set_string_member (answer, "no_svg", (*error)->message);
   json_object_remove_member (answer, "svg");
 }
 
@@ -540,10 +550,11 @@ safeguard_command_print (SafeguardCommand *self, JsonNode *answer, SafeguardCliP
 {
   JsonObject *object = JSON_NODE_HOLDS_OBJECT (answer) ? json_node_get_object (answer) : NULL;
   JsonObject *error = safeguard_json_object (object, "error");
+  g_autoptr (GError) unsaved = NULL;
   SafeguardPage page;
 
   if (object != NULL)
-    take_picture (self, object);
+    take_picture (self, object, &unsaved);
   g_autofree char *notice = self->json ? NULL : notice_of (self, object);
 
   self->answered_by = g_intern_string (safeguard_json_text (object, "packs_version"));
@@ -583,7 +594,9 @@ safeguard_command_print (SafeguardCommand *self, JsonNode *answer, SafeguardCliP
   const char *no_picture = safeguard_json_text (object, "no_svg");
   gboolean written = safeguard_page_close (&page, stdout);
 
-  if (no_picture != NULL && !self->json)
+  if (unsaved != NULL && !self->json)
+    safeguard_cli_print_error (unsaved);
+  else if (no_picture != NULL && !self->json)
     safeguard_cli_print_line (stderr, "safeguard: %s", no_picture);
 
   return written && no_picture == NULL ? status_of (answer) : SAFEGUARD_EXIT_REFUSED;

@@ -8,10 +8,19 @@ per_cent (JsonObject *object, const char *name)
 {
   g_autofree char *number = safeguard_json_number (object, name);
 
-  return number != NULL ? g_strconcat (number, " %", NULL) : NULL;
+  return number != NULL ? g_strconcat (number, "%", NULL) : NULL;
 }
 
-/* "90 %"; "50 or 80 %" where it could be either. */
+/* The answer has "66.7 %". (transfer full) (nullable) */
+static char *
+format_rate (JsonObject *seat, const char *name)
+{
+  const char *rate = safeguard_json_text (seat, name);
+
+  return rate != NULL ? g_strdup_printf ("%.*s%%", (int)strcspn (rate, " "), rate) : NULL;
+}
+
+/* "90%"; "50 or 80%" where it could be either. */
 static char *
 minimum_in_words (JsonObject *seat)
 {
@@ -20,7 +29,7 @@ minimum_in_words (JsonObject *seat)
   g_auto (GStrv) parts = could_be != NULL ? g_strsplit (could_be, ", ", -1) : NULL;
   g_autofree char *either = parts != NULL ? g_strjoinv (" or ", parts) : NULL;
 
-  return either != NULL    ? g_strconcat (either, " %", NULL)
+  return either != NULL    ? g_strconcat (either, "%", NULL)
          : decided != NULL ? g_steal_pointer (&decided)
                            : g_strdup ("-");
 }
@@ -30,15 +39,15 @@ static char *
 say_of_seat (JsonObject *seat)
 {
   const char *reachable = safeguard_json_text (seat, "reachable");
-  const char *rate = safeguard_json_text (seat, "rate");
+  g_autofree char *rate = format_rate (seat, "rate");
+  g_autofree char *highest = format_rate (seat, "highest");
   g_autofree char *minimum = minimum_in_words (seat);
   g_autofree char *may_miss = safeguard_json_number (seat, "may_miss");
   g_autofree char *last = safeguard_json_moment (seat, "last_to_miss");
 
   if (g_strcmp0 (reachable, "no") == 0)
     return g_strdup_printf ("can no longer reach %s (%s so far, %s at most)", minimum,
-                            safeguard_or_dash (rate),
-                            safeguard_or_dash (safeguard_json_text (seat, "highest")));
+                            safeguard_or_dash (rate), safeguard_or_dash (highest));
   if (g_strcmp0 (reachable, "yes") != 0)
     return g_strdup_printf ("%s so far; the documents do not say which minimum applies",
                             rate != NULL ? rate : "no meetings");
@@ -105,10 +114,10 @@ print_attendance (SafeguardCommand *command, JsonObject *answer, SafeguardPage *
       {"Member", "name"},
       {"Attended", "attended", safeguard_json_number},
       {"Meetings held", "held", safeguard_json_number},
-      {"Rate", "rate"},
+      {"Rate", "rate", format_rate},
       {"Minimum", "minimum", per_cent},
       {"Can meet minimum", "reachable"},
-      {"Highest possible", "highest"},
+      {"Highest possible", "highest", format_rate},
       {"Can miss", "may_miss", safeguard_json_number},
       {"Last they can miss", "last_to_miss", safeguard_json_moment},
       {NULL},

@@ -85,7 +85,7 @@ format_plain (SafeguardTable *table, guint row, const char *id)
     case SAFEGUARD_COLUMN_BOOLEAN:
       return g_strdup (number != 0 ? "yes" : "no");
     case SAFEGUARD_COLUMN_PERCENT:
-      return g_strdup_printf ("%.1f %%", number);
+      return g_strdup_printf ("%.1f%%", number);
     case SAFEGUARD_COLUMN_NUMBER:
       return g_strdup (g_ascii_formatd (text, sizeof text, "%.1f", number));
     default:

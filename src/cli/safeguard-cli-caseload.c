@@ -315,7 +315,7 @@ run_caseload (SafeguardCommand *command)
   /* The answer is printed first, so that a file that cannot be written does not hide it. */
   if (save_documents (command, response, &error))
     return status;
-  safeguard_cli_print_line (stderr, "safeguard: %s", error->message);
+  safeguard_cli_print_error (error);
 
   return SAFEGUARD_EXIT_REFUSED;
 }

@@ -63,17 +63,22 @@ is_of_role (JsonObject *error)
          && g_strcmp0 (safeguard_json_text (error, "source"), "input") != 0;
 }
 
+/* @number is the line of the case, or 0 if the error is about an option. Each remedy is shown once.
+ */
 static void
-complain (JsonObject *error, guint number)
+complain (JsonObject *error, guint number, GHashTable *remedies)
 {
-  const char *nearest = safeguard_json_text (error, "nearest");
-  g_autofree char *path = path_of (error);
-  g_autofree char *meant
-      = nearest != NULL ? g_strdup_printf ("; did you mean '%s'?", nearest) : g_strdup ("");
+  g_autofree char *source = number > 0 ? g_strdup_printf ("line %u", number) : g_strdup ("request");
+  JsonObject *at = safeguard_json_object (error, "at");
+  SafeguardPage page;
 
-  safeguard_cli_print_line (stderr, "line %u: %s%s%s [%s]", number, path,
-                            safeguard_json_text (error, "message"), meant,
-                            safeguard_json_text (error, "code"));
+  json_object_set_string_member (error, "source", source);
+  if (at != NULL)
+    json_object_remove_member (at, "line");
+  safeguard_cli_drop_repeated_remedy (error, remedies);
+  safeguard_page_open (&page, stderr);
+  safeguard_cli_print_issue (error, &page);
+  safeguard_page_close (&page, stderr);
 }
 
 /* Whoever works through a list is to miss nobody: one whom no rule could judge is the first to look
@@ -134,7 +139,8 @@ typedef struct
   char *notice;            /* that was said last: whose rules answer */
   gboolean has_told_role;  /* that --as is wrong */
   gboolean prints_to_terminal;
-  GPtrArray *lines; /* of Line, for people */
+  GPtrArray *lines;     /* of Line, for people */
+  GHashTable *remedies; /* that have been shown */
 } Asked;
 
 /* What people read of a case. */
@@ -251,12 +257,14 @@ print_one (Asked *asked, const char *id, guint number, JsonNode *node)
       asked, rank_of (answer),
       g_strconcat (name, ": ", said, stop, left_out, newest != NULL ? " " : NULL, newest, NULL));
   /* What refuses all of them is said once. */
-  if (is_of_role (error) && !asked->has_told_role)
-    safeguard_cli_print_line (stderr, "--as: %s [%s]", safeguard_json_text (error, "message"),
-                              safeguard_json_text (error, "code"));
-  else if (error != NULL && asked->failure == NULL && !is_of_role (error))
-    complain (error, number);
-  asked->has_told_role = asked->has_told_role || is_of_role (error);
+  if (is_of_role (error))
+    {
+      if (!asked->has_told_role)
+        complain (error, 0, asked->remedies);
+      asked->has_told_role = TRUE;
+    }
+  else if (error != NULL && asked->failure == NULL)
+    complain (error, number, asked->remedies);
 
   return error == NULL;
 }
@@ -438,15 +446,17 @@ safeguard_cli_judge_cases (SafeguardCommand *command, const char *file)
   g_autoptr (GDataInputStream) input
       = door != NULL ? safeguard_cli_open_input (file, &error) : NULL;
   g_autoptr (GPtrArray) lines = g_ptr_array_new_with_free_func ((GDestroyNotify)line_free);
+  g_autoptr (GHashTable) remedies = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, NULL);
   Asked asked = {.command = command,
                  .door = door,
                  .failure = failure,
                  .prints_to_terminal = isatty (STDOUT_FILENO),
-                 .lines = lines};
+                 .lines = lines,
+                 .remedies = remedies};
   int status = SAFEGUARD_EXIT_REFUSED;
 
   if (failure != NULL)
-    safeguard_cli_print_line (stderr, "safeguard: %s", failure->message);
+    safeguard_cli_print_error (failure);
   /* Waiting for the next case on standard input is not work. */
   if (strcmp (file, "-") != 0)
     safeguard_cli_begin_progress ();
@@ -467,7 +477,7 @@ safeguard_cli_judge_cases (SafeguardCommand *command, const char *file)
   g_free (asked.notice);
   if (error == NULL)
     return status;
-  safeguard_cli_print_line (stderr, "safeguard: %s", error->message);
+  safeguard_cli_print_error (error);
 
   return SAFEGUARD_EXIT_REFUSED;
 }

@@ -463,8 +463,8 @@ print_off (JsonObject *answer, SafeguardPage *page)
     {
       JsonObject *off = safeguard_json_element (answer, "switched_off", i);
       const char *edition = safeguard_or_dash (safeguard_json_text (off, "edition"));
-      g_autofree char *first
-          = g_strdup_printf ("  %s (%s): ", safeguard_json_text (off, "rule"), edition);
+      g_autofree char *id = g_path_get_basename (safeguard_json_text (off, "rule"));
+      g_autofree char *first = g_strdup_printf ("  %s: ", g_strdelimit (id, "-", ' '));
 
       if (g_str_has_prefix (edition, "england-") || n++ >= MOST_OFF)
         continue;

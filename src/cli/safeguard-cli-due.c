@@ -132,11 +132,15 @@ static void
 take_arguments (SafeguardCommand *command)
 {
   char **given[] = {&options.clock, &options.from};
+  static const SafeguardCliArgument names[] = {{"clock", "TIMESCALE"}, {"from", "START"}};
   guint taken = 0;
 
   for (guint i = 0; i < G_N_ELEMENTS (given); i++)
     if (*given[i] == NULL && command->rest != NULL && command->rest[taken] != NULL)
-      *given[i] = g_strdup (command->rest[taken++]);
+      {
+        *given[i] = g_strdup (command->rest[taken++]);
+        command->arguments[i] = names[i];
+      }
   if (taken == 0)
     return;
 
@@ -167,10 +171,10 @@ run (SafeguardCommand *command)
     return SAFEGUARD_EXIT_MISUSED;
   if (options.clock == NULL)
     return safeguard_command_misuse (command,
-                                     "--clock is missing\n"
+                                     "TIMESCALE or --clock is missing\n"
                                      "Name the timescale, such as icpc or \"rapid review\".");
   if (options.from == NULL)
-    return safeguard_command_misuse (command, "--from is missing\n"
+    return safeguard_command_misuse (command, "START or --from is missing\n"
                                               "Give the date or time when the timescale started.");
 
   if (!g_utf8_validate (options.clock, -1, NULL) || !g_utf8_validate (options.from, -1, NULL))

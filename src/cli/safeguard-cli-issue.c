@@ -51,7 +51,8 @@ safeguard_cli_place_of (JsonObject *issue)
     g_string_append_printf (place, ":%" G_GINT64_FORMAT, column);
   if (source != NULL)
     g_string_append (place, ": ");
-  if (path != NULL && *path != '\0')
+  /* A hidden key says nothing that the position does not. */
+  if (path != NULL && *path != '\0' && strcmp (path, "…") != 0)
     g_string_append_printf (place, "%s: ", path);
 
   return g_string_free (place, FALSE);
@@ -89,4 +90,30 @@ safeguard_cli_print_issue (JsonObject *issue, SafeguardPage *page)
       g_autofree char *text = g_strdup_printf ("[%s]", code);
       safeguard_page_paragraph (page, SAFEGUARD_TONE_FAINT, "  ", text);
     }
+}
+
+void
+safeguard_cli_print_error (const GError *error)
+{
+  if (safeguard_error_peek_issue (error) == NULL)
+    {
+      safeguard_cli_print_line (stderr, "safeguard: %s", error->message);
+      return;
+    }
+
+  g_autoptr (JsonNode) answer = safeguard_json_read_error (error);
+  SafeguardPage page;
+
+  safeguard_page_open (&page, stderr);
+  safeguard_cli_print_issue (safeguard_json_object (json_node_get_object (answer), "error"), &page);
+  safeguard_page_close (&page, stderr);
+}
+
+void
+safeguard_cli_drop_repeated_remedy (JsonObject *issue, GHashTable *shown)
+{
+  const char *remedy = safeguard_json_text (issue, "remedy");
+
+  if (remedy != NULL && !g_hash_table_add (shown, g_strdup (remedy)))
+    json_object_remove_member (issue, "remedy");
 }

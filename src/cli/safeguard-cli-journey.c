@@ -43,17 +43,18 @@ head (JsonObject *result)
   g_autofree char *since = safeguard_json_moment (result, "since");
   g_autofree char *length
       = n > 0 ? describe_length (safeguard_json_element (result, "levels", n - 1)) : NULL;
+  const char *id = safeguard_json_text (result, "id");
+  /* A record that was made from a note has an id that the user never chose. */
+  const char *name = g_strcmp0 (id, "note") == 0 ? "Status" : id;
 
   if (level == NULL)
-    return g_strdup_printf ("%s: no contact or referral is recorded",
-                            safeguard_json_text (result, "id"));
+    return g_strdup_printf ("%s: no contact or referral is recorded", name);
 
   /* Of what began today there is no length to tell. */
   if (strcmp (length, "0 days") == 0)
-    return g_strdup_printf ("%s: %s since %s", safeguard_json_text (result, "id"), level, since);
+    return g_strdup_printf ("%s: %s since %s", name, level, since);
 
-  return g_strdup_printf ("%s: %s since %s (%s)", safeguard_json_text (result, "id"), level, since,
-                          length);
+  return g_strdup_printf ("%s: %s since %s (%s)", name, level, since, length);
 }
 
 static void

@@ -1,6 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "safeguard-cli-output-private.h"
-#include "safeguard-cli-hints-private.h"
 
 #include <string.h>
 #include <sys/stat.h>
@@ -17,11 +16,7 @@ safeguard_command_refuse (SafeguardCommand *command, const GError *error)
       puts (text);
     }
   else
-    {
-      g_autofree char *text = safeguard_cli_with_hints (error->message);
-
-      safeguard_cli_print_line (stderr, "safeguard: %s", text);
-    }
+    safeguard_cli_print_error (error);
 
   return SAFEGUARD_EXIT_REFUSED;
 }

@@ -128,18 +128,16 @@ join_alike (JsonObject *answer)
 static void
 print_issues (JsonObject *answer, SafeguardPage *page)
 {
-  g_autoptr (GHashTable) told = g_hash_table_new (g_str_hash, g_str_equal);
+  g_autoptr (GHashTable) shown = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, NULL);
 
   join_alike (answer);
   for (guint i = 0; i < safeguard_json_length (answer, "issues"); i++)
     {
       JsonObject *issue = safeguard_json_element (answer, "issues", i);
-      const char *code = safeguard_json_text (issue, "code");
 
       if (safeguard_json_boolean (issue, "told"))
         continue;
-      if (code != NULL && !g_hash_table_add (told, (gpointer)code))
-        json_object_remove_member (issue, "remedy");
+      safeguard_cli_drop_repeated_remedy (issue, shown);
       safeguard_cli_print_issue (issue, page);
     }
 }

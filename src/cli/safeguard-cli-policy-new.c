@@ -50,7 +50,10 @@ save (const SafeguardCommand *command, const char *path, const char *text, FILE 
     safeguard_seal_append (SAFEGUARD_SEAL_TEXT, pack);
   if (safeguard_cli_save_text (command, path, pack->str, SAFEGUARD_CLI_PUBLIC, &error))
     return TRUE;
-  safeguard_cli_print_line (stream, "%s", error->message);
+  if (stream == stderr)
+    safeguard_cli_print_error (error);
+  else
+    safeguard_cli_print_line (stream, "%s", error->message);
 
   return FALSE;
 }
@@ -201,7 +204,9 @@ begin_pack_as_asked (SafeguardCommand *command)
 
       if (refused == NULL)
         return g_steal_pointer (&answer);
-      safeguard_cli_say (SAFEGUARD_TONE_ALARM, "  ", "%s", safeguard_json_text (error, "message"));
+      safeguard_cli_say (SAFEGUARD_TONE_ALARM, "  ", "%s. %s",
+                         safeguard_json_text (error, "message"),
+                         safeguard_json_text (error, "remedy"));
       g_clear_pointer (refused, g_free);
     }
 

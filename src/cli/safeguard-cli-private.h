@@ -39,6 +39,12 @@ typedef struct
   int (*run) (SafeguardCommand *command);
 } SafeguardCliVerb;
 
+/* A key of the request, and the name of the argument that gave its value, such as "START". */
+typedef struct
+{
+  const char *key, *name;
+} SafeguardCliArgument;
+
 /* A running command. Options that are not shared belong in the command's own file. */
 struct _SafeguardCommand
 {
@@ -64,10 +70,12 @@ struct _SafeguardCommand
   char **rejected;
 
   /* How to ask, and how to print the answer. */
-  gboolean national;          /* no area was named, and the verb needs none */
-  gboolean at_is_default;     /* --at was not given, and `at` is the current time */
-  gboolean first_screen;      /* no more of a ruling is printed */
-  gboolean prints_file;       /* standard output is for a program, so notices go to stderr */
+  gboolean national;      /* no area was named, and the verb needs none */
+  gboolean at_is_default; /* --at was not given, and `at` is the current time */
+  gboolean first_screen;  /* no more of a ruling is printed */
+  gboolean prints_file;   /* standard output is for a program, so notices go to stderr */
+  /* The keys of the request whose values were typed as arguments instead of options. */
+  SafeguardCliArgument arguments[2];
   gboolean omits_readings;    /* the other readings of a timescale are not printed */
   gboolean picture_is_public; /* the picture shows no case, so anyone may read its file */
   const char *answered_by;    /* the "packs_version" of what was printed, interned; or NULL */
@@ -230,5 +238,10 @@ void safeguard_cli_print_rows (JsonObject *result,
                                SafeguardPage *page);
 /* An error or an issue: place, message, nearest name, remedy, code. */
 void safeguard_cli_print_issue (JsonObject *issue, SafeguardPage *page);
+/* The same for @error, on standard error. */
+void safeguard_cli_print_error (const GError *error);
+/* Removes the remedy of @issue if it is in @shown, a set that owns its strings. Otherwise adds it.
+ */
+void safeguard_cli_drop_repeated_remedy (JsonObject *issue, GHashTable *shown);
 /* "contact.json:1:13: present[0]: "; (transfer full). */
 char *safeguard_cli_place_of (JsonObject *issue);

@@ -153,7 +153,8 @@ find_problem (const SafeguardCliAnswers *self, const char *key)
   guint at = safeguard_cli_answers_find (self, key);
 
   if (error != NULL)
-    return g_strdup (safeguard_json_text (error, "message"));
+    return g_strjoin (". ", safeguard_json_text (error, "message"),
+                      safeguard_json_text (error, "remedy"), NULL);
 
   return at < self->questions->len
              ? g_strdup (safeguard_json_text (self->questions->pdata[at], "problem"))

@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+#include "safeguard-cli-hints-private.h"
 #include "safeguard-cli-year-private.h"
 
 #include <glib/gstdio.h>
@@ -47,7 +48,7 @@ print_missing (SafeguardPage *page, SafeguardResponse *response)
         continue;
 
       g_autofree char *said = g_strconcat (
-          safeguard_cli_get_cell (contents, row, "part"), ": ", missing,
+          safeguard_cli_get_cell (contents, row, "part"), ". Missing: ", missing,
           ". Responsible: ", safeguard_cli_get_cell (contents, row, "owed_by"),
           asked_by != NULL ? ". Required by: " : "", asked_by != NULL ? asked_by : "", ".", NULL);
 
@@ -162,7 +163,11 @@ print_text (SafeguardResponse *response)
                             safeguard_summary_get_headline (summary));
   /* The first notice has the due date, which is enough above the list. */
   for (guint i = 0; notices[i] != NULL && (i == 0 || !options.missing); i++)
-    safeguard_page_paragraph (&page, SAFEGUARD_TONE_PLAIN, "", notices[i]);
+    {
+      g_autofree char *notice = safeguard_cli_with_hints (notices[i]);
+
+      safeguard_page_paragraph (&page, SAFEGUARD_TONE_PLAIN, "", notice);
+    }
   if (options.missing)
     {
       print_missing (&page, response);
@@ -298,7 +303,7 @@ save (SafeguardCommand *command, SafeguardResponse *response)
           ? !save_tables (command, response, &error)
           : !safeguard_cli_year_save_file (command, response, "report", options.output, &error))
     {
-      safeguard_cli_print_line (stderr, "safeguard: %s", error->message);
+      safeguard_cli_print_error (error);
       return SAFEGUARD_EXIT_REFUSED;
     }
   if (command->json)

@@ -103,7 +103,7 @@ static int
 finish (const GError *error)
 {
   if (error != NULL && !ferror (stdout))
-    safeguard_cli_print_line (stderr, "safeguard: %s", error->message);
+    safeguard_cli_print_error (error);
 
   return error == NULL ? SAFEGUARD_EXIT_ANSWERED : SAFEGUARD_EXIT_REFUSED;
 }

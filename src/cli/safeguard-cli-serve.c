@@ -51,7 +51,7 @@ run_serve (SafeguardCommand *command)
 
   if (door == NULL)
     {
-      safeguard_cli_print_line (stderr, "safeguard: %s", error->message);
+      safeguard_cli_print_error (error);
       return SAFEGUARD_EXIT_REFUSED;
     }
   while (read_line (stdin, line))

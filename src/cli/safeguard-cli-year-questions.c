@@ -127,7 +127,7 @@ safeguard_cli_year_ask_question (SafeguardResponse *response, GHashTable *asked)
       if (!append_line (mapping, safeguard_cli_get_cell (questions, row + (guint)choice, "line"),
                         &error))
         {
-          safeguard_cli_print_line (stderr, "safeguard: %s", error->message);
+          safeguard_cli_print_error (error);
           return FALSE;
         }
       safeguard_cli_print_line (stdout, "Saved in %s.", mapping);

@@ -396,7 +396,7 @@ answer (SafeguardCommand *command, SafeguardDayNumber on)
               ? safeguard_cli_year_save_pages (command, response, options.output, &error)
               : safeguard_cli_year_save_file (command, response, "year", options.output, &error)))
     return status;
-  safeguard_cli_print_line (stderr, "safeguard: %s", error->message);
+  safeguard_cli_print_error (error);
 
   return SAFEGUARD_EXIT_REFUSED;
 }

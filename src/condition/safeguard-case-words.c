@@ -3,6 +3,7 @@
 
 #include <string.h>
 
+#include "safeguard-issue-remedy-private.h"
 #include "safeguard-nearest-private.h"
 
 /* Adds people's own words to a case, as suggestions. */
@@ -126,9 +127,9 @@ safeguard_case_take_words (SafeguardCase *self, const char *text, GError **error
 {
   if (strlen (text) > SAFEGUARD_WORDS_MAX_LENGTH)
     {
-      safeguard_error_set (error, SAFEGUARD_ERROR_TOO_LARGE, NULL, NULL,
-                           "the note is too long (the maximum is %d bytes)",
-                           SAFEGUARD_WORDS_MAX_LENGTH);
+      safeguard_error_set_with_remedy (error, SAFEGUARD_ERROR_TOO_LARGE, NULL, "Shorten the note.",
+                                       "the note is too long (the maximum is %d bytes)",
+                                       SAFEGUARD_WORDS_MAX_LENGTH);
       return NULL;
     }
 

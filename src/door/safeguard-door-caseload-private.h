@@ -28,10 +28,18 @@ gboolean safeguard_caseload_request_read (SafeguardCaseloadRequest *self,
                                           const SafeguardNode *root,
                                           GError **error);
 void safeguard_caseload_request_clear (SafeguardCaseloadRequest *self);
+
+typedef struct
+{
+  const char *message, *remedy;
+} SafeguardCaseloadProblem;
+
 /* Why the request cannot have a picture, or NULL if it can. */
-const char *safeguard_caseload_request_check_picture (const SafeguardCaseloadRequest *self);
+const SafeguardCaseloadProblem *
+safeguard_caseload_request_check_picture (const SafeguardCaseloadRequest *self);
 /* The same for a calendar, and for the duties of each child. */
-const char *safeguard_caseload_request_check_list (const SafeguardCaseloadRequest *self);
+const SafeguardCaseloadProblem *
+safeguard_caseload_request_check_list (const SafeguardCaseloadRequest *self);
 
 /* The journey of the request's child. (transfer full) */
 SafeguardResponse *safeguard_door_answer_child (const SafeguardCaseloadRequest *request,

@@ -10,14 +10,23 @@
 /* Reads and checks a caseload request. The command shows these messages after the name of its
  * option, so they must make sense for both. */
 
-#define NAMES_CHILDREN "this output would identify children, so it cannot be published"
+static const SafeguardCaseloadProblem names_children
+    = {"this output would identify children, so it cannot be published",
+       "Ask for it separately from the published figures."};
 
-/* Does nothing if @reason is NULL. */
 static void
-reject (const SafeguardNode *node, SafeguardIssueLog *log, const char *reason)
+reject (const SafeguardNode *node, SafeguardIssueLog *log, const char *message, const char *remedy)
 {
-  if (reason != NULL)
-    safeguard_node_complain (node, log, SAFEGUARD_ERROR_WRONG_VALUE, NULL, "%s", reason);
+  safeguard_node_complain_with_remedy (node, log, SAFEGUARD_ERROR_WRONG_VALUE, remedy, "%s",
+                                       message);
+}
+
+/* Does nothing if @problem is NULL. */
+static void
+report (const SafeguardNode *node, SafeguardIssueLog *log, const SafeguardCaseloadProblem *problem)
+{
+  if (problem != NULL)
+    reject (node, log, problem->message, problem->remedy);
 }
 
 static gboolean
@@ -93,9 +102,9 @@ static void
 check_period (const SafeguardNode *node, SafeguardIssueLog *log)
 {
   if (!safeguard_case_periods_understand (safeguard_node_as_text (node, log)))
-    reject (node, log,
-            "expected a quarter such as \"2024-25 Q3\" (Q1 is April to June), a year, a date or "
-            "\"rolling\"");
+    reject (node, log, "the period is not recognised",
+            "Give a quarter such as \"2024-25 Q3\" (Q1 is April to June), a year, a date or "
+            "\"rolling\".");
 }
 
 static void
@@ -106,9 +115,9 @@ read_periods (SafeguardCaseloadRequest *self, const SafeguardNode *node, Safegua
     return;
   self->is_list = node->kind == SAFEGUARD_NODE_LIST;
   if (self->said.year != NULL)
-    reject (node, log, "a period and a year cannot both be given");
+    reject (node, log, "a period and a year cannot both be given", "Leave one of them out.");
   else if (self->periods[0] == NULL)
-    reject (node, log, "the list of periods is empty");
+    reject (node, log, "the list of periods is empty", "Give at least one period.");
   else if (!self->is_list)
     check_period (node, log);
   else
@@ -147,33 +156,41 @@ read_threshold (const SafeguardNode *root, SafeguardIssueLog *log)
   if (read_number (node, 2, "the smallest number to publish, which must be 2 or more", log,
                    &threshold)
       && !publish)
-    reject (node, log, "this only applies to published figures. Set 'publish' as well");
+    reject (node, log, "this only applies to published figures", "Set 'publish' as well.");
 
   return publish ? (guint)threshold : 0;
 }
 
 /* --- what to return */
 
-const char *
+const SafeguardCaseloadProblem *
 safeguard_caseload_request_check_picture (const SafeguardCaseloadRequest *self)
 {
+  static const SafeguardCaseloadProblem small
+      = {"the picture shows small numbers, so it cannot be published",
+         "Ask for it separately from the published figures."};
+  static const SafeguardCaseloadProblem periods
+      = {"the picture compares years to 31 March", "Leave out 'period' and 'rolling'."};
+
   if (self->tables.threshold > 0)
-    return "the picture shows small numbers, so it cannot be published";
+    return &small;
   if (self->periods != NULL || self->said.rolling)
-    return "the picture compares years to 31 March. Leave out 'period' and 'rolling'";
+    return &periods;
 
   return NULL;
 }
 
-const char *
+const SafeguardCaseloadProblem *
 safeguard_caseload_request_check_list (const SafeguardCaseloadRequest *self)
 {
-  if (self->tables.threshold > 0)
-    return NAMES_CHILDREN;
+  static const SafeguardCaseloadProblem periods
+      = {"this shows the position on one date", "Give only one period."};
 
-  return self->periods != NULL && self->periods[0] != NULL && self->periods[1] != NULL
-             ? "this shows the position on one date, so give only one period"
-             : NULL;
+  if (self->tables.threshold > 0)
+    return &names_children;
+
+  return self->periods != NULL && self->periods[0] != NULL && self->periods[1] != NULL ? &periods
+                                                                                       : NULL;
 }
 
 static gboolean
@@ -185,7 +202,7 @@ read_list_flag (const SafeguardCaseloadRequest *self,
   gboolean value = read_flag (root, key, log);
 
   if (value)
-    reject (safeguard_node_get (root, key), log, safeguard_caseload_request_check_list (self));
+    report (safeguard_node_get (root, key), log, safeguard_caseload_request_check_list (self));
 
   return value;
 }
@@ -200,7 +217,7 @@ read_svg (SafeguardCaseloadRequest *self, const SafeguardNode *node, SafeguardIs
   if (!is_document)
     safeguard_node_as_boolean (node, log, &self->svg);
   if (is_document || self->svg)
-    reject (node, log, safeguard_caseload_request_check_picture (self));
+    report (node, log, safeguard_caseload_request_check_picture (self));
 }
 
 static void
@@ -230,9 +247,9 @@ read_outputs (SafeguardCaseloadRequest *self, const SafeguardNode *root, Safegua
   self->tables.threshold = read_threshold (root, log);
   self->deadlines = read_flag (root, "deadlines", log);
   if (self->tables.threshold > 0 && self->tables.measure != SAFEGUARD_MEASURE_N)
-    reject (measure, log, NAMES_CHILDREN);
+    report (measure, log, &names_children);
   if (self->tables.threshold > 0 && self->deadlines)
-    reject (safeguard_node_get (root, "deadlines"), log, NAMES_CHILDREN);
+    report (safeguard_node_get (root, "deadlines"), log, &names_children);
   self->workbook = read_flag (root, "workbook", log);
   self->ics = read_list_flag (self, root, "ics", log);
   self->jsonl = read_list_flag (self, root, "jsonl", log);
@@ -246,12 +263,11 @@ read_child (SafeguardCaseloadRequest *self, const SafeguardNode *node, Safeguard
   self->child = safeguard_node_as_text (node, log);
   if (self->child == NULL)
     return;
-  reject (node, log, safeguard_caseload_request_check_list (self));
+  report (node, log, safeguard_caseload_request_check_list (self));
   if (self->tables.measure != SAFEGUARD_MEASURE_N || self->csv != NULL || self->deadlines
       || self->workbook || self->svg || self->ics || self->jsonl)
-    reject (node, log,
-            "a request about one child only returns that child's journey. Ask for lists and files "
-            "in a separate request");
+    reject (node, log, "a request about one child only returns that child's journey",
+            "Ask for lists and files in a separate request.");
 }
 
 gboolean

@@ -330,6 +330,21 @@ find_part (SafeguardPolicy *policy, const SafeguardClock *clock)
                        : NULL;
 }
 
+/* If not even the national guidance covers the start, the date is at fault and not the area. */
+static void
+blame_early_start (SafeguardRequest *request, const SafeguardMoment *from, GError **error)
+{
+  if (error == NULL || request->on != 0
+      || !g_error_matches (*error, SAFEGUARD_ERROR, SAFEGUARD_ERROR_NO_EDITION))
+    return;
+
+  g_autoptr (SafeguardPolicy) national
+      = safeguard_request_get_policy_of (request, "england", from->day, NULL);
+
+  if (national == NULL)
+    safeguard_request_locate (safeguard_node_get (request->root, "from"), error);
+}
+
 gboolean
 safeguard_door_due (SafeguardRequest *request, SafeguardJson *builder, GError **error)
 {
@@ -346,6 +361,10 @@ safeguard_door_due (SafeguardRequest *request, SafeguardJson *builder, GError **
   /* National guidance answers unless an area is named. */
   g_autoptr (SafeguardPolicy) policy
       = safeguard_request_get_policy (request, "england", from.day, error);
+
+  if (policy == NULL)
+    blame_early_start (request, &from, error);
+
   GError *problem = NULL;
   SafeguardClock *clock = policy != NULL ? start (request, policy, id, &from, &problem) : NULL;
 

@@ -37,9 +37,9 @@ check_query (SafeguardRequest *request, const SafeguardNode *node, GError **erro
   glong length = g_utf8_strlen (node->text, -1);
 
   if (length > SAFEGUARD_SEARCH_MAX_QUERY)
-    safeguard_node_complain (node, request->log, SAFEGUARD_ERROR_TOO_LARGE, NULL,
-                             "the query has %ld characters, and the limit is %d", length,
-                             SAFEGUARD_SEARCH_MAX_QUERY);
+    safeguard_node_complain_with_remedy (
+        node, request->log, SAFEGUARD_ERROR_TOO_LARGE, "Search for a few key words.",
+        "the query has %ld characters, and the limit is %d", length, SAFEGUARD_SEARCH_MAX_QUERY);
   else if (node->text[strspn (node->text, " \t\r\n")] == '\0')
     safeguard_node_complain_with_remedy (node, request->log, SAFEGUARD_ERROR_WRONG_VALUE,
                                          "Give the words to search for.", "the query is empty");

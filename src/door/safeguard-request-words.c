@@ -8,6 +8,7 @@
 #include "safeguard-document-json-private.h"
 #include "safeguard-document-write-private.h"
 #include "safeguard-encoding-private.h"
+#include "safeguard-issue-remedy-private.h"
 #include "safeguard-json-private.h"
 #include "safeguard-note-private.h"
 #include "safeguard-reporter-private.h"
@@ -87,6 +88,7 @@ safeguard_request_set_reporter (SafeguardCase *record, const char *role, GError 
   safeguard_error_set (error, SAFEGUARD_ERROR_WRONG_VALUE, NULL,
                        safeguard_issue_get_nearest (safeguard_error_peek_issue (failure)),
                        "the role is not recognised. The choices are: %s", roles);
+  safeguard_error_set_remedy (error, "Use one of the listed values.");
 
   return FALSE;
 }

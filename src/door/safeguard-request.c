@@ -2,6 +2,7 @@
 #include "safeguard-request-private.h"
 
 #include "safeguard-issue-hiding-private.h"
+#include "safeguard-issue-remedy-private.h"
 #include "safeguard-place-names-private.h"
 
 #include <errno.h>
@@ -482,13 +483,10 @@ safeguard_request_locate_as (const SafeguardNode *node, SafeguardTells tells, GE
       node, code, nearest, safeguard_issue_get_message (issue), tells, &path);
   SafeguardPlace place
       = {safeguard_document_get_name (node->document), node->line, node->column, path};
-  const char *remedy = safeguard_issue_get_remedy (issue);
-  gboolean advised = g_strcmp0 (remedy, safeguard_error_lookup (code)->remedy) != 0;
   g_autoptr (SafeguardIssue) placed
-      = advised ? safeguard_issue_new_advised (code, &place, message, remedy)
-                : safeguard_issue_new (code, safeguard_issue_get_severity (issue), &place, nearest,
-                                       message);
+      = safeguard_issue_new (code, safeguard_issue_get_severity (issue), &place, nearest, message);
 
+  safeguard_issue_set_remedy (placed, safeguard_issue_peek_own_remedy (issue));
   safeguard_issue_set_hides_words (
       placed, safeguard_issue_get_hides_words (issue)
                   || strcmp (message, safeguard_issue_get_message (issue)) != 0);

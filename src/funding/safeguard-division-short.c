@@ -118,11 +118,13 @@ read_who (const SafeguardNode *node, SafeguardFunding *funding, SafeguardIssueLo
 
       if (meant == NULL)
         return node->key;
-      safeguard_node_complain (
-          node, log, SAFEGUARD_ERROR_UNKNOWN_CONTRIBUTOR, NULL, "%s",
-          strcmp (meant, "total") == 0
-              ? "this looks like the total. Put \"total\" next to \"shares\", not inside it"
-              : SAFEGUARD_SHARE_TYPO);
+      if (strcmp (meant, "total") == 0)
+        safeguard_node_complain_with_remedy (node, log, SAFEGUARD_ERROR_UNKNOWN_CONTRIBUTOR,
+                                             "Put \"total\" next to \"shares\", not inside it.",
+                                             "this looks like the total");
+      else
+        safeguard_node_complain_with_remedy (node, log, SAFEGUARD_ERROR_UNKNOWN_CONTRIBUTOR,
+                                             SAFEGUARD_SHARE_TYPO_REMEDY, SAFEGUARD_SHARE_TYPO);
       return NULL;
     }
   found = safeguard_funding_list_contributor (funding, node->key,
@@ -153,16 +155,17 @@ add_share (SafeguardDivision *self,
   for (guint i = 0; i < self->rules->len; i++)
     {
       const SafeguardShareRule *other = &g_array_index (self->rules, SafeguardShareRule, i);
-      const char *problem = strcmp (other->who, who) == 0
-                                ? "this contributor already has a share. List it only once"
-                            : other->takes_rest && rule.takes_rest
-                                ? "only one contributor can pay the rest. Give the others an "
-                                  "amount or a percentage"
-                                : NULL;
 
-      if (problem == NULL)
+      if (strcmp (other->who, who) == 0)
+        safeguard_node_complain_with_remedy (node, log, SAFEGUARD_ERROR_WRONG_VALUE,
+                                             "List each contributor only once.",
+                                             "this contributor already has a share");
+      else if (other->takes_rest && rule.takes_rest)
+        safeguard_node_complain_with_remedy (node, log, SAFEGUARD_ERROR_WRONG_VALUE,
+                                             "Give the others an amount or a percentage.",
+                                             "only one contributor can pay the rest");
+      else
         continue;
-      safeguard_node_complain (node, log, SAFEGUARD_ERROR_WRONG_VALUE, NULL, "%s", problem);
       return FALSE;
     }
   rule.who = g_strdup (who);
@@ -263,8 +266,8 @@ check_commas (const SafeguardNode *map, SafeguardIssueLog *log)
   SAFEGUARD_NODE_FOREACH (child, map)
     if (child->next != NULL && safeguard_node_is_split_amount (child, child->next->key))
       {
-        safeguard_node_complain (child, log, SAFEGUARD_ERROR_WRONG_VALUE, NULL, "%s",
-                                 SAFEGUARD_SPLIT_AMOUNT);
+        safeguard_node_complain_with_remedy (child, log, SAFEGUARD_ERROR_WRONG_VALUE,
+                                             SAFEGUARD_SPLIT_AMOUNT_REMEDY, SAFEGUARD_SPLIT_AMOUNT);
         return FALSE;
       }
 

@@ -3,6 +3,7 @@
 #include "safeguard-funding-private.h"
 
 #include "safeguard-finding-private.h"
+#include "safeguard-issue-remedy-private.h"
 #include "safeguard-keys-private.h"
 #include "safeguard-nearest-private.h"
 #include "safeguard-short-private.h"
@@ -32,10 +33,11 @@ check_new (const SafeguardFunding *self,
            GError **error)
 {
   if (*id == '\0' || strlen (said) > MAX_NAME_BYTES)
-    safeguard_error_set (error, code, NULL, NULL,
-                         "this name cannot be used. Give a name of up to %d characters that "
-                         "includes a letter from A to Z or a digit",
-                         MAX_NAME_BYTES);
+    safeguard_error_set_with_remedy (
+        error, code, NULL,
+        "Give a name of up to " G_STRINGIFY (
+            MAX_NAME_BYTES) " characters that includes a letter from A to Z or a digit.",
+        "this name cannot be used");
   else if (self->n_added >= MAX_ADDED)
     {
       g_autofree char *message = g_strdup_printf (
@@ -365,6 +367,7 @@ safeguard_funding_list_contributor (SafeguardFunding *self,
     return add_contributor (self, said, id, citations);
   safeguard_error_set (error, SAFEGUARD_ERROR_UNKNOWN_CONTRIBUTOR, NULL, meant,
                        SAFEGUARD_SHARE_TYPO);
+  safeguard_error_set_remedy (error, SAFEGUARD_SHARE_TYPO_REMEDY);
 
   return -1;
 }

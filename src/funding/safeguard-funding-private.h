@@ -180,8 +180,8 @@ int safeguard_funding_admit_heading (SafeguardFunding **self,
                                      SafeguardAccountKind kind,
                                      gboolean any_kind,
                                      GError **error);
-#define SAFEGUARD_SHARE_TYPO                                                                       \
-  "this looks like a typo. Correct it, or give a new contributor a fuller name"
+#define SAFEGUARD_SHARE_TYPO "this looks like a typo"
+#define SAFEGUARD_SHARE_TYPO_REMEDY "Correct the name, or give a new contributor a fuller name."
 /* The usual name in a list of shares that @said is probably a typo for; or NULL. */
 const char *safeguard_funding_find_share_typo (const char *said);
 /* Adds a finding for each name that a record added and that is probably a typo. */

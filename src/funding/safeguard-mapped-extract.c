@@ -2,6 +2,7 @@
 #include "safeguard-mapped-private.h"
 
 #include "safeguard-heading-private.h"
+#include "safeguard-issue-remedy-private.h"
 
 #include <string.h>
 
@@ -293,15 +294,15 @@ safeguard_mapped_extract_place_error (const SafeguardMappedExtract *self,
       const SafeguardMappedRow *row = &g_array_index (self->rows, SafeguardMappedRow, i);
       SafeguardPlace place
           = {safeguard_extract_get_name (self->extract), row->row->line, 0, "date"};
-      g_autofree char *message = NULL;
+      g_autofree char *remedy = NULL;
       g_autoptr (SafeguardIssue) placed = NULL;
 
       if (row->day != day)
         continue;
-      message = g_strdup_printf ("%s. If the date is a typo, correct it in the extract",
-                                 safeguard_issue_get_message (issue));
-      placed = safeguard_issue_new (SAFEGUARD_ERROR_NO_EDITION, SAFEGUARD_ISSUE_SEVERITY_ERROR,
-                                    &place, safeguard_issue_get_nearest (issue), message);
+      remedy = g_strconcat ("If the date is a typo, correct it in the extract. ",
+                            safeguard_issue_get_remedy (issue), NULL);
+      placed = safeguard_issue_new_at (issue, &place);
+      safeguard_issue_set_remedy (placed, remedy);
       g_clear_error (error);
       safeguard_error_set_issue (error, placed);
       return;

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "safeguard-attendance-private.h"
 
+#include "safeguard-issue-remedy-private.h"
+
 #include <string.h>
 
 /**
@@ -300,6 +302,7 @@ safeguard_attendance_set_class (SafeguardAttendance *self,
 
       safeguard_error_set (error, SAFEGUARD_ERROR_WRONG_VALUE, NULL, NULL,
                            "'%.40s' is not a class of member. The classes are %s", seat_class, all);
+      safeguard_error_set_remedy (error, "Use one of the listed values.");
       return FALSE;
     }
   supplied = supply (self, seat);

@@ -3,6 +3,7 @@
  * meeting about a child, the executive and the vote to notify must never get them. */
 #include "safeguard-governance-unlisted-private.h"
 
+#include "safeguard-issue-remedy-private.h"
 #include "safeguard-nearest-private.h"
 #include "safeguard-offices-private.h"
 #include "safeguard-ruling-findings-private.h"
@@ -201,23 +202,29 @@ check_subgroup (SafeguardGovernance *self, const char *name, char **words, GErro
   if (similar == NULL)
     similar = safeguard_nearest (name, (const char *const *)self->body_ids);
   if (is_about_a_child (words))
-    safeguard_error_set (error, SAFEGUARD_ERROR_UNKNOWN_BODY, NULL, similar,
-                         "'%.80s' looks like a meeting about a child, so the rules for subgroups "
-                         "do not apply. Check your local procedures for who must attend, and do "
-                         "not delay action to protect the child",
-                         name);
+    {
+      safeguard_error_set (error, SAFEGUARD_ERROR_UNKNOWN_BODY, NULL, similar,
+                           "'%.80s' looks like a meeting about a child, so the rules for subgroups "
+                           "do not apply. Do not delay action to protect the child",
+                           name);
+      safeguard_error_set_remedy (error, "Check your local procedures for who must attend.");
+    }
   else if (similar != NULL)
-    safeguard_error_set (error, SAFEGUARD_ERROR_UNKNOWN_BODY, NULL, similar,
-                         "'%.80s' is not a listed group, but is similar to '%s'. If it is a "
-                         "different group, add it to your pack",
-                         name, similar);
+    {
+      safeguard_error_set (error, SAFEGUARD_ERROR_UNKNOWN_BODY, NULL, similar,
+                           "'%.80s' is not a listed group, but is similar to '%s'", name, similar);
+      safeguard_error_set_remedy (
+          error, "Correct the name. If it is a different group, add it to your pack.");
+    }
   else if (is_other_meeting (words))
-    safeguard_error_set (error, SAFEGUARD_ERROR_UNKNOWN_BODY, NULL,
-                         has_any (words, " board partnership partners ") ? find_executive (self)
-                                                                         : NULL,
-                         "'%.80s' is not a listed group, and may not be a subgroup. If it is one, "
-                         "put the word subgroup in its name. Otherwise add it to your pack",
-                         name);
+    {
+      safeguard_error_set (error, SAFEGUARD_ERROR_UNKNOWN_BODY, NULL,
+                           has_any (words, " board partnership partners ") ? find_executive (self)
+                                                                           : NULL,
+                           "'%.80s' is not a listed group, and may not be a subgroup", name);
+      safeguard_error_set_remedy (error, "If it is a subgroup, put the word subgroup in its name. "
+                                         "Otherwise, add it to your pack.");
+    }
   else
     return TRUE;
 
@@ -376,11 +383,14 @@ safeguard_governance_match_vote (SafeguardGovernance *self,
   *naming = SAFEGUARD_NAMING_UNLISTED;
   if (similar == NULL)
     return self->other_votes;
-  /* The last id has no quotes, because quoted words from the record are hidden. */
+
+  g_autofree char *remedy = g_strdup_printf (
+      "Correct the name. If it is a different decision, use the general id '%s'.",
+      self->other_votes->id);
+
   safeguard_error_set (error, SAFEGUARD_ERROR_UNKNOWN_DECISION, NULL, similar,
-                       "'%.80s' is not a listed decision, but is similar to '%s'. If it is a "
-                       "different decision, use the general id: %s",
-                       name, similar, self->other_votes->id);
+                       "'%.80s' is not a listed decision, but is similar to '%s'", name, similar);
+  safeguard_error_set_remedy (error, remedy);
 
   return NULL;
 }

@@ -171,10 +171,9 @@ say_attendance (SafeguardMeetingRuling *self)
 static void
 set_headline (SafeguardMeetingRuling *self, SafeguardSummaryParts *out)
 {
-  static const char *const verbs[]
-      = {[SAFEGUARD_QUORATE_YES] = "was quorate",
-         [SAFEGUARD_QUORATE_NO] = "was not quorate",
-         [SAFEGUARD_QUORATE_CHAIR_DECIDES] = "was short of its quorum"};
+  static const char *const verbs[] = {[SAFEGUARD_QUORATE_YES] = "was quorate",
+                                      [SAFEGUARD_QUORATE_NO] = "was not quorate",
+                                      [SAFEGUARD_QUORATE_CHAIR_DECIDES] = "did not have a quorum"};
   g_autofree char *name = safeguard_summary_make_sentence (self->meeting->body->name);
   g_autofree char *when = safeguard_moment_compare (&self->at, &self->meeting->moment) == 0
                               ? safeguard_day_number_to_text (self->at.day)

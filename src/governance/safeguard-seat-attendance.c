@@ -30,6 +30,7 @@ struct _SafeguardSeatAttendance
   SafeguardAnswer reachable;
   int may_miss;
   char *last_to_miss;
+  SafeguardDayNumber last_day_to_miss;
   GListModel *citations; /* or NULL */
 };
 
@@ -102,8 +103,10 @@ count_to_miss (SafeguardSeatAttendance *self, int minimum, GArray *planned)
 
   self->may_miss = (int)MIN (most - needed, self->planned);
   if (self->may_miss > 0)
-    self->last_to_miss = safeguard_day_number_to_iso (
-        g_array_index (planned, SafeguardDayNumber, self->may_miss - 1));
+    {
+      self->last_day_to_miss = g_array_index (planned, SafeguardDayNumber, self->may_miss - 1);
+      self->last_to_miss = safeguard_day_number_to_iso (self->last_day_to_miss);
+    }
 }
 
 /* Where every minimum that could be meant has the same answer, that is the answer. */
@@ -190,9 +193,17 @@ safeguard_seat_attendance_name_minimum (const SafeguardSeatAttendance *self)
   if (self->minimum == 0 && self->most == 0)
     return NULL;
   if (self->minimum > 0 || self->least == 0 || self->least == self->most)
-    return g_strdup_printf ("%d %%", self->minimum > 0 ? self->minimum : self->most);
+    return g_strdup_printf ("%d%%", self->minimum > 0 ? self->minimum : self->most);
 
-  return g_strdup_printf ("%d %% or %d %%", self->least, self->most);
+  return g_strdup_printf ("%d%% or %d%%", self->least, self->most);
+}
+
+/* The getters keep their released form, "66.7 %". (transfer full) */
+static char *
+format_rate (const char *rate)
+{
+  return rate != NULL ? g_strdup_printf ("%.*s%%", (int)strcspn (rate, " "), rate)
+                      : g_strdup ("none");
 }
 
 static void
@@ -200,13 +211,16 @@ add (SafeguardSeatAttendance *self, const char *code, GPtrArray *out)
 {
   g_autofree char *minimum = safeguard_seat_attendance_name_minimum (self);
   g_autofree char *left = g_strdup_printf ("%d", self->may_miss);
+  g_autofree char *rate = format_rate (self->rate);
+  g_autofree char *highest = format_rate (self->highest);
+  g_autofree char *when = self->last_day_to_miss != 0
+                              ? safeguard_day_number_to_text (self->last_day_to_miss)
+                              : g_strdup ("");
 
-  g_ptr_array_add (out, safeguard_finding_new (
-                            code, self->citations, NULL, "seat", self->name, "rate",
-                            self->rate != NULL ? self->rate : "none", "minimum",
-                            minimum != NULL ? minimum : "0 %", "highest",
-                            self->highest != NULL ? self->highest : "none", "left", left, "when",
-                            self->last_to_miss != NULL ? self->last_to_miss : "", NULL));
+  g_ptr_array_add (out,
+                   safeguard_finding_new (code, self->citations, NULL, "seat", self->name, "rate",
+                                          rate, "minimum", minimum != NULL ? minimum : "0%",
+                                          "highest", highest, "left", left, "when", when, NULL));
 }
 
 void

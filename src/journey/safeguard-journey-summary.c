@@ -118,7 +118,7 @@ say_unrecorded_by (SafeguardClock *clock)
 {
   g_autofree char *day = safeguard_day_number_to_text (clock->dates.due.day);
 
-  return g_strdup_printf ("today, unless already done (it was due on %s)", day);
+  return g_strdup_printf ("today if not already done, as it was due on %s", day);
 }
 
 /* Adds the earliest of them as a step. */

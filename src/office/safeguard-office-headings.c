@@ -81,12 +81,14 @@ add_field (Headings *self, SafeguardOfficeKind *kind, const char *line)
 
   if (known == NULL)
     {
+      char *mark = strchr (sides[1], '*');
+      const char *shown = mark != NULL ? mark + 1 : sides[1];
       const char *const *flags = (const char *const *)words + 3;
       SafeguardOfficeField *field = g_new (SafeguardOfficeField, 1);
 
       *field = (SafeguardOfficeField){
           .name = g_strdup (words[0]),
-          .usual = g_strstrip (g_strndup (sides[1], strcspn (sides[1], "|"))),
+          .usual = g_strstrip (g_strndup (shown, strcspn (shown, "|"))),
           .index = self->n_fits++,
           .weight = g_ascii_strtod (words[1], NULL),
           .is_needed = g_strv_contains (flags, "needed"),
@@ -97,6 +99,8 @@ add_field (Headings *self, SafeguardOfficeKind *kind, const char *line)
       for (guint i = 0; i < G_N_ELEMENTS (types); i++)
         if (strcmp (types[i], words[2]) == 0)
           field->type = (SafeguardOfficeFieldType)i;
+      if (mark != NULL)
+        *mark = ' ';
       g_ptr_array_add (kind->fields, field);
       add_names (self, field->index, sides[1], TRUE);
     }

@@ -3,6 +3,7 @@
 #include "safeguard-adoption-private.h"
 
 #include "safeguard-nearest-private.h"
+#include "safeguard-node-remedy-private.h"
 
 typedef struct
 {
@@ -124,9 +125,10 @@ reject (const SafeguardNode *name, const Units *units, SafeguardIssueLog *log)
 
   g_autofree char *choices = g_strjoinv (", ", (char **)once->pdata);
 
-  safeguard_node_complain (
-      name, log, SAFEGUARD_ERROR_WRONG_VALUE,
-      safeguard_nearest (name->text, (const char *const *)once->pdata),
+  safeguard_node_complain_full (
+      name, log,
+      &(SafeguardComplaint){SAFEGUARD_ERROR_WRONG_VALUE, "Use one of the listed values.",
+                            safeguard_nearest (name->text, (const char *const *)once->pdata)},
       "'%.60s' is not a part of the model that can be left out. The choices are: %s", name->text,
       choices);
 }

@@ -129,9 +129,11 @@ find_model (const SafeguardPack *adopter, const SafeguardModels *models, Safegua
   model = models->get ((guint)year);
   if (model == NULL)
     {
-      safeguard_node_complain (named, log, SAFEGUARD_ERROR_WRONG_VALUE, NULL,
-                               "this version of libsafeguard has no model for %u. Use 'model: %u'",
-                               (guint)year, models->latest);
+      g_autofree char *remedy = g_strdup_printf ("Use 'model: %u'.", models->latest);
+
+      safeguard_node_complain_with_remedy (named, log, SAFEGUARD_ERROR_WRONG_VALUE, remedy,
+                                           "this version of libsafeguard has no model for %u",
+                                           (guint)year);
       return NULL;
     }
   if (safeguard_pack_get_from (adopter) >= safeguard_pack_get_from (model))

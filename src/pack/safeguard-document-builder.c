@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "safeguard-document-builder-private.h"
 
+#include "safeguard-issue-remedy-private.h"
 #include "safeguard-split-amount-private.h"
 
 #include <string.h>
@@ -152,8 +153,12 @@ safeguard_document_builder_add_key (SafeguardDocumentBuilder *self,
       /* Two such amounts both leave the key "000". */
       SAFEGUARD_NODE_FOREACH (child, self->stack[self->depth - 1].node)
         if (child->next != NULL && safeguard_node_is_split_amount (child, child->next->key))
-          return safeguard_document_builder_refuse (self, SAFEGUARD_ERROR_DUPLICATE_KEY, line,
-                                                    column, SAFEGUARD_SPLIT_AMOUNT, NULL);
+          {
+            safeguard_document_builder_refuse (self, SAFEGUARD_ERROR_DUPLICATE_KEY, line, column,
+                                               SAFEGUARD_SPLIT_AMOUNT, NULL);
+            safeguard_error_set_remedy (self->error, SAFEGUARD_SPLIT_AMOUNT_REMEDY);
+            return FALSE;
+          }
 
       g_autofree char *shown
           = safeguard_is_plain_key (text) ? g_strdup_printf ("'%.60s'", text) : NULL;

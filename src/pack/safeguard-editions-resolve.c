@@ -5,6 +5,7 @@
 
 #include "safeguard-adopts-private.h"
 #include "safeguard-beside-private.h"
+#include "safeguard-issue-remedy-private.h"
 #include "safeguard-list-private.h"
 #include "safeguard-nearest-private.h"
 
@@ -107,6 +108,9 @@ refuse_day (const SafeguardEditions *self, const char *area, SafeguardDayNumber 
 
   safeguard_error_set (error, SAFEGUARD_ERROR_NO_EDITION, NULL, nearest_edition (self, area, day),
                        "no arrangements for %s are in force on %s: %s", area, text, nearest);
+  if (strcmp (area, NATIONAL) == 0)
+    safeguard_error_set_remedy (
+        error, "Check the date. It must be covered by an edition of the national guidance.");
 }
 
 /* The last edition that ended before a day, or NULL. */

@@ -6,6 +6,7 @@
 
 #include "safeguard-document-private.h"
 #include "safeguard-nearest-private.h"
+#include "safeguard-node-remedy-private.h"
 #include "safeguard-whole-number-private.h"
 
 /* The core schema of YAML 1.2: `yes` and `no` stay words, and an area may be called `no`. Records
@@ -248,10 +249,10 @@ safeguard_node_as_integer (
     return wrong_type (node, log, "a whole number");
   if (errno != 0 || value < least || value > most)
     {
-      safeguard_node_complain (node, log, SAFEGUARD_ERROR_OUT_OF_RANGE, NULL,
-                               "found %.40s, expected a number from %" G_GINT64_FORMAT
-                               " to %" G_GINT64_FORMAT,
-                               digits, least, most);
+      safeguard_node_complain_with_remedy (
+          node, log, SAFEGUARD_ERROR_OUT_OF_RANGE, "Give a number in that range.",
+          "found %.40s, expected a number from %" G_GINT64_FORMAT " to %" G_GINT64_FORMAT, digits,
+          least, most);
       return FALSE;
     }
   *out = value;
@@ -336,9 +337,11 @@ safeguard_node_as_choice (const SafeguardNode *node,
     return find_meant (text, choices);
 
   g_autofree char *expected = g_strjoinv (", ", (char **)choices);
-  safeguard_node_complain (node, log, SAFEGUARD_ERROR_WRONG_VALUE,
-                           safeguard_nearest (text, choices), "found '%.40s', expected one of: %s",
-                           text, expected);
+  safeguard_node_complain_full (node, log,
+                                &(SafeguardComplaint){SAFEGUARD_ERROR_WRONG_VALUE,
+                                                      "Use one of the listed values.",
+                                                      safeguard_nearest (text, choices)},
+                                "found '%.40s', expected one of: %s", text, expected);
   return -1;
 }
 

@@ -337,6 +337,25 @@ safeguard_node_complain_with_remedy (const SafeguardNode *node,
 }
 
 void
+safeguard_node_complain_full (const SafeguardNode *node,
+                              SafeguardIssueLog *log,
+                              const SafeguardComplaint *complaint,
+                              const char *format,
+                              ...)
+{
+  va_list args;
+
+  va_start (args, format);
+  g_autofree char *message = g_strdup_vprintf (format, args);
+  va_end (args);
+
+  complain (node, complaint->at_key && node->key != NULL, log, complaint->code,
+            complaint->is_warning ? SAFEGUARD_ISSUE_SEVERITY_WARNING
+                                  : SAFEGUARD_ISSUE_SEVERITY_ERROR,
+            complaint->nearest, message, complaint->remedy);
+}
+
+void
 safeguard_node_complain_at (const SafeguardNode *node,
                             SafeguardIssueLog *log,
                             SafeguardError code,

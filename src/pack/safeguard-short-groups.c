@@ -131,11 +131,13 @@ check_commas (SafeguardShort *self, SafeguardNode *group)
   SAFEGUARD_NODE_FOREACH (value, group)
     if (is_scalar (value) && *value->text == '\0' && !value->quoted)
       {
-        safeguard_node_complain_key_at (value, self->log, SAFEGUARD_ERROR_WRONG_VALUE,
-                                        SAFEGUARD_ISSUE_SEVERITY_ERROR, NULL,
-                                        "'%.60s' has no value. If it is part of a phrase with a "
-                                        "comma, put the phrase in quotation marks",
-                                        value->key);
+        safeguard_node_complain_full (
+            value, self->log,
+            &(SafeguardComplaint){SAFEGUARD_ERROR_WRONG_VALUE,
+                                  "Give it a value. If it is part of a phrase with a comma, put "
+                                  "the phrase in quotation marks.",
+                                  .at_key = TRUE},
+            "'%.60s' has no value", value->key);
         safeguard_amendment_drop (self->own, (SafeguardNode *)value);
       }
 }

@@ -63,10 +63,10 @@ add_present (Quorum *self, guint count, const GPtrArray *ids)
 static gboolean
 reject (Quorum *self, const char *part)
 {
-  safeguard_node_complain (self->phrase, self->overlay->log, SAFEGUARD_ERROR_WRONG_VALUE, NULL,
-                           "'%.60s' is not a quorum phrase or a known agency. Use " CHOICES
-                           ". Join them with 'and'",
-                           part);
+  safeguard_node_complain_with_remedy (self->phrase, self->overlay->log,
+                                       SAFEGUARD_ERROR_WRONG_VALUE,
+                                       "Use " CHOICES ". Join them with 'and'.",
+                                       "'%.60s' is not a quorum phrase or a known agency", part);
   return FALSE;
 }
 

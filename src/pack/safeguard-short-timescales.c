@@ -3,6 +3,7 @@
 #include "safeguard-short-private.h"
 
 #include "safeguard-nearest-private.h"
+#include "safeguard-node-remedy-private.h"
 #include "safeguard-short-mark-private.h"
 
 /* Copies a rule that the model's timescale names, unless the area already has it. */
@@ -42,12 +43,14 @@ reject (SafeguardShort *self, const SafeguardNode *limit)
     if (safeguard_node_get (timescale, "limit") != NULL)
       g_ptr_array_add (ids, (char *)timescale->key);
   g_ptr_array_add (ids, NULL);
-  safeguard_node_complain_key_at (
-      limit, self->log, SAFEGUARD_ERROR_UNKNOWN_TIMESCALE, SAFEGUARD_ISSUE_SEVERITY_ERROR,
-      safeguard_nearest (limit->key, (const char *const *)ids->pdata),
-      "there is no timescale '%.60s' with a limit to change. For a new timescale, give 'limit' and "
-      "'starts'",
-      limit->key);
+  safeguard_node_complain_full (
+      limit, self->log,
+      &(SafeguardComplaint){SAFEGUARD_ERROR_UNKNOWN_TIMESCALE,
+                            "Use the id of one of the policy's timescales. For a new timescale, "
+                            "give 'limit' and 'starts'.",
+                            safeguard_nearest (limit->key, (const char *const *)ids->pdata),
+                            .at_key = TRUE},
+      "there is no timescale '%.60s' with a limit to change", limit->key);
 }
 
 static void

@@ -5,9 +5,8 @@
 
 #include <string.h>
 
-#define SAFEGUARD_SPLIT_AMOUNT                                                                     \
-  "a comma inside {...} splits an amount such as £240,000 in two. Remove the braces and write "   \
-  "one amount per line"
+#define SAFEGUARD_SPLIT_AMOUNT "a comma inside {...} splits an amount such as £240,000 in two"
+#define SAFEGUARD_SPLIT_AMOUNT_REMEDY "Remove the braces, and write one amount per line."
 
 /* Whether YAML has read one amount as @value and the @key that follows it. Either may be NULL. */
 static inline gboolean

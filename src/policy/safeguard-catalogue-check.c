@@ -10,6 +10,7 @@
 #include "safeguard-bundled-model-private.h"
 #include "safeguard-decides-private.h"
 #include "safeguard-issue-trial-private.h"
+#include "safeguard-node-remedy-private.h"
 #include "safeguard-pack-check-private.h"
 
 /* The editions of the catalogue with one pack put in, in the place of the one with its id. */
@@ -45,8 +46,9 @@ check_beside (const SafeguardLayers *layers, const SafeguardPack *pack, Safeguar
   if (beside == NULL)
     return;
   if (!safeguard_pack_is_overlay (pack))
-    safeguard_node_complain (node, log, SAFEGUARD_ERROR_WRONG_VALUE, NULL,
-                             "only an overlay can have 'beside'. Use 'overlays' instead of 'area'");
+    safeguard_node_complain_with_remedy (node, log, SAFEGUARD_ERROR_WRONG_VALUE,
+                                         "Use 'overlays' instead of 'area'.",
+                                         "only an overlay can have 'beside'");
   else if (!g_strv_contains (safeguard_layers_get_ids (layers), safeguard_pack_get_id (pack)))
     safeguard_node_complain (
         node, log, SAFEGUARD_ERROR_MISSING_LAYER, NULL,
@@ -287,10 +289,10 @@ check_with_model (const SafeguardEditions *editions, SafeguardPack *pack, Safegu
 
   g_autoptr (GListModel) found = safeguard_issue_log_to_list (with);
 
-  safeguard_node_complain (
-      safeguard_pack_get_root (pack), log, SAFEGUARD_ERROR_WRONG_VALUE, NULL,
-      "this pack does not load with the model arrangements, which the command uses by default. "
-      "Keep the items named in the other errors, or replace the model's rule with your own");
+  safeguard_node_complain_with_remedy (
+      safeguard_pack_get_root (pack), log, SAFEGUARD_ERROR_WRONG_VALUE,
+      "Keep the items named in the other errors, or replace the model's rule with your own.",
+      "this pack does not load with the model arrangements, which the command uses by default");
   for (guint i = 0; i < g_list_model_get_n_items (found); i++)
     if (safeguard_issue_get_severity (safeguard_list_peek (found, i))
         == SAFEGUARD_ISSUE_SEVERITY_ERROR)

@@ -6,6 +6,7 @@
 #include "safeguard-adopts-private.h"
 #include "safeguard-authorities-private.h"
 #include "safeguard-bundled-model-private.h"
+#include "safeguard-issue-remedy-private.h"
 #include "safeguard-nearest-private.h"
 #include "safeguard-phrase-private.h"
 #include "safeguard-place-names-private.h"
@@ -82,12 +83,12 @@ safeguard_catalogue_refuse_area (SafeguardCatalogue *self, const char *name, GEr
     }
 
   g_autofree char *called = safeguard_area_to_name (area);
-  safeguard_error_set (
-      error, SAFEGUARD_ERROR_UNKNOWN_AREA, NULL, NULL,
-      "%s%slibsafeguard does not include %s's own arrangements. To use the national rules ('%s') "
-      "instead, set \"lapsed\": true in a request, or call "
-      "get_policy_or_lapsed() on the catalogue",
-      place != NULL ? place->says : "", place != NULL ? " " : "", called, NATIONAL);
+  safeguard_error_set_with_remedy (
+      error, SAFEGUARD_ERROR_UNKNOWN_AREA, NULL,
+      "To use the national rules ('" NATIONAL "') instead, set \"lapsed\": true in a request, or "
+      "call get_policy_or_lapsed() on the catalogue.",
+      "%s%slibsafeguard does not include %s's own arrangements", place != NULL ? place->says : "",
+      place != NULL ? " " : "", called);
 }
 
 /* --- what is said of it */
@@ -228,8 +229,7 @@ safeguard_catalogue_get_national_for (SafeguardCatalogue *self,
   const char *nearest = nearest_area (editions, name);
   g_autofree char *meant
       = nearest != NULL ? g_strdup_printf (" (did you mean '%s'?)", nearest) : g_strdup ("");
-  g_autofree char *why
-      = g_strdup_printf ("libsafeguard does not include arrangements for '%.60s'%s", name, meant);
+  g_autofree char *why = g_strdup_printf ("The area '%.60s' is not recognised%s", name, meant);
 
   return get_national (self, name, day, why, FALSE, error);
 }

@@ -751,8 +751,11 @@ safeguard_catalogue_compile (SafeguardCatalogue *self, SafeguardLayers *layers, 
 
   const char *asked = safeguard_layers_get_asked (layers);
 
-  safeguard_layers_take_called (
-      layers, safeguard_area_to_name (asked != NULL ? asked : safeguard_layers_get_area (layers)));
+  /* An unrecognised name may be a typo, so it is never presented as the name of a council. */
+  if (asked == NULL || safeguard_catalogue_find_area (self, asked) != NULL)
+    safeguard_layers_take_called (
+        layers,
+        safeguard_area_to_name (asked != NULL ? asked : safeguard_layers_get_area (layers)));
   if (same != NULL)
     {
       policy = safeguard_policy_on (same, layers);

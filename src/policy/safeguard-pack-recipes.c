@@ -3,6 +3,7 @@
 
 #include "safeguard-catalogue-private.h"
 #include "safeguard-error-private.h"
+#include "safeguard-issue-remedy-private.h"
 #include "safeguard-json-private.h"
 #include "safeguard-nearest-private.h"
 #include "safeguard-pack-begun-private.h"
@@ -73,6 +74,7 @@ refuse (GError **error, const char *nearest, const char *what, const char *given
 
   safeguard_error_set (error, SAFEGUARD_ERROR_WRONG_VALUE, NULL, nearest,
                        "%s '%.60s'. Available: %s", what, given, *all != '\0' ? all : "none");
+  safeguard_error_set_remedy (error, "Use one of the listed values.");
 
   return FALSE;
 }

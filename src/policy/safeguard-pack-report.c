@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "safeguard-issue-private.h"
+#include "safeguard-issue-remedy-private.h"
 #include "safeguard-list-private.h"
 
 /**
@@ -123,9 +124,13 @@ weigh (SafeguardIssue *issue, const SafeguardWeight *weight)
       = {safeguard_issue_get_source (issue), safeguard_issue_get_line (issue),
          safeguard_issue_get_column (issue), safeguard_issue_get_path (issue)};
 
-  return safeguard_issue_new (safeguard_issue_get_code (issue), weight->severity, &place,
-                              safeguard_issue_get_nearest (issue),
-                              safeguard_issue_get_message (issue));
+  SafeguardIssue *weighted = safeguard_issue_new (
+      safeguard_issue_get_code (issue), weight->severity, &place,
+      safeguard_issue_get_nearest (issue), safeguard_issue_get_message (issue));
+
+  safeguard_issue_set_remedy (weighted, safeguard_issue_peek_own_remedy (issue));
+
+  return weighted;
 }
 
 SafeguardPackReport *

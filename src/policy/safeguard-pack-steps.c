@@ -3,6 +3,7 @@
 #include "safeguard-pack-check-private.h"
 
 #include "safeguard-nearest-private.h"
+#include "safeguard-node-remedy-private.h"
 #include "safeguard-procedure-private.h"
 #include "safeguard-short-mark-private.h"
 
@@ -69,12 +70,12 @@ check_deadline (const SafeguardTimescaleRule *step,
 
   gboolean is_error = count_hours (step) > count_hours (national);
 
-  safeguard_node_complain_at (
+  safeguard_node_complain_full (
       safeguard_node_get ((is_error ? step : deadline)->node, "limit"), log,
-      SAFEGUARD_ERROR_OUT_OF_RANGE,
-      is_error ? SAFEGUARD_ISSUE_SEVERITY_ERROR : SAFEGUARD_ISSUE_SEVERITY_WARNING, NULL,
-      "the step '%s' allows %s, but '%s' is due within %s. Give the step a shorter timescale",
-      step->id, step->limit_text, deadline->id, deadline->limit_text);
+      &(SafeguardComplaint){SAFEGUARD_ERROR_OUT_OF_RANGE, "Give the step a shorter timescale.",
+                            .is_warning = !is_error},
+      "the step '%s' allows %s, but '%s' is due within %s", step->id, step->limit_text,
+      deadline->id, deadline->limit_text);
 }
 
 static void
@@ -127,10 +128,11 @@ check_order (SafeguardTimescales *timescales,
       if (longest == NULL || count_hours (rule) >= count_hours (longest))
         longest = rule;
       else if (g_strcmp0 (safeguard_node_say (rule->node, "starts"), "raised") == 0)
-        safeguard_node_complain (rule->node, log, SAFEGUARD_ERROR_OUT_OF_RANGE, NULL,
-                                 "this stage is due %s from the start, but an earlier stage allows "
-                                 "%s. Give a longer timescale, or remove 'from the start'",
-                                 rule->limit_text, longest->limit_text);
+        safeguard_node_complain_with_remedy (
+            rule->node, log, SAFEGUARD_ERROR_OUT_OF_RANGE,
+            "Give a longer timescale, or remove 'from the start'.",
+            "this stage is due %s from the start, but an earlier stage allows %s", rule->limit_text,
+            longest->limit_text);
     }
 }
 

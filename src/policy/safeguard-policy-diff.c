@@ -111,7 +111,7 @@ const SafeguardDiffPart safeguard_policy_diff_parts[] = {
     {"reviews", "Serious incidents and reviews"},
     {"timescales", "Timescales"},
     {"governance", "Membership, decisions and scrutiny"},
-    {"escalation", "Disagreements"},
+    {"escalation", "Escalation"},
     {"funding", "The pooled fund"},
     {"gaps", "Gaps in the documents"},
     {"particulars", "Reference information"},

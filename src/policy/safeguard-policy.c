@@ -659,9 +659,11 @@ safeguard_policy_get_decided (SafeguardPolicy *self)
 static void
 refuse_absent (SafeguardPolicy *self, const char *what, GError **error)
 {
+  const char *called = safeguard_layers_get_called (self->layers);
+
   safeguard_error_set (error, SAFEGUARD_ERROR_SECTION_ABSENT, NULL, NULL,
                        "the policy for %s on that date (%s) has no %s",
-                       safeguard_layers_get_area (self->layers),
+                       called != NULL ? called : safeguard_layers_get_area (self->layers),
                        safeguard_layers_get_edition (self->layers), what);
 }
 

@@ -6,6 +6,7 @@
 #include "safeguard-catalogue-private.h"
 #include "safeguard-keys-private.h"
 #include "safeguard-nearest-private.h"
+#include "safeguard-node-remedy-private.h"
 #include "safeguard-packs.h"
 
 #define BUNDLED "/org/safeguard/profiles"
@@ -101,8 +102,9 @@ read_reason (const SafeguardNode *node, SafeguardIssueLog *log)
   if (reason != NULL && strchr (reason, ' ') != NULL)
     return g_strdup (reason);
   if (reason != NULL)
-    safeguard_node_complain (node, log, SAFEGUARD_ERROR_WRONG_VALUE, NULL,
-                             "'%.40s' is not a reason. Give the reason in words", reason);
+    safeguard_node_complain_with_remedy (node, log, SAFEGUARD_ERROR_WRONG_VALUE,
+                                         "Give the reason in words.", "'%.40s' is not a reason",
+                                         reason);
 
   return NULL;
 }

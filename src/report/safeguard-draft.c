@@ -6,6 +6,7 @@
 #include "safeguard-error-private.h"
 #include "safeguard-extract-private.h"
 #include "safeguard-issue-private.h"
+#include "safeguard-issue-remedy-private.h"
 #include "safeguard-office-beside-private.h"
 #include "safeguard-shown-private.h"
 #include "safeguard-summary-lines-private.h"
@@ -422,11 +423,13 @@ safeguard_draft_read_prose (const char *name, GBytes *bytes, gboolean *has_table
     return NULL;
   if (!is_word || self.is_too_large)
     {
-      safeguard_error_set (error, is_word ? SAFEGUARD_ERROR_TOO_LARGE : SAFEGUARD_ERROR_WRONG_VALUE,
-                           NULL, NULL, "%s",
-                           is_word ? "the file is larger than the limit for a whole draft"
-                                   : "the file is password protected or in an unsupported format. "
-                                     "Save it as .docx or .txt with no password");
+      if (is_word)
+        safeguard_error_set (error, SAFEGUARD_ERROR_TOO_LARGE, NULL, NULL,
+                             "the file is larger than the limit for a whole draft");
+      else
+        safeguard_error_set_with_remedy (
+            error, SAFEGUARD_ERROR_WRONG_VALUE, NULL, "Save it as .docx or .txt with no password.",
+            "the file is password protected or in an unsupported format");
       return NULL;
     }
   *has_tables = self.n_tables > 0;

@@ -41,6 +41,26 @@ skip_filler (const char *words)
   return strcmp (words, " number ") == 0 || strcmp (words, " count ") == 0 ? " " : words;
 }
 
+/* @words as a report would give them now. A former label may be followed by more. (transfer full)
+ */
+static char *
+update_label (const char *words)
+{
+  static const char *const labels[][2] = {
+#define FORMER(former, current) {former " ", current " "},
+#include "safeguard-report-former-labels.def"
+#undef FORMER
+  };
+  GString *label = g_string_new (words + strspn (words, " "));
+
+  for (guint i = 0; i < G_N_ELEMENTS (labels); i++)
+    if (g_str_has_prefix (label->str, labels[i][0]))
+      g_string_replace (label, labels[i][0], labels[i][1], 1);
+  g_string_replace (label, " in a part of the year ", " part of the year only ", 1);
+
+  return g_string_free (label, FALSE);
+}
+
 /* Takes @key. @is_sure: it is the same figure however far apart the values are. */
 static void
 compare (GHashTable *seen, char *key, SafeguardFigures *table, guint i, guint j, gboolean is_sure)
@@ -83,12 +103,15 @@ static guint
 compare_table (GHashTable *seen, SafeguardFigures *table)
 {
   g_autoptr (GHashTable) repeats = g_hash_table_new (NULL, NULL);
-  const char *title = skip_number (table->title.words), *subheading = "";
+  g_autofree char *title = update_label (skip_number (table->title.words));
+  g_autofree char *corner = update_label (table->corner);
+  const char *subheading = "";
   guint n_figures = 0;
 
   for (guint i = 0; i < table->n[0]; i++)
     {
       const SafeguardFigureLine *row = &table->lines[0][i];
+      g_autofree char *label = update_label (skip_filler (row->words));
       /* The second "Sub-total" is not the first. Equal labels are one text. */
       guint repeat = GPOINTER_TO_UINT (g_hash_table_lookup (repeats, row->label));
 
@@ -112,7 +135,7 @@ compare_table (GHashTable *seen, SafeguardFigures *table)
             year -= 2;
           if (*title != '\0')
             compare (seen,
-                     g_strdup_printf ("%d|%s|%s|%s|%s|%s|%u", year, a, b, title, table->corner,
+                     g_strdup_printf ("%d|%s|%s|%s|%s|%s|%u", year, label, b, title, corner,
                                       subheading, repeat),
                      table, i, j, TRUE);
           /* Whether the years run across or down. */

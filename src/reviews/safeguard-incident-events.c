@@ -99,7 +99,7 @@ safeguard_reviews_understand_event (SafeguardReviews *self, const char *said, GE
                        self->procedure != NULL
                            ? safeguard_procedure_suggest_act (self->procedure, said, ids, NULL)
                            : safeguard_nearest (said, ids),
-                       "'%.80s' is not a type of incident event. Use one of these: %s", said, all);
+                       "'%.80s' is not a type of incident event. The types are: %s", said, all);
 
   return NULL;
 }

@@ -263,8 +263,8 @@ tell_rule (SafeguardProceedingRuling *self,
   g_autofree char *whose = safeguard_summary_say_whose (layers);
   g_autofree char *sentence
       = n_suggested == steps->len ? g_strdup ("The earlier dates are suggestions.")
-        : n_suggested == 0        ? g_strdup_printf ("The earlier dates are %s own.", whose)
-                                  : NULL;
+        : n_suggested == 0 ? g_strdup_printf ("The earlier dates are from %s arrangements.", whose)
+                           : NULL;
 
   if (sentence != NULL)
     {
@@ -274,7 +274,7 @@ tell_rule (SafeguardProceedingRuling *self,
   for (guint i = 0; i < steps->len; i++)
     if (!safeguard_clock_is_open_suggestion (g_ptr_array_index (steps, i)))
       {
-        g_autofree char *own = g_strdup_printf ("The date for '%s' is %s own.",
+        g_autofree char *own = g_strdup_printf ("The date for '%s' is from %s arrangements.",
                                                 safeguard_clock_get_name (steps->pdata[i]), whose);
 
         safeguard_summary_add_to_rule (out, own);

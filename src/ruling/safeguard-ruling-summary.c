@@ -388,7 +388,8 @@ add_own_limit (SafeguardRuling *self, SafeguardSummaryParts *parts)
     return;
 
   g_autofree char *whose = safeguard_summary_say_whose (self->layers);
-  g_autofree char *sentence = g_strdup_printf ("The later due date is %s own.", whose);
+  g_autofree char *sentence
+      = g_strdup_printf ("The later due date is from %s arrangements.", whose);
 
   safeguard_summary_add_to_rule (parts, sentence);
 }

@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "safeguard-catalogue-private.h"
+#include "safeguard-issue-remedy-private.h"
 #include "safeguard-names-private.h"
 #include "safeguard-issue-private.h"
 
@@ -126,7 +127,10 @@ settle_name (const char **name,
       safeguard_error_set_issue (error, issue);
     }
   else
-    safeguard_names_refuse (names, typed, code, subject, error);
+    {
+      safeguard_names_refuse (names, typed, code, subject, error);
+      safeguard_error_set_remedy (error, "Use one of the names in the records.");
+    }
 
   return meant != NULL;
 }

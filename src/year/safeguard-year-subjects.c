@@ -59,11 +59,11 @@ safeguard_year_say_some (const GPtrArray *texts, gsize most)
   for (guint i = 0; i < texts->len; i++)
     {
       g_autofree char *text = safeguard_shown_text (texts->pdata[i]);
-      gsize behind = i + 1 < texts->len ? strlen (" and 99 more") : 0;
+      gsize behind = i + 1 < texts->len ? strlen (", and 99 more") : 0;
 
       if (i > 0 && said->len + strlen (", ") + strlen (text) + behind > most)
         {
-          g_string_append_printf (said, " and %u more", texts->len - i);
+          g_string_append_printf (said, ", and %u more", texts->len - i);
           break;
         }
       g_string_append (said, i > 0 ? ", " : "");

@@ -34,8 +34,8 @@ class Error(Exception):
         path = None if f"'{self.path}'" in self.message else self.path
         parts = [f'{file}:{self.line}' if file and self.line else file, path, self.message]
         said = ': '.join(filter(None, parts)) + (f"; did you mean '{self.nearest}'?" if self.nearest else '')
-        fix = f' {self.remedy}' if self.remedy else ''
-        return (f'{self.danger["says"]}\n' if self.danger else '') + f'{said} [{self.code}]{fix}'
+        fix = f'{"" if said.endswith((".", "?")) else "."} {self.remedy}' if self.remedy else ''
+        return (f'{self.danger["says"]}\n' if self.danger else '') + f'{said}{fix} [{self.code}]'
 
 
 def refusal(code: str, message: str, path: Optional[str] = None, source: Optional[str] = None) -> Error:

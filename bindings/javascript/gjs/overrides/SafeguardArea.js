@@ -92,7 +92,7 @@ function checkOptions(options, names) {
  * @returns {string | null}
  */
 function findPath(message, readsFiles) {
-    const named = /^([^\s:]+): in the event\b/.exec(message);
+    const named = /^in the event[^:]*, field '([^\s:]+)': /.exec(message);
     if (named)
         return named[1];
     const source = /^(?:.+?:\d+:\d+: |(?:record|event|fields): )/.exec(message)?.[0] ?? '';

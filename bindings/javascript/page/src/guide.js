@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: LGPL-2.1-or-later
 /* eslint-env browser */
 import {element, paragraph, button, keepInPlace} from './elements.js';
+import {describeError} from './files.js';
 import {makeField} from './fields.js';
 import {answerCard, restsOn, urgency} from './answer.js';
 import {entered, asText, forPaper, copy} from './record.js';
@@ -188,7 +189,7 @@ export function guided(guide, tools, answers, earlier = null) {
         one.open = opened.has(one.firstChild?.textContent ?? '');
     } else {
       const {error} = view.ruling ?? {};
-      card.replaceChildren(...error ? [paragraph(`This page cannot give an answer: ${error.message}`, 'govuk-error-message'),
+      card.replaceChildren(...error ? [paragraph(`This page cannot give an answer: ${describeError(error)}`, 'govuk-error-message'),
         paragraph('If you are worried about a child, tell children’s social care.')] : view.more ?? []);
       const headline = card.querySelector('#answer')?.textContent ?? '';
       point(headline, 'next', headline || (error?.message ?? view.questions.find(question => question.error)?.error ?? ''));

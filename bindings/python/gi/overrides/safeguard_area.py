@@ -85,7 +85,7 @@ def _stored_text(stored: Any) -> Any:
 # --- errors
 
 def _find_path(message: str, reads_files: bool) -> Optional[str]:
-    named = re.match(r'([^\s:]+): in the event\b', message)
+    named = re.match(r"in the event[^:]*, field '([^\s:]+)': ", message)
     if named:
         return named[1]
     source = re.match(r'.+?:\d+:\d+: |(?:record|event|fields): ', message)

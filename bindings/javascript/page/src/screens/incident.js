@@ -4,6 +4,7 @@ import {stepList} from '../answer.js';
 import {areaQuestion} from '../area.js';
 import {answeredDay, notBefore} from '../days.js';
 import {element, paragraph} from '../elements.js';
+import {describeError} from '../files.js';
 
 /** @typedef {import('../types').Question} Question */
 
@@ -65,7 +66,7 @@ async function review({aware, notified, sent}, common, tools) {
 
 /** @param {any} ruling */
 const reviewBeside = ({summary, error}) => [element('h2', {class: 'govuk-heading-m'}, 'Status of the review'),
-  paragraph(error ? error.message : summary.headline), ...error ? [] : [stepList(summary)]];
+  paragraph(error ? describeError(error) : summary.headline), ...error ? [] : [stepList(summary)]];
 
 /** @type {import('../types').Guide} */
 export const incident = {

@@ -2,6 +2,7 @@
 /* eslint-env browser */
 import {cleanText} from '../danger.js';
 import {button, element, keepInPlace, paragraph} from '../elements.js';
+import {describeError} from '../files.js';
 import {clicksIn, unsaved} from '../guide.js';
 import {noteOf, packField} from '../pack-fields.js';
 import {isOpen, packResult} from '../pack-result.js';
@@ -132,7 +133,7 @@ export function pack(tools, answers, watch) {
     if (mine !== latest)
       return false;
     form.removeAttribute('aria-busy');
-    refused.replaceChildren(answer.error ? paragraph(`Your answers could not be read: ${answer.error.message}`, 'govuk-error-message') : '');
+    refused.replaceChildren(answer.error ? paragraph(`Your answers could not be read: ${describeError(answer.error)}`, 'govuk-error-message') : '');
     isRefused = Boolean(answer.error);
     if (!isRefused)
       interview = answer;

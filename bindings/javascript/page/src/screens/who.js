@@ -3,6 +3,7 @@
 import {element, paragraph} from '../elements.js';
 import {areaQuestion} from '../area.js';
 import {dayInWords} from '../days.js';
+import {describeError} from '../files.js';
 
 /** @typedef {import('../types').Question} Question */
 /** @typedef {{questions: Question[], more: Node[], policy?: {name: string, on: string}}} Found */
@@ -32,8 +33,13 @@ const card = (title, ...inside) => element('section', {class: 'sg-answer sg-answ
 /** @param {any} answer */
 const lapsed = answer => answer.lapsed ? [paragraph(answer.lapsed.says)] : [];
 
-/** @param {any} error @param {string} name */
-const silent = (error, name) => [card(`${name} does not say. Ask the partnership’s business unit.`, paragraph(error.message))];
+// These errors mean that this page lacks a rule. The partnership's own documents may still have one.
+const NOT_INCLUDED = ['section-absent', 'unknown-matter'];
+
+/** @param {any} error */
+const failure = error => NOT_INCLUDED.includes(error.code)
+  ? [card('This page does not include a rule about this. Ask the partnership’s business unit.', paragraph(sentence(error.message)))]
+  : [card('This page cannot give an answer.', paragraph(sentence(describeError(error))))];
 
 /** @param {string} typed @param {string | null} nearest */
 const unknown = (typed, nearest) => [card(`No group or role called “${typed}” was found.`, paragraph(nearest
@@ -52,9 +58,11 @@ function mattersOf(decisions) {
   return [...options].map(([value, label]) => ({value, label})).sort((a, b) => a.label.localeCompare(b.label));
 }
 
-/** @param {any} common @param {string} name @param {import('../types').Answers} answers @param {import('../types').Tools} tools @returns {Promise<Found>} */
-async function decides(common, name, answers, tools) {
-  const {decisions = []} = await tools.ask({verb: 'policy-show', ...common, section: 'decisions'});
+/** @param {any} common @param {import('../types').Answers} answers @param {import('../types').Tools} tools @returns {Promise<Found>} */
+async function decides(common, answers, tools) {
+  const {decisions = [], error} = await tools.ask({verb: 'policy-show', ...common, section: 'decisions'});
+  if (error)
+    return {questions: [], more: failure(error)};
   const options = mattersOf(decisions);
   const questions = [/** @type {Question} */ ({id: 'matter', kind: 'list', ask: 'What is the decision about?',
     options: [{value: '', label: 'Select an option'}, ...options]})];
@@ -63,7 +71,7 @@ async function decides(common, name, answers, tools) {
     return {questions, more: []};
   const answer = await tools.ask({verb: 'who', ...common, decides: answers.matter});
   if (answer.error)
-    return {questions, more: silent(answer.error, name)};
+    return {questions, more: failure(answer.error)};
   const rights = answer.decides.acts.flatMap((/** @type {any} */ act) => act.rights);
   return {questions, policy: answer, more: [card(sentence(answer.decides.says), ...lapsed(answer),
     ...list('Who does what', rights, right => `${sentence(right.words)} Who: ${right.holders}${right.note ? ` (${right.note})` : ''}`),
@@ -71,8 +79,8 @@ async function decides(common, name, answers, tools) {
     paragraph(`Sources: ${sources(rights.flatMap((/** @type {any} */ right) => right.citations))}`))]};
 }
 
-/** @param {any} common @param {string} name @param {import('../types').Answers} answers @param {import('../types').Tools} tools @returns {Promise<Found>} */
-async function does(common, name, answers, tools) {
+/** @param {any} common @param {import('../types').Answers} answers @param {import('../types').Tools} tools @returns {Promise<Found>} */
+async function does(common, answers, tools) {
   const questions = [/** @type {Question} */ ({id: 'who', kind: 'text', ask: 'Which group or person?',
     hint: 'For example, the police, strategy discussion or designated officer'})];
   if (!String(answers.who ?? '').trim())
@@ -81,7 +89,7 @@ async function does(common, name, answers, tools) {
   if (answer.error?.code === 'unknown-body')
     return {questions, more: unknown(String(answers.who).trim(), answer.error.nearest)};
   if (answer.error)
-    return {questions, more: silent(answer.error, name)};
+    return {questions, more: failure(answer.error)};
   const {who} = answer;
   return {questions, policy: answer, more: [card(sentence(who.says), ...lapsed(answer),
     ...who.note ? [paragraph(sentence(who.note))] : [],
@@ -98,7 +106,7 @@ async function year(common, name, tools) {
   const to = new Date(Date.parse(`${from}T12:00:00Z`) + 365 * 86400000).toISOString().slice(0, 10);
   const answer = await tools.ask({verb: 'duties', ...common, from, to});
   if (answer.error)
-    return {questions: [], more: silent(answer.error, name)};
+    return {questions: [], more: failure(answer.error)};
   const {bodies = []} = await tools.ask({verb: 'who', ...common});
   /** @param {any} entry */
   const how = ({holder, limit}) => holder ? `${sentence(limit)} Who: ${
@@ -116,9 +124,11 @@ async function year(common, name, tools) {
     ...list('Duties without a due date', undated, entry => `${sentence(entry.name)} ${how(entry)}`))]};
 }
 
-/** @param {any} common @param {string} name @param {import('../types').Answers} answers @param {import('../types').Tools} tools @returns {Promise<Found>} */
-async function meeting(common, name, answers, tools) {
+/** @param {any} common @param {import('../types').Answers} answers @param {import('../types').Tools} tools @returns {Promise<Found>} */
+async function meeting(common, answers, tools) {
   const all = await tools.ask({verb: 'who', ...common});
+  if (all.error)
+    return {questions: [], more: failure(all.error)};
   const bodies = all.bodies ?? [];
   const body = bodies.find((/** @type {any} */ one) => one.id === answers.body);
   /** @type {Question[]} */
@@ -133,7 +143,7 @@ async function meeting(common, name, answers, tools) {
   const answer = await tools.ask({verb: 'meeting', policy: common.policy, model: true, input: {body: body.id, at: common.on,
     present: (Array.isArray(there) ? there : []).map((role, index) => ({person: `p${index + 1}`, role}))}});
   if (answer.error)
-    return {questions, more: silent(answer.error, name)};
+    return {questions, more: failure(answer.error)};
   return {questions, policy: answer.policy, more: [card(answer.summary.headline,
     ...answer.summary.notices.map((/** @type {string} */ notice) => paragraph(notice)),
     ...list('What to do', answer.summary.steps, step => [step.do, step.who && `Who: ${step.who}`].filter(Boolean).join(' ')),
@@ -149,10 +159,10 @@ export const who = {
     const area = tools.areas.find(one => one.value === answers.area)?.label;
     const name = area ? `${area}’s document` : 'The national guidance';
     const common = {policy: answers.area || 'england', model: true, on: tools.now().slice(0, 10)};
-    const found = answers.wanted === 'decides' ? await decides(common, name, answers, tools)
-      : answers.wanted === 'does' ? await does(common, name, answers, tools)
+    const found = answers.wanted === 'decides' ? await decides(common, answers, tools)
+      : answers.wanted === 'does' ? await does(common, answers, tools)
       : answers.wanted === 'year' ? await year(common, name, tools)
-      : answers.wanted === 'meeting' ? await meeting(common, name, answers, tools) : {questions: [], more: []};
+      : answers.wanted === 'meeting' ? await meeting(common, answers, tools) : {questions: [], more: []};
     return {ruling: null, more: found.more, policy: found.policy, questions: [
       areaQuestion(tools, null, 'Which area is your partnership in?'),
       {id: 'wanted', kind: 'choice', ask: 'What do you want to know?', options: WANTED},
