@@ -62,7 +62,7 @@ class AnswersTest(CommandTest):
     def test_nothing_recorded_is_undetermined(self):
         result = self.assess({})['result']
         self.assertEqual((result['level'], result['outcome']), (None, 'undetermined'))
-        self.assertIn('Ask today: is the child in danger, or hurt?', self.text('assess', *STOCKPORT, '-', given=b'{}'))
+        self.assertIn('today if the child is in danger or hurt', self.text('assess', *STOCKPORT, '-', given=b'{}'))
 
     def test_a_gap_shows_its_readings(self):
         case = {'absent': ['good-progress', 'single-need-met-by-universal', 'additional-need', 'needs-unclear',
@@ -71,8 +71,7 @@ class AnswersTest(CommandTest):
         gap, = self.assess(case)['undecided']
         self.assertEqual([reading['id'] for reading in gap['readings']], ['any-line', 'every-line'])
         shown = self.text('assess', *STOCKPORT, '--explain', '-', given=json.dumps(case).encode())
-        for fragment in ('Left open by the documents', "read as 'any-line': yes",
-                         "read as 'every-line': no"):
+        for fragment in ('Not settled by the documents', "'any-line': yes", "'every-line': no"):
             self.assertIn(fragment, shown)
 
     def test_immediate_danger_comes_first(self):
@@ -98,18 +97,18 @@ class AnswersTest(CommandTest):
                                 'reason': 'the family has support'}]}
         shown = self.text('assess', '--policy', 'stockport', '--explain', '-',
                           given=json.dumps(case).encode())
-        for fragment in ('stockport, edition stockport-2019, as in force on Tue 1 Oct 2019',
+        for fragment in ('stockport, edition stockport-2019, in force on Tue 1 Oct 2019',
                          'Level 4: Safeguarding concerns', 'section 17', 'single assessment',
                          'Decided by the social worker on Wed 2 Oct 2019: level 2. the family has support',
                          'Wed 2 Oct 2019  Decision on a referral', 'Tue 3 Dec 2019',
                          'Child and family assessment', '45 working days', 'Sources', '  [1] ',
-                         'NOT VERIFIED', 'To know next', '? significant-harm', 'day by day',
-                         'The rules that are met', 'The smallest changes',
+                         'not checked against the source', 'Questions to answer next', '? significant-harm',
+                         'day by day', 'Rules that are met', 'The smallest changes',
                          'to level 3: '):
             self.assertIn(fragment, shown)
         headings = [line for line in shown.splitlines() if line and line[0] != ' ']
         self.assertLess(headings.index('Duties'), headings.index('Advice'))
-        self.assertLess(headings.index('Clocks'), headings.index('For information'))
+        self.assertLess(headings.index('Due dates'), headings.index('For information'))
         self.assertLessEqual(max(map(len, shown.splitlines())), 100)
 
     def test_incident(self):
@@ -138,7 +137,7 @@ class AnswersTest(CommandTest):
         self.assertEqual(self.answer(*arguments, given=case)['result']['notifiable'],
                          'undetermined')
         shown = self.text(*arguments, '--explain', given=case)
-        self.assertIn('? abuse-or-neglect-known-or-suspected (could make it: yes)', shown)
+        self.assertIn('? abuse-or-neglect-known-or-suspected (could change the answer to: yes)', shown)
         self.assertIn('rapid review    undetermined', shown)
 
     def test_incident_over_christmas(self):
@@ -195,15 +194,15 @@ sources: {}
     def test_policy_check_with_nothing_to_say(self):
         pack = PACK.format(id='town-2027', area='town', on='england')
         self.file('town.yaml', pack)
-        self.assertEqual(self.text('policy', 'check', 'town.yaml'), 'town.yaml: no complaints\n')
+        self.assertEqual(self.text('policy', 'check', 'town.yaml'), 'town.yaml: no issues found\n')
         (self.folder / 'empty').mkdir()
-        self.assert_refused(('policy', 'check', 'empty'), 'file-unreadable', 'has no pack in it')
+        self.assert_refused(('policy', 'check', 'empty'), 'file-unreadable', 'does not contain any packs')
 
     def test_policy_check_of_packs_that_build_on_each_other(self):
         self.file('region.yaml', PACK.format(id='region-2027', area='region', on='england'))
         self.file('town.yaml', PACK.format(id='town-2027', area='town', on='region'))
         self.assertEqual(self.text('policy', 'check', '.'),
-                         './region.yaml: no complaints\n./town.yaml: no complaints\n\nSummary\n'
+                         './region.yaml: no issues found\n./town.yaml: no issues found\n\nSummary\n'
                          '  File           Errors  Warnings  Information\n'
                          '  ./region.yaml  0       0         0\n'
                          '  ./town.yaml    0       0         0\n')
@@ -218,8 +217,9 @@ sources: {}
                               given=json.dumps(case).encode(), columns=200)
             self.assertRegex(shown, f'5 working days +{state}\n')
             self.assertEqual(shown.count('not started'), 1)
-        self.assertNotIn('State', self.text('incident', '--policy', 'stockport', '-',
-                                            given=json.dumps(case).encode()))
+            self.assertIn('Status', shown)
+        self.assertNotIn('Status', self.text('incident', '--policy', 'stockport', '-',
+                                             given=json.dumps(case).encode()))
 
     def test_tables_keep_to_the_width(self):
         for arguments in (('policy', 'show', '--explain', 'stockport', '--on', '2019-10-01'),):

@@ -47,8 +47,8 @@ class Posts(Asked):
 
     def test_who_is_invited_or_proposed_is_no_member(self):
         self.assertEqual(self.who(STOCKPORT, 'practice-improvement')['seats'], [])
-        self.assertIn('no seat yet', self.said('who', *STOCKPORT, 'lay member'))
-        self.assertIn('no member; invited', self.said('who', *CHESHIRE, 'lead member'))
+        self.assertIn('not a member yet', self.said('who', *STOCKPORT, 'lay member'))
+        self.assertIn('invited to the Executive Group, but not a member', self.said('who', *CHESHIRE, 'lead member'))
         record = self.record({'body': 'executive', 'at': '2019-10-10T10:00', 'present': []})
         self.assertNotIn('Lead Member', self.said('meeting', *CHESHIRE, '--explain', record))
 
@@ -81,14 +81,14 @@ class Bodies(Asked):
         for policy in EDITIONS:
             record = self.record({'body': 'partnership', 'at': policy[-1] + 'T10:00', 'present': []})
             with self.subTest(policy=policy):
-                self.assertIn('no document held here says who must be there', self.said('meeting', *policy, record))
+                self.assertIn('do not give a quorum', self.said('meeting', *policy, record))
 
     def test_what_was_for_the_first_year_is_open_after_it(self):
         self.assertEqual(self.who(CHESHIRE, 'executive')['chair'], 'independent-chair')
         later = self.who(CHESHIRE_LATER, 'executive')
         self.assertIsNone(later['chair'])
         self.assertEqual({owed['id']: owed['limit'] for owed in later['owes'] if owed['kind'] == 'clock'},
-                         {'executive-meeting': 'how often is not said', 'annual-report': 'once in each year'})
+                         {'executive-meeting': 'frequency not stated', 'annual-report': 'once in each year'})
         answer = self.answer('due', *CHESHIRE_LATER[:2], 'executive meeting', CHESHIRE_LATER[-1])
         self.assertIsNone(answer['result']['due'])
         self.assertIn('after the first year', ' '.join(answer['summary']['notices']))
@@ -135,7 +135,7 @@ class Decisions(Asked):
     def test_national_and_local_holders_do_not_decide_jointly(self):
         said = self.said('who', *SALFORD, '--decides', 'type of review')
         self.assertIn('for the Practice Review sub-group to decide', said)
-        self.assertIn('by the national rules, the three safeguarding partners', said)
+        self.assertIn('under the national rules, the three safeguarding partners', said)
         self.assertIn('section 5.1', said)
 
     def test_a_shared_decision_is_told_as_one_on_the_first_screen(self):
@@ -174,7 +174,7 @@ class Money(Asked):
                             ('cheshire-west-and-chester', ('probation', 'Cheshire Police', 'Cafcass'))):
             with self.subTest(area=area):
                 said = self.said('fund', 'statement', '--policy', area, '--year', '2019-20', self.fund(*names))
-                self.assertIn(f'£{len(names)} came in', said)
+                self.assertIn(f'£{len(names)} received', said)
 
     def test_a_stranger_is_refused_by_the_arrangements_of_that_year(self):
         for area, known in (('stockport', 'adults-board'), ('cheshire-west-and-chester', 'members')):
@@ -192,7 +192,7 @@ class Money(Asked):
                 (STOCKPORT, {'local-authority': 100, 'police': 200}, ['£1 from the local authority']),
                 (STOCKPORT, {'local-authority': 200, 'police': 100}, []),
                 (COMMITMENT, {'local-authority': 100, 'health': 100}, ['nothing from Greater Manchester Police']),
-                ((*CHESHIRE, '--year', '2019-20'), {'police': 100}, ['£1 in all'])):
+                ((*CHESHIRE, '--year', '2019-20'), {'police': 100}, ['£1 in total'])):
             with self.subTest(policy=policy, flat=flat):
                 answer = self.answer('fund', 'shares', *policy, self.record({'flat': flat}))
                 self.assertEqual([text.partition(',')[0] for text in answer['ruled_out']], told)
@@ -205,7 +205,7 @@ class Money(Asked):
 class Data(Asked):
     def test_nothing_is_still_to_come_of_a_period_that_is_over(self):
         record = self.record({'id': 'y', 'from': '2022-10-01', 'to': '2022-12-31', 'events': []})
-        self.assertIn('No data was asked of any agency', self.said('assurance', *SALFORD, '--at', '2023-02-01', record))
+        self.assertIn('No agency was asked for data', self.said('assurance', *SALFORD, '--at', '2023-02-01', record))
 
     def test_hospitals_are_not_blamed_for_what_their_commissioner_brings(self):
         record = self.record({'id': 'y', 'from': '2019-07-01', 'to': '2019-09-30', 'events': []})
@@ -240,7 +240,7 @@ class Reviews(Asked):
         self.assertRegex(self.incident('salford', '2023-10', '08'), '^Send the rapid review .* by Mon 23 Oct 2023')
 
     def test_until_then_it_is_to_be_held(self):
-        self.assertRegex(self.incident('salford', '2023-10', '12'), '^Hold the rapid review')
+        self.assertRegex(self.incident('salford', '2023-10', '12'), r'Hold the rapid review[^(]*\([^)]*by Mon 23 Oct')
 
     def test_ofsted_is_told_and_the_business_manager_convenes(self):
         self.assertIn('Notify Ofsted and', self.review(*self.AREAS[0], 'authority-aware', 'criteria-met'))
@@ -256,15 +256,17 @@ class Reviews(Asked):
 
 class Members(Asked):
     def attendance(self, seat):
+        """(attended, held) for the member who represents education."""
         record = self.record({'body': 'private-fostering', 'from': '2017-04-01', 'to': '2018-03-31',
                               'meetings': [{'at': '2017-06-13', 'held': True, 'present': [seat]}]})
-        return self.said('attendance', *REPORT, '--explain', record)
+        seats = self.answer('attendance', *REPORT, record)['result']['seats']
+        return next((one['attended'], one['held']) for one in seats if one['seat'] == 'private-fostering-education')
 
     def test_whether_another_agency_has_a_vote_is_open(self):
         record = self.record({'decision': 'notify-serious-incident',
                               'votes': {'local-authority': 'yes', 'probation': 'no'}})
         said = self.said('vote', *CHESHIRE, '--explain', record)
-        self.assertIn('has a vote is left open', said)
+        self.assertRegex(said, 'do not say whether the National Probation Service[^.]* can vote')
         self.assertNotIn('Breaches', said)
 
     def test_that_is_not_told_where_only_the_partners_vote(self):
@@ -276,14 +278,14 @@ class Members(Asked):
     def test_each_service_has_its_seat(self):
         self.assertEqual([seat['count'] for seat in self.who(REPORT, 'Private Fostering Working Group')['seats']],
                          [1] * 6)
-        self.assertIn('education 1 1 100.0 %', self.attendance('private-fostering-education'))
+        self.assertEqual(self.attendance('private-fostering-education'), (1, 1))
 
     def test_a_record_that_does_not_say_which_service_came_credits_none(self):
-        self.assertNotIn('education 1 1', self.attendance('private-fostering-others'))
+        self.assertEqual(self.attendance('private-fostering-others'), (0, 1))
 
     def test_some_agencies_are_not_told_as_all(self):
-        self.assertIn('among others', self.who(SALFORD, 'relevant agencies')['says'])
-        self.assertNotIn('among others', self.who(SALFORD, 'safeguarding partners')['says'])
+        self.assertIn('includes', self.who(SALFORD, 'relevant agencies')['says'])
+        self.assertNotIn('includes', self.who(SALFORD, 'safeguarding partners')['says'])
 
     def test_a_duty_is_owed_once(self):
         owed = [debt['id'] for debt in self.who(CHESHIRE, 'executive')['owes']]

@@ -25,7 +25,7 @@ class AssuranceTest(CommandTest):
                              (handling, to))
         record = self.record({'id': 'r', 'events': [
             {'type': 'scored', 'at': '2019-02-01', 'score': 15}]})
-        self.assertIn('goes up to the Executive', self.text('risk', *MADE_UP, record))
+        self.assertIn('is escalated to the Executive', self.text('risk', *MADE_UP, record))
         self.assertEqual(self.run_command('risk', *ON, '--score', 'high')[0], 2)
         self.assertEqual(self.run_command('risk', *ON)[0], 2)
 
@@ -33,7 +33,8 @@ class AssuranceTest(CommandTest):
         result = self.answer('may', *ON, 'executive', 'sign', 'action-plan')['result']
         self.assertEqual((result['may'], result['before'], result['who']),
                          ('yes', ['completion', 'moderation'], ['executive']))
-        self.assertIn('No: the Partnership may not sign the action plan', self.text('may', *ON, 'partnership', 'sign', 'action-plan'))
+        self.assertIn('No: the Partnership may not sign the action plan',
+                      self.text('may', *ON, 'partnership', 'sign', 'action-plan'))
         self.assert_refused(('may', *ON, 'executive', 'sign', 'actoin-plan'), 'unknown-matter')
 
     def test_decisions(self):
@@ -72,7 +73,7 @@ class AssuranceTest(CommandTest):
     def test_workstream(self):
         record = self.record({'id': 'w', 'kind': 'remedies', 'events': [
             {'type': 'plan-required', 'at': '2019-03-01'}, {'type': 'referred', 'at': '2019-04-01'}]})
-        self.assertIn('had not happened: Summoned', self.text('workstream', *MADE_UP, record))
+        self.assertIn('had not happened yet: Summoned', self.text('workstream', *MADE_UP, record))
 
     def test_assurance(self):
         record = self.record({'id': 'y', 'from': '2019-01-01', 'to': '2019-03-31', 'events': [
@@ -88,7 +89,7 @@ class AssuranceTest(CommandTest):
         dues = self.answer('assurance', *MADE_UP, '--at', '2019-05-01', record)['result']['submissions']
         self.assertEqual([(bool(due['missing']), bool(due['to_come'])) for due in dues],
                          [(True, False), (False, True)])
-        self.assertIn('No data of any agency is owed yet',
+        self.assertIn("No agency's data is due yet",
                       self.text('assurance', *MADE_UP, '--at', '2019-02-01', record))
 
     def test_duties(self):

@@ -181,9 +181,9 @@ class AlikeErrors(AuthorTest):
   heard: {{ask: "Heard?", {other}}}
 ''')
         _, out, _ = self.run_command('policy', 'check', 'town.yaml')
-        self.assertEqual(out.count("no source 'plan'"), 1)
+        self.assertEqual(out.count("'plan' is not listed"), 1)
         self.assertIn('town.yaml:10:', out)
-        self.assertIn('the same on line 11, 13\n', out)
+        self.assertIn('on line 11, line 13\n', out)
         # A program gets each with its place.
         self.assertEqual(self.codes().count('unknown-source'), 3)
 
@@ -270,10 +270,9 @@ escalation:
             with self.subTest(about=about):
                 self.assertEqual(self.dispute(about=about, parties=parties)['result']['kind'], kind)
         result = self.dispute(about='threshold-decision')
-        self.assertEqual(self.findings(result)['ladder-found'],
-                         'Such a disagreement belongs to: A disagreement about a child.')
+        self.assertIn('A disagreement about a child', self.findings(result)['ladder-found'])
         self.assertEqual(result['result']['covers'], ['threshold-decision', 'child-protection-plan'])
-        self.assertIn('Agree a day, and write it down.',
+        self.assertIn('Agree a date and record it.',
                       self.text('dispute', *TOWN, '--no-model', '--at', '2027-05-06T09:00', 'dispute.json'))
 
     def test_what_nothing_covers_is_told_with_who_is_named_for_it(self):
@@ -282,7 +281,7 @@ escalation:
         self.assertIn('threshold decision, child protection plan, sharing of information, money',
                       self.findings(result)['matter-not-covered'])
         said = ' '.join(self.text('dispute', *TOWN, '--at', '2027-05-06T09:00', 'dispute.json').split())
-        self.assertIn('nobody is named for it', said)
+        self.assertIn('nobody is named to deal with it', said)
         # What it is about are somebody's own words.
         self.assertNotIn('colour', said + json.dumps(result))
 
@@ -403,7 +402,7 @@ gaps:
 
     def test_a_proportion_of_nothing_is_refused(self):
         self.town(self.FUNDING.replace('for-each:\n', 'proportions: {health: 3, police: 1}\n    x-old:\n', 1))
-        self.assert_refused(['fund', 'shares', *TOWN, '--on', '2027-05-01'], 'missing-key', 'no sum is named')
+        self.assert_refused(['fund', 'shares', *TOWN, '--on', '2027-05-01'], 'missing-key', 'total to divide')
 
 
 class Recipes(AuthorTest):

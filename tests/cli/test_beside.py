@@ -42,7 +42,8 @@ class Beside(CommandTest):
                 self.assertIn(number + ' (not confirmed; check it)', shown)
                 self.assertIn('had expired by 31 Dec 2024', shown)
                 self.assertNotIn(number, self.told('assess', area, BEFORE, HARM))
-        self.assertIn('(as printed in 2019; check it), 0161 217 6028', self.told('assess', 'stockport', DAY, HARM))
+        self.assertIn('(published in 2019, so check that it is current), 0161 217 6028',
+                      self.told('assess', 'stockport', DAY, HARM))
 
     def test_a_councils_own_number_comes_first(self):
         own = self.file('own.yaml', OVERLAY % 'salford'
@@ -99,11 +100,11 @@ class Beside(CommandTest):
         editions = {edition['id']: edition for edition in self.answer('policy', 'list')['editions']}
         for area, edition in OLD.items():
             with self.subTest(area=area):
-                self.assertRegex(listed, rf'{edition} .* has run out')
-                self.assertIn(area, listed.split('Held in part')[1].split())
+                self.assertRegex(listed, rf'{edition} .* expired')
+                self.assertIn(area, listed.split('Partly included')[1].split())
                 self.assertEqual(editions[area + '-today']['beside'], edition)
                 shown = ' '.join(self.text('policy', 'show', area, '--on', '2026-12-17').split())
-                self.assertIn('until Tue 31 Dec 2024 known of today ' + editions[area + '-today']['title'], shown)
+                self.assertIn('until Tue 31 Dec 2024 latest details ' + editions[area + '-today']['title'], shown)
 
     def test_it_gives_way_to_a_later_edition(self):
         own = self.file('own.yaml', f'safeguard-pack: 1\nid: ours\narea: {WEST}\nbuilds-on: [england]\n'

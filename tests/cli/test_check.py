@@ -52,11 +52,11 @@ class Explained(CommandTest):
 
     def test_a_misspelt_code(self):
         error = self.assert_refused(('policy', 'check', '--explain', 'shadowed-rows'),
-                                    'unknown-code', "did you mean 'shadowed-row'?")
+                                    'unknown-code', "Did you mean 'shadowed-row'?")
         self.assertEqual(error['nearest'], 'shadowed-row')
 
     def test_not_with_a_file(self):
-        self.assert_misused(('policy', 'check', '--explain', 'shadowed-row', 'a.yaml'), 'no FILE')
+        self.assert_misused(('policy', 'check', '--explain', 'shadowed-row', 'a.yaml'), 'cannot be used with a FILE')
 
     def test_every_code_that_the_check_prints_is_explained(self):
         name = self.file('town.yaml', PACK)
@@ -98,16 +98,16 @@ codes:
             {'code': 'shadowed-row', 'count': 1, 'because': 'the register of rows is kept elsewhere'},
             {'code': 'unverified-rule', 'count': 0, 'because': 'nobody has time'}])
         text = self.text('policy', 'check', '--profile', profile, 'town.yaml')
-        self.assertIn('off: shadowed-row: 1 not told: the register of rows is kept elsewhere', text)
+        self.assertIn('off: shadowed-row: 1 not shown: the register of rows is kept elsewhere', text)
 
     def test_what_a_profile_may_not_say(self):
         self.file('town.yaml', PACK)
         for codes, code, said in (
-                ('shadowed-row: off', 'missing-key', 'needs its reason'),
+                ('shadowed-row: off', 'missing-key', 'a reason is needed'),
                 ('shadowed-row: {off: because}', 'wrong-value', 'the reason in words'),
-                ('shadowed-rows: error', 'unknown-code', "did you mean 'shadowed-row'?"),
-                ('unknown-fact: warning', 'stays-an-error', 'is an error, and stays one'),
-                ('no-citation: {off: we all know it}', 'stays-an-error', 'stays one'),
+                ('shadowed-rows: error', 'unknown-code', "Did you mean 'shadowed-row'?"),
+                ('unknown-fact: warning', 'stays-an-error', "'unknown-fact' is an error"),
+                ('no-citation: {off: we all know it}', 'stays-an-error', 'cannot be downgraded or switched off'),
                 ('shadowed-row: fatal', 'wrong-value', 'fatal')):
             with self.subTest(codes):
                 name = self.file('ours.yaml', f'safeguard-profile: 1\ncodes:\n  {codes}\n')
@@ -116,7 +116,7 @@ codes:
     def test_a_profile_that_is_none(self):
         self.file('town.yaml', PACK)
         self.assert_refused(('policy', 'check', '--profile', 'realease', 'town.yaml'),
-                            'file-unreadable', "did you mean 'release'?", 'author, release')
+                            'file-unreadable', "Did you mean 'release'?", 'author, release')
 
 
 class Scenarios(CommandTest):
@@ -128,14 +128,14 @@ class Scenarios(CommandTest):
         return out
 
     def test_they_hold(self):
-        self.assertIn('town.yaml: 1 scenario holds', self.check(SCENARIOS, 0))
+        self.assertIn('town.yaml: 1 scenario passed', self.check(SCENARIOS, 0))
         answer = self.answer('policy', 'check', 'town.yaml')
         self.assertEqual(answer['scenarios'],
                          [{'name': 'kept', 'verb': 'risk', 'line': 4, 'held': True}])
 
     def test_the_file_of_scenarios_stands_for_its_pack(self):
         self.check(SCENARIOS, 0)
-        self.assertIn('town.yaml: 1 scenario holds',
+        self.assertIn('town.yaml: 1 scenario passed',
                       self.text('policy', 'check', 'town.scenarios.yaml', 'town.yaml'))
 
     def test_one_that_fails_says_what_was_expected_and_found_and_where(self):
@@ -143,23 +143,23 @@ class Scenarios(CommandTest):
         self.assertIn("town.scenarios.yaml:7:33: scenarios[0].expect.result.handling: "
                       "result.handling is 'kept', expected escalated", out)
         self.assertIn('result.to is null, expected board', out)
-        self.assertIn('town.yaml: 1 of 1 scenarios fail', out)
+        self.assertIn('town.yaml: 1 of 1 scenarios failed', out)
 
     def test_what_can_be_wrong_with_one(self):
         for old, new, said in (
-                ('verb: risk', 'verb: risks', "scenarios.yaml:5:11: scenarios[0].verb: nothing answers"),
+                ('verb: risk', 'verb: risks', "scenarios.yaml:5:11: scenarios[0].verb: 'risks' is not a request type"),
                 ('score: 11', 'score: high', 'scenarios.yaml:6:12: scenarios[0].score: '),
-                ('score: 11', 'skore: 11', "did you mean 'score'?"),
+                ('score: 11', 'skore: 11', "Did you mean 'score'?"),
                 ('    expect:', '    expects:', "the key 'expect' is missing"),
-                ('pack: town-1', 'pack: town-2', "did you mean 'town-1'?"),
+                ('pack: town-1', 'pack: town-2', "Did you mean 'town-1'?"),
                 ('scenarios: 1', 'scenarios: 2', 'from 1 to 1'),
-                ('{handling: kept', '{handled: kept', "did you mean 'handling'?"),
+                ('{handling: kept', '{handled: kept', "Did you mean 'handling'?"),
                 ('{result: {handling: kept, to: null}}', '{findings: {$some: [{code: none}]}}',
-                 'no item of findings holds this; it has'),
+                 'no item in findings matches; the list has 1'),
                 ('{result: {handling: kept, to: null}}', '{findings: []}',
                  'findings is a list of 1 (risk-kept), expected a list of 0'),
                 ('    verb: risk\n', '    verb: risk\n    day: 2018-01-01\n',
-                 'scenarios.yaml:4:5: scenarios[0]: no edition for town is in force')):
+                 'scenarios.yaml:4:5: scenarios[0]: no arrangements for town are in force')):
             with self.subTest(new):
                 self.assertIn(old, SCENARIOS)
                 self.assertIn(said, self.check(SCENARIOS.replace(old, new, 1), 1))
@@ -200,7 +200,7 @@ class Several(CommandTest):
         self.assertEqual(status, 1)
         self.assertRegex(out, r'(?m)^Summary$')
         self.assertRegex(out, r'(?m)^  ./a.yaml +0 +2 +0 +-$')
-        self.assertRegex(out, r'(?m)^  ./b.yaml +2 +2 +0 +1 of 1 scenarios fail$')
+        self.assertRegex(out, r'(?m)^  ./b.yaml +2 +2 +0 +1 of 1 scenarios failed$')
 
     def test_one_needs_no_table(self):
         self.file('a.yaml', PACK)
@@ -254,7 +254,7 @@ class New(CommandTest):
         for arguments, code, said in (
                 (('--from', '2027-04-01', 'Borchester!'), 'wrong-value', 'lower-case'),
                 (('--from', '2020-01-01', 'stockport'), 'editions-overlap', '31 Dec 2024'),
-                (('--from', '2027-04-01', 'england'), 'editions-overlap', 'no last day'),
+                (('--from', '2027-04-01', 'england'), 'editions-overlap', 'no end date'),
                 (('--from', '2027-02-29', 'borchester'), 'impossible-date', '2027-02-29'),
                 (('--name', 'a\nb', 'borchester'), 'wrong-value', 'one line')):
             with self.subTest(arguments):

@@ -120,13 +120,14 @@ class Circumstances(CommandTest):
         nothing_suspected = ['abuse-or-neglect-known-or-suspected']
         for present, absent, said in (
                 (['child-died', 'in-area', *nothing_suspected], [], ('national panel', 'rapid review')),
-                ([*expected, 'looked-after'], nothing_suspected, ('Tell Ofsted',)),
-                ([*expected, 'care-leaver-under-25'], [*nothing_suspected, 'looked-after'], ('Tell Ofsted',)),
+                ([*expected, 'looked-after'], nothing_suspected, ('Notify Ofsted',)),
+                ([*expected, 'care-leaver-under-25'], [*nothing_suspected, 'looked-after'], ('Notify Ofsted',)),
                 (expected, [*nothing_suspected, 'looked-after'], ('had left care',)),
                 (expected, nothing_suspected, ('was in care',))):
             with self.subTest(present=present, absent=absent):
                 record = json.dumps({'present': present, 'absent': absent}).encode()
-                screen = self.text('incident', '--policy', 'england', '-', given=record).partition('What would change')[0]
+                shown = self.text('incident', '--policy', 'england', '-', given=record)
+                screen = shown.partition('What could change this answer')[0]
                 for words in said:
                     self.assertIn(words, ' '.join(screen.split()))
 

@@ -48,7 +48,7 @@ class ContactOfToday(CommandTest):
 
     def test_each_duty(self):
         for present, duty in (('likely-significant-harm', 'section 47'), ('significant-harm', 'section 47'),
-                              ('disabled', 'section 17'), ('additional-need', 'Ask the child today what is going on'),
+                              ('disabled', 'section 17'), ('additional-need', 'Talk to the child today'),
                               ('immediate-danger', '999')):
             for area in AREAS:
                 with self.subTest(present=present, area=area):
@@ -68,9 +68,9 @@ class ContactOfToday(CommandTest):
         self.file('case.json', '{"present": ["good-progress", "neglect"]}')
         asked = ('policy', 'compare', 'stockport', 'hull', '--on', '2024-02-01', '--facts', 'case.json')
         shown = self.text(*asked, '--no-model')
-        self.assertEqual(shown.count('until danger and harm are asked about'), 2, shown)
+        self.assertEqual(shown.count('until the questions about danger and harm are answered'), 2, shown)
         # With the model's levels, Hull gives the same answer as Stockport.
-        self.assertIn('under both: undetermined until danger and harm are asked about', self.text(*asked))
+        self.assertIn('under both: undetermined until the questions about danger and harm', self.text(*asked))
 
     def test_reassuring_facts_alone_point_to_no_level(self):
         case = {'present': ['good-progress'], 'absent': ['additional-need', 'needs-unclear']}
@@ -113,7 +113,7 @@ class ContactOfToday(CommandTest):
     def test_what_nobody_reads_may_be_a_sign_if_somebody_tells_it(self):
         low = {'present': ['additional-need'],
                'absent': ['immediate-danger', 'significant-harm', 'likely-significant-harm']}
-        question = 'is what we did not understand a sign of harm?'
+        question = 'whether the unrecognised words mean harm'
         for key, value, asked in (('ward', 'north', False), ('school', "St Mary's Primary School", False),
                                   ('bruises', 'yes', True)):
             with self.subTest(key=key):
@@ -162,7 +162,8 @@ class ContactOfToday(CommandTest):
             self.assertRegex(out, r'^line \d+: IMMEDIATE DANGER.*\nb: Now: tell children.*\n'
                                   r'a \], \{": Today: tell children.*\nc: .*\n$')
         status, out, err = self.run_command('assess', '-', given=json.dumps(cases[1:2]).encode()[:-1])
-        self.assertEqual((status, err), (1, 'line 1: the list has no end: cases may be missing\n'))
+        self.assertEqual(status, 1)
+        self.assertRegex(err, '^line 1: the list has no closing bracket, so cases may be missing.*\n$')
         self.assertRegex(out, '^b: ')
 
     def test_a_first_case_that_is_broken_off_spoils_no_other(self):
@@ -213,10 +214,10 @@ class ContactOfToday(CommandTest):
                 self.assertRegex(steps[0], '^Stay with the child')
                 self.assertEqual(summary['steps'][0]['by'], 'now')
                 self.assertEqual(sum('strategy discussion' in step for step in steps), 1)
-                self.assertEqual(sum("ell children's social care" in step for step in steps), 1)
+                self.assertEqual(sum("children's social care" in step for step in steps), 1)
                 urgent = [step['by'] == 'now' for step in summary['steps']]
                 self.assertEqual(urgent, sorted(urgent, reverse=True))
-        self.assertIn('Nobody answers?', ' '.join(self.steps('child-told', 'significant-harm')[1]))
+        self.assertIn('If no one answers', ' '.join(self.steps('child-told', 'significant-harm')[1]))
 
     def test_in_danger_too_the_family_is_not_warned(self):
         for danger in ('overdose', 'immediate-danger'):
@@ -262,7 +263,7 @@ class ContactOfToday(CommandTest):
 
     def test_asked_at_the_terminal(self):
         danger = self.asked('y')
-        self.assertEqual(danger.count('[yes, no, Enter: not known]'), 1)
+        self.assertEqual(danger.count('[yes, no, or Enter if not known]'), 1)
         self.assertIn('999', danger)
 
         harm = self.asked('no', 'what?', 'no', 'YES')
@@ -282,7 +283,7 @@ class ContactOfToday(CommandTest):
         self.assertLess(bruise.index('So far:'), bruise.index('likely to suffer significant harm?'))
 
         nothing = self.asked('', '', '?')
-        self.assertIn('Ask today: is the child in danger, or hurt?', nothing)
+        self.assertIn('today if the child is in danger or hurt', nothing)
         self.assertEqual(list(pathlib.Path(self.folder).iterdir()), [])
 
     def test_a_number_and_a_choice_at_the_terminal(self):
@@ -307,8 +308,8 @@ thresholds:
 """)
         shown = self.asked('-1', 'many', '4', 'nobody', 'SCHOOL',
                            arguments=('--policy', 'own-town', '--packs', os.path.join(self.folder, packs)))
-        self.assertEqual(shown.count('[a number, Enter: not known]'), 3)
-        self.assertEqual(shown.count('[family, school, Enter: not known]'), 2)
+        self.assertEqual(shown.count('[a number, or Enter if not known]'), 3)
+        self.assertEqual(shown.count('[family, school, or Enter if not known]'), 2)
         self.assertIn('Own Town, as published in 2026', shown)
 
 

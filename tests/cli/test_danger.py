@@ -68,9 +68,9 @@ class DangerTest(CommandTest):
         status, out, err = self.run_command('assess', file)
         told = dict(line.split(': ', 1) for line in out.splitlines())
         self.assertEqual((status, list(told)), (1, ['D', 'E', 'C', 'line 6', 'B', 'A']))
-        self.assertIn("LEFT OUT: present[0]: 'xyzzy'", told['B'])
+        self.assertRegex(told['B'], r"LEFT OUT: present\[0\]: .*'xyzzy'")
         for refused in ('C', 'line 6'):
-            self.assertRegex(told[refused], '^LEFT OUT, .* danger or harm is possible until somebody has looked')
+            self.assertRegex(told[refused], '^LEFT OUT, .* may be in danger or at risk of harm')
         for danger in ('D', 'E'):
             self.assertRegex(told[danger], '^IMMEDIATE DANGER: .*999')
         self.assertEqual([line.split(':')[0] for line in err.splitlines()], ['line 3', 'line 5', 'line 6'])
@@ -106,8 +106,9 @@ class DangerTest(CommandTest):
         self.assertEqual(err.count('bad.yaml'), 1)
 
     def test_an_area_without_rules_for_it(self):
-        for name, said in (('london', 'London: what is held'), ('Sussex', 'Sussex: what is held'),
-                           ('greater-manchester', 'Greater Manchester: what'), ('pan-cheshire', 'Pan Cheshire: what'),
+        for name, said in (('london', 'for this in London'), ('Sussex', 'for this in Sussex'),
+                           ('greater-manchester', 'for this in Greater Manchester'),
+                           ('pan-cheshire', 'for this in Pan Cheshire'),
                            ('Merseyside', "'Merseyside'"), ('Merseyside Police', "'Merseyside Police'"),
                            ('stokport', "did you mean 'stockport'?")):
             options = ('--policy', name, '--on', '2026-12-24')
@@ -115,7 +116,7 @@ class DangerTest(CommandTest):
                 status, out, _ = self.assess('{"present": ["significant-harm"]}', *options)
                 self.assertEqual(status, 0)
                 self.assertIn(said, out.split('Child protection')[0])
-                self.assertIn('the national rules answer', out)
+                self.assertIn('This answer uses the national rules', out)
                 status, out, _ = self.assess(f'{{{DANGER}}}', *options, '--json')
                 refused = json.loads(out)
                 self.assertEqual((status, set(refused)), (1, {'error', 'danger', 'in_part'} & set(refused)))
@@ -125,7 +126,7 @@ class DangerTest(CommandTest):
                 self.assertIn(said, answer['lapsed']['says'])
         for verb, record in (('journey', '{"id": "c", "events": []}'), ('incident', '{"present": ["child-died"]}')):
             out = self.text(verb, '--policy', 'Merseyside', '--on', '2026-12-24', '-', given=record.encode())
-            self.assertIn('the national rules answer', ' '.join(out.split()))
+            self.assertIn('This answer uses the national rules', ' '.join(out.split()))
 
     def test_arrangements_that_have_no_such_fact(self):
         """A pack that builds on nothing has its own facts alone."""

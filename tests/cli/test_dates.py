@@ -79,7 +79,7 @@ class DatesTest(CommandTest):
                           ('rcpc', ('first-review-conference', 'review-conference')),
                           ('SOS', ('notify-looked-after-death', 'notify-care-leaver-death')),
                           ('lac review', ('looked-after-first-review', 'looked-after-later-review')),
-                          ('nonsense', ('it has ', 'notify-panel'))):
+                          ('nonsense', ('the choices are', 'notify-panel'))):
             with self.subTest(word=word):
                 self.assert_refused(('due', '--clock', word, '--from', '2024-01-08'),
                                     'unknown-timescale', *ids)
@@ -127,7 +127,7 @@ class DatesTest(CommandTest):
         started, _ = self.started('police protection', 'now')
         self.assertLessEqual(before, datetime.datetime.fromisoformat(started))
         self.assertLessEqual(datetime.datetime.fromisoformat(started), datetime.datetime.now(LONDON))
-        self.assert_refused(('due', 'icpc', 'last night'), 'impossible-date', 'two days')
+        self.assert_refused(('due', 'icpc', 'last night'), 'impossible-date', 'two dates')
         self.assert_refused(('due', 'icpc', 'last night 2pm'), 'impossible-date', 'part of the day')
 
     def test_a_day_that_is_guessed_is_the_last_one_and_is_shown(self):
@@ -138,8 +138,8 @@ class DatesTest(CommandTest):
                 with self.subTest(when=when):
                     started, beside = self.started('icpc', when)
                     self.assertEqual(started, f'{day}')
-                    self.assertIn(f"'{when}' is taken as {day:%a} {day.day} {day:%b %Y}.", beside)
-                    self.assertIn(f'is taken as {day:%a} {day.day} {day:%b %Y}.',
+                    self.assertIn(f"'{when}' was read as {day:%a} {day.day} {day:%b %Y}.", beside)
+                    self.assertIn(f'was read as {day:%a} {day.day} {day:%b %Y}.',
                                   ' '.join(self.text('due', 'icpc', when).split()))
         wrong = today + datetime.timedelta(1)
         self.assert_refused(('due', 'icpc', f'{wrong:%A} {today:%d %b}'), 'impossible-date',
@@ -170,7 +170,7 @@ class DatesTest(CommandTest):
             self.assert_misused(('working-days', day, '5'), 'not valid UTF-8')
             self.assert_misused(('due', 'icpc', day), 'not valid UTF-8')
         for day in ('24 Dec 2026' + ' ' * 100000, '24 Dec\n2026', '\x1b[31m24 Dec 2026'):
-            self.assert_refused(('due', 'icpc', day), 'impossible-date', 'not a date')
+            self.assert_refused(('due', 'icpc', day), 'impossible-date', 'not a valid date')
 
     def test_what_is_held_several_times_a_year_has_no_single_day(self):
         shown = self.text('due', 'executive-meeting', '2019-10-01', '--policy', 'stockport')
@@ -190,9 +190,9 @@ class DatesTest(CommandTest):
     def test_a_newer_edition_that_nobody_read_is_told(self):
         self.assertIn('not been checked against the 2026 guidance',
                       ' '.join(self.text('due', 'icpc', '2026-05-11').split()))
-        self.assertNotIn('not checked', self.text('due', 'icpc', '2024-05-13'))
+        self.assertNotIn('checked against', self.text('due', 'icpc', '2024-05-13'))
         for on_law in ('epo', 'private fostering'):
-            self.assertNotIn('not checked', self.text('due', on_law, '2026-12-18'))
+            self.assertNotIn('checked against', self.text('due', on_law, '2026-12-18'))
 
     def test_the_date_comes_first(self):
         for clock, start, first in (
@@ -202,7 +202,7 @@ class DatesTest(CommandTest):
             lines = self.text('due', '--clock', clock, '--from', start).splitlines()
             self.assertEqual(lines[0], first)
             self.assertLessEqual(len(lines), 20)
-        self.assertIn('today: it was due on Mon 29 Jan 2024', self.text(
+        self.assertIn('today (it was due on Mon 29 Jan 2024)', self.text(
             'due', '--clock', 'icpc', '--from', '2024-01-08', '--at', '2025-12-01'))
         self.assertIn('1 year and 10 months late', self.text(
             'due', '--clock', 'icpc', '--from', '2024-01-08', '--at', '2025-12-01'))
@@ -280,7 +280,8 @@ class DatesTest(CommandTest):
         self.assertNotIn('assumed', shown)
 
     def test_readings_only_when_asked_for(self):
-        self.assertNotIn('Binds here', self.text(*REVIEW[:-1]))
+        self.assertIn('Binding here', self.text(*REVIEW))
+        self.assertNotIn('Binding here', self.text(*REVIEW[:-1]))
 
     def test_day_by_day(self):
         arguments = ('due', '--policy', 'england', '--clock', 'notify-panel',
@@ -309,7 +310,7 @@ class DatesTest(CommandTest):
         self.assertIs(self.answer('working-days', '2040-01-05', '5')['rests_on_rules_alone'], True)
         shown = self.text('working-days', '2040-01-05', '5')
         self.assertEqual(shown.splitlines()[0], '2040-01-12  Thu 12 Jan 2040')
-        self.assertIn('rests on the rules alone', shown)
+        self.assertIn('the usual ones are assumed', shown)
 
     def test_working_days_explained(self):
         shown = self.text('working-days', '--explain', '2019-12-20', '5').splitlines()

@@ -43,7 +43,7 @@ class Delayed(CommandTest):
         broken = {'LD_LIBRARY_PATH': str(self.folder), 'TMPDIR': str(self.folder)}
         done = self.run_with(WORKBOOK, **broken)
         self.assertEqual(done.returncode, 127, done.stderr)
-        self.assertIn(f'safeguard: this takes {WRITERS[0]}, which has to be installed', done.stderr)
+        self.assertIn(f'safeguard: this command needs {WRITERS[0]}, which could not be loaded', done.stderr)
         self.assertFalse((self.folder / 'caseload.xlsx').exists())
         self.assertEqual(self.run_with(ASSESS, **broken).returncode, 0)
 

@@ -47,7 +47,7 @@ class DiaryTest(CommandTest):
         asked = ('diary', '--policy', 'england', '--at', '2026-01-07', children)
         self.assertEqual([(alarm['record'], alarm['code']) for alarm in self.answer(*asked)['alarms']],
                          [('c-3', 'immediate-danger'), ('c-2', 'harm-comes-first')])
-        self.assertTrue(self.text(*asked).startswith('!!! c-3: Immediate danger'))
+        self.assertRegex(self.text(*asked), '^!!! c-3: .*immediate danger: call 999')
 
     def test_a_sign_that_is_reason_by_itself_asks_for_the_act(self):
         child = self.record('child.json', [{'id': 'c-1', 'kind': 'journey', 'events': [
@@ -88,7 +88,7 @@ class DiaryTest(CommandTest):
     def test_a_window_without_anything(self):
         text = self.text('diary', *STOCKPORT, '--at', '2019-10-16', '--to', '2019-10-17',
                          self.record('r.json', REVIEW))
-        self.assertIn('Nothing is open in this window; 1 entry falls due outside of it', text)
+        self.assertIn('Nothing is open in this period; 1 item is due outside', text)
 
     def test_what_is_overdue_comes_first_on_one_screen(self):
         known = {**DUTIES, 'events': [{'type': 'arrangements-in-force', 'at': '2019-09-29'}]}
@@ -172,8 +172,8 @@ class DiaryTest(CommandTest):
     def test_a_holiday_that_is_known_moves_nothing(self):
         text = self.text('redate', '--policy', 'england', '--at', '2022-09-10', '--holidays',
                          self.record('h.json', FUNERAL), self.record('r.json', IN_2022))
-        self.assertIn('No bank holiday among these is new', text)
-        self.assertIn('No open clock moves', text)
+        self.assertIn('none of these bank holidays is new', text)
+        self.assertIn('No due dates change', text)
 
     def test_forms_of_holiday_files(self):
         government = {'england-and-wales': {'division': 'england-and-wales', 'events': [
@@ -238,7 +238,7 @@ class DiaryTest(CommandTest):
         text = self.text('statistics', *STOCKPORT, '--at', '2020-01-01', *files)
         line = next(line for line in text.splitlines() if 'two agencies' in line)
         self.assertEqual(line.split()[-3:], ['4', '5.5', '7'])
-        self.assertIn('Matters: 2', self.text('statistics', *STOCKPORT, '--at', '2020-01-01', *files))
+        self.assertIn('Cases: 2', self.text('statistics', *STOCKPORT, '--at', '2020-01-01', *files))
         begun_not = self.record('n.json', {**DISPUTE, 'id': 'd-3', 'events': []})
         self.assertIn('1 not begun', self.text('statistics', *STOCKPORT, begun_not))
 

@@ -773,7 +773,7 @@ class Responsibilities(Documents):
             with self.subTest(who=who, wanted=wanted):
                 own = self.of(who, 'stockport', '2018-03-01')
                 self.assertIn(wanted, own)
-                self.assertIn('reported', own[wanted]['note'])
+                self.assertIn('annual report', own[wanted]['note'])
 
 
 class NonCompliance(Documents):

@@ -24,7 +24,7 @@ class Extracts(CommandTest):
             'fund', 'import', '--policy', 'stockport', '--mapping', self.file('bank.yaml', mapping),
             self.file('april.csv', extract), *(['--fund', fund] if fund else []))
         self.assertNotIn('Smith', err)
-        self.assertEqual(status != 0, ' 0 refused' not in err, err)
+        self.assertEqual(status != 0, ' 0 rejected' not in err, err)
         return [json.loads(line) for line in out.splitlines()], err
 
     def test_as_spreadsheets_save_it(self):
@@ -65,7 +65,7 @@ class Extracts(CommandTest):
                 events, err = self.imported(extract)
                 self.assertEqual((events, told in ' '.join(err.split())), ([], True), err)
         events, err = self.imported(GOOD + '05/04/2017,J Smith,1' + ',' * 20000 + 'x\n')
-        self.assertEqual((len(events), '1 refused' in err), (2, True), err)
+        self.assertEqual((len(events), '1 rejected' in err), (2, True), err)
 
     def test_what_nothing_can_be_read_of_is_told_once(self):
         rows = ''.join(f'{day} Apr 2017,J Smith,5.00\n' for day in range(1, 31))
@@ -94,14 +94,14 @@ class Extracts(CommandTest):
                 self.assertNotIn('--lapsed', err)
                 again, err = self.imported(slip, fund=fund)
                 self.assertEqual(again, [])
-                self.assertIn('1 refused, 2 on the record', err)
+                self.assertIn('1 rejected, 2 already recorded', err)
 
     def test_what_is_said_fits(self):
         sides = MAPPING.replace('amount: Amount', 'debit: Out, credit: In')
         for extract, mapping, told, not_told in (
                 (NAMES + '05/04/2017,"J" Smith,5\n', MAPPING,
-                 'text follows the quotation mark that closes a field', 'never closed'),
-                (NAMES + '05/04/2017,"J Smith,5\n', MAPPING, 'never closed', 'text follows'),
+                 'text after a closing quotation mark', 'quotation mark is missing'),
+                (NAMES + '05/04/2017,"J Smith,5\n', MAPPING, 'quotation mark is missing', 'text after'),
                 ('Date,Description,Out,In\n05/04/2017,Cover,5,6\n', sides,
                  'Leave the amount under one of the two', '1250'),
                 ('Date,Description,Out,In\n05/04/2017,Cover,,\n', sides,
@@ -126,8 +126,8 @@ class Extracts(CommandTest):
         events, err = self.imported(GOOD + bad)
         self.assertEqual(len(events), 2)
         self.assertIn('april.csv:4: amount: ', err)
-        self.assertIn('The same in lines 5, 6, 7, 8, 9, 10, 11, 12, 13, 14 and 19 more', err)
-        self.assertIn('2 imported, 30 refused', err)
+        self.assertIn('on lines 5, 6, 7, 8, 9, 10, 11, 12, 13, 14 and 19 more', err)
+        self.assertIn('2 imported, 30 rejected', err)
 
     def test_a_column_that_says_in_or_out(self):
         for out, into in (('DR', 'CR'), ('Debit', 'Credit'), ('out', 'in')):
