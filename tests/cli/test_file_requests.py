@@ -74,7 +74,7 @@ class FileRequests(CommandTest):
 
     def test_errors_suggest_a_fix_that_can_work(self):
         for words in (('caseload', 'office'), ('report', 'check', 'office')):
-            self.assertNotIn('permissions', self.assert_file_error(words, 'file-unreadable')['remedy'])
+            self.assertNotIn('permission', self.assert_file_error(words, 'file-unreadable')['remedy'])
         empty = self.file('empty.csv', '')
         self.assertIn('CSV', self.assert_file_error(('report', 'check', empty), 'wrong-value')['remedy'])
         self.assert_misused(('report', 'check'), ': DRAFT is missing')

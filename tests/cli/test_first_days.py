@@ -17,7 +17,7 @@ DAYS = (TODAY, '2026-12-21', '2026-11-02')
 # Each state of a ladder: what has happened since the disagreement was raised, in days before today.
 STATES = ((), ((0, 'raised'),), ((44, 'raised'),), ((3, 'raised'), (1, 'responded')), ((3, 'raised'), (1, 'escalated')),
           ((6, 'raised'), (3, 'escalated'), (0, 'escalated')))
-NO_DAY = '(No number of days is set. Agree a|do not say from when. Agree the) day, and write it down.'
+NO_DAY = '(no set timescale|does not say when that starts). Agree a date and record it.'
 
 
 def in_words(day):
@@ -82,7 +82,7 @@ class FirstDaysTest(CommandTest):
         # The Panel answers when it does: nobody here can be asked for that today.
         (_, answer), = self.journeys(['rapid-review-sent'], [TODAY], ['england'])
         self.assertEqual(answer['summary']['urgency'], 'next')
-        self.assertIn('no number of days is set', answer['summary']['headline'])
+        self.assertIn('no set timescale', answer['summary']['headline'])
 
     def test_hours_from_a_day_without_a_time(self):
         """72 hours end on a known day, whatever the hour."""
@@ -119,7 +119,8 @@ class FirstDaysTest(CommandTest):
                 if days:
                     self.assert_agrees(summary, days)
                 elif result['stage'] is not None:
-                    self.assertEqual((summary['urgency'], summary['short']), ('next', 'Your move: no day is set'))
+                    self.assertEqual((summary['urgency'], summary['short']),
+                                     ('next', 'You need to act next (no due date)'))
                     self.assertRegex(' '.join(summary['notices']), NO_DAY)
                     self.assertNotIn('today', summary['headline'])
                 elif result['by_reference'] is not None:

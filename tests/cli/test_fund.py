@@ -3,6 +3,7 @@
 import json
 import os
 import pathlib
+import re
 import unittest
 
 from command import CommandTest
@@ -51,19 +52,19 @@ class Fund(CommandTest):
 
     def test_check(self):
         text = self.text('fund', 'check', *YEAR, self.fund)
-        self.assertIn('cost £31,306, of which £14,380 was drawn', ' '.join(text.split()))
+        self.assertIn('cost was £31,306, of which £14,380 came from', ' '.join(text.split()))
 
     def test_a_statement_begins_with_what_is_left(self):
         lines = self.text('fund', 'statement', *YEAR, self.fund).splitlines()
-        self.assertEqual(lines[0], '2017-18: £166,789 came in, £166,789 was spent, nothing is left')
+        self.assertEqual(lines[0], '2017-18: £166,789 received, £166,789 spent, nothing left')
         self.assertLessEqual(len(lines), 25)
         short = self.file('short.json', json.dumps({'entries': [
             {'type': 'received', 'at': '2017-05-01', 'from': 'police', 'pence': 1000},
             {'type': 'spent', 'at': '2017-05-02', 'heading': 'staffing', 'pence': 1250}]}))
-        self.assertIn('£10 came in, £12.50 was spent, £2.50 too much',
+        self.assertIn('£10 received, £12.50 spent, £2.50 overspent',
                       self.text('fund', 'statement', *YEAR, short))
         nothing = self.file('nothing.json', '{"entries": []}')
-        self.assertIn('nothing came in or went out', self.text('fund', 'statement', *YEAR, nothing))
+        self.assertIn('no income or spending', self.text('fund', 'statement', *YEAR, nothing))
         self.assertIn('nothing that an auditor', self.text('fund', 'check', *YEAR, nothing))
 
     def test_what_is_alike_is_said_once(self):
@@ -75,7 +76,7 @@ class Fund(CommandTest):
         self.assertGreater(codes.count('undertaking-missing'), 4)
         shown = self.text(*asked)
         self.assertEqual(shown.count('no undertaking'), 1)
-        self.assertIn('Likewise: ', shown)
+        self.assertIn('The same applies to: ', ' '.join(shown.split()))
         self.assertEqual(self.text(*asked, '--explain').count('no undertaking'),
                          codes.count('undertaking-missing'))
 
@@ -98,13 +99,13 @@ class Fund(CommandTest):
     def test_a_contributor_that_is_not_there(self):
         fund = self.file('who.json', json.dumps({'entries': [
             {'type': 'received', 'at': '2017-05-01', 'from': 'the moon', 'pence': 1}]}))
-        self.assert_refused(('fund', 'statement', *YEAR, fund), 'unknown-contributor', 'it has ')
+        self.assert_refused(('fund', 'statement', *YEAR, fund), 'unknown-contributor', 'the choices are', 'police')
 
     def test_shares(self):
         shares = self.file('shares.json', '{"pence": 100, "proportions": {"a": 1, "b": 1, "c": 1}}')
         self.assertEqual([share['pence'] for share in
                           self.answer('fund', 'shares', shares)['shares']], [34, 33, 33])
-        self.assertIn('by the largest remainder', self.text('fund', 'shares', shares))
+        self.assertIn('largest remainder', self.text('fund', 'shares', shares))
 
     def test_what_is_missing(self):
         for words, part in ((('statement', '--policy', 'stockport'), '--year is missing'),
@@ -144,9 +145,10 @@ class Import(CommandTest):
         events = [json.loads(line) for line in out.splitlines()]
         self.assertEqual([(event['type'], event['at'], event['pence']) for event in events],
                          [('received', '2017-04-03', 1380000), ('spent', '2017-04-04', 769417)])
-        self.assertIn('april.csv:4: no rule of the mapping fits the row', err)
-        self.assertIn('april.csv:5: amount: found a fraction of a penny', err)
-        self.assertIn('2 imported, 2 refused, 0 on the record already, 0 left out', err)
+        self.assertEqual(re.findall(r'^april.csv:(\d+): .*?\[([a-z-]+)\]$', err, re.M | re.S),
+                         [('4', 'row-without-rule'), ('5', 'not-pence')])
+        self.assertRegex(err, 'april.csv:5: amount: .*fraction of a penny')
+        self.assertIn('2 imported, 2 rejected, 0 already recorded, 0 left out', err)
         self.assertNotIn('somebody', err + out)
 
     def test_once(self):
@@ -155,7 +157,7 @@ class Import(CommandTest):
         self.file('fund.jsonl', out)
         status, out, err = self.run_command(*self.words, '--fund', fund, self.extract)
         self.assertEqual((status, out), (1, ''))
-        self.assertIn('0 imported, 2 refused, 2 on the record already', err)
+        self.assertIn('0 imported, 2 rejected, 2 already recorded', err)
         result = self.answer('fund', 'statement', '--policy', 'stockport', '--year', '2017-18',
                              fund)['result']
         self.assertEqual((result['income_total'], result['expenditure_total']), (1380000, 769417))
@@ -173,7 +175,7 @@ class Import(CommandTest):
         self.assert_misused(('fund', 'approve', '--policy', 'stockport', self.extract),
                             '--fund is missing')
         self.file('other.csv', 'Date,Detail,Amount\n')
-        self.assert_refused((*self.words, 'other.csv'), 'unknown-column', "did you mean 'Detail'?")
+        self.assert_refused((*self.words, 'other.csv'), 'unknown-column', "Did you mean 'Detail'?")
 
 
 class BeforeTheAct(CommandTest):
@@ -197,7 +199,7 @@ class BeforeTheAct(CommandTest):
         self.assertEqual((event['ruling']['subject'], event['ruling']['answer']),
                          ('partnership', 'undecided'))
         self.file('meeting.json', json.dumps({'body': 'partnership', 'at': '2012-06-10', 'present': []}))
-        self.assert_refused((*words, decision), 'unfit-ruling', 'a later moment')
+        self.assert_refused((*words, decision), 'unfit-ruling', 'dated after the event')
 
     def test_a_criterion_answered_no_is_told(self):
         """Statement of Commitment, section 11: work that involves several agencies."""
@@ -214,7 +216,7 @@ class BeforeTheAct(CommandTest):
         asked = ('fund', 'approve', '--policy', 'stockport', '--fund', fund, decision)
         status, out, err = self.run_command(*asked)
         self.assertEqual((status, json.loads(out)['type']), (0, 'decided'))
-        self.assertIn('answered no: Does the proposal take a multi-agency approach? (The Stockport LSCB '
+        self.assertIn('is no. Does the proposal take a multi-agency approach? (The Stockport LSCB '
                       'Statement of Commitment, section 11)', ' '.join(err.split()))
         self.assertEqual([(one['code'], one['args']['test']) for one in self.answer(*asked)['warnings']],
                          [('spending-test-not-met', 'multi-agency-perspective')])

@@ -98,7 +98,7 @@ class Saved(CommandTest):
         for text in (f'{LINES[0]}\n{line}\n', f'{LINES[0]}\n{line}', line, f'{line}\n{LINES[0]}', f'{line}\n{line}\n',
                      f'[{line}]', json.dumps(json.loads(line), indent=1)):
             with self.subTest(text=text[:30]):
-                self.assert_refused((*STATEMENT, self.file('bad', text)), 'too-large', 'more than 8 MiB')
+                self.assert_refused((*STATEMENT, self.file('bad', text)), 'too-large', 'larger than 8 MiB')
 
     def test_an_event_that_is_nested_too_deep(self):
         """It ends, and is told as what it is, in one line or many, also as the last."""
@@ -126,8 +126,8 @@ class Saved(CommandTest):
             self.assertEqual([(cut['source'], cut['at']['line']) for cut in answer['cut_short']], [('fund', 3)])
         status, out, err = self.run_command(*STATEMENT, 'fund')
         self.assertEqual(status, 0)
-        self.assertIn('£500 is left', out)
-        self.assertIn('fund:3:1: warning: the line is cut short', ' '.join(err.split()))
+        self.assertIn('£500 left', out)
+        self.assertIn('fund:3:1: warning: this line is incomplete', ' '.join(err.split()))
         self.assertNotIn('700', err)
 
     def test_a_line_that_was_cut_and_written_anew(self):
@@ -196,7 +196,7 @@ class Few(CommandTest):
     def test_an_empty_fund_is_answered(self):
         for content in ('', '[]', '{"entries": []}'):
             fund = self.file('fund', content)
-            self.assertIn('nothing came in or went out', self.text(*STATEMENT, fund))
+            self.assertIn('no income or spending', self.text(*STATEMENT, fund))
             self.assertIn('commodity GBP', self.text('fund', 'export', *POLICY, '--on', '2017-06-01',
                                                      '--format', 'ledger', fund))
 
@@ -215,7 +215,7 @@ class Append(CommandTest):
         return self.answer(*STATEMENT, fund)['result']['income_total']
 
     def test_once(self):
-        for told in ('2 imported, 0 refused, 0 on the record already', '0 imported, 0 refused, 2 on the record'):
+        for told in ('2 imported, 0 rejected, 0 already recorded', '0 imported, 0 rejected, 2 already recorded'):
             status, out, err = self.append(100, 20)
             self.assertEqual((status, out), (0, ''), err)
             self.assertIn(told, ' '.join(err.split()))
@@ -251,7 +251,7 @@ class Append(CommandTest):
         self.file('fund.jsonl', LINES[0] + '\n' + LINES[1][:30])
         status, _out, err = self.append(100)
         self.assertEqual(status, 0)
-        self.assertIn('fund.jsonl:2:1: warning: the line is cut short', ' '.join(err.split()))
+        self.assertIn('fund.jsonl:2:1: warning: this line is incomplete', ' '.join(err.split()))
         self.assertNotIn('cut_short', self.answer(*STATEMENT, 'fund.jsonl'))
         self.assertEqual(self.income(), 55100)
 
@@ -265,7 +265,7 @@ class Append(CommandTest):
         kept = f'[{LINES[0]},\n]\n'
         self.file('fund.json', kept)
         status, _out, err = self.append(100, fund='fund.json')
-        self.assertEqual((status, 'events are added to JSON alone' in ' '.join(err.split())), (1, True))
+        self.assertEqual((status, 'can only be added to a JSON file' in ' '.join(err.split())), (1, True))
         self.assertEqual((self.folder / 'fund.json').read_text(encoding='utf-8'), kept)
 
     def test_what_is_no_file(self):
@@ -330,8 +330,8 @@ class Append(CommandTest):
         self.file('fund.jsonl', 'entries: []\n')
         status, _out, err = self.append(100)
         self.assertEqual(status, 1)
-        self.assertIn('events are added to JSON alone', ' '.join(err.split()))
-        self.assertNotIn('Close every bracket', err)
+        self.assertIn('can only be added to a JSON file', ' '.join(err.split()))
+        self.assertNotIn('Correct the syntax', err)
         self.assertEqual((self.folder / 'fund.jsonl').read_text(), 'entries: []\n')
         for fund, why in (('nowhere/fund.jsonl', 'No such file or directory'), ('.', 'directory')):
             status, out, err = self.append(100, fund=fund)
@@ -353,7 +353,7 @@ class Append(CommandTest):
                                     '--append', 'fund.jsonl', 'april.csv', cwd=folder)
             after = (folder / 'fund.jsonl').read_text()
         self.assertEqual((done.returncode, done.stdout), (1, ''))
-        self.assertIn('cannot create files in its folder', ' '.join(done.stderr.split()))
+        self.assertIn('permission to create files in the folder', ' '.join(done.stderr.split()))
         self.assertEqual(after, LINES[0])
 
     def test_several_at_once_lose_nothing(self):

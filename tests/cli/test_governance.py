@@ -139,7 +139,7 @@ class WhoMayTest(CommandTest):
         for who, said in (('cafcass', 'Takes part in wider events'),
                           ('gp', 'Takes part in'), ('early-years', 'Takes part in'),
                           ('stockport-homes', 'Takes part in the groups and wider events'),
-                          ('Executive', "Who sits on it: the Executive Nurse")):
+                          ('Executive', 'Members: the Executive Nurse')):
             with self.subTest(who=who):
                 text = self.text('policy', 'show', '--of', who, '--on', '2019-10-15', 'stockport')
                 self.assertIn(said, ' '.join(text.split()))
@@ -172,7 +172,7 @@ class WhoMayTest(CommandTest):
             given = {'decision': 'notify-serious-incident', 'at': '2019-10-01',
                      'votes': {'local-authority': ballot, 'police': ballot, 'health': ballot}}
             said = ' '.join(self.text('vote', *CHESHIRE, '-', given=json.dumps(given).encode()).split())
-            self.assertIn('Whatever the vote, the local authority has to notify', said)
+            self.assertIn('Whatever the vote, the local authority must notify', said)
             self.assertIn('5 working days', said)
             self.assertIn('vote-duty-stands', [finding['code'] for finding in self.answer(
                 'vote', *CHESHIRE, '-', given=json.dumps(given).encode())['findings']])
@@ -255,7 +255,7 @@ class PartnershipTest(CommandTest):
     def test_in_words(self):
         said = self.text('partnership', *SALFORD, '--explain', '-',
                          given=json.dumps(PARTNERSHIP).encode())
-        for words in ('an-icb', 'in place of a-ccg', 'stays accountable', 'Who held which seat'):
+        for words in ('an-icb', 'in place of a-ccg', 'remains accountable', 'Membership history'):
             self.assertIn(' '.join(words.split()), ' '.join(said.split()))
 
     def test_refusals(self):
@@ -303,7 +303,7 @@ class InformationTest(CommandTest):
         self.assertEqual({one['item']: one['state'] for one in result['items']}, {
             'data-sharing-agreement': 'missing', 'information-sharing-agreement': 'missing',
             'serious-case-review': 'handed-over', 'open-actions-of-work-plans': 'missing'})
-        self.assertIn('Missing: 2 answers to requests, 3 things to hand over', ' '.join(
+        self.assertIn('Unanswered requests: 2. Items to hand over or agree: 3', ' '.join(
             self.text('information', *CHESHIRE, '-', given=given).split()))
 
     def test_refusals(self):

@@ -91,10 +91,10 @@ class Installed(CommandTest):
         self.assertEqual({**self.answer(*due), 'packs_version': after['packs_version']}, after)
 
     def test_one_that_was_read_in_part_says_so(self):
-        self.assertNotIn('in part', self.text('policy', 'list').partition('Held in part')[0])
+        self.assertNotIn('partly included', self.text('policy', 'list').partition('Partly included')[0])
         text = (BUNDLED / 'areas' / 'buckinghamshire.yaml').read_text(encoding='utf-8')
         self.install('system', 'published/buckinghamshire.yaml', text)
-        self.assertRegex(self.text('policy', 'list'), r'buckinghamshire-2025 .* in force, in part\n')
+        self.assertRegex(self.text('policy', 'list'), r'buckinghamshire-2025 .* in force, partly included\n')
 
     def test_a_whole_one_begins_where_a_package_has_a_short_one(self):
         """As it does where the library alone has it; somebody's own stays until it ends."""
@@ -133,7 +133,7 @@ class Installed(CommandTest):
         path = self.install('home', 'hull-2026.yaml', '')
         error = self.assert_refused(('working-days', '2026-01-05', '5'), 'empty-document')
         self.assertEqual(error['source'], str(path))
-        self.assertIn('remove it', error['remedy'])
+        self.assertIn('remove the file', error['remedy'])
         served = subprocess.run([PROGRAM, 'serve'], input='', capture_output=True, text=True, check=False)
         self.assertEqual(served.returncode, 1)
         self.assertIn(str(path), served.stderr)

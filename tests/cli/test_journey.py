@@ -39,13 +39,14 @@ timescales:
 
 
 DANGER = 'Is a child in danger right now? Call 999.'
-LAST_DAY = 'If a child may be at risk, do not wait for them: act today.'
+LAST_DAY = 'If a child may be at risk, do not wait. Act today.'
+NO_ACTION = 'No action identified'
 # When, what happened; then how soon, the headline, and of the steps what, who and the day that a rule sets.
 SCREENS = (
     ('2026-12-24T11:00', [('referral-received', '2026-12-24T10:00')],
      'by', 'Decide on the referral by Tue 29 Dec 2026',
      [('Decide what happens next', 'social worker', '2026-12-29'), ('See the child', 'social worker', None),
-      ('Finish', "children's social care", '2027-03-02')]),
+      ('Complete the assessment', "children's social care", '2027-03-02')]),
     ('2026-12-24T21:00', [('referral-received', '2026-12-22'), ('significant-harm-suspected', '2026-12-24T20:30')],
      'now', 'Hold the strategy discussion tonight',
      [('how to keep the child safe', 'duty social worker', None),
@@ -55,7 +56,7 @@ SCREENS = (
      [('Decide whether', 'social worker', None), ('Hold the conference', 'council', '2027-01-19')]),
     ('2026-12-24T11:00', [('strategy-discussion', '2026-09-18'), ('section-47-enquiry-completed', '2026-10-01'),
                           ('initial-conference-held', '2026-10-08'), ('core-group-held', '2026-10-15')],
-     'by', 'Review the plan by Fri 8 Jan 2027',
+     'by', 'Hold the review conference by Fri 8 Jan 2027',
      [('Ask the child what has changed', 'social worker', '2027-01-08')]),
     ('2026-12-24T11:00', [('became-looked-after', '2026-12-24T09:30')],
      'by', 'Visit the child by Thu 31 Dec 2026',
@@ -81,8 +82,8 @@ class JourneyTest(CommandTest):
                                        {'type': 'seen by the neighbour', 'at': '2026-12-23'}]}
         given = json.dumps(child).encode()
         shown = self.text('journey', '--at', '2026-12-24T09:00', '-', given=given)
-        self.assertIn('Police protection ends at the latest on Sat 26 Dec 2026', ' '.join(shown.split()))
-        self.assertIn('It is left out', ' '.join(shown.split()))
+        self.assertIn('Police protection ends no later than Sat 26 Dec 2026', ' '.join(shown.split()))
+        self.assertIn('This entry was skipped', ' '.join(shown.split()))
         status, out, _ = self.run_command('journey', '--json', '-', given=given)
         self.assertEqual((status, json.loads(out)['error']['code']), (1, 'unknown-event'))
 
@@ -91,7 +92,7 @@ class JourneyTest(CommandTest):
         for extra in ((), ('--json',)):
             shown = self.text('journey', *extra, '--at', '2026-12-24T09:00', '-', given=json.dumps(child).encode())
             self.assertIn("Tell children's social care today", shown)
-            self.assertIn("'at' is missing", shown)
+            self.assertIn('events[1]: the event has no date', shown)
 
     def test_a_sign_of_a_contact_is_one_on_the_way(self):
         """What asks for harm in a contact does so on a child's way, under the same name."""
@@ -123,7 +124,7 @@ class JourneyTest(CommandTest):
         out = self.text('journey', '--at', '2026-01-07', '--svg', 'danger.svg', '-',
                         given=journey(('immediate danger', '2026-01-07')))
         self.assertTrue(out.startswith('!!! IMMEDIATE DANGER'), out)
-        self.assertNotIn('nothing is owed', out)
+        self.assertNotIn(NO_ACTION, out)
         self.assertIn('Call 999 now', (self.folder / 'danger.svg').read_text())
 
     def test_what_has_no_limit_is_done_now(self):
@@ -136,18 +137,18 @@ class JourneyTest(CommandTest):
                            ('closed', '2026-10-10'))
         out = ' '.join(self.text('journey', '--at', '2026-10-12', '-', given=enquired).split())
         self.assertIn('if the enquiry found that the child is at risk, a conference was due by Thu 24 Sep 2026', out)
-        self.assertNotIn('never done', out)
-        self.assertNotIn('nothing is owed', out)
+        self.assertNotIn('not done', out)
+        self.assertNotIn(NO_ACTION, out)
 
     def test_a_child_who_moves_gets_no_false_comfort(self):
         moved_in = self.text('journey', '--at', '2026-02-03', '-',
                              given=journey(('Moved in from another area', '2026-02-02')))
-        self.assertNotIn('nothing is owed', moved_in)
-        self.assertIn('has it been taken over here, and has a conference been held?', ' '.join(moved_in.split()))
+        self.assertNotIn(NO_ACTION, moved_in)
+        self.assertIn('whether it has transferred here and a conference has been held', ' '.join(moved_in.split()))
         moved_out = self.text('journey', '--at', '2026-02-03', '-',
                               given=journey(('cp plan', '2026-01-12'), ('moved out', '2026-02-02')))
-        self.assertNotIn('nothing is owed', moved_out)
-        self.assertIn('Ask that area whether it has taken it over', ' '.join(moved_out.split()))
+        self.assertNotIn(NO_ACTION, moved_out)
+        self.assertIn('Ask whether it has taken over', ' '.join(moved_out.split()))
 
     def test_danger_dated_after_today_is_there_now(self):
         later = f'{datetime.date.today().year + 1}-12-30'
@@ -165,15 +166,15 @@ class JourneyTest(CommandTest):
         """It ends; enquiries are what is owed, and where the child goes next is what has to be decided."""
         protected = journey(('police protection', '2026-12-24T02:00'))
         said = ' '.join(self.text('journey', '--at', '2026-12-24T09:00', '-', given=protected).split())
-        self.assertIn('do Begin the section 47 enquiry', said)
-        self.assertIn('ends at the latest on Sun 27 Dec 2026 02:00.', said)
+        self.assertIn('do Begin the section 47', said)
+        self.assertIn('ends no later than Sun 27 Dec 2026 02:00.', said)
         answer = self.answer('journey', '--at', '2026-12-24T09:00', '-', given=protected)
         self.assertEqual(owed(answer), [('enquiries-in-protection', None)])
         self.assertEqual(answer['result']['protection'],
                          {'name': 'Police protection', 'from': '2026-12-24', 'ended': None, 'whereabouts_known': True,
                           'ends_at_latest': '2026-12-27T02:00:00+00:00'})
         over = ' '.join(self.text('journey', '--at', '2026-12-28', '-', given=protected).split())
-        self.assertIn('Find out today where the child is, and whether the section 47 enquiries were made', over)
+        self.assertIn('Find out today where the child is, and whether the section 47 enquiries were carried out', over)
         self.assertNotIn('No open case', over)
 
     def test_an_order_ends_on_the_day_written_in_it(self):
@@ -194,7 +195,7 @@ class JourneyTest(CommandTest):
                         given=journey(('cp plan', '2026-11-02'), ('abuse', '2026-12-22'), ('assessment', '2026-12-23')))
         said = ' '.join(out.split())
         self.assertTrue(said.startswith('Hold the strategy discussion today'), said)
-        self.assertIn('hold the review. (social worker; by Tue 2 Feb 2027)', said)
+        self.assertIn('conference. (social worker; by Tue 2 Feb 2027)', said)
 
     def summary(self, at, *events):
         return self.answer('journey', '--at', at, '-', given=journey(*events))['summary']
@@ -224,7 +225,7 @@ class JourneyTest(CommandTest):
         self.assertIn('Is the child safe until Tue 29 Dec 2026?', ' '.join(summary['notices']))
         self.assertIn('emergency duty team', ' '.join(summary['notices']))
         said = ' '.join(self.text('journey', '--at', '2026-12-24T21:00', '-', given=journey(received)).split())
-        self.assertIn('Is the child safe until Tue 29 Dec 2026? If not, or if you are not sure, ring now:', said)
+        self.assertIn('Is the child safe until Tue 29 Dec 2026? If not, or if you are not sure, call now:', said)
         decided = ('referral-decided', '2026-12-24T17:00')
         self.assertNotIn('safe until', ' '.join(self.summary('2026-12-24T21:00', received, decided)['notices']))
 
@@ -256,7 +257,7 @@ class JourneyTest(CommandTest):
     def test_what_a_sign_brings_with_it(self):
         summary = self.summary('2026-12-24T11:00', ('referral', '2026-12-23'), ('fgm-found', '2026-12-24'))
         self.assertEqual(summary['headline'], 'Hold the strategy discussion today')
-        self.assertIn('Report it to the police yourself, on 101.', [step['do'] for step in summary['steps']])
+        self.assertIn('Report the FGM to the police yourself, on 101.', [step['do'] for step in summary['steps']])
 
     def test_what_is_late_is_done_today(self):
         summary = self.summary('2026-12-24T11:00', ('referral', '2026-10-12'), ('referral-decided', '2026-10-13'))
@@ -268,7 +269,7 @@ class JourneyTest(CommandTest):
         out = self.text('journey', '--at', '2026-12-24T09:00', '-',
                         given=journey(('strategy discussion', '2026-12-10'), ('moved away', '2026-12-14')))
         said = ' '.join(out.split())
-        self.assertIn('do Agree with the other council today, in writing, who sees the child', said)
+        self.assertIn('do Agree with the other council today, in writing, who will see the child', said)
         self.assertIn('Section 47 enquiry since Thu 10 Dec 2026', said)
 
     def test_a_referral_from_before_the_files_is_asked_about(self):
@@ -309,8 +310,8 @@ class JourneyTest(CommandTest):
     def test_a_child_of_the_census(self):
         out = self.text('journey', str(CENSUS), '--child', 'C-07')
         self.assertIn('C-07: Child protection plan since Mon 6 Nov 2023', out)
-        self.assertIn('Review the plan today: it was due on Tue 6 Feb 2024', out)
-        self.assert_refused(('journey', str(CENSUS), '--child', 'nobody'), 'unknown-person', 'no child of this id')
+        self.assertIn('Hold the review conference today (it was due on Tue 6 Feb 2024)', out)
+        self.assert_refused(('journey', str(CENSUS), '--child', 'nobody'), 'unknown-person', 'has that ID')
 
 
 if __name__ == '__main__':

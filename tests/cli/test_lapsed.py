@@ -57,25 +57,25 @@ class LapsedTest(CommandTest):
             with self.subTest(arguments=arguments):
                 name = ['salford'] if arguments[0] == 'policy' else ['--policy', 'salford']
                 first, _ = self.first_lines(*arguments, *name, '--on', '2018-05-01')
-                self.assertIn('Salford: what is held of its own arrangements begins on 1 Jul 2022; the national rules '
-                              'answer.', first)
+                self.assertIn("Salford's own arrangements only from 1 Jul 2022. This answer uses the national rules.",
+                              first)
         for area in ('salford', 'hull', 'england'):
             with self.subTest(area=area):
                 _, _, err = self.run_command('assess', '--policy', area, '--on', '2009-05-01',
                                              concern)
-                self.assertIn("'england-2010' begins on Thu 1 Apr 2010", ' '.join(err.split()))
+                self.assertIn("'england-2010' starts on Thu 1 Apr 2010", ' '.join(err.split()))
 
     def test_an_old_front_door_is_shown_as_old(self):
         *doors, emergency, night = self.answer('policy', 'show', 'stockport', *TODAY, '--lapsed',
                                                '--section', 'contacts')['contacts']
         self.assertEqual((night['telephone'], night['citations'][0]['verified']), (['0161 718 2118'], False))
         for door in doors:
-            self.assertTrue(door['name'].endswith(' (as printed in 2019; check it)'), door)
+            self.assertTrue(door['name'].endswith(' (published in 2019, so check that it is current)'), door)
         self.assertEqual((emergency['telephone'], emergency['name']), (['999'], 'the police'))
         concern = self.file('concern.json', '{"present": ["significant-harm"]}')
         route = self.answer('assess', '--policy', 'stockport', *TODAY, '--lapsed',
                             concern)['result']['route_name']
-        self.assertRegex(route, r'^the Multi-Agency .*\(as printed in 2019; check it\)$')
+        self.assertRegex(route, r'^the Multi-Agency .*\(published in 2019, so check that it is current\)$')
 
     def test_an_area_without_a_pack(self):
         concern = self.file('concern.json', DANGER)
@@ -93,17 +93,17 @@ class LapsedTest(CommandTest):
             with self.subTest(area=area):
                 answer = self.answer('assess', '--policy', area, *TODAY, '--lapsed', concern)
                 self.assertNotIn('safeguard policy', json.dumps(answer))
-                self.assertNotIn('begins a pack', json.dumps(answer))
-                self.assertNotIn('begins a pack', self.text('assess', '--policy', area, *TODAY, concern))
+                self.assertNotIn('To add them', json.dumps(answer))
+                self.assertNotIn('policy new', ' '.join(self.text('assess', '--policy', area, *TODAY, concern).split()))
                 if area == 'Borsetshire':
                     continue
                 shown = self.run_command('policy', 'show', area, *TODAY)
-                self.assertEqual('begins a pack' in ' '.join(f'{shown[1]} {shown[2]}'.split()), begins)
+                self.assertEqual('safeguard policy new' in ' '.join(f'{shown[1]} {shown[2]}'.split()), begins)
 
     def test_the_pack_that_is_named_can_be_begun(self):
         begun = self.text('policy', 'new', 'Hull City Council')
         self.assertIn('\narea: kingston-upon-hull\n', begun)
-        self.assertIn('The arrangements of Kingston upon Hull,', begun)
+        self.assertIn('arrangements for Kingston upon Hull,', begun)
         name = self.file('kingston-upon-hull.yaml', begun)
         concern = self.file('concern.json', DANGER)
         shown = self.text('assess', '--policy', 'hull', '--packs', name, concern)
@@ -131,7 +131,7 @@ class LapsedTest(CommandTest):
 
     def test_what_no_national_rule_answers_names_the_option(self):
         _, _, err = self.run_command('may', '--no-model', *TODAY, 'executive', 'decide', 'improvement')
-        self.assertTrue(err.startswith('No --policy is given, so the national rules answer.'), err)
+        self.assertTrue(err.startswith('You did not give --policy, so the national rules were used.'), err)
         dispute = self.file('dispute.json', '{"id": "d", "kind": "between-practitioners", "events": []}')
         self.assertIn('Follow the escalation policy of your safeguarding partnership',
                       ' '.join(self.text('dispute', *TODAY, dispute).split()))
@@ -152,7 +152,7 @@ class LapsedTest(CommandTest):
                 told = [finding['message'] for finding in answer['findings']
                         if finding['code'] == 'arrangements-lapsed']
                 self.assertEqual(told, [lapsed['says']])
-                self.assertTrue(lapsed.pop('says').startswith(area.capitalize()))
+                self.assertIn(f"{area.capitalize()}'s", lapsed.pop('says'))
                 self.assertEqual(lapsed, {'area': area, 'edition': edition, 'until': until})
 
     def test_an_area_in_force_has_no_such_member(self):
@@ -172,15 +172,15 @@ class LapsedTest(CommandTest):
                 # A child lives somewhere, whatever name was given for it.
                 asked = f" (did you mean '{nearest}'?)" if nearest else ''
                 first, shown = self.first_lines('assess', '--policy', name, *TODAY, concern)
-                self.assertIn(f"No arrangements are held of the area '{name}'{asked}; the national rules answer.",
-                              first)
+                self.assertIn(f"does not include arrangements for '{name}'{asked}. This answer uses the national "
+                              'rules.', first)
                 self.assertIn('section 47', shown)
 
     def test_what_only_the_area_itself_could_answer(self):
         status, _, err = self.run_command('may', '--policy', 'hull', *TODAY, 'executive', 'decide',
                                           'improvement', '--no-model')
         self.assertEqual(status, 1)
-        self.assertTrue(err.startswith('Kingston upon Hull: no arrangements of its own are held'))
+        self.assertTrue(err.startswith("libsafeguard does not include Kingston upon Hull's own arrangements"), err)
 
     def test_an_event_that_only_the_old_rules_counted(self):
         incident = self.file('incident.json', INCIDENT.replace('authority-aware', 'partners-aware'))
@@ -192,9 +192,9 @@ class LapsedTest(CommandTest):
         self.assertLessEqual(len(shown.splitlines()), 25)
         self.assertLessEqual(max(map(len, shown.splitlines())), 80)
         self.assertRegex(shown, r'stockport-2010 .*replaced')
-        self.assertRegex(shown, r'stockport-2019 .*31 Dec 2024 +has run out')
+        self.assertRegex(shown, r'stockport-2019 .*31 Dec 2024 +expired')
         self.assertRegex(shown, r'england-and-wales-\S+ .*in force|bank-holidays\S* .*in force')
-        self.assertRegex(shown, r'(?s)Held in part, as read on 1 Dec 2026: .*\bessex .*\bwigan\b')
+        self.assertRegex(shown, r'(?s)Partly included, as read on 1 Dec 2026: .*\bessex .*\bwigan\b')
 
     def test_two_areas_compared_on_one_screen(self):
         for other in ('salford', 'hull'):

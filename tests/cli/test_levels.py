@@ -185,7 +185,7 @@ class Levels(CommandTest):
         for area, words in (('kent', 'Needs are complex or multiple'), ('leeds', 'Services for every child'),
                             (HULL, 'These levels are a suggestion'), (HULL, 'Step up if the help is not working'),
                             ('salford', 'These are the national criteria'),
-                            ('staffordshire', 'Services that are open to everyone')):
+                            ('staffordshire', 'Universal services can meet')):
             shown = self.text('policy', 'show', area, '--on', AT[:10], '--section', 'levels')
             self.assertIn(words, ' '.join(shown.split()))
 

@@ -671,7 +671,7 @@ class Example(Overlay):
         self.assertEqual(ruling['result']['handling'], 'escalated')
         text = self.text('policy', 'show', '--explain', 'stockport', '--on', '2020-02-01',
                          '--packs', EXAMPLE)
-        for fragment in ('decided locally', 'Rules replaced', 'Rules switched off'):
+        for fragment in ('Local decisions', 'Rules replaced', 'Rules switched off'):
             self.assertIn(fragment, text)
 
 
