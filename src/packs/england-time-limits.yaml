@@ -153,7 +153,7 @@ timescale-words:
       short: hold the review conference
       steps:
         - {do: Invite everyone involved to the review conference., who: social worker, by: today}
-        - {do: "Ask the child what has changed, then hold the conference.", who: social worker}
+        - {do: "Ask the child what has changed, then hold the review conference.", who: social worker}
       family: Tell them the date. If you have a new concern, do not wait for the review.
   review-conference:
     at-once: act on any new concern about the child without waiting for the meeting
