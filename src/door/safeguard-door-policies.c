@@ -315,7 +315,7 @@ advise_lines (GError **error)
   SafeguardPlace place = {safeguard_issue_get_source (issue), 0, 0, NULL};
   g_autoptr (SafeguardIssue) advised = safeguard_issue_new_advised (
       SAFEGUARD_ERROR_TOO_LARGE, &place, safeguard_issue_get_message (issue),
-      "Give one case per line (JSON Lines) instead of a list. That format has no limit.");
+      "Give one case per line (JSON Lines) instead of a list. The file can then be larger.");
 
   g_clear_error (error);
   safeguard_error_set_issue (error, advised);
