@@ -1310,7 +1310,7 @@ reviews:
       review-undertaken:
         stage: rapid-review
         name: The rapid review is completed
-        also: [the-rapid-review-is-done]
+        also: [rapid-review, rapid-review-held, rapid-review-completed, the-rapid-review-is-done]
         by: [rapid-review-panel, safeguarding-partners, local-authority, health, police]
         after: [notification-sent]
         in: [rapid-review]
@@ -1329,7 +1329,9 @@ reviews:
       local-review-decided:
         stage: [rapid-review, with-the-panel]
         name: It is decided to hold a local child safeguarding practice review
-        also: [a-local-child-safeguarding-practice-review-is-decided]
+        also:
+          [serious-case-review, serious-case-review-decided, practice-review, lcspr, cspr, scr,
+           a-local-child-safeguarding-practice-review-is-decided]
         by: [rapid-review-panel, safeguarding-partners, local-authority, health, police]
         expects: [notification-sent, facts-gathered, improvements-considered]
         cite: {document: arrangements, section: section 4.5}
