@@ -1118,7 +1118,7 @@ reviews:
         cite: {document: children-act-2004, section: section 16F}
       report-sent-before-publication:
         stage: [publication, learning-and-actions]
-        name: The full report is sent to the Panel and the Secretary of State before publication
+        name: The full report goes to the Panel and the Secretary of State before publication
         also: [the-full-report-goes-to-the-panel-and-the-secretary-of-state-ahead-of-publication]
         expects: [review-written]
         cite: {document: working-together, section: chapter 5}
