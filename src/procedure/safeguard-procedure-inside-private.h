@@ -56,7 +56,8 @@ safeguard_procedure_read_acts (SafeguardProcedure *self, GArray *rules, Safeguar
 gboolean safeguard_procedure_is_step_of (const SafeguardTimescaleRule *rule, const char *stage);
 
 /* Whether taking @said for the act @id would claim that someone was informed, although @said lacks
- * the verb. Other partial names, such as "final decision", are in stored records and are safe. */
+ * the verb, or would reverse its meaning. Other partial names, such as "final decision", are in
+ * stored records and are safe. */
 gboolean safeguard_procedure_is_unsafe_match (const SafeguardProcedure *self,
                                               const char *said,
                                               const char *id);

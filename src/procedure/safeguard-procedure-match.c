@@ -174,6 +174,20 @@ safeguard_procedure_match_act (const SafeguardProcedure *self,
   return found;
 }
 
+/* "Review needed" is never "It is decided that no further review is needed". An id such as
+ * `publication-withheld` has no "not" to drop. */
+static gboolean
+drops_negative (char **words, const SafeguardActRule *act)
+{
+  g_auto (GStrv) id = list_words (act->id);
+  gboolean fits_id = !is_negative (id);
+
+  for (guint i = 0; fits_id && words[i] != NULL; i++)
+    fits_id = has_word (id, words[i]);
+
+  return !fits_id && !is_negative (words) && is_opposite (words, act);
+}
+
 gboolean
 safeguard_procedure_is_unsafe_match (const SafeguardProcedure *self,
                                      const char *said,
@@ -183,11 +197,11 @@ safeguard_procedure_is_unsafe_match (const SafeguardProcedure *self,
   g_auto (GStrv) own = list_words (id);
   g_auto (GStrv) words = list_words (said);
   const char *verb = find_verb (own);
-  int act = safeguard_procedure_find_act (self, id, NULL);
+  const SafeguardActRule *act
+      = g_ptr_array_index (self->acts, safeguard_procedure_find_act (self, id, NULL));
+  gboolean lacks_verb = verb != NULL && g_strv_contains (informing, verb) && !has_verb (words, act);
 
-  return verb != NULL && g_strv_contains (informing, verb)
-         && !has_verb (words, g_ptr_array_index (self->acts, act))
-         && !safeguard_procedure_lists_act (self, said);
+  return (lacks_verb || drops_negative (words, act)) && !safeguard_procedure_lists_act (self, said);
 }
 
 /* How many of @words are in any of the names of @act. */
