@@ -126,7 +126,7 @@ date_doors (SafeguardPack *pack, SafeguardAmendment *amendment, const char *sect
       if (is_emergency (door) || name == NULL || name->kind != SAFEGUARD_NODE_SCALAR)
         continue;
       g_autofree char *text
-          = g_strdup_printf ("%s (published in %u, so check that it is current)", name->text, year);
+          = g_strdup_printf ("%s (as published in %u; check it)", name->text, year);
       safeguard_amendment_reword (amendment, (SafeguardNode *)name, text);
     }
 }

@@ -95,7 +95,7 @@ reviews:
     joint-response:
       when: child-died
       unless: death-expected
-      do: begin the joint agency response to the child's sudden death
+      do: begin the joint agency response to the sudden death
       by: police, health and social care
       verified: false
       because: the sources say that the response starts at once, but it has not been checked which deaths need one
