@@ -15,7 +15,7 @@ OWN = (ROOT / 'src' / 'packs' / 'VERSION').read_text().strip()
 FIRST, LATER = '2026.12.23', '2999.01.01'
 PIN = ('--packs-version', FIRST)
 LEEDS = ('--policy', 'leeds', '--at', '2026-12-23T10:00')
-TOLD = f'Older packs are pinned ({FIRST})'
+TOLD = f'older, pinned rules ({FIRST})'
 TOWN = '''safeguard-pack: 1
 id: {0}-2019
 area: {0}
@@ -105,11 +105,11 @@ class Pinned(CommandTest):
 
     def test_a_version_that_is_not_held(self):
         words = ('policy', 'list', '--packs-version', '2020.01.01')
-        self.assertIsNone(self.assert_refused(words, 'packs-not-held', f'only those of {FIRST}', OWN)['packs_version'])
+        self.assertIsNone(self.assert_refused(words, 'packs-not-held', f'Available: {FIRST}', OWN)['packs_version'])
         self.set_variables(SAFEGUARD_PACKS_VERSION='2020.01.01')
         status, out, _ = self.run_command('assess', *LEEDS, '-', given=contact(present=['immediate-danger']))
         self.assertEqual((status, out.splitlines()[0]), (1, '!!! IMMEDIATE DANGER'))
-        self.assertIn('not held', self.text('--version'))
+        self.assertIn('not installed', self.text('--version'))
 
     def test_a_newer_package_is_told_and_a_pin_leaves_it_out(self):
         self.install_package(LATER)
@@ -147,7 +147,7 @@ class Pinned(CommandTest):
     def test_explain_names_library_and_packs(self):
         asked = ('assess', *LEEDS, self.file('contact.json', contact(present=['neglect'])))
         self.assertRegex(self.text(*asked, '--explain').splitlines()[-1], rf'^libsafeguard 1\.\S+, packs {OWN}$')
-        self.assertNotIn('packs', self.text(*asked))
+        self.assertNotRegex(self.text(*asked), 'packs|pinned')
 
     def test_no_pin_hides_danger(self):
         """By whatever name today's packs know it, and whether the older ones refuse that name or leave it out."""
@@ -163,13 +163,13 @@ class Pinned(CommandTest):
     def test_where_only_the_newest_packs_see_danger_they_answer(self):
         answer = self.assess(*PIN, present=['being-hurt-now'])
         self.assertEqual((answer['packs_version'], answer['pinned']['set_aside']), (OWN, True))
-        self.assertIn('do not see this danger', answer['summary']['notices'][0])
+        self.assertIn('do not recognise this danger', answer['summary']['notices'][0])
         answer = self.assess(*PIN, present=['immediate-danger'])
         self.assertEqual((answer['packs_version'], answer['pinned']['set_aside']), (FIRST, False))
 
     def test_a_duty_of_today_is_told_beside_the_pinned_answer(self):
         record = {'present': ['non-mobile-baby-with-bruise']}
-        says = 'The newest packs say: ' + self.assess(**record)['summary']['headline']
+        says = 'Under the newest rules: ' + self.assess(**record)['summary']['headline']
         answer = self.assess(*PIN, **record)
         self.assertEqual((answer['packs_version'], answer['pinned']['newest_say']), (FIRST, says))
         self.assertEqual(answer['summary']['notices'][1], says)

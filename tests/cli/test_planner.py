@@ -152,8 +152,8 @@ class ThePartnershipsYear(Planner):
         self.assertEqual(self.due(answer, 'practice-week'), ['2021-03-31'])
 
     def test_what_cannot_be_a_year(self):
-        for stated, code, said in (({'year-begins': 'April'}, 'wrong-value', 'no day of the year'),
-                                   ({'year-begins': '29 February'}, 'wrong-value', 'no day of the year'),
+        for stated, code, said in (({'year-begins': 'April'}, 'wrong-value', 'not a day and month'),
+                                   ({'year-begins': '29 February'}, 'wrong-value', 'not a day and month'),
                                    ({'meetings': {'executive-meetin': '2020-05-12'}}, 'unknown-timescale',
                                     'executive-meeting'),
                                    ({'meetings': {'executive-meeting': ['2020-02-30']}}, 'impossible-date', '')):
@@ -177,7 +177,7 @@ class ThePartnershipsYear(Planner):
     def test_a_calendar_file(self):
         text = self.text('duties', *STOCKPORT, '--at', '2020-04-01', *YEAR, '--ics').replace('\r\n ', '')
         event = next(event for event in text.split('BEGIN:VEVENT') if 'Practice week' in event)
-        self.assertIn('on no set day', event)
+        self.assertIn('no fixed date', event)
         self.assertNotIn('BEGIN:VALARM', event)
 
 

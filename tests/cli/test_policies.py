@@ -46,8 +46,8 @@ class Diff(CommandTest):
         status, out, err = self.run_command('policy', 'diff', '--explain', OLD, NEW,
                                             columns=400)
         self.assertEqual((status, err), (0, ''))
-        self.assertIn('Risk: with score 12, taken up to the executive under fellborough-2019, kept '
-                      'under fellborough-2022.', out)
+        self.assertIn('Risk: with score 12, the result is escalated to the executive under fellborough-2019 '
+                      'but not escalated under fellborough-2022.', out)
 
     def test_whom_to_ring_instead(self):
         """In an overlay, which lies upon what is in force, or was last; and on the first screen of any comparison."""
@@ -67,7 +67,7 @@ contacts:
             self.assertEqual(told, {'who-answers': 'the new front door', 'for-whom': 'everybody',
                                     'telephone': '0161 496 0000'})
         shown = self.text('policy', 'diff', 'stockport-2017', 'stockport-2019')
-        self.assertIn('Whom to ring, and where to write: ', shown)
+        self.assertIn('\nContacts: ', shown)
 
     def test_a_draft_that_kept_its_id(self):
         draft = self.file('draft.yaml', pathlib.Path(OLD).read_text().replace('under: 12',
@@ -108,7 +108,7 @@ contacts:
     def test_a_release_note(self):
         status, out, _ = self.run_command('policy', 'diff', '--release-note', OLD, NEW)
         self.assertEqual(status, 0)
-        self.assertTrue(out.startswith('# Safeguarding in Fellborough 2022: what changes\n'), out)
+        self.assertTrue(out.startswith('# Safeguarding in Fellborough 2022: summary of changes\n'), out)
 
     def test_what_is_many_is_cut_short_in_words_alone(self):
         """A sentence has the first few of many names; JSON has them all."""
@@ -205,7 +205,7 @@ class Compare(CommandTest):
                  self.file('harm.json', '{"present": ["significant-harm"]}'))
         one = self.answer(*asked)['cases'][0]
         self.assertIn('section 47', one['second']['duty'])
-        self.assertRegex(self.text(*asked), r'in any case: .*section 47')
+        self.assertRegex(self.text(*asked), r'at any level: .*section 47')
 
     def test_a_fact_that_only_one_asks_about(self):
         facts = self.file('case.json', json.dumps(case('a', 'complex-needs', 'unmet-need')))
@@ -276,7 +276,7 @@ class CompareRecords(CommandTest):
     def test_an_incident_and_its_clocks(self):
         """Mereshire 4.1: three working days; Aldwater 4: seven."""
         one = self.compare('aldwater', 'mereshire', AWARE)['cases'][0]
-        self.assertEqual(one['move'], 'notifiable with a rapid review, other duties')
+        self.assertEqual(one['move'], 'notifiable with a rapid review, with different duties')
         self.assertIn('notify panel by Wed 15 May 2024', one['first']['answer'])
         self.assertIn('notify panel by Thu 9 May 2024', one['second']['answer'])
         self.assertIn('limit', [reason['term'] for reason in one['reasons']])
@@ -286,7 +286,7 @@ class CompareRecords(CommandTest):
         given = vote(local_authority='no', health='yes', police='yes')
         one = self.compare('stockport', 'cheshire-west-and-chester', given)['cases'][0]
         self.assertEqual((one['move'], one['first']['rule'], one['second']['rule']),
-                         ('no rule held to carried', None, 'the-other-two'))
+                         ('no rule included to carried', None, 'the-other-two'))
         self.assertNotIn('ruling', one['first'])
         self.assertEqual(one['reasons'][0]['code'], 'only-under-the-second')
 
@@ -328,9 +328,9 @@ gaps: [{id: elsewhere, where: thresholds, says: they are elsewhere, cite: {docum
             silent = one[side]
             self.assertEqual((silent['answer'], silent['rule'], silent['citations'][0]['section'],
                               [gap['id'] for gap in silent['gaps']]),
-                             ('no rule held', None, '7', ['elsewhere']))
+                             ('no rule included', None, '7', ['elsewhere']))
             self.assertNotIn('ruling', silent)
-            self.assertIn('no rule held', one['move'])
+            self.assertIn('no rule included', one['move'])
         both = ('england-and-wales@2020-01-01', 'england-and-wales@2021-01-01')
         self.assert_refused(('policy', 'compare', *both, '--facts', concern), 'section-absent')
 
@@ -416,7 +416,7 @@ class OneFile(CommandTest):
                 record['id'] = ['a', 'b']
                 status, out, _ = self.run_command(*asked, '--json', self.file('case.json', json.dumps(record)))
                 self.assertEqual((status, json.loads(out)['error']['code']), (1, 'wrong-type'))
-                self.assertIn('the id of the case', out)
+                self.assertEqual(json.loads(out)['error']['at']['path'], 'id')
 
 
 class Impact(CommandTest):

@@ -30,9 +30,9 @@ class ProceedingsTest(CommandTest):
         self.assertTrue(lines[0].startswith('The three safeguarding partners together: decide how'), lines[0])
         said = ' '.join(shown.split())
         self.assertIn('do Decide how to resolve the disagreement. who the three safeguarding partners together '
-                      'when by a day that you agree', said)
+                      'when by an agreed date', said)
         self.assertIn('d-1 stage The three statutory partners determine the resolution, since Thu 12 Mar 2020', said)
-        for word in ('The way so far', 'What may come next', 'Clocks', 'Sources'):
+        for word in ('Chronology', 'Possible next steps', 'Due dates', 'Sources'):
             self.assertNotIn(word, shown)
 
     def test_the_way_is_behind_explain(self):
@@ -41,11 +41,11 @@ class ProceedingsTest(CommandTest):
             {'type': 'escalated', 'at': '2020-03-12'}), '--at', '2020-03-20T12:00', '--explain',
                           columns=400)
         order = [shown.index(word) for word in (
-            'd-1', 'The matter', 'The way so far', 'What may come next', 'Clocks',
+            'd-1', 'Details', 'Chronology', 'Possible next steps', 'Due dates',
             'For information', 'Sources')]
         self.assertEqual(order, sorted(order))
         self.assertRegex(shown, r'The two agencies meet +Mon 2 Mar 2020 +Mon 9 Mar 2020')
-        self.assertRegex(shown, r'Thu 12 Mar 2020 +here now')
+        self.assertRegex(shown, r'Thu 12 Mar 2020 +now ')
         self.assertRegex(shown, r'escalated +Escalated +(- +)*mediation: the independent chair')
 
     def test_who_may_do_what_is_named_once(self):
@@ -54,8 +54,8 @@ class ProceedingsTest(CommandTest):
         shown = self.show('review', {'id': 'r-1', 'events': [{'type': type_, 'at': at}
                                                              for type_, at in events]},
                           '--at', '2019-10-15', '--explain')
-        steps = shown[shown.index('What may come next'):shown.index('Duties')]
-        self.assertRegex(steps, r'facts-gathered +The facts are gathered')
+        steps = shown[shown.index('Possible next steps'):shown.index('Duties')]
+        self.assertRegex(steps, r'facts-gathered +The available facts are gathered')
         named = [' '.join(line.split()) for line in steps.splitlines() if line.startswith('  (')]
         self.assertEqual([line[:3] for line in named], ['(a)', '(b)', '(c)', '(d)'])
         self.assertEqual(' '.join(steps.split()).count(
@@ -69,8 +69,8 @@ class ProceedingsTest(CommandTest):
     def test_a_breach_stands_below_the_answer(self):
         shown = self.show('dispute', dispute(RAISED, {'type': 'mediated', 'at': '2020-03-09'}),
                           policy='cheshire-west-and-chester')
-        self.assertRegex(' '.join(shown.split()), r'Mediated, Mon 9 Mar 2020: .* has no such step')
-        self.assertLess(shown.index('  do  '), shown.index('has no such step'))
+        self.assertRegex(' '.join(shown.split()), r'Mediated, Mon 9 Mar 2020: this step is not part of')
+        self.assertLess(shown.index('  do  '), shown.index('Mediated, '))
 
     def test_three_partners_may_go_to_the_chief_officers(self):
         """Stockport, Escalation and Dispute Resolution: a disagreement of the statutory partners
@@ -136,7 +136,7 @@ class ProceedingsTest(CommandTest):
         for sign in ('abuse', 'neglect', 'sexual-abuse', 'domestic-abuse', 'cse', 'fgm'):
             shown = self.incident(sign, 'child-died', 'in-area')
             self.assertTrue(shown.startswith('Notify the national panel today. This is overdue.'), shown)
-            self.assertIn('today: it was due on Tue 8 Dec 2026', shown)
+            self.assertRegex(shown, r'today\W+it was due on Tue 8 Dec 2026')
         asked = 'Is abuse or neglect of the child known or suspected?'
         self.assertIn(asked, self.incident('child-died', 'in-area', absent=['abuse', 'neglect']))
         self.assertIn(asked, self.incident('child-died', 'in-area', 'neglect',
@@ -145,18 +145,18 @@ class ProceedingsTest(CommandTest):
     def test_an_act_does_not_change_with_the_guidance(self):
         given = {'aware': '2026-12-17', 'present': ['neglect', 'child-died', 'in-area']}
         shown = self.show('incident', given, '--at', '2026-12-18', policy='england')
-        self.assertIn('(Children Act 2004, section 16C)', shown)
+        self.assertIn('(Children Act 2004, section 16C)', ' '.join(shown.split()))
         self.assertIn('not been checked against the 2026 guidance', self.incident('neglect', 'child-died', 'in-area'))
 
     def test_only_what_is_open_is_spoken_of(self):
         shown = self.incident('child-died', absent=['abuse-or-neglect-known-or-suspected'])
-        self.assertNotIn('came from known or suspected', shown)
-        self.assertIn('came from known or suspected', self.incident('child-died', 'in-area'))
+        self.assertNotIn('whether abuse or neglect is known', shown)
+        self.assertIn('whether abuse or neglect is known', self.incident('child-died', 'in-area'))
 
     def test_the_rapid_review_after_a_late_notification(self):
         """Notified on 18 December, 15 working days with three bank holidays end on 13 January."""
-        self.assertIn('Hold the rapid review to identify early learning. (council, health and police; by Wed 13 Jan '
-                      '2027 if the panel is notified today)', self.incident('neglect', 'child-died', 'in-area'))
+        self.assertIn('send it to the national panel. (council, health and police; by Wed 13 Jan 2027 '
+                      'if the panel is notified today)', self.incident('neglect', 'child-died', 'in-area'))
 
     def test_one_answer_on_the_rapid_review_of_2018(self):
         """Counted from the partners' awareness: by the day of the notification at the latest."""
@@ -210,14 +210,25 @@ class ProceedingsTest(CommandTest):
         self.assertEqual((answer['result']['kind'], answer['result']['stage']),
                          ('between-partners', 'chief-officers'))
 
+    def test_an_area_accepts_the_national_names_of_events(self):
+        for area, day in (('stockport', '2020-01-06'), ('salford', '2023-01-09'),
+                          ('cheshire-west-and-chester', '2020-01-06')):
+            with self.subTest(area):
+                said, exact = (
+                    self.answer('review', '--policy', area, '--at', day, '-', given=json.dumps(
+                        {'id': 'r-1', 'events': [{'type': name, 'at': day} for name in names]}).encode())['result']
+                    for names in (('notification-sent', 'rapid review', 'LCSPR'),
+                                  ('notification-sent', 'review-undertaken', 'local-review-decided')))
+                self.assertEqual(said, exact)
+
     def test_what_is_not_understood_gets_the_nearest_or_the_list(self):
         for verb, matter, words in (
                 ('dispute', dispute(RAISED, kind='professional disagreement'),
-                 "did you mean 'between-practitioners'"),
+                 "Did you mean 'between-practitioners'"),
                 ('dispute', dispute(RAISED, kind='xyz'), 'between-practitioners'),
                 ('dispute', dispute({'type': 'xyz', 'at': '2020-03-02'}), 'raised, acknowledged'),
                 ('review', {'id': 'r-1', 'events': [{'type': 'notification-snet-out', 'at': '2020-03-02'}]},
-                 'did you mean'),
+                 "Did you mean 'notification-sent'"),
                 ('review', {'id': 'r-1', 'events': [{'type': 'xyz', 'at': '2020-03-02'}]},
                  'authority-aware, partners-aware')):
             with self.subTest(matter):
@@ -234,15 +245,15 @@ class ProceedingsTest(CommandTest):
     def test_a_policy_that_is_not_held_is_named(self):
         shown = self.show('dispute', dispute(RAISED, kind='between-practitioners'))
         self.assertIn('Follow the Greater Manchester Escalation Policy.', ' '.join(shown.split()))
-        self.assertNotIn('The way so far', shown)
+        self.assertNotIn('Chronology', shown)
 
     def test_a_kind_that_goes_elsewhere(self):
         shown = self.show('dispute', dispute(RAISED, kind='allegation-against-staff'))
-        self.assertTrue(shown.startswith('Take it today to the designated officer'), shown)
+        self.assertRegex(shown, '^Take it today to the local authority designated officer')
 
     def test_a_review_begins_with_the_next_deadline(self):
         shown = self.show('review', {'id': 'r-1', 'events': NOTIFIED}, '--at', '2019-10-29T09:00')
-        self.assertEqual(shown.splitlines()[0], 'Hold the rapid review by Wed 30 Oct 2019')
+        self.assertEqual(shown.splitlines()[0], 'Send the rapid review to the national panel by Wed 30 Oct 2019')
         self.assertRegex(shown, r'  do +Gather the facts')
         self.assertRegex(shown, r'  who +the Rapid Review Panel')
         self.assertRegex(shown, r'  when +by Wed 30 Oct 2019')
@@ -251,9 +262,9 @@ class ProceedingsTest(CommandTest):
     def test_what_is_overdue_is_told_once(self):
         aware = {'id': 'r-1', 'events': NOTIFIED[:1]}
         shown = self.show('review', aware, '--at', '2019-10-16T09:00')
-        self.assertEqual(shown.splitlines()[0], 'Notify the national panel today: it was due on Mon 14 Oct 2019')
-        self.assertRegex(shown, r'  when +today: it was due on Mon 14 Oct 2019')
-        self.assertNotIn('Not as it should be', shown)
+        self.assertRegex(shown, r'^Notify the national panel today\W+it was due on Mon 14 Oct 2019')
+        self.assertRegex(shown, r'  when +today\W+it was due on Mon 14 Oct 2019')
+        self.assertNotIn('Requirements not met', shown)
 
     def test_what_is_due_sooner_comes_first(self):
         """A review that was begun, with no notification on record: that is due first."""
@@ -268,7 +279,7 @@ class ProceedingsTest(CommandTest):
     def test_text_speaks_for_today(self):
         """Without --at a person asks about now, and a program about the record as a whole."""
         aware = {'id': 'r-1', 'events': NOTIFIED[:1]}
-        self.assertIn('today: it was due on Mon 14 Oct 2019', self.show('review', aware))
+        self.assertRegex(self.show('review', aware), r'today\W+it was due on Mon 14 Oct 2019')
         answer = self.answer('review', '--policy', 'stockport', '-',
                              given=json.dumps(aware).encode())
         self.assertIsNone(answer['at'])
@@ -282,7 +293,7 @@ class ProceedingsTest(CommandTest):
                       '12 Jan 2026)', shown)
         # 15 working days from Wednesday 7 January.
         self.assertIn('by Wed 28 Jan 2026 if the panel is notified today', shown)
-        self.assertNotIn('turns out to be notifiable', shown)
+        self.assertNotIn('if it turns out', shown)
 
     def test_where_the_law_sends_other_deaths(self):
         for fact, day in (('looked-after', '2026-01-05'), ('care-leaver-under-25', '2026-01-05'),
@@ -290,7 +301,7 @@ class ProceedingsTest(CommandTest):
             incident = {'aware': {'local-authority': day}, 'present': [fact, 'child-died'],
                         'absent': ['abuse-or-neglect-known-or-suspected']}
             shown = self.show('incident', incident, '--at', day, policy='england')
-            self.assertIn('Tell Ofsted and the Secretary of State', shown)
+            self.assertIn('Notify Ofsted and the Secretary of State', shown)
             self.assertNotIn('rapid review', shown)
 
     def test_an_edition_that_nobody_checked_is_named_once(self):
@@ -451,9 +462,9 @@ class ProceedingsTest(CommandTest):
     def test_policy_show_lists_ladders_and_events(self):
         shown = self.text('policy', 'show', '--section', 'procedures', '--on', '2020-03-02',
                           'stockport', columns=400)
-        for words in ('Ladder between-partners', 'Ladder between-practitioners',
+        for words in ('Process between-partners', 'Process between-practitioners',
                       '  follows         the Greater Manchester Escalation Policy',
-                      'The review process in Stockport', 'Events of a review',
+                      'The review process in Stockport', 'Review events',
                       'action-plan-signed-off'):
             self.assertIn(words, shown)
         self.assertRegex(' '.join(shown.split()),

@@ -14,9 +14,10 @@ from command import PROGRAM, CommandTest
 from typist import REVIEW, Typist
 
 ROOT = pathlib.Path(os.environ['SAFEGUARD_SOURCE_ROOT'])
-FILE = 'Which file is it written to?'
-GO_ON = 'Go on with answers that were kept?'
+FILE = 'What do you want to call the file?'
+GO_ON = 'continue from your saved answers?'
 TITLE = 'What is the title'
+FROM = 'come into force?'
 
 
 class TypedTest(CommandTest):
@@ -49,18 +50,18 @@ class TypedTest(CommandTest):
 class APack(TypedTest):
     def type_levels_and_stop(self):
         keys = self.start('Milton', 'Keynes')
-        self.assertIn('The area: Milton Keynes', keys.said)
-        self.assertIn('needs an answer', keys.answer(TITLE, ''))
+        self.assertIn('Area: Milton Keynes', keys.said)
+        self.assertIn('need to answer', keys.answer(TITLE, ''))
         keys.tell(('?', 'Working together: "MK" #1'), ('Who publishes', 'MK Together'))
-        self.assertIn('That is no day', keys.answer('From when', 'Apirl'))
+        self.assertIn('not a valid date', keys.answer(FROM, 'Apirl'))
         self.assertIn('April 2027', keys.type('?'))
         self.assertIn('= 1 Apr 2027', keys.type('April 2027'))
         self.assertIn('Type a number', keys.answer('How many levels', 'some'))
         keys.type('2')
         keys.answer('level 1 called', 'Universal')
         keys.type('back')
-        self.assertIn('So far: 2', keys.type('Back'))
-        self.assertIn('So far: Universal', keys.answer('How many levels', 'three'))
+        self.assertIn('Current answer: 2', keys.type('Back'))
+        self.assertIn('Current answer: Universal', keys.answer('How many levels', 'three'))
         keys.type('')
         for name, duty, facts in ((None, 'Universal', ['good progress']),
                                   ('Family help', 'Early help', ['bullied', 'more support than universal']),
@@ -79,8 +80,8 @@ class APack(TypedTest):
         keys = self.start()
         self.assertIn('milton-keynes.answers: stopped at "Contact 1"', keys.said)
         keys.answer(GO_ON, '')
-        keys.choose('When does it take', 'At any hour')
-        keys.choose('Who is it for', 'Anybody')
+        keys.choose('When does it take', 'At any time')
+        keys.choose('Who is it for', 'Anyone')
         keys.tell(('telephone', '01632 960001'), ('How many stages', '2'))
         keys.choose('Whose disagreements', 'a school and social care')
         keys.tell(('at stage 1', 'the team managers'), ('Do they work for', 'yes'), ('How long', '5'),
@@ -94,7 +95,7 @@ class APack(TypedTest):
         number = keys.number_of('How long do they have? = 5')
         self.assertIn('Type the number of an answer', keys.type('999'))
         keys.type(number)
-        self.assertIn('Type a time', keys.answer('So far: 5', 'soon'))
+        self.assertIn('Type a timescale', keys.answer('Current answer: 5', 'soon'))
         self.assertIn('= 3 working days', keys.type('three working days'))
         self.assertIn(REVIEW, keys.said)
         self.finish(keys)
@@ -155,7 +156,7 @@ class AtTheTerminal(TypedTest):
 
     def test_the_area_is_asked_for_and_the_answers_follow_it(self):
         keys = self.start()
-        self.assertIn('first question', keys.answer('Whose arrangements', 'back'))
+        self.assertIn('first question', keys.answer('Which area', 'back'))
         self.assertNotIn(TITLE, keys.type('-'))
         keys.type('Twon')
         self.assertEqual(self.files(), ['twon.answers'])
@@ -208,13 +209,13 @@ class AtTheTerminal(TypedTest):
         self.finish(self.town())
         first = self.pack('town-2027.yaml')
         keys = self.start('Town')
-        keys.answer('all is answered', 'yes')
+        keys.answer('complete, but', 'yes')
         keys.answer(REVIEW, '')
-        keys.answer('town-2027.yaml is there already', 'back')
+        keys.answer('town-2027.yaml already exists', 'back')
         keys.answer(REVIEW, keys.number_of(TITLE))
         keys.type('Ours')
         keys.answer(REVIEW, '')
-        self.assertIn('never overwritten', keys.answer(FILE, 'town-2027.yaml'))
+        self.assertIn('--force', keys.answer(FILE, 'town-2027.yaml'))
         self.assertIn('nothing was written', keys.type('nowhere/new.yaml'))
         self.assertIn("policy check 'our pack.yaml'", keys.type('our pack'))
         self.assertEqual((keys.status(), self.pack('town-2027.yaml'), self.pack('our pack.yaml')['title']),
@@ -223,7 +224,7 @@ class AtTheTerminal(TypedTest):
     def test_redirected_the_questions_stay_at_the_terminal(self):
         with open(self.folder / 'mine.yaml', 'w') as output:
             keys = self.start('town', stdout=output)
-        keys.tell((TITLE, 'Ours'), ('From when', '2027'))
+        keys.tell((TITLE, 'Ours'), (FROM, '2027'))
         keys.go_to(REVIEW)
         keys.type('')
         self.assertEqual((keys.status(), self.pack('mine.yaml')['title']), (0, 'Ours'))
@@ -237,10 +238,10 @@ class AtTheTerminal(TypedTest):
 
     def test_with_a_recipe_it_asks_for_the_frame_alone(self):
         keys = self.start('--recipe', 'flat-grant', '--answer', 'pounds=£1,000')
-        keys.answer('Whose arrangements', 'Hartwell Town')
+        keys.answer('Which area', 'Hartwell Town')
         keys.answer('partnership', 'Town Partnership')
-        keys.answer('From when', 'Apirl')
-        keys.answer('From when', 'April 2027')
+        keys.answer(FROM, 'Apirl')
+        keys.answer(FROM, 'April 2027')
         keys.answer(FILE, '')
         self.assertEqual(keys.status(), 0)
         pack = self.pack('hartwell-town-2027.yaml')
@@ -268,7 +269,7 @@ class WithoutATerminal(TypedTest):
                   given=yaml.safe_dump({'safeguard-pack-answers': 1, 'answers': self.kept()}).encode())
         written = (self.folder / 'again.yaml').read_text(encoding='utf-8')
         self.assertEqual(written.rpartition('## libsafeguard digest')[0], typed)
-        self.assert_refused(['policy', 'new', '--answers', 'town.answers', '--from', 'Apirl'], 'wrong-value', 'no day')
+        self.assert_refused(['policy', 'new', '--answers', 'town.answers', '--from', 'Apirl'], 'wrong-value', 'not a valid date')
 
     def test_what_is_no_file_of_answers(self):
         self.assert_refused(['policy', 'new', '--answers', 'none'], 'file-unreadable', 'none')

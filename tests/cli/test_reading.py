@@ -104,7 +104,7 @@ class Lines(CommandTest):
             n = answer['all']['total'] if verb == 'impact' else answer['of']
             self.assertEqual((status, n, answer['left_out'][0]['at']['line']), (1, 2499, 1201))
         self.assert_refused(('policy', 'compare', *sides, self.file('list.json', f'[{",".join(lines[:1200] * 2)}]')),
-                            'too-large', 'Write a case a line')
+                            'too-large', 'one case per line')
         self.assert_refused(('policy', 'compare', *sides, self.file('many.jsonl', '{"present": []}\n' * 100001)),
                             'too-large', 'more than 100000 cases')
         self.assert_refused(('policy', 'impact', *sides, self.file('bad.jsonl', '{"a": 1}\n' + '{"a":\n' * 100001)),

@@ -21,7 +21,7 @@ TEXTS = (
     ('unknown fact', '{"present": ["significant-ham"]}', 'unknown-fact', 1, 14, 'present[0]',
      'significant-harm'),
     ('a flag that is a number', '{"facts": {"significant-harm": 3}}', 'wrong-type', 1, 32,
-     'facts.significant-harm', 'yes or no'),
+     'facts.significant-harm', 'yes-or-no'),
     ('a number beyond 64 bits', '{"facts": {"significant-harm": 99999999999999999999}}',
      'out-of-range', 1, 32, 'facts.significant-harm', 'expected a number from'),
     ('a number below 64 bits', '{"facts": {"significant-harm": -99999999999999999999}}',
@@ -35,13 +35,13 @@ TEXTS = (
     ('a list for a map', '[]', 'wrong-type', 1, 1, None, 'expected a map'),
     ('unknown key', '{"presant": []}', 'unknown-key', 1, None, None, 'present'),
     ('impossible date', '{"date": "2019-02-29"}', 'impossible-date', 1, None, 'date',
-     'not a date'),
+     'not a valid date'),
     ('half a character', b'{"present": ["caf\xc3', 'not-utf8', 1, 18, None, 'byte 17'),
     ('NUL', b'{"present": [\0]}', 'contains-nul', 1, 14, None, 'byte 13'),
     ('a spelled NUL', '{"present": ["\\u0000"]}', 'contains-nul', 1, None, None, 'NUL'),
     ('two documents', 'present: []\n---\npresent: []\n', 'several-documents', 2, 1, None,
      'second document'),
-    ('nothing', '', 'empty-document', 1, 1, None, 'nothing'),
+    ('nothing', '', 'empty-document', 1, 1, None, 'is empty'),
     ('an open bracket', '{"present": [', 'malformed-text', None, None, None, ''),
     ('an alias bomb', ALIASES, 'too-many-nodes', None, None, None, '500000'),
     ('10 MB of YAML', 'present: []\n' + 'x: y\n' * 2000000, 'too-large', None, None, None,
@@ -65,7 +65,7 @@ class RefusalsTest(CommandTest):
     def assert_left_out(self, arguments, code, *fragments, given=b''):
         """What cannot be read of a contact: people are told and answered, a program is refused."""
         said = ' '.join(self.text(*arguments, given=given).split())
-        self.assertRegex(said, "^LEFT OUT: .* The answer is without it")
+        self.assertRegex(said, "^LEFT OUT: .* This answer does not take that into account")
         for fragment in fragments:
             self.assertIn(fragment, said)
         status, out, _ = self.run_command(*arguments, '--json', given=given)
@@ -98,8 +98,8 @@ class RefusalsTest(CommandTest):
         shown = self.text('assess', file)
         above, below = shown.split('LEFT OUT: ', 1)
         self.assertTrue(above.startswith('!!! IMMEDIATE DANGER'))
-        self.assertIn("'xyzzy' is not a fact", below)
-        self.assertIn("LEFT OUT: 'plugh' is not a fact", below)
+        self.assertIn("no fact 'xyzzy'", below)
+        self.assertIn("LEFT OUT: the policy has no fact 'plugh'", below)
         self.assertIn("tell children's social care today", ' '.join(below.split()))
 
     def test_files(self):
@@ -121,8 +121,8 @@ class RefusalsTest(CommandTest):
         file = self.file('incident.json', '{"present": ["child-dyed"]}')
         _, _, err = self.run_command('incident', *STOCKPORT, file)
         first, question, remedy, code = err.splitlines()
-        self.assertTrue(first.startswith("incident.json:1:14: present[0]: 'child-dyed' "))
-        self.assertEqual(question, "  did you mean 'child-died'?")
+        self.assertRegex(first, r"^incident\.json:1:14: present\[0\]: .*'child-dyed'")
+        self.assertEqual(question, "  Did you mean 'child-died'?")
         self.assertIn('policy show', remedy)
         self.assertEqual(code, '  [unknown-fact]')
 
@@ -143,7 +143,7 @@ class RefusalsTest(CommandTest):
                  'stockport'),
                 (('policy', 'show', 'stokport'), 'unknown-area', 'stokport', 'stockport'),
                 (('assess', '--policy', 'stockport', '--on', '2010-01-01', concern), 'no-edition',
-                 'begins on Thu 1 Apr 2010', 'stockport-2010'),
+                 'starts on Thu 1 Apr 2010', 'stockport-2010'),
                 (('assess', '--policy', 'stockport', '--on', '2019-02-29', concern),
                  'impossible-date', '--on: ', None),
                 (('assess', *STOCKPORT, '--at', '2026-03-29T01:30', concern), 'impossible-time',

@@ -41,7 +41,7 @@ class TwoStarts(AuthorTest):
     def test_the_reason_names_the_start_that_counts(self):
         self.town(self.REPORT)
         why = self.clock('report', '2027-05-04', visited='2027-05-10')['summary']['why']
-        self.assertIn('Visited, Mon 10 May 2027: 3 days from then', why)
+        self.assertIn('Visited, Mon 10 May 2027: 3 days from that date', why)
 
     def test_the_second_runs_without_the_first(self):
         self.town(f'''timescales:
@@ -103,7 +103,7 @@ class LeftOpen(AuthorTest):
   visit: {{name: Visit, limit: 5 days, starts: called, met-by: visited, gap: open, {CITE}}}
 ''' + self.GAP.replace('WHERE', 'timescales'))
         self.assertEqual(self.codes(), [])
-        self.assertIn('Left open: the text is silent on it.', self.text('due', *TOWN, 'visit', '2027-05-04'))
+        self.assertIn('Unresolved: the text is silent on it.', self.text('due', *TOWN, 'visit', '2027-05-04'))
 
     def test_a_gap_of_a_vote_is_told_where_no_row_decides(self):
         self.assertEqual([gap['id'] for gap in self.vote('gap: open', police='no')['undecided']], ['open'])
@@ -160,7 +160,7 @@ class Parties(AuthorTest):
                      between_practitioners='', between_partners='covers: [money]')
         answer = self.dispute('police', 'health', about='a plan')
         self.assertEqual(answer['result']['goes_to'], 'the office')
-        self.assertIn("give the kind 'between-practitioners'", ' '.join(answer['summary']['notices']))
+        self.assertIn("use the kind 'between-practitioners'", ' '.join(answer['summary']['notices']))
         self.assertNotIn('ladder-may-be-for-it', codes(self.dispute('police', 'health', about='money')))
 
 
@@ -174,8 +174,8 @@ class Shares(AuthorTest):
   shares: {{says: Half each., pence: 100000, proportions: {{health: 1, police: 1}}, caps: {{police: 60000}},
            floors: {{health: 40000}}, {CITE}}}
 ''')
-        for police, told in ((50000, []), (70000, ['£300 from the care board, where the document has £400 at least',
-                                                   '£700 from the police, where the document has £600 at most'])):
+        for police, told in ((50000, []), (70000, ['£300 from the care board, below the stated minimum of £400',
+                                                   '£700 from the police, above the stated maximum of £600'])):
             with self.subTest(police=police):
                 self.file('s.json', json.dumps({'flat': {'police': police, 'health': 100000 - police}}))
                 self.assertEqual(self.answer('fund', 'shares', *TOWN, '--year', '2027-28', 's.json')['ruled_out'], told)

@@ -29,13 +29,13 @@ class ShortPacks(CommandTest):
     def test_the_duty_comes_first_and_the_level_is_the_least(self):
         shown = self.assess('--on', '2026-12-18')
         self.assertRegex(shown, r'^Offer the family an early help assessment .* At least level 3: Intensive')
-        self.assertIn('check it in Effective Support for Children and Families in Essex, https://', shown)
+        self.assertIn('Check it in Effective Support for Children and Families in Essex, https://', shown)
         self.assertIn('Level 4: Specialist.', self.assess('--on', '2026-12-18', given=HARM))
 
     def test_a_judgement_is_held_against_the_least(self):
-        for level, code, ruled in ((3, 'judgement-agrees', 'the rules agree'),
-                                   (2, 'judgement-lower', 'lower than the level 3'),
-                                   (4, 'judgement-differs', 'the rules say at least level 3')):
+        for level, code, ruled in ((3, 'judgement-agrees', 'the same level'),
+                                   (2, 'judgement-lower', 'level 3, which is higher'),
+                                   (4, 'judgement-differs', 'at least level 3')):
             case = {**json.loads(NEEDS), 'judgements': [
                 {'level': level, 'by': 'social-worker', 'when': '2026-12-18', 'reason': 'seen at home'}]}
             ruling = self.answer('assess', '--policy', 'essex', '--on', '2026-12-18', '-',
@@ -46,7 +46,7 @@ class ShortPacks(CommandTest):
     def test_what_is_compared_is_not_settled(self):
         self.file('case.json', NEEDS)
         shown = self.text('policy', 'compare', 'essex', 'kent', '--on', '2026-12-18', '--facts', 'case.json')
-        self.assertIn('not settled, at least level 3', shown)
+        self.assertIn('not confirmed, at least level 3', shown)
 
     def test_an_address_is_whole(self):
         for area, address in (('suffolk', 'childrens-topics/threshold-document-and-guidance/'),
@@ -58,7 +58,7 @@ class ShortPacks(CommandTest):
         for day, old in (('2026-12-18', False), ('2027-12-01', False), ('2027-12-02', True)):
             with self.subTest(day=day):
                 shown = self.assess('--on', day)
-                self.assertEqual('What is held of this area was read on Tue 1 Dec 2026' in shown, old)
+                self.assertEqual('last checked on Tue 1 Dec 2026' in shown, old)
                 self.assertEqual(shown.count('more than a year ago'), int(old))
                 ruling = self.answer('assess', '--policy', 'essex', '--on', day, '-', given=NEEDS)
                 told = {finding['code'] for finding in ruling['findings']} & {'read-in-part', 'read-long-ago'}
@@ -69,13 +69,14 @@ class ShortPacks(CommandTest):
         self.assertIn('Intensive', self.assess('--packs', other, '--on', '2027-03-31'))
         shown = self.assess('--packs', other, '--on', '2027-04-01')
         self.assertIn('Level 5: Ours.', shown)
-        self.assertNotIn('check it in', shown)
+        self.assertNotIn('Check it in', shown)
         listed = self.text('policy', 'list', '--packs', other)
         self.assertRegex(listed, r'(?m)^  essex-2027 ')
-        self.assertNotRegex(listed, r'Held in part[^.]* essex ')
+        self.assertNotRegex(listed, r'Partly included[^.]*\sessex\b')
+        self.assertRegex(self.text('policy', 'list'), r'Partly included[^.]*\sessex\b')
         same = self.file('same.yaml', WHOLE % 'essex-2025')
         self.assertIn('Level 5: Ours', self.assess('--packs', same, '--on', '2027-04-01'))
-        self.assertIn('begins on 1 Apr 2027', self.assess('--packs', same, '--on', '2027-03-31'))
+        self.assertIn('only from 1 Apr 2027', self.assess('--packs', same, '--on', '2027-03-31'))
 
     def test_a_whole_pack_does_not_give_way_to_another(self):
         first, second = (self.file(name + '.yaml', WHOLE % name) for name in ('essex-a', 'essex-b'))
@@ -129,14 +130,14 @@ class ShortPacks(CommandTest):
     def test_what_is_unknown_may_stand_in_the_rest(self):
         _, _, err = self.run_command('may', '--policy', 'essex', '--on', '2026-12-18', 'executive', 'decide',
                                      'improvement')
-        self.assertTrue(' '.join(err.split()).startswith(
-            "This area's own document was read in part, on Tue 1 Dec 2026; the rest is in Effective Support"), err)
+        self.assertRegex(' '.join(err.split()),
+                         '^[^.]*partly included[^.]*Tue 1 Dec 2026.*For the rest, see Effective Support')
         shown = ' '.join(self.text('policy', 'show', 'essex', '--on', '2026-12-18').split())
-        self.assertIn('read in part on Tue 1 Dec 2026; the rest is in Effective Support', shown)
+        self.assertIn('partly included as read on Tue 1 Dec 2026; for the rest, see Effective Support', shown)
         for verb, record in (('assess', '{"present": ["complex-nedes"]}'), ('assess', '{"presnt": []}')):
             with self.subTest(record=record):
                 _, _, err = self.run_command(verb, '--policy', 'stockport', '-', given=record.encode())
-                self.assertNotIn('read in part', err)
+                self.assertNotIn('partly included', err)
 
     def test_the_list_says_what_is_held_in_part(self):
         editions = self.answer('policy', 'list')['editions']

@@ -207,9 +207,9 @@ default_properties = {properties}
 ''')
             with (self.subTest(provider),
                   unittest.mock.patch.dict(os.environ, OPENSSL_CONF=str(self.folder / configuration))):
-                self.refused('unusable-key', 'OpenSSL does not offer Ed25519 on this machine')
+                self.refused('unusable-key', 'OpenSSL does not support Ed25519')
                 self.assert_refused(('policy', 'sign', '--key', self.private, self.pack), 'unusable-key',
-                                    'OpenSSL does not offer Ed25519 on this machine')
+                                    'OpenSSL does not support Ed25519')
         self.answer('policy', 'verify', '--key', self.public, self.pack)
 
     def test_it_cannot_be_written(self):
@@ -218,8 +218,8 @@ default_properties = {properties}
 
     def test_misuse(self):
         for arguments, said in (
-                ((*RISK, '--require-signed'), 'takes a --key'),
-                ((*RISK, '--key', self.public), 'goes with --require-signed'),
+                ((*RISK, '--require-signed'), '--key is missing'),
+                ((*RISK, '--key', self.public), 'only works with --require-signed'),
                 (('policy', 'sign', self.pack), 'one --key'),
                 (('policy', 'sign', '--key', 'a', '--key', 'b', self.pack), 'one --key'),
                 (('policy', 'verify', self.pack), '--key is missing'),

@@ -22,6 +22,7 @@ JOURNEY = ('referral-received', 'strategy-discussion', 'initial-conference-held'
 DONE = re.compile(r'\b(?:(?:has|have) (?:already )?been|was|were) (?!due\b|not\b|read\b)(?:\w+ed|held|sent|told|done)\b'
                   r'|\bis with the Panel\b')
 CLAIMS = {
+    'incident has been identified': {'authority-aware'},
     'national panel has been notified': {'notification-sent'},
     'rapid review has been held': {'review-undertaken'},
     'is with the Panel': {'rapid-review-sent'},
@@ -319,6 +320,17 @@ class EventNameTest(SummaryTest):
         answer, exact = (self.ask('review', listed({**WRITTEN, name: '2026-12-10'}), '2026-12-11')
                          for name in ('report published', 'local-review-published'))
         self.assertEqual(answer['result'], exact['result'])
+
+    def test_a_name_does_not_match_its_opposite(self):
+        for said, meant in (('review needed', None), ('further review', None),
+                            ('no review needed', 'no-review-decided'),
+                            ('withheld publication', 'publication-withheld')):
+            with self.subTest(said):
+                answer = self.ask('review', listed({**WRITTEN, said: '2026-12-10'}), '2026-12-11')
+                if meant is None:
+                    self.assertEqual(answer['error']['code'], 'unknown-event')
+                else:
+                    self.assertIn(meant, self.matched(answer)[0])
 
     def incident(self, events):
         return self.ask('incident', {'present': [*DIED, 'looked-after'], 'events': events}, '2026-12-20')

@@ -64,7 +64,7 @@ class ToCheckTest(CommandTest):
     def test_one_screen_with_an_address_that_can_be_opened(self):
         text = self.text('policy', 'list', '--to-check', '--on', '2026-12-01', columns=80)
         self.assertLessEqual(len(text.splitlines()), 25)
-        self.assertRegex(text, r'open +https://\S+summary-of-changes\n')
+        self.assertRegex(text, r'link +https://\S+summary-of-changes\n')
         self.assertIn('Child and family assessment: 45 working days',
                       self.text('policy', 'list', '--to-check', '--on', '2026-12-01', '--explain'))
 
@@ -97,11 +97,11 @@ class ToCheckTest(CommandTest):
         dispute = {'id': 'd', 'parties': ['school', 'local-authority'], 'kind': 'between-practitioners',
                    'events': [{'type': 'raised', 'at': '2026-12-18', 'by': 'school'}]}
         asked = ('dispute', *self.packs, '-p', 'borchester', '-')
-        self.assertIn('allows 1 day but does not say from when',
+        self.assertIn('allows 1 day but does not say when that starts',
                       ' '.join(self.text(*asked, given=json.dumps(dispute).encode()).split()))
         told = self.text(*asked, '--no-model', given=json.dumps(dispute).encode())
-        self.assertIn('The steps allow 1 day, and do not say from when.', told)
-        self.assertNotIn('No number of days', told)
+        self.assertIn('allows 1 day but does not say when that starts', told)
+        self.assertNotIn('no set timescale', told)
 
     def test_the_manual_lists_the_national_actors(self):
         page = pathlib.Path(os.environ['SAFEGUARD_SOURCE_ROOT'], 'doc', 'pack-format.md').read_text(encoding='utf-8')

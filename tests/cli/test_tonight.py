@@ -47,7 +47,7 @@ class Tonight(CommandTest):
                 self.assertEqual(shown.splitlines()[0], first)
                 self.assertIn('999', shown.splitlines()[1])
                 self.assertIn(ring, ' '.join(shown.split()))
-                self.assertNotIn('no time limit', shown)
+                self.assertNotRegex(shown, 'no (set )?timescale')
                 self.assertNotIn('no limit stated', shown)
 
     def test_safe_until(self):
@@ -62,7 +62,7 @@ class Tonight(CommandTest):
                 shown = ' '.join(self.text('due', *area, 'referral', '24 Dec 2055 21:00').split())
                 self.assertIn('Is the child safe until Wed 29 Dec 2055?', shown)
                 night = 'the emergency duty team, 0161 718 2118 (not confirmed' if 'stockport' in area else NIGHT
-                self.assertIn(f'If not, or if you are not sure, ring now: {night}', shown)
+                self.assertIn(f'If not, or if you are not sure, call now: {night}', shown)
 
     def test_nobody_sends_what_has_arrived(self):
         for events, tells in (('{}', True), ('{"referral-received": "2026-12-24"}', False)):
@@ -84,7 +84,7 @@ class Tonight(CommandTest):
         ring = self.at_once('-p', 'stockport', 'referral', '2026-12-24T14:00')['ring']
         self.assertEqual(ring['hours'], 'office-hours')
         self.assertEqual(ring['telephone'], '0161 217 6028')
-        self.assertIn('as printed in 2019', ring['says'])
+        self.assertIn('published in 2019', ring['says'])
         self.assertIn('call the council', ring['no_answer'])
 
     def test_the_duty_team_of_an_area(self):

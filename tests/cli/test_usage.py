@@ -30,27 +30,27 @@ TAKES = {
 }
 MISUSES = (
     ((), 'Usage: safeguard COMMAND [OPTIONS] [FILE]'),
-    (('asess',), "no verb 'asess'", "did you mean 'assess'?"),
-    (('policy', 'lst'), "did you mean 'policy list'?"),
-    (('policy',), "no verb 'policy'"),
-    (('working-day', '2019-12-20', '5'), "did you mean 'working-days'?"),
-    (('--json', 'assess'), 'the verb comes first'),
+    (('asess',), "no command 'asess'", "Did you mean 'assess'?"),
+    (('policy', 'lst'), "Did you mean 'policy list'?"),
+    (('policy',), "no command 'policy'"),
+    (('working-day', '2019-12-20', '5'), "Did you mean 'working-days'?"),
+    (('--json', 'assess'), 'the command must come before'),
     (('assess', '--policy', 'stockport'), 'FILE is missing'),
     (('vote', 'vote.json'), '--policy is missing'),
     (('assess', '--polcy', 'stockport', 'concern.json'),
-     'no option --polcy; did you mean --policy?'),
-    (('due', '--clock', 'notify-panel', '--knwon-on=2019-10-07'), 'did you mean --known-on?'),
+     'no option --polcy', 'Did you mean --policy?'),
+    (('due', '--clock', 'notify-panel', '--knwon-on=2019-10-07'), 'Did you mean --known-on?'),
     (('due', '--zzzzzzzz'), 'no option --zzzzzzzz'),
-    (('help', 'asess'), "did you mean 'assess'?"),
-    (('policy', '--json'), "no verb 'policy'"),
-    (('assess', '--policy', 'stockport', 'one.json', 'two.json'), "too many: 'two.json'"),
+    (('help', 'asess'), "Did you mean 'assess'?"),
+    (('policy', '--json'), "no command 'policy'"),
+    (('assess', '--policy', 'stockport', 'one.json', 'two.json'), "too many arguments: 'two.json'"),
     (('assess', '--policy', 'stockport', '-7'), '-7'),
     (('assess', '--clock', 'assessment', 'concern.json'), '--clock'),
     (('due', '--from', '2019-10-07'), '--clock is missing'),
     (('due', '--clock', 'notify-panel'), '--from is missing'),
-    (('due', '--clock', 'notify-panel', '--from', '2019-10-07', 'x'), "too many: 'x'"),
+    (('due', '--clock', 'notify-panel', '--from', '2019-10-07', 'x'), "too many arguments: 'x'"),
     (('due', '--clock', 'rapid-review', '--from', '2019-10-07', '--event', 'notification-sent'),
-     '--event takes ID=DATE'),
+     '--event cannot be', 'ID=DATE'),
     (('due', '--clock', 'rapid-review', '--from', '2019-10-07', '--event',
       'notification-sent=2019-10-08', '--event', 'notification-sent=2019-10-08'),
      "--event gives 'notification-sent' twice"),
@@ -58,10 +58,10 @@ MISUSES = (
     (('working-days', '-7'), 'DATE N is missing'),
     (('working-days', '2019-12-20', 'five'), 'whole number'),
     (('working-days', '2019-12-20', '1.5'), 'whole number'),
-    (('working-days', '2019-12-20', '5', '6'), "too many: '6'"),
+    (('working-days', '2019-12-20', '5', '6'), "too many arguments: '6'"),
     (('policy', 'show'), 'AREA is missing'),
     (('policy', 'check'), 'FILE... is missing'),
-    (('policy', 'list', 'stockport'), "too many: 'stockport'"),
+    (('policy', 'list', 'stockport'), "too many arguments: 'stockport'"),
 )
 
 
@@ -113,7 +113,7 @@ class UsageTest(CommandTest):
             for option in set().union(*TAKES.values()) - takes:
                 with self.subTest(verb=verb, option=option):
                     self.assert_misused((*verb.split(), option, 'x'),
-                                        f'safeguard {verb}: it does not take {option} Usage:')
+                                        f'safeguard {verb}: this command does not take {option} Remove', 'Usage:')
 
     def test_help_of_the_policy_verbs(self):
         for arguments in (('policy', '--help'), ('policy', '-h'), ('help', 'policy')):

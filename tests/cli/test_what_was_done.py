@@ -82,14 +82,14 @@ class WhatWasDoneTest(CommandTest):
         self.assertEqual(answer['result']['to'], ['panel'])
         told = [step['do'] for step in answer['summary']['steps'] if 'Ofsted' in step['do']]
         self.assertEqual(len(told), 1)
-        self.assertIn('rapid review recommends', told[0])
+        self.assertIn("rapid review's recommendations", told[0])
 
     def test_the_nearer_day_is_on_the_first_screen(self):
         # Stockport counts from when the last partner knew, the Panel from the notification on 8 October.
         harm = {'aware': {'local-authority': '2019-10-07', 'partners': '2019-10-21'}, 'notified': '2019-10-08',
                 'present': ['abuse-or-neglect-known-or-suspected', 'child-seriously-harmed', 'in-area']}
         shown = self.text('incident', *STOCKPORT, '--at', '2019-10-21', self.file('incident.json', json.dumps(harm)))
-        self.assertIn('by Tue 29 Oct 2019', ' '.join(shown.split()))
+        self.assertIn('earlier due date, Tue 29 Oct 2019', ' '.join(shown.split()))
         self.assertIn('by Mon 11 Nov 2019', shown)
 
     def test_a_case_that_was_handed_in_is_somebodys_move(self):
@@ -124,7 +124,7 @@ class WhatWasDoneTest(CommandTest):
             asked = self.file('asked.json', json.dumps({'id': 'i', 'events': [
                 {'type': 'requested', 'at': day, 'about': 'request-1'}]}))
             information = self.answer('information', '--policy', area, '--on', day, asked)['summary']['headline']
-            self.assertTrue(information.startswith('Missing: '), f'{area}: {information}')
+            self.assertRegex(information, '^Unanswered requests: [1-9]', area)
 
     def test_data_that_is_still_to_come(self):
         events = [{'type': 'requested', 'at': '2017-06-01', 'submission': 'data', 'of': agency}
@@ -133,7 +133,7 @@ class WhatWasDoneTest(CommandTest):
                        'for': '2017-06-30'})
         year = {'id': 'y', 'from': '2017-04-01', 'to': '2018-03-31', 'events': events}
         year = self.file('year.json', json.dumps(year))
-        for at, headline in (('2018-03-31', 'Data still to come from '), ('2018-04-01', 'Data is missing, ')):
+        for at, headline in (('2018-03-31', 'Data is still to come from '), ('2018-04-01', 'Data is missing ')):
             answer = self.answer('assurance', *STOCKPORT, '--on', '2018-03-31', '--at', at, year)
             self.assertTrue(answer['summary']['headline'].startswith(headline), answer['summary']['headline'])
 

@@ -48,7 +48,7 @@ class Who(CommandTest):
     def test_who_sits_on_the_executive(self):
         # 003, section 7: three statutory partners, their advisers, and the Lead Member observes.
         out = self.text('who', *SALFORD, 'the Executive', columns=200)
-        self.assertEqual(out.splitlines()[0], 'The Safeguarding Executive: 5 seats')
+        self.assertEqual(out.splitlines()[0], 'The Safeguarding Executive: 5 members')
         for words in ("the Lead Member for Children's Services", 'observer', 'set the budget',
                       'Meeting of the Safeguarding Executive (once in each quarter)'):
             self.assertIn(words, out)
@@ -88,7 +88,7 @@ class Who(CommandTest):
                                  ('social worker', 'local-authority', 'a social worker works for: '),
                                  ('DCS', 'local-authority', "the Director of Children's Services works for: "),
                                  ("Lead Member for Children's Services", 'local-authority', 'works for: '),
-                                 ('MASH', 'local-authority', 'the multi-agency safeguarding hub is a part of: ')):
+                                 ('MASH', 'local-authority', 'the multi-agency safeguarding hub is part of: ')):
             with self.subTest(word):
                 who = self.answer('who', '--on', '2024-06-03', word)['who']
                 self.assertEqual(who['id'], id_)
@@ -141,10 +141,11 @@ class Who(CommandTest):
         self.assertEqual(self.answer('who', *SALFORD, 'the', 'Executive')['who']['id'], 'executive')
 
     def test_nobody_of_that_name(self):
-        self.assert_refused(['who', *SALFORD, 'executve'], 'unknown-body', 'the nearest is executive')
+        error = self.assert_refused(['who', *SALFORD, 'executve'], 'unknown-body', "Did you mean 'executive'?")
+        self.assertEqual(error['nearest'], 'executive')
         # Nothing unrelated is suggested.
-        self.assert_refused(['who', *SALFORD, 'zzz'], 'unknown-body', 'none that is called nearly so')
-        self.assert_refused(['who', *SALFORD, '--decides', 'zzz'], 'unknown-matter', 'it has')
+        self.assertIsNone(self.assert_refused(['who', *SALFORD, 'zzz'], 'unknown-body')['nearest'])
+        self.assert_refused(['who', *SALFORD, '--decides', 'zzz'], 'unknown-matter', 'the choices are')
 
     def test_one_question_at_a_time(self):
         self.assert_refused(['who', '--decides', 'budget', 'police'], 'wrong-value')

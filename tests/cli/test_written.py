@@ -76,7 +76,7 @@ class Notes(CommandTest):
         self.assertIn('danger', json.loads(out))
 
     def test_a_step_without_a_day(self):
-        self.assertIn('Strategy discussion; no day is named, so Mon 2 Mar 2026 is taken',
+        self.assertIn('Strategy discussion (no date given, so Mon 2 Mar 2026 is assumed)',
                       self.text('journey', *AT, 'referral 2 March 2026, strat held'))
 
     def test_what_has_not_happened_is_left_out(self):
@@ -116,7 +116,7 @@ class Notes(CommandTest):
 
     def test_harm_in_a_dispute_is_not_passed_over(self):
         said = ' '.join(self.text('dispute', *IN_LEEDS, 'GP disagrees with MASH about bruises on a baby').split())
-        self.assertIn("may tell of harm, which 'safeguard assess' judges", said)
+        self.assertIn("may describe harm, which needs to be assessed separately", said)
 
     def test_a_name_with_an_ending_is_a_file(self):
         for verb in ('journey', 'dispute'):
