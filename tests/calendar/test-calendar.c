@@ -254,7 +254,7 @@ test_horizon (void)
   g_assert_true (safeguard_day_is_beyond_horizon (new_year));
   g_assert_cmpstr (safeguard_day_get_name (new_year), ==, "New Year's Day");
   g_assert_null (safeguard_day_get_published (new_year));
-  g_assert_nonnull (strstr (safeguard_day_get_text (new_year), "rests on the rules alone"));
+  g_assert_nonnull (strstr (safeguard_day_get_text (new_year), "predicted"));
 }
 
 static void

@@ -59,7 +59,7 @@ test_dates (void)
   assert_states (set, rows, G_N_ELEMENTS (rows));
 
   g_autoptr (SafeguardClock) clock = clock_of (set, "agencies", "", NULL);
-  g_assert_cmpstr (safeguard_clock_get_starts (clock), ==, "the due day of review");
+  g_assert_cmpstr (safeguard_clock_get_starts (clock), ==, "the due date of review");
 }
 
 static void

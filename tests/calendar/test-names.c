@@ -75,9 +75,9 @@ test_refused (void)
        "'case conference' could be any of initial-conference (Initial child protection "
        "conference), "
        "review-conference (Review conference)"},
-      {"rapid reveiw", "rapid-review", "the nearest is rapid-review (Rapid review)"},
-      {"section 17", "section-47-enquiry", "the nearest is section-47-enquiry"},
-      {"zzz", NULL, "it has initial-conference, review-conference, "},
+      {"rapid reveiw", "rapid-review", "the closest match is rapid-review (Rapid review)"},
+      {"section 17", "section-47-enquiry", "the closest match is section-47-enquiry"},
+      {"zzz", NULL, "the choices are initial-conference, review-conference, "},
   };
   g_autoptr (SafeguardNames) names = make_names ();
 

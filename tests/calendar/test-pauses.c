@@ -165,7 +165,7 @@ test_explained (void)
       = {"Mon 7 Oct 2019  12 h 00 min, paused", "Tue 8 Oct 2019  20 h 30 min, paused",
          "Wed 9 Oct 2019  15 h 30 min"};
   static const char *const month[]
-      = {"Mon 7 Oct 2019  start", "Wed 13 Nov 2019  due: 1 month, and 6 days paused"};
+      = {"Mon 7 Oct 2019  start", "Wed 13 Nov 2019  due: 1 month, plus 6 days paused"};
   g_autoptr (SafeguardTimescales) set = timescales_with (replies);
   g_autoptr (SafeguardClock) window
       = clock_of (set, "window", ASKED "paused=2019-10-09 resumed=2019-10-11", NULL);

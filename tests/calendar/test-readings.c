@@ -214,10 +214,10 @@ test_explain (void)
   };
   static const char *const hours[]
       = {"Sat 28 Mar 2026  Saturday  14 h 00 min",
-         "Sun 29 Mar 2026  Sunday  23 h 00 min (the clocks go forward: a day of 23 hours)",
+         "Sun 29 Mar 2026  Sunday  23 h 00 min (the clocks go forward, so this day has 23 hours)",
          "Mon 30 Mar 2026  24 h 00 min", "Tue 31 Mar 2026  11 h 00 min"};
   static const char *const late[]
-      = {"Fri 11 Oct 2019  start, after hours: received on the next working day",
+      = {"Fri 11 Oct 2019  start: out of hours, so treated as received on the next working day",
          "Sat 12 Oct 2019  Saturday", "Sun 13 Oct 2019  Sunday", "Mon 14 Oct 2019  received",
          "Tue 15 Oct 2019  1  due"};
   static const char *const months[]
@@ -243,7 +243,7 @@ test_explain_long (void)
       "  long: {limit: 5000 days, starts: x" CITE "  hours: {limit: 100000 hours, starts: x" CITE);
   static const char *const ids[] = {"long", "hours"};
   static const char *const ends[]
-      = {"  due; 1001 days before it are not listed", "; 167 days before it are not listed"};
+      = {"  due; earlier days not listed: 1001", "; earlier days not listed: 167"};
 
   for (guint i = 0; i < G_N_ELEMENTS (ids); i++)
     {

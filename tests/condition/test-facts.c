@@ -356,8 +356,8 @@ test_foreign_words (void)
       {{1, 2, 7, 25, 2, G_MAXUINT64}, NULL, 0},
       {{1, 2, 0, 99, 99, 99}, NULL, 0},
       {{2, 2, 0, 0, 0, 0}, "'danger'", SAFEGUARD_ERROR_CONTRADICTION},
-      {{0, 0, 1, 26, 0, 0}, "'score' is 26, and must be at most 25", SAFEGUARD_ERROR_OUT_OF_RANGE},
-      {{0, 0, 1, 0, 0, 0}, "'score' is 0, and must be at least 1", SAFEGUARD_ERROR_OUT_OF_RANGE},
+      {{0, 0, 1, 26, 0, 0}, "'score' is 26, but must be at most 25", SAFEGUARD_ERROR_OUT_OF_RANGE},
+      {{0, 0, 1, 0, 0, 0}, "'score' is 0, but must be at least 1", SAFEGUARD_ERROR_OUT_OF_RANGE},
       {{0, 0, 2, 0, 3, 0}, "'age-band' is 3", SAFEGUARD_ERROR_OUT_OF_RANGE},
       {{0, 0, 2, 0, G_MAXUINT64, 0}, "'age-band' is -1", SAFEGUARD_ERROR_OUT_OF_RANGE},
       /* Bits beyond the last fact say nothing. */

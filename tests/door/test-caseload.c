@@ -207,14 +207,14 @@ test_one_wrong_value (void)
     const char *row, *column, *left_out, *part;
     gint64 overdue;
   } wrong[] = {
-      {"A-3,,2031-05-02,,", "Referral date", "value", "after today", 2},
-      {"A-3,,2023-10-02,2041-10-02,", "Assessment start", "value", "after today", 3},
+      {"A-3,,2031-05-02,,", "Referral date", "value", "in the future", 2},
+      {"A-3,,2023-10-02,2041-10-02,", "Assessment start", "value", "in the future", 3},
       {"A-3,,2023-10-02,2023-10-02,2204-01-08", "Assessment completed", "value", "", 3},
-      {"A-3,,31/02/2024,,", "Referral date", "value", "no day that can be read", 2},
-      {"A-3,,soon,,", "Referral date", "value", "no day that can be read", 2},
+      {"A-3,,31/02/2024,,", "Referral date", "value", "not a valid date", 2},
+      {"A-3,,soon,,", "Referral date", "value", "not a valid date", 2},
       /* What some systems write for no day: the work has not ended. */
       {"A-3,,2023-10-02,2023-10-02,1900-01-01", "Assessment completed", "value", "before 1980", 3},
-      {",,2023-10-02,2023-10-02,", "Child ID", "row", "no id of a child", 2},
+      {",,2023-10-02,2023-10-02,", "Child ID", "row", "no child ID", 2},
       {"A-3,\"open,2023-10-02,2023-10-02,", NULL, "row", "quotation mark", 2},
   };
 
@@ -392,8 +392,8 @@ test_wrong_requests (void)
       {"{\"safeguard-request\": 2, \"verb\": \"caseload\"}", "newer-format", "format 2"},
       {"{\"safeguard-request\": 1, \"verb\": \"assess\"}", "unknown-verb", "caseload"},
       {ASKED ", \"file\": []}", "unknown-key", "file"},
-      {ASKED ", \"files\": []}", "wrong-value", "found 0 names"},
-      {ASKED ", \"files\": [\"a\", \"b\"]}", "wrong-value", "found 2 names"},
+      {ASKED ", \"files\": []}", "wrong-value", "names (0)"},
+      {ASKED ", \"files\": [\"a\", \"b\"]}", "wrong-value", "names (2)"},
       {ASKED ", \"files\": [[]]}", "wrong-type", ""},
       {ASKED ", \"rows\": -1}", "out-of-range", ""},
       {ASKED ", \"year\": \"soon\"}", "impossible-date", ""},
@@ -430,13 +430,13 @@ test_wrong_files (void)
   expect_error (safeguard_plain_caseload (door, ASKED "}", LIST, too_much, 0, NULL, NULL),
                 "wrong-value", "no file");
   expect_error (safeguard_plain_caseload (door, ASKED "}", LIST, too_much, -1, NULL, NULL),
-                "wrong-value", "below nothing");
+                "wrong-value", "negative");
   expect_error (safeguard_plain_caseload (door, ASKED "}", LIST, NULL, 1, NULL, NULL),
                 "wrong-value", "no file");
   expect_error (safeguard_plain_caseload (door, ASKED "}", LIST, too_much, 2, NULL, NULL),
-                "wrong-value", "a size that no file can have");
-  expect_error (ask_bytes (LIST, -1), "wrong-value", "a size that no file can have");
-  expect_error (ask_bytes (NULL, 10), "wrong-value", "no bytes");
+                "wrong-value", "size is out of range");
+  expect_error (ask_bytes (LIST, -1), "wrong-value", "size is out of range");
+  expect_error (ask_bytes (NULL, 10), "wrong-value", "data is NULL");
   expect_error (ask_bytes (NULL, 0), "unknown-column", "");
   expect_error (ask_bytes (password, sizeof password), "not-utf8", "password");
   expect_error (ask_bytes (garbage, sizeof garbage), "unknown-column", "");
@@ -447,7 +447,7 @@ test_wrong_files (void)
 
   expect_error (safeguard_plain_caseload (door, ASKED ", \"on\": \"2020-01-01\"}", LIST, &size, 1,
                                           NULL, NULL),
-                "wrong-value", "after today, which is Wed 1 Jan 2020");
+                "wrong-value", "later than today, Wed 1 Jan 2020");
 }
 
 static void
@@ -520,7 +520,7 @@ expect_watched (GString *file)
   g_assert_cmpint (whole.all, ==, size);
 
   expect_error (safeguard_plain_caseload (door, ASKED "}", file->str, &size, 1, watch, &half),
-                "stopped", "stopped");
+                "cancelled", "cancelled");
   g_assert_cmpint (half.read, <, size);
   g_string_free (file, TRUE);
 }

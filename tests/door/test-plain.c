@@ -57,7 +57,7 @@ main (void)
   safeguard_plain_close (door);
   safeguard_plain_close (-1);
   expect_answer (door, concern, NULL);
-  expect ("a closed door", safeguard_plain_last_error (), "no door of this number is open");
+  expect ("a closed door", safeguard_plain_last_error (), "no door is open with this handle");
   expect_answer (other, concern, "\"number\" : 4");
   safeguard_plain_free (NULL);
 

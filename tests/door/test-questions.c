@@ -245,7 +245,8 @@ test_fund (void)
 
   /* £20,000, £12,500 and £500. */
   g_assert_cmpstr (at (shares, "$.pence"), ==, "3300000");
-  g_assert_cmpstr (at (shares, "$.undecided[0].says"), ==, "no sum is given for the police");
+  g_assert_cmpstr (at (shares, "$.undecided[0].says"), ==,
+                   "the document gives no amount for the police");
 }
 
 /* NULL: it is a problem. */
@@ -258,10 +259,10 @@ static const char *const readings[][3] = {
     {"area", "???", NULL},
     {"first-day", "1/4/27", "1 Apr 2027"},
     {"first-day", "from 1st April 2027", "1 Apr 2027"},
-    {"first-day", "Sept 2027", "1 Sep 2027, as no day is given"},
-    {"first-day", "04/2027", "1 Apr 2027, as no day is given"},
-    {"first-day", "2027-04", "1 Apr 2027, as no day is given"},
-    {"first-day", "2027", "1 Jan 2027, as no day is given"},
+    {"first-day", "Sept 2027", "1 Sep 2027, because no exact date was given"},
+    {"first-day", "04/2027", "1 Apr 2027, because no exact date was given"},
+    {"first-day", "2027-04", "1 Apr 2027, because no exact date was given"},
+    {"first-day", "2027", "1 Jan 2027, because no exact date was given"},
     {"first-day", "April 27", NULL},
     {"first-day", "31/4/2027", NULL},
     {"first-day", "1999", NULL},
@@ -325,7 +326,7 @@ static const char *const readings[][3] = {
     {"level-3-duty", "s47", "Child protection (section 47)"},
     {"level-3-duty", "s20", NULL},
     {"contact-1-for", "professionals", "All professionals"},
-    {"contact-1-for", "everyone", "Anybody"},
+    {"contact-1-for", "everyone", "Anyone"},
     {"contact-1-for", "all teachers", NULL},
     {"contact-1-for", "parents and members of the public", "The public; Parents"},
     {"voters", "council, police", "The council; The police"},
@@ -338,7 +339,7 @@ static const char *const readings[][3] = {
     {"vote-rule", "unanimous", "All of them"},
     {"vote-rule", "Simple majority", "More than half of them"},
     {"vote-rule", "two thirds majority", NULL},
-    {"step-1-limit", "same day", "at once, the nearest to the same day that is not later"},
+    {"step-1-limit", "same day", "at once, because a pack cannot store 'the same day'"},
     {"step-1-limit", "no later than 7 working days", "7 working days"},
     {"step-1-limit", "two working weeks", "10 working days"},
     {"step-1-limit", "by the next working day", "1 working day"},
@@ -351,10 +352,13 @@ static const char *const readings[][3] = {
     {"contact-1-hours", "17:00-09:00", NULL},
     {"contact-1-hours", "Monday to Thursday 9am to 5pm", NULL},
     {"first-day", "April 2025 - March 2027",
-     "1 Apr 2025, as no day is given; the pack gets no last day"},
-    {"first-day", "2025/26", "1 Apr 2025, as no day is given; the pack gets no last day"},
-    {"first-day", "2025-2028", "1 Jan 2025, as no day is given; the pack gets no last day"},
-    {"first-day", "2025-09-01 to 2027-03-31", "1 Sep 2025; the pack gets no last day"},
+     "1 Apr 2025, because no exact date was given; the end date is not recorded in the pack"},
+    {"first-day", "2025/26",
+     "1 Apr 2025, because no exact date was given; the end date is not recorded in the pack"},
+    {"first-day", "2025-2028",
+     "1 Jan 2025, because no exact date was given; the end date is not recorded in the pack"},
+    {"first-day", "2025-09-01 to 2027-03-31",
+     "1 Sep 2025; the end date is not recorded in the pack"},
     {"first-day", "April 2027 - March 2025", NULL},
     {"first-day", "2025/24", NULL},
     {"level-3-facts", "29", "Is the child in danger right now?"},
@@ -399,7 +403,7 @@ test_quorum_as_a_share (void)
       JsonObject *question = find_question (answer, "quorum-members");
 
       g_assert_nonnull (strstr (json_object_get_string_member (question, "problem"),
-                                "give the number of members"));
+                                "Give the number of members"));
     }
 }
 

@@ -40,12 +40,12 @@ test_refused (void)
   assert_answer (ASKED (ON), 0, "no file", TRUE);
   assert_answer (ASKED (ON ", \"year\": \"soon\""), 1, "\"error\"", TRUE);
   assert_answer (ASKED (ON ", \"owner\": \"Police\""), 1, "\"error\"", TRUE);
-  assert_answer (ASKED (ON ", \"returns\": [\"a.csv\"]"), 1, "name 1 is not among", TRUE);
+  assert_answer (ASKED (ON ", \"returns\": [\"a.csv\"]"), 1, "name 1 is not listed", TRUE);
   assert_answer (ASKED (ON ", \"files\": [\"a.csv\"], \"returns\": [\"a.csv\", \"a.csv\"]"), 1,
-                 "name 2 is not among", TRUE);
+                 "name 2 is not listed", TRUE);
   assert_answer (ASKED (ON ", \"files\": [\"a\", \"b\", \"c\"], \"returns\": [\"c\"]"), 1,
-                 "found 3 names", TRUE);
-  assert_answer (ASKED (ON ", \"files\": [\"a.XML\"]"), 1, "found no records", TRUE);
+                 "names (3)", TRUE);
+  assert_answer (ASKED (ON ", \"files\": [\"a.XML\"]"), 1, "no records were found", TRUE);
 }
 
 int

@@ -343,7 +343,7 @@ test_where_else (void)
   g_autoptr (SafeguardFinding) finding = find_finding (allegation, "kind-goes-elsewhere");
 
   g_assert_nonnull (
-      strstr (safeguard_dispute_ruling_get_goes_to (allegation), "the designated officer"));
+      strstr (safeguard_dispute_ruling_get_goes_to (allegation), "designated officer"));
   g_assert_cmpint (safeguard_finding_get_severity (finding), ==, SAFEGUARD_FINDING_SEVERITY_DUTY);
   g_assert_null (safeguard_dispute_ruling_get_goes_to (ladder));
 }
@@ -407,7 +407,7 @@ test_a_breach_says_who_and_whose (void)
 
   g_assert_cmpstr (safeguard_finding_get_message (breach), ==,
                    "The independent chair has mediated, Fri 27 Mar 2020: done by the Safeguarding "
-                   "Children Executive; it is for the independent chair.");
+                   "Children Executive, but it is the responsibility of the independent chair.");
   g_assert_cmpstr (safeguard_citation_get_section (citation), ==,
                    "Escalation and Dispute Resolution");
 }

@@ -345,7 +345,7 @@ test_whistleblowing_is_no_stage (void)
   if (policy != NULL)
     g_assert_null (safeguard_policy_get_escalation (policy, &error));
   g_assert_error (error, SAFEGUARD_ERROR, SAFEGUARD_ERROR_WRONG_VALUE);
-  g_assert_nonnull (strstr (error->message, "never a stage"));
+  g_assert_nonnull (strstr (error->message, "cannot be a stage"));
 }
 
 int

@@ -149,7 +149,7 @@ test_a_clock_for_each (void)
       g_test_message ("%s", moments[i].at);
       g_assert_cmpuint (g_list_model_get_n_items (clocks), ==, 1);
       g_assert_cmpstr (safeguard_clock_get_name (clock), ==,
-                       "Contribution of Greater Manchester Police for 2012-13");
+                       "Contribution from Greater Manchester Police for 2012-13");
       g_assert_cmpstr (safeguard_clock_get_holder (clock), ==, "police");
       g_assert_cmpstr (safeguard_clock_get_due_text (clock), ==, "2012-06-29");
       g_assert_cmpint (safeguard_clock_get_state (clock), ==, moments[i].state);
@@ -174,8 +174,9 @@ test_real_terms (void)
 
   g_assert_true (has_finding (ruling, "standstill-in-real-terms"));
   /* 218,866 / 1.04 = 210,448.08 */
-  g_assert_nonnull (strstr (why, "contributions of £218,866 are £210,448.08 in the prices of "
-                                 "2019-20, where they were £218,866"));
+  g_assert_nonnull (strstr (
+      why,
+      "contributions of £218,866 are worth £210,448.08 at 2019-20 prices, compared with £218,866"));
 }
 
 /* --- corrections */

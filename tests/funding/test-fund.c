@@ -36,14 +36,14 @@ static const Gate gates[] = {
      "\"pence\": 500}",
      "business case"},
     {"a test is not answered", HAS CASE FOUR DECIDED SIGNED, COMMIT, "adds-value-elsewhere"},
-    {"no decision", HAS CASE FIVE SIGNED, COMMIT, "has not decided"},
-    {"no signature", HAS CASE FIVE DECIDED, COMMIT, "has not signed"},
+    {"no decision", HAS CASE FIVE SIGNED, COMMIT, "has not been approved"},
+    {"no signature", HAS CASE FIVE DECIDED, COMMIT, "has not been signed"},
     {"decided by somebody else",
      HAS CASE FIVE "decided 2012-05-10 - corporate-director | {\"case\": \"c-1\"}\n" SIGNED, COMMIT,
-     "has not decided"},
+     "has not been approved"},
     {"decided only later",
      HAS CASE FIVE "decided 2012-05-20 - board | {\"case\": \"c-1\"}\n" SIGNED, COMMIT,
-     "has not decided"},
+     "has not been approved"},
     {"more than was decided", HAS CASE FIVE DECIDED SIGNED,
      "committed 2012-05-14 k-1 - | {\"case\": \"c-1\", \"pence\": 50001}", "more than"},
     {"nothing there", CASE FIVE DECIDED SIGNED, COMMIT, "only £0"},
@@ -67,7 +67,8 @@ static const Gate gates[] = {
     {"approved with a test that is not met, which is recommended only", HAS CASE FIVE, DECIDED,
      NULL},
     {"approved by the chair alone", HAS CASE FIVE,
-     "decided 2012-05-10 - chair-of-the-board | {\"case\": \"c-1\"}", "to decide"},
+     "decided 2012-05-10 - chair-of-the-board | {\"case\": \"c-1\"}",
+     "the decision must be made by"},
 };
 
 static SafeguardFunding *

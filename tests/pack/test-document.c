@@ -247,10 +247,10 @@ test_days (void)
   } rows[] = {
       {"v: 2019-10-07", NULL, 0},
       {"v: 9998-12-31", NULL, 0},
-      {"v: 2019-02-29", "d.yaml:1:4: v: '2019-02-29' is not a date",
+      {"v: 2019-02-29", "d.yaml:1:4: v: '2019-02-29' is not a valid date",
        SAFEGUARD_ERROR_IMPOSSIBLE_DATE},
-      {"v: 2019-10-07T10:00", "is not a date", SAFEGUARD_ERROR_IMPOSSIBLE_DATE},
-      {"v: 2019-10-7", "is not a date", SAFEGUARD_ERROR_IMPOSSIBLE_DATE},
+      {"v: 2019-10-07T10:00", "is not a valid date", SAFEGUARD_ERROR_IMPOSSIBLE_DATE},
+      {"v: 2019-10-7", "is not a valid date", SAFEGUARD_ERROR_IMPOSSIBLE_DATE},
       {"v: 9999-12-31", "outside the years", SAFEGUARD_ERROR_OUTSIDE_CALENDAR},
       {"v: 0001-01-01", "outside the years", SAFEGUARD_ERROR_OUTSIDE_CALENDAR},
   };

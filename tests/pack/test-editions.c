@@ -98,7 +98,7 @@ test_no_edition_names_the_nearest (void)
   g_assert_null (safeguard_editions_resolve (editions, "town", day ("2019-09-01"), &error));
   g_assert_error (error, SAFEGUARD_ERROR, SAFEGUARD_ERROR_NO_EDITION);
   g_assert_nonnull (strstr (error->message, "'town-2010' ended on Fri 31 Mar 2017"));
-  g_assert_nonnull (strstr (error->message, "'town-2019' begins on Sun 29 Sep 2019"));
+  g_assert_nonnull (strstr (error->message, "'town-2019' starts on Sun 29 Sep 2019"));
   g_assert_cmpstr (safeguard_issue_get_nearest (safeguard_error_peek_issue (error)), ==,
                    "town-2019");
 }

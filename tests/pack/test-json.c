@@ -142,21 +142,21 @@ static void
 test_malformed (void)
 {
   static const Malformed rows[] = {
-      {"{\"present\": [\"danger\"", 1, 13, "before the ']'"},
-      {"{\"a\": 1,\n \"b\": \"danger}", 2, 7, "second of these quotation marks"},
+      {"{\"present\": [\"danger\"", 1, 13, "no closing ']'"},
+      {"{\"a\": 1,\n \"b\": \"danger}", 2, 7, "no closing quotation mark"},
       {"{\"a\": 1\n \"b\": 2}", 2, 2, "a comma"},
-      {"{\"a\": \"x\\ude00\"}", 1, 11, "half a surrogate pair"},
-      {"{\"a\": \"\\ud83d\\u0041\"}", 1, 10, "half a surrogate pair"},
+      {"{\"a\": \"x\\ude00\"}", 1, 11, "half of a surrogate pair"},
+      {"{\"a\": \"\\ud83d\\u0041\"}", 1, 10, "half of a surrogate pair"},
       {"{\"a\": \"\\q\"}", 1, 9, "a backslash"},
       {"{a: [danger, {b: ]}", 1, 18, "a value is missing"},
       {"a: 1\nb\nc: 2\n", 3, 1, "a colon is missing"},
-      {"a: b: c\n", 1, 5, "a colon stands where none belongs"},
-      {"a: @home\n", 1, 4, "cannot begin with this"},
-      {"a: *\n", 1, 5, "cannot begin with *"},
+      {"a: b: c\n", 1, 5, "unexpected colon"},
+      {"a: @home\n", 1, 4, "starts with this character"},
+      {"a: *\n", 1, 5, "starts with *"},
       {"a:\n\tb: 1\n", 2, 1, "a tab"},
       {"```json\n{}\n```\n", 1, 1, "Markdown"},
-      {"// why\n{\"a\": 1}\n", 2, 5, "begins with #"},
-      {"a:\xc2\xa0x\nb: 1\n", 2, 2, "no-break space"},
+      {"// why\n{\"a\": 1}\n", 2, 5, "start with #"},
+      {"a:\xc2\xa0x\nb: 1\n", 2, 2, "non-breaking space"},
   };
 
   for (gsize i = 0; i < G_N_ELEMENTS (rows); i++)

@@ -447,7 +447,7 @@ test_names_are_put_together (Packs *packs, gconstpointer data)
   g_autoptr (SafeguardIncidentRuling) ruling = safeguard_reviews_assess (reviews, incident, NULL);
   g_autoptr (SafeguardFinding) finding = find_finding (ruling, "notifiable");
   g_assert_nonnull (strstr (safeguard_finding_get_message (finding),
-                            "The Town Council notifies the Child Safeguarding Practice Review "
+                            "The Town Council must notify the Child Safeguarding Practice Review "
                             "Panel"));
 }
 

@@ -58,15 +58,15 @@ test_who_answers (void)
       {"City of Salford", "2023-10-01", "salford", "salford-2022", NULL, NULL},
       /* Known, and not held. */
       {"kingston-upon-hull", TODAY, "england", "england-2026", NULL,
-       "are held, so the national rules answer."},
-      {"Hull City Council", TODAY, "england", "england-2026", NULL, "Kingston upon Hull:"},
-      {"hull", "2019-10-01", "england", "england-2018", NULL, "Kingston upon Hull:"},
-      {"rutland", TODAY, "england", "england-2026", NULL, "Rutland:"},
+       "own arrangements. This answer uses the national rules."},
+      {"Hull City Council", TODAY, "england", "england-2026", NULL, "Kingston upon Hull's"},
+      {"hull", "2019-10-01", "england", "england-2018", NULL, "Kingston upon Hull's"},
+      {"rutland", TODAY, "england", "england-2026", NULL, "Rutland's"},
       /* Held in part. */
       {"Essex County Council", TODAY, "essex", "essex-2025", NULL, NULL},
       {"London Borough of Barking & Dagenham", TODAY, "england", "england-2026", NULL,
-       "Barking and Dagenham:"},
-      {"St. Helen's", TODAY, "england", "england-2026", NULL, "St Helens:"},
+       "Barking and Dagenham's"},
+      {"St. Helen's", TODAY, "england", "england-2026", NULL, "St Helens's"},
   };
   g_autoptr (SafeguardCatalogue) catalogue = safeguard_catalogue_new (NULL, NULL);
 
@@ -148,7 +148,7 @@ test_before_the_first_edition (void)
       = safeguard_catalogue_get_policy_or_lapsed (catalogue, "salford", early, &error);
 
   g_assert_no_error (error);
-  g_assert_nonnull (strstr (safeguard_policy_get_notice (policy), "begins on 1 Jul 2022"));
+  g_assert_nonnull (strstr (safeguard_policy_get_notice (policy), "only from 1 Jul 2022"));
   g_assert_null (safeguard_policy_get_lapsed (policy));
   g_assert_null (safeguard_catalogue_get_policy (catalogue, "salford", early, NULL));
   g_assert_null (
@@ -254,7 +254,7 @@ test_a_pack_that_cannot_stand_on_todays_rules (void)
   g_assert_no_error (error);
   g_assert_cmpstr (safeguard_policy_get_area (policy), ==, "england");
   g_assert_nonnull (strstr (safeguard_policy_get_notice (policy), "31 Dec 2020"));
-  g_assert_nonnull (strstr (safeguard_policy_get_notice (policy), "the national rules answer"));
+  g_assert_nonnull (strstr (safeguard_policy_get_notice (policy), "uses the national rules"));
 }
 
 /* What a partnership decided since its arrangements ran out holds as it decided it. */

@@ -318,15 +318,15 @@ test_switched_off (Files *files, gconstpointer data)
 
   g_autoptr (SafeguardTimescale) told = safeguard_policy_get_timescale (policy, "told", NULL);
   g_assert_cmpstr (safeguard_timescale_get_starts (told), ==,
-                   "the due day of rapid-review, which is switched off");
+                   "the due date of rapid-review, which is switched off");
 
   g_autoptr (SafeguardChronology) done = safeguard_chronology_new ();
   g_autoptr (SafeguardDutiesRuling) duties
       = safeguard_policy_assess_duties (policy, SAFEGUARD_RECORD (done), NULL);
   g_autofree char *why = safeguard_ruling_why (SAFEGUARD_RULING (duties));
   g_assert_nonnull (strstr (why, "switches off the rule 'front-line-visits'"));
-  g_assert_nonnull (strstr (why, "'rapid-review' is switched off, and what names it"));
-  g_assert_null (strstr (why, "'front-line-visits' is switched off, and what names it"));
+  g_assert_nonnull (strstr (why, "'rapid-review' is switched off, so these rules"));
+  g_assert_null (strstr (why, "'front-line-visits' is switched off, so these rules"));
 }
 
 /* Of two overlays the higher one has the last word. */

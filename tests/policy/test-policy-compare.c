@@ -195,12 +195,13 @@ test_silent (void)
 
   g_assert_no_error (error);
   g_assert_cmpstr (safeguard_policy_comparison_get_move (comparison), ==,
-                   "no rule held to carried");
+                   "no rule included to carried");
   g_assert_null (safeguard_policy_comparison_get_first_ruling (comparison));
   g_assert_null (safeguard_policy_comparison_get_second (comparison));
   g_assert_cmpuint (count_reasons (comparison), ==, 1);
-  g_assert_true (has_reason (comparison, "Vote Whether a serious incident is notified: not under "
-                                         "stockport-2019, but under"));
+  g_assert_true (
+      has_reason (comparison, "Vote Whether a serious incident is notified: in "
+                              "cheshire-west-and-chester-2019 but not in stockport-2019"));
 }
 
 /* --- incidents and their clocks */
@@ -262,15 +263,15 @@ test_incident (void)
   const char *second = safeguard_policy_comparison_get_second_answer (one);
 
   g_assert_cmpstr (safeguard_policy_comparison_get_move (one), ==,
-                   "notifiable with a rapid review, other duties");
+                   "notifiable with a rapid review, with different duties");
   g_assert_nonnull (strstr (first, "notify panel by Wed 15 May 2024"));
-  g_assert_nonnull (strstr (first, "rapid review within 15 working days from notification-sent"));
+  g_assert_nonnull (strstr (first, "rapid review within 15 working days of notification-sent"));
   g_assert_nonnull (strstr (second, "notify panel by Thu 9 May 2024"));
   g_assert_nonnull (strstr (second, "rapid review by Tue 28 May 2024"));
-  g_assert_true (has_reason (one, "Time limit Notification of a serious incident: the limit is 7 "
-                                  "working days under aldwater-2021, 3 working days"));
-  g_assert_true (has_reason (one, "Time limit Rapid review: what starts it is notification-sent"));
-  g_assert_false (has_reason (one, "Time limit Learning is shared"));
+  g_assert_true (has_reason (one, "Timescale Notification of a serious incident (time allowed): 7 "
+                                  "working days under aldwater-2021, but 3 working days"));
+  g_assert_true (has_reason (one, "Timescale Rapid review (starting event): notification-sent"));
+  g_assert_false (has_reason (one, "Timescale Learning is shared"));
   /* Clocks that nobody starts make nobody differ. */
   g_assert_cmpstr (safeguard_policy_comparison_get_move (none), ==, "unchanged");
   g_assert_cmpuint (count_reasons (none), ==, 0);
@@ -293,12 +294,13 @@ test_criteria (void)
 
   g_assert_cmpstr (safeguard_policy_comparison_get_move (comparison), ==,
                    "notifiable to notifiable with a rapid review");
-  g_assert_true (has_reason (comparison, "Incident, followed by a rapid review: with abuse or "
-                                         "neglect known or suspected present, child died present "
-                                         "and in area present, no under stockport-2017"));
+  g_assert_true (has_reason (comparison,
+                             "Incident, need for a rapid review: with abuse or "
+                             "neglect known or suspected present, child died present "
+                             "and in area present, the result is no under stockport-2017"));
   g_assert_true (has_reason (comparison, "Incident, notification to panel: "));
   /* Not for what is not so here. */
-  g_assert_false (has_reason (comparison, "Incident, to be notified: "));
+  g_assert_false (has_reason (comparison, "Incident, duty to notify: "));
 }
 
 /* --- meetings, risks, tests: each combination, against what both editions print */
@@ -361,7 +363,7 @@ test_risks (void)
       g_autoptr (SafeguardPolicyComparison) comparison = compare (diff, ask_score, &score);
 
       g_assert_cmpstr (safeguard_policy_comparison_get_move (comparison), ==,
-                       score == 12 ? "taken up to the executive to kept" : "unchanged");
+                       score == 12 ? "escalated to the executive to not escalated" : "unchanged");
       g_assert_cmpint (has_reason (comparison, "Risk: with score 12"), ==, score == 12);
     }
 }
@@ -424,15 +426,15 @@ test_disputes (void)
 
   g_assert_cmpstr (safeguard_policy_comparison_get_kind (raised), ==, "dispute");
   g_assert_cmpstr (safeguard_policy_comparison_get_move (raised), ==,
-                   "held by parties, other duties");
+                   "with parties, with different duties");
   g_assert_cmpstr (safeguard_policy_comparison_get_first_answer (raised), ==,
-                   "held by parties; next independent chair; first answer by Tue 8 Feb 2022");
+                   "with parties; next independent chair; first answer by Tue 8 Feb 2022");
   g_assert_cmpstr (safeguard_policy_comparison_get_second_answer (raised), ==,
-                   "held by parties; next scrutineer; first answer by Tue 15 Feb 2022");
-  g_assert_true (has_reason (raised, "Stage Disagreement between partners, They talk: where it "
-                                     "leads is mediation"));
-  g_assert_true (has_reason (raised, "Time limit First answer: the limit is 5 working days"));
-  g_assert_false (has_reason (raised, "Time limit Rapid review"));
+                   "with parties; next scrutineer; first answer by Tue 15 Feb 2022");
+  g_assert_true (has_reason (
+      raised, "Stage Disagreement between partners, They talk (next steps): mediation"));
+  g_assert_true (has_reason (raised, "Timescale First answer (time allowed): 5 working days"));
+  g_assert_false (has_reason (raised, "Timescale Rapid review"));
   g_assert_true (
       g_str_has_prefix (safeguard_policy_comparison_get_first_answer (resolved), "resolved"));
 }

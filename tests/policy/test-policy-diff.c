@@ -52,76 +52,77 @@ typedef struct
 static const Expected expected[] = {
     {"thresholds", "level", "decided-differently",
      "Level of need: with significant harm absent, complex needs present and agencies involved "
-     "under 4, level 2 under A, level 3, Section 17 under B."},
+     "under 4, the result is level 2 under A but level 3, Section 17 under B."},
     {"thresholds", "level", "decided-differently",
      "Level of need: with significant harm absent, complex needs absent, unmet need absent and "
-     "agencies involved 4, level 3, Section 17 under A, level 1 under B."},
+     "agencies involved 4, the result is level 3, Section 17 under A but level 1 under B."},
     {"thresholds", "level", "decided-differently",
      "Level of need: with significant harm absent, complex needs absent, unmet need present and "
-     "agencies involved 4, level 3, Section 17 under A, level 2 under B."},
+     "agencies involved 4, the result is level 3, Section 17 under A but level 2 under B."},
     {"thresholds", "danger", "decided-differently",
-     "Immediate danger: with immediate danger absent and significant harm present, no under A, yes "
-     "under B."},
+     "Immediate danger: with immediate danger absent and significant harm present, the result is "
+     "no under A but yes under B."},
     {"governance", "notify", "decided-differently",
-     "Vote Whether to notify: with local authority not yes, health yes and police yes, not carried "
-     "under A, carried under B."},
+     "Vote Whether to notify: with local authority not yes, health yes and police yes, the result "
+     "is not carried under A but carried under B."},
     {"governance", "executive", "decided-differently",
-     "Quorum the Executive: with local authority present, health absent and police present, not "
-     "quorate under A, quorate under B."},
+     "Quorum the Executive: with local authority present, health absent and police present, the "
+     "result is not quorate under A but quorate under B."},
     {"governance", "executive", "decided-differently",
-     "Quorum the Executive: with local authority present, health present and police absent, not "
-     "quorate under A, quorate under B."},
+     "Quorum the Executive: with local authority present, health present and police absent, the "
+     "result is not quorate under A but quorate under B."},
     {"governance", "executive", "term-differs",
-     "Body the Executive: who chairs it is independent chair under A, scrutineer under B."},
+     "Group the Executive (chair): independent chair under A, but scrutineer under B."},
     {"governance", "council", "term-differs",
-     "Seat the council: how it takes part is statutory under A, core under B."},
+     "Member the council (role): statutory under A, but core under B."},
     {"governance", "risks", "decided-differently",
-     "Risk: with score 12, taken up to the executive under A, kept under B."},
+     "Risk: with score 12, the result is escalated to the executive under A but not escalated "
+     "under B."},
     {"governance", "approve/action-plan", "term-differs",
-     "Right to approve: action plan: whose it is is executive under A, anybody under B."},
+     "Right to approve: action plan (who is responsible): executive under A, but anyone under B."},
     {"governance", "lay-member", "decided-differently",
-     "Test Lay member: with improves outcomes present and tested for cost absent, met under A, not "
-     "met under B."},
+     "Test Lay member: with improves outcomes present and tested for cost absent, the result is "
+     "met under A but not met under B."},
     {"escalation", "between-partners/talk", "term-differs",
-     "Stage Disagreement between partners, They talk: its limit is 5 working days under A, 10 "
+     "Stage Disagreement between partners, They talk (timescale): 5 working days under A, but 10 "
      "working days under B."},
     {"escalation", "between-partners/talk", "term-differs",
-     "Stage Disagreement between partners, They talk: where it leads is mediation under A, "
-     "decision "
+     "Stage Disagreement between partners, They talk (next steps): mediation under A, but decision "
      "under B."},
     {"escalation", "between-partners/decision", "term-differs",
-     "Stage Disagreement between partners, Decision: who holds it is executive under A, scrutineer "
-     "under B."},
+     "Stage Disagreement between partners, Decision (who is responsible): executive under A, but "
+     "scrutineer under B."},
     {"escalation", "between-partners/mediation", "only-under-the-first",
-     "Stage Disagreement between partners, Mediation: under A, and not under B."},
+     "Stage Disagreement between partners, Mediation: in A but not in B."},
     {"funding", "business-case", "decided-differently",
-     "Test Access to the fund: with improves outcomes present and tested for cost absent, met "
-     "under "
-     "A, not met under B."},
+     "Test Access to the fund: with improves outcomes present and tested for cost absent, the "
+     "result is met under A but not met under B."},
     {"funding", "before-commitment", "term-differs",
-     "Pooled fund: who decides before a commitment is executive under A, scrutineer under B."},
+     "Pooled fund (who approves a commitment): executive under A, but scrutineer under B."},
     {"timescales", "rapid-review", "term-differs",
-     "Time limit Rapid review: what starts it is the later of authority-aware and partners-aware "
-     "under A, notification-sent under B."},
+     "Timescale Rapid review (starting event): the later of authority-aware and partners-aware "
+     "under A, but notification-sent under B."},
     {"timescales", "rapid-review", "term-differs",
-     "Time limit Rapid review: what meets it is review-undertaken under A, report-sent under B."},
+     "Timescale Rapid review (events that complete it): review-undertaken under A, but report-sent "
+     "under B."},
     {"timescales", "rapid-review", "term-differs",
-     "Time limit Rapid review: the holder is safeguarding partners under A, executive under B."},
+     "Timescale Rapid review (who is responsible): safeguarding partners under A, but executive "
+     "under B."},
     {"timescales", "rapid-review", "due-day-moves",
-     "Time limit Rapid review: with authority-aware on Sun 2 Jan 2022 and partners-aware on Mon 3 "
-     "Jan 2022 and notification-sent on Tue 4 Jan 2022, due Mon 24 Jan 2022 under A, Tue 25 Jan "
+     "Timescale Rapid review: with authority-aware on Sun 2 Jan 2022 and partners-aware on Mon 3 "
+     "Jan 2022 and notification-sent on Tue 4 Jan 2022, due Mon 24 Jan 2022 under A but Tue 25 Jan "
      "2022 under B."},
     {"timescales", "notice-of-meeting", "term-differs",
-     "Time limit Notice of a meeting: the direction is before what it counts from under A, after "
-     "what it counts from under B."},
+     "Timescale Notice of a meeting (direction of counting): before the event under A, but after "
+     "the event under B."},
     {"timescales", "notice-of-meeting", "due-day-moves",
-     "Time limit Notice of a meeting: with meeting-held on Sat 1 Jan 2022, due Thu 23 Dec 2021 "
-     "under A, Mon 10 Jan 2022 under B."},
+     "Timescale Notice of a meeting: with meeting-held on Sat 1 Jan 2022, due Thu 23 Dec 2021 "
+     "under A but Mon 10 Jan 2022 under B."},
     {"timescales", "first-answer", "term-differs",
-     "Time limit First answer: the limit is 5 working days under A, 10 working days under B."},
+     "Timescale First answer (time allowed): 5 working days under A, but 10 working days under B."},
     {"timescales", "first-answer", "due-day-moves",
-     "Time limit First answer: with raised on Sat 1 Jan 2022, due Mon 10 Jan 2022 under A, Mon 17 "
-     "Jan 2022 under B."},
+     "Timescale First answer: with raised on Sat 1 Jan 2022, due Mon 10 Jan 2022 under A but Mon "
+     "17 Jan 2022 under B."},
 };
 
 static char *
@@ -166,58 +167,56 @@ test_arrangements (void)
 {
   static const Expected rows[] = {
       {"governance", "partnership", "term-differs",
-       "Body the Board: from when it exists is Tue 1 Oct 2019 under A, Sat 1 Jan 2022 under B."},
+       "Group the Board (start date): Tue 1 Oct 2019 under A, but Sat 1 Jan 2022 under B."},
       {"governance", "partnership", "term-differs",
-       "Body the Board: how often it meets is every 2 months under A, every 3 months under B."},
+       "Group the Board (how often it meets): every 2 months under A, but every 3 months under B."},
       {"governance", "agencies/probation", "term-differs",
-       "Agency the probation service: how it takes part is groups under A, groups, wider events "
-       "under B."},
+       "Agency the probation service (role): groups under A, but groups, wider events under B."},
       {"governance", "reports/yearly", "term-differs",
-       "Report Yearly report: whom it is by is executive under A, scrutineer under B."},
+       "Report Yearly report (who provides it): executive under A, but scrutineer under B."},
       {"governance", "sunset/chair", "term-differs",
-       "Sunset The chair's first term: when it ends is Thu 1 Oct 2020 under A, Sun 1 Jan 2023 "
+       "End date The chair's first term (end date): Thu 1 Oct 2020 under A, but Sun 1 Jan 2023 "
        "under B."},
       /* Of two days the first may be the same. */
       {"governance", "sunset/review", "term-differs",
-       "Sunset The review of the Board: when it ends is Sun 31 Jan 2021, Wed 30 Jun 2021 under A, "
+       "End date The review of the Board (end date): Sun 31 Jan 2021, Wed 30 Jun 2021 under A, but "
        "Sun 31 Jan 2021, Thu 30 Sep 2021 under B."},
       {"governance", "leads/police", "term-differs",
-       "Lead the police: the delegate is not said under A, executive under B."},
+       "Lead the police (delegate): not stated under A, but executive under B."},
       {"governance", "agencies", "several-only-under-the-first",
-       "Agency: under A, and not under B: early years; a charity; the fire service; a housing "
-       "provider."},
+       "Agency: in A but not in B: early years; a charity; the fire service; a housing provider."},
       {"governance", "agencies", "several-only-under-the-second",
-       "Agency: not under A, but under B: the ambulance service."},
+       "Agency: in B but not in A: the ambulance service."},
       {"funding", "reserves/reviews", "term-differs",
-       "Reserve Kept for reviews: when it may be drawn on is not said under A, said under B."},
+       "Reserve Kept for reviews (when it may be used): not stated under A, but stated under B."},
       {"funding", "headings", "several-only-under-the-first",
-       "Heading of the fund: under A, and not under B: Training."},
+       "Budget heading: in A but not in B: Training."},
       {"funding", "headings", "several-only-under-the-second",
-       "Heading of the fund: not under A, but under B: Venues."},
+       "Budget heading: in B but not in A: Venues."},
       {"funding", "contributors", "several-only-under-the-first",
-       "Contributor to the fund: under A, and not under B: the probation service."},
+       "Fund contributor: in A but not in B: the probation service."},
       {"timescales", "board-meets", "term-differs",
-       "Time limit Meeting of the Board: the limit is 2 months under A, 3 months under B."},
+       "Timescale Meeting of the Board (time allowed): 2 months under A, but 3 months under B."},
       {"timescales", "board-meets", "term-differs",
-       "Time limit Meeting of the Board: how it comes back is every 2 months under A, every 3 "
+       "Timescale Meeting of the Board (how often it repeats): every 2 months under A, but every 3 "
        "months under B."},
       {"timescales", "board-meets", "due-day-moves",
-       "Time limit Meeting of the Board: with arrangements-in-force on Sat 1 Jan 2022, due Tue 1 "
-       "Mar 2022 under A, Fri 1 Apr 2022 under B."},
+       "Timescale Meeting of the Board: with arrangements-in-force on Sat 1 Jan 2022, due Tue 1 "
+       "Mar 2022 under A but Fri 1 Apr 2022 under B."},
       {"gaps", "gaps/deputies", "term-differs",
-       "Open point deputies: what it could be is anybody, nobody under A, anybody, deputies only "
-       "under B."},
+       "Unresolved point deputies (possible answers): anybody, nobody under A, but anybody, "
+       "deputies only under B."},
       {"gaps", "gaps", "several-only-under-the-first",
-       "Open point: under A, and not under B: lay members."},
+       "Unresolved point: in A but not in B: lay members."},
       {"particulars", "priorities/neglect", "term-differs",
-       "Priority Neglect: who leads on it is police under A, executive, police under B."},
+       "Priority Neglect (lead): police under A, but executive, police under B."},
       {"particulars", "priorities/neglect", "term-differs",
-       "Priority Neglect: the period is 2019-2021 under A, 2022-2024 under B."},
+       "Priority Neglect (period): 2019-2021 under A, but 2022-2024 under B."},
       {"particulars", "contacts/front-door", "term-differs",
-       "Contact the front door: its telephone number is 01632 960001 under A, 01632 960002 under "
+       "Contact the front door (telephone number): 01632 960001 under A, but 01632 960002 under "
        "B."},
       {"particulars", "figures/referrals", "term-differs",
-       "Figure Referrals: what is printed is 2018/19 120 under A, 2018/19 121 under B."},
+       "Figure Referrals (published values): 2018/19 120 under A, but 2018/19 121 under B."},
   };
 
   check_editions ("hexton-2019", "hexton-2022", rows, G_N_ELEMENTS (rows));
@@ -229,9 +228,9 @@ test_indicators (void)
 {
   static const Expected rows[] = {
       {"thresholds", "level", "counts-only-under-the-first",
-       "Level of need: harm 5 present counts towards level 4 under A, and not under B."},
+       "Level of need: harm 5 present counts towards level 4 under A but not under B."},
       {"thresholds", "level", "counts-only-under-the-second",
-       "Level of need: need 7 present counts towards level 3 under B, and not under A."},
+       "Level of need: need 7 present counts towards level 3 under B but not under A."},
   };
 
   check_editions ("longbeck-2019", "longbeck-2022", rows, G_N_ELEMENTS (rows));
@@ -298,7 +297,7 @@ test_missing_layer (void)
           g_autoptr (SafeguardPolicyDifference) found = g_list_model_get_item (all, j);
           const char *message = safeguard_policy_difference_get_message (found);
 
-          g_assert_false (g_str_has_prefix (message, "Time limit Child and family assessment"));
+          g_assert_false (g_str_has_prefix (message, "Timescale Child and family assessment"));
           if (strcmp (safeguard_policy_difference_get_code (found), codes[i]) != 0)
             continue;
           g_assert_cmpstr (safeguard_policy_difference_get_rule (found), ==, "england-2018");
@@ -669,7 +668,7 @@ test_absent_levels (void)
   g_assert_no_error (error);
   g_assert_null (safeguard_policy_comparison_get_first (silent));
   g_assert_nonnull (safeguard_policy_comparison_get_second (silent));
-  g_assert_cmpstr (safeguard_policy_comparison_get_first_answer (silent), ==, "no rule held");
+  g_assert_cmpstr (safeguard_policy_comparison_get_first_answer (silent), ==, "no rule included");
   g_assert_cmpuint (g_list_model_get_n_items (safeguard_policy_comparison_get_first_gaps (silent)),
                     ==, 0);
 
@@ -750,12 +749,13 @@ test_release_note (void)
   g_autofree char *none = safeguard_policy_diff_get_release_note (same);
   g_autofree char *json = safeguard_policy_diff_to_json (diff);
 
-  g_assert_true (g_str_has_prefix (note, "# Safeguarding in Fellborough 2022: what changes\n"));
+  g_assert_true (
+      g_str_has_prefix (note, "# Safeguarding in Fellborough 2022: summary of changes\n"));
   g_assert_nonnull (strstr (note, "\n## Levels of need\n"));
   g_assert_nonnull (strstr (note,
                             "\n  - fellborough-2019: Safeguarding in Fellborough 2019, section "
                             "3.2\n"));
-  g_assert_nonnull (strstr (none, "Nothing is decided differently."));
+  g_assert_nonnull (strstr (none, "There are no changes to the rules."));
   g_assert_nonnull (strstr (json, "\"due-day-moves\""));
 }
 

@@ -38,7 +38,7 @@ assert_sees_danger (SafeguardPolicy *policy, gboolean is_told_of_pin)
   const char *notice = safeguard_summary_get_notices (summary)[0];
 
   g_assert_true (safeguard_summary_is_danger (summary));
-  g_assert_cmpint (notice != NULL && strstr (notice, "pinned (" FIRST ")") != NULL, ==,
+  g_assert_cmpint (notice != NULL && strstr (notice, "pinned rules (" FIRST ")") != NULL, ==,
                    is_told_of_pin);
 }
 
@@ -159,7 +159,7 @@ test_not_held (void)
 
       g_assert_null (safeguard_catalogue_new_pinned (versions[i], NULL, NULL, &error));
       g_assert_error (error, SAFEGUARD_ERROR, SAFEGUARD_ERROR_PACKS_NOT_HELD);
-      g_assert_nonnull (strstr (error->message, "only those of " FIRST ", "));
+      g_assert_nonnull (strstr (error->message, "Available: " FIRST ", "));
       g_assert_null (safeguard_releases_open (versions[i], NULL, &other));
       g_assert_cmpstr (other->message, ==, error->message);
     }

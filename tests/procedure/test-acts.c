@@ -168,7 +168,7 @@ test_a_breach_is_told_once (void)
   g_autoptr (SafeguardFinding) breach = find_finding (ruling, "act-after-closure");
 
   g_assert_nonnull (
-      strstr (safeguard_finding_get_message (breach), "Wed 4 Mar 2020 and 2 times more"));
+      strstr (safeguard_finding_get_message (breach), "Wed 4 Mar 2020 and on 2 other occasions"));
 }
 
 static void

@@ -219,7 +219,7 @@ test_a_broken_ground (void)
                                                                 "raised, " CITE "}\n" REVIEW);
 
   g_assert_true (is_found (issues, "wrong-value", "workign"));
-  g_assert_true (is_found (issues, "check-incomplete", "time limits"));
+  g_assert_true (is_found (issues, "check-incomplete", "timescales"));
   g_assert_false (is_found (issues, "unreachable-stage", "'audit'"));
 }
 

@@ -150,7 +150,7 @@ test_listings (void)
   safeguard_report_check_listings (listings, texts, faults);
   g_assert_cmpuint (faults->len, ==, 1);
   g_assert_cmpstr (g_array_index (faults, SafeguardYearRemark, 0).says, ==,
-                   "Money: Total, Paid is £3,500.00, but its parts come to £3,500.50");
+                   "Money: Total, Paid is £3,500.00, but its parts add up to £3,500.50");
 }
 
 /* A number that is carried beside its text is the figure that a reader takes from the text. */

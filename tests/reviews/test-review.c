@@ -373,11 +373,10 @@ test_sign_off_before_moderation (void)
   g_assert_cmpstr (breaches, ==, "act-out-of-order:action-plan-signed-off");
   g_assert_cmpstr (safeguard_citation_get_section (citation), ==,
                    "Local Child Safeguarding Practice Reviews");
-  g_assert_cmpstr (
-      safeguard_finding_get_message (breach), ==,
-      "The Executive signs the completed action plan off, Thu 10 Sep 2020: what "
-      "comes before it had not happened: The completed action plan is moderated, and a "
-      "recommendation goes to the Executive.");
+  g_assert_cmpstr (safeguard_finding_get_message (breach), ==,
+                   "The Executive signs the completed action plan off, Thu 10 Sep 2020: an earlier "
+                   "step had not happened yet: The completed action plan is moderated, and a "
+                   "recommendation goes to the Executive.");
   /* It was done all the same. */
   g_assert_cmpstr (safeguard_proceeding_ruling_get_state (SAFEGUARD_PROCEEDING_RULING (ruling)), ==,
                    "completed");

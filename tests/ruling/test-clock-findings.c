@@ -63,40 +63,40 @@ test_findings (void)
     const char *message; /* NULL: the code is not found */
   } rows[] = {
       {"reply", "2019-10-10", "\"paused\": \"2019-10-08\"", "pause-without-authority",
-       "The pause recorded on Tue 8 Oct 2019 has no effect on Reply: no source allows it."},
+       "The pause recorded on Tue 8 Oct 2019 has no effect on Reply, because no source allows it."},
       {"reply", "2019-10-07", "\"paused\": \"2019-10-08\"", "pause-without-authority", NULL},
       {"reply", "2019-10-10", "\"paused\": \"2019-10-04\"", "pause-without-authority", NULL},
       {"reply", "2019-10-10", "\"paused\": \"2019-10-09\", \"replied\": \"2019-10-08\"",
        "pause-without-authority", NULL},
       {"stoppable", "2019-10-10", "\"paused\": \"2019-10-08\"", "pause-without-authority", NULL},
       {"stoppable", "2019-10-10", "\"paused\": \"2019-10-08\"", "clock-paused",
-       "Answer: paused since Tue 8 Oct 2019; nothing is due until it is resumed (5 working days)."},
+       "Answer: paused since Tue 8 Oct 2019. Nothing is due until it resumes (5 working days)."},
       {"stoppable", "2019-10-10", "\"paused\": \"2019-10-08\"", "clock-no-limit", NULL},
       {"stoppable", "2019-10-10", "", "clock-paused", NULL},
       {"window", "2019-10-20", "\"replied\": \"2019-10-09\"", "clock-before-window",
-       "Visit: done on Wed 9 Oct 2019, before Thu 10 Oct 2019, the first day of the window in "
-       "which it is "
-       "meant to be done."},
+       "Visit: done on Wed 9 Oct 2019, earlier than expected. It should be done on or after Thu 10 "
+       "Oct 2019."},
       {"window", "2019-10-20", "\"replied\": \"2019-10-09\"", "clock-met",
-       "Visit: done in time; it was due by Mon 14 Oct 2019."},
+       "Visit: done on time (due by Mon 14 Oct 2019)."},
       {"window", "2019-10-20", "\"replied\": \"2019-10-10\"", "clock-before-window", NULL},
       {"relaxed", "2019-10-20", "", "clock-late-relaxed",
-       "Report: late under the ordinary limit, which ran to Mon 14 Oct 2019 and was relaxed from "
+       "Report: the usual due date, Mon 14 Oct 2019, was missed, but the timescale was relaxed "
+       "from "
        "Thu 10 Oct 2019 until Sun 20 Oct 2019: the flood came first."},
       {"relaxed", "2019-10-20", "", "clock-overdue", NULL},
       {"talk", "2019-10-20", "", "clock-at-once",
-       "Talk: at once, at night and on days off too: ring them."},
+       "Talk: do this immediately, even at night or on a non-working day: ring them."},
       {"talk", "2019-10-20", "\"replied\": \"2019-10-10\"", "clock-at-once", NULL},
       {"reply", "2019-10-08", "", "clock-at-once", NULL},
       {"window", "2019-10-08", "", "clock-window",
-       "Visit: meant to be done from Thu 10 Oct 2019 on."},
+       "Visit: should be done on or after Thu 10 Oct 2019."},
       {"window", "2019-10-11", "\"replied\": \"2019-10-10\"", "clock-window", NULL},
       {"relaxed", "2019-10-20", "\"replied\": \"2019-10-16\"", "clock-late-relaxed",
-       "Report: late under the ordinary limit"},
+       "Report: the usual due date, Mon 14 Oct 2019, was missed"},
       {"relaxed", "2019-10-20", "\"replied\": \"2019-10-16\"", "clock-met-late", NULL},
       {"relaxed", "2019-10-20", "\"replied\": \"2019-10-14\"", "clock-relaxed", NULL},
       {"relaxed", "2019-10-08", "", "clock-relaxed",
-       "Report: the ordinary limit was relaxed from Thu 10 Oct 2019 until Sun 20 Oct 2019: the "
+       "Report: the usual timescale was relaxed from Thu 10 Oct 2019 until Sun 20 Oct 2019: the "
        "flood came first."},
   };
 
@@ -179,9 +179,10 @@ test_one_pause_for_all (void)
   g_test_message ("%s", answer);
   g_assert_cmpuint (g_strv_length (vain), ==, 2);
   g_assert_cmpuint (g_strv_length (gaps), ==, 2);
-  g_assert_nonnull (strstr (answer, "The pause recorded on Wed 25 Mar 2020 has no effect on "
-                                    "Notification of a serious incident, Rapid review: no source "
-                                    "allows it."));
+  g_assert_nonnull (strstr (answer,
+                            "The pause recorded on Wed 25 Mar 2020 has no effect on "
+                            "Notification of a serious incident, Rapid review, because no source "
+                            "allows it."));
 }
 
 int

@@ -116,7 +116,7 @@ test_always (void)
   g_autoptr (SafeguardTable) two = make_always ();
 
   check (one, two, "always-decided-differently",
-         "Level of need: whatever the facts, level 0 under A, stage 0 under B.");
+         "Level of need: the result is always level 0 under A but stage 0 under B.");
 }
 
 static char *
@@ -145,10 +145,9 @@ test_several_ways (void)
   SafeguardPolicyDifference *found = g_ptr_array_index (out.found, 0);
 
   g_assert_cmpstr (safeguard_policy_difference_get_code (found), ==, "decided-in-several-ways");
-  g_assert_cmpstr (
-      safeguard_policy_difference_get_message (found), ==,
-      "Level of need: with alarm present, the two differ, though not always alike; for "
-      "example level 2 under A, nothing said under B.");
+  g_assert_cmpstr (safeguard_policy_difference_get_message (found), ==,
+                   "Level of need: with alarm present, the results differ in several ways. For "
+                   "example, level 2 under A but nothing stated under B.");
   safeguard_differences_clear (&out);
 }
 
@@ -158,10 +157,9 @@ test_given_up (void)
   g_autoptr (SafeguardTable) one = make_wide ("old");
   g_autoptr (SafeguardTable) two = make_wide ("new");
 
-  check (
-      one, two, "comparison-given-up",
-      "Level of need: too large to be compared to the end; there may be more differences between "
-      "A and B than are listed.");
+  check (one, two, "comparison-given-up",
+         "Level of need: too large to compare fully. There may be more differences between "
+         "A and B than are listed.");
 }
 
 int

@@ -36,10 +36,10 @@ test_a_looser_limit_is_said (void)
   g_assert_nonnull (strstr (answer, "\"due\" : \"2019-11-04\""));
   g_assert_nonnull (strstr (answer, "\"limit\" : \"15 working days\""));
   g_assert_nonnull (strstr (answer, "\"code\" : \"looser-than-overridden\""));
-  g_assert_nonnull (strstr (answer, "gives until Mon 4 Nov 2019; nation-2019, which it overrides, "
-                                    "gives until Mon 28 Oct 2019."));
+  g_assert_nonnull (strstr (answer, "allows until Mon 4 Nov 2019. It overrides nation-2019, which "
+                                    "allows until Mon 28 Oct 2019."));
   /* The first screen has the earlier day too. */
-  g_assert_nonnull (strstr (answer, "asks for it sooner, by Mon 28 Oct 2019."));
+  g_assert_nonnull (strstr (answer, "sets an earlier due date, Mon 28 Oct 2019."));
 }
 
 static void
@@ -50,7 +50,7 @@ test_a_tighter_limit_stands (void)
   g_assert_nonnull (strstr (answer, "\"due\" : \"2019-10-21\""));
   g_assert_nonnull (strstr (answer, "\"edition\" : \"nation-2019\""));
   g_assert_null (strstr (answer, "looser-than-overridden"));
-  g_assert_null (strstr (answer, "asks for it sooner"));
+  g_assert_null (strstr (answer, "sets an earlier due date"));
 }
 
 static void

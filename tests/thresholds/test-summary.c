@@ -36,7 +36,7 @@ static const struct
     {"+overdose +immediate-danger", NULL, SAFEGUARD_URGENCY_NOW,
      "Call 999 now. Ask for an ambulance, even if the child feels well.", "anyone present", NULL},
     {"+neglect +help-refused", NULL, SAFEGUARD_URGENCY_TODAY,
-     "Tell children's social care today, even though the parents said no",
+     "Tell children's social care today, even though the parents refused help",
      "safeguarding lead, or anyone concerned", "2026-12-29"},
     {"+young-carer", NULL, SAFEGUARD_URGENCY_NEXT, "Ask the council for a young carer's assessment",
      "the person with the concern", "2026-12-29"},
@@ -46,15 +46,16 @@ static const struct
     {"+homeless-at-16-or-17", NULL, SAFEGUARD_URGENCY_TODAY,
      "Ask social care for a safe place to stay tonight", "anyone present", NULL},
     {"+privately-fostered", NULL, SAFEGUARD_URGENCY_TODAY,
-     "Tell the council today who is caring for them", "carer, parent or anyone who finds out",
+     "Tell the council about the private fostering today", "carer, parent or anyone who finds out",
      "2027-01-07"},
     {"+goes-missing", NULL, SAFEGUARD_URGENCY_TODAY, "Tell children's social care today, unless",
      "parent or carer", NULL},
     {"+criminal-exploitation", NULL, SAFEGUARD_URGENCY_TODAY,
      "Tell children's social care today. Someone may be exploiting this child.",
      "the person who noticed", NULL},
-    {"+needs-unclear", NULL, SAFEGUARD_URGENCY_NEXT, "Ask the child today what is going on",
-     "whoever knows the child best", NULL},
+    {"+needs-unclear", NULL, SAFEGUARD_URGENCY_NEXT,
+     "Talk to the child today about what is happening", "the person who knows the child best",
+     NULL},
     {"+single-need-met-by-universal" SAFE, NULL, SAFEGUARD_URGENCY_NEXT,
      "Offer help through school, health visitor or GP", "someone who knows the child", NULL},
     {"+disabled", NULL, SAFEGUARD_URGENCY_NEXT, "Ask social care to assess the child's needs",
@@ -63,7 +64,7 @@ static const struct
     {"+sexual-abuse +child-told +harm-of-long-ago", NULL, SAFEGUARD_URGENCY_NOW,
      "Call social care before the child goes home", "the person who was told", NULL},
     {"+sexual-abuse +harm-of-long-ago", NULL, SAFEGUARD_URGENCY_TODAY,
-     "Tell children's social care today. The person may still have contact with children.",
+     "Tell children's social care today. The alleged abuser may still have contact with children.",
      "the person with the concern", NULL},
     {"+signs-of-harm", NULL, SAFEGUARD_URGENCY_TODAY,
      "Tell children's social care today. You do not need to be sure.", "the person who was told",
@@ -168,7 +169,7 @@ test_a_decision_goes_on (void)
   g_autoptr (SafeguardSummary) summary = sum_up (concern, NULL);
   g_assert_cmpint (safeguard_summary_get_urgency (summary), ==, SAFEGUARD_URGENCY_NEXT);
   g_assert_cmpstr (safeguard_summary_get_headline (summary), ==,
-                   "Keep to what was agreed on Thu 10 Dec 2026");
+                   "Follow what was agreed on Thu 10 Dec 2026");
 }
 
 int

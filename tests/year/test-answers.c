@@ -98,7 +98,7 @@ test_actions (void)
                  "{'Health':['two'],'No owner':['ends'],'Police':['two']}");
   assert_member (asked, "actions.due_within_four_weeks", "['day 28','today']");
   assert_member (asked, "summary.headline",
-                 "'2 actions are late; 2 more are due within four weeks.'");
+                 "'2 actions are overdue. 2 more are due within four weeks.'");
   asked.owner = "pol";
   g_assert_true (safeguard_year_asked_settle (&asked, NULL));
   assert_member (asked, "actions.open_refs", "['today','two']");

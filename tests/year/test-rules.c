@@ -224,7 +224,7 @@ test_meetings (void)
   IS (cell (all, 3, "quorate"), "not known");
   IS (cell (all, 4, "quorate"), "");
   IS (cell (national, 0, "partners_away"), BOARD);
-  g_assert_nonnull (strstr (cell (national, 0, "note"), "no area is named"));
+  g_assert_nonnull (strstr (cell (national, 0, "note"), "no area was given"));
 }
 
 static void
@@ -328,7 +328,7 @@ test_limits (void)
 
   g_assert_cmpuint (safeguard_listing_get_n_rows (all), ==, 2);
   IS (cell (all, 0, "limit"), "9");
-  g_assert_nonnull (strstr (cell (all, 0, "note"), "differs"));
+  g_assert_nonnull (strstr (cell (all, 0, "note"), "a different limit"));
   IS (cell (all, 1, "limit"), "12");
   IS (verb ("risk", "stockport", "'on': '2020-12-31', 'score': 13", "result.handling"),
       "escalated");
@@ -392,9 +392,10 @@ test_first_screen (void)
   g_autoptr (SafeguardListing) late = safeguard_year_list (&asked, "late", NULL);
 
   IS (lines->pdata[2],
-      "Serious incidents: notify the national panel of SI1 (late, was due 8 Sep 2020).");
+      "Serious incidents: notify the national panel for SI1 (overdue, was due 8 Sep 2020).");
   g_assert_true (g_ptr_array_find_with_equal_func (
-      lines, "Limits of risks above the area's: Quality Group (15, not 12).", g_str_equal, NULL));
+      lines, "Risk limits higher than the area's rules allow: Quality Group (15, not 12).",
+      g_str_equal, NULL));
   IS (cell (late, 0, "ref"), "SI1");
   IS (cell (late, 0, "days_late"), "2");
   g_assert_cmpint (safeguard_year_find_limit (&asked, "Quality Group", &to), ==, 15);
