@@ -21,6 +21,8 @@ HERE = re.compile(r"<<-?\s*'?(\w+)'?")
 VERB = re.compile(r'  ((?:(?:policy|fund) |report (?=check))?[a-z][a-z-]*)\b.*?  +\S')
 # "safeguard ...   # refused: no-edition" is how an example says that it is to be refused.
 REFUSED = re.compile(r'# refused: ([a-z-]+)$')
+# A page that says this is exempt from the comparison of its Python output.
+DEPENDS_ON_TODAY = "output depends on today's date"
 
 Example = collections.namedtuple('Example', 'source text')
 
@@ -106,6 +108,29 @@ def programs():
     found = {name: ''.join(block for language, block in BLOCK.findall(
         (ROOT / name).read_text(encoding='utf-8')) if language == 'python') for name in PAGES}
     return {name: program for name, program in found.items() if program}
+
+
+def python_steps(name):
+    """A page's Python blocks, each with its printed output, or None if the page does not show it.
+
+    The output is a text block that follows directly, or after one line that ends with a colon.
+    """
+    text = (ROOT / name).read_text(encoding='utf-8')
+    blocks = list(BLOCK.finditer(text))
+    steps = []
+    for block, following in zip(blocks, [*blocks[1:], None]):
+        if block[1] == 'python':
+            shown = (following and following[1] == 'text'
+                     and re.fullmatch(r'\s*(.*:\s*)?', text[block.end():following.start()]))
+            steps.append((block[2], following[2] if shown else None))
+    return steps
+
+
+def programs_with_output():
+    """The steps of each page that shows Python output, unless the page says that it depends on today's date."""
+    pages = {name: python_steps(name) for name in PAGES
+             if DEPENDS_ON_TODAY not in ' '.join((ROOT / name).read_text(encoding='utf-8').split())}
+    return {name: steps for name, steps in pages.items() if any(output for _code, output in steps)}
 
 
 def folder_of(source):

@@ -81,7 +81,7 @@ class ExamplesTest(unittest.TestCase):
     def test_a_dispute_followed(self):
         python = json.loads(os.environ['SAFEGUARD_EXAMPLES'])['python'][0]
         self.assert_says(run([python, ROOT / 'examples' / 'python' / 'dispute.py']),
-                         'Stands at: mediation', '2020-03-16 to now', 'May go to chief-officers',
+                         'Stage: mediation', '2020-03-16 to now', 'Can be escalated to chief-officers',
                          'Breach: The independent chair has mediated, Mon 16 Mar 2020')
 
     @unittest.skipUnless('GI_TYPELIB_PATH' in os.environ, 'built without introspection')
@@ -93,7 +93,8 @@ class ExamplesTest(unittest.TestCase):
     def test_shell(self):
         path = f'{COMMAND.parent}{os.pathsep}{os.environ["PATH"]}'
         self.assert_says(run([ROOT / 'examples' / 'shell' / 'concern.sh'], PATH=path),
-                         *CONCERN, 'Hold the rapid review by Tue 19 Jan 2027', 'Christmas Day', '2027-01-25')
+                         *CONCERN, 'Send the rapid review to the national panel by Tue 19 Jan 2027',
+                         'Christmas Day', '2027-01-25')
 
     def test_policies_compared(self):
         path = f'{COMMAND.parent}{os.pathsep}{os.environ["PATH"]}'

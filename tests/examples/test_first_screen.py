@@ -2,6 +2,7 @@
 """Without --explain every verb answers on one screen."""
 import pathlib
 import re
+import shutil
 import tempfile
 import unittest
 
@@ -10,6 +11,7 @@ import printed
 LINES = 25
 # What is asked for as a file, for a program, or in full.
 WHOLE = re.compile(r'--(explain|json|ics|format|release-note|readings|activity)\b'
+                   r'|--section (facts|procedures)\b'
                    r'|[>|]|^openssl|fund import|policy new|# refused')
 STOCKPORT = pathlib.Path('examples', 'stockport')
 # The cases of the demo, and the verbs that take them.
@@ -50,10 +52,14 @@ class FirstScreenTest(unittest.TestCase):
         with tempfile.TemporaryDirectory() as folder:
             files = pathlib.Path(folder, 'files')
             printed.prepare(files)
-            for source, examples in printed.examples().items():
+            for i, (source, examples) in enumerate(printed.examples().items()):
+                copy = shutil.copytree(files, pathlib.Path(folder, str(i)), symlinks=True) / printed.folder_of(source)
                 for example in examples:
                     if not WHOLE.search(example.text):
-                        self.assert_short(example.text, files / printed.folder_of(source))
+                        self.assert_short(example.text, copy)
+                    elif ' > ' in example.text:
+                        # A later example may read the file that this one writes.
+                        printed.run(['sh', '-c', example.text], copy)
 
     def test_each_case_of_the_demo(self):
         for command in judged():

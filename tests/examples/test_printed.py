@@ -19,6 +19,7 @@ DATES = (TODAY, TODAY + datetime.timedelta(days=365), datetime.date(2028, 2, 29)
 # An example that gives its day hardly looks at the clock: these two are enough.
 ENOUGH = DATES[1:3]
 DATED = re.compile(r'\b(19|20)\d\d-\d\d')
+END_OF_BLOCK = '\f'
 
 
 def written(folder):
@@ -67,6 +68,17 @@ class PrintedTest(unittest.TestCase):
             done = printed.run([sys.executable, '-c', program], folder, date)
         return None if done.returncode == 0 else f'{date}: {source}: {done.stderr}'
 
+    def differences_in_output(self, source, steps, date):
+        """Runs the blocks as one program, and compares each block's output. On a page, "..." matches anything."""
+        program = ''.join(f'{code}print(end={END_OF_BLOCK!r})\n' for code, _shown in steps)
+        with self.folder_of(source) as folder:
+            done = printed.run([sys.executable, '-c', program], folder, date)
+        if done.returncode:
+            return [f'{date}: {source}: {done.stderr}']
+        return [f'{date}: {source} shows:\n{shown}but the program prints:\n{output}'
+                for (_code, shown), output in zip(steps, done.stdout.split(END_OF_BLOCK))
+                if shown and not re.fullmatch(re.escape(shown).replace(r'\.\.\.', '.*'), output, re.S)]
+
     def each(self, function, sources):
         """The function of each source on each date, as many at a time as there are processors."""
         with concurrent.futures.ThreadPoolExecutor(os.cpu_count()) as pool:
@@ -84,6 +96,13 @@ class PrintedTest(unittest.TestCase):
         programs = printed.programs()
         self.assertIn('doc/python.md', programs)
         found = [fault for fault in self.each(self.fault_of_program, programs) if fault]
+        self.assertFalse(found, '\n'.join(found))
+
+    @unittest.skipUnless('GI_TYPELIB_PATH' in os.environ, 'built without introspection')
+    def test_programs_print_the_output_shown(self):
+        programs = printed.programs_with_output()
+        self.assertLessEqual({'README.md', 'doc/python.md', 'doc/thresholds.md'}, set(programs))
+        found = [fault for found in self.each(self.differences_in_output, programs) for fault in found]
         self.assertFalse(found, '\n'.join(found))
 
 

@@ -22,7 +22,7 @@ await test('the version', () => {
 
 await test('the types of the library have no public constructor', () => {
     for (const klass of [Safeguard.Issue, Safeguard.Citation, Safeguard.List])
-        assertThrows(() => new klass(), /made by the library only/);
+        assertThrows(() => new klass(), /cannot be created directly/);
 });
 
 await test('a blank issue is harmless', () => {
@@ -32,7 +32,7 @@ await test('a blank issue is harmless', () => {
     assertEqual(issue.get_message(), '');
     assertEqual([issue.get_line(), issue.get_column()], [0, 0]);
     assertEqual([issue.get_source(), issue.get_path(), issue.get_nearest()], [null, null, null]);
-    assert(issue.get_remedy().includes('Close every bracket'));
+    assert(issue.get_remedy().includes('Correct the syntax'));
     assert(issue.to_text().includes('[malformed-text]'));
 });
 

@@ -74,7 +74,7 @@ await test('spending', () => {
         ['partnership', Safeguard.Answer.UNDECIDED]);
     const done_ = fund.approve(decision, ruling);
     assertEqual(JSON.parse(done_.get_payload()).ruling.answer, 'undecided');
-    refused(() => fund.commit(commitment, null), 'has not signed');
+    refused(() => fund.commit(commitment, null), 'not been signed');
     fund.append(event({type: 'signed', at: '2012-05-11', by: 'chair-of-the-board', case: 'c-1'}));
     fund.commit(commitment, null);
     assertEqual([fund.get_id(), fund.get_held(), fund.get_uncommitted()], ['board', 100000, 50000]);

@@ -11,7 +11,7 @@ await test('the library reads like JavaScript', () => {
     assertEqual(policy.calendar.add('2019-12-20', 5), '2019-12-31');
     const concern = Safeguard.Concern.new(policy.thresholds, {present: ['neglect']});
     assertEqual(concern.get_fact('neglect'), 'present');
-    assertThrows(() => policy.calendar.add('2019-12-20', 1.5), /n_days is a whole number/);
+    assertThrows(() => policy.calendar.add('2019-12-20', 1.5), /n_days must be a whole number/);
 });
 
 done();

@@ -11,14 +11,14 @@ await test('a ruling', () => {
         {events: [{type: 'raised', at: '2020-03-02', by: 'police'}]});
     const picture = escalation.assess(dispute).to_svg();
     assert(picture.startsWith('<svg xmlns="http://www.w3.org/2000/svg"') && picture.endsWith('</svg>\n'));
-    assert(!picture.includes('<b>') && picture.includes('HERE NOW, since Mon 2 Mar 2020'));
+    assert(!picture.includes('<b>') && picture.includes('CURRENT STAGE, since Mon 2 Mar 2020'));
 });
 
 await test('a caseload beside itself', () => {
     const census = `${GLib.getenv('SAFEGUARD_SOURCE_ROOT')}/examples/files/census.xml`;
     const caseload = Safeguard.Caseload.read([census]);
-    assert(caseload.to_svg(caseload).includes(': 85.7 %, 6 of 7; the year before: 85.7 %, 6 of 7</title>'));
-    assert(!caseload.to_svg(null).includes('the year before'));
+    assert(caseload.to_svg(caseload).includes(': 85.7 %, 6 of 7; previous year: 85.7 %, 6 of 7</title>'));
+    assert(!caseload.to_svg(null).includes('previous year'));
 });
 
 await test('a diary', () => {

@@ -15,11 +15,12 @@ await test('it names both and tells what differs', () => {
         ['fellborough-2019', 'fellborough-2022']);
     const risk = list(diff.get_differences()).find(one => one.get_rule() === 'risks');
     assertEqual(risk.get_message(),
-        'Risk: with score 12, taken up to the executive under fellborough-2019, kept under fellborough-2022.');
+        'Risk: with score 12, the result is escalated to the executive under fellborough-2019 ' +
+        'but not escalated under fellborough-2022.');
     assertEqual([risk.get_room(), risk.get_code()], ['governance', 'decided-differently']);
     assertEqual([[...risk.get_facts()], [...risk.get_conditions()]], [['score'], ['12']]);
     assertEqual([risk.get_first_answer(), risk.get_second_answer()],
-        ['taken up to the executive', 'kept']);
+        ['escalated to the executive', 'not escalated']);
     assertEqual(list(risk.get_first_citations()).length, 1);
     assertEqual(list(risk.get_second_citations()).length, 1);
     assert(risk.get_arguments() !== null);

@@ -69,7 +69,7 @@ await test('the bundled packs', () => {
         ['stockport', 'Safeguarding Children in Stockport (2019)', '2019-09-29', '2024-12-31']);
     assertEqual(edition.is_in_force_verified(), false);
     assert(edition.digest.startsWith('sha256:'));
-    assert(edition.reading.includes("the project's own"));
+    assert(edition.reading.includes("libsafeguard's own"));
     assertEqual([edition.endorsedBy, edition.endorsedDay], [null, null]);
 });
 

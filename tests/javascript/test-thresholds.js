@@ -146,7 +146,7 @@ await test('immediate danger comes first', () => {
     assertEqual([danger.code, danger.severity],
         ['immediate-danger', Safeguard.FindingSeverity.DUTY]);
     assert(danger.message.includes('999'));
-    assert(danger.get_arguments().route.startsWith('call 999; ask for an ambulance first'));
+    assert(danger.get_arguments().route.startsWith('call 999. Ask for an ambulance first'));
     assertEqual(danger.facts, ['immediate-danger']);
     assertEqual([ruling.get_danger(), ruling.emergency], [Safeguard.Answer.YES, true]);
     assertEqual([danger.citations.length, danger.is_verified(), ruling.is_emergency()],
@@ -179,7 +179,7 @@ await test('what the document leaves open', () => {
         'significant-harm']});
     const [gap] = ruling.undecided;
     assertEqual([gap.id, gap.citations.length], ['level-1-lines', 1]);
-    assert(gap.says.includes('not said'));
+    assert(gap.says.includes('does not say'));
     assertEqual(gap.readings.map(reading => [reading.id, reading.answer]),
         [['any-line', 'yes'], ['every-line', 'no']]);
     assertEqual(ruling.level, null);
@@ -193,7 +193,7 @@ await test('what is owed in any area', () => {
     assert(duty.who.includes("children's social care") && duty.by.includes('one working day'));
     assertEqual(duty.citations.map(citation => citation.document), ['Children Act 1989']);
     assertEqual([ruling.harm, ruling.pointsTo.number], [Safeguard.Answer.YES, 4]);
-    assert(ruling.sharing.includes('does not wait'));
+    assert(ruling.sharing.includes("do not need the family's agreement"));
     assertEqual(thresholds.levels.map(level => level.duty), ['universal', 'early-help', 'early-help', null]);
 });
 

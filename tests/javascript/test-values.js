@@ -14,13 +14,13 @@ await test('a member of an enumeration by its name', () => {
     }
     const vote = Safeguard.Vote.new(cheshire, 'notify-serious-incident');
     for (const other of ['aye', 17, null])
-        assertThrows(() => vote.cast('police', other), /ballot is one of yes, no, abstain, absent/);
+        assertThrows(() => vote.cast('police', other), /ballot must be one of yes, no, abstain, absent/);
 });
 
 await test('"no" is not true', () => {
     const meeting = Safeguard.Meeting.new(cheshire, 'executive', '2019-10-07');
     meeting.add_attendee('p1', 'substitute', 'police', null);
-    assertThrows(() => meeting.set_authority('p1', 'no'), /equivalent is true or false/);
+    assertThrows(() => meeting.set_authority('p1', 'no'), /equivalent must be true or false/);
     assertEqual(meeting.set_authority('p1', false), true);
 });
 
@@ -33,18 +33,18 @@ await test('a day speaks for its end where a moment is wanted', () => {
 
 await test('a day that there is none of is refused in our own words', () => {
     for (const day of ['2019-13-01', '2019-00-10', '2019-02-30', 'tomorrow'])
-        assertThrows(() => Safeguard.Policy.load('stockport', day), /on is a day written YYYY-MM-DD/);
+        assertThrows(() => Safeguard.Policy.load('stockport', day), /on must be a valid date in the form YYYY-MM-DD/);
 });
 
 await test('nothing that a record is filled with is lost', () => {
     const {thresholds} = Safeguard.Policy.load('stockport', '2019-10-01');
     const harm = new Map([['significant-harm', true]]);
     assertEqual(Safeguard.Concern.new(thresholds, {facts: harm}).get_fact('significant-harm'), 'present');
-    assertThrows(() => Safeguard.Concern.new(thresholds, {presnt: ['significant-harm']}), /not with "presnt"/);
+    assertThrows(() => Safeguard.Concern.new(thresholds, {presnt: ['significant-harm']}), /no option "presnt"/);
     for (const given of ['significant-harm', harm, {'significant-harm': true}])
-        assertThrows(() => Safeguard.Concern.new(thresholds, {present: given}), /present is a list of facts/);
+        assertThrows(() => Safeguard.Concern.new(thresholds, {present: given}), /present must be a list of facts/);
     for (const given of ['significant-harm', ['significant-harm'], new Set(['significant-harm'])])
-        assertThrows(() => Safeguard.Concern.new(thresholds, {facts: given}), /each with its value/);
+        assertThrows(() => Safeguard.Concern.new(thresholds, {facts: given}), /the value of each fact/);
 });
 
 await test('a fact that is not recorded is neither present nor absent', () => {

@@ -109,7 +109,7 @@ const draft = {name: 'draft.csv', data: Buffer.from('Plans,2025-26\nNeglect,80\n
 assert.deepEqual(door.reportCheck([draft]).faults.map(({row}) => row), [4]);
 assert.throws(() => door.reportCheck([]), {code: 'wrong-value'});
 assert.equal(door.year([actions], {today: '2026-01-01', on: 'yesterday'}).on, '2025-12-31');
-assert.match(door.report([actions], {year: '2025-26', html: true}).html, /<h1>Yearly report 2025-26/);
+assert.match(door.report([actions], {year: '2025-26', html: true}).html, /<h1>Yearly \(annual\) report 2025-26/);
 // The type of a column, not its name, says whether it has amounts.
 const ledger = {name: 'ledger.csv', data: Buffer.from('Date,Purpose,Paid in,Paid out\n01/05/2025,Grant,"76,741.11",\n')};
 const amounts = Object.values(door.report([ledger], {year: '2025-26'}).tables).flatMap(({columns, rows}) =>

@@ -86,7 +86,7 @@ class ReportTest(unittest.TestCase):
 
     def test_what_is_saved(self):
         report = safeguard.Report(self.office, returns=[self.list], on=ON)
-        self.assertIn('Yearly report 2025-26', repr(report))
+        self.assertIn('Yearly (annual) report 2025-26', repr(report))
         self.assertIn('"Referrals","","*"', report.to_csv()['returns'])
         self.assertNotIn('returns_in_full', report.to_csv())
         report.to_workbook(self.home / 'report.xlsx')

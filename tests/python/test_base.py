@@ -44,7 +44,7 @@ class Blank(unittest.TestCase):
 
     def test_the_types_of_the_library_have_no_public_constructor(self):
         for klass in (Safeguard.Issue, Safeguard.Citation, Safeguard.List):
-            with self.assertRaisesRegex(TypeError, 'made by the library only'):
+            with self.assertRaisesRegex(TypeError, 'cannot be created directly'):
                 klass()
 
     def test_an_issue(self):
@@ -55,7 +55,7 @@ class Blank(unittest.TestCase):
         self.assertEqual((issue.get_line(), issue.get_column()), (0, 0))
         for answer in (issue.get_source(), issue.get_path(), issue.get_nearest()):
             self.assertIsNone(answer)
-        self.assertIn('Close every bracket', issue.get_remedy())
+        self.assertIn('Correct the syntax', issue.get_remedy())
         self.assertIn('[malformed-text]', issue.to_text())
 
     def test_a_citation(self):
@@ -119,7 +119,7 @@ class Conversions(unittest.TestCase):
         self.assertEqual(policy.on, datetime.date(2019, 10, 1))
         self.assertEqual(policy.calendar.add('2019-12-20', 5), datetime.date(2019, 12, 31))
         for text in ('2019-02-29', '20191001', '1 October 2019', '2019-10-01T12:00', ''):
-            with self.assertRaisesRegex(ValueError, 'a day written YYYY-MM-DD'):
+            with self.assertRaisesRegex(ValueError, 'valid date in the form YYYY-MM-DD'):
                 policy.calendar.add(text, 5)
 
     def test_moments(self):
@@ -152,7 +152,7 @@ class Conversions(unittest.TestCase):
     def test_a_fraction_is_not_a_whole_number(self):
         self.assertEqual(values.whole_number('position', 3), 3)
         for value in (1.0, 1.5, float('nan'), True):
-            with self.assertRaisesRegex(TypeError, 'position is a whole number'):
+            with self.assertRaisesRegex(TypeError, 'position must be a whole number'):
                 values.whole_number('position', value)
 
 

@@ -196,7 +196,7 @@ class Calendar(DiaryCase):
 
     def test_the_reason(self):
         description = str(self.event_of('meeting')['DESCRIPTION'])
-        self.assertIn('Limit: 3 working days, from called\nWhose duty: local-authority\n'
+        self.assertIn('Timescale: 3 working days, from called\nResponsible: local-authority\n'
                       'Started: Thu 15 Sep 2022\nDue: Wed 21 Sep 2022\n', description)
         self.assertIn('\nMon 19 Sep 2022  bank holiday: State Funeral of Queen Elizabeth II, '
                       'first published Fri 9 Sep 2022 18:51\n', description)
@@ -205,7 +205,7 @@ class Calendar(DiaryCase):
             self.assertIn(f'Source: {citation}', description)
             self.assertIn('Arrangements; of, the "town" – é', description)
         later = str(self.events[-1]['DESCRIPTION'])
-        self.assertIn('A later round: due then if each before it is met', later)
+        self.assertIn('later repeat. The date assumes that each earlier one is completed', later)
 
     def event_of_entry(self, clock):
         return next(entry for entry in self.entries if entry.clock.id == clock)

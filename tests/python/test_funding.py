@@ -111,7 +111,8 @@ class Spending(unittest.TestCase):
         self.assertEqual(json.loads(done.payload)['ruling']['subject'], 'partnership')
         with self.assertRaises(GLib.Error) as caught:
             self.fund.commit(commitment, None)
-        self.assertIn('has not signed', caught.exception.message)
+        self.assertEqual(caught.exception.nick, 'spending-refused')
+        self.assertIn('not been signed', caught.exception.message)
         self.fund.append(self.event('signed', '2012-05-11', 'chair-of-the-board', case='c-1'))
         self.assertEqual(self.fund.commit(commitment, None).id, 'k-1')
         self.assertEqual((self.fund.id, self.fund.held, self.fund.uncommitted),
@@ -215,7 +216,7 @@ class Shares(unittest.TestCase):
         divided = shares.divide()
         self.assertEqual([(share.who, share.pence) for share in divided],
                          [('local-authority', 34), ('health', 33), ('police', 33)])
-        self.assertEqual(divided[0].steps[-1], 'a penny more, by the largest remainder')
+        self.assertIn('plus a penny', divided[0].steps[-1])
 
     def test_uplift(self):
         self.assertEqual(Safeguard.Shares.uplift(10000, 250), 10250)

@@ -32,7 +32,7 @@ class PicturesTest(unittest.TestCase):
     def test_a_diary(self):
         diary = Safeguard.Diary()
         diary.put('r-1', self.policy.assess_duties(Safeguard.Chronology(), None))
-        self.assertIn('on no set day', title_of(diary.to_svg('2020-04-01', '2021-03-31', None)))
+        self.assertIn('with no set date', title_of(diary.to_svg('2020-04-01', '2021-03-31', None)))
         self.assertEqual(title_of(Safeguard.Diary().to_svg(None, None, None)), '0 due')
 
     def test_totals_are_shown(self):

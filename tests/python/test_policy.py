@@ -114,7 +114,7 @@ class Catalogue(unittest.TestCase):
         self.assertIsNone(editions['england-2026'].last_day)
         self.assertFalse(stockport.is_in_force_verified())
         self.assertRegex(stockport.digest, '^sha256:')
-        self.assertIn("the project's own", stockport.reading)
+        self.assertIn("libsafeguard's own", stockport.reading)
         self.assertIsNone(stockport.endorsed_by)
         self.assertIsNone(stockport.endorsed_day)
 

@@ -30,7 +30,7 @@ class Diff(unittest.TestCase):
         self.assertEqual(
             one.get_message(),
             'Level of need: with significant harm absent, complex needs present and agencies '
-            'involved under 4, level 2 under fellborough-2019, level 3, Section 17 under '
+            'involved under 4, the result is level 2 under fellborough-2019 but level 3, Section 17 under '
             'fellborough-2022.')
         self.assertEqual((one.get_room(), one.get_rule(), one.get_code()),
                          ('thresholds', 'level', 'decided-differently'))
@@ -49,7 +49,7 @@ class Diff(unittest.TestCase):
         answer = json.loads(self.diff.to_json())
         self.assertEqual(answer['safeguard-policy-diff'], 1)
         self.assertEqual(answer['second']['edition'], 'fellborough-2022')
-        self.assertIn('## Time limits', self.diff.get_release_note())
+        self.assertIn('## Timescales', self.diff.get_release_note())
 
     def test_england_from_2018_to_2023(self):
         """A care leaver's death is to be notified from December 2023 on: Working Together 2023."""
@@ -57,8 +57,8 @@ class Diff(unittest.TestCase):
         diff = Safeguard.PolicyDiff.new(catalogue.find_policy('england-2018', None),
                                         catalogue.find_policy('england', date(2024, 1, 1)))
         messages = [one.get_message() for one in diff.get_differences()]
-        self.assertIn('Incident, told to ofsted: with child died present, looked after absent and '
-                      'care leaver under 25 present, no under england-2018, yes under '
+        self.assertIn('Incident, notification to ofsted: with child died present, looked after absent and '
+                      'care leaver under 25 present, the result is no under england-2018 but yes under '
                       'england-2023.', messages)
 
     def test_all_names_of_a_long_list(self):
@@ -200,7 +200,7 @@ class Rulings(unittest.TestCase):
     def test_where_one_has_no_rule(self):
         cast = (Safeguard.Ballot.YES,) * 3
         one = self.diff.compare_rulings(None, self.ask(self.diff.get_second(), *cast))
-        self.assertEqual((one.get_move(), one.get_first_ruling()), ('no rule held to carried', None))
+        self.assertEqual((one.get_move(), one.get_first_ruling()), ('no rule included to carried', None))
 
     def test_what_is_refused(self):
         cast = (Safeguard.Ballot.YES,) * 3

@@ -124,7 +124,8 @@ class OfToday(unittest.TestCase):
         shown = night.summary.to_text()
         self.assertEqual(str(night.summary), shown)
         self.assertIn('emergency duty team', shown)
-        self.assertRegex(shown, r'(?s)^Tell children.*\n  do +Say what.*\n\nWhat would change this\n  \? Is the child')
+        self.assertRegex(shown,
+                         r'(?s)^Tell children.*\n  do +Say what.*\n\nWhat could change this answer\n  \? Is the child')
         with self.assertRaises(GLib.Error) as refused:
             Safeguard.assess_contact('leeds', ['negect'])
         self.assertEqual(refused.exception.nick, 'unknown-fact')
@@ -203,7 +204,7 @@ class Rulings(ThresholdsCase):
         self.assertEqual((danger.code, danger.severity),
                          ('immediate-danger', Safeguard.FindingSeverity.DUTY))
         self.assertIn('999', danger.message)
-        self.assertRegex(danger.arguments['route'], '^call 999; ask for an ambulance first')
+        self.assertRegex(danger.arguments['route'], r'^call 999\. Ask for an ambulance first')
         self.assertEqual(danger.facts, ['immediate-danger'])
         self.assertEqual(len(danger.citations), 1)
         self.assertTrue(danger.is_verified())
@@ -236,7 +237,7 @@ class Rulings(ThresholdsCase):
                                      'significant-welfare-concern', 'significant-harm'])
         (gap,) = ruling.undecided
         self.assertEqual(gap.id, 'level-1-lines')
-        self.assertIn('not said', gap.says)
+        self.assertIn('does not say', gap.says)
         self.assertEqual(len(gap.citations), 1)
         self.assertEqual([(reading.id, reading.answer) for reading in gap.readings],
                          [('any-line', 'yes'), ('every-line', 'no')])
@@ -255,7 +256,7 @@ class Duties(ThresholdsCase):
         self.assertEqual([citation.document for citation in duty.citations], ['Children Act 1989'])
         self.assertEqual((ruling.harm, ruling.level, ruling.points_to.number),
                          (Safeguard.Answer.YES, ruling.points_to, 4))
-        self.assertIn('does not wait', ruling.sharing)
+        self.assertIn("do not need the family's agreement", ruling.sharing)
         self.assertEqual([level.duty for level in self.thresholds.levels],
                          ['universal', 'early-help', 'early-help', None])
 

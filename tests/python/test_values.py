@@ -67,10 +67,10 @@ class Days(unittest.TestCase):
     def test_what_is_no_day_is_told_by_the_name_of_the_argument(self):
         add = stockport().calendar.add
         for given in (20191014, (2019, 10, 14), 2019.5):
-            with self.assertRaisesRegex(TypeError, 'date is a day'):
+            with self.assertRaisesRegex(TypeError, 'date must be a date'):
                 add(given, 5)
         for given in (None, NaTType(1, 1, 1), NAN):
-            with self.assertRaisesRegex(TypeError, 'date is needed'):
+            with self.assertRaisesRegex(TypeError, 'date is required'):
                 add(given, 5)
 
     def test_a_day_as_text_may_have_a_time(self):
@@ -102,18 +102,18 @@ class Moments(unittest.TestCase):
         for known, n in ((datetime.date(2019, 10, 7), 0), (datetime.date(2019, 10, 8), 1),
                          ('2019-10-08', 1), ('2019-10-08T08:59', 0), ('2019-10-08T08:00:00Z', 1)):
             self.assertEqual(len(record.as_known(known).events), n, known)
-        with self.assertRaisesRegex(ValueError, 'known is a time written in ISO 8601'):
+        with self.assertRaisesRegex(ValueError, 'known must be an ISO 8601 date and time'):
             record.as_known('yesterday')
-        with self.assertRaisesRegex(TypeError, 'known is a time'):
+        with self.assertRaisesRegex(TypeError, 'known must be a datetime'):
             record.as_known(20191008)
 
 
 class Numbers(unittest.TestCase):
     def test_a_sum_in_pounds_is_not_taken_for_pence(self):
         for sum_ in (decimal.Decimal('12.34'), decimal.Decimal('12.00'), 12.0):
-            with self.assertRaisesRegex(TypeError, 'pence is a whole number.*money is in pence'):
+            with self.assertRaisesRegex(TypeError, 'pence must be a whole number.*money in pence'):
                 Safeguard.Shares(sum_)
-            with self.assertRaisesRegex(TypeError, 'pence is a whole number.*money is in pence'):
+            with self.assertRaisesRegex(TypeError, 'pence must be a whole number.*money in pence'):
                 Safeguard.Chronology(events=[{'type': 'paid', 'at': '2019-10-07', 'pence': sum_}])
 
     def test_what_is_whole_is_taken(self):
@@ -124,7 +124,7 @@ class Numbers(unittest.TestCase):
     def test_what_is_not_whole_is_not_cut(self):
         for given in (decimal.Decimal('5.5'), decimal.Decimal('NaN'), decimal.Decimal('Infinity'),
                       fractions.Fraction(11, 2), Scalar(5.5), '5', True):
-            with self.assertRaisesRegex(TypeError, 'n_days is a whole number'):
+            with self.assertRaisesRegex(TypeError, 'n_days must be a whole number'):
                 stockport().calendar.add('2019-12-20', given)
 
 
@@ -137,7 +137,7 @@ class Choices(unittest.TestCase):
                 vote.cast(voter, yes)
             self.assertEqual(governance.assess_vote(vote).outcome, Safeguard.VoteOutcome.CARRIED)
         for other in ('aye', 17, True):
-            with self.assertRaisesRegex(ValueError, 'ballot is one of yes, no, abstain, absent'):
+            with self.assertRaisesRegex(ValueError, 'ballot must be one of yes, no, abstain, absent'):
                 Safeguard.Vote(governance, 'notify-serious-incident').cast('police', other)
 
     def test_a_member_is_written_by_its_name(self):
@@ -151,14 +151,14 @@ class Choices(unittest.TestCase):
                       {'present': 'significant-harm'}):
             with self.subTest(given), self.assertRaisesRegex(TypeError, 'lists of facts'):
                 Safeguard.Concern(thresholds, **given)
-        with self.assertRaisesRegex(GLib.Error, 'what is not known is not recorded'):
+        with self.assertRaisesRegex(GLib.Error, 'If you do not know, leave it out'):
             Safeguard.Concern(thresholds, facts={'significant-harm': 'unknown'})
 
     def test_no_is_not_true(self):
         meeting = Safeguard.Meeting(cheshire(), 'executive', '2019-10-07')
         meeting.add_attendee('p1', 'substitute', 'police', None)
         for given in ('no', 2, None):
-            with self.assertRaisesRegex(TypeError, 'equivalent is'):
+            with self.assertRaisesRegex(TypeError, 'equivalent (must be True|is required)'):
                 meeting.set_authority('p1', given)
         for given in (False, 0, Scalar(False)):
             self.assertTrue(meeting.set_authority('p1', given))
@@ -233,7 +233,7 @@ class Texts(unittest.TestCase):
     def test_an_empty_value_ends_no_list(self):
         escalation = Safeguard.Policy.load('stockport', '2019-10-01').escalation
         for empty in (None, float('nan')):
-            with self.assertRaisesRegex(TypeError, 'parties is a list of texts, and holds an empty value'):
+            with self.assertRaisesRegex(TypeError, 'parties must not contain None'):
                 Safeguard.Dispute(escalation, 'd-1', 'between-partners', parties=['police', empty, 'health'])
 
     def test_facts_with_values_are_no_list(self):
@@ -245,12 +245,12 @@ class Texts(unittest.TestCase):
 
         for named in ('present', 'absent'):
             for given in ({'significant-harm': False}, Table(['significant-harm'])):
-                with self.assertRaisesRegex(TypeError, f'{named} is a list of texts, not'):
+                with self.assertRaisesRegex(TypeError, f'{named} must be a list of strings, not'):
                     thresholds.assess_facts(**{'present': [], 'absent': [], named: given})
         self.assertEqual(thresholds.assess_facts(('significant-harm',)).level.id, 'safeguarding-concerns')
 
     def test_a_list_is_no_text(self):
-        with self.assertRaisesRegex(TypeError, 'paths is a list of texts'):
+        with self.assertRaisesRegex(TypeError, 'paths must be a list of strings'):
             Safeguard.Catalogue('/no/such/folder')
         with self.assertRaises(GLib.Error) as caught:
             Safeguard.Catalogue(path for path in [pathlib.Path('/no/such/folder')])
