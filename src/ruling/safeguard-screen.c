@@ -178,6 +178,21 @@ fill_day (const SafeguardScreen *screen, const char *key, SafeguardClock *clock)
   return text != NULL ? safeguard_template_fill (text, (const char *[]){"by", by, NULL}) : NULL;
 }
 
+/* The short headline. It has no room for the date on which an overdue step was due. */
+static char *
+fill_short (const SafeguardScreen *screen, SafeguardClock *clock)
+{
+  g_autofree char *brief = fill_day (screen, "short", clock);
+
+  if (brief == NULL || clock == NULL || !is_late (clock)
+      || g_utf8_strlen (brief, -1) <= SAFEGUARD_BRIEF_MAX_LETTERS)
+    return g_steal_pointer (&brief);
+
+  return safeguard_template_fill (
+      safeguard_node_say (screen->said, "short"),
+      (const char *[]){"by", safeguard_phrase ("summary-today-overdue"), NULL});
+}
+
 static void
 show (const SafeguardScreen *screen,
       const SafeguardScreenSubject *subject,
@@ -190,7 +205,7 @@ show (const SafeguardScreen *screen,
   if (out->urgency == SAFEGUARD_URGENCY_UNKNOWN && clock != NULL)
     out->urgency = is_late (clock) ? SAFEGUARD_URGENCY_TODAY : SAFEGUARD_URGENCY_BY;
   out->headline = fill_day (screen, "headline", clock);
-  out->brief = fill_day (screen, "short", clock);
+  out->brief = fill_short (screen, clock);
   out->family = g_strdup (safeguard_node_say (screen->said, "family"));
   out->tell_family
       = safeguard_tell_family_read (safeguard_node_get (screen->said, "tell-family"), NULL);
