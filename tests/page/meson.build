@@ -2,9 +2,17 @@
 # run.mjs says how to run these by hand. Without the npm packages of the page, which ./run test-all installs, they are skipped.
 chromium = find_program('chromium', required: false)
 if has_node and chromium.found()
-  test('page', node, args: files('run.mjs'), depends: [safeguard_cli, libsafeguard],
-    env: {'SAFEGUARD': safeguard_cli.full_path(), 'SAFEGUARD_LIBRARY': libsafeguard.full_path(), 'CHROMIUM': chromium.full_path(), 'PYTHON': python.full_path()}, suite: ['page', 'extended'], timeout: 1200,
+  page_env = {
+    'SAFEGUARD': safeguard_cli.full_path(),
+    'SAFEGUARD_LIBRARY': libsafeguard.full_path(),
+    'CHROMIUM': chromium.full_path(),
+    'PYTHON': python.full_path(),
+  }
+  test('page', node, args: files('run.mjs'), depends: safeguard_cli, env: page_env,
+    suite: ['page', 'screens', 'extended'], timeout: 1200,
     priority: 100) # the longest test starts first
+  test('page-tracker', node, args: [files('run.mjs'), 'tracker.test.mjs'], depends: libsafeguard, env: page_env,
+    suite: ['page', 'extended'], timeout: 300)
 endif
 tsc = find_program('tsc', required: false)
 if tsc.found()

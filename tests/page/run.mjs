@@ -6,6 +6,7 @@
 //   SAFEGUARD=build/src/cli/safeguard npm test   over the command
 //   SAFEGUARD_PAGE=safeguard.html ...            over the module in that page, beside the command
 //
+// To run only some of the tests, give their file names as arguments.
 // CHROMIUM names the browser, if it is not /usr/bin/chromium.
 import {spawnSync} from 'node:child_process';
 import {existsSync, readdirSync} from 'node:fs';
@@ -19,8 +20,9 @@ if (!existsSync(packages)) {
   console.log('skipped: the npm packages of bindings/javascript/page are not installed');
   process.exit(SKIPPED);
 }
-// The tracker uses the native library, so it is not part of a run over the page's own module.
-const files = readdirSync(here).filter(name => name.endsWith('.test.mjs'))
-  .filter(name => !(process.env.SAFEGUARD_PAGE && name === 'tracker.test.mjs')).map(name => here + name);
+// The tracker is a different app, so its test runs only when it is named.
+const named = process.argv.slice(2);
+const all = readdirSync(here).filter(name => name.endsWith('.test.mjs') && name !== 'tracker.test.mjs');
+const files = (named.length > 0 ? named : all).map(name => here + name);
 const {status} = spawnSync(process.execPath, ['--test', '--test-concurrency=1', ...files], {stdio: 'inherit'});
 process.exit(status ?? 1);
