@@ -143,7 +143,7 @@ safeguard_report_take_last_year (SafeguardYearlyReport *self, const char *name, 
   g_autofree char *before = safeguard_financial_year_to_text ((gint)self->year - 1);
 
   if (document == NULL)
-    safeguard_report_note (self, name, safeguard_year_say_why (error));
+    safeguard_report_note (self, name, safeguard_report_explain_error (self, error));
   else if (g_strcmp0 (safeguard_report_get_text (root, "year"), before) != 0)
     safeguard_report_note (self, name,
                            safeguard_report_print (self, "it is not the report for %s", before));

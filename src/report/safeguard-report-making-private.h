@@ -52,6 +52,9 @@ SafeguardReportSection *safeguard_report_find_section (SafeguardYearlyReport *se
 gboolean safeguard_report_section_has_rows (const SafeguardReportSection *self);
 /* Tells the office that a file was left out. */
 void safeguard_report_note (SafeguardYearlyReport *self, const char *file, const char *why);
+/* The problem, then its own fix if it has one, with no final full stop. The report owns the text.
+ */
+const char *safeguard_report_explain_error (SafeguardYearlyReport *self, const GError *error);
 /* Says of the last section what it lacks, unless something is said already. */
 void safeguard_report_miss (SafeguardYearlyReport *self, const char *what, const char *owed_by);
 /* Borrowed. */

@@ -4,7 +4,10 @@
 
 #include <string.h>
 
+#include "safeguard-error-private.h"
+#include "safeguard-issue-remedy-private.h"
 #include "safeguard-ledger-private.h"
+#include "safeguard-year-rules-private.h"
 
 static SafeguardReportSection *
 get_last_section (SafeguardYearlyReport *self)
@@ -175,6 +178,20 @@ safeguard_report_section_has_rows (const SafeguardReportSection *self)
       return TRUE;
 
   return FALSE;
+}
+
+const char *
+safeguard_report_explain_error (SafeguardYearlyReport *self, const GError *error)
+{
+  SafeguardIssue *issue = safeguard_error_peek_issue (error);
+  const char *remedy = issue != NULL ? safeguard_issue_peek_own_remedy (issue) : NULL;
+
+  if (remedy == NULL)
+    return safeguard_year_say_why (error);
+
+  int length = (int)strlen (remedy) - (g_str_has_suffix (remedy, ".") ? 1 : 0);
+
+  return safeguard_report_print (self, "%s. %.*s", safeguard_year_say_why (error), length, remedy);
 }
 
 void

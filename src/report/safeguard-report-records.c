@@ -192,8 +192,9 @@ find_expected (Reader *self, const char *body, const SafeguardNode *meetings)
   SAFEGUARD_NODE_FOREACH (node, meetings)
     if (!find_present (self, body, node, agencies, &error))
       {
-        safeguard_report_note (
-            report, what, error != NULL ? safeguard_year_say_why (error) : "a member has no name");
+        safeguard_report_note (report, what,
+                               error != NULL ? safeguard_report_explain_error (report, error)
+                                             : "a member has no name");
         return NULL;
       }
 
@@ -418,7 +419,7 @@ read_file (Reader *self, GBytes *bytes, GError **error)
       = safeguard_document_read_record (self->file, length > 0 ? text : "", length, error);
 
   if (document == NULL)
-    return safeguard_year_say_why (*error);
+    return safeguard_report_explain_error (self->making->report, *error);
 
   const SafeguardNode *root = safeguard_document_get_root (document);
   const SafeguardNode *entries = safeguard_report_get_node (root, "entries");
@@ -427,7 +428,9 @@ read_file (Reader *self, GBytes *bytes, GError **error)
   if (entries != NULL && self->records->entries->len > 0)
     return "another file already has the fund's transactions";
   if (entries != NULL)
-    return read_fund (self, entries, error) ? NULL : safeguard_year_say_why (*error);
+    return read_fund (self, entries, error)
+               ? NULL
+               : safeguard_report_explain_error (self->making->report, *error);
   self->n_taken = 0;
   read_meetings (self, root);
   if (events != NULL)

@@ -57,7 +57,7 @@ read_words (SafeguardYearlyReport *report, const char *name, GBytes *bytes)
   else if (text == NULL || *text == '\0')
     safeguard_report_note (report, name,
                            text == NULL
-                               ? safeguard_year_say_why (error)
+                               ? safeguard_report_explain_error (report, error)
                                : "it has no text, or is a template that has not been filled in");
 
   return text != NULL && *text != '\0' ? g_string_chunk_insert (report->texts, text) : NULL;
