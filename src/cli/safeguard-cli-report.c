@@ -34,26 +34,48 @@ static const GOptionEntry option_entries[] = {
     {NULL},
 };
 
+/* The missing sections that the same law or guidance requires, or that none requires if it is NULL.
+ */
 static void
-print_missing (SafeguardPage *page, SafeguardResponse *response)
+print_missing_group (SafeguardPage *page, SafeguardTable *contents, const char *asked_by)
 {
-  g_autoptr (SafeguardTable) contents = safeguard_response_make_table (response, "contents", NULL);
+  g_autofree char *heading = asked_by != NULL ? g_strdup_printf ("Required by %s:", asked_by)
+                                              : g_strdup ("Other sections:");
+  gboolean is_first = TRUE;
 
   for (guint row = 0; row < safeguard_table_get_n_rows (contents); row++)
     {
       const char *missing = safeguard_cli_get_cell (contents, row, "missing");
-      const char *asked_by = safeguard_cli_get_cell (contents, row, "asked_by");
 
-      if (missing == NULL)
+      if (missing == NULL
+          || g_strcmp0 (safeguard_cli_get_cell (contents, row, "asked_by"), asked_by) != 0)
         continue;
 
-      g_autofree char *said = g_strconcat (
-          safeguard_cli_get_cell (contents, row, "part"), ". Missing: ", missing,
-          ". Responsible: ", safeguard_cli_get_cell (contents, row, "owed_by"),
-          asked_by != NULL ? ". Required by: " : "", asked_by != NULL ? asked_by : "", ".", NULL);
+      g_autofree char *item = g_strdup_printf (
+          "%s. Missing: %s. Responsible: %s.", safeguard_cli_get_cell (contents, row, "part"),
+          missing, safeguard_cli_get_cell (contents, row, "owed_by"));
 
-      safeguard_page_paragraph (page, SAFEGUARD_TONE_PLAIN, "- ", said);
+      if (is_first)
+        safeguard_page_paragraph (page, SAFEGUARD_TONE_STRONG, "", heading);
+      is_first = FALSE;
+      safeguard_page_paragraph (page, SAFEGUARD_TONE_PLAIN, "- ", item);
     }
+}
+
+static void
+print_missing (SafeguardPage *page, SafeguardResponse *response)
+{
+  g_autoptr (SafeguardTable) contents = safeguard_response_make_table (response, "contents", NULL);
+  g_autoptr (GHashTable) printed = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, NULL);
+
+  for (guint row = 0; row < safeguard_table_get_n_rows (contents); row++)
+    {
+      const char *asked_by = safeguard_cli_get_cell (contents, row, "asked_by");
+
+      if (asked_by != NULL && g_hash_table_add (printed, g_strdup (asked_by)))
+        print_missing_group (page, contents, asked_by);
+    }
+  print_missing_group (page, contents, NULL);
 }
 
 /* Each on a line of its own, however long, so that it can be copied. */
