@@ -112,7 +112,7 @@ is_plain_number (const char *number)
 {
   gsize n = strspn (number, G_CSET_DIGITS);
 
-  return number[n] == '\0' && (n <= 2 || (n == 4 && *number != '0'));
+  return n == strlen (number) && (n <= 2 || (n == 4 && *number != '0'));
 }
 
 /* Email and web addresses, in order. */

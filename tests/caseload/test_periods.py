@@ -244,7 +244,7 @@ class Periods(unittest.TestCase):
         for form in ('--ics', '--children'):
             self.assertRegex(reason(form, *options(QUARTERS)), f'{form}: .* only one period')
         for wrong in ('2023-24 Q5', 'Q3 rolling', 'rolling rolling', ''):
-            self.assertIn('--period: expected a quarter', reason(*options(['2023-24', wrong])))
+            self.assertIn('--period: the period is not recognised', reason(*options(['2023-24', wrong])))
         for wrong in ('0', 'many'):
             self.assertRegex(reason('--population', wrong), '--population: .* children who live in the area')
         self.assertRegex(reason('--publish', '--threshold', '1'), '--threshold: .* 2 or more')

@@ -66,7 +66,7 @@ class AssuranceTest(CommandTest):
         self.assertEqual((adviser['minimum'], adviser['reachable'], adviser['may_miss']),
                          (50, 'yes', 0))
         self.assertEqual(teacher['reachable'], 'undecided')
-        self.assertIn('66.7 %', self.text('attendance', *MADE_UP, record))
+        self.assertIn('66.7%', self.text('attendance', *MADE_UP, record))
         meetings['meetings'][0]['present'] = ['lead-oficer']
         self.assert_refused(('attendance', *MADE_UP, self.record(meetings)), 'unknown-seat')
 

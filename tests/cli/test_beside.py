@@ -42,7 +42,7 @@ class Beside(CommandTest):
                 self.assertIn(number + ' (not confirmed; check it)', shown)
                 self.assertIn('had expired by 31 Dec 2024', shown)
                 self.assertNotIn(number, self.told('assess', area, BEFORE, HARM))
-        self.assertIn('(published in 2019, so check that it is current), 0161 217 6028',
+        self.assertIn('(as published in 2019; check it), 0161 217 6028',
                       self.told('assess', 'stockport', DAY, HARM))
 
     def test_a_councils_own_number_comes_first(self):

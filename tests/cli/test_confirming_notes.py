@@ -173,7 +173,7 @@ class OptionsTest(CommandTest):
         self.assertEqual((status, set(json.loads(out))), (1, {'error', 'danger'}))
         cases = b'{"id": "a", "present": ["neglect"]}\n{"id": "b", "present": ["immediate-danger"]}\n'
         status, out, err = self.run_command('assess', '--as', 'wizard', '-', given=cases)
-        self.assertEqual((status, len(err.splitlines())), (1, 1))
+        self.assertEqual((status, len([line for line in err.splitlines() if not line.startswith(' ')])), (1, 1))
         self.assertRegex(out, '^b: IMMEDIATE DANGER.*\na: NOT ASSESSED')
 
 

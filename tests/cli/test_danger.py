@@ -4,6 +4,7 @@
 Immediate danger comes before every other rule (Working Together).
 """
 import json
+import re
 import unittest
 
 from command import CommandTest
@@ -73,7 +74,7 @@ class DangerTest(CommandTest):
             self.assertRegex(told[refused], '^LEFT OUT, .* may be in danger or at risk of harm')
         for danger in ('D', 'E'):
             self.assertRegex(told[danger], '^IMMEDIATE DANGER: .*999')
-        self.assertEqual([line.split(':')[0] for line in err.splitlines()], ['line 3', 'line 5', 'line 6'])
+        self.assertEqual(re.findall(r'^(\S.*?):', err, re.M), ['line 3', 'line 5', 'line 6'])
 
     def test_a_question_of_harm_stands_above_what_is_settled(self):
         """Whoever reads from the top asks about that child before the line of one who does well."""

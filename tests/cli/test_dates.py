@@ -105,7 +105,7 @@ class DatesTest(CommandTest):
             with self.subTest(when=when):
                 self.assertIn('27 Dec 2026 02:00', self.text('due', 'police protection', when))
         self.assert_refused(('due', 'police protection', 'midnight on 24 Dec 2026'), 'impossible-time',
-                            '--from: ', '00:00')
+                            'START: ', '00:00')
 
     def started(self, *arguments):
         """When the clock began to count, and what stands beside the answer."""
@@ -202,7 +202,7 @@ class DatesTest(CommandTest):
             lines = self.text('due', '--clock', clock, '--from', start).splitlines()
             self.assertEqual(lines[0], first)
             self.assertLessEqual(len(lines), 20)
-        self.assertIn('today (it was due on Mon 29 Jan 2024)', self.text(
+        self.assertIn('today, as it was due on Mon 29 Jan 2024', self.text(
             'due', '--clock', 'icpc', '--from', '2024-01-08', '--at', '2025-12-01'))
         self.assertIn('1 year and 10 months late', self.text(
             'due', '--clock', 'icpc', '--from', '2024-01-08', '--at', '2025-12-01'))

@@ -103,9 +103,9 @@ class Extracts(CommandTest):
                  'text after a closing quotation mark', 'quotation mark is missing'),
                 (NAMES + '05/04/2017,"J Smith,5\n', MAPPING, 'quotation mark is missing', 'text after'),
                 ('Date,Description,Out,In\n05/04/2017,Cover,5,6\n', sides,
-                 'Leave the amount under one of the two', '1250'),
+                 'Keep the amount in only one column', '1250'),
                 ('Date,Description,Out,In\n05/04/2017,Cover,,\n', sides,
-                 'Write the amount under the one that it is', '1250')):
+                 'Enter the amount in the debit or credit column', '1250')):
             with self.subTest(told):
                 said = ' '.join(self.imported(extract, mapping)[1].split())
                 self.assertIn(told, said)
@@ -113,7 +113,7 @@ class Extracts(CommandTest):
 
     def test_the_advice_can_be_followed(self):
         extract = NAMES + '5 Apr 2017,J Smith,5.00\n'
-        self.assertIn('Say date-format: DD MMM YYYY in the mapping', self.imported(extract)[1])
+        self.assertIn('date-format: DD MMM YYYY', self.imported(extract)[1])
         events = self.imported(extract, MAPPING.replace('DD/MM/YYYY', 'DD MMM YYYY'))[0]
         self.assertEqual([event['at'] for event in events], ['2017-04-05'])
         numbers = MAPPING.replace('{date: Date, description: Description, amount: Amount}',

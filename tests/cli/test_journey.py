@@ -50,7 +50,7 @@ SCREENS = (
     ('2026-12-24T21:00', [('referral-received', '2026-12-22'), ('significant-harm-suspected', '2026-12-24T20:30')],
      'now', 'Hold the strategy discussion tonight',
      [('how to keep the child safe', 'duty social worker', None),
-      ('section 47 enquiry', 'duty social worker', None)]),
+      ('section 47 (child protection) enquiry', 'duty social worker', None)]),
     ('2026-12-24T11:00', [('referral-received', '2026-12-22'), ('strategy-discussion', '2026-12-24T10:00')],
      'now', 'Continue the section 47 enquiry today',
      [('Decide whether', 'social worker', None), ('Hold the conference', 'council', '2027-01-19')]),
@@ -63,7 +63,7 @@ SCREENS = (
      [('Visit the child', 'social worker', '2026-12-31'), ('Hold the review', 'council', '2027-01-26')]),
     ('2026-12-24T21:00', [('taken-into-police-protection', '2026-12-22T09:00')],
      'now', 'Decide tonight where the child can safely go next',
-     [('section 47 enquiry', 'duty social worker', None),
+     [('section 47 (child protection) enquiry', 'duty social worker', None),
       ('emergency protection order', 'duty social worker', '2026-12-25')]),
 )
 
@@ -310,7 +310,7 @@ class JourneyTest(CommandTest):
     def test_a_child_of_the_census(self):
         out = self.text('journey', str(CENSUS), '--child', 'C-07')
         self.assertIn('C-07: Child protection plan since Mon 6 Nov 2023', out)
-        self.assertIn('Hold the review conference today (it was due on Tue 6 Feb 2024)', out)
+        self.assertIn('Hold the review conference today, as it was due on Tue 6 Feb 2024', out)
         self.assert_refused(('journey', str(CENSUS), '--child', 'nobody'), 'unknown-person', 'has that ID')
 
 

@@ -70,12 +70,12 @@ class LapsedTest(CommandTest):
                                                '--section', 'contacts')['contacts']
         self.assertEqual((night['telephone'], night['citations'][0]['verified']), (['0161 718 2118'], False))
         for door in doors:
-            self.assertTrue(door['name'].endswith(' (published in 2019, so check that it is current)'), door)
+            self.assertTrue(door['name'].endswith(' (as published in 2019; check it)'), door)
         self.assertEqual((emergency['telephone'], emergency['name']), (['999'], 'the police'))
         concern = self.file('concern.json', '{"present": ["significant-harm"]}')
         route = self.answer('assess', '--policy', 'stockport', *TODAY, '--lapsed',
                             concern)['result']['route_name']
-        self.assertRegex(route, r'^the Multi-Agency .*\(published in 2019, so check that it is current\)$')
+        self.assertRegex(route, r'^the Multi-Agency .*\(as published in 2019; check it\)$')
 
     def test_an_area_without_a_pack(self):
         concern = self.file('concern.json', DANGER)
@@ -172,8 +172,7 @@ class LapsedTest(CommandTest):
                 # A child lives somewhere, whatever name was given for it.
                 asked = f" (did you mean '{nearest}'?)" if nearest else ''
                 first, shown = self.first_lines('assess', '--policy', name, *TODAY, concern)
-                self.assertIn(f"does not include arrangements for '{name}'{asked}. This answer uses the national "
-                              'rules.', first)
+                self.assertIn(f"'{name}' is not recognised{asked}. This answer uses the national rules.", first)
                 self.assertIn('section 47', shown)
 
     def test_what_only_the_area_itself_could_answer(self):

@@ -77,7 +77,8 @@ class Levels(CommandTest):
                     for fact, absent in (('additional-need', SAFE), ('disabled', SAFE), ('neglect', []))]
         for request, answer in zip(requests, self.ask(requests)):
             with self.subTest(area=request['policy'], fact=request['input']['present']):
-                self.assertRegex(level_row(answer), r'^(National criteria|.*[:.]) .{20,}\. This (requires|would require) ')
+                self.assertRegex(level_row(answer),
+                                 r'^(National criteria|.*[:.]) .{20,}\. This (requires|would require) ')
                 self.assertNotIn('name not known', level_row(answer))
 
     def test_a_child_in_need_is_not_guessed_above_the_level_in_the_table(self):
@@ -103,8 +104,9 @@ class Levels(CommandTest):
     def test_the_rule_says_whose_the_level_is(self):
         for area, fact, words in (('stockport', 'additional-need', "Stockport's expired arrangements"),
                                   ('stockport', 'neglect', 'expired'),
-                                  ('kent', 'additional-need', "Kent's own"), ('kent', 'disabled', "Kent's own"),
-                                  ('leeds', 'additional-need', "Leeds's own")):
+                                  ('kent', 'additional-need', "Kent's own"),
+                                  ('kent', 'disabled', "Kent's arrangements"),
+                                  ('leeds', 'additional-need', "Leeds's arrangements")):
             self.assertIn(words, self.ask([concern(area, [fact], SAFE[1:])])[0]['summary']['rule'])
 
     def test_older_programs_keep_the_level_and_the_short_duty(self):

@@ -590,8 +590,8 @@ class SwitchedOff(Overlay):
         told = [{'rule': 'front-line-visits', 'edition': 'our-overlay', 'reason': self.REASON}]
         self.assertEqual(duties['switched_off'], told)
         text = self.text('duties', '--packs', overlay, *self.WINDOW)
-        for fragment in ('front-line-visits', 'our-overlay', self.REASON):
-            self.assertIn(fragment, text)
+        self.assertIn(f'front line visits: {self.REASON}', text)
+        self.assertNotIn('our-overlay', text)
         self.assertEqual(self.answer('duties', *self.WINDOW)['switched_off'], [])
 
     def test_so_does_the_diary_once(self):
@@ -642,7 +642,7 @@ class SwitchedOff(Overlay):
                 self.assertEqual(clock['due'], '2020-02-10')
                 continue
             self.assertEqual(clock['state'], 'undecided')
-            self.assertEqual(clock['starts'], 'the due day of rapid-review, which is switched off')
+            self.assertEqual(clock['starts'], 'the due date of rapid-review, which is switched off')
             told = [each['message'] for each in ruling['findings']
                     if each['code'] == 'rules-go-without']
             self.assertIn('timescales.panel-told', told[0])

@@ -12,7 +12,7 @@ NO_HURRY = ('universal', 'early-help')
 OWED = (
     ('homeless-at-16-or-17', 'section-17', 'social worker', 'tonight'),
     ('nobody-to-care', 'section-17', 'anyone present', 'now'),
-    ('young-carer', 'section-17', 'whoever knows', 'today'),
+    ('young-carer', 'section-17', 'the person with the concern', 'today'),
     ('privately-fostered', 'section-17', 'the council', 'by Thu 7 Jan 2027'),
     ('unaccompanied-asylum-seeker', 'section-17', 'social worker', 'tonight'),
     ('age-disputed', 'section-17', 'everyone who meets them', 'now'),
@@ -28,7 +28,7 @@ OWED = (
     ('harms-others', 'possible-harm', 'social worker', 'today'),
     ('substance-misuse-in-the-family', 'possible-harm', 'someone who knows the family', 'today'),
     # Reason by themselves.
-    ('forced-marriage', 'suspected-harm', 'whoever knows', 'now'),
+    ('forced-marriage', 'suspected-harm', 'the person with the concern', 'now'),
     ('honour-based-abuse', 'suspected-harm', 'the person with the concern', 'today'),
     ('abuse-linked-to-faith-or-belief', 'suspected-harm', 'social worker', 'today'),
     ('fgm-found', 'suspected-harm', 'the teacher, nurse, doctor or social worker who found it or was told',
@@ -53,7 +53,7 @@ AGES = (
     ({'unexplained-injury'}, 9, 'suspected-harm', "Pass on what you know"),
     ({'sexual-activity'}, 12, 'suspected-harm', 'Hold a strategy discussion'),
     ({'sexual-activity'}, 15, 'possible-harm', 'Assess the risk of harm'),
-    ({'family-without-a-home'}, 16, 'section-17', 'Find a safe place for tonight'),
+    ({'family-without-a-home'}, 16, 'section-17', 'somewhere safe to stay tonight'),
     ({'abuse'}, 18, 'suspected-harm', "tell adult social care"),
 )
 # What began, and when: the day by which it ends, or something is done.
@@ -68,8 +68,8 @@ BEGAN = (
 )
 # What people call it, and the first line of the answer for 23 December 2026, 10 o'clock.
 ASKED = (
-    ('FGM report', 'Report it to the police yourself by Thu 24 Dec 2026'),
-    ('mandatory reporting', 'Report it to the police yourself by Thu 24 Dec 2026'),
+    ('FGM report', 'Report the FGM to the police yourself by Thu 24 Dec 2026'),
+    ('mandatory reporting', 'Report the FGM to the police yourself by Thu 24 Dec 2026'),
     ('private fostering visit', 'Visit the home and see the child by Wed 6 Jan 2027'),
     ('private fostering notification', 'Tell the council about the private fostering today'),
     ('missing child interview', 'Hold the return home interview by Sat 26 Dec 2026 10:00'),
@@ -78,7 +78,7 @@ ASKED = (
     ('emergency order', 'Decide by Wed 30 Dec 2026 where the child can safely go next'),
     ('unborn baby assessment', 'Begin the pre-birth assessment today'),
     ("young carer's assessment", "Ask the council for a young carer's assessment"),
-    ('initial health assessment', "Have a doctor assess the child's health by Mon 25 Jan 2027"),
+    ('initial health assessment', 'Complete the initial health assessment by Mon 25 Jan 2027'),
     ('referral response', 'Decide on the referral by Thu 24 Dec 2026'),
 )
 
@@ -114,7 +114,7 @@ class Owed(CommandTest):
                 with self.subTest(fact=fact):
                     answer = self.assess({fact})
                     self.assertEqual(answer['result']['danger'], 'undetermined')
-                    self.assertTrue(answer['summary']['headline'].startswith('Ask'), answer['summary']['headline'])
+                    self.assertRegex(answer['summary']['headline'], '^(Find out|Talk to the child) today')
 
     def test_age_changes_what_a_sign_means(self):
         for present, age, duty, words in AGES:

@@ -136,7 +136,7 @@ class ProceedingsTest(CommandTest):
         for sign in ('abuse', 'neglect', 'sexual-abuse', 'domestic-abuse', 'cse', 'fgm'):
             shown = self.incident(sign, 'child-died', 'in-area')
             self.assertTrue(shown.startswith('Notify the national panel today. This is overdue.'), shown)
-            self.assertRegex(shown, r'today\W+it was due on Tue 8 Dec 2026')
+            self.assertRegex(shown, r'today, as it was due on Tue 8 Dec 2026')
         asked = 'Is abuse or neglect of the child known or suspected?'
         self.assertIn(asked, self.incident('child-died', 'in-area', absent=['abuse', 'neglect']))
         self.assertIn(asked, self.incident('child-died', 'in-area', 'neglect',
@@ -262,8 +262,8 @@ class ProceedingsTest(CommandTest):
     def test_what_is_overdue_is_told_once(self):
         aware = {'id': 'r-1', 'events': NOTIFIED[:1]}
         shown = self.show('review', aware, '--at', '2019-10-16T09:00')
-        self.assertRegex(shown, r'^Notify the national panel today\W+it was due on Mon 14 Oct 2019')
-        self.assertRegex(shown, r'  when +today\W+it was due on Mon 14 Oct 2019')
+        self.assertRegex(shown, r'^Notify the national panel today, as it was due on Mon 14 Oct 2019')
+        self.assertRegex(shown, r'  when +today, as it was due on Mon 14 Oct 2019')
         self.assertNotIn('Requirements not met', shown)
 
     def test_what_is_due_sooner_comes_first(self):
@@ -279,7 +279,7 @@ class ProceedingsTest(CommandTest):
     def test_text_speaks_for_today(self):
         """Without --at a person asks about now, and a program about the record as a whole."""
         aware = {'id': 'r-1', 'events': NOTIFIED[:1]}
-        self.assertRegex(self.show('review', aware), r'today\W+it was due on Mon 14 Oct 2019')
+        self.assertRegex(self.show('review', aware), r'today, as it was due on Mon 14 Oct 2019')
         answer = self.answer('review', '--policy', 'stockport', '-',
                              given=json.dumps(aware).encode())
         self.assertIsNone(answer['at'])

@@ -269,7 +269,8 @@ class WithoutATerminal(TypedTest):
                   given=yaml.safe_dump({'safeguard-pack-answers': 1, 'answers': self.kept()}).encode())
         written = (self.folder / 'again.yaml').read_text(encoding='utf-8')
         self.assertEqual(written.rpartition('## libsafeguard digest')[0], typed)
-        self.assert_refused(['policy', 'new', '--answers', 'town.answers', '--from', 'Apirl'], 'wrong-value', 'not a valid date')
+        self.assert_refused(['policy', 'new', '--answers', 'town.answers', '--from', 'Apirl'], 'wrong-value',
+                            'not a valid date')
 
     def test_what_is_no_file_of_answers(self):
         self.assert_refused(['policy', 'new', '--answers', 'none'], 'file-unreadable', 'none')

@@ -83,7 +83,7 @@ class Lines(CommandTest):
                 self.assertIn('LEFT OUT', told['line 2'])
                 # What can be read of a line is answered.
                 self.assertEqual(status, 0 if b'presen' in bad and bad.endswith(b'}') else 1)
-                self.assertRegex(err, r'^line 2: .*\]\n$' if status == 1 else '^$')
+                self.assertRegex(err, r'^line 2: .*\n(  .*\n)+  \[[a-z0-9-]+\]\n$' if status == 1 else '^$')
                 status, out, _ = self.run_command('policy', 'compare', 'stockport-2019', 'stockport@2024-06-01',
                                                   '--json', '--facts', file)
                 answer = json.loads(out)

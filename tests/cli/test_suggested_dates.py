@@ -210,7 +210,7 @@ class SuggestedDatesTest(CommandTest):
         options = self.overlay('timescales: {referral-decision: {limit: 10 working days, starts: referral-received, '
                                'met-by: referral-decided, cite: {document: own}}}')
         summary = self.ask('assess', HULL, {'present': ['neglect']}, '2026-12-14', *options)['summary']
-        self.assertIn("due date is Kingston upon Hull's own", summary['rule'])
+        self.assertIn("due date is from Kingston upon Hull's arrangements", summary['rule'])
         self.assertTrue(any('15 Dec 2026' in notice for notice in summary['notices']))
 
     def test_a_disagreement_raised_before_adoption_gives_the_date(self):

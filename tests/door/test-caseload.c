@@ -520,7 +520,7 @@ expect_watched (GString *file)
   g_assert_cmpint (whole.all, ==, size);
 
   expect_error (safeguard_plain_caseload (door, ASKED "}", file->str, &size, 1, watch, &half),
-                "cancelled", "cancelled");
+                "stopped", "cancelled");
   g_assert_cmpint (half.read, <, size);
   g_string_free (file, TRUE);
 }

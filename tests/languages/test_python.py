@@ -98,7 +98,7 @@ class RequestsTest(Case):
         error = self.refused('unknown-key', safeguard.assess, 'leeds', {'presnt': ['neglect']})
         for one in (error, pickle.loads(pickle.dumps(error))):
             self.assertEqual((one.path, one.nearest, one.danger), ('input.presnt', 'present', None))
-            self.assertRegex(str(one), r"^input.presnt: .*did you mean 'present'\? \[unknown-key\] Correct the name")
+            self.assertRegex(str(one), r"^input.presnt: .*did you mean 'present'\? Correct the name.* \[unknown-key\]$")
 
     def test_danger_comes_before_any_error(self):
         for code, more in (('unknown-key', {'colour': 1}), ('wrong-type', {'facts': {'age': object()}})):

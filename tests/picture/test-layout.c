@@ -238,7 +238,7 @@ test_a_thousand (void)
   g_assert_cmpuint (n_rows, ==, 41);
   g_assert_nonnull (strstr (text, "Visit 997: OVERDUE"));
   g_assert_nonnull (
-      strstr (text, "and 960 more not shown: 0 overdue, 0 running, 0 done late, 960"));
+      strstr (text, "and 960 more not shown: 0 overdue, 0 in progress, 0 done late, 960"));
 }
 
 /* Days, weeks, months and years, each named as people do. */

@@ -83,15 +83,16 @@ class WrittenTest(unittest.TestCase):
         picture = self.draw('dispute', '-p', 'stockport', '--at', '2020-03-20T12:00', FILES / 'dispute.json')
         steps = rows(picture)
         self.assertEqual([step for step in steps if 'CURRENT STAGE' in step],
-                         ['3. The three statutory partners determine the resolution: CURRENT STAGE, since Thu 12 Mar 2020; '
-                          'the three safeguarding partners together'])
+                         ['3. The three statutory partners determine the resolution: CURRENT STAGE, '
+                          'since Thu 12 Mar 2020; the three safeguarding partners together'])
         self.assertTrue(any('may come next' in step for step in steps))
 
     def test_attendance(self):
         picture = self.draw('attendance', '-p', 'stockport', '--on', '2012-04-02', FILES / 'meetings.json')
         self.assertIn('27 of 31 members can no longer reach the minimum', picture.findtext(f'{SVG}title'))
         self.assertIn('the Corporate Director, Children and Young People: 2 of 2; '
-                      'can reach the minimum of 50 % or 80 %; cannot miss any more meetings (1 remaining)', rows(picture))
+                      'can reach the minimum of 50% or 80%; cannot miss any more meetings (1 remaining)',
+                      rows(picture))
         self.assertIn('the independent chair: 2 of 2; no minimum is set', rows(picture))
 
     def test_a_year_of_the_fund(self):

@@ -199,9 +199,9 @@ test_silent (void)
   g_assert_null (safeguard_policy_comparison_get_first_ruling (comparison));
   g_assert_null (safeguard_policy_comparison_get_second (comparison));
   g_assert_cmpuint (count_reasons (comparison), ==, 1);
-  g_assert_true (
-      has_reason (comparison, "Vote Whether a serious incident is notified: in "
-                              "cheshire-west-and-chester-2019 but not in stockport-2019"));
+  g_assert_true (has_reason (comparison,
+                             "Vote Whether a serious incident is notified: in "
+                             "cheshire-west-and-chester-2019 but not in stockport-2019"));
 }
 
 /* --- incidents and their clocks */

@@ -93,7 +93,7 @@ class EdgesTest(unittest.TestCase):
         written = page.read_bytes()
         for edited in (written.replace(b'Referrals', b'Referalls'), written + b'<p>More', written[:400]):
             page.write_bytes(edited)
-            self.assertRegex(self.refusal('--output', page), 'edited.*Name another file')
+            self.assertRegex(self.refusal('--output', page), r'edited.*\n  Name another file')
             self.assertEqual(page.read_bytes(), edited)
 
     def test_the_folder_has_no_empty_table(self):

@@ -394,7 +394,7 @@ test_first_screen (void)
   IS (lines->pdata[2],
       "Serious incidents: notify the national panel for SI1 (overdue, was due 8 Sep 2020).");
   g_assert_true (g_ptr_array_find_with_equal_func (
-      lines, "Risk limits higher than the area's rules allow: Quality Group (15, not 12).",
+      lines, "Risk limits higher than the area's rules allow: Quality Group (15 instead of 12).",
       g_str_equal, NULL));
   IS (cell (late, 0, "ref"), "SI1");
   IS (cell (late, 0, "days_late"), "2");
