@@ -160,12 +160,13 @@ function writeExactly(value) {
 }
 
 /**
- * Returns the error for fields that JSON cannot hold, with any danger that their strings name.
+ * Returns the error for fields that JSON cannot hold, with any danger that the rest of the event names.
  * @param {Client} client
+ * @param {string} keys
  * @param {object} fields
  * @param {unknown} error
  */
-function explainUnwritten(client, fields, error) {
+function explainUnwritten(client, keys, fields, error) {
   if (!(error instanceof SafeguardError))
     return error;
   const others = new Map(fields instanceof Map ? fields : Object.entries(fields));
@@ -178,7 +179,7 @@ function explainUnwritten(client, fields, error) {
     }
   }
   try {
-    client.ask('add', `,"fields":${write(others)}`);
+    client.ask('add', `${keys},"fields":${write(others)}`);
   } catch (rejection) {
     error.danger = /** @type {SafeguardError} */ (rejection).danger;
   }
@@ -292,7 +293,7 @@ class AreaRecord {
     try {
       written = optionalKey('fields', fields && emptyNulls(fields));
     } catch (error) {
-      throw explainUnwritten(old.client, fields ?? {}, error);
+      throw explainUnwritten(old.client, keys, fields ?? {}, error);
     }
     const answer = old.ask('add', old.client.now() + keys + written);
     // JavaScript joins long strings without copying them.

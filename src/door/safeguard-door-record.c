@@ -285,6 +285,17 @@ read_change (SafeguardRequest *request, SafeguardEventChange *change, GError **e
                                                "a correction cannot change the type of an event");
 }
 
+/* The type of a rejected event can report danger by itself, as "immediate-risk" does. */
+static void
+keep_danger_in_type (SafeguardRequest *request)
+{
+  const SafeguardVocabulary *words = safeguard_door_get_danger (request->door);
+  const char *type = safeguard_node_say (request->root, "type");
+
+  if (type != NULL && safeguard_danger_is_name (words, type))
+    safeguard_danger_keep (&request->danger, words, safeguard_node_get (request->root, "type"));
+}
+
 gboolean
 safeguard_door_record_add (SafeguardRequest *request, SafeguardJson *builder, GError **error)
 {
@@ -296,7 +307,10 @@ safeguard_door_record_add (SafeguardRequest *request, SafeguardJson *builder, GE
 
   if (!read_change (request, &change, error) || !open_required (&self, error)
       || (event = safeguard_area_record_change (self.held->record, &change, error)) == NULL)
-    return FALSE;
+    {
+      keep_danger_in_type (request);
+      return FALSE;
+    }
   /* Both belong to the revision before. */
   g_clear_pointer (&self.held->token, g_free);
   g_clear_object (&self.held->result);

@@ -387,7 +387,8 @@ write_refusal (gpointer item, SafeguardJson *refusal)
   const SafeguardRequest *read = &self->read;
 
   safeguard_refusal_begin (refusal, self->catalogue, self->error);
-  if (g_strcmp0 (read->verb, "search") == 0 && read->danger.is_named)
+  if (read->danger.is_named
+      && (g_strcmp0 (read->verb, "search") == 0 || g_strcmp0 (read->verb, "record-add") == 0))
     {
       safeguard_json_set_name (refusal, "danger");
       safeguard_danger_write (&read->danger, refusal);

@@ -59,6 +59,7 @@ test('errors name the field, and show danger', async () => {
   for (const at of ['2026-02-30', new Date(NaN)]) {
     assert.throws(() => concern.add('note', {at, text: 'the baby is not breathing'}),
       error => error.path === 'at' && error.danger.fact === 'immediate-danger');
+    assert.throws(() => concern.add('immediate-danger', {at}), error => error.danger.fact === 'immediate-danger');
   }
   assert.equal(concern.revision, 0);
 });

@@ -87,6 +87,17 @@ class AreaTest(unittest.TestCase):
             self.rejected('wrong-type', 'pence', record.add, 'received', from_='health', pence=pence)
         self.assertEqual(record.revision, 1)
 
+    def test_a_rejected_event_shows_the_danger_in_its_type(self):
+        for kind, event in (('incident', 'immediate-risk'), ('dispute', 'immediate-risk'),
+                            ('concern', 'immediate-danger')):
+            for fields in ({'at': '2026-02-31'}, {'at': object()}, {'colour': 'red'}):
+                with self.subTest(kind=kind, fields=fields), self.assertRaises(safeguard.Error) as caught:
+                    AREA.create(kind).add(event, fields)
+                self.assertEqual(caught.exception.danger['fact'], 'immediate-danger')
+        with self.assertRaises(safeguard.Error) as caught:
+            AREA.create('incident').add('authority-aware', at='2026-02-31')
+        self.assertIsNone(caught.exception.danger)
+
     def test_a_rejected_note_shows_danger(self):
         for at in ('2026-02-30', object()):
             with self.assertRaises(safeguard.Error) as caught:

@@ -134,6 +134,16 @@ class Records(unittest.TestCase):
                 LEEDS.create('concern').add('facts', immediate_danger=danger, at='2026-02-30')
             self.assertEqual((caught.exception.path, '999' in (caught.exception.danger or '')), ('at', danger))
 
+    def test_a_value_that_cannot_be_converted_still_reports_danger(self):
+        for kind, event, fields, danger in (('concern', 'facts', {'immediate_danger': True}, True),
+                                            ('concern', 'facts', {'immediate_danger': False}, False),
+                                            ('concern', 'note', {'text': 'the baby is not breathing'}, True),
+                                            ('incident', 'immediate-risk', {}, True)):
+            with self.subTest(event=event, danger=danger):
+                with self.assertRaises(TypeError) as caught:
+                    LEEDS.create(kind).add(event, at=object(), **fields)
+                self.assertEqual((bool(caught.exception.danger), '999' in str(caught.exception)), (danger, danger))
+
     def test_a_value_that_would_change_is_rejected(self):
         with self.assertRaises(ValueError):
             LEEDS.create('concern').add('note', text='fine\0not breathing')

@@ -239,7 +239,7 @@ class AreaRecord:
     def __repr__(self) -> str:
         return f'<safeguard.AreaRecord {self._kind} {self._id}>'
 
-    def _write_fields(self, fields: Optional[Fields], named: Dict[str, Any]) -> str:
+    def _write_fields(self, keys: str, fields: Optional[Fields], named: Dict[str, Any]) -> str:
         if fields is not None and not hasattr(fields, 'keys'):
             raise refusal('wrong-type', f'expected a dict of fields, but found {type(fields).__name__}', 'fields')
         given = {} if fields is None else dict(fields)
@@ -250,19 +250,19 @@ class AreaRecord:
         # A request ignores a null, but in a correction it must remove the field, as an empty string does.
         written = Written({name: '' if value is None else value for name, value in given.items()})
         if written.faults:
-            raise Error(written.faults[0].details, self._find_danger(written.text))
+            raise Error(written.faults[0].details, self._find_danger(keys, written.text))
         return written.text
 
-    def _find_danger(self, fields: str) -> Optional[Dict[str, Any]]:
-        """The library rejects this request, and reports any danger that the fields name."""
+    def _find_danger(self, keys: str, fields: str) -> Optional[Dict[str, Any]]:
+        """The library rejects this request, which has no record, and reports any danger that the event names."""
         try:
-            self.area._ask('add', f',"fields":{fields}')
+            self.area._ask('add', f'{keys},"fields":{fields}')
         except Error as error:
             return error.danger
         return None
 
     def _change(self, keys: str, fields: Optional[Fields], named: Dict[str, Any]) -> str:
-        written = self._write_fields(fields, named)
+        written = self._write_fields(keys, fields, named)
         with self._lock:
             old = self._revision
             answer = old.ask('add', f'{old.area._now()}{keys},"fields":{written}')

@@ -67,6 +67,24 @@ def _pack(fields: Any, named: Dict[str, Any]) -> Any:
     return _to_variant('fields', values.payload('fields', joined))
 
 
+def _pack_event(record: Any, type: Optional[str], fields: Any, named: Dict[str, Any]) -> Any:
+    """Like _pack(). If a value cannot be converted, the exception still has any advice about danger."""
+    try:
+        return _pack(fields, named)
+    except (TypeError, ValueError, OverflowError) as error:
+        given = {**(fields if hasattr(fields, 'keys') else {}), **named}
+        event = {str(name).rstrip('_').replace('_', '-'): value for name, value in given.items()
+                 if isinstance(value, (str, bool))}
+        try:
+            # This is not a whole record, so the library rejects it and reports any danger in it.
+            record.area.load(json.dumps({'events': [{**event, 'type': str(type)}]}).replace('\\u0000', ' '))
+        except GLib.Error as rejection:
+            setattr(error, 'danger', rejection.danger)
+            if rejection.danger:
+                error.args = (f'{rejection.danger}\n{error}',)
+        raise
+
+
 def _argument(name: str, value: Any, named: Dict[str, Any]) -> Any:
     """An event can have a field called `reason` or `id`, so the keyword is the argument only if that is missing."""
     return named.pop(name, None) if value is None else value
@@ -179,12 +197,12 @@ def _adapt_record(klass: Any) -> None:
 
     def add(self: Any, type: Optional[str] = None, fields: Fields = None, /, **named: Any) -> Any:
         type = _argument('type', type, named)
-        return add_variant(self, type, _pack(fields, named))
+        return add_variant(self, type, _pack_event(self, type, fields, named))
 
     def correct(self: Any, id: Optional[str] = None, reason: Optional[str] = None, fields: Fields = None, /,
                 **named: Any) -> Any:
         id, reason = _argument('id', id, named), _argument('reason', reason, named)
-        return correct_variant(self, id, reason, _pack(fields, named))
+        return correct_variant(self, id, reason, _pack_event(self, None, fields, named))
 
     def retract(self: Any, id: Optional[str] = None, reason: Optional[str] = None, fields: Fields = None, /,
                 **named: Any) -> Any:
