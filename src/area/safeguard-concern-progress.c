@@ -336,6 +336,17 @@ find_urgent (SafeguardLevelRuling *advice, const SafeguardSummaryParts *parts)
              : NULL;
 }
 
+/* The journey's steps say what to do about its timescales, so a step that only names one repeats
+ * them. */
+static void
+remove_timescale_names (SafeguardJourneyRuling *journey, SafeguardSummaryParts *parts)
+{
+  g_autoptr (GListModel) next = safeguard_journey_ruling_get_next (journey);
+
+  for (guint i = 0; i < g_list_model_get_n_items (next); i++)
+    remove_act (parts, safeguard_clock_get_name (safeguard_list_peek (next, i)));
+}
+
 /* Replaces the duty's steps with the journey's. Other advice, such as medical help, stays. */
 static void
 move_on (SafeguardLevelRuling *advice, SafeguardSummary *summary, SafeguardSummaryParts *parts)
@@ -380,11 +391,15 @@ safeguard_concern_progress_summarise (const SafeguardContext *context,
       = safeguard_ruling_get_summary (SAFEGUARD_RULING (progress->journey));
 
   if (progress->is_discussed && is_met_by_discussion (advice))
-    move_on (advice, summary, parts);
+    {
+      remove_timescale_names (progress->journey, parts);
+      move_on (advice, summary, parts);
+    }
   else if (safeguard_summary_is_danger (summary)
            || ((progress->is_discussed || safeguard_summary_get_action (summary) > parts->action)
                && safeguard_summary_get_urgency (summary) > parts->urgency))
     {
+      remove_timescale_names (progress->journey, parts);
       lead_with (summary, parts);
       parts->action = MAX (parts->action, safeguard_summary_get_action (summary));
     }

@@ -126,6 +126,25 @@ test_discussed (void)
 }
 
 static void
+test_conference_is_listed_once (void)
+{
+  g_autoptr (SafeguardAreaRecord) record = create_discussed ("'age': <5>");
+  g_autoptr (SafeguardSummary) summary = summarise (record);
+  GListModel *steps = safeguard_summary_get_steps (summary);
+  guint n_due = 0;
+
+  for (guint i = 0; i < g_list_model_get_n_items (steps); i++)
+    {
+      g_autoptr (SafeguardSummaryStep) step = g_list_model_get_item (steps, i);
+      g_autoptr (GDate) due = safeguard_summary_step_get_due_day (step);
+
+      if (due != NULL && g_date_get_month (due) == G_DATE_JUNE && g_date_get_day (due) == 23)
+        n_due++;
+    }
+  g_assert_cmpuint (n_due, ==, 1);
+}
+
+static void
 test_later_harm (void)
 {
   static const char *const events[][2] = {
@@ -274,6 +293,7 @@ main (int argc, char **argv)
   area = safeguard_area_open_full ("leeds", NULL, now, NULL);
   g_assert_nonnull (area);
   g_test_add_func ("/area/progress/discussed", test_discussed);
+  g_test_add_func ("/area/progress/conference-is-listed-once", test_conference_is_listed_once);
   g_test_add_func ("/area/progress/later-harm", test_later_harm);
   g_test_add_func ("/area/progress/still-urgent", test_still_urgent);
   g_test_add_func ("/area/progress/referral-alone", test_referral_alone);
