@@ -103,7 +103,7 @@ safeguard_field_read_date (const char *field,
                                     ? "the date is outside the years that libsafeguard covers"
                                 : failure->code == SAFEGUARD_ERROR_IMPOSSIBLE_TIME
                                     ? "the value is not a valid time in London"
-                                    : "the value is not a valid date, such as 2026-12-21");
+                                    : "the value is not a valid date");
 }
 
 /* Replaces the path and the message of @error, and keeps the rest. */

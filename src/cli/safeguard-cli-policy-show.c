@@ -536,6 +536,10 @@ print (SafeguardCommand *command, JsonObject *answer, SafeguardPage *page)
       return;
     }
   print_whole (answer, command->explain, page);
+  if (section != NULL && safeguard_page_count_lines (page, 0) == 1)
+    safeguard_page_paragraph (page, SAFEGUARD_TONE_PLAIN, "",
+                              "Nothing is included in this section for this area. "
+                              "The partnership's own documents may cover it.");
   if (in_part && !command->explain)
     safeguard_page_cut (page, 0);
 }

@@ -222,7 +222,8 @@ tell_suggested (SafeguardProceedingRuling *self,
   if (is_own)
     {
       act = g_strdup_printf ("Agree a date. We suggest %s%s%s.", day,
-                             next != NULL ? ", then escalating to " : "", next != NULL ? next : "");
+                             next != NULL ? ". If you have not agreed by then, escalate to " : "",
+                             next != NULL ? next : "");
       safeguard_summary_add_step (out, act, who, NULL, 0);
     }
   safeguard_screen_add_rule (out, task != NULL ? task : stage->name, who, by, clock->dates.due.day,

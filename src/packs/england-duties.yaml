@@ -951,7 +951,7 @@ thresholds:
       headline: Tell children's social care at once
       short: "Now: tell children's social care"
       steps:
-        - do: Contact children's social care at once and say what you know. Do not assume the police have told them.
+        - do: Contact children's social care at once and say what you know. Do not assume someone else has told them.
           who: the person with the concern
           by: now
           contact: true
@@ -978,7 +978,7 @@ thresholds:
             {headline: *access, short: *access-short, steps: *access-steps, family: *access-family, tell-family: not-first, why: *access-why}
         - when: child-told
           steps:
-            - do: Contact children's social care at once and say what you know. Do not assume the police have told them.
+            - do: Contact children's social care at once and say what you know. Do not assume someone else has told them.
               who: the person with the concern
               by: now
               contact: true

@@ -95,7 +95,7 @@ reviews:
     joint-response:
       when: child-died
       unless: death-expected
-      do: begin the joint agency response to the sudden death
+      do: begin the joint agency response, unless the death was expected
       by: police, health and social care
       verified: false
       because: the sources say that the response starts at once, but it has not been checked which deaths need one
@@ -171,7 +171,7 @@ reviews:
           provided: it is informed today
         - tell-of-child-in-care
         - tell-of-care-leaver
-      family: With that council, agree who will speak to the family.
+      family: Agree with that council who will speak to the family.
       why: The council for the area where it happened must notify the national panel.
       cite: {document: children-act-2004, section: section 16C}
     - id: died-and-notified
@@ -182,7 +182,7 @@ reviews:
       urgency: now
       headline: Make sure the joint agency response starts now.
       steps: [other-children, joint-response, review, share-recommendations, tell-of-child-in-care, tell-of-care-leaver]
-      family: With the police, agree who will speak to them. Be kind, and do not blame anyone.
+      family: Agree with the police who will speak to the family. Be kind, and do not blame anyone.
       why: The national panel has been notified, and a rapid review follows.
       cite: {document: panel-questions}
     - id: notified-late
@@ -237,7 +237,7 @@ reviews:
       urgency: now
       headline: Start the joint agency response now.
       steps: [other-children, joint-response, notify, notify-from-home, judge, review, share-recommendations, tell-of-child-in-care, tell-of-care-leaver]
-      family: With the police, agree who will speak to them. Be kind, and do not blame anyone.
+      family: Agree with the police who will speak to the family. Be kind, and do not blame anyone.
       why: The duty to notify applies even if abuse is only suspected.
       cite: {document: children-act-2004, section: section 16C}
     - id: died-unexpectedly
@@ -245,8 +245,8 @@ reviews:
       urgency: now
       headline: Start the joint agency response now.
       steps: [other-children, joint-response, notify, notify-from-home, judge, review, share-recommendations, tell-of-child-in-care, tell-of-care-leaver]
-      family: With the police, agree who will speak to them. Be kind, and do not blame anyone.
-      why: A sudden death needs an immediate joint investigation.
+      family: Agree with the police who will speak to the family. Be kind, and do not blame anyone.
+      why: Unless a death was expected, it needs an immediate joint investigation.
       verified: false
       because: the sources say that the response starts at once, but it has not been checked which deaths need one
       cite: {document: child-death-guidance}

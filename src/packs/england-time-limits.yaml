@@ -353,7 +353,7 @@ timescale-words:
       short: joint agency response
       steps:
         - {do: "Begin the joint agency response. Find out together what happened, and make sure any other children there are safe.", who: "police, health and social care", by: now, contact: true}
-      family: With the police, agree who will speak to them. Be kind, and do not blame anyone.
+      family: Agree with the police who will speak to the family. Be kind, and do not blame anyone.
   rapid-review:
     first-screen:
       headline: Send the rapid review to the national panel {by}

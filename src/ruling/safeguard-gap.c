@@ -12,8 +12,8 @@
  * nothing: what is not said, the ways in which it can be read, and what each
  * of them would answer.
  *
- * The library never guesses. A gap stays open until the partnership decides
- * it. A gap is immutable and may be shared between threads.
+ * A gap stays open until the partnership decides it. A gap
+ * is immutable and may be shared between threads.
  *
  * Since: 1.0
  */
