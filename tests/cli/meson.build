@@ -8,8 +8,8 @@ cli_env = environment({
   'SAFEGUARD_WORKBOOKS': xlsx_dep.found().to_string(),
   'SAFEGUARD_SOURCE_ROOT': meson.project_source_root(),
 } + no_installed_packs)
-# These ask hundreds of questions, each of a process of its own.
-many_questions = ['as_printed', 'overlays', 'documents', 'conformance', 'news', 'policies', 'screens', 'search', 'who']
+# These start hundreds of processes or read very large files, which is too slow under the sanitizers.
+many_questions = ['as_printed', 'overlays', 'documents', 'conformance', 'large', 'news', 'policies', 'screens', 'search', 'who']
 foreach name : ['adoption', 'answers', 'areas_held', 'as_printed', 'assurance', 'authors', 'beside', 'check', 'circumstances', 'confirming_notes', 'conformance', 'contact', 'danger', 'dates', 'delayed', 'diary', 'dispute_notes', 'documents', 'extracts', 'first_days', 'fund', 'fund_files', 'model_fund', 'gaps', 'governance', 'installed', 'journey', 'journey_notes',
   'lapsed', 'large', 'law', 'levels', 'model', 'model_governance', 'model_questions', 'near_names', 'news', 'note_requests', 'overlays', 'owed', 'partnerships', 'pinned', 'places', 'planner', 'policies', 'proceedings', 'progress', 'questions', 'reading', 'refusals', 'replacing', 'safe_advice', 'said_in_packs', 'screens', 'search', 'serve', 'short_packs', 'shown', 'signed', 'spellings', 'stored_records', 'suggested_dates', 'summaries', 'to_check', 'tonight', 'usage', 'what_was_done', 'who', 'written']
   test('cli-' + name, python,
