@@ -218,9 +218,10 @@ add (SafeguardSeatAttendance *self, const char *code, GPtrArray *out)
                               : g_strdup ("");
 
   g_ptr_array_add (out,
-                   safeguard_finding_new (code, self->citations, NULL, "seat", self->name, "rate",
-                                          rate, "minimum", minimum != NULL ? minimum : "0%",
-                                          "highest", highest, "left", left, "when", when, NULL));
+                   safeguard_finding_new (
+                       code, self->citations, NULL, "seat", self->name, "rate", rate, "minimum",
+                       minimum != NULL ? minimum : "0%", "highest", highest, "left", left, "when",
+                       self->last_to_miss != NULL ? self->last_to_miss : "", "date", when, NULL));
 }
 
 void

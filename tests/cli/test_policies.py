@@ -286,7 +286,7 @@ class CompareRecords(CommandTest):
         given = vote(local_authority='no', health='yes', police='yes')
         one = self.compare('stockport', 'cheshire-west-and-chester', given)['cases'][0]
         self.assertEqual((one['move'], one['first']['rule'], one['second']['rule']),
-                         ('no rule included to carried', None, 'the-other-two'))
+                         ('no rule held to carried', None, 'the-other-two'))
         self.assertNotIn('ruling', one['first'])
         self.assertEqual(one['reasons'][0]['code'], 'only-under-the-second')
 
@@ -328,9 +328,9 @@ gaps: [{id: elsewhere, where: thresholds, says: they are elsewhere, cite: {docum
             silent = one[side]
             self.assertEqual((silent['answer'], silent['rule'], silent['citations'][0]['section'],
                               [gap['id'] for gap in silent['gaps']]),
-                             ('no rule included', None, '7', ['elsewhere']))
+                             ('no rule held', None, '7', ['elsewhere']))
             self.assertNotIn('ruling', silent)
-            self.assertIn('no rule included', one['move'])
+            self.assertIn('no rule held', one['move'])
         both = ('england-and-wales@2020-01-01', 'england-and-wales@2021-01-01')
         self.assert_refused(('policy', 'compare', *both, '--facts', concern), 'section-absent')
 

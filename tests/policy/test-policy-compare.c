@@ -195,7 +195,7 @@ test_silent (void)
 
   g_assert_no_error (error);
   g_assert_cmpstr (safeguard_policy_comparison_get_move (comparison), ==,
-                   "no rule included to carried");
+                   "no rule held to carried");
   g_assert_null (safeguard_policy_comparison_get_first_ruling (comparison));
   g_assert_null (safeguard_policy_comparison_get_second (comparison));
   g_assert_cmpuint (count_reasons (comparison), ==, 1);

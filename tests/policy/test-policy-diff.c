@@ -668,7 +668,7 @@ test_absent_levels (void)
   g_assert_no_error (error);
   g_assert_null (safeguard_policy_comparison_get_first (silent));
   g_assert_nonnull (safeguard_policy_comparison_get_second (silent));
-  g_assert_cmpstr (safeguard_policy_comparison_get_first_answer (silent), ==, "no rule included");
+  g_assert_cmpstr (safeguard_policy_comparison_get_first_answer (silent), ==, "no rule held");
   g_assert_cmpuint (g_list_model_get_n_items (safeguard_policy_comparison_get_first_gaps (silent)),
                     ==, 0);
 

@@ -200,7 +200,7 @@ class Rulings(unittest.TestCase):
     def test_where_one_has_no_rule(self):
         cast = (Safeguard.Ballot.YES,) * 3
         one = self.diff.compare_rulings(None, self.ask(self.diff.get_second(), *cast))
-        self.assertEqual((one.get_move(), one.get_first_ruling()), ('no rule included to carried', None))
+        self.assertEqual((one.get_move(), one.get_first_ruling()), ('no rule held to carried', None))
 
     def test_what_is_refused(self):
         cast = (Safeguard.Ballot.YES,) * 3
