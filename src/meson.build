@@ -3,9 +3,9 @@ safeguard_sources = []
 safeguard_generated = []
 subdir('packs')
 # Floor by floor: a room may include the rooms above it in this list, never those below.
-rooms = ['base', 'pack', 'sheet', 'output', 'disclosure', 'record', 'calendar', 'condition', 'words', 'ruling', 'procedure',
+rooms = ['base', 'pack', 'sheet', 'output', 'disclosure', 'record', 'calendar', 'condition', 'words', 'wording', 'ruling', 'procedure',
          'thresholds', 'governance', 'reviews', 'escalation', 'funding', 'journey', 'policy', 'authoring', 'search', 'notes',
-         'area', 'diary', 'caseload', 'office', 'year', 'picture', 'report', 'door']
+         'area', 'documents', 'diary', 'caseload', 'office', 'year', 'picture', 'report', 'door']
 room_folders = ['.']
 foreach room : rooms
   room_folders += room

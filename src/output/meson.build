@@ -3,6 +3,7 @@ safeguard_sources += files(
   'safeguard-csv-writer.c',
   'safeguard-listing.c',
   'safeguard-markup-writer.c',
+  'safeguard-paper.c',
   'safeguard-printed-page.c',
   'safeguard-table.c',
   'safeguard-workbook-check.c',

@@ -1,0 +1,6 @@
+# SPDX-License-Identifier: LGPL-2.1-or-later
+safeguard_sources += files(
+  'safeguard-composer.c',
+  'safeguard-document-minutes.c',
+  'safeguard-documents.c',
+)

@@ -1,0 +1,77 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#pragma once
+
+#include "safeguard-paper-private.h"
+#include "safeguard-result-private.h"
+
+/* What a document is written from. safeguard-documents.def explains how to add a document. */
+typedef struct
+{
+  SafeguardResult *result;
+  const SafeguardContext *context; /* the result's area, id, policy, time and history */
+  const char *to, *to_name;        /* the party that it is addressed to; otherwise NULL */
+  SafeguardPaper *paper;           /* it already has a footer, and the wording "name" as title */
+
+  /*< private >*/
+  GHashTable *wording;
+  GStringChunk *texts;
+} SafeguardComposer;
+
+/* The agencies or partners that a document can be addressed to. */
+typedef struct _SafeguardAddressees SafeguardAddressees;
+
+/* Copies both strings. An @id that is already listed is ignored. */
+void safeguard_addressees_add (SafeguardAddressees *self, const char *id, const char *name);
+
+typedef struct
+{
+  const char *name; /* such as "rapid-review" */
+  const char *kind; /* of record */
+  gboolean is_about_case;
+  /* Lists who it can be addressed to. NULL unless it is addressed to one party. */
+  void (*list_addressees) (SafeguardResult *result, SafeguardAddressees *out);
+  /* Fills in the paper. It must work for any record of its kind, even one with no events. */
+  void (*compose) (SafeguardComposer *composer);
+} SafeguardDocumentType;
+
+#define DOCUMENT(id) extern const SafeguardDocumentType safeguard_document_type_##id;
+#include "safeguard-documents.def"
+#undef DOCUMENT
+
+/* Returns the paper for @result. @to and @to_name may be NULL. (transfer full) */
+SafeguardPaper *safeguard_compose (const SafeguardDocumentType *type,
+                                   SafeguardResult *result,
+                                   const char *to,
+                                   const char *to_name);
+
+/* --- Strings for the paper. The composer owns them. They can contain prompts, which are not UTF-8,
+ * so join them only with safeguard_composer_fill() or functions that work on bytes. */
+
+/* The wording with @id, from the document's own or the common wording. */
+const char *safeguard_composer_text (SafeguardComposer *self, const char *id);
+/* The same with its {placeholders} filled in, from pairs of a name and a value. A NULL value
+ * becomes a prompt: {due-date} becomes [due date]. */
+const char *
+safeguard_composer_fill (SafeguardComposer *self, const char *id, ...) G_GNUC_NULL_TERMINATED;
+/* @value, or the wording with @id if @value is NULL or empty. */
+const char *safeguard_composer_or (SafeguardComposer *self, const char *value, const char *id);
+/* Takes @text, which may be NULL, and returns it. */
+const char *safeguard_composer_take (SafeguardComposer *self, char *text);
+/* @text with a capital letter at the start. NULL stays NULL. */
+const char *safeguard_composer_capitalise (SafeguardComposer *self, const char *text);
+/* "7 October 2019", or NULL if @day is 0. */
+const char *safeguard_composer_date (SafeguardComposer *self, SafeguardDayNumber day);
+/* "£1,240.00" */
+const char *safeguard_composer_pounds (SafeguardComposer *self, gint64 pence);
+
+/* --- Shortcuts that add the wording with @id to the paper */
+
+void safeguard_composer_add_heading (SafeguardComposer *self, guint level, const char *id);
+void safeguard_composer_add_paragraph (SafeguardComposer *self, const char *id);
+/* @id is the label. If @value is NULL, it is the prompt "not-recorded". */
+void safeguard_composer_add_field (SafeguardComposer *self, const char *id, const char *value);
+/* A table to fill and give to the paper. @id and each column's `heading` are ids of wording.
+ * (transfer full) */
+SafeguardListing *safeguard_composer_new_table (SafeguardComposer *self,
+                                                const char *id,
+                                                const SafeguardListingColumn *columns);

@@ -1,0 +1,187 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#include "safeguard-composer-private.h"
+
+#include <string.h>
+
+#include "safeguard-policy-private.h"
+#include "safeguard-texts-private.h"
+#include "safeguard-wording-private.h"
+
+SafeguardPaper *
+safeguard_compose (const SafeguardDocumentType *type,
+                   SafeguardResult *result,
+                   const char *to,
+                   const char *to_name)
+{
+  const SafeguardContext *context = &result->context;
+  g_autoptr (GHashTable) wording
+      = safeguard_wording_collect (safeguard_policy_peek_layers (context->policy), type->name);
+  g_autoptr (GStringChunk) texts = g_string_chunk_new (4096);
+  SafeguardComposer self = {result, context, to, to_name, safeguard_paper_new (), wording, texts};
+  const char *name = safeguard_composer_text (&self, "name");
+
+  safeguard_paper_set_name (self.paper, name);
+  safeguard_paper_set_title (self.paper, name);
+  safeguard_paper_set_footer (
+      self.paper,
+      safeguard_composer_fill (&self, type->is_about_case ? "case-footer" : "footer", "area",
+                               safeguard_area_get_name (context->area), "date",
+                               safeguard_composer_date (&self, context->at.day), NULL),
+      safeguard_composer_text (&self, "page"), safeguard_composer_text (&self, "page-of"));
+  type->compose (&self);
+
+  return self.paper;
+}
+
+/* --- strings */
+
+const char *
+safeguard_composer_take (SafeguardComposer *self, char *text)
+{
+  const char *kept = text != NULL ? g_string_chunk_insert (self->texts, text) : NULL;
+
+  g_free (text);
+
+  return kept;
+}
+
+static void
+append_value (GString *out, const char *name, va_list arguments)
+{
+  const char *key, *value = NULL;
+  va_list rest;
+
+  va_copy (rest, arguments);
+  do
+    {
+      key = va_arg (rest, const char *);
+      value = key != NULL ? va_arg (rest, const char *) : NULL;
+    }
+  while (key != NULL && strcmp (key, name) != 0);
+  va_end (rest);
+  if (key == NULL)
+    g_critical ("No value was given for {%s}", name);
+
+  g_autofree char *words = value == NULL ? g_strdelimit (g_strdup (name), "-", ' ') : NULL;
+
+  if (value != NULL)
+    g_string_append (out, value);
+  else
+    g_string_append_printf (out, SAFEGUARD_PROMPT_START "%s" SAFEGUARD_PROMPT_END, words);
+}
+
+const char *
+safeguard_composer_fill (SafeguardComposer *self, const char *id, ...)
+{
+  const char *text = g_hash_table_lookup (self->wording, id);
+
+  if (text == NULL)
+    {
+      g_critical ("There is no wording with the id '%s'", id);
+      return id;
+    }
+
+  GString *out = g_string_new (NULL);
+  va_list arguments;
+
+  va_start (arguments, id);
+  for (const char *at = text; *at != '\0'; at++)
+    if (*at == '{' && strchr (at, '}') != NULL)
+      {
+        g_autofree char *name = g_strndup (at + 1, strcspn (at + 1, "}"));
+
+        append_value (out, name, arguments);
+        at += strlen (name) + 1;
+      }
+    else if (*at == '[' || *at == ']')
+      g_string_append (out, *at == '[' ? SAFEGUARD_PROMPT_START : SAFEGUARD_PROMPT_END);
+    else
+      g_string_append_c (out, *at);
+  va_end (arguments);
+
+  return safeguard_composer_take (self, g_string_free (out, FALSE));
+}
+
+const char *
+safeguard_composer_text (SafeguardComposer *self, const char *id)
+{
+  return safeguard_composer_fill (self, id, NULL);
+}
+
+const char *
+safeguard_composer_or (SafeguardComposer *self, const char *value, const char *id)
+{
+  return value != NULL && value[0] != '\0' ? value : safeguard_composer_text (self, id);
+}
+
+const char *
+safeguard_composer_capitalise (SafeguardComposer *self, const char *text)
+{
+  if (text == NULL || !g_ascii_islower (text[0]))
+    return text;
+
+  return safeguard_texts_print (self->texts, "%c%s", g_ascii_toupper (text[0]), text + 1);
+}
+
+const char *
+safeguard_composer_date (SafeguardComposer *self, SafeguardDayNumber day)
+{
+  static const char *const months[]
+      = {"January", "February", "March",     "April",   "May",      "June",
+         "July",    "August",   "September", "October", "November", "December"};
+  guint year, month, day_of_month;
+
+  if (day == 0)
+    return NULL;
+  safeguard_day_number_to_ymd (day, &year, &month, &day_of_month);
+
+  return safeguard_texts_print (self->texts, "%u %s %u", day_of_month, months[month - 1], year);
+}
+
+const char *
+safeguard_composer_pounds (SafeguardComposer *self, gint64 pence)
+{
+  return safeguard_composer_take (
+      self, safeguard_listing_say_number ((double)pence, SAFEGUARD_COLUMN_PENCE));
+}
+
+/* --- shortcuts */
+
+void
+safeguard_composer_add_heading (SafeguardComposer *self, guint level, const char *id)
+{
+  safeguard_paper_add_heading (self->paper, level, safeguard_composer_text (self, id));
+}
+
+void
+safeguard_composer_add_paragraph (SafeguardComposer *self, const char *id)
+{
+  safeguard_paper_add_paragraph (self->paper, safeguard_composer_text (self, id));
+}
+
+void
+safeguard_composer_add_field (SafeguardComposer *self, const char *id, const char *value)
+{
+  safeguard_paper_add_field (self->paper, safeguard_composer_text (self, id),
+                             value != NULL ? value
+                                           : safeguard_composer_text (self, "not-recorded"));
+}
+
+SafeguardListing *
+safeguard_composer_new_table (SafeguardComposer *self,
+                              const char *id,
+                              const SafeguardListingColumn *columns)
+{
+  g_autoptr (GArray) worded = g_array_new (TRUE, FALSE, sizeof (SafeguardListingColumn));
+
+  for (; columns->id != NULL; columns++)
+    {
+      SafeguardListingColumn column = *columns;
+
+      column.heading = safeguard_composer_text (self, column.heading);
+      g_array_append_val (worded, column);
+    }
+
+  return safeguard_listing_new (id, safeguard_composer_text (self, id),
+                                &g_array_index (worded, SafeguardListingColumn, 0));
+}

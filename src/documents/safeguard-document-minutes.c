@@ -1,0 +1,129 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* The minutes of a meeting: attendance, quorum, votes and decisions. */
+#include "safeguard-composer-private.h"
+
+#include "safeguard-kind-meeting-private.h"
+#include "safeguard-list-private.h"
+#include "safeguard-meeting-private.h"
+#include "safeguard-vote-private.h"
+
+/* "14:30", or NULL if the time is not known. */
+static const char *
+format_time (SafeguardComposer *self, const SafeguardMoment *moment)
+{
+  g_autoptr (GDateTime) time = moment->has_time ? safeguard_moment_to_clock (moment) : NULL;
+
+  return time != NULL ? safeguard_composer_take (self, g_date_time_format (time, "%H:%M")) : NULL;
+}
+
+static void
+add_details (SafeguardComposer *self, const SafeguardMeeting *meeting)
+{
+  const char *group = meeting != NULL ? meeting->body->name : NULL;
+  SafeguardMoment start = meeting != NULL ? meeting->moment : SAFEGUARD_MOMENT_NONE;
+
+  safeguard_paper_set_title (self->paper,
+                             safeguard_composer_fill (self, "title", "group", group, NULL));
+  safeguard_composer_add_field (self, "date", safeguard_composer_date (self, start.day));
+  safeguard_composer_add_field (self, "time", format_time (self, &start));
+  safeguard_composer_add_field (self, "place", safeguard_composer_text (self, "place-prompt"));
+  safeguard_composer_add_field (self, "reference", self->context->id);
+}
+
+static void
+add_attendees (SafeguardComposer *self, const SafeguardMeeting *meeting)
+{
+  static const SafeguardListingColumn columns[] = {
+      {"person", "person", SAFEGUARD_COLUMN_TEXT, FALSE},
+      {"agency", "agency", SAFEGUARD_COLUMN_TEXT, FALSE},
+      {"role", "role", SAFEGUARD_COLUMN_TEXT, FALSE},
+      {"capacity", "capacity", SAFEGUARD_COLUMN_TEXT, FALSE},
+      {0},
+  };
+  static const char *const capacities[] = {"member", "substitute", "observer", "adviser"};
+  SafeguardListing *table = safeguard_composer_new_table (self, "attendance", columns);
+
+  for (guint i = 0; i < meeting->attendees->len; i++)
+    {
+      const SafeguardAttendee *attendee = meeting->attendees->pdata[i];
+      const char *id = safeguard_attendee_get_agency (attendee);
+      const char *agency
+          = id != NULL ? safeguard_actors_name (meeting->governance->actors, id) : NULL;
+      const char *role = attendee->seat != NULL ? attendee->seat->name : attendee->role;
+
+      safeguard_listing_put_text (table, attendee->person);
+      safeguard_listing_put_text (table, safeguard_composer_capitalise (self, agency));
+      safeguard_listing_put_text (
+          table,
+          safeguard_composer_or (self, safeguard_composer_capitalise (self, role), "not-recorded"));
+      safeguard_listing_put_text (table,
+                                  safeguard_composer_text (self, capacities[attendee->as - 1]));
+    }
+  safeguard_paper_take_table (self->paper, table);
+}
+
+static void
+add_movements (SafeguardComposer *self)
+{
+  g_autoptr (GPtrArray) events = safeguard_history_sort_events (self->context->history);
+
+  for (guint i = 0; i < events->len; i++)
+    {
+      SafeguardEvent *event = events->pdata[i];
+      gboolean arrived = safeguard_meeting_event_get_type_of (event) == SAFEGUARD_MEETING_ARRIVED;
+
+      if (safeguard_meeting_event_is_movement (event))
+        safeguard_paper_add_bullet (
+            self->paper,
+            safeguard_composer_fill (
+                self, arrived ? "arrived" : "left", "person", safeguard_event_get_by (event),
+                "time", format_time (self, safeguard_event_peek_moment (event)), NULL));
+    }
+}
+
+static void
+add_attendance (SafeguardComposer *self, SafeguardMeetingRuling *ruling)
+{
+  gboolean is_known = ruling != NULL && ruling->meeting->attendees->len > 0;
+
+  safeguard_composer_add_heading (self, 1, "attendance");
+  if (is_known)
+    add_attendees (self, ruling->meeting);
+  else
+    safeguard_composer_add_paragraph (self, "attendance-prompt");
+  add_movements (self);
+  safeguard_composer_add_heading (self, 2, "apologies");
+  safeguard_composer_add_paragraph (self, "apologies-prompt");
+
+  g_autoptr (SafeguardSummary) summary
+      = is_known ? safeguard_ruling_get_summary (SAFEGUARD_RULING (ruling)) : NULL;
+
+  safeguard_composer_add_heading (self, 1, "quorum");
+  safeguard_paper_add_paragraph (
+      self->paper,
+      safeguard_composer_or (self, is_known ? safeguard_summary_get_headline (summary) : NULL,
+                             "quorum-prompt"));
+}
+
+static void
+compose (SafeguardComposer *self)
+{
+  SafeguardMeetingRuling *ruling = safeguard_result_get_meeting (self->result);
+
+  add_details (self, ruling != NULL ? ruling->meeting : NULL);
+  add_attendance (self, ruling);
+  safeguard_composer_add_heading (self, 1, "actions");
+  safeguard_composer_add_paragraph (self, "actions-prompt");
+  safeguard_composer_add_heading (self, 1, "approval");
+  safeguard_composer_add_field (self, "chair", "");
+  safeguard_composer_add_field (self, "signature", "");
+  safeguard_composer_add_field (self, "date-signed", "");
+}
+
+const SafeguardDocumentType safeguard_document_type_minutes = {
+    .name = "minutes",
+    .kind = "meeting",
+    /* A meeting can discuss a child, or vote on notifying an incident. */
+    .is_about_case = TRUE,
+    .compose = compose,
+};

@@ -1,0 +1,48 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#pragma once
+
+#include "safeguard-paper-private.h"
+
+/* The contents of a paper, for the code that writes it in one format. */
+
+typedef enum
+{
+  SAFEGUARD_PAPER_HEADING,
+  SAFEGUARD_PAPER_PARAGRAPH,
+  SAFEGUARD_PAPER_NOTICE,
+  SAFEGUARD_PAPER_BULLET,
+  SAFEGUARD_PAPER_FIELD,
+  SAFEGUARD_PAPER_ANSWER_BOX,
+  SAFEGUARD_PAPER_TABLE,
+} SafeguardPaperBlockType;
+
+typedef struct
+{
+  SafeguardPaperBlockType type;
+  gboolean starts_page;
+  const char *text;
+  const char *label; /* of a field */
+  guint size;        /* the level of a heading, or the lines in an answer box */
+  SafeguardListing *table;
+  gboolean has_total;
+} SafeguardPaperBlock;
+
+struct _SafeguardPaper
+{
+  const char *title, *name;
+  const char *footer, *page, *of;
+  GArray *blocks; /* of SafeguardPaperBlock */
+  GStringChunk *texts;
+  gboolean next_starts_page;
+};
+
+/* Whether the blocks at @position - 1 and @position are in the same list or table of fields. */
+gboolean safeguard_paper_continues (const SafeguardPaper *self, guint position);
+/* A cell as people read it, with its prompts and lines. (transfer full) */
+char *safeguard_paper_format_cell (const SafeguardListing *table, guint row, guint column);
+gboolean safeguard_paper_is_number_column (const SafeguardListing *table, guint column);
+
+/* @escaped is safe in XML and HTML, and is NULL for a line break. A prompt has square brackets. */
+typedef void (*SafeguardPaperRunFunc) (const char *escaped, gboolean is_prompt, gpointer data);
+/* Splits @text into runs of plain text, prompts and line breaks. */
+void safeguard_paper_split (const char *text, SafeguardPaperRunFunc func, gpointer data);

@@ -1,0 +1,215 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#include "safeguard-paper-blocks-private.h"
+
+#include <string.h>
+
+#include "safeguard-shown-private.h"
+
+static void
+clear_block (gpointer block)
+{
+  g_clear_pointer (&((SafeguardPaperBlock *)block)->table, safeguard_listing_free);
+}
+
+SafeguardPaper *
+safeguard_paper_new (void)
+{
+  SafeguardPaper *self = g_new0 (SafeguardPaper, 1);
+
+  self->title = self->name = self->footer = self->page = self->of = "";
+  self->blocks = g_array_new (FALSE, FALSE, sizeof (SafeguardPaperBlock));
+  self->texts = g_string_chunk_new (4096);
+  g_array_set_clear_func (self->blocks, clear_block);
+
+  return self;
+}
+
+void
+safeguard_paper_free (SafeguardPaper *self)
+{
+  g_array_unref (self->blocks);
+  g_string_chunk_free (self->texts);
+  g_free (self);
+}
+
+static const char *
+copy (SafeguardPaper *self, const char *text)
+{
+  return text != NULL ? g_string_chunk_insert (self->texts, text) : "";
+}
+
+void
+safeguard_paper_set_title (SafeguardPaper *self, const char *title)
+{
+  self->title = copy (self, title);
+}
+
+void
+safeguard_paper_set_name (SafeguardPaper *self, const char *name)
+{
+  self->name = copy (self, name);
+}
+
+void
+safeguard_paper_set_footer (SafeguardPaper *self,
+                            const char *text,
+                            const char *page,
+                            const char *of)
+{
+  self->footer = copy (self, text);
+  self->page = copy (self, page);
+  self->of = copy (self, of);
+}
+
+static void
+add (SafeguardPaper *self, SafeguardPaperBlock block)
+{
+  if (block.text == NULL)
+    return;
+  block.text = copy (self, block.text);
+  block.label = copy (self, block.label);
+  block.starts_page = self->next_starts_page;
+  self->next_starts_page = FALSE;
+  g_array_append_val (self->blocks, block);
+}
+
+void
+safeguard_paper_add_heading (SafeguardPaper *self, guint level, const char *text)
+{
+  g_return_if_fail (level >= 1 && level <= 3);
+
+  add (self, (SafeguardPaperBlock){.type = SAFEGUARD_PAPER_HEADING, .text = text, .size = level});
+}
+
+void
+safeguard_paper_add_paragraph (SafeguardPaper *self, const char *text)
+{
+  add (self, (SafeguardPaperBlock){.type = SAFEGUARD_PAPER_PARAGRAPH, .text = text});
+}
+
+void
+safeguard_paper_add_notice (SafeguardPaper *self, const char *text)
+{
+  add (self, (SafeguardPaperBlock){.type = SAFEGUARD_PAPER_NOTICE, .text = text});
+}
+
+void
+safeguard_paper_add_bullet (SafeguardPaper *self, const char *text)
+{
+  add (self, (SafeguardPaperBlock){.type = SAFEGUARD_PAPER_BULLET, .text = text});
+}
+
+void
+safeguard_paper_add_field (SafeguardPaper *self, const char *label, const char *text)
+{
+  add (self, (SafeguardPaperBlock){.type = SAFEGUARD_PAPER_FIELD, .label = label, .text = text});
+}
+
+void
+safeguard_paper_add_answer_box (SafeguardPaper *self, const char *text, guint n_lines)
+{
+  add (self, (SafeguardPaperBlock){
+                 .type = SAFEGUARD_PAPER_ANSWER_BOX, .text = text, .size = MAX (n_lines, 1)});
+}
+
+static void
+take_table (SafeguardPaper *self, SafeguardListing *listing, gboolean has_total)
+{
+  if (safeguard_listing_get_n_rows (listing) == 0)
+    safeguard_listing_free (listing);
+  else
+    add (self,
+         (SafeguardPaperBlock){
+             .type = SAFEGUARD_PAPER_TABLE, .text = "", .table = listing, .has_total = has_total});
+}
+
+void
+safeguard_paper_take_table (SafeguardPaper *self, SafeguardListing *listing)
+{
+  take_table (self, listing, FALSE);
+}
+
+void
+safeguard_paper_take_table_with_total (SafeguardPaper *self, SafeguardListing *listing)
+{
+  take_table (self, listing, TRUE);
+}
+
+void
+safeguard_paper_add_page_break (SafeguardPaper *self)
+{
+  self->next_starts_page = TRUE;
+}
+
+/* --- for the writers */
+
+gboolean
+safeguard_paper_continues (const SafeguardPaper *self, guint position)
+{
+  if (position == 0 || position >= self->blocks->len)
+    return FALSE;
+
+  const SafeguardPaperBlock *block = &g_array_index (self->blocks, SafeguardPaperBlock, position);
+
+  return block->type == block[-1].type && !block->starts_page;
+}
+
+char *
+safeguard_paper_format_cell (const SafeguardListing *table, guint row, guint column)
+{
+  const char *text = safeguard_listing_read_cell (table, row, column).text;
+
+  return text != NULL ? g_strdup (text) : safeguard_listing_say_cell (table, row, column);
+}
+
+gboolean
+safeguard_paper_is_number_column (const SafeguardListing *table, guint column)
+{
+  SafeguardColumnType type = g_array_index (table->columns, SafeguardListingColumn, column).type;
+
+  return type != SAFEGUARD_COLUMN_TEXT && type != SAFEGUARD_COLUMN_BOOLEAN
+         && type != SAFEGUARD_COLUMN_DAY;
+}
+
+static void
+escape (GString *out, const char *text, gsize length)
+{
+  g_autofree char *valid = g_utf8_make_valid (text, (gssize)length);
+
+  for (const char *at = valid; *at != '\0'; at = g_utf8_next_char (at))
+    {
+      gunichar letter = safeguard_shown_letter (g_utf8_get_char (at));
+
+      if (letter == '<' || letter == '>' || letter == '&' || letter == '"')
+        g_string_append_printf (out, "&#%u;", letter);
+      else if (letter != 0)
+        g_string_append_unichar (out, letter);
+    }
+}
+
+void
+safeguard_paper_split (const char *text, SafeguardPaperRunFunc func, gpointer data)
+{
+  g_autoptr (GString) run = g_string_new (NULL);
+  guint depth = 0; /* a prompt can contain a value that is itself a prompt */
+
+  for (const char *at = text;; at++)
+    {
+      gsize length = strcspn (at, "\r\n" SAFEGUARD_PROMPT_START SAFEGUARD_PROMPT_END);
+      gboolean is_prompt = depth > 0;
+
+      escape (run, at, length);
+      at += length;
+      if (*at == SAFEGUARD_PROMPT_END[0] && depth > 0 && --depth == 0)
+        g_string_append_c (run, ']');
+      if (run->len > 0)
+        func (run->str, is_prompt, data);
+      g_string_truncate (run, 0);
+      if (*at == '\0')
+        break;
+      if (*at == SAFEGUARD_PROMPT_START[0] && depth++ == 0)
+        g_string_append_c (run, '[');
+      if (*at == '\n' || (*at == '\r' && at[1] != '\n'))
+        func (NULL, is_prompt, data);
+    }
+}

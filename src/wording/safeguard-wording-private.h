@@ -1,0 +1,22 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#pragma once
+
+#include "safeguard-layers-private.h"
+
+/* The fixed wording of documents, and an overlay's changes to it. The default wording is in
+ * safeguard-wording.def. */
+
+/* The wording that every document shares. */
+#define SAFEGUARD_WORDING_COMMON "common"
+
+typedef struct
+{
+  const char *id;
+  const char *text;
+} SafeguardWording;
+
+/* The default wording of @document. It ends with a NULL id. Returns NULL for an unknown name. */
+const SafeguardWording *safeguard_wording_list (const char *document);
+/* Maps each id to its text, for @document and the common wording. @layers must outlive it.
+ * (transfer container) */
+GHashTable *safeguard_wording_collect (const SafeguardLayers *layers, const char *document);
