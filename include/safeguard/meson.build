@@ -7,6 +7,7 @@ safeguard_headers = files(
   'safeguard-case.h',
   'safeguard-caseload.h',
   'safeguard-catalogue.h',
+  'safeguard-checklist-item.h',
   'safeguard-checklist.h',
   'safeguard-chronology.h',
   'safeguard-citation.h',

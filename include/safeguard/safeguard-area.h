@@ -70,6 +70,10 @@ GListModel *
 safeguard_area_record_dup_current_events (SafeguardAreaRecord *self) G_GNUC_WARN_UNUSED_RESULT;
 
 SAFEGUARD_AVAILABLE_IN_1_3
+char **safeguard_area_record_list_event_types (SafeguardAreaRecord *self,
+                                               GError **error) G_GNUC_WARN_UNUSED_RESULT;
+
+SAFEGUARD_AVAILABLE_IN_1_3
 char *safeguard_area_record_describe (SafeguardAreaRecord *self,
                                       const char *type,
                                       GError **error) G_GNUC_WARN_UNUSED_RESULT;

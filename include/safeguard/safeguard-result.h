@@ -11,6 +11,7 @@
 #include <safeguard/safeguard-meeting.h>
 #include <safeguard/safeguard-review.h>
 #include <safeguard/safeguard-reviews.h>
+#include <safeguard/safeguard-table.h>
 #include <safeguard/safeguard-vote.h>
 
 G_BEGIN_DECLS
@@ -25,6 +26,15 @@ GListModel *safeguard_result_get_due (SafeguardResult *self);
 
 SAFEGUARD_AVAILABLE_IN_1_3
 GListModel *safeguard_result_get_next_steps (SafeguardResult *self);
+
+SAFEGUARD_AVAILABLE_IN_1_3
+GListModel *safeguard_result_get_checklist (SafeguardResult *self);
+
+SAFEGUARD_AVAILABLE_IN_1_3
+GListModel *safeguard_result_get_tables (SafeguardResult *self);
+
+SAFEGUARD_AVAILABLE_IN_1_3
+SafeguardTable *safeguard_result_find_table (SafeguardResult *self, const char *id);
 
 SAFEGUARD_AVAILABLE_IN_1_3
 gboolean safeguard_result_is_provisional (SafeguardResult *self);

@@ -44,6 +44,7 @@
 #include <safeguard/safeguard-reviews.h>
 #include <safeguard/safeguard-review.h>
 #include <safeguard/safeguard-escalation.h>
+#include <safeguard/safeguard-checklist-item.h>
 #include <safeguard/safeguard-checklist.h>
 #include <safeguard/safeguard-governance.h>
 #include <safeguard/safeguard-risk.h>

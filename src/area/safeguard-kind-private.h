@@ -32,6 +32,8 @@ typedef struct
   SafeguardDayNumber (*find_day) (const GPtrArray *events, SafeguardDayNumber otherwise);
   /* The fields of the events of @type, which is an id. Fails with UNKNOWN_EVENT. (transfer full) */
   SafeguardFields *(*describe) (const SafeguardContext *context, const char *type, GError **error);
+  /* Adds to @out the types that describe() might accept. Those that it rejects are dropped. */
+  void (*add_types) (const SafeguardContext *context, GStrvBuilder *out);
   /* Writes the derived fields of an event whose other fields are @given. May be NULL. */
   gboolean (*complete) (const SafeguardContext *context,
                         const SafeguardFields *fields,
@@ -53,6 +55,11 @@ typedef struct
                      SafeguardSummaryParts *parts);
   /* Adds the steps to @out with safeguard_result_add_step(). */
   void (*add_steps) (const SafeguardContext *context, SafeguardResult *result, GPtrArray *out);
+  /* Adds SafeguardChecklistItems to @out; see safeguard-checklist-item-private.h. If this is NULL,
+   * the checklist is that of the record's procedure, if it has one. */
+  void (*add_checklist) (const SafeguardContext *context, SafeguardResult *result, GPtrArray *out);
+  /* Adds SafeguardListings to @out, which takes them. May be NULL. */
+  void (*add_tables) (const SafeguardContext *context, SafeguardResult *result, GPtrArray *out);
   /* Reads one of the command's older files into @record, with safeguard_area_record_import(). */
   gboolean (*convert) (SafeguardAreaRecord *record, const char *text, GError **error);
   /* The type of event that is normally dated in the future, or NULL. If there is one, evaluate() is

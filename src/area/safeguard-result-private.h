@@ -21,6 +21,8 @@ struct _SafeguardResult
   GListModel *due;
   GListModel *next_steps;
   GListModel *votes;
+  GListModel *checklist;
+  GListModel *tables;
 };
 
 /* A result with no parts. It takes @history. */

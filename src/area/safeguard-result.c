@@ -1,7 +1,9 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+#include "safeguard-listing-table-private.h"
 #include "safeguard-result-private.h"
 
 #include "safeguard-case-events-private.h"
+#include "safeguard-checklist-item-private.h"
 #include "safeguard-list-private.h"
 #include "safeguard-stage-private.h"
 #include "safeguard-timescales-private.h"
@@ -43,6 +45,8 @@ enum
 {
   PROP_DUE = 1,
   PROP_NEXT_STEPS,
+  PROP_CHECKLIST,
+  PROP_TABLES,
   PROP_PROVISIONAL,
   PROP_VOTES,
   PROP_CONCERN,
@@ -61,6 +65,8 @@ safeguard_result_finalize (GObject *object)
   g_clear_object (&self->due);
   g_clear_object (&self->next_steps);
   g_clear_object (&self->votes);
+  g_clear_object (&self->checklist);
+  g_clear_object (&self->tables);
   g_free (self->shown_notice);
   g_clear_pointer (&self->warnings, g_ptr_array_unref);
   g_clear_pointer (&self->context.history, safeguard_history_free);
@@ -82,6 +88,10 @@ safeguard_result_get_property (GObject *object, guint id, GValue *value, GParamS
     g_value_set_object (value, safeguard_result_get_due (self));
   else if (id == PROP_NEXT_STEPS)
     g_value_set_object (value, safeguard_result_get_next_steps (self));
+  else if (id == PROP_CHECKLIST)
+    g_value_set_object (value, safeguard_result_get_checklist (self));
+  else if (id == PROP_TABLES)
+    g_value_set_object (value, safeguard_result_get_tables (self));
   else if (id == PROP_PROVISIONAL)
     g_value_set_boolean (value, safeguard_result_is_provisional (self));
   else if (id == PROP_VOTES)
@@ -202,6 +212,26 @@ safeguard_result_class_init (SafeguardResultClass *klass)
   g_object_class_install_property (
       object_class, PROP_NEXT_STEPS,
       g_param_spec_object ("next-steps", NULL, NULL, G_TYPE_LIST_MODEL, flags));
+  /**
+   * SafeguardResult:checklist:
+   *
+   * The steps of the record's process, each with its state.
+   *
+   * Since: 1.3
+   */
+  g_object_class_install_property (
+      object_class, PROP_CHECKLIST,
+      g_param_spec_object ("checklist", NULL, NULL, G_TYPE_LIST_MODEL, flags));
+  /**
+   * SafeguardResult:tables:
+   *
+   * The record's tables.
+   *
+   * Since: 1.3
+   */
+  g_object_class_install_property (
+      object_class, PROP_TABLES,
+      g_param_spec_object ("tables", NULL, NULL, G_TYPE_LIST_MODEL, flags));
   /**
    * SafeguardResult:provisional:
    *
@@ -409,6 +439,74 @@ safeguard_result_get_next_steps (SafeguardResult *self)
   g_return_val_if_fail (IS_USABLE (self), NULL);
 
   return peek_list (self, &self->next_steps, SAFEGUARD_TYPE_NEXT_STEP, safeguard_result_list_steps);
+}
+
+static GPtrArray *
+list_checklist (SafeguardResult *self)
+{
+  const GPtrArray *parts = SAFEGUARD_RULING (self)->parts;
+  GPtrArray *items = g_ptr_array_new_with_free_func (g_object_unref);
+
+  if (self->kind->add_checklist != NULL)
+    self->kind->add_checklist (&self->context, self, items);
+  else
+    for (guint i = 0; i < parts->len; i++)
+      if (SAFEGUARD_IS_PROCEEDING_RULING (parts->pdata[i]))
+        safeguard_checklist_add_procedure (self, parts->pdata[i], NULL, NULL, items);
+
+  return items;
+}
+
+/**
+ * safeguard_result_get_checklist: (get-property checklist)
+ * @self: a result
+ *
+ * Gets the steps of the record's process in order, including those that are done. Each has its
+ * state, who is responsible and its dates. A step that depends on a decision, such as a step of a
+ * local practice review, is listed once that decision is recorded.
+ *
+ * Returns: (transfer none): a list of [class@ChecklistItem], which may be empty
+ *
+ * Since: 1.3
+ */
+GListModel *
+safeguard_result_get_checklist (SafeguardResult *self)
+{
+  g_return_val_if_fail (IS_USABLE (self), NULL);
+
+  return peek_list (self, &self->checklist, SAFEGUARD_TYPE_CHECKLIST_ITEM, list_checklist);
+}
+
+static GPtrArray *
+list_tables (SafeguardResult *self)
+{
+  GPtrArray *tables = g_ptr_array_new ();
+
+  if (self->kind->add_tables != NULL)
+    self->kind->add_tables (&self->context, self, tables);
+  for (guint i = 0; i < tables->len; i++)
+    tables->pdata[i] = safeguard_listing_into_table (tables->pdata[i]);
+
+  return tables;
+}
+
+/**
+ * safeguard_result_get_tables: (get-property tables)
+ * @self: a result
+ *
+ * Gets the record's tables, such as the returns for a rapid review. The kind of record and its
+ * events decide which tables there are.
+ *
+ * Returns: (transfer none): a list of [class@Table], which may be empty
+ *
+ * Since: 1.3
+ */
+GListModel *
+safeguard_result_get_tables (SafeguardResult *self)
+{
+  g_return_val_if_fail (IS_USABLE (self), NULL);
+
+  return peek_list (self, &self->tables, SAFEGUARD_TYPE_TABLE, list_tables);
 }
 
 /**

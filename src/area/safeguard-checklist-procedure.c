@@ -1,0 +1,405 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* The checklist of any procedure, from its stages, acts and timescales. */
+#include "safeguard-checklist-item-private.h"
+
+#include "safeguard-acts-private.h"
+#include "safeguard-clock-private.h"
+#include "safeguard-list-private.h"
+
+typedef struct
+{
+  SafeguardDayNumber done; /* the date of its first event, or 0 */
+  gboolean is_required;    /* another act or a timescale needs it */
+  gboolean is_choice;      /* it leads to a stage that not every record reaches */
+  gboolean is_passed;      /* an act that should follow it has been recorded */
+} Step;
+
+typedef struct
+{
+  SafeguardResult *result;
+  SafeguardProceedingRuling *ruling;
+  const SafeguardProcedure *procedure;
+  const SafeguardProgress *progress;
+  const GPtrArray *clocks;
+  GHashTable *listed; /* the ids of the timescales that an item covers */
+  Step *steps;        /* for each act */
+  gboolean *visited;  /* for each stage */
+  gboolean *ahead;    /* for each stage: it is the current one, or is expected to follow */
+  SafeguardItemFilter filter;
+  gpointer data;
+  GPtrArray *out;
+} Walk;
+
+static void
+add_item (SafeguardItemParts *parts, SafeguardItemFilter filter, gpointer data, GPtrArray *out)
+{
+  if (filter == NULL || filter (parts, out, data))
+    g_ptr_array_add (out, safeguard_checklist_item_new (parts));
+}
+
+void
+safeguard_checklist_add_clock (SafeguardResult *result,
+                               SafeguardClock *clock,
+                               const char *section,
+                               SafeguardItemFilter filter,
+                               gpointer data,
+                               GPtrArray *out)
+{
+  SafeguardItemParts parts
+      = {.id = clock->rule->id, .name = safeguard_clock_get_name (clock), .section = section};
+  const GPtrArray *due = safeguard_list_peek_all (safeguard_result_get_due (result));
+  gboolean is_due = g_ptr_array_find ((GPtrArray *)due, clock, NULL);
+
+  safeguard_item_parts_use_clock (&parts, clock);
+  if (parts.state == SAFEGUARD_ITEM_STATE_LATER && is_due)
+    parts.state = SAFEGUARD_ITEM_STATE_DUE;
+  else if (parts.state == SAFEGUARD_ITEM_STATE_DUE && !is_due)
+    parts.state = SAFEGUARD_ITEM_STATE_NOT_RECORDED;
+  for (char **type = clock->rule->met_by; parts.act == NULL && *type != NULL; type++)
+    {
+      g_autoptr (SafeguardFields) fields = result->kind->describe (&result->context, *type, NULL);
+
+      parts.act = fields != NULL ? *type : NULL;
+    }
+  add_item (&parts, filter, data, out);
+}
+
+static gboolean
+is_ruled_out (const Walk *walk, const SafeguardTable *when)
+{
+  return safeguard_procedure_judge (walk->procedure, when, walk->progress->counts,
+                                    &walk->ruling->parties)
+         == SAFEGUARD_ROW_STATE_NO;
+}
+
+static void
+mark_ahead (Walk *walk, guint position)
+{
+  const GArray *next = safeguard_procedure_get_stage (walk->procedure, position)->leads_to;
+
+  walk->ahead[position] = TRUE;
+  for (guint i = 0; i < next->len; i++)
+    {
+      guint to = g_array_index (next, guint, i);
+      const SafeguardStageRule *stage = safeguard_procedure_get_stage (walk->procedure, to);
+
+      if (!walk->ahead[to] && (!stage->optional || stage->when != NULL)
+          && !is_ruled_out (walk, stage->when))
+        mark_ahead (walk, to);
+    }
+}
+
+static void
+mark_stages (Walk *walk)
+{
+  const SafeguardProgress *progress = walk->progress;
+  int current = progress->stage;
+
+  for (guint i = 0; i < progress->visits->len; i++)
+    walk->visited[g_array_index (progress->visits, SafeguardVisit, i).stage] = TRUE;
+  if (current == SAFEGUARD_NO_STAGE && progress->outcome == NULL)
+    current
+        = safeguard_progress_find_next_stage (progress, walk->procedure, &walk->ruling->parties);
+  if (current != SAFEGUARD_NO_STAGE)
+    mark_ahead (walk, (guint)current);
+}
+
+static void
+mark_required (Walk *walk, const GArray *acts, gboolean is_passed)
+{
+  for (guint i = 0; i < acts->len; i++)
+    {
+      Step *step = &walk->steps[g_array_index (acts, guint, i)];
+
+      step->is_required = TRUE;
+      step->is_passed = step->is_passed || is_passed;
+    }
+}
+
+static void
+mark_steps (Walk *walk)
+{
+  const GPtrArray *events = safeguard_history_get_events (walk->result->context.history);
+
+  for (guint i = 0; i < events->len; i++)
+    {
+      const SafeguardActRule *act = safeguard_acts_find (
+          walk->procedure, safeguard_event_get_event_type (events->pdata[i]));
+      SafeguardDayNumber day = safeguard_event_peek_moment (events->pdata[i])->day;
+
+      if (act == NULL)
+        continue;
+
+      int position = safeguard_procedure_find_act (walk->procedure, act->id, NULL);
+      Step *step = &walk->steps[position];
+
+      if (walk->progress->counts[position] > 0 && (step->done == 0 || day < step->done))
+        step->done = day;
+    }
+  for (guint i = 0; i < walk->progress->n_acts; i++)
+    {
+      const SafeguardActRule *act = safeguard_procedure_get_act (walk->procedure, i);
+      Step *step = &walk->steps[i];
+
+      mark_required (walk, act->expects, step->done != 0);
+      if (!act->any)
+        mark_required (walk, act->after, step->done != 0);
+      step->is_required = step->is_required || act->role == SAFEGUARD_ACT_BEGINS;
+      step->is_passed = step->is_passed || walk->progress->counts[i] > 0;
+      for (guint s = 0; s < safeguard_procedure_get_n_stages (walk->procedure); s++)
+        {
+          const SafeguardTable *when = safeguard_procedure_get_stage (walk->procedure, s)->when;
+
+          step->is_choice = step->is_choice || (when != NULL && safeguard_table_uses (when, i));
+        }
+    }
+}
+
+static gboolean
+is_on_route (const Walk *walk, guint stage)
+{
+  return walk->visited[stage] || walk->ahead[stage];
+}
+
+static gboolean
+is_duty (SafeguardClock *clock)
+{
+  return safeguard_clock_get_kind (clock) == SAFEGUARD_TIMESCALE_KIND_DUTY;
+}
+
+/* An overdue date matters most, and then a binding one. */
+static int
+rank_clock (SafeguardClock *clock)
+{
+  if (clock->state == SAFEGUARD_CLOCK_STATE_OVERDUE)
+    return 0;
+  if (clock->state == SAFEGUARD_CLOCK_STATE_NOT_APPLICABLE)
+    return 4;
+
+  return clock->dates.due.day == 0 ? 3 : clock->rule->proposed ? 2 : 1;
+}
+
+/* The timescale that is mainly met by @act, or NULL. */
+static SafeguardClock *
+find_clock (const Walk *walk, const SafeguardActRule *act)
+{
+  SafeguardClock *best = NULL;
+
+  for (guint i = 0; i < walk->clocks->len; i++)
+    {
+      SafeguardClock *clock = walk->clocks->pdata[i];
+
+      if (!is_duty (clock) || g_strcmp0 (clock->rule->met_by[0], act->id) != 0)
+        continue;
+      if (best == NULL || rank_clock (clock) < rank_clock (best)
+          || (rank_clock (clock) == rank_clock (best)
+              && clock->dates.due.day < best->dates.due.day))
+        best = clock;
+    }
+
+  return best;
+}
+
+static gboolean
+is_running (SafeguardClock *clock)
+{
+  return clock != NULL && clock->state != SAFEGUARD_CLOCK_STATE_NOT_APPLICABLE
+         && clock->started.day != 0;
+}
+
+/* The first stage on the record's route that @act belongs to, or NO_STAGE. */
+static int
+find_section (const Walk *walk, const SafeguardActRule *act)
+{
+  const GArray *stages = act->stages->len > 0 ? act->stages : act->in;
+
+  for (guint i = 0; i < stages->len; i++)
+    if (is_on_route (walk, g_array_index (stages, guint, i)))
+      return (int)g_array_index (stages, guint, i);
+  if (stages->len > 0)
+    return (int)g_array_index (stages, guint, 0);
+  if (act->role == SAFEGUARD_ACT_BEGINS && walk->progress->visits->len > 0)
+    return (int)g_array_index (walk->progress->visits, SafeguardVisit, 0).stage;
+
+  return act->enters;
+}
+
+static gboolean
+waits_for_choice (const Walk *walk, const SafeguardActRule *act)
+{
+  for (guint i = 0; !act->any && i < act->after->len; i++)
+    {
+      guint before = g_array_index (act->after, guint, i);
+
+      if (walk->steps[before].is_choice && walk->progress->counts[before] == 0)
+        return TRUE;
+    }
+
+  return FALSE;
+}
+
+static gboolean
+is_listed (const Walk *walk, const SafeguardActRule *act, const Step *step, SafeguardClock *clock)
+{
+  int section = find_section (walk, act);
+
+  if (act->role != SAFEGUARD_ACT_PLAIN && act->role != SAFEGUARD_ACT_BEGINS)
+    return FALSE;
+  if (step->done != 0 || is_running (clock))
+    return TRUE;
+  if (!act->provided || step->is_choice || waits_for_choice (walk, act))
+    return FALSE;
+
+  return step->is_passed
+         || ((step->is_required || clock != NULL)
+             && (section == SAFEGUARD_NO_STAGE || is_on_route (walk, (guint)section)));
+}
+
+/* The state of a step that has no event, and no timescale that decides it. */
+static SafeguardItemState
+find_state (const Walk *walk, const SafeguardActRule *act, const Step *step)
+{
+  const GArray *stages = act->stages->len > 0 ? act->stages : act->in;
+  int current = walk->progress->stage;
+  gboolean is_ahead = FALSE;
+  guint missing;
+
+  if (step->is_passed)
+    return SAFEGUARD_ITEM_STATE_NOT_RECORDED;
+  if (walk->progress->outcome != NULL)
+    return SAFEGUARD_ITEM_STATE_NOT_NEEDED;
+  if (stages->len == 0
+      || (current != SAFEGUARD_NO_STAGE && safeguard_positions_contain (stages, (guint)current)))
+    return safeguard_progress_is_in_order (walk->progress, act, &missing)
+                   && !is_ruled_out (walk, act->when)
+               ? SAFEGUARD_ITEM_STATE_DUE
+               : SAFEGUARD_ITEM_STATE_LATER;
+  for (guint i = 0; i < stages->len; i++)
+    is_ahead = is_ahead || walk->ahead[g_array_index (stages, guint, i)];
+
+  return is_ahead ? SAFEGUARD_ITEM_STATE_LATER : SAFEGUARD_ITEM_STATE_NOT_RECORDED;
+}
+
+/* (transfer full) (nullable) */
+static char *
+name_who (const Walk *walk, const SafeguardActRule *act, const SafeguardStageRule *stage)
+{
+  const SafeguardActors *actors = safeguard_procedure_peek_actors (walk->procedure);
+
+  if (act->by[0] != NULL && act->by[1] == NULL)
+    return safeguard_actors_list (actors, (const char *const *)act->by);
+
+  return stage != NULL
+             ? safeguard_stage_rule_name_holders (stage, actors, walk->result->context.at.day)
+             : NULL;
+}
+
+static void
+add_act (const Walk *walk, guint position, const SafeguardStageRule *stage)
+{
+  const SafeguardActRule *act = safeguard_procedure_get_act (walk->procedure, position);
+  const Step *step = &walk->steps[position];
+  SafeguardClock *clock = find_clock (walk, act);
+
+  if (!is_listed (walk, act, step, clock))
+    return;
+
+  g_autofree char *who = name_who (walk, act, stage);
+  SafeguardItemParts parts = {.id = act->id,
+                              .name = act->name,
+                              .section = stage != NULL ? stage->name : NULL,
+                              .state = SAFEGUARD_ITEM_STATE_LATER,
+                              .who = who,
+                              .act = act->id};
+
+  if (clock != NULL)
+    safeguard_item_parts_use_clock (&parts, clock);
+  parts.done = step->done;
+  if (step->done != 0)
+    parts.state = SAFEGUARD_ITEM_STATE_DONE;
+  else if (parts.state == SAFEGUARD_ITEM_STATE_DONE)
+    /* Another event met the timescale. */
+    parts.state
+        = step->is_passed ? SAFEGUARD_ITEM_STATE_NOT_RECORDED : SAFEGUARD_ITEM_STATE_NOT_NEEDED;
+  else if (parts.state == SAFEGUARD_ITEM_STATE_LATER
+           || (parts.state == SAFEGUARD_ITEM_STATE_DUE && (parts.due == 0 || parts.suggested)))
+    parts.state = find_state (walk, act, step);
+  add_item (&parts, walk->filter, walk->data, walk->out);
+}
+
+/* Whether the item of an act shows the timescale. */
+static gboolean
+is_shown_by_act (const Walk *walk, SafeguardClock *clock)
+{
+  const char *type = clock->rule->met_by[0];
+  const SafeguardActRule *act = type != NULL ? safeguard_acts_find (walk->procedure, type) : NULL;
+
+  return act != NULL && (act->role == SAFEGUARD_ACT_PLAIN || act->role == SAFEGUARD_ACT_BEGINS);
+}
+
+static gboolean
+has_clock (const SafeguardStageRule *stage, SafeguardClock *clock)
+{
+  for (guint i = 0; i < stage->clocks->len; i++)
+    if (g_str_equal (g_array_index (stage->clocks, const char *, i), clock->rule->id))
+      return TRUE;
+
+  return FALSE;
+}
+
+/* @position is NO_STAGE for the steps that belong to no stage. */
+static void
+add_section (const Walk *walk, int position)
+{
+  const SafeguardStageRule *stage
+      = position != SAFEGUARD_NO_STAGE
+            ? safeguard_procedure_get_stage (walk->procedure, (guint)position)
+            : NULL;
+
+  for (guint i = 0; i < walk->progress->n_acts; i++)
+    if (find_section (walk, safeguard_procedure_get_act (walk->procedure, i)) == position)
+      add_act (walk, i, stage);
+  for (guint i = 0; i < walk->clocks->len; i++)
+    {
+      SafeguardClock *clock = walk->clocks->pdata[i];
+
+      if (is_duty (clock) && is_running (clock) && !is_shown_by_act (walk, clock)
+          && (stage == NULL || has_clock (stage, clock))
+          && g_hash_table_add (walk->listed, clock->rule->id))
+        safeguard_checklist_add_clock (walk->result, clock, stage != NULL ? stage->name : NULL,
+                                       walk->filter, walk->data, walk->out);
+    }
+}
+
+void
+safeguard_checklist_add_procedure (SafeguardResult *result,
+                                   SafeguardProceedingRuling *ruling,
+                                   SafeguardItemFilter filter,
+                                   gpointer data,
+                                   GPtrArray *out)
+{
+  guint n_stages = safeguard_procedure_get_n_stages (ruling->procedure);
+  g_autoptr (GListModel) clocks = safeguard_ruling_get_clocks (SAFEGUARD_RULING (result));
+  g_autoptr (GHashTable) listed = g_hash_table_new (g_str_hash, g_str_equal);
+  g_autofree Step *steps = g_new0 (Step, ruling->progress->n_acts + 1);
+  g_autofree gboolean *visited = g_new0 (gboolean, n_stages + 1);
+  g_autofree gboolean *ahead = g_new0 (gboolean, n_stages + 1);
+  Walk walk = {result,
+               ruling,
+               ruling->procedure,
+               ruling->progress,
+               safeguard_list_peek_all (clocks),
+               listed,
+               steps,
+               visited,
+               ahead,
+               filter,
+               data,
+               out};
+
+  mark_stages (&walk);
+  mark_steps (&walk);
+  for (guint i = 0; i < n_stages; i++)
+    add_section (&walk, (int)i);
+  add_section (&walk, SAFEGUARD_NO_STAGE);
+}
