@@ -5,9 +5,10 @@
 #include <string.h>
 
 #include "safeguard-case-events-private.h"
+#include "safeguard-checklist-item-private.h"
 #include "safeguard-clock-private.h"
-#include "safeguard-incident-review-private.h"
 #include "safeguard-list-private.h"
+#include "safeguard-rapid-review-private.h"
 #include "safeguard-vote-event-private.h"
 
 #define AWARE "authority-aware"
@@ -66,13 +67,30 @@ is_only_of_incident (SafeguardReviews *reviews, const char *type)
   return g_strv_contains (ids, type);
 }
 
+/* Whether it is an event of the rapid review that the policy has no act for. */
+static gboolean
+is_only_of_rapid_review (SafeguardReviews *reviews, const char *type)
+{
+  return safeguard_rapid_review_has_type (type) && find_act (reviews, type) == NULL;
+}
+
 static SafeguardFields *
-describe_act (SafeguardReviews *reviews, const char *type, GError **error)
+describe_act (const SafeguardContext *context,
+              SafeguardReviews *reviews,
+              const char *type,
+              GError **error)
 {
   const SafeguardActRule *act = find_act (reviews, type);
 
+  if (is_only_of_rapid_review (reviews, type))
+    return safeguard_rapid_review_describe (context, reviews, type, error);
   if (act != NULL)
-    return safeguard_acts_describe (reviews->procedure, act);
+    {
+      SafeguardFields *fields = safeguard_acts_describe (reviews->procedure, act);
+
+      safeguard_rapid_review_add_fields (fields);
+      return fields;
+    }
   if (!is_only_of_incident (reviews, type))
     {
       safeguard_acts_reject (reviews->procedure, type, error);
@@ -104,7 +122,7 @@ describe (const SafeguardContext *context, const char *type, GError **error)
 
   if (fields != NULL)
     return fields;
-  fields = describe_act (reviews, type, error);
+  fields = describe_act (context, reviews, type, error);
 
   return fields != NULL ? safeguard_fields_keep (context->policy, key, fields) : NULL;
 }
@@ -125,7 +143,10 @@ check (const SafeguardContext *context,
   /* describe() has already failed if there are no such rules. */
   SafeguardReviews *reviews = safeguard_policy_get_reviews (context->policy, NULL);
 
-  if (is_only_of_incident (reviews, safeguard_event_get_event_type (event)))
+  if (!safeguard_rapid_review_check (context, reviews, event, error))
+    return FALSE;
+  if (is_only_of_rapid_review (reviews, safeguard_event_get_event_type (event))
+      || is_only_of_incident (reviews, safeguard_event_get_event_type (event)))
     return TRUE;
 
   g_autoptr (SafeguardReview) review = safeguard_review_new (reviews, context->id, NULL, error);
@@ -235,11 +256,18 @@ evaluate (const SafeguardContext *context, SafeguardResult *result, GError **err
       = reviews->procedure != NULL ? new_review (result, reviews, events) : NULL;
   g_autoptr (GPtrArray) votes = g_ptr_array_new_with_free_func (g_object_unref);
   g_autoptr (GDateTime) at = safeguard_moment_to_clock (&context->at);
+  g_autoptr (SafeguardRapidReview) rapid
+      = safeguard_rapid_review_is_used (context) ? safeguard_rapid_review_new (result) : NULL;
 
   safeguard_case_events_fill (result, SAFEGUARD_CASE (incident), NULL);
   for (guint i = 0; i < events->len; i++)
-    if (is_act (events->pdata[i]))
+    if (is_only_of_rapid_review (reviews, safeguard_event_get_event_type (events->pdata[i])))
+      safeguard_rapid_review_count_event (result, review, events->pdata[i]);
+    else if (is_act (events->pdata[i])
+             && (rapid == NULL || !safeguard_rapid_review_meets_again (rapid, events->pdata[i])))
       count_act (result, incident, review, events->pdata[i]);
+  if (rapid != NULL)
+    safeguard_rapid_review_count (rapid, incident, review);
 
   SafeguardRuling *view = assess_votes (result, votes);
   SafeguardIncidentRuling *facts = safeguard_reviews_assess_at (reviews, incident, at, error);
@@ -258,6 +286,8 @@ evaluate (const SafeguardContext *context, SafeguardResult *result, GError **err
       safeguard_review_ruling_apply_facts (position, facts);
       safeguard_result_take_part (result, position);
     }
+  if (rapid != NULL)
+    safeguard_rapid_review_add_meeting (rapid);
   for (guint i = 0; i < votes->len; i++)
     safeguard_result_take_part (result, g_object_ref (votes->pdata[i]));
 
@@ -321,6 +351,8 @@ summarise (const SafeguardContext *context, SafeguardResult *result, SafeguardSu
       && safeguard_incident_ruling_get_notifiable (incident) == SAFEGUARD_ANSWER_YES
       && is_review_next (incident))
     use_review_headline (review, parts);
+  if (safeguard_rapid_review_is_used (context))
+    safeguard_rapid_review_summarise (result, parts);
   if (safeguard_history_get_events (context->history)->len == 0)
     safeguard_summary_add_notice (
         parts, "Record when the local authority became aware of the incident, and what is known.");
@@ -394,10 +426,33 @@ add_steps (const SafeguardContext *context, SafeguardResult *result, GPtrArray *
     for (char **type = SAFEGUARD_CLOCK (due->pdata[i])->rule->met_by;
          *type != NULL && !meets_due_date (due->pdata[i], out); type++)
       safeguard_acts_add_step (result, out, *type, NULL);
+  safeguard_rapid_review_add_steps (result, out);
   if (review != NULL && review->progress->risk)
     safeguard_acts_add_step (result, out, "immediate-risk-ended", NULL);
   if (is_open)
     safeguard_acts_add_step (result, out, SAFEGUARD_EVENT_IMMEDIATE_RISK, NULL);
+}
+
+/* --- the checklist and tables */
+
+static void
+add_checklist (const SafeguardContext *context, SafeguardResult *result, GPtrArray *out)
+{
+  SafeguardProceedingRuling *review
+      = safeguard_result_find_part (result, SAFEGUARD_TYPE_REVIEW_RULING);
+
+  if (review != NULL)
+    safeguard_checklist_add_procedure (result, review, NULL, NULL, out);
+  safeguard_rapid_review_add_checklist (result, out);
+}
+
+static void
+add_tables (const SafeguardContext *context, SafeguardResult *result, GPtrArray *out)
+{
+  SafeguardListing *returns = safeguard_rapid_review_list_returns (result);
+
+  if (returns != NULL)
+    g_ptr_array_add (out, returns);
 }
 
 /* --- the command's older files */
@@ -498,5 +553,7 @@ const SafeguardKind safeguard_kind_incident = {
     .evaluate = evaluate,
     .summarise = summarise,
     .add_steps = add_steps,
+    .add_checklist = add_checklist,
+    .add_tables = add_tables,
     .convert = convert,
 };

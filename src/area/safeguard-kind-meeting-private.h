@@ -50,6 +50,10 @@ SafeguardMeeting *safeguard_meeting_events_read (SafeguardPolicy *policy,
 
 SafeguardFields *
 safeguard_meeting_describe (const SafeguardContext *context, const char *type, GError **error);
+/* A new table of the fields of `attended`, with the roles of the group @body. (transfer full) */
+SafeguardFields *safeguard_meeting_describe_attendance (const SafeguardContext *context,
+                                                        const char *body,
+                                                        GError **error);
 gboolean safeguard_meeting_check (const SafeguardContext *context,
                                   SafeguardEvent *event,
                                   SafeguardEvent *replaced,

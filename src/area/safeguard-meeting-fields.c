@@ -91,6 +91,16 @@ describe_attended (SafeguardGovernance *governance, const char *body)
   return fields;
 }
 
+SafeguardFields *
+safeguard_meeting_describe_attendance (const SafeguardContext *context,
+                                       const char *body,
+                                       GError **error)
+{
+  SafeguardGovernance *governance = safeguard_policy_get_governance (context->policy, error);
+
+  return governance != NULL ? describe_attended (governance, body) : NULL;
+}
+
 /* `by` is text, because a choice would match a reference to a similar one. */
 static SafeguardFields *
 describe_movement (const char *type)

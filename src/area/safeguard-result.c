@@ -637,10 +637,11 @@ safeguard_result_get_dispute (SafeguardResult *self)
  * safeguard_result_get_meeting: (get-property meeting)
  * @self: a result
  *
- * Gets whether the meeting was quorate.
+ * Gets whether the meeting was quorate. For an incident, this is the latest meeting of the rapid
+ * review panel.
  *
- * Returns: (transfer none) (nullable): the details, or %NULL if the record is not a meeting or has
- * no event `opened`
+ * Returns: (transfer none) (nullable): the details, or %NULL unless the record is a meeting with
+ * the event `opened`, or an incident with the event `attended`
  *
  * Since: 1.3
  */

@@ -2,30 +2,24 @@
 #include "safeguard-returns-private.h"
 
 #include "safeguard-common-names-private.h"
+#include "safeguard-summary-private.h"
 
 #include <string.h>
 
-/* An agency that is named in a request or a return. */
-typedef struct
-{
-  char *said;
-  char *name;          /* for a sentence */
-  char *key;           /* the same for every spelling of the name */
-  const char *type;    /* the id of its actor, or NULL */
-  gboolean is_general; /* "school" or "the council", but not "Elm Academy" or "midwife" */
-  guint n_asked, n_received;
-  guint asked_at; /* the position of the last event that asked for more */
-} Agency;
+typedef SafeguardAgency Agency;
 
 typedef struct
 {
   const SafeguardActors *actors;
   GPtrArray *agencies; /* those that were asked, in order */
   GHashTable *by_key;
-  GHashTable *by_type;    /* the value is NULL if several agencies have the type */
-  GHashTable *by_general; /* the same for the agencies with a general name */
-  GHashTable *senders;    /* the keys of the senders that no request names */
-  guint changed_at;       /* the position of the last event that asked for or gave a return */
+  GHashTable *by_type;         /* the value is NULL if several agencies have the type */
+  GHashTable *by_general;      /* the same for the agencies with a general name */
+  GHashTable *senders;         /* from the key of a sender that no request names to its agency */
+  GPtrArray *unasked;          /* the senders that fit no request */
+  guint n_reminders;           /* how many reminders so far named no agency */
+  SafeguardDayNumber reminded; /* the date of the last of those */
+  guint changed_at;            /* the position of the last event that asked for or gave a return */
 } Tally;
 
 /* The entry after @entry in `agencies`, which is a list or a single name. */
@@ -38,6 +32,14 @@ next_agency (const SafeguardNode *agencies, const SafeguardNode *entry)
     return entry == NULL ? agencies : NULL;
 
   return entry == NULL ? agencies->first : entry->next;
+}
+
+gboolean
+safeguard_is_returns_event (const char *type)
+{
+  return strcmp (type, SAFEGUARD_EVENT_INFORMATION_REQUESTED) == 0
+         || strcmp (type, SAFEGUARD_EVENT_INFORMATION_RECEIVED) == 0
+         || strcmp (type, SAFEGUARD_EVENT_REMINDER_SENT) == 0;
 }
 
 gboolean
@@ -70,11 +72,26 @@ skip_article (const char *name)
   return name;
 }
 
-/* (transfer full) */
+/* Ignores letter case, spacing, full stops and apostrophes: "St. Mary's" is "st marys".
+ * (transfer full) */
 static char *
 make_key (const char *name)
 {
-  return g_strstrip (g_strdelimit (g_utf8_casefold (skip_article (name), -1), "-_", ' '));
+  g_autofree char *composed = g_utf8_normalize (name, -1, G_NORMALIZE_ALL_COMPOSE);
+  g_autofree char *folded = g_utf8_casefold (composed, -1);
+  g_autoptr (GString) key = g_string_new (NULL);
+
+  for (const char *at = folded; *at != '\0'; at = g_utf8_next_char (at))
+    {
+      gunichar letter = g_utf8_get_char (at);
+
+      if (g_unichar_isspace (letter) || letter == '-' || letter == '_')
+        g_string_append (key, key->len > 0 && key->str[key->len - 1] != ' ' ? " " : "");
+      else if (letter != '.' && letter != '\'' && letter != 0x2018 && letter != 0x2019)
+        g_string_append_unichar (key, letter);
+    }
+
+  return g_strdup (skip_article (g_strchomp (key->str)));
 }
 
 static gboolean
@@ -92,12 +109,14 @@ know_id (gconstpointer actors, const char *id)
 }
 
 static Agency *
-agency_new (const SafeguardActors *actors, const char *said)
+agency_new (const SafeguardActors *actors, const char *written)
 {
   Agency *self = g_new0 (Agency, 1);
+  g_autofree char *said = g_strstrip (g_strdup (written));
   g_autofree char *key = make_key (said);
   const char *type = safeguard_actors_understand (actors, said, NULL);
   const char *name = NULL;
+  g_autofree char *own = NULL;
   SafeguardCalled called;
 
   safeguard_common_names_look_up (said, "england", know_id, actors, &called);
@@ -108,15 +127,21 @@ agency_new (const SafeguardActors *actors, const char *said)
                      || (type != NULL && safeguard_actors_is_partner (actors, type)
                          && called.kind == SAFEGUARD_CALLED_AGENCY && !called.leads_to
                          && safeguard_actors_find_called (actors, said, NULL) == type);
+  self->key = name != NULL ? make_key (type) : NULL;
+  /* One school was asked, not "a school or other education setting". */
+  if (name != NULL && strstr (name, " or ") != NULL && has_key (type, key))
+    name = own = g_strconcat ("the ", key, NULL);
   if (name == NULL && has_key (called.name, key))
     name = called.name;
-  self->said = g_strdup (said);
+  self->said = g_strdup (written);
+  self->returns = g_ptr_array_new_with_free_func (g_object_unref);
   self->type = type;
   /* A particular school was asked, so "a school" becomes "the school". */
   self->name = name != NULL && skip_article (name) != name
                    ? g_strconcat ("the ", skip_article (name), NULL)
                    : g_strdup (name != NULL ? name : said);
-  self->key = make_key (self->name);
+  if (self->key == NULL)
+    self->key = make_key (self->name);
   /* A post in one word, such as "GP", is not a proper name. */
   if (name == NULL && called.name != NULL && called.kind == SAFEGUARD_CALLED_POST
       && strchr (said, ' ') == NULL)
@@ -134,10 +159,38 @@ agency_free (Agency *self)
   g_free (self->said);
   g_free (self->name);
   g_free (self->key);
+  g_ptr_array_unref (self->returns);
   g_free (self);
 }
 
 G_DEFINE_AUTOPTR_CLEANUP_FUNC (Agency, agency_free)
+
+gboolean
+safeguard_agency_is_missing (const SafeguardAgency *self)
+{
+  return self->n_received < self->n_asked;
+}
+
+gboolean
+safeguard_agency_is_nil (const SafeguardAgency *self)
+{
+  for (guint i = 0; i < self->returns->len; i++)
+    {
+      const char *nil = safeguard_event_peek_particular (self->returns->pdata[i], "nil");
+
+      if (nil == NULL || safeguard_word_to_answer (nil) != 1)
+        return FALSE;
+    }
+
+  return self->returns->len >= MAX (self->n_asked, 1);
+}
+
+char *
+safeguard_agency_make_label (const SafeguardAgency *self)
+{
+  return safeguard_summary_make_sentence (
+      g_str_has_prefix (self->name, "the ") ? self->name + strlen ("the ") : self->name);
+}
 
 /* --- requests and returns */
 
@@ -168,18 +221,32 @@ add_agency (Tally *tally, const char *said)
 
 /* A name that is listed twice means two agencies. A name in a later request is a reminder. */
 static void
-add_request (Tally *tally, SafeguardEvent *event, guint position)
+add_request (SafeguardReturns *self, Tally *tally, SafeguardEvent *event, guint position)
 {
+  const char *date = safeguard_event_peek_particular (event, "due");
+  SafeguardMoment due = SAFEGUARD_MOMENT_NONE;
   const SafeguardNode *agencies
       = safeguard_node_get (safeguard_event_peek_payload (event, NULL), "agencies");
   g_autoptr (GHashTable) listed = g_hash_table_new (NULL, NULL);
 
+  if (date != NULL && !safeguard_moment_parse (date, NULL, &due, NULL))
+    {
+      due = SAFEGUARD_MOMENT_NONE;
+      self->n_unread_dates++;
+    }
   for (const SafeguardNode *one = NULL; (one = next_agency (agencies, one)) != NULL;)
     {
       Agency *agency = add_agency (tally, one->text);
       guint n = GPOINTER_TO_UINT (g_hash_table_lookup (listed, agency)) + 1;
 
       g_hash_table_insert (listed, agency, GUINT_TO_POINTER (n));
+      if (due.day != 0)
+        agency->due = due.day;
+      if (agency->n_asked == 0)
+        {
+          agency->asked = safeguard_event_peek_moment (event)->day;
+          agency->n_earlier_reminders = tally->n_reminders;
+        }
       if (n <= agency->n_asked)
         continue;
       agency->n_asked = n;
@@ -203,6 +270,27 @@ find_by_type (const Tally *tally, const Agency *sender)
   return only == general ? only : NULL;
 }
 
+/* A reminder that names no agency went to everyone whose return was missing at the time. */
+static void
+count_general_reminders (const Tally *tally, Agency *agency)
+{
+  if (tally->n_reminders <= agency->n_earlier_reminders)
+    return;
+  agency->n_reminders += tally->n_reminders - agency->n_earlier_reminders;
+  agency->reminded = MAX (agency->reminded, tally->reminded);
+}
+
+static void
+receive (Tally *tally, Agency *agency, guint n, SafeguardEvent *event, guint position)
+{
+  agency->n_received += n;
+  tally->changed_at = MAX (tally->changed_at, position);
+  if (safeguard_agency_is_missing (agency))
+    return;
+  agency->received = safeguard_event_peek_moment (event)->day;
+  count_general_reminders (tally, agency);
+}
+
 static void
 add_return (SafeguardReturns *self, Tally *tally, SafeguardEvent *event, guint position)
 {
@@ -216,34 +304,82 @@ add_return (SafeguardReturns *self, Tally *tally, SafeguardEvent *event, guint p
 
   g_autoptr (Agency) sender = agency_new (tally->actors, by);
   Agency *agency = g_hash_table_lookup (tally->by_key, sender->key);
+  Agency *earlier = agency == NULL ? g_hash_table_lookup (tally->senders, sender->key) : NULL;
 
   /* A second return from the same sender does not answer for another agency. */
-  if (agency == NULL && !g_hash_table_add (tally->senders, g_strdup (sender->key)))
-    return;
-  if (agency == NULL)
-    agency = find_by_type (tally, sender);
-  if (agency == NULL)
-    g_ptr_array_add (self->unmatched, g_strdup (by));
-  else if (agency->n_received < agency->n_asked)
+  if (earlier != NULL)
     {
-      agency->n_received++;
-      tally->changed_at = MAX (tally->changed_at, position);
+      g_ptr_array_add (earlier->returns, g_object_ref (event));
+      return;
+    }
+  if (agency == NULL)
+    {
+      agency = find_by_type (tally, sender);
+      g_hash_table_insert (tally->senders, g_strdup (sender->key),
+                           agency != NULL ? agency : sender);
+    }
+  if (agency == NULL)
+    {
+      agency = g_steal_pointer (&sender);
+      agency->received = safeguard_event_peek_moment (event)->day;
+      g_ptr_array_add (tally->unasked, agency);
+      g_ptr_array_add (self->unmatched, g_strdup (by));
+    }
+  g_ptr_array_add (agency->returns, g_object_ref (event));
+  if (safeguard_agency_is_missing (agency))
+    receive (tally, agency, 1, event, position);
+}
+
+static const SafeguardNode *
+get_agencies (SafeguardEvent *event)
+{
+  return safeguard_node_get (safeguard_event_peek_payload (event, NULL), "agencies");
+}
+
+static gboolean
+is_to_everyone (SafeguardEvent *reminder)
+{
+  return next_agency (get_agencies (reminder), NULL) == NULL;
+}
+
+static void
+add_reminder (SafeguardReturns *self, Tally *tally, SafeguardEvent *event)
+{
+  const SafeguardNode *agencies = get_agencies (event);
+  SafeguardDayNumber day = safeguard_event_peek_moment (event)->day;
+
+  if (is_to_everyone (event))
+    {
+      tally->n_reminders++;
+      tally->reminded = day;
+    }
+  for (const SafeguardNode *one = NULL; (one = next_agency (agencies, one)) != NULL;)
+    {
+      g_autoptr (Agency) named = agency_new (tally->actors, one->text);
+      Agency *agency = g_hash_table_lookup (tally->by_key, named->key);
+
+      if (agency == NULL)
+        agency = find_by_type (tally, named);
+      if (agency == NULL)
+        {
+          self->n_stray_reminders++;
+          continue;
+        }
+      agency->n_reminders++;
+      agency->reminded = day;
     }
 }
 
 /* `returns-complete` answers the requests before it. */
 static void
-complete_returns (Tally *tally, guint position)
+complete_returns (Tally *tally, SafeguardEvent *event, guint position)
 {
   for (guint i = 0; i < tally->agencies->len; i++)
     {
       Agency *agency = g_ptr_array_index (tally->agencies, i);
 
-      if (agency->asked_at < position && agency->n_received < agency->n_asked)
-        {
-          agency->n_received = agency->n_asked;
-          tally->changed_at = MAX (tally->changed_at, position);
-        }
+      if (agency->asked_at < position && safeguard_agency_is_missing (agency))
+        receive (tally, agency, agency->n_asked - agency->n_received, event, position);
     }
 }
 
@@ -256,23 +392,20 @@ list_agency (SafeguardReturns *self, const Agency *agency)
     g_ptr_array_add (self->asked, g_strdup (agency->said));
   for (guint i = 0; i < n_missing; i++)
     g_ptr_array_add (self->missing, g_strdup (agency->said));
-  if (n_missing > 0)
-    g_ptr_array_add (self->missing_names,
-                     n_missing > 1 ? g_strdup_printf ("%s (%u returns)", agency->name, n_missing)
-                                   : g_strdup (agency->name));
 }
 
-/* The id of the event's act, or "" if it had not happened by @at. */
+/* The id of the event's act, or "" if it had not happened by @at. An area's record can have these
+ * events even if its policy has no act for them. */
 static const char *
 find_act (const SafeguardProcedure *procedure, SafeguardEvent *event, gint64 at)
 {
-  int act = safeguard_procedure_understand_act (procedure, safeguard_event_get_event_type (event),
-                                                NULL);
+  const char *type = safeguard_event_get_event_type (event);
+  int act = safeguard_procedure_understand_act (procedure, type, NULL);
 
-  return act != SAFEGUARD_NO_ACT
-                 && safeguard_progress_has_happened (safeguard_event_peek_moment (event), at)
-             ? safeguard_procedure_get_act (procedure, (guint)act)->id
-             : "";
+  if (!safeguard_progress_has_happened (safeguard_event_peek_moment (event), at))
+    return "";
+
+  return act != SAFEGUARD_NO_ACT ? safeguard_procedure_get_act (procedure, (guint)act)->id : type;
 }
 
 static void
@@ -281,13 +414,19 @@ compare (SafeguardReturns *self,
          SafeguardRecord *record,
          gint64 at)
 {
-  g_autoptr (GPtrArray) agencies = g_ptr_array_new_with_free_func ((GDestroyNotify)agency_free);
+  GPtrArray *agencies = self->agencies;
+  g_autoptr (GPtrArray) unasked = g_ptr_array_new ();
   g_autoptr (GHashTable) by_key = g_hash_table_new (g_str_hash, g_str_equal);
   g_autoptr (GHashTable) by_type = g_hash_table_new (g_str_hash, g_str_equal);
   g_autoptr (GHashTable) by_general = g_hash_table_new (g_str_hash, g_str_equal);
   g_autoptr (GHashTable) senders = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, NULL);
-  Tally tally = {
-      safeguard_procedure_peek_actors (procedure), agencies, by_key, by_type, by_general, senders};
+  Tally tally = {safeguard_procedure_peek_actors (procedure),
+                 agencies,
+                 by_key,
+                 by_type,
+                 by_general,
+                 senders,
+                 unasked};
   g_autofree guint *order = safeguard_record_order (record);
   guint n = safeguard_record_get_n_events (record);
 
@@ -295,10 +434,14 @@ compare (SafeguardReturns *self,
   for (guint i = 0; i < n; i++)
     {
       SafeguardEvent *event = safeguard_record_peek_event (record, order[i]);
+      const char *act = find_act (procedure, event, at);
 
-      if (strcmp (find_act (procedure, event, at), SAFEGUARD_EVENT_INFORMATION_REQUESTED) == 0)
-        add_request (&tally, event, i);
+      if (strcmp (act, SAFEGUARD_EVENT_INFORMATION_REQUESTED) == 0)
+        add_request (self, &tally, event, i);
+      else if (strcmp (act, SAFEGUARD_EVENT_REMINDER_SENT) == 0 && is_to_everyone (event))
+        tally.n_reminders++;
     }
+  tally.n_reminders = 0;
   for (guint i = 0; i < n; i++)
     {
       SafeguardEvent *event = safeguard_record_peek_event (record, order[i]);
@@ -307,13 +450,37 @@ compare (SafeguardReturns *self,
       if (strcmp (act, SAFEGUARD_EVENT_INFORMATION_RECEIVED) == 0)
         add_return (self, &tally, event, i);
       else if (strcmp (act, SAFEGUARD_EVENT_RETURNS_COMPLETE) == 0)
-        complete_returns (&tally, i);
+        complete_returns (&tally, event, i);
+      else if (strcmp (act, SAFEGUARD_EVENT_REMINDER_SENT) == 0)
+        add_reminder (self, &tally, event);
     }
   for (guint i = 0; i < agencies->len; i++)
-    list_agency (self, g_ptr_array_index (agencies, i));
+    {
+      if (safeguard_agency_is_missing (agencies->pdata[i]))
+        count_general_reminders (&tally, agencies->pdata[i]);
+      list_agency (self, agencies->pdata[i]);
+    }
+  g_ptr_array_extend (agencies, unasked, NULL, NULL);
   if (self->asked->len > 0 && self->missing->len == 0)
     self->complete = *safeguard_event_peek_moment (
         safeguard_record_peek_event (record, order[tally.changed_at]));
+}
+
+/* Only a review has returns. */
+static gboolean
+has_returns (const SafeguardProcedure *procedure, SafeguardRecord *record)
+{
+  if (safeguard_procedure_find_act (procedure, SAFEGUARD_EVENT_INFORMATION_REQUESTED, NULL)
+      != SAFEGUARD_NO_ACT)
+    return TRUE;
+  if (!g_str_has_prefix (safeguard_procedure_get_place (procedure), "reviews/"))
+    return FALSE;
+  for (guint i = 0; i < safeguard_record_get_n_events (record); i++)
+    if (safeguard_is_returns_event (
+            safeguard_event_get_event_type (safeguard_record_peek_event (record, i))))
+      return TRUE;
+
+  return FALSE;
 }
 
 SafeguardReturns *
@@ -321,12 +488,11 @@ safeguard_returns_new (const SafeguardProcedure *procedure, SafeguardRecord *rec
 {
   SafeguardReturns *self = g_new0 (SafeguardReturns, 1);
 
+  self->agencies = g_ptr_array_new_with_free_func ((GDestroyNotify)agency_free);
   self->asked = g_ptr_array_new_with_free_func (g_free);
   self->missing = g_ptr_array_new_with_free_func (g_free);
-  self->missing_names = g_ptr_array_new_with_free_func (g_free);
   self->unmatched = g_ptr_array_new_with_free_func (g_free);
-  if (safeguard_procedure_find_act (procedure, SAFEGUARD_EVENT_INFORMATION_REQUESTED, NULL)
-      != SAFEGUARD_NO_ACT)
+  if (has_returns (procedure, record))
     compare (self, procedure, record, at);
 
   return self;
@@ -335,9 +501,35 @@ safeguard_returns_new (const SafeguardProcedure *procedure, SafeguardRecord *rec
 void
 safeguard_returns_free (SafeguardReturns *self)
 {
+  g_ptr_array_unref (self->agencies);
   g_ptr_array_unref (self->asked);
   g_ptr_array_unref (self->missing);
-  g_ptr_array_unref (self->missing_names);
   g_ptr_array_unref (self->unmatched);
   g_free (self);
+}
+
+const SafeguardAgency *
+safeguard_returns_find (const SafeguardReturns *self,
+                        const SafeguardProcedure *procedure,
+                        const char *name)
+{
+  g_autoptr (Agency) named = agency_new (safeguard_procedure_peek_actors (procedure), name);
+  g_autoptr (GHashTable) by_type = g_hash_table_new (g_str_hash, g_str_equal);
+  g_autoptr (GHashTable) by_general = g_hash_table_new (g_str_hash, g_str_equal);
+
+  for (guint i = 0; i < self->agencies->len; i++)
+    {
+      Agency *agency = self->agencies->pdata[i];
+
+      if (agency->n_asked == 0)
+        break;
+      if (strcmp (agency->key, named->key) == 0)
+        return agency;
+      if (agency->type != NULL)
+        add_to_type (by_type, agency);
+      if (agency->is_general)
+        add_to_type (by_general, agency);
+    }
+
+  return find_by_type (&(Tally){.by_type = by_type, .by_general = by_general}, named);
 }

@@ -10,6 +10,7 @@ safeguard_sources += files(
   'safeguard-review-counted-back.c',
   'safeguard-review-facts.c',
   'safeguard-review-joint-summary.c',
+  'safeguard-review-returns.c',
   'safeguard-review-ruling.c',
   'safeguard-review-steps.c',
   'safeguard-review-summary.c',

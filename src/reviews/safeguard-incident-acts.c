@@ -1,5 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
-#include "safeguard-reviews-private.h"
+#include "safeguard-incident-review-private.h"
+
+#include <string.h>
 
 #include "safeguard-json-private.h"
 #include "safeguard-keys-private.h"
@@ -94,6 +96,24 @@ safeguard_incident_act_holds (const SafeguardIncidentAct *self, const SafeguardF
   return is_certain (self->when, facts) && !is_certain (self->unless, facts);
 }
 
+gboolean
+safeguard_incident_ruling_needs_act (SafeguardIncidentRuling *self, const SafeguardIncidentAct *act)
+{
+  if (!safeguard_incident_act_holds (act, self->facts))
+    return FALSE;
+  for (guint i = 0; i < safeguard_record_get_n_events (self->chronology); i++)
+    {
+      const char *type
+          = safeguard_event_get_event_type (safeguard_record_peek_event (self->chronology, i));
+
+      if (g_str_has_prefix (type, SAFEGUARD_DONE_PREFIX)
+          && strcmp (type + strlen (SAFEGUARD_DONE_PREFIX), act->id) == 0)
+        return FALSE;
+    }
+
+  return TRUE;
+}
+
 const SafeguardIncidentAct *
 safeguard_incident_ruling_find_notifier (SafeguardIncidentRuling *self)
 {
@@ -115,7 +135,7 @@ safeguard_incident_ruling_add_acts (SafeguardIncidentRuling *self, GPtrArray *ou
     {
       const SafeguardIncidentAct *act = g_ptr_array_index (self->reviews->acts, i);
 
-      if (safeguard_incident_act_holds (act, self->facts))
+      if (safeguard_incident_ruling_needs_act (self, act))
         g_ptr_array_add (out, safeguard_finding_new ("incident-at-once", act->citations, NULL,
                                                      "row", act->id, "do", act->act, "by", act->by,
                                                      (char *)NULL));
@@ -152,7 +172,7 @@ safeguard_incident_ruling_write_acts (SafeguardIncidentRuling *self, SafeguardJs
     {
       const SafeguardIncidentAct *act = g_ptr_array_index (self->reviews->acts, i);
 
-      if (!safeguard_incident_act_holds (act, self->facts))
+      if (!safeguard_incident_ruling_needs_act (self, act))
         continue;
       safeguard_json_begin_object (builder);
       safeguard_json_add_text (builder, "row", act->id);

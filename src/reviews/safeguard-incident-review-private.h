@@ -5,6 +5,13 @@
 
 /* An incident and its review, taken together. */
 
+/* An event of an incident whose type is this and then the id of an immediate action says that the
+ * action has been done. */
+#define SAFEGUARD_DONE_PREFIX "done-"
+
+/* Whether the facts call for @act, and it has not been done. */
+gboolean safeguard_incident_ruling_needs_act (SafeguardIncidentRuling *self,
+                                              const SafeguardIncidentAct *act);
 /* The ids of the events that can change the result for an incident. (transfer container) */
 const char **safeguard_reviews_list_incident_events (SafeguardReviews *self);
 /* Whether the confirmed facts rule out every reason for the timescale @id. A fact that is unknown,

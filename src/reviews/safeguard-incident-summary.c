@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
-#include "safeguard-reviews-private.h"
+#include "safeguard-incident-review-private.h"
 
 #include "safeguard-clock-private.h"
 #include "safeguard-limit-screen-private.h"
@@ -18,7 +18,7 @@ find_act (SafeguardIncidentRuling *self, const char *id)
     {
       const SafeguardIncidentAct *act = g_ptr_array_index (self->reviews->acts, i);
 
-      if (strcmp (act->id, id) == 0 && safeguard_incident_act_holds (act, self->facts))
+      if (strcmp (act->id, id) == 0 && safeguard_incident_ruling_needs_act (self, act))
         return act;
     }
 
@@ -82,6 +82,16 @@ is_anything_done_at_once (SafeguardIncidentRuling *self)
 {
   for (guint i = 0; i < self->reviews->acts->len; i++)
     if (safeguard_incident_act_holds (g_ptr_array_index (self->reviews->acts, i), self->facts))
+      return TRUE;
+
+  return FALSE;
+}
+
+static gboolean
+is_anything_left_to_do (SafeguardIncidentRuling *self)
+{
+  for (guint i = 0; i < self->reviews->acts->len; i++)
+    if (safeguard_incident_ruling_needs_act (self, g_ptr_array_index (self->reviews->acts, i)))
       return TRUE;
 
   return FALSE;
@@ -183,7 +193,7 @@ safeguard_incident_ruling_summarise (SafeguardRuling *ruling, SafeguardSummaryPa
       safeguard_screen_show_danger (&subject, out);
       return;
     }
-  if (is_anything_done_at_once (self))
+  if (is_anything_left_to_do (self))
     out->action = SAFEGUARD_ACTION_REFER_NOW;
   if (danger != SAFEGUARD_TRUTH_ABSENT && is_anything_done_at_once (self))
     safeguard_summary_add_notice (out, safeguard_phrase ("summary-danger"));

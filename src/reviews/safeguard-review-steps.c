@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
-/* The parts of a summary that give the steps inside a review, and the missing returns. */
-#include "safeguard-reviews-private.h"
+/* The parts of a summary that give the steps inside a review. */
+#include "safeguard-review-returns-private.h"
 
 #include "safeguard-clock-findings-private.h"
 #include "safeguard-clock-private.h"
@@ -10,7 +10,6 @@
 #include <string.h>
 
 #define RAPID_REVIEW "rapid-review"
-#define AGENCY_RETURNS "agency-returns"
 #define PUBLICATION "publication"
 #define PUBLISH "publish-local-review"
 #define MAX_STEPS_SHOWN 4
@@ -71,61 +70,6 @@ append_step (GString *text, const char *act, SafeguardClock *clock)
     g_string_append_printf (text, " by %s.", day);
 }
 
-/* "A, B and C". (transfer full) */
-static char *
-list_names (SafeguardProceedingRuling *self, const GPtrArray *names)
-{
-  g_autofree const char **ended = g_new0 (const char *, names->len + 1);
-
-  for (guint i = 0; i < names->len; i++)
-    ended[i] = g_ptr_array_index (names, i);
-
-  return safeguard_actors_list (safeguard_procedure_peek_actors (self->procedure), ended);
-}
-
-/* "2 of 4 returns are missing: the school and the GP." */
-static void
-append_missing (GString *text, SafeguardProceedingRuling *self)
-{
-  const SafeguardReturns *returns = self->returns;
-  g_autofree char *names = list_names (self, returns->missing_names);
-
-  if (returns->asked->len == 1)
-    {
-      g_autofree char *who = safeguard_summary_make_sentence (names);
-
-      g_string_append_printf (text, "%s's return is missing.", who);
-    }
-  else
-    g_string_append_printf (text, "%u of %u returns %s missing: %s.", returns->missing->len,
-                            returns->asked->len, returns->missing->len == 1 ? "is" : "are", names);
-}
-
-static void
-tell_uncounted (SafeguardProceedingRuling *self, SafeguardSummaryParts *out)
-{
-  const SafeguardReturns *returns = self->returns;
-
-  if (returns->unmatched->len > 0)
-    {
-      g_autofree char *names = list_names (self, returns->unmatched);
-      g_autofree char *notice
-          = g_strdup_printf ("The %s from %s cannot be matched to a request. Use the same name in "
-                             "'agencies' and 'by'.",
-                             returns->unmatched->len == 1 ? "return" : "returns", names);
-
-      safeguard_summary_add_notice (out, notice);
-    }
-  if (returns->n_unnamed > 0)
-    {
-      g_autofree char *notice = g_strdup_printf (
-          "%u %s not counted. Give the agency that sent each return in 'by'.", returns->n_unnamed,
-          returns->n_unnamed == 1 ? "return is" : "returns are");
-
-      safeguard_summary_add_notice (out, notice);
-    }
-}
-
 /* The timescale whose date is shown for @step: its own, or the review's if that ends sooner. */
 static SafeguardClock *
 limit_to_review (SafeguardProceedingRuling *self, SafeguardClock *step)
@@ -155,6 +99,27 @@ limit_to_review (SafeguardProceedingRuling *self, SafeguardClock *step)
   return review != NULL && review->dates.due.day < step->dates.due.day ? review : step;
 }
 
+/* "Working day 8 of 15.", starting with @start. Returns NULL if @clock is not running.
+ * (transfer full) */
+static char *
+count_days (SafeguardClock *clock, const char *start)
+{
+  int limit = (int)clock->rule->limit.count, day = limit - clock->slack;
+
+  if (clock->state != SAFEGUARD_CLOCK_STATE_RUNNING || clock->slack_unit == NULL
+      || clock->rule->limit.unit != SAFEGUARD_UNIT_WORKING_DAYS || day <= 0)
+    return NULL;
+
+  SafeguardDayNumber today = safeguard_moment_from_instant (clock->circumstances->at).day;
+  SafeguardCounting counting = safeguard_reckon_counting (
+      clock->rule, safeguard_timescales_peek_calendar (clock->circumstances->set));
+
+  return safeguard_counting_between (&counting, today - 1, today) > 0
+             ? g_strdup_printf ("%s %d of %d.", start, day, limit)
+             : g_strdup_printf ("%d of the %d working days %s passed.", day, limit,
+                                day == 1 ? "has" : "have");
+}
+
 static void
 add_rows (SafeguardProceedingRuling *self,
           const GPtrArray *steps,
@@ -163,18 +128,23 @@ add_rows (SafeguardProceedingRuling *self,
 {
   g_autoptr (GString) now = g_string_new (NULL);
   g_autoptr (GString) then = g_string_new (NULL);
+  SafeguardClock *review = safeguard_review_find_clock (self, RAPID_REVIEW);
+  g_autofree char *count = chase && review != NULL ? count_days (review, "Working day") : NULL;
 
+  if (count != NULL)
+    g_string_append_printf (now, "%s ", count);
   if (chase)
-    append_missing (now, self);
+    safeguard_review_append_missing (self, now);
   for (guint i = 0; i < MIN (steps->len, MAX_STEPS_SHOWN); i++)
     {
       SafeguardClock *clock = g_ptr_array_index (steps, i);
-      SafeguardClock *due = limit_to_review (self, clock);
 
-      if (chase && strcmp (clock->rule->id, AGENCY_RETURNS) == 0)
-        append_step (now, self->returns->missing->len == 1 ? "Ask for it" : "Ask for them", due);
-      else
-        append_step (now->len == 0 ? now : then, safeguard_clock_get_name (clock), due);
+      /* Giving an agency longer does not change the area's own timescale. */
+      if (!chase || strcmp (clock->rule->id, SAFEGUARD_CLOCK_AGENCY_RETURNS) != 0
+          || (clock->state == SAFEGUARD_CLOCK_STATE_OVERDUE
+              && !safeguard_review_has_overdue_return (self)))
+        append_step (now->len == 0 ? now : then, safeguard_clock_get_name (clock),
+                     limit_to_review (self, clock));
     }
   if (now->len > 0)
     safeguard_summary_add_row (out, "now", now->str);
@@ -282,34 +252,20 @@ tell_rule (SafeguardProceedingRuling *self,
   safeguard_summary_add_to_rule (out, "The other earlier dates are suggestions.");
 }
 
-/* With the steps listed, the headline names the last one. */
+/* With the steps listed, the headline names the last one. While returns are missing, their row
+ * gives the working day instead. */
 static void
-tell_working_day (SafeguardClock *clock, SafeguardSummaryParts *out)
+tell_working_day (SafeguardClock *clock, gboolean chase, SafeguardSummaryParts *out)
 {
-  int limit = (int)clock->rule->limit.count, day = limit - clock->slack;
-  gboolean is_counted = clock->state == SAFEGUARD_CLOCK_STATE_RUNNING && clock->slack_unit != NULL
-                        && clock->rule->limit.unit == SAFEGUARD_UNIT_WORKING_DAYS && day > 0;
-
   if (clock->state == SAFEGUARD_CLOCK_STATE_OVERDUE)
     return;
 
   g_autofree char *by = safeguard_summary_say_by (clock);
-  g_autofree char *count = NULL;
+  g_autofree char *count = chase ? NULL : count_days (clock, "Today is working day");
 
-  if (is_counted)
-    {
-      SafeguardDayNumber today = safeguard_moment_from_instant (clock->circumstances->at).day;
-      SafeguardCounting counting = safeguard_reckon_counting (
-          clock->rule, safeguard_timescales_peek_calendar (clock->circumstances->set));
-
-      count = safeguard_counting_between (&counting, today - 1, today) > 0
-                  ? g_strdup_printf (" Today is working day %d of %d.", day, limit)
-                  : g_strdup_printf (" %d of the %d working days %s passed.", day, limit,
-                                     day == 1 ? "has" : "have");
-    }
   g_free (out->headline);
-  out->headline
-      = g_strconcat ("Send the rapid review to the national panel ", by, ".", count, NULL);
+  out->headline = g_strconcat ("Send the rapid review to the national panel ", by, ".",
+                               count != NULL ? " " : NULL, count, NULL);
 }
 
 void
@@ -321,16 +277,17 @@ safeguard_review_tell_steps (SafeguardProceedingRuling *self,
   gboolean is_rapid = binding != NULL && strcmp (binding->rule->id, RAPID_REVIEW) == 0;
   gboolean needs_returns = self->progress->stage
                            <= safeguard_procedure_find_stage (self->procedure, RAPID_REVIEW, NULL);
+  gboolean chase = needs_returns && self->returns->missing->len > 0;
 
-  if (needs_returns)
-    tell_uncounted (self, out);
   if (!needs_returns && lists_publication (self, binding))
     insert_steps (self, steps, out);
   else
-    add_rows (self, steps, needs_returns && self->returns->missing->len > 0, out);
+    add_rows (self, steps, chase, out);
   tell_rule (self, binding, steps, out);
+  if (needs_returns)
+    safeguard_review_tell_returns (self, out);
   if (is_rapid && steps->len > 0)
-    tell_working_day (binding, out);
+    tell_working_day (binding, chase, out);
   for (guint i = 0; i < steps->len; i++)
     {
       SafeguardClock *step = g_ptr_array_index (steps, i);

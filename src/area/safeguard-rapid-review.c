@@ -1,0 +1,468 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Works out where a rapid review has got to from the events of an incident. */
+#include "safeguard-rapid-review-private.h"
+
+#include <string.h>
+
+#include "safeguard-acts-private.h"
+#include "safeguard-case-events-private.h"
+#include "safeguard-clock-private.h"
+#include "safeguard-kind-meeting-private.h"
+#include "safeguard-meeting-private.h"
+#include "safeguard-review-returns-private.h"
+
+const char *
+safeguard_rapid_review_get_type_of (SafeguardReviews *reviews, SafeguardEvent *event)
+{
+  const char *type = safeguard_event_get_event_type (event);
+  const SafeguardActRule *act = reviews->procedure != NULL
+                                        && !safeguard_rapid_review_has_type (type)
+                                        && !safeguard_is_case_event (type)
+                                    ? safeguard_acts_find (reviews->procedure, type)
+                                    : NULL;
+
+  return act != NULL ? act->id : type;
+}
+
+char *
+safeguard_immediate_action_make_key (const char *text)
+{
+  char *key = g_strstrip (g_utf8_casefold (text, -1));
+
+  if (g_str_has_suffix (key, "."))
+    key[strlen (key) - 1] = '\0';
+
+  return key;
+}
+
+static SafeguardDayNumber
+get_day (SafeguardEvent *event)
+{
+  return safeguard_event_peek_moment (event)->day;
+}
+
+/* --- reading the events */
+
+/* Attendance belongs to the latest meeting on or before its date. */
+static void
+read_convened (SafeguardRapidReview *self, SafeguardEvent *event)
+{
+  guint n_earlier = 0;
+
+  while (self->convened != NULL && n_earlier < self->attendance->len
+         && get_day (self->attendance->pdata[n_earlier]) < get_day (event))
+    n_earlier++;
+  g_ptr_array_remove_range (self->attendance, 0, n_earlier);
+  self->convened = event;
+}
+
+/* The partners signed off the earlier recommendation, so they must sign off a different one. */
+static void
+read_recommendation (SafeguardRapidReview *self, SafeguardEvent *event)
+{
+  if (safeguard_event_get_recommendation (event) == NULL)
+    return;
+  if (self->recommendation != NULL
+      && safeguard_event_get_recommendation (self->recommendation)
+             != safeguard_event_get_recommendation (event))
+    {
+      g_hash_table_remove_all (self->sign_offs);
+      self->last_sign_off = NULL;
+    }
+  self->recommendation = event;
+}
+
+/* `rapid-review-signed-off` is for all the partners, unless it names one of them. */
+static void
+read_sign_off (SafeguardRapidReview *self, SafeguardEvent *event, gboolean may_be_for_all)
+{
+  const SafeguardActors *actors = safeguard_procedure_peek_actors (self->reviews->procedure);
+  const char *partner = safeguard_find_partner (actors, safeguard_event_get_by (event));
+  g_autofree const char **partners = safeguard_list_partners (actors);
+  gboolean is_complete = TRUE;
+
+  for (const char **id = partners; *id != NULL; id++)
+    if (g_hash_table_contains (self->sign_offs, *id))
+      continue;
+    else if (partner != NULL ? strcmp (partner, *id) == 0 : may_be_for_all)
+      g_hash_table_insert (self->sign_offs, (char *)*id, event);
+    else
+      is_complete = FALSE;
+  if (is_complete && self->last_sign_off == NULL)
+    self->last_sign_off = event;
+}
+
+static void
+read_event (SafeguardRapidReview *self, SafeguardEvent *event)
+{
+  const char *type = safeguard_rapid_review_get_type_of (self->reviews, event);
+  gboolean is_whole = strcmp (type, SAFEGUARD_EVENT_RAPID_REVIEW_SIGNED_OFF) == 0;
+
+  if (!g_hash_table_contains (self->first, type))
+    g_hash_table_insert (self->first, (char *)type, event);
+  if (strcmp (type, SAFEGUARD_EVENT_PANEL_CONVENED) == 0)
+    read_convened (self, event);
+  else if (strcmp (type, SAFEGUARD_EVENT_PANEL_ATTENDED) == 0)
+    g_ptr_array_add (self->attendance, event);
+  else if (strcmp (type, SAFEGUARD_EVENT_RECOMMENDATION) == 0)
+    read_recommendation (self, event);
+  else if (self->reviews->procedure != NULL
+           && (is_whole || strcmp (type, SAFEGUARD_EVENT_PARTNER_SIGNED_OFF) == 0))
+    read_sign_off (self, event, is_whole);
+  else if (strcmp (type, SAFEGUARD_EVENT_IMMEDIATE_ACTION_DONE) == 0
+           && safeguard_event_peek_particular (event, "action") != NULL)
+    g_hash_table_insert (
+        self->done,
+        safeguard_immediate_action_make_key (safeguard_event_peek_particular (event, "action")),
+        event);
+}
+
+gboolean
+safeguard_rapid_review_is_used (const SafeguardContext *context)
+{
+  const GPtrArray *events = safeguard_history_get_events (context->history);
+
+  for (guint i = 0; i < events->len; i++)
+    {
+      const char *type = safeguard_event_get_event_type (events->pdata[i]);
+
+      if (strcmp (type, SAFEGUARD_EVENT_ACTION_AGREED) == 0
+          || (safeguard_rapid_review_has_type (type) && !safeguard_is_returns_event (type)))
+        return TRUE;
+    }
+
+  return FALSE;
+}
+
+SafeguardRapidReview *
+safeguard_rapid_review_new (SafeguardResult *result)
+{
+  SafeguardRapidReview *self = g_new0 (SafeguardRapidReview, 1);
+
+  self->result = result;
+  self->reviews = safeguard_policy_get_reviews (result->context.policy, NULL);
+  self->events = safeguard_history_sort_events (result->context.history);
+  self->first = g_hash_table_new (g_str_hash, g_str_equal);
+  self->attendance = g_ptr_array_new ();
+  self->sign_offs = g_hash_table_new (g_str_hash, g_str_equal);
+  self->done = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, NULL);
+  for (guint i = 0; i < self->events->len; i++)
+    read_event (self, self->events->pdata[i]);
+
+  return self;
+}
+
+void
+safeguard_rapid_review_free (SafeguardRapidReview *self)
+{
+  g_ptr_array_unref (self->events);
+  g_hash_table_unref (self->first);
+  g_ptr_array_unref (self->attendance);
+  g_hash_table_unref (self->sign_offs);
+  g_hash_table_unref (self->done);
+  g_free (self);
+}
+
+SafeguardEvent *
+safeguard_rapid_review_find (const SafeguardRapidReview *self, const char *id)
+{
+  return g_hash_table_lookup (self->first, id);
+}
+
+gboolean
+safeguard_rapid_review_meets_again (const SafeguardRapidReview *self, SafeguardEvent *event)
+{
+  return safeguard_rapid_review_find (self, SAFEGUARD_EVENT_PANEL_ATTENDED) != NULL
+         && strcmp (safeguard_event_get_event_type (event), SAFEGUARD_EVENT_PANEL_CONVENED) == 0
+         && event != safeguard_rapid_review_find (self, SAFEGUARD_EVENT_PANEL_CONVENED);
+}
+
+/* --- immediate actions */
+
+/* The event that says that the action of the rule @id is done, or NULL. A later note that nobody
+ * has reviewed may describe new harm, so the action is needed again until someone reviews it. */
+static SafeguardEvent *
+find_done (const SafeguardRapidReview *self, const char *id)
+{
+  SafeguardEvent *done = g_hash_table_lookup (self->done, id);
+
+  if (done == NULL || safeguard_rapid_review_find (self, SAFEGUARD_EVENT_NOTE) == NULL)
+    return done;
+
+  g_autoptr (GHashTable) reviewed = g_hash_table_new (g_str_hash, g_str_equal);
+
+  for (guint i = self->events->len; self->events->pdata[--i] != done;)
+    {
+      SafeguardEvent *event = self->events->pdata[i];
+      const char *type = safeguard_event_get_event_type (event);
+      const char *note = safeguard_event_peek_particular (event, "note");
+      const SafeguardNode *suggested
+          = safeguard_node_get (safeguard_event_peek_payload (event, NULL), "suggested");
+
+      if (strcmp (type, SAFEGUARD_EVENT_NOTE_REVIEWED) == 0 && note != NULL)
+        g_hash_table_add (reviewed, (char *)note);
+      else if (strcmp (type, SAFEGUARD_EVENT_NOTE) == 0 && suggested != NULL
+               && suggested->first != NULL
+               && !g_hash_table_contains (reviewed, safeguard_event_get_id (event)))
+        return NULL;
+    }
+
+  return done;
+}
+
+static SafeguardEvent *
+find_agreed_done (const SafeguardRapidReview *self, SafeguardEvent *agreed, const char *words)
+{
+  g_autofree char *id = safeguard_immediate_action_make_key (safeguard_event_get_id (agreed));
+  g_autofree char *key = safeguard_immediate_action_make_key (words);
+  SafeguardEvent *by_id = g_hash_table_lookup (self->done, id);
+  SafeguardEvent *by_words = g_hash_table_lookup (self->done, key);
+
+  if (by_id != NULL)
+    return by_id;
+
+  /* The same action can be agreed again after it was done. */
+  return by_words != NULL && get_day (by_words) >= get_day (agreed) ? by_words : NULL;
+}
+
+static void
+free_action (gpointer data)
+{
+  SafeguardImmediateAction *self = data;
+
+  g_free (self->name);
+  g_free (self);
+}
+
+static void
+add_action (GPtrArray *actions, SafeguardImmediateAction action, const char *words)
+{
+  action.name = g_strstrip (safeguard_summary_make_sentence (words));
+  if (g_str_has_suffix (action.name, "."))
+    action.name[strlen (action.name) - 1] = '\0';
+  g_ptr_array_add (actions, g_memdup2 (&action, sizeof action));
+}
+
+GPtrArray *
+safeguard_rapid_review_list_actions (const SafeguardRapidReview *self)
+{
+  SafeguardIncidentRuling *incident = safeguard_result_get_incident (self->result);
+  GPtrArray *actions = g_ptr_array_new_with_free_func (free_action);
+
+  for (guint i = 0; i < self->reviews->acts->len; i++)
+    {
+      const SafeguardIncidentAct *act = self->reviews->acts->pdata[i];
+      SafeguardEvent *done = find_done (self, act->id);
+
+      if (done != NULL || safeguard_incident_act_holds (act, incident->facts))
+        add_action (actions, (SafeguardImmediateAction){act->id, .who = act->by, .done = done},
+                    act->act);
+    }
+  for (guint i = 0; i < self->events->len; i++)
+    {
+      SafeguardEvent *event = self->events->pdata[i];
+      const char *words = safeguard_event_peek_particular (event, "action");
+
+      if (words != NULL
+          && strcmp (safeguard_rapid_review_get_type_of (self->reviews, event),
+                     SAFEGUARD_EVENT_ACTION_AGREED)
+                 == 0)
+        add_action (actions,
+                    (SafeguardImmediateAction){safeguard_event_get_id (event), NULL,
+                                               safeguard_event_peek_particular (event, "owner"),
+                                               safeguard_event_get_due_date (event), event,
+                                               find_agreed_done (self, event, words)},
+                    words);
+    }
+
+  return actions;
+}
+
+/* --- giving the events to the rules */
+
+static void
+store (gpointer record, const char *type, SafeguardEvent *cause)
+{
+  SafeguardEventParts parts = {.type = type, .when = *safeguard_event_peek_moment (cause)};
+  g_autoptr (SafeguardEvent) event = safeguard_event_make (&parts, NULL);
+
+  if (event != NULL)
+    safeguard_record_store (record, event);
+}
+
+/* A stored record is not checked when it is loaded, and a correction can change its rules. */
+void
+safeguard_rapid_review_count_event (SafeguardResult *result,
+                                    SafeguardReview *review,
+                                    SafeguardEvent *event)
+{
+  const char *type = safeguard_event_get_event_type (event);
+  SafeguardReviews *reviews = safeguard_policy_get_reviews (result->context.policy, NULL);
+  g_autoptr (GError) error = NULL;
+  g_autoptr (SafeguardFields) fields = result->kind->describe (&result->context, type, &error);
+
+  if (fields != NULL && strcmp (type, SAFEGUARD_EVENT_INFORMATION_RECEIVED) != 0
+      && safeguard_is_returns_event (type))
+    safeguard_returns_check_request (safeguard_event_peek_payload (event, NULL), &error);
+  else if (fields != NULL
+           && (strcmp (type, SAFEGUARD_EVENT_RECOMMENDATION) == 0
+               || strcmp (type, SAFEGUARD_EVENT_PARTNER_SIGNED_OFF) == 0))
+    safeguard_rapid_review_check (&result->context, reviews, event, &error);
+  if (error != NULL)
+    safeguard_result_skip_event (result, event, &error);
+  else if (review != NULL && safeguard_is_returns_event (type))
+    safeguard_record_store (SAFEGUARD_RECORD (review), event);
+}
+
+void
+safeguard_rapid_review_count (const SafeguardRapidReview *self,
+                              SafeguardIncident *incident,
+                              SafeguardReview *review)
+{
+  for (guint i = 0; i < self->reviews->acts->len; i++)
+    {
+      const char *id = ((SafeguardIncidentAct *)self->reviews->acts->pdata[i])->id;
+      g_autofree char *type = g_strconcat (SAFEGUARD_DONE_PREFIX, id, NULL);
+      SafeguardEvent *done = find_done (self, id);
+
+      if (done != NULL)
+        store (incident, type, done);
+    }
+  if (review != NULL && self->last_sign_off != NULL
+      && safeguard_rapid_review_find (self, SAFEGUARD_EVENT_RAPID_REVIEW_SIGNED_OFF) == NULL
+      && safeguard_acts_find (self->reviews->procedure, SAFEGUARD_EVENT_RAPID_REVIEW_SIGNED_OFF)
+             != NULL)
+    store (review, SAFEGUARD_EVENT_RAPID_REVIEW_SIGNED_OFF, self->last_sign_off);
+}
+
+typedef struct
+{
+  SafeguardEvent *opened;
+  SafeguardRejectFunc reject;
+  gpointer data;
+} Reading;
+
+/* A policy that has no such panel cannot check its quorum, but the attendance is still kept. */
+static void
+reject_attendance (SafeguardEvent *event, GError *failure, gpointer reading)
+{
+  const Reading *self = reading;
+
+  if (event == self->opened)
+    g_error_free (failure);
+  else
+    self->reject (event, failure, self->data);
+}
+
+SafeguardMeeting *
+safeguard_rapid_review_read_meeting (SafeguardPolicy *policy,
+                                     SafeguardMoment when,
+                                     const GPtrArray *attendance,
+                                     SafeguardRejectFunc reject,
+                                     gpointer data)
+{
+  SafeguardEventParts parts = {.type = "opened",
+                               .when = when,
+                               .payload = "{\"body\": \"" SAFEGUARD_RAPID_REVIEW_PANEL "\"}"};
+  g_autoptr (SafeguardEvent) opened = safeguard_event_make (&parts, NULL);
+  g_autoptr (GPtrArray) events = g_ptr_array_new ();
+
+  g_ptr_array_add (events, opened);
+  g_ptr_array_extend (events, (GPtrArray *)attendance, NULL, NULL);
+
+  return safeguard_meeting_events_read (policy, events, reject_attendance,
+                                        &(Reading){opened, reject, data});
+}
+
+static void
+skip_event (SafeguardEvent *event, GError *failure, gpointer result)
+{
+  safeguard_result_skip_event (result, event, &failure);
+}
+
+void
+safeguard_rapid_review_add_meeting (const SafeguardRapidReview *self)
+{
+  if (self->attendance->len == 0)
+    return;
+
+  SafeguardEvent *start = self->convened != NULL ? self->convened : self->attendance->pdata[0];
+  g_autoptr (GError) error = NULL;
+  g_autoptr (SafeguardMeeting) meeting = safeguard_rapid_review_read_meeting (
+      self->result->context.policy, *safeguard_event_peek_moment (start), self->attendance,
+      skip_event, self->result);
+
+  if (meeting != NULL && safeguard_meeting_check_size (meeting, &error))
+    safeguard_result_take_part (self->result,
+                                safeguard_meeting_ruling_new (meeting, meeting->moment));
+  else if (meeting != NULL)
+    safeguard_result_skip_event (self->result, start, &error);
+}
+
+/* --- progress */
+
+SafeguardItemState
+safeguard_rapid_review_get_phase (const SafeguardRapidReview *self)
+{
+  SafeguardReviewRuling *review = safeguard_result_get_review (self->result);
+
+  if (review == NULL)
+    return SAFEGUARD_ITEM_STATE_NOT_NEEDED;
+
+  SafeguardProceedingRuling *ruling = SAFEGUARD_PROCEEDING_RULING (review);
+  SafeguardClock *clock = safeguard_review_find_clock (ruling, SAFEGUARD_CLOCK_RAPID_REVIEW);
+  int stage = safeguard_procedure_find_stage (ruling->procedure, "rapid-review", NULL);
+
+  if (safeguard_review_ruling_count (review, "rapid-review-sent") > 0)
+    return SAFEGUARD_ITEM_STATE_NOT_RECORDED;
+  if (stage == SAFEGUARD_NO_STAGE
+      || safeguard_review_ruling_is_not_needed (review,
+                                                safeguard_result_get_incident (self->result))
+      || (safeguard_review_ruling_count (review, "criteria-not-met") > 0
+          && (clock == NULL || !safeguard_summary_is_owed (clock))))
+    return SAFEGUARD_ITEM_STATE_NOT_NEEDED;
+  if (ruling->progress->outcome != NULL || ruling->progress->stage > stage)
+    return safeguard_review_ruling_count (review, "notification-sent") > 0
+               ? SAFEGUARD_ITEM_STATE_NOT_RECORDED
+               : SAFEGUARD_ITEM_STATE_NOT_NEEDED;
+
+  return ruling->progress->stage == stage ? SAFEGUARD_ITEM_STATE_DUE : SAFEGUARD_ITEM_STATE_LATER;
+}
+
+gboolean
+safeguard_rapid_review_has_met (const SafeguardRapidReview *self)
+{
+  return self->convened != NULL || self->attendance->len > 0 || self->recommendation != NULL
+         || safeguard_rapid_review_find (self, "review-undertaken") != NULL;
+}
+
+gboolean
+safeguard_rapid_review_is_decided (const SafeguardRapidReview *self)
+{
+  SafeguardReviewRuling *review = safeguard_result_get_review (self->result);
+
+  for (const SafeguardRecommendation *one = safeguard_recommendations;
+       review != NULL && one->id != NULL; one++)
+    if (safeguard_review_ruling_count (review, one->decision) > 0)
+      return TRUE;
+
+  return FALSE;
+}
+
+const char **
+safeguard_rapid_review_list_unsigned (const SafeguardRapidReview *self)
+{
+  if (self->reviews->procedure == NULL)
+    return g_new0 (const char *, 1);
+
+  const char **ids
+      = safeguard_list_partners (safeguard_procedure_peek_actors (self->reviews->procedure));
+  guint n = 0;
+
+  for (guint i = 0; ids[i] != NULL; i++)
+    if (!g_hash_table_contains (self->sign_offs, ids[i]))
+      ids[n++] = ids[i];
+  ids[n] = NULL;
+
+  return ids;
+}
