@@ -34,6 +34,12 @@ KINDS = {
     'OBJECT': ('{}', "v.objects('{}')", '{}'),
     'LIST': ('Tuple[{}, ...]', "v.objects('{}')", 'readonly {}[]'),
 }
+# The members that have no getter in C: a base class in Python, and their declarations in TypeScript.
+BY_HAND = {
+    'Result': ('v.FindsTables', '    findTable(id: string): Table | null;\n'),
+    'Table': ('v.Rows', '    readonly columns: Column[];\n'
+                        '    readonly rows: Record<string, string | number | bigint | boolean | null>[];\n'),
+}
 
 
 class Attribute(NamedTuple):
@@ -80,6 +86,10 @@ def python_attribute(attribute: Attribute) -> str:
     return f'    {name}: {base}[{annotation}] = {base}({", ".join(arguments)})\n'
 
 
+def python_bases(name: str, parent: Optional[str]) -> str:
+    return ', '.join(filter(None, [parent, BY_HAND[name][0] if name in BY_HAND else None])) or 'v.Value'
+
+
 def python(classes: List[Class]) -> str:
     return f'''# {LICENCE}
 # {NOTICE}
@@ -93,7 +103,7 @@ from . import _values as v
 
 # The value can be None, but type checkers do not insist on a test: a program knows the kind of its record.
 MaybeNone = Any
-''' + ''.join(f'\n\nclass {name}({parent or "v.Value"}):\n    __slots__ = ()\n'
+''' + ''.join(f'\n\nclass {name}({python_bases(name, parent)}):\n    __slots__ = ()\n'
               + ''.join(map(python_attribute, attributes)) for name, parent, attributes in classes)
 
 
@@ -121,7 +131,7 @@ def typescript(classes: List[Class], enumerations: Dict[str, List[str]]) -> str:
             'export namespace results {\n' + ''.join(unions)
             + '  interface Value {\n    toJSON(): Record<string, unknown>;\n  }\n'
             + ''.join(f'  interface {name} extends {parent or "Value"} {{\n'
-                      + ''.join(map(typescript_attribute, attributes)) + '  }\n'
+                      + ''.join(map(typescript_attribute, attributes)) + BY_HAND.get(name, ('', ''))[1] + '  }\n'
                       for name, parent, attributes in classes) + '}\n')
 
 

@@ -229,6 +229,10 @@ class AreaRecord {
     return listEvents(this.#revision.ask('open', `${this.#revision.client.now()},"current":true`).current_events);
   }
 
+  listEventTypes() {
+    return Object.keys(this.#revision.ask('describe', this.#revision.client.now()).schemas);
+  }
+
   /** @param {string} type */
   describe(type) {
     return this.#revision.ask('describe', this.#revision.client.now() + textKey('type', type)).schema;

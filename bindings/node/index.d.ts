@@ -833,6 +833,8 @@ export class AreaRecord {
   readonly events: readonly AreaEvent[];
   /** The events with corrections applied. */
   readonly currentEvents: readonly AreaEvent[];
+  /** Returns every type of event that the record accepts. `describe()` gives the fields of each. */
+  listEventTypes(): string[];
   describe(type: string): EventSchema;
   /** Adds an event and returns its id. A rejected event changes nothing. */
   add(type: string, fields?: Fields | null): string;
@@ -865,6 +867,7 @@ export namespace results {
   type DayKind = 'outside' | 'working' | 'saturday' | 'sunday' | 'bank-holiday' | 'school-closed';
   type EmergencyService = 'none' | 'ambulance' | 'police' | 'fire';
   type FindingSeverity = 'information' | 'advice' | 'breach' | 'duty';
+  type ItemState = 'done' | 'due' | 'overdue' | 'later' | 'not-needed' | 'not-recorded';
   type Mention = 'denied' | 'doubted' | 'stated';
   type Outcome = 'decided' | 'undetermined' | 'undecided' | 'disputed' | 'conflict';
   type Quorate = 'yes' | 'no' | 'chair-decides' | 'undetermined' | 'undecided';
@@ -903,6 +906,8 @@ export namespace results {
     readonly provisional: boolean;
     readonly due: readonly Clock[];
     readonly nextSteps: readonly NextStep[];
+    readonly checklist: readonly ChecklistItem[];
+    readonly tables: readonly Table[];
     readonly votes: readonly VoteRuling[];
     readonly concern: LevelRuling | null;
     readonly incident: IncidentRuling | null;
@@ -910,6 +915,7 @@ export namespace results {
     readonly dispute: DisputeRuling | null;
     readonly meeting: MeetingRuling | null;
     readonly fund: FundRuling | null;
+    findTable(id: string): Table | null;
   }
   interface LevelRuling extends Ruling {
     readonly alsoOwed: readonly Duty[];
@@ -1058,6 +1064,30 @@ export namespace results {
     readonly to: string | null;
     readonly schema: EventSchema;
     readonly clock: Clock | null;
+  }
+  interface ChecklistItem extends Value {
+    readonly id: string;
+    readonly name: string;
+    readonly section: string | null;
+    readonly state: ItemState;
+    readonly stateId: ItemState;
+    readonly who: string | null;
+    readonly due: string | null;
+    readonly suggested: boolean;
+    readonly done: string | null;
+    readonly act: string | null;
+    readonly subject: string | null;
+  }
+  interface Table extends Value {
+    readonly id: string;
+    readonly title: string;
+    readonly nRows: number;
+    readonly nColumns: number;
+    toCsv(): string;
+    toHtml(): string;
+    toJson(): string;
+    readonly columns: Column[];
+    readonly rows: Record<string, string | number | bigint | boolean | null>[];
   }
   interface LocalDecision extends Value {
     closes(): boolean;

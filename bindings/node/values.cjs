@@ -101,7 +101,7 @@ class Value {
     const names = this.constructor.shown;
     return Object.fromEntries(names
       .filter(name => !/_(day|time)$/.test(name) || !names.includes(name.replace(/_[a-z]+$/, '_text')))
-      .map(name => [name.replace(/^(due|met|opens|started)_text$/, '$1'), name === 'due' ? this.dueText : this[name]]));
+      .map(name => [name.replace(/^(due|met|opens|started)_text$/, '$1'), name === 'due' ? this.dueText ?? this.due : this[name]]));
   }
 
   /** @this {any} */
@@ -136,6 +136,25 @@ for (const [name, {parent, attributes}] of Object.entries(TYPES)) {
       shown.push(attribute);
   }
   classes[name] = made;
+}
+
+for (const member of ['columns', 'rows']) {
+  Object.defineProperty(classes.Table.prototype, member, {
+    get() {
+      return parse(this.toJson())[member];
+    },
+  });
+}
+for (const alias of ['findTable', 'find_table']) {
+  Object.defineProperty(classes.Result.prototype, alias, {
+    /**
+     * @this {{tables: {id: string}[]}}
+     * @param {string} id
+     */
+    value(id) {
+      return this.tables.find(table => table.id === id) ?? null;
+    },
+  });
 }
 
 module.exports = {parse, readWhen, Result: classes.Result};

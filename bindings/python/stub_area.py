@@ -28,6 +28,11 @@ MEMBERS = {
         'connect': 'def connect(self, signal: str, handler: Callable[..., object], *data: Any) -> int: ...',
         'disconnect': 'def disconnect(self, handler_id: int) -> None: ...',
     },
+    'ChecklistItem': {name: f'@property\ndef {name}(self) -> Optional[datetime.date]: ...' for name in ('due', 'done')},
+    'Table': {
+        'columns': '@property\ndef columns(self) -> list[dict[str, str]]: ...',
+        'rows': '@property\ndef rows(self) -> Any: ...',
+    },
     'Event': {
         'type': '@property\ndef type(self) -> str: ...',
         'at': '@property\ndef at(self) -> datetime.date: ...',

@@ -9,6 +9,7 @@
 #include "safeguard-event-draft-private.h"
 #include "safeguard-event-fields-private.h"
 #include "safeguard-variant-fields-private.h"
+#include "safeguard-event-types-private.h"
 
 #define IS_USABLE(self) (SAFEGUARD_IS_AREA_RECORD (self) && (self)->kind != NULL)
 
@@ -376,6 +377,80 @@ safeguard_area_record_get_fields (SafeguardAreaRecord *self, const char *type, G
     safeguard_error_name_event (error, type, NULL);
 
   return fields;
+}
+
+static int
+compare_types (gconstpointer a, gconstpointer b)
+{
+  return strcmp ((*(SafeguardFields *const *)a)->type, (*(SafeguardFields *const *)b)->type);
+}
+
+GPtrArray *
+safeguard_area_record_list_fields (SafeguardAreaRecord *self, GError **error)
+{
+  SAFEGUARD_HOLD_RECORD (self);
+  SafeguardMoment now = safeguard_area_get_now (self->area);
+  g_autoptr (SafeguardPolicy) policy = find_policy (self, NULL, now.day, now.day, error);
+
+  if (policy == NULL)
+    return NULL;
+
+  SafeguardContext context = make_context (self, policy, now);
+  g_autoptr (GStrvBuilder) builder = g_strv_builder_new ();
+  g_autoptr (GHashTable) seen = g_hash_table_new (g_str_hash, g_str_equal);
+  GPtrArray *all = g_ptr_array_new_with_free_func ((GDestroyNotify)safeguard_fields_unref);
+
+  self->kind->add_types (&context, builder);
+
+  g_auto (GStrv) types = g_strv_builder_end (builder);
+
+  for (char **type = types; *type != NULL; type++)
+    {
+      g_autoptr (SafeguardFields) fields = describe (self, &context, *type, NULL);
+
+      if (fields == NULL || g_hash_table_contains (seen, fields->type))
+        continue;
+      g_hash_table_add (seen, fields->type);
+      g_ptr_array_add (all, g_steal_pointer (&fields));
+    }
+  g_ptr_array_sort (all, compare_types);
+
+  return all;
+}
+
+/**
+ * safeguard_area_record_list_event_types:
+ * @self: a record
+ * @error: return location for an error
+ *
+ * Lists every type of event that the record accepts, in alphabetical order. The list depends on the
+ * area's rules, and for a dispute on which escalation process applies.
+ * [method@AreaRecord.describe] gives the fields of each type, and [method@Result.get_next_steps]
+ * gives only the types that are expected next.
+ *
+ * It fails if the area has no rules for the record's date.
+ *
+ * Returns: (transfer full) (array zero-terminated=1): the types
+ *
+ * Since: 1.3
+ */
+char **
+safeguard_area_record_list_event_types (SafeguardAreaRecord *self, GError **error)
+{
+  g_return_val_if_fail (IS_USABLE (self), NULL);
+  g_return_val_if_fail (error == NULL || *error == NULL, NULL);
+
+  g_autoptr (GPtrArray) all = safeguard_area_record_list_fields (self, error);
+
+  if (all == NULL)
+    return NULL;
+
+  char **types = g_new0 (char *, all->len + 1);
+
+  for (guint i = 0; i < all->len; i++)
+    types[i] = g_strdup (((const SafeguardFields *)all->pdata[i])->type);
+
+  return types;
 }
 
 /**

@@ -72,6 +72,36 @@ is_ruled_out (const Walk *walk, const SafeguardTable *when)
          == SAFEGUARD_ROW_STATE_NO;
 }
 
+static gboolean
+has_clock (const SafeguardStageRule *stage, SafeguardClock *clock)
+{
+  for (guint i = 0; i < stage->clocks->len; i++)
+    if (g_str_equal (g_array_index (stage->clocks, const char *, i), clock->rule->id))
+      return TRUE;
+
+  return FALSE;
+}
+
+/* Whether the stage's timescales have all ended because there is no duty after all. */
+static gboolean
+has_fallen_away (const Walk *walk, const SafeguardStageRule *stage)
+{
+  gboolean has_any = FALSE;
+
+  for (guint i = 0; i < walk->clocks->len; i++)
+    {
+      SafeguardClock *clock = walk->clocks->pdata[i];
+
+      if (!has_clock (stage, clock))
+        continue;
+      if (clock->state != SAFEGUARD_CLOCK_STATE_NOT_APPLICABLE)
+        return FALSE;
+      has_any = TRUE;
+    }
+
+  return has_any;
+}
+
 static void
 mark_ahead (Walk *walk, guint position)
 {
@@ -84,7 +114,7 @@ mark_ahead (Walk *walk, guint position)
       const SafeguardStageRule *stage = safeguard_procedure_get_stage (walk->procedure, to);
 
       if (!walk->ahead[to] && (!stage->optional || stage->when != NULL)
-          && !is_ruled_out (walk, stage->when))
+          && !is_ruled_out (walk, stage->when) && !has_fallen_away (walk, stage))
         mark_ahead (walk, to);
     }
 }
@@ -104,57 +134,6 @@ mark_stages (Walk *walk)
     mark_ahead (walk, (guint)current);
 }
 
-static void
-mark_required (Walk *walk, const GArray *acts, gboolean is_passed)
-{
-  for (guint i = 0; i < acts->len; i++)
-    {
-      Step *step = &walk->steps[g_array_index (acts, guint, i)];
-
-      step->is_required = TRUE;
-      step->is_passed = step->is_passed || is_passed;
-    }
-}
-
-static void
-mark_steps (Walk *walk)
-{
-  const GPtrArray *events = safeguard_history_get_events (walk->result->context.history);
-
-  for (guint i = 0; i < events->len; i++)
-    {
-      const SafeguardActRule *act = safeguard_acts_find (
-          walk->procedure, safeguard_event_get_event_type (events->pdata[i]));
-      SafeguardDayNumber day = safeguard_event_peek_moment (events->pdata[i])->day;
-
-      if (act == NULL)
-        continue;
-
-      int position = safeguard_procedure_find_act (walk->procedure, act->id, NULL);
-      Step *step = &walk->steps[position];
-
-      if (walk->progress->counts[position] > 0 && (step->done == 0 || day < step->done))
-        step->done = day;
-    }
-  for (guint i = 0; i < walk->progress->n_acts; i++)
-    {
-      const SafeguardActRule *act = safeguard_procedure_get_act (walk->procedure, i);
-      Step *step = &walk->steps[i];
-
-      mark_required (walk, act->expects, step->done != 0);
-      if (!act->any)
-        mark_required (walk, act->after, step->done != 0);
-      step->is_required = step->is_required || act->role == SAFEGUARD_ACT_BEGINS;
-      step->is_passed = step->is_passed || walk->progress->counts[i] > 0;
-      for (guint s = 0; s < safeguard_procedure_get_n_stages (walk->procedure); s++)
-        {
-          const SafeguardTable *when = safeguard_procedure_get_stage (walk->procedure, s)->when;
-
-          step->is_choice = step->is_choice || (when != NULL && safeguard_table_uses (when, i));
-        }
-    }
-}
-
 static gboolean
 is_on_route (const Walk *walk, guint stage)
 {
@@ -165,6 +144,27 @@ static gboolean
 is_duty (SafeguardClock *clock)
 {
   return safeguard_clock_get_kind (clock) == SAFEGUARD_TIMESCALE_KIND_DUTY;
+}
+
+static gboolean
+is_step (const SafeguardActRule *act)
+{
+  return act->role == SAFEGUARD_ACT_PLAIN || act->role == SAFEGUARD_ACT_BEGINS;
+}
+
+/* The act whose item shows the timescale. Returns NULL if the timescale needs its own item, such as
+ * one that is also met by moving to the next stage. */
+static const SafeguardActRule *
+find_act (const Walk *walk, SafeguardClock *clock)
+{
+  char **types = clock->rule->met_by;
+  const SafeguardActRule *act
+      = types[0] != NULL ? safeguard_acts_find (walk->procedure, types[0]) : NULL;
+
+  if (act == NULL || !is_step (act) || (act->closes != NULL && types[1] != NULL))
+    return NULL;
+
+  return act;
 }
 
 /* An overdue date matters most, and then a binding one. */
@@ -189,7 +189,8 @@ find_clock (const Walk *walk, const SafeguardActRule *act)
     {
       SafeguardClock *clock = walk->clocks->pdata[i];
 
-      if (!is_duty (clock) || g_strcmp0 (clock->rule->met_by[0], act->id) != 0)
+      if (!is_duty (clock) || g_strcmp0 (clock->rule->met_by[0], act->id) != 0
+          || find_act (walk, clock) == NULL)
         continue;
       if (best == NULL || rank_clock (clock) < rank_clock (best)
           || (rank_clock (clock) == rank_clock (best)
@@ -238,21 +239,93 @@ waits_for_choice (const Walk *walk, const SafeguardActRule *act)
   return FALSE;
 }
 
+static void
+mark_required (Walk *walk, const GArray *acts, gboolean is_passed)
+{
+  for (guint i = 0; i < acts->len; i++)
+    {
+      Step *step = &walk->steps[g_array_index (acts, guint, i)];
+
+      step->is_required = TRUE;
+      step->is_passed = step->is_passed || is_passed;
+    }
+}
+
+static void
+mark_done (Walk *walk)
+{
+  const GPtrArray *events = safeguard_history_get_events (walk->result->context.history);
+
+  for (guint i = 0; i < events->len; i++)
+    {
+      const SafeguardActRule *act = safeguard_acts_find (
+          walk->procedure, safeguard_event_get_event_type (events->pdata[i]));
+      SafeguardDayNumber day = safeguard_event_peek_moment (events->pdata[i])->day;
+
+      if (act == NULL)
+        continue;
+
+      int position = safeguard_procedure_find_act (walk->procedure, act->id, NULL);
+      Step *step = &walk->steps[position];
+
+      if (walk->progress->counts[position] > 0 && (step->done == 0 || day < step->done))
+        step->done = day;
+    }
+}
+
+static void
+mark_choices (Walk *walk)
+{
+  for (guint i = 0; i < safeguard_procedure_get_n_stages (walk->procedure); i++)
+    {
+      const SafeguardTable *when = safeguard_procedure_get_stage (walk->procedure, i)->when;
+
+      for (guint act = 0; when != NULL && act < walk->progress->n_acts; act++)
+        walk->steps[act].is_choice |= safeguard_table_uses (when, act);
+    }
+}
+
+/* Whether the record can come to @act without a further decision. */
 static gboolean
-is_listed (const Walk *walk, const SafeguardActRule *act, const Step *step, SafeguardClock *clock)
+is_reached (const Walk *walk, const SafeguardActRule *act)
 {
   int section = find_section (walk, act);
 
-  if (act->role != SAFEGUARD_ACT_PLAIN && act->role != SAFEGUARD_ACT_BEGINS)
-    return FALSE;
-  if (step->done != 0 || is_running (clock))
-    return TRUE;
-  if (!act->provided || step->is_choice || waits_for_choice (walk, act))
-    return FALSE;
+  return act->provided && !waits_for_choice (walk, act)
+         && (section == SAFEGUARD_NO_STAGE || is_on_route (walk, (guint)section));
+}
 
-  return step->is_passed
-         || ((step->is_required || clock != NULL)
-             && (section == SAFEGUARD_NO_STAGE || is_on_route (walk, (guint)section)));
+static void
+mark_steps (Walk *walk)
+{
+  mark_done (walk);
+  mark_choices (walk);
+  for (guint i = 0; i < walk->progress->n_acts; i++)
+    {
+      const SafeguardActRule *act = safeguard_procedure_get_act (walk->procedure, i);
+      Step *step = &walk->steps[i];
+
+      step->is_required |= act->role == SAFEGUARD_ACT_BEGINS;
+      step->is_passed |= walk->progress->counts[i] > 0;
+      if (step->done == 0
+          && !(is_reached (walk, act)
+               && (act->enters != SAFEGUARD_NO_STAGE || find_clock (walk, act) != NULL)))
+        continue;
+      mark_required (walk, act->expects, step->done != 0);
+      if (!act->any)
+        mark_required (walk, act->after, step->done != 0);
+    }
+}
+
+static gboolean
+is_listed (const Walk *walk, const SafeguardActRule *act, const Step *step, SafeguardClock *clock)
+{
+  if (!is_step (act))
+    return FALSE;
+  if (step->done != 0 || step->is_passed || is_running (clock))
+    return TRUE;
+
+  return !step->is_choice && (step->is_required || clock != NULL) && is_reached (walk, act);
 }
 
 /* The state of a step that has no event, and no timescale that decides it. */
@@ -266,7 +339,8 @@ find_state (const Walk *walk, const SafeguardActRule *act, const Step *step)
 
   if (step->is_passed)
     return SAFEGUARD_ITEM_STATE_NOT_RECORDED;
-  if (walk->progress->outcome != NULL)
+  if (walk->progress->outcome != NULL
+      || (act->enters != SAFEGUARD_NO_STAGE && !is_on_route (walk, (guint)act->enters)))
     return SAFEGUARD_ITEM_STATE_NOT_NEEDED;
   if (stages->len == 0
       || (current != SAFEGUARD_NO_STAGE && safeguard_positions_contain (stages, (guint)current)))
@@ -278,6 +352,46 @@ find_state (const Walk *walk, const SafeguardActRule *act, const Step *step)
     is_ahead = is_ahead || walk->ahead[g_array_index (stages, guint, i)];
 
   return is_ahead ? SAFEGUARD_ITEM_STATE_LATER : SAFEGUARD_ITEM_STATE_NOT_RECORDED;
+}
+
+/* Whether the record has moved on from the stage that @act belongs to. */
+static gboolean
+is_behind (const Walk *walk, const SafeguardActRule *act)
+{
+  const GArray *visits = walk->progress->visits;
+  int section = find_section (walk, act);
+
+  return section != SAFEGUARD_NO_STAGE && walk->visited[section]
+         && g_array_index (visits, SafeguardVisit, visits->len - 1).stage != (guint)section;
+}
+
+/* The state of a step that has no event. @parts has the state of @clock, which may be NULL. */
+static SafeguardItemState
+settle_state (const Walk *walk,
+              const SafeguardActRule *act,
+              const Step *step,
+              const SafeguardItemParts *parts,
+              SafeguardClock *clock)
+{
+  SafeguardItemState own = find_state (walk, act, step);
+
+  switch (parts->state)
+    {
+    case SAFEGUARD_ITEM_STATE_OVERDUE:
+      return parts->state;
+    case SAFEGUARD_ITEM_STATE_DONE: /* another event met the timescale */
+    case SAFEGUARD_ITEM_STATE_NOT_NEEDED:
+      return step->is_passed || (clock->rule->proposed && is_behind (walk, act))
+                 ? SAFEGUARD_ITEM_STATE_NOT_RECORDED
+                 : SAFEGUARD_ITEM_STATE_NOT_NEEDED;
+    case SAFEGUARD_ITEM_STATE_DUE:
+      /* A duty with a due date can outlast its stage. */
+      return parts->due != 0 && !parts->suggested && own != SAFEGUARD_ITEM_STATE_LATER
+                 ? parts->state
+                 : own;
+    default:
+      return own;
+    }
 }
 
 /* (transfer full) (nullable) */
@@ -315,36 +429,9 @@ add_act (const Walk *walk, guint position, const SafeguardStageRule *stage)
   if (clock != NULL)
     safeguard_item_parts_use_clock (&parts, clock);
   parts.done = step->done;
-  if (step->done != 0)
-    parts.state = SAFEGUARD_ITEM_STATE_DONE;
-  else if (parts.state == SAFEGUARD_ITEM_STATE_DONE)
-    /* Another event met the timescale. */
-    parts.state
-        = step->is_passed ? SAFEGUARD_ITEM_STATE_NOT_RECORDED : SAFEGUARD_ITEM_STATE_NOT_NEEDED;
-  else if (parts.state == SAFEGUARD_ITEM_STATE_LATER
-           || (parts.state == SAFEGUARD_ITEM_STATE_DUE && (parts.due == 0 || parts.suggested)))
-    parts.state = find_state (walk, act, step);
+  parts.state
+      = step->done != 0 ? SAFEGUARD_ITEM_STATE_DONE : settle_state (walk, act, step, &parts, clock);
   add_item (&parts, walk->filter, walk->data, walk->out);
-}
-
-/* Whether the item of an act shows the timescale. */
-static gboolean
-is_shown_by_act (const Walk *walk, SafeguardClock *clock)
-{
-  const char *type = clock->rule->met_by[0];
-  const SafeguardActRule *act = type != NULL ? safeguard_acts_find (walk->procedure, type) : NULL;
-
-  return act != NULL && (act->role == SAFEGUARD_ACT_PLAIN || act->role == SAFEGUARD_ACT_BEGINS);
-}
-
-static gboolean
-has_clock (const SafeguardStageRule *stage, SafeguardClock *clock)
-{
-  for (guint i = 0; i < stage->clocks->len; i++)
-    if (g_str_equal (g_array_index (stage->clocks, const char *, i), clock->rule->id))
-      return TRUE;
-
-  return FALSE;
 }
 
 /* @position is NO_STAGE for the steps that belong to no stage. */
@@ -356,14 +443,20 @@ add_section (const Walk *walk, int position)
             ? safeguard_procedure_get_stage (walk->procedure, (guint)position)
             : NULL;
 
-  for (guint i = 0; i < walk->progress->n_acts; i++)
-    if (find_section (walk, safeguard_procedure_get_act (walk->procedure, i)) == position)
-      add_act (walk, i, stage);
+  /* The acts that end the stage come last. */
+  for (int ends = FALSE; ends <= TRUE; ends++)
+    for (guint i = 0; i < walk->progress->n_acts; i++)
+      {
+        const SafeguardActRule *act = safeguard_procedure_get_act (walk->procedure, i);
+
+        if (find_section (walk, act) == position && (act->enters > position) == ends)
+          add_act (walk, i, stage);
+      }
   for (guint i = 0; i < walk->clocks->len; i++)
     {
       SafeguardClock *clock = walk->clocks->pdata[i];
 
-      if (is_duty (clock) && is_running (clock) && !is_shown_by_act (walk, clock)
+      if (is_duty (clock) && is_running (clock) && find_act (walk, clock) == NULL
           && (stage == NULL || has_clock (stage, clock))
           && g_hash_table_add (walk->listed, clock->rule->id))
         safeguard_checklist_add_clock (walk->result, clock, stage != NULL ? stage->name : NULL,

@@ -43,6 +43,12 @@ void safeguard_concern_progress_summarise (const SafeguardContext *context,
                                            SafeguardResult *result,
                                            SafeguardSummaryParts *parts);
 
+/* --- safeguard-concern-checklist.c */
+
+void safeguard_concern_add_checklist (const SafeguardContext *context,
+                                      SafeguardResult *result,
+                                      GPtrArray *out);
+
 /* --- safeguard-concern-convert.c */
 
 gboolean safeguard_concern_convert (SafeguardAreaRecord *record, const char *text, GError **error);

@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "safeguard-concern-events-private.h"
+#include "safeguard-event-types-private.h"
 #include "safeguard-result-private.h"
 
 static gboolean
@@ -135,11 +136,13 @@ add_steps (const SafeguardContext *context, SafeguardResult *result, GPtrArray *
 const SafeguardKind safeguard_kind_concern = {
     .name = "concern",
     .max_events = SAFEGUARD_CASE_MAX_EVENTS,
+    .add_types = safeguard_concern_add_types,
     .describe = describe,
     .complete = safeguard_case_events_complete,
     .check = check,
     .evaluate = evaluate,
     .summarise = safeguard_concern_progress_summarise,
     .add_steps = add_steps,
+    .add_checklist = safeguard_concern_add_checklist,
     .convert = safeguard_concern_convert,
 };

@@ -8,6 +8,7 @@
 #include "safeguard-dispute-extras-private.h"
 #include "safeguard-document-write-private.h"
 #include "safeguard-event-fields-private.h"
+#include "safeguard-event-types-private.h"
 #include "safeguard-list-private.h"
 #include "safeguard-note-private.h"
 #include "safeguard-phrase-private.h"
@@ -547,6 +548,7 @@ const SafeguardKind safeguard_kind_dispute = {
     .name = "dispute",
     .max_events = SAFEGUARD_CASE_MAX_EVENTS,
     .find_day = safeguard_events_find_first_day,
+    .add_types = safeguard_dispute_add_types,
     .describe = describe,
     .check = check,
     .evaluate = evaluate,

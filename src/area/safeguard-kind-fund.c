@@ -3,6 +3,7 @@
 #include "safeguard-kind-fund-private.h"
 
 #include "safeguard-clock-private.h"
+#include "safeguard-event-types-private.h"
 #include "safeguard-fund-ruling-private.h"
 #include "safeguard-list-private.h"
 #include "safeguard-next-step-private.h"
@@ -118,6 +119,7 @@ const SafeguardKind safeguard_kind_fund = {
     .name = "fund",
     .max_events = SAFEGUARD_FUND_MAX_EVENTS,
     .planned_type = "due",
+    .add_types = safeguard_fund_add_types,
     .describe = describe,
     .check = safeguard_fund_check_change,
     .free_state = (GDestroyNotify)safeguard_posted_free,

@@ -7,6 +7,7 @@
 #include "safeguard-case-events-private.h"
 #include "safeguard-checklist-item-private.h"
 #include "safeguard-clock-private.h"
+#include "safeguard-event-types-private.h"
 #include "safeguard-list-private.h"
 #include "safeguard-rapid-review-private.h"
 #include "safeguard-vote-event-private.h"
@@ -547,6 +548,7 @@ const SafeguardKind safeguard_kind_incident = {
     .name = "incident",
     .max_events = SAFEGUARD_CASE_MAX_EVENTS,
     .find_day = find_day,
+    .add_types = safeguard_incident_add_types,
     .describe = describe,
     .complete = safeguard_case_events_complete,
     .check = check,

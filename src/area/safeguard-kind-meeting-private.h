@@ -66,4 +66,7 @@ gboolean safeguard_meeting_add_votes (const SafeguardContext *context,
 void safeguard_meeting_summarise (const SafeguardContext *context,
                                   SafeguardResult *result,
                                   SafeguardSummaryParts *parts);
+void safeguard_meeting_add_checklist (const SafeguardContext *context,
+                                      SafeguardResult *result,
+                                      GPtrArray *out);
 gboolean safeguard_meeting_convert (SafeguardAreaRecord *record, const char *text, GError **error);

@@ -2,6 +2,7 @@
 /* The kind of record "meeting": who attended, whether it was quorate, and its votes. */
 #include "safeguard-kind-meeting-private.h"
 
+#include "safeguard-event-types-private.h"
 #include "safeguard-list-private.h"
 #include "safeguard-meeting-private.h"
 #include "safeguard-vote-private.h"
@@ -128,10 +129,12 @@ const SafeguardKind safeguard_kind_meeting = {
     .name = "meeting",
     .max_events = SAFEGUARD_CASE_MAX_EVENTS,
     .find_day = safeguard_meeting_events_find_day,
+    .add_types = safeguard_meeting_add_types,
     .describe = safeguard_meeting_describe,
     .check = safeguard_meeting_check,
     .evaluate = evaluate,
     .summarise = safeguard_meeting_summarise,
     .add_steps = add_steps,
+    .add_checklist = safeguard_meeting_add_checklist,
     .convert = safeguard_meeting_convert,
 };

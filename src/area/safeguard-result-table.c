@@ -1,9 +1,14 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
-/* This is apart from the rest of the result, whose private header makes SafeguardTable mean a
- * decision table. */
-#include <safeguard/safeguard.h>
+/* A result's tables and checklist, for display. */
+#include "safeguard-result-table-private.h"
 
+#include "safeguard-listing-table-private.h"
+
+#include "safeguard-checklist-item-private.h"
 #include "safeguard-list-private.h"
+
+/* In this file the name means a table of results, and not a decision table. */
+#undef SafeguardTable
 
 /**
  * safeguard_result_find_table:
@@ -29,4 +34,59 @@ safeguard_result_find_table (SafeguardResult *self, const char *id)
       return safeguard_list_peek (tables, i);
 
   return NULL;
+}
+
+static void
+put_item (SafeguardListing *listing, const SafeguardItemParts *item)
+{
+  safeguard_listing_put_text (listing, item->section);
+  safeguard_listing_put_text (listing, item->name);
+  safeguard_listing_put_text (listing,
+                              safeguard_enum_get_id (SAFEGUARD_TYPE_ITEM_STATE, (int)item->state));
+  safeguard_listing_put_text (listing, item->who);
+  safeguard_listing_put_day (listing, item->due);
+  safeguard_listing_put_number (listing, TRUE, item->suggested);
+  safeguard_listing_put_day (listing, item->done);
+  safeguard_listing_put_text (listing, item->subject);
+  safeguard_listing_put_text (listing, item->act);
+  safeguard_listing_put_text (listing, item->id);
+}
+
+GObject *
+safeguard_result_make_checklist_table (SafeguardResult *self)
+{
+  static const SafeguardListingColumn columns[] = {
+      {"section", "Section", SAFEGUARD_COLUMN_TEXT},
+      {"name", "Step", SAFEGUARD_COLUMN_TEXT},
+      {"state", "Status", SAFEGUARD_COLUMN_TEXT},
+      {"who", "Who", SAFEGUARD_COLUMN_TEXT},
+      {"due", "Due", SAFEGUARD_COLUMN_DAY},
+      {"suggested", "Date is only suggested", SAFEGUARD_COLUMN_BOOLEAN},
+      {"done", "Done", SAFEGUARD_COLUMN_DAY},
+      {"subject", "About", SAFEGUARD_COLUMN_TEXT},
+      {"act", "Event type", SAFEGUARD_COLUMN_TEXT},
+      {"id", "Id", SAFEGUARD_COLUMN_TEXT},
+      {NULL},
+  };
+  const GPtrArray *items = safeguard_list_peek_all (safeguard_result_get_checklist (self));
+  SafeguardListing *listing = safeguard_listing_new ("checklist", "Checklist", columns);
+
+  for (guint i = 0; i < items->len; i++)
+    put_item (listing, safeguard_checklist_item_peek_parts (items->pdata[i]));
+
+  return G_OBJECT (safeguard_listing_into_table (listing));
+}
+
+void
+safeguard_result_write_checklist (SafeguardResult *self, SafeguardJson *json)
+{
+  safeguard_json_add_list (json, "checklist", safeguard_result_get_checklist (self),
+                           safeguard_checklist_item_write);
+}
+
+void
+safeguard_result_write_tables (SafeguardResult *self, SafeguardJson *json)
+{
+  safeguard_json_add_list (json, "tables", safeguard_result_get_tables (self),
+                           safeguard_table_write);
 }

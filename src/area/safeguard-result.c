@@ -4,6 +4,7 @@
 
 #include "safeguard-case-events-private.h"
 #include "safeguard-checklist-item-private.h"
+#include "safeguard-dispute-provisional-private.h"
 #include "safeguard-list-private.h"
 #include "safeguard-stage-private.h"
 #include "safeguard-timescales-private.h"
@@ -516,6 +517,9 @@ safeguard_result_get_tables (SafeguardResult *self)
  * Checks whether a note suggests facts that nobody has reviewed. They count towards the advice
  * until an event `note-reviewed` confirms or rejects them.
  *
+ * A dispute is provisional if its stage, or a risk to a child, was only guessed from a note in an
+ * older file. Record the event itself to confirm it.
+ *
  * Returns: %TRUE if the result is provisional
  *
  * Since: 1.3
@@ -525,7 +529,10 @@ safeguard_result_is_provisional (SafeguardResult *self)
 {
   g_return_val_if_fail (IS_USABLE (self), FALSE);
 
-  return safeguard_case_events_need_review (self);
+  SafeguardDisputeRuling *dispute = safeguard_result_get_dispute (self);
+
+  return dispute != NULL ? safeguard_dispute_ruling_is_provisional (dispute)
+                         : safeguard_case_events_need_review (self);
 }
 
 static GPtrArray *

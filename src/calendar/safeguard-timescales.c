@@ -7,6 +7,7 @@
 #include "safeguard-nearest-private.h"
 #include "safeguard-planner-private.h"
 #include "safeguard-timescale-private.h"
+#include "safeguard-timescale-events-private.h"
 
 #include <string.h>
 
@@ -285,13 +286,10 @@ add_events (GPtrArray *events, const SafeguardTimescaleRule *rule)
     add_events (events, rule->overridden);
 }
 
-gboolean
-safeguard_timescales_check_event (SafeguardTimescales *self,
-                                  const char *event,
-                                  const SafeguardPlace *place,
-                                  GError **error)
+const char **
+safeguard_timescales_list_events (SafeguardTimescales *self)
 {
-  g_autoptr (GPtrArray) events = g_ptr_array_new ();
+  GPtrArray *events = g_ptr_array_new ();
 
   for (guint i = 0; i < self->rules->len; i++)
     add_events (events, g_ptr_array_index (self->rules, i));
@@ -299,11 +297,23 @@ safeguard_timescales_check_event (SafeguardTimescales *self,
   add_id (events, SAFEGUARD_EVENT_PAUSED);
   add_id (events, SAFEGUARD_EVENT_RESUMED);
   g_ptr_array_add (events, NULL);
-  if (g_strv_contains ((const char *const *)events->pdata, event))
+
+  return (const char **)g_ptr_array_free (events, FALSE);
+}
+
+gboolean
+safeguard_timescales_check_event (SafeguardTimescales *self,
+                                  const char *event,
+                                  const SafeguardPlace *place,
+                                  GError **error)
+{
+  g_autofree const char **events = safeguard_timescales_list_events (self);
+
+  if (g_strv_contains (events, event))
     return TRUE;
 
   safeguard_error_set (error, SAFEGUARD_ERROR_UNKNOWN_EVENT, place,
-                       safeguard_nearest (event, (const char *const *)events->pdata),
+                       safeguard_nearest (event, events),
                        "no timescale in the policy uses the event '%.80s'", event);
   return FALSE;
 }

@@ -7,6 +7,7 @@
 #include "safeguard-cli-packs-private.h"
 #include "safeguard-cli-private.h"
 #include "safeguard-cli-progress-private.h"
+#include "safeguard-cli-record-tables-private.h"
 #include "safeguard-cli-save-private.h"
 #include "safeguard-cli-stored-private.h"
 #include "safeguard-cli-system-private.h"
@@ -216,6 +217,7 @@ answer (SafeguardCommand *self, const char *request, const char *const *files)
              .n_beside = read.beside->len,
              .first_screen = self->first_screen,
              .at_is_default = self->at_is_default,
+             .tables = safeguard_cli_peek_record_tables (),
              .progress = show_progress};
 
       tree = safeguard_json_ask (door, error, request, &aside);

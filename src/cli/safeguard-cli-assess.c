@@ -3,6 +3,7 @@
 #include "safeguard-cli-first-private.h"
 #include "safeguard-cli-note-private.h"
 #include "safeguard-cli-private.h"
+#include "safeguard-cli-record-tables-private.h"
 
 #include <string.h>
 
@@ -153,7 +154,8 @@ const SafeguardCliVerb safeguard_cli_assess = {
       "  echo '{\"present\": [\"neglect\"]}' | safeguard assess --policy leeds -\n"
       "  safeguard assess --policy stockport concern.json\n"
       "  safeguard assess --policy stockport --explain concern.json",
-    .options = {SAFEGUARD_CLI_CASE_OPTIONS, option_entries, safeguard_cli_confirm_options},
+    .options = {SAFEGUARD_CLI_CASE_OPTIONS, option_entries, safeguard_cli_confirm_options,
+                safeguard_cli_record_tables_options},
     .defaults_to_national = TRUE,
     .add_to_request = add_reporter,
     .run = run,

@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "safeguard-cli-day-private.h"
+#include "safeguard-cli-record-tables-private.h"
 #include "safeguard-cli-first-private.h"
 #include "safeguard-cli-fund-private.h"
 
@@ -327,7 +328,7 @@ const SafeguardCliVerb safeguard_cli_fund_statement = {
                "  safeguard fund statement -p stockport --year 2017-18 --at 2018-03-31 --json \\\n"
                "    examples/stockport-2017-18/fund.json",
     .options = {SAFEGUARD_CLI_CASE_OPTIONS, safeguard_cli_svg_options, safeguard_cli_year_options,
-                safeguard_cli_force_options},
+                safeguard_cli_force_options, safeguard_cli_record_tables_options},
     .max_file_bytes = SAFEGUARD_FUND_MAX_BYTES,
     .run = run_statement,
 };

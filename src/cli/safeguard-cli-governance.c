@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "safeguard-cli-private.h"
+#include "safeguard-cli-record-tables-private.h"
 #include "safeguard-cli-stored-private.h"
 
 /* Ways shown on the first screen; --explain has them all. */
@@ -134,7 +135,7 @@ const SafeguardCliVerb safeguard_cli_meeting = {
       "Examples:\n"
       "  safeguard meeting --policy stockport meeting.json\n"
       "  safeguard meeting --policy stockport --at 2019-10-15T11:30 --explain meeting.json",
-    .options = {SAFEGUARD_CLI_CASE_OPTIONS},
+    .options = {SAFEGUARD_CLI_CASE_OPTIONS, safeguard_cli_record_tables_options},
     .run = run_meeting,
 };
 
@@ -155,6 +156,6 @@ const SafeguardCliVerb safeguard_cli_vote = {
       "Examples:\n"
       "  safeguard vote --policy cheshire-west-and-chester --on 2019-10-01 vote.json\n"
       "  safeguard vote --policy cheshire-west-and-chester --explain --json vote.json",
-    .options = {SAFEGUARD_CLI_CASE_OPTIONS},
+    .options = {SAFEGUARD_CLI_CASE_OPTIONS, safeguard_cli_record_tables_options},
     .run = run_vote,
 };

@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "safeguard-cli-deadline-private.h"
+#include "safeguard-cli-record-tables-private.h"
 #include "safeguard-cli-first-private.h"
 #include "safeguard-cli-note-private.h"
 
@@ -81,7 +82,7 @@ const SafeguardCliVerb safeguard_cli_incident = {
       "  safeguard incident incident.json\n"
       "  safeguard incident --policy stockport --at 2019-10-11T12:00 --explain incident.json",
     .options = {SAFEGUARD_CLI_CASE_OPTIONS, safeguard_cli_svg_options, safeguard_cli_force_options,
-                safeguard_cli_confirm_options},
+                safeguard_cli_confirm_options, safeguard_cli_record_tables_options},
     .defaults_to_national = TRUE,
     .run = run,
 };

@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "safeguard-cli-deadline-private.h"
+#include "safeguard-cli-record-tables-private.h"
 #include "safeguard-cli-note-private.h"
 #include "safeguard-cli-first-private.h"
 
@@ -199,7 +200,8 @@ const SafeguardCliVerb safeguard_cli_dispute = {
       "  safeguard dispute \"school disagrees with social care, raised on Monday\"\n"
       "  safeguard dispute --policy stockport dispute.json\n"
       "  safeguard dispute --policy stockport --at 2020-03-20T12:00 --explain dispute.json",
-    .options = {SAFEGUARD_CLI_CASE_OPTIONS, safeguard_cli_svg_options, safeguard_cli_force_options},
+    .options = {SAFEGUARD_CLI_CASE_OPTIONS, safeguard_cli_svg_options, safeguard_cli_force_options,
+                safeguard_cli_record_tables_options},
     .defaults_to_national = TRUE,
     .run = run_dispute,
 };
@@ -220,7 +222,8 @@ const SafeguardCliVerb safeguard_cli_review = {
                "Examples:\n"
                "  safeguard review review.json\n"
                "  safeguard review --policy stockport --at 2019-10-25T09:00 --explain review.json",
-    .options = {SAFEGUARD_CLI_CASE_OPTIONS, safeguard_cli_svg_options, safeguard_cli_force_options},
+    .options = {SAFEGUARD_CLI_CASE_OPTIONS, safeguard_cli_svg_options, safeguard_cli_force_options,
+                safeguard_cli_record_tables_options},
     .defaults_to_national = TRUE,
     .run = run,
 };

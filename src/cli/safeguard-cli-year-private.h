@@ -12,6 +12,10 @@ int safeguard_cli_year_read_date (SafeguardCommand *command, SafeguardDayNumber 
 SafeguardJson *safeguard_cli_year_begin_request (SafeguardCommand *command, SafeguardDayNumber on);
 /* The text in the column with this @id, or NULL. */
 const char *safeguard_cli_get_cell (SafeguardTable *table, guint row, const char *id);
+/* Prints the main columns, or with --explain every column. @page is for standard output. */
+void safeguard_cli_print_table_rows (const SafeguardCommand *command,
+                                     SafeguardTable *table,
+                                     SafeguardPage *page);
 
 /* Asks the open questions at the terminal until one is answered, and adds the answer to the
  * mapping. Returns FALSE if none was. @asked remembers the questions between calls. */

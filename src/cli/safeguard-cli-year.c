@@ -173,6 +173,19 @@ print_in_full (SafeguardPage *page, SafeguardTable *table)
     }
 }
 
+void
+safeguard_cli_print_table_rows (const SafeguardCommand *command,
+                                SafeguardTable *table,
+                                SafeguardPage *page)
+{
+  if (safeguard_table_get_n_rows (table) == 0)
+    safeguard_page_line (page, SAFEGUARD_TONE_PLAIN, "None in the records.");
+  else if (command->explain)
+    print_in_full (page, table);
+  else
+    print_briefly (page, table);
+}
+
 static void
 print_table (const SafeguardCommand *command,
              SafeguardResponse *response,
@@ -182,12 +195,7 @@ print_table (const SafeguardCommand *command,
   g_autoptr (SafeguardTable) table = safeguard_response_make_table (response, id, NULL);
 
   safeguard_page_heading (page, safeguard_table_get_title (table));
-  if (safeguard_table_get_n_rows (table) == 0)
-    safeguard_page_line (page, SAFEGUARD_TONE_PLAIN, "None in the records.");
-  else if (command->explain)
-    print_in_full (page, table);
-  else
-    print_briefly (page, table);
+  safeguard_cli_print_table_rows (command, table, page);
 }
 
 static void

@@ -4,6 +4,7 @@
 
 #include "safeguard-cli-packs-private.h"
 #include "safeguard-cli-private.h"
+#include "safeguard-cli-record-tables-private.h"
 #include "safeguard-cli-save-private.h"
 #include "safeguard-cli-system-private.h"
 #include "safeguard-nearest-private.h"
@@ -154,7 +155,8 @@ run (char **words, int n_words)
   /* The parser takes the first word for the name of the program. */
   g_auto (GStrv) argv = g_strdupv (words + length - 1);
   if (safeguard_command_parse (command, verbs, &argv))
-    status = command->verb->run (command);
+    status = safeguard_cli_wants_record_tables () ? safeguard_command_show_record_tables (command)
+                                                  : command->verb->run (command);
   if (status != SAFEGUARD_EXIT_MISUSED)
     safeguard_command_print_packs (command);
   safeguard_command_clear (command);

@@ -174,6 +174,13 @@ put_list (Walk *walk, GListModel *list, Flags flags, WriteAttributes write)
     g_object_unref (list);
 }
 
+/* The value is null if the table is too large for JSON. */
+static char *
+table_to_json (SafeguardTable *table)
+{
+  return safeguard_table_to_json (table, NULL);
+}
+
 static void
 write_Object (Walk *walk, gpointer self, gboolean is_seeking)
 {

@@ -7,10 +7,12 @@
 #include "safeguard-area-record-private.h"
 #include "safeguard-attributes-private.h"
 #include "safeguard-event-fields-private.h"
+#include "safeguard-event-types-private.h"
 #include "safeguard-held-records-private.h"
 #include "safeguard-newest-private.h"
 #include "safeguard-random-id-private.h"
 #include "safeguard-result-private.h"
+#include "safeguard-result-table-private.h"
 
 /* What the four requests have in common. */
 typedef struct
@@ -338,15 +340,44 @@ safeguard_door_record_add (SafeguardRequest *request, SafeguardJson *builder, GE
   return TRUE;
 }
 
+static gboolean
+describe_all (Opened *self, SafeguardJson *json, GError **error)
+{
+  g_autoptr (GPtrArray) all = safeguard_area_record_list_fields (self->held->record, error);
+
+  if (all == NULL)
+    return FALSE;
+  safeguard_door_begin_answer (json);
+  safeguard_json_set_name (json, "schemas");
+  safeguard_json_begin_object (json);
+  for (guint i = 0; i < all->len; i++)
+    {
+      const SafeguardFields *fields = all->pdata[i];
+
+      safeguard_json_set_name (json, fields->type);
+      safeguard_fields_write_schema (fields, json);
+    }
+  safeguard_json_end_object (json);
+  safeguard_answer_summary_printf (self->request, json, "This record accepts %u types of event.",
+                                   all->len);
+  safeguard_json_end_object (json);
+
+  return TRUE;
+}
+
 gboolean
 safeguard_door_record_describe (SafeguardRequest *request, SafeguardJson *builder, GError **error)
 {
   g_auto (Opened) self = {.request = request};
-  const char *type = safeguard_node_require_text (request->root, "type", request->log);
+  const char *type = get_text (request, "type");
+
+  if (!open_required (&self, error))
+    return FALSE;
+  if (type == NULL)
+    return describe_all (&self, builder, error);
+
   g_autoptr (SafeguardFields) fields
-      = open_required (&self, error)
-            ? safeguard_area_record_get_fields (self.held->record, type, error)
-            : NULL;
+      = safeguard_area_record_get_fields (self.held->record, type, error);
 
   if (fields == NULL)
     return FALSE;
@@ -395,12 +426,38 @@ evaluate (Opened *self, GError **error)
   return held->result;
 }
 
+/* Returns FALSE if the result has no such attribute. */
+static gboolean
+write_attribute (Opened *self, const char *attribute, gboolean is_whole, SafeguardJson *json)
+{
+  SafeguardResult *result = self->held->result;
+
+  safeguard_door_begin_answer (json);
+  safeguard_json_set_name (json, "value");
+
+  gboolean is_found = safeguard_result_write_attribute (result, attribute, is_whole, json);
+
+  if (!self->is_compact)
+    {
+      g_autoptr (SafeguardSummary) summary
+          = safeguard_ruling_get_summary (SAFEGUARD_RULING (result));
+
+      safeguard_json_set_name (json, "summary");
+      safeguard_summary_write (summary, json);
+    }
+  safeguard_json_end_object (json);
+
+  return is_found;
+}
+
 gboolean
 safeguard_door_record_evaluate (SafeguardRequest *request, SafeguardJson *builder, GError **error)
 {
   g_auto (Opened) self = {.request = request, .is_compact = get_flag (request, "compact")};
   const char *attribute = get_text (request, "attribute");
   gboolean is_whole = get_flag (request, "whole");
+  gboolean with_checklist = get_flag (request, "checklist");
+  gboolean with_tables = get_flag (request, "tables");
   SafeguardResult *result = open_required (&self, error) ? evaluate (&self, error) : NULL;
 
   if (result == NULL)
@@ -409,24 +466,14 @@ safeguard_door_record_evaluate (SafeguardRequest *request, SafeguardJson *builde
     {
       note_sources (request, result);
       safeguard_ruling_write (SAFEGUARD_RULING (result), builder, request->explain);
-      return TRUE;
     }
-  safeguard_door_begin_answer (builder);
-  safeguard_json_set_name (builder, "value");
+  else if (!write_attribute (&self, attribute, is_whole, builder))
+    return safeguard_field_error (error, SAFEGUARD_ERROR_WRONG_VALUE, "attribute", NULL,
+                                  "the result has no such attribute");
+  if (with_checklist)
+    safeguard_result_write_checklist (result, builder);
+  if (with_tables)
+    safeguard_result_write_tables (result, builder);
 
-  gboolean is_found = safeguard_result_write_attribute (result, attribute, is_whole, builder);
-
-  if (!self.is_compact)
-    {
-      g_autoptr (SafeguardSummary) summary
-          = safeguard_ruling_get_summary (SAFEGUARD_RULING (result));
-
-      safeguard_json_set_name (builder, "summary");
-      safeguard_summary_write (summary, builder);
-    }
-  safeguard_json_end_object (builder);
-
-  return is_found
-         || safeguard_field_error (error, SAFEGUARD_ERROR_WRONG_VALUE, "attribute", NULL,
-                                   "the result has no such attribute");
+  return TRUE;
 }

@@ -11,6 +11,7 @@
 #include "safeguard-nearest-private.h"
 #include "safeguard-newest-private.h"
 #include "safeguard-policy-show-private.h"
+#include "safeguard-stored-input-private.h"
 
 /**
  * SafeguardDoor:
@@ -375,7 +376,10 @@ write_answer (gpointer item, SafeguardJson *answer)
 {
   Asking *self = item;
 
-  self->good = answer_verb (&self->read, answer, &self->error);
+  self->good = answer_verb (&self->read, answer, &self->error)
+               && (self->aside->tables == NULL
+                   || safeguard_request_list_stored_tables (&self->read, self->aside->tables,
+                                                            &self->error));
   if (self->good)
     end_answer (answer, &self->read, self->catalogue);
 }

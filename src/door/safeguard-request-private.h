@@ -284,6 +284,9 @@ typedef struct
   char **id;
   /* Where to put the error if the answer is a refusal; or NULL. */
   GError **refusal;
+  /* If the input is a stored record, this gets a SafeguardTable for its checklist and then for each
+   * of its tables. May be NULL. */
+  GPtrArray *tables;
 } SafeguardAside;
 
 /* What an answer is made as: a text, or a tree for whoever would only read that text again. */

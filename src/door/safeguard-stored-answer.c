@@ -7,6 +7,7 @@
 #include "safeguard-area-record-private.h"
 #include "safeguard-past-private.h"
 #include "safeguard-result-private.h"
+#include "safeguard-result-table-private.h"
 
 typedef struct
 {
@@ -168,6 +169,32 @@ safeguard_stored_input_answer (const SafeguardStoredInput *self,
   if (request->draws)
     request->picture = safeguard_ruling_to_svg (
         SAFEGUARD_IS_REVIEW_RULING (result->shown) ? result->shown : ruling);
+
+  return TRUE;
+}
+
+gboolean
+safeguard_request_list_stored_tables (SafeguardRequest *request, GPtrArray *out, GError **error)
+{
+  g_auto (SafeguardStoredInput) stored = {NULL};
+
+  g_ptr_array_set_size (out, 0);
+  if (!safeguard_stored_input_from_request (&stored, request))
+    return TRUE;
+
+  g_autoptr (SafeguardAreaRecord) record
+      = safeguard_stored_input_load (&stored, request, NULL, error);
+  g_autoptr (SafeguardResult) result
+      = record != NULL ? safeguard_stored_input_evaluate (&stored, request, record, error) : NULL;
+
+  if (result == NULL)
+    return FALSE;
+
+  GListModel *tables = safeguard_result_get_tables (result);
+
+  g_ptr_array_add (out, safeguard_result_make_checklist_table (result));
+  for (guint i = 0; i < g_list_model_get_n_items (tables); i++)
+    g_ptr_array_add (out, g_list_model_get_item (tables, i));
 
   return TRUE;
 }

@@ -52,5 +52,10 @@ gboolean safeguard_stored_input_answer (const SafeguardStoredInput *self,
                                         SafeguardJson *json,
                                         GError **error);
 
+/* Replaces the contents of @out with the checklist and the tables of the request's stored record.
+ * Call it after the request has been answered, which settles its date. */
+gboolean
+safeguard_request_list_stored_tables (SafeguardRequest *request, GPtrArray *out, GError **error);
+
 /* Reports in the answer, once for each area, that @policy is not the area's current edition. */
 void safeguard_request_add_stand_in (SafeguardRequest *request, SafeguardPolicy *policy);

@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "safeguard-escalation-private.h"
+#include "safeguard-dispute-provisional-private.h"
 
 #include "safeguard-clock-private.h"
 #include "safeguard-list-private.h"
@@ -675,6 +676,15 @@ tell_reading (SafeguardDisputeRuling *self, SafeguardSummaryParts *out)
   safeguard_summary_add_notice (out, notice);
 }
 
+gboolean
+safeguard_dispute_ruling_is_provisional (SafeguardDisputeRuling *self)
+{
+  const SafeguardProgress *progress = SAFEGUARD_PROCEEDING_RULING (self)->progress;
+
+  return self->reading != NULL || safeguard_dispute_is_guessed (self)
+         || SAFEGUARD_RULING (self)->assumes || (progress->at_risk && !progress->at_risk_confirmed);
+}
+
 void
 safeguard_dispute_ruling_summarise (SafeguardRuling *ruling, SafeguardSummaryParts *out)
 {
@@ -686,7 +696,6 @@ safeguard_dispute_ruling_summarise (SafeguardRuling *ruling, SafeguardSummaryPar
     tell_risk (ruling, out);
   if (self->reading != NULL && !out->danger)
     tell_reading (self, out);
-  if (self->reading != NULL || safeguard_dispute_is_guessed (self)
-      || (progress->at_risk && !progress->at_risk_confirmed))
+  if (safeguard_dispute_ruling_is_provisional (self))
     out->provisional = TRUE;
 }

@@ -8,3 +8,5 @@
 SafeguardTable *safeguard_listing_into_table (SafeguardListing *listing);
 /* (transfer full) */
 SafeguardListing *safeguard_listing_copy (const SafeguardListing *self);
+/* As safeguard_listing_write(), for a SafeguardTable. */
+void safeguard_table_write (gpointer table, SafeguardJson *json);

@@ -77,6 +77,12 @@ safeguard_listing_into_table (SafeguardListing *listing)
   return self;
 }
 
+void
+safeguard_table_write (gpointer table, SafeguardJson *json)
+{
+  safeguard_listing_write (SAFEGUARD_TABLE (table)->listing, json);
+}
+
 static gboolean
 is_table (SafeguardTable *self)
 {

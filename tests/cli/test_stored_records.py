@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
 """The command and the JSON interface with stored records, and the hints that only the command gives."""
+import csv
 import json
 import os
 import pathlib
@@ -23,6 +24,44 @@ def record(kind, **changes):
 
 def started(answer):
     return {clock['started'] for clock in answer['clocks']} - {None}
+
+
+class Checklist(CommandTest):
+    def test_text_csv_and_json_have_the_same_steps(self):
+        review = ('review', *AT, '--checklist', path('incident'))
+        items = self.answer(*review)['checklist']
+        # 5 working days from 21 December: 22, 23, 24, 29 and 30 December.
+        steps = [(one['id'], one['state'], one['due']) for one in items]
+        self.assertIn(('notification-sent', 'due', '2026-12-30'), steps)
+        rows = csv.DictReader(self.text(*review, '--csv').splitlines())
+        self.assertEqual([(row['Id'], row['Status'], row['Due'] or None) for row in rows], steps)
+        shown = ' '.join(self.text(*review).split())
+        self.assertIn('30 Dec 2026', shown)
+        for one in items:
+            self.assertIn(f'{one["state"].replace("-", " ")} {one["name"]}', shown)
+
+    def test_each_kind_of_record(self):
+        for *words, kind in (('assess', 'concern'), ('incident', 'incident'), ('dispute', 'dispute'),
+                             ('meeting', 'meeting'), ('vote', 'meeting'), ('fund', 'statement', 'fund')):
+            with self.subTest(words):
+                answer = self.answer(*words, *AT, '--checklist', '--tables', path(kind))
+                self.assertTrue(answer['checklist'] or kind == 'fund')
+                for table in answer['tables']:
+                    self.assertEqual(self.answer(*words, *AT, '--table', table['id'], path(kind))['tables'], [table])
+
+    def test_danger_is_shown_even_with_csv(self):
+        risk = {'id': 'e9', 'type': 'immediate-risk', 'at': '2026-12-23'}
+        file = self.file('risk.json', json.dumps(record('dispute', events=[*record('dispute')['events'], risk])))
+        self.assertTrue(self.text('dispute', *AT, '--checklist', file).startswith('!!! '))
+        _, out, err = self.run_command('dispute', *AT, '--checklist', '--csv', file)
+        self.assertTrue(out.startswith('"Section"'))
+        self.assertIn('999', err)
+
+    def test_mistakes(self):
+        self.assert_misused(['review', '--csv', path('incident')], '--checklist')
+        self.assert_misused(['review', '--table', 'nothing', path('incident')], '--table', 'checklist')
+        self.assert_misused(['assess', '--checklist', 'bruise on baby'], 'stored record')
+        self.assert_misused(['fund', 'statement', '--tables', '--year', '2026-27', path('fund')], '--at')
 
 
 class OneRecord(CommandTest):

@@ -24,6 +24,22 @@ await test('an area opens with or without options', () => {
     assertThrows(() => Area.open('leeds', {pack: []}), error => error instanceof TypeError);
 });
 
+await test('a checklist item has dates, and JSON.stringify() writes them', () => {
+    const item = makeIncident().evaluate().checklist.find(({id}) => id === 'notification-sent');
+    // 5 working days: 22, 23, 24, 29 and 30 December.
+    assertEqual([item.stateId, item.due, item.done], ['due', '2026-12-30', null]);
+    assertEqual(stored(item), {
+        act: item.id, done: null, due: '2026-12-30', id: 'notification-sent', name: item.name, section: item.section,
+        state: 'due', subject: null, who: 'the local authority', suggested: false,
+    });
+});
+
+await test('a result lists its tables, and a record lists its event types', () => {
+    const concern = leeds.create('concern');
+    assertEqual([concern.evaluate().tables, concern.evaluate().findTable('returns')], [[], null]);
+    assert(concern.listEventTypes().includes('referral-received'));
+});
+
 await test('a correction moves the due date, and null removes a field', () => {
     const record = makeIncident('2026-12-11');
     assertEqual(notifyPanel(record.evaluate()).overdue, true);

@@ -64,6 +64,80 @@ evaluate (SafeguardAreaRecord *record, JsonObject *step, GError **error)
   return result != NULL ? safeguard_ruling_to_json (SAFEGUARD_RULING (result)) : NULL;
 }
 
+static void
+add_date (JsonObject *object, const char *name, GDate *date)
+{
+  char text[sizeof "2026-12-21"];
+
+  if (date == NULL)
+    {
+      json_object_set_null_member (object, name);
+      return;
+    }
+  g_date_strftime (text, sizeof text, "%Y-%m-%d", date);
+  json_object_set_string_member (object, name, text);
+  g_date_free (date);
+}
+
+static JsonObject *
+read_item (SafeguardChecklistItem *item)
+{
+  JsonObject *object = json_object_new ();
+
+  json_object_set_string_member (object, "id", safeguard_checklist_item_get_id (item));
+  json_object_set_string_member (object, "name", safeguard_checklist_item_get_name (item));
+  json_object_set_string_member (object, "section", safeguard_checklist_item_get_section (item));
+  json_object_set_string_member (
+      object, "state",
+      safeguard_enum_get_id (SAFEGUARD_TYPE_ITEM_STATE,
+                             (int)safeguard_checklist_item_get_state (item)));
+  json_object_set_string_member (object, "who", safeguard_checklist_item_get_who (item));
+  add_date (object, "due", safeguard_checklist_item_dup_due (item));
+  json_object_set_boolean_member (object, "suggested",
+                                  safeguard_checklist_item_is_suggested (item));
+  add_date (object, "done", safeguard_checklist_item_dup_done (item));
+  json_object_set_string_member (object, "act", safeguard_checklist_item_get_act (item));
+  json_object_set_string_member (object, "subject", safeguard_checklist_item_get_subject (item));
+
+  return object;
+}
+
+/* The checklist and the tables. */
+static char *
+list (SafeguardAreaRecord *record, JsonObject *step, GError **error)
+{
+  g_autoptr (GDateTime) at = get_time (step, "at");
+  g_autoptr (SafeguardResult) result = safeguard_area_record_evaluate (record, at, NULL, error);
+
+  if (result == NULL)
+    return NULL;
+
+  GListModel *checklist = safeguard_result_get_checklist (result);
+  GListModel *tables = safeguard_result_get_tables (result);
+  JsonArray *items = json_array_new (), *written = json_array_new ();
+  g_autoptr (JsonObject) object = json_object_new ();
+  g_autoptr (JsonNode) root = json_node_init_object (json_node_alloc (), object);
+
+  for (guint i = 0; i < g_list_model_get_n_items (checklist); i++)
+    {
+      g_autoptr (SafeguardChecklistItem) item = g_list_model_get_item (checklist, i);
+
+      json_array_add_object_element (items, read_item (item));
+    }
+  for (guint i = 0; i < g_list_model_get_n_items (tables); i++)
+    {
+      g_autoptr (SafeguardTable) table = g_list_model_get_item (tables, i);
+      g_autofree char *text = safeguard_table_to_json (table, NULL);
+
+      g_assert_true (safeguard_result_find_table (result, safeguard_table_get_id (table)) == table);
+      json_array_add_element (written, json_from_string (text, NULL));
+    }
+  json_object_set_array_member (object, "checklist", items);
+  json_object_set_array_member (object, "tables", written);
+
+  return json_to_string (root, FALSE);
+}
+
 static char *
 reload (SafeguardAreaRecord **record, SafeguardArea *area, GError **error)
 {
@@ -95,6 +169,7 @@ run (JsonArray *scripts, guint position, JsonNode *node, gpointer catalogue)
           = g_str_equal (action, "reload") ? open_area (script, step, catalogue) : NULL;
       g_autofree char *value = later != NULL                      ? reload (&record, later, &error)
                                : g_str_equal (action, "evaluate") ? evaluate (record, step, &error)
+                               : g_str_equal (action, "list")     ? list (record, step, &error)
                                                                   : change (record, step, &error);
 
       if (value != NULL)

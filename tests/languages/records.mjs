@@ -15,6 +15,11 @@ async function read(path) {
 function run(record, step) {
   if (step.do === 'evaluate')
     return record.evaluate(step.at, step.known);
+  if (step.do === 'list') {
+    const result = record.evaluate(step.at);
+    const tables = result.tables.map(({id, title, columns}) => ({id, title, columns, rows: result.findTable(id).rows}));
+    return {checklist: result.checklist, tables};
+  }
   if (step.do === 'add')
     return {id: record.add(step.type, step.fields)};
   record[step.do](step.id, step.reason, step.fields);

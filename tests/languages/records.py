@@ -21,6 +21,12 @@ else:
 def run(record, step):
     if step['do'] == 'evaluate':
         return record.evaluate(step.get('at'), step.get('known')).to_json()
+    if step['do'] == 'list':
+        result = record.evaluate(step.get('at'))
+        return json.dumps({'checklist': [{**item, 'state': str(item.state)} for item in result.checklist],
+                           'tables': [{'id': table.id, 'title': table.title, 'columns': table.columns,
+                                       'rows': result.find_table(table.id).rows} for table in result.tables]},
+                          default=str)
     if step['do'] == 'add':
         return json.dumps({'id': record.add(step['type'], step['fields'])})
     getattr(record, step['do'])(step['id'], step['reason'], step['fields'])

@@ -228,5 +228,28 @@ class Values(unittest.TestCase):
             self.assertIs(copied(Safeguard.Answer.NO), Safeguard.Answer.NO)
 
 
+class ChecklistTest(unittest.TestCase):
+    def test_an_item_has_dates_and_is_a_row(self):
+        result = make_incident().evaluate()
+        items = {item.id: item for item in result.checklist}
+        aware, notify = items['authority-aware'], items['notification-sent']
+        self.assertEqual((aware.state, aware.done, aware.due), ('done', datetime.date(2026, 12, 21), None))
+        # 5 working days: 22, 23, 24, 29 and 30 December.
+        self.assertEqual(dict(notify), {
+            'id': 'notification-sent', 'name': notify.name, 'section': notify.section, 'state': 'due',
+            'who': 'the local authority', 'due': datetime.date(2026, 12, 30), 'suggested': False, 'done': None,
+            'act': 'notification-sent', 'subject': None})
+        self.assertEqual([dict(item) for item in pickle.loads(pickle.dumps(result)).checklist],
+                         [dict(item) for item in result.checklist])
+
+    def test_a_result_lists_and_finds_its_tables(self):
+        result = LEEDS.create('concern').evaluate()
+        self.assertEqual((result.tables, result.find_table('returns')), ((), None))
+
+    def test_every_next_step_is_one_of_the_event_types(self):
+        incident = make_incident()
+        self.assertLess({step.act for step in incident.evaluate().next_steps}, set(incident.list_event_types()))
+
+
 if __name__ == '__main__':
     unittest.main()

@@ -199,6 +199,10 @@ class AreaRecord:
         """The events with corrections applied."""
         return tuple(map(Event, self._revision.ask('open', self.area._now() + ',"current":true')['current_events']))
 
+    def list_event_types(self) -> List[str]:
+        """Returns every type of event that the record accepts. `describe()` gives the fields of each."""
+        return list(self._revision.ask('describe', self.area._now())['schemas'])
+
     def describe(self, type: str) -> Dict[str, Any]:
         """Returns the fields of an event type as JSON Schema."""
         schema: Dict[str, Any] = self._revision.ask('describe', self.area._now() + _text('type', type))['schema']

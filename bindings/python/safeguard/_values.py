@@ -7,7 +7,12 @@ import functools
 import json
 import zoneinfo
 from typing import Any, Callable, ClassVar, Dict, Generic, List, NoReturn, Optional, Tuple, Type, TypeVar, Union
-from typing import cast
+from typing import TYPE_CHECKING, cast
+
+from ._year import Listing
+
+if TYPE_CHECKING:
+    from .results import Table
 
 T = TypeVar('T')
 # Gets the attribute at a path, with or without all its details.
@@ -117,6 +122,36 @@ class Value:
         """Shows no words about a child, because it may be logged."""
         name = next(filter(None, map(self._data.get, ('id', 'code', 'fact', 'heading'))), None)
         return f'<safeguard.{type(self).__name__}{f" {name}" if name else ""}>'
+
+
+class FindsTables(Value):
+    """The part of `Result` that is not generated."""
+
+    __slots__ = ()
+
+    def find_table(self, id: str) -> Optional[Table]:
+        """Returns the table with this id, or None."""
+        tables: Tuple[Table, ...] = self['tables']
+        return next((table for table in tables if table.id == id), None)
+
+
+class Rows(Value):
+    """The part of `Table` that is not generated."""
+
+    __slots__ = ()
+
+    def _parse(self) -> Any:
+        return json.loads(cast('Table', self).to_json())
+
+    @property
+    def columns(self) -> List[Dict[str, str]]:
+        """The `id`, `heading` and `type` of each column."""
+        return list(self._parse()['columns'])
+
+    @property
+    def rows(self) -> Listing:
+        """A new list with a dict for each row, by column id. `rows.to_pandas()` gives a DataFrame."""
+        return Listing(self._parse())
 
 
 def read_time(text: str) -> datetime.datetime:

@@ -9,7 +9,8 @@ from ._files import File
 from ._office import OfficeSubject, find_files, name_files
 from ._table import DAY, NUMBER, TEXT, WHOLE, Table
 
-_KINDS = {'text': TEXT, 'day': DAY, 'count': WHOLE, 'number': NUMBER, 'percent': NUMBER, 'pence': 'Int64'}
+_KINDS = {'text': TEXT, 'day': DAY, 'count': WHOLE, 'number': NUMBER, 'percent': NUMBER, 'pence': 'Int64',
+          'boolean': 'boolean'}
 
 
 def _value(value: Any, kind: str) -> Any:
@@ -27,7 +28,7 @@ def _plain(value: Any, kind: str) -> Any:
 
 
 class Listing(Table):
-    """A table from a `Year` or a `Report`.
+    """A table from a `Year`, a `Report` or a record's result.
 
     A number column can contain a string, such as "<5". `to_pandas()` turns these strings into missing values. `types`
     gives the library's type for each column, such as 'pence' or 'percent'. So does the DataFrame's `attrs['types']`.

@@ -34,11 +34,13 @@ class Ruling(v.Value):
     why: v.Method[str] = v.Method()
 
 
-class Result(Ruling):
+class Result(Ruling, v.FindsTables):
     __slots__ = ()
     provisional: v.Attribute[bool] = v.Attribute(is_later=True)
     due: v.Attribute[Tuple[Clock, ...]] = v.Attribute(v.objects('Clock'), is_later=True)
     next_steps: v.Attribute[Tuple[NextStep, ...]] = v.Attribute(v.objects('NextStep'), is_later=True)
+    checklist: v.Attribute[Tuple[ChecklistItem, ...]] = v.Attribute(v.objects('ChecklistItem'), is_later=True)
+    tables: v.Attribute[Tuple[Table, ...]] = v.Attribute(v.objects('Table'), is_later=True)
     votes: v.Attribute[Tuple[VoteRuling, ...]] = v.Attribute(v.objects('VoteRuling'), is_later=True)
     concern: v.Attribute[Union[LevelRuling, MaybeNone]] = v.Attribute(v.objects('LevelRuling'), is_later=True)
     incident: v.Attribute[Union[IncidentRuling, MaybeNone]] = v.Attribute(v.objects('IncidentRuling'), is_later=True)
@@ -201,6 +203,31 @@ class NextStep(v.Value):
     to: v.Attribute[Optional[str]] = v.Attribute()
     schema: v.Attribute[Dict[str, Any]] = v.Attribute(v.parsed)
     clock: v.Attribute[Union[Clock, MaybeNone]] = v.Attribute(v.objects('Clock'))
+
+
+class ChecklistItem(v.Value):
+    __slots__ = ()
+    id: v.Attribute[str] = v.Attribute()
+    name: v.Attribute[str] = v.Attribute()
+    section: v.Attribute[Optional[str]] = v.Attribute()
+    state: v.Attribute[v.Id] = v.Attribute(v.enum)
+    who: v.Attribute[Optional[str]] = v.Attribute()
+    due: v.Attribute[Optional[datetime.date]] = v.Attribute(v.when)
+    suggested: v.Attribute[bool] = v.Attribute()
+    done: v.Attribute[Optional[datetime.date]] = v.Attribute(v.when)
+    act: v.Attribute[Optional[str]] = v.Attribute()
+    subject: v.Attribute[Optional[str]] = v.Attribute()
+
+
+class Table(v.Rows):
+    __slots__ = ()
+    id: v.Attribute[str] = v.Attribute()
+    title: v.Attribute[str] = v.Attribute()
+    n_rows: v.Attribute[int] = v.Attribute()
+    n_columns: v.Attribute[int] = v.Attribute()
+    to_csv: v.Method[str] = v.Method()
+    to_html: v.Method[str] = v.Method()
+    to_json: v.Method[str] = v.Method()
 
 
 class LocalDecision(v.Value):

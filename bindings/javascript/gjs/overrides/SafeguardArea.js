@@ -167,6 +167,15 @@ function adapt(Safeguard) { // eslint-disable-line no-unused-vars
     adaptArea(Safeguard);
     adaptRecord(Safeguard.AreaRecord.prototype);
     replace(Safeguard.NextStep.prototype, 'get_schema', get => JSON.parse(get()));
+    for (const member of ['columns', 'rows']) {
+        Object.defineProperty(Safeguard.Table.prototype, member, {
+            configurable: true,
+            get() {
+                return this.toJSON()[member];
+            },
+            set: undefined,
+        });
+    }
     Object.defineProperty(Safeguard.Event.prototype, 'at', {
         configurable: true,
         get() {

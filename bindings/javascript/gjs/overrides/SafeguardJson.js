@@ -22,7 +22,7 @@ const membersOf = new Map();
 function listMembers({methods, enumerations}) {
     const members = [];
     for (const [getter, signature] of Object.entries(methods)) {
-        const name = signature.length === 0 && /^(?:get|is)_(.+)/.exec(getter)?.[1];
+        const name = signature.length === 0 && /^(?:get|is|dup)_(.+)/.exec(getter)?.[1];
         if (!name || (/_(day|time)$/.test(name) && getter.replace(/_[a-z]+$/, '_text') in methods))
             continue;
         members.push([name.replace(/^(due|met|opens|started)_text$/, '$1'), getter in enumerations ? `${name}_id` : name]);

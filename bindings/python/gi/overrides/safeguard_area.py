@@ -230,6 +230,26 @@ def _adapt_step(klass: Any) -> None:
     _replace(klass, get_schema)
 
 
+def _adapt_item(klass: Any) -> None:
+    klass.due = property(lambda self: self.dup_due(), doc=klass.dup_due.__doc__)
+    klass.done = property(lambda self: self.dup_done(), doc=klass.dup_done.__doc__)
+
+
+def _adapt_table(klass: Any) -> None:
+    def get_rows(self: Any) -> Any:
+        """A new list with a dict for each row, by column id. `rows.to_pandas()` gives a DataFrame."""
+        from safeguard._year import Listing
+
+        return Listing(json.loads(self.to_json()))
+
+    def get_columns(self: Any) -> Any:
+        """The `id`, `heading` and `type` of each column."""
+        return [{'id': self.get_column_id(i), 'heading': self.get_column_heading(i),
+                 'type': self.get_column_type(i).value_nick} for i in range(self.get_n_columns())]
+
+    klass.rows, klass.columns = property(get_rows), property(get_columns)
+
+
 class _StoredEvent:
     """The methods that make `dict(event)` give the stored event."""
 
@@ -276,4 +296,6 @@ def adapt() -> None:
     _adapt_area(_raw.Area)
     _adapt_record(_raw.AreaRecord)
     _adapt_step(_raw.NextStep)
+    _adapt_item(_raw.ChecklistItem)
+    _adapt_table(_raw.Table)
     _adapt_event(_raw.Event)
