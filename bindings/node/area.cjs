@@ -278,6 +278,20 @@ class AreaRecord {
     return new Result({summary: fetch('summary')}, fetch, '');
   }
 
+  /**
+   * @param {string} name
+   * @param {string | null} [format]
+   * @param {any} [options]
+   */
+  document(name, format, options) {
+    const {to, at} = checkOptions(options ?? {}, ['to', 'at']);
+    const choice = textKey('name', name) + Object.entries({format, to})
+      .map(([key, value]) => value === undefined || value === null ? '' : textKey(key, value)).join('');
+    const keys = `${this.#revision.client.now()}${optionalKey('at', at)},"document":{${choice.slice(1)}}`;
+    const /** @type {string} */ bytes = /** @type {any} */ (globalThis).atob(this.#revision.ask('document', keys).content);
+    return Uint8Array.from(bytes, byte => byte.charCodeAt(0));
+  }
+
   toJson() {
     return this.#revision.text();
   }

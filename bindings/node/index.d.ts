@@ -845,6 +845,8 @@ export class AreaRecord {
   /** Applies the area's rules. It ignores events after `at`, and entries recorded after `known`. */
   evaluate(at?: Moment | null, known?: Moment | null): Result;
   evaluate(options: {at?: Moment | null; known?: Moment | null}): Result;
+  /** Returns a Word file (the default) or a web page in UTF-8. `result.documents` lists `name` and `to`. */
+  document(name: string, format?: 'docx' | 'html' | null, options?: {to?: string | null; at?: Moment | null}): Uint8Array;
   /** Returns the record as a string to store. It may contain personal data, so store it securely. */
   toJson(): string;
   /**
@@ -908,6 +910,7 @@ export namespace results {
     readonly nextSteps: readonly NextStep[];
     readonly checklist: readonly ChecklistItem[];
     readonly tables: readonly Table[];
+    readonly documents: readonly DocumentInfo[];
     readonly votes: readonly VoteRuling[];
     readonly concern: LevelRuling | null;
     readonly incident: IncidentRuling | null;
@@ -1077,6 +1080,13 @@ export namespace results {
     readonly done: string | null;
     readonly act: string | null;
     readonly subject: string | null;
+  }
+  interface DocumentInfo extends Value {
+    readonly name: string;
+    readonly title: string;
+    readonly to: string | null;
+    readonly toName: string | null;
+    readonly confidential: boolean;
   }
   interface Table extends Value {
     readonly id: string;

@@ -29,6 +29,7 @@ module.exports = {
     ['next_steps', 'LIST', 'LATER', 'NextStep'],
     ['checklist', 'LIST', 'LATER', 'ChecklistItem'],
     ['tables', 'LIST', 'LATER', 'Table'],
+    ['documents', 'LIST', 'LATER', 'DocumentInfo'],
     ['votes', 'LIST', 'LATER', 'VoteRuling'],
     ['concern', 'OBJECT', 'LATER', 'LevelRuling'],
     ['incident', 'OBJECT', 'LATER', 'IncidentRuling'],
@@ -181,6 +182,13 @@ module.exports = {
     ['done', 'DATE', 'NOW'],
     ['act', 'TEXT', 'NOW'],
     ['subject', 'TEXT', 'NOW'],
+  ]},
+  DocumentInfo: {parent: null, attributes: [
+    ['name', 'TEXT', 'NOW'],
+    ['title', 'TEXT', 'NOW'],
+    ['to', 'TEXT', 'NOW'],
+    ['to_name', 'TEXT', 'NOW'],
+    ['confidential', 'BOOLEAN', 'NOW'],
   ]},
   Table: {parent: null, attributes: [
     ['id', 'TEXT', 'NOW'],

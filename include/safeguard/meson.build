@@ -17,6 +17,7 @@ safeguard_headers = files(
   'safeguard-day.h',
   'safeguard-declare.h',
   'safeguard-diary.h',
+  'safeguard-document-info.h',
   'safeguard-door.h',
   'safeguard-duty.h',
   'safeguard-enum.h',

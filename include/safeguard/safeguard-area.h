@@ -105,6 +105,14 @@ SafeguardResult *safeguard_area_record_evaluate (SafeguardAreaRecord *self,
                                                  GError **error) G_GNUC_WARN_UNUSED_RESULT;
 
 SAFEGUARD_AVAILABLE_IN_1_3
+GBytes *safeguard_area_record_document (SafeguardAreaRecord *self,
+                                        const char *name,
+                                        const char *format,
+                                        const char *to,
+                                        GDateTime *at,
+                                        GError **error) G_GNUC_WARN_UNUSED_RESULT;
+
+SAFEGUARD_AVAILABLE_IN_1_3
 char *safeguard_area_record_to_json (SafeguardAreaRecord *self) G_GNUC_WARN_UNUSED_RESULT;
 
 G_END_DECLS

@@ -60,4 +60,7 @@ SafeguardFundRuling *safeguard_result_get_fund (SafeguardResult *self);
 SAFEGUARD_AVAILABLE_IN_1_3
 GListModel *safeguard_result_get_votes (SafeguardResult *self);
 
+SAFEGUARD_AVAILABLE_IN_1_3
+GListModel *safeguard_result_get_documents (SafeguardResult *self);
+
 G_END_DECLS

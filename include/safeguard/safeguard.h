@@ -67,6 +67,7 @@
 #include <safeguard/safeguard-day.h>
 #include <safeguard/safeguard-declare.h>
 #include <safeguard/safeguard-diary.h>
+#include <safeguard/safeguard-document-info.h>
 #include <safeguard/safeguard-door.h>
 #include <safeguard/safeguard-duty.h>
 #include <safeguard/safeguard-error.h>

@@ -22,5 +22,7 @@ typedef enum
 gsize safeguard_seal_get_length (SafeguardSeal kind);
 /* Adds the seal to the end of @content. */
 void safeguard_seal_append (SafeguardSeal kind, GString *content);
+/* The same for a zip archive that has no comment. */
+void safeguard_seal_zip (SafeguardSeal kind, GString *archive);
 /* The kind of seal that @content ends with, or NONE if it has none or the digest is wrong. */
 SafeguardSeal safeguard_seal_verify (GBytes *content);

@@ -41,6 +41,14 @@ safeguard_seal_append (SafeguardSeal kind, GString *content)
   g_string_append (content, seal);
 }
 
+/* A zip file ends with the length of its comment, in two bytes, and then the comment. */
+void
+safeguard_seal_zip (SafeguardSeal kind, GString *archive)
+{
+  archive->str[archive->len - 2] = (char)safeguard_seal_get_length (kind);
+  safeguard_seal_append (kind, archive);
+}
+
 static gboolean
 has_seal (SafeguardSeal kind, const char *data, gsize length)
 {

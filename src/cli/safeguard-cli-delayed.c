@@ -90,8 +90,11 @@ GIVES (int, i2d_PUBKEY, (const EVP_PKEY *a, guchar **b), (a, b))
 #ifdef DELAYED_ZIP
 #include <zip.h>
 #define LIBRARY DELAYED_ZIP
+GIVES (int, zip_close, (zip_t *a), (a))
 DOES (zip_discard, (zip_t *a), (a))
 GIVES (int, zip_fclose, (zip_file_t *a), (a))
+GIVES (zip_int64_t, zip_file_add, (zip_t *a, const char *b, zip_source_t *c, zip_flags_t d), (a, b, c, d))
+GIVES (int, zip_file_set_dostime, (zip_t *a, zip_uint64_t b, zip_uint16_t c, zip_uint16_t d, zip_flags_t e), (a, b, c, d, e))
 GIVES (zip_file_t *, zip_fopen, (zip_t *a, const char *b, zip_flags_t c), (a, b, c))
 GIVES (zip_file_t *, zip_fopen_index, (zip_t *a, zip_uint64_t b, zip_flags_t c), (a, b, c))
 GIVES (zip_int64_t, zip_fread, (zip_file_t *a, void *b, zip_uint64_t c), (a, b, c))
@@ -101,7 +104,11 @@ GIVES (zip_int64_t, zip_name_locate, (zip_t *a, const char *b, zip_flags_t c), (
 GIVES (zip_t *, zip_open, (const char *a, int b, int *c), (a, b, c))
 GIVES (zip_t *, zip_open_from_source, (zip_source_t *a, int b, zip_error_t *c), (a, b, c))
 GIVES (zip_source_t *, zip_source_buffer_create, (const void *a, zip_uint64_t b, int c, zip_error_t *d), (a, b, c, d))
+GIVES (int, zip_source_close, (zip_source_t *a), (a))
 DOES (zip_source_free, (zip_source_t *a), (a))
+DOES (zip_source_keep, (zip_source_t *a), (a))
+GIVES (int, zip_source_open, (zip_source_t *a), (a))
+GIVES (zip_int64_t, zip_source_read, (zip_source_t *a, void *b, zip_uint64_t c), (a, b, c))
 GIVES (int, zip_stat_index, (zip_t *a, zip_uint64_t b, zip_flags_t c, zip_stat_t *d), (a, b, c, d))
 #undef LIBRARY
 #endif

@@ -106,12 +106,149 @@ add_attendance (SafeguardComposer *self, SafeguardMeetingRuling *ruling)
 }
 
 static void
+add_items (SafeguardComposer *self, SafeguardMeetingRuling *ruling)
+{
+  guint n_items = ruling != NULL ? ruling->meeting->items->len : 0;
+
+  safeguard_composer_add_heading (self, 1, "items");
+  if (n_items == 0)
+    safeguard_composer_add_paragraph (self, "items-prompt");
+  for (guint i = 0; i < n_items; i++)
+    {
+      const SafeguardMeetingItem *item = ruling->meeting->items->pdata[i];
+      SafeguardQuorate quorate = ruling->item_answers[i];
+
+      safeguard_paper_add_heading (self->paper, 2, item->id);
+      if (ruling->meeting->attendees->len > 0
+          && quorate != safeguard_meeting_ruling_get_quorate (ruling))
+        safeguard_composer_add_paragraph (self, quorate == SAFEGUARD_QUORATE_YES ? "item-quorate"
+                                                : quorate == SAFEGUARD_QUORATE_NO
+                                                    ? "item-not-quorate"
+                                                    : "item-quorum-unknown");
+      safeguard_composer_add_paragraph (self, "item-prompt");
+    }
+}
+
+/* Adds the field @id with the lines of @lines, unless there are none, and empties @lines. */
+static void
+flush_lines (SafeguardComposer *self, const char *id, GString *lines)
+{
+  if (lines->len > 0)
+    safeguard_composer_add_field (self, id, lines->str);
+  g_string_truncate (lines, 0);
+}
+
+static void
+add_line (SafeguardComposer *self, GString *lines, const char *text)
+{
+  g_string_append_printf (lines, "%s%s", lines->len > 0 ? "\n" : "",
+                          safeguard_composer_capitalise (self, text));
+}
+
+static gboolean
+has_ballot (const SafeguardVote *vote, guint place)
+{
+  for (guint i = 0; i < vote->entries->len; i++)
+    {
+      const SafeguardVoterEntry *entry = vote->entries->pdata[i];
+
+      if (entry->place == (int)place && entry->ballot != 0)
+        return TRUE;
+    }
+
+  return FALSE;
+}
+
+static void
+add_ballots (SafeguardComposer *self, SafeguardVote *vote)
+{
+  /* In the order of SafeguardBallot. */
+  static const char *const ballots[] = {"for", "against", "abstained", "absent"};
+  g_autoptr (GString) lines = g_string_new (NULL);
+
+  for (guint ballot = 1; ballot <= G_N_ELEMENTS (ballots); ballot++)
+    {
+      for (guint i = 0; i < vote->entries->len; i++)
+        {
+          const SafeguardVoterEntry *entry = vote->entries->pdata[i];
+          const char *name = safeguard_vote_name (vote, entry);
+
+          if (entry->ballot == ballot)
+            add_line (self, lines,
+                      entry->place >= 0
+                          ? name
+                          : safeguard_composer_fill (self, "not-counted", "voter", name, NULL));
+        }
+      flush_lines (self, ballots[ballot - 1], lines);
+    }
+  for (guint i = 0; vote->rule->voters[i] != NULL; i++)
+    if (!has_ballot (vote, i))
+      add_line (self, lines,
+                safeguard_actors_name (vote->governance->actors, vote->rule->voters[i]));
+  flush_lines (self, "no-ballot", lines);
+  for (guint i = 0; i < vote->entries->len; i++)
+    if (((const SafeguardVoterEntry *)vote->entries->pdata[i])->conflict)
+      add_line (self, lines, safeguard_vote_name (vote, vote->entries->pdata[i]));
+  flush_lines (self, "conflicts", lines);
+}
+
+static void
+add_sign_offs (SafeguardComposer *self, SafeguardVote *vote)
+{
+  const GPtrArray *events = SAFEGUARD_RECORD (vote)->events;
+  const SafeguardActors *actors = vote->governance->actors;
+  g_autoptr (GString) lines = g_string_new (NULL);
+
+  for (guint i = 0; i < events->len; i++)
+    {
+      const char *by = safeguard_event_get_by (events->pdata[i]);
+      const char *id = by != NULL ? safeguard_actors_find_called (actors, by, NULL) : NULL;
+      SafeguardDayNumber day = safeguard_event_peek_moment (events->pdata[i])->day;
+
+      add_line (self, lines,
+                safeguard_composer_fill (self, "signed-off-on", "who",
+                                         id != NULL ? safeguard_actors_name (actors, id) : by,
+                                         "date", safeguard_composer_date (self, day), NULL));
+    }
+  flush_lines (self, "signed-off", lines);
+}
+
+static void
+add_vote (SafeguardComposer *self, SafeguardVoteRuling *ruling)
+{
+  SafeguardVote *vote = ruling->vote;
+  g_autoptr (SafeguardSummary) summary = safeguard_ruling_get_summary (SAFEGUARD_RULING (ruling));
+
+  safeguard_paper_add_heading (self->paper, 2,
+                               safeguard_composer_capitalise (self, vote->unlisted != NULL
+                                                                        ? vote->unlisted
+                                                                        : vote->rule->name));
+  safeguard_composer_add_field (self, "outcome", safeguard_summary_get_headline (summary));
+  add_ballots (self, vote);
+  add_sign_offs (self, vote);
+}
+
+static void
+add_votes (SafeguardComposer *self)
+{
+  const GPtrArray *votes = safeguard_list_peek_all (safeguard_result_get_votes (self->result));
+
+  safeguard_composer_add_heading (self, 1, "votes");
+  if (votes->len == 0)
+    safeguard_composer_add_paragraph (self, "no-votes");
+  for (guint i = 0; i < votes->len; i++)
+    add_vote (self, votes->pdata[i]);
+}
+
+static void
 compose (SafeguardComposer *self)
 {
   SafeguardMeetingRuling *ruling = safeguard_result_get_meeting (self->result);
 
   add_details (self, ruling != NULL ? ruling->meeting : NULL);
   add_attendance (self, ruling);
+  add_items (self, ruling);
+  add_votes (self);
   safeguard_composer_add_heading (self, 1, "actions");
   safeguard_composer_add_paragraph (self, "actions-prompt");
   safeguard_composer_add_heading (self, 1, "approval");

@@ -1,11 +1,12 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
-/* The requests record-open, record-add, record-describe and record-evaluate. */
+/* The requests record-open, record-add, record-describe, record-evaluate and record-document. */
 #include "safeguard-answer-summary-private.h"
 
 #include <string.h>
 
 #include "safeguard-area-record-private.h"
 #include "safeguard-attributes-private.h"
+#include "safeguard-documents-private.h"
 #include "safeguard-event-fields-private.h"
 #include "safeguard-event-types-private.h"
 #include "safeguard-held-records-private.h"
@@ -13,8 +14,9 @@
 #include "safeguard-random-id-private.h"
 #include "safeguard-result-private.h"
 #include "safeguard-result-table-private.h"
+#include "safeguard-stored-input-private.h"
 
-/* What the four requests have in common. */
+/* What these requests have in common. */
 typedef struct
 {
   SafeguardRequest *request;
@@ -182,9 +184,9 @@ open_given (Opened *self, const char *kind, GError **error)
 }
 
 static gboolean
-open_required (Opened *self, GError **error)
+open_required (Opened *self, const char *kind, GError **error)
 {
-  if (!open_given (self, NULL, error))
+  if (!open_given (self, kind, error))
     return FALSE;
   if (self->held == NULL)
     safeguard_node_require (self->request->root, "input", self->request->log);
@@ -307,7 +309,7 @@ safeguard_door_record_add (SafeguardRequest *request, SafeguardJson *builder, GE
   SafeguardEventChange change;
   SafeguardEvent *event;
 
-  if (!read_change (request, &change, error) || !open_required (&self, error)
+  if (!read_change (request, &change, error) || !open_required (&self, NULL, error)
       || (event = safeguard_area_record_change (self.held->record, &change, error)) == NULL)
     {
       keep_danger_in_type (request);
@@ -371,7 +373,7 @@ safeguard_door_record_describe (SafeguardRequest *request, SafeguardJson *builde
   g_auto (Opened) self = {.request = request};
   const char *type = get_text (request, "type");
 
-  if (!open_required (&self, error))
+  if (!open_required (&self, NULL, error))
     return FALSE;
   if (type == NULL)
     return describe_all (&self, builder, error);
@@ -458,7 +460,7 @@ safeguard_door_record_evaluate (SafeguardRequest *request, SafeguardJson *builde
   gboolean is_whole = get_flag (request, "whole");
   gboolean with_checklist = get_flag (request, "checklist");
   gboolean with_tables = get_flag (request, "tables");
-  SafeguardResult *result = open_required (&self, error) ? evaluate (&self, error) : NULL;
+  SafeguardResult *result = open_required (&self, NULL, error) ? evaluate (&self, error) : NULL;
 
   if (result == NULL)
     return FALSE;
@@ -474,6 +476,113 @@ safeguard_door_record_evaluate (SafeguardRequest *request, SafeguardJson *builde
     safeguard_result_write_checklist (result, builder);
   if (with_tables)
     safeguard_result_write_tables (result, builder);
+
+  return TRUE;
+}
+
+/* --- documents */
+
+static gboolean
+read_choice (SafeguardRequest *request, SafeguardDocumentChoice *choice, GError **error)
+{
+  static const char *const keys[] = {"name", "format", "to", NULL};
+  const SafeguardNode *node = safeguard_node_get (request->root, "document");
+
+  if (node != NULL && safeguard_node_refuse_keys (node, keys, request->log))
+    *choice = (SafeguardDocumentChoice){
+        safeguard_node_require_text (node, "name", request->log),
+        safeguard_node_as_text (safeguard_node_get (node, "format"), request->log),
+        safeguard_node_as_text (safeguard_node_get (node, "to"), request->log)};
+
+  return safeguard_request_check (request, error);
+}
+
+/* Without "now", a stored record is read in its own area, as for the request "review". An input
+ * that is not a stored record is converted to the kind that the document @name needs. */
+static SafeguardResult *
+evaluate_for_document (Opened *self, const char *name, GError **error)
+{
+  SafeguardRequest *request = self->request;
+  g_auto (SafeguardStoredInput) input = {NULL};
+  gboolean is_stored = safeguard_stored_input_from_request (&input, request);
+
+  if (is_stored && safeguard_node_get (request->root, "now") == NULL)
+    {
+      g_autoptr (SafeguardAreaRecord) record
+          = safeguard_stored_input_load (&input, request, NULL, error);
+
+      return record != NULL ? safeguard_stored_input_evaluate (&input, request, record, error)
+                            : NULL;
+    }
+  if (!open_required (self, is_stored || name == NULL ? NULL : safeguard_documents_find_kind (name),
+                      error)
+      || evaluate (self, error) == NULL)
+    return NULL;
+  note_sources (request, self->held->result);
+
+  return g_object_ref (self->held->result);
+}
+
+static void
+write_document_summary (SafeguardRequest *request,
+                        SafeguardResult *result,
+                        const char *headline,
+                        SafeguardJson *json)
+{
+  g_autoptr (SafeguardSummary) own = safeguard_ruling_get_summary (SAFEGUARD_RULING (result));
+
+  if (safeguard_summary_is_danger (own))
+    {
+      safeguard_json_set_name (json, "summary");
+      safeguard_summary_write (own, json);
+      return;
+    }
+
+  SafeguardSummaryParts parts = safeguard_answer_summary_begin ();
+
+  parts.headline = g_strdup (headline);
+  for (guint i = 0; result->warnings != NULL && i < result->warnings->len; i++)
+    safeguard_summary_add_notice (&parts, result->warnings->pdata[i]);
+  safeguard_answer_summary_write (request, &parts, json);
+}
+
+gboolean
+safeguard_door_record_document (SafeguardRequest *request, SafeguardJson *builder, GError **error)
+{
+  g_auto (Opened) self = {.request = request, .is_compact = get_flag (request, "compact")};
+  SafeguardDocumentChoice choice = {NULL, NULL, NULL};
+  g_autoptr (SafeguardResult) result = read_choice (request, &choice, error)
+                                           ? evaluate_for_document (&self, choice.name, error)
+                                           : NULL;
+  g_autoptr (SafeguardDocumentInfo) made = NULL;
+  g_autoptr (GBytes) file = NULL;
+
+  if (result == NULL
+      || (choice.name != NULL
+          && (file = safeguard_documents_make (result, &choice, &made, error)) == NULL))
+    return FALSE;
+  safeguard_door_begin_answer (builder);
+  if (file != NULL)
+    {
+      g_autofree char *content
+          = g_base64_encode (g_bytes_get_data (file, NULL), g_bytes_get_size (file));
+
+      safeguard_json_set_name (builder, "document");
+      safeguard_document_info_write (made, builder);
+      safeguard_json_add_text (builder, "content", content);
+    }
+  else
+    safeguard_json_add_list (builder, "documents", safeguard_result_get_documents (result),
+                             safeguard_document_info_write);
+  if (!self.is_compact)
+    write_document_summary (request, result,
+                            file != NULL
+                                ? "Check the document, and fill in anything that is highlighted."
+                            : g_list_model_get_n_items (safeguard_result_get_documents (result)) > 0
+                                ? "These documents can be made from the record."
+                                : "No documents can be made from this record.",
+                            builder);
+  safeguard_json_end_object (builder);
 
   return TRUE;
 }

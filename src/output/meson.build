@@ -1,8 +1,11 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
 safeguard_sources += files(
   'safeguard-csv-writer.c',
+  'safeguard-docx-package.c',
   'safeguard-listing.c',
   'safeguard-markup-writer.c',
+  'safeguard-paper-docx.c',
+  'safeguard-paper-html.c',
   'safeguard-paper.c',
   'safeguard-printed-page.c',
   'safeguard-table.c',

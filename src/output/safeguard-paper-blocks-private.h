@@ -40,6 +40,7 @@ struct _SafeguardPaper
 gboolean safeguard_paper_continues (const SafeguardPaper *self, guint position);
 /* A cell as people read it, with its prompts and lines. (transfer full) */
 char *safeguard_paper_format_cell (const SafeguardListing *table, guint row, guint column);
+const char *safeguard_paper_get_heading (const SafeguardListing *table, guint column);
 gboolean safeguard_paper_is_number_column (const SafeguardListing *table, guint column);
 
 /* @escaped is safe in XML and HTML, and is NULL for a line break. A prompt has square brackets. */

@@ -162,6 +162,12 @@ safeguard_paper_format_cell (const SafeguardListing *table, guint row, guint col
   return text != NULL ? g_strdup (text) : safeguard_listing_say_cell (table, row, column);
 }
 
+const char *
+safeguard_paper_get_heading (const SafeguardListing *table, guint column)
+{
+  return g_array_index (table->columns, SafeguardListingColumn, column).heading;
+}
+
 gboolean
 safeguard_paper_is_number_column (const SafeguardListing *table, guint column)
 {

@@ -39,8 +39,8 @@ static const char article_style[] = "<style>\n"
                                     "@media print{article+article{margin-top:0}}\n"
                                     "</style>\n";
 
-static GString *
-begin_page (const char *title, const char *extra_style)
+GString *
+safeguard_printed_page_begin_styled (const char *title, const char *extra_style)
 {
   GString *page = g_string_new (head);
 
@@ -55,7 +55,7 @@ begin_page (const char *title, const char *extra_style)
 GString *
 safeguard_printed_page_begin (const char *title)
 {
-  GString *page = begin_page (title, "");
+  GString *page = safeguard_printed_page_begin_styled (title, "");
 
   safeguard_markup_add_element (page, "h1", title);
 
@@ -65,7 +65,7 @@ safeguard_printed_page_begin (const char *title)
 GString *
 safeguard_printed_page_begin_articles (const char *title)
 {
-  return begin_page (title, article_style);
+  return safeguard_printed_page_begin_styled (title, article_style);
 }
 
 void

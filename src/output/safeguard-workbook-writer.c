@@ -397,14 +397,12 @@ safeguard_workbook_writer_new (GError **error)
   return self;
 }
 
-/* A zip file ends with the length of its comment, in two bytes, and then the comment. */
 static GBytes *
 seal (SafeguardSeal kind, const char *data, gsize length)
 {
   GString *book = g_string_new_len (data, (gssize)length);
 
-  book->str[length - 2] = (char)safeguard_seal_get_length (kind);
-  safeguard_seal_append (kind, book);
+  safeguard_seal_zip (kind, book);
 
   return g_string_free_to_bytes (book);
 }

@@ -9,6 +9,7 @@
 #include "safeguard-pack-check-private.h"
 #include "safeguard-phrase-private.h"
 #include "safeguard-policy-diff-private.h"
+#include "safeguard-wording-private.h"
 
 typedef enum
 {
@@ -493,6 +494,7 @@ safeguard_policy_check (SafeguardLayers *layers, SafeguardIssueLog *log)
   safeguard_timescales_check_looser (self->timescales, layers, log);
   safeguard_pack_check_names (layers, log);
   safeguard_pack_check_gaps (layers, log);
+  safeguard_wording_check (layers, log);
 
   return TRUE;
 }

@@ -21,6 +21,8 @@ DAYS = ('--on', '2025-12-31'), ('--on', '2026-05-29')
 YEARS = ('--year', '2024-25'), ('--year', '2025-26')
 YEAR, REPORT = ('year', 'actions.csv', '--output'), ('report', 'actions.csv', '--year', '2025-26', '--output')
 AUTUMN = ('--on', '2025-09-30'), ('--on', '2026-05-29')
+MINUTES = ('document', 'minutes', 'meeting-record.json', '--output')
+DECEMBER = ('--at', '2026-12-16'), ('--at', '2026-12-17')
 KINDS = {
     'caseload workbook': Kind(('caseload', 'children.csv', '--output'), 'out/a.xlsx', *YEARS, 0o600),
     'published workbook': Kind(('caseload', 'children.csv', '--publish', '--output'), 'out/a.xlsx', *YEARS, 0o644),
@@ -34,6 +36,8 @@ KINDS = {
     'report page': Kind(REPORT, 'out/a.html', *AUTUMN, 0o644),
     'report workbook': Kind(('report', 'actions.csv', '--output'), 'out/a.xlsx', *YEARS, 0o600),
     'report folder': Kind(REPORT, 'out/report.json', *AUTUMN, 0o600),
+    'Word document': Kind(MINUTES, 'out/a.docx', *DECEMBER, 0o600),
+    'document page': Kind(MINUTES, 'out/a.html', *DECEMBER, 0o600),
     'pack': Kind(('policy', 'new', 'borchester', '--output'), 'out/a.yaml',
                  ('--from', '2027-04-01'), ('--from', '2028-04-01'), 0o644),
     'signature': Kind(('policy', 'sign'), 'out/pack.yaml.sig', ('--key', 'one.pem'), ('--key', 'two.pem'), 0o644),
@@ -55,6 +59,7 @@ class OutputTest(CommandTest):
         self.file('actions.csv', ACTIONS.format('Agree the budget'))
         self.file('children.csv', CHILDREN.format(1))
         shutil.copy(FILES / 'incident.json', self.folder)
+        shutil.copy(FILES / 'meeting-record.json', self.folder)
         for name in ('one.pem', 'two.pem'):
             subprocess.run(['openssl', 'genpkey', '-algorithm', 'ed25519', '-out', self.folder / name], check=True)
         self.reset()

@@ -126,6 +126,16 @@ await test('a dispute takes its parties and events in one object', () => {
     assertEqual(policy.escalation.assess_at(dispute, '2026-12-02').stage, 'practitioners');
 });
 
+await test('a record gives its documents', () => {
+    const meeting = Safeguard.Area.open('leeds', {now: '2026-12-22'}).create('meeting');
+    meeting.add('opened', {at: '2026-12-15', body: 'executive'});
+    const [info] = meeting.evaluate().documents;
+    const page = options => new TextDecoder().decode(meeting.document(info.name, 'html', options));
+    assertEqual([info.name, info.title, info.to, info.toName, info.confidential], ['minutes', 'Minutes', null, null, true]);
+    assertEqual(String.fromCharCode(...meeting.document('minutes').subarray(0, 2)), 'PK');
+    assertEqual([page(), page({at: '2026-12-14'})].map(text => text.includes('15 December 2026')), [true, false]);
+});
+
 await test('`new` gives a working object or throws', () => {
     assertEqual(new Safeguard.Catalogue().get_policy_or_lapsed('leeds', '2026-12-01').area, 'leeds');
     assertEqual(new Safeguard.Concern(policy.thresholds, {present: ['neglect']}).get_fact('neglect'), 'present');

@@ -91,6 +91,17 @@ test('long records are sent again when the library has dropped them', async () =
   assert.deepEqual([before.fund.incomeTotal, fund.evaluate().fund.incomeTotal], [30, 31]);
 });
 
+test('a record gives its documents', async () => {
+  const meeting = (await opened).create('meeting');
+  meeting.add('opened', {at: '2026-12-15', body: 'executive'});
+  const [info] = meeting.evaluate().documents;
+  const page = options => Buffer.from(meeting.document(info.name, 'html', options)).toString();
+  assert.deepEqual([info.name, info.to, info.toName, info.confidential], ['minutes', null, null, true]);
+  assert.equal(String.fromCharCode(...meeting.document('minutes').subarray(0, 2)), 'PK');
+  assert.deepEqual([page(), page({at: '2026-12-14'})].map(text => text.includes('15 December 2026')), [true, false]);
+  assert.throws(() => page({to: 'police'}), {code: 'wrong-value', path: 'to'});
+});
+
 test('a record can be larger than a request', async () => {
   const area = await opened;
   const fund = area.create('fund');

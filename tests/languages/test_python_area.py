@@ -123,6 +123,17 @@ class AreaTest(unittest.TestCase):
             record.add('received', at='2026-10-01', from_='health', pence=1, x_text='a' * 900_000)
         self.assertEqual(AREA.load(record.to_json()).evaluate().fund.income_total, 10)
 
+    def test_documents(self):
+        meeting = AREA.create('meeting', 'm-1')
+        meeting.add('opened', at='2026-12-15', body='executive')
+        info, = meeting.evaluate().documents
+        self.assertEqual((info.name, info.title, info.to, info.to_name, info.confidential),
+                         ('minutes', 'Minutes', None, None, True))
+        self.assertEqual(meeting.document('minutes')[:2], b'PK')
+        self.assertIn(b'15 December 2026', meeting.document('minutes', 'html'))
+        self.assertNotIn(b'15 December 2026', meeting.document('minutes', 'html', at='2026-12-14'))
+        self.rejected('wrong-value', 'to', meeting.document, 'minutes', to='police')
+
     def test_threads(self):
         record = fund(0)
         with concurrent.futures.ThreadPoolExecutor(4) as pool:

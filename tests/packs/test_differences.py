@@ -30,7 +30,7 @@ FOLDERS = ('tests/policy/packs', 'tests/partnerships', 'tests/conformance/packs'
 TOLD = {
     'words for people: another wording is no difference':
         r'.+\.(name|title|note|because|says|ask|help|goes-to)|immediate-risk\.route|fund-reserve\.purpose|names\..+'
-        r'|sunset\.what|vote\.about|duty(-told)?\.(agreement|by|do|family|headline|short|steps|who|why)'
+        r'|pack\.documents|sunset\.what|vote\.about|duty(-told)?\.(agreement|by|do|family|headline|short|steps|who|why)'
         r'|incident-act\.(anywhere|by|do|who)'
         r'|(first-screen|first-screen-step|screen-step|timescale-screen|timescale-words|duty-step)\..+'
         r'|level\.(assessment|contact)|thresholds\.unnumbered-levels'

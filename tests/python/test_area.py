@@ -215,6 +215,19 @@ class Values(unittest.TestCase):
                 self.assertIs(bool(value), truth)
             self.assertEqual(caught.filename, __file__)
 
+    def test_documents(self):
+        meeting = LEEDS.create('meeting', 'm-1')
+        meeting.add('opened', at='2026-12-15', body='executive')
+        info, = meeting.evaluate().documents
+        self.assertEqual((info.name, info.title, info.to, info.to_name, info.confidential),
+                         ('minutes', 'Minutes', None, None, True))
+        self.assertEqual(meeting.document('minutes')[:2], b'PK')
+        self.assertIn(b'15 December 2026', meeting.document('minutes', 'html'))
+        self.assertNotIn(b'15 December 2026', meeting.document('minutes', 'html', at='2026-12-14'))
+        with self.assertRaises(GLib.Error) as caught:
+            meeting.document('minutes', to='police')
+        self.assertEqual((caught.exception.code, caught.exception.path), ('wrong-value', 'to'))
+
     def test_pickles(self):
         record = make_incident()
         result = record.evaluate()

@@ -2,6 +2,7 @@
 """Open an area, create or load a record, add or correct events, evaluate, and save."""
 from __future__ import annotations
 
+import base64
 import datetime
 import functools
 import json
@@ -232,6 +233,15 @@ class AreaRecord:
             return revision.ask('evaluate', f'{keys},"attribute":"{path}"{whole}')['value']
 
         return Result({'summary': fetch('summary', False)}, fetch)
+
+    def document(self, name: str, format: Optional[str] = None, to: Optional[str] = None,
+                 at: Optional[When] = None) -> bytes:
+        """Returns a Word file, or a web page if `format` is 'html'. `result.documents` lists `name` and `to`."""
+        revision = self._revision
+        choice = _text('name', name) + ''.join(
+            _text(key, value) for key, value in (('format', format), ('to', to)) if value is not None)
+        keys = f'{revision.area._now()}{_when("at", at)},"document":{{{choice[1:]}}}'
+        return base64.b64decode(revision.ask('document', keys)['content'])
 
     def to_json(self) -> str:
         """Returns the record as a string to store. It may contain personal data, so store it securely."""

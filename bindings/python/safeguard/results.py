@@ -41,6 +41,7 @@ class Result(Ruling, v.FindsTables):
     next_steps: v.Attribute[Tuple[NextStep, ...]] = v.Attribute(v.objects('NextStep'), is_later=True)
     checklist: v.Attribute[Tuple[ChecklistItem, ...]] = v.Attribute(v.objects('ChecklistItem'), is_later=True)
     tables: v.Attribute[Tuple[Table, ...]] = v.Attribute(v.objects('Table'), is_later=True)
+    documents: v.Attribute[Tuple[DocumentInfo, ...]] = v.Attribute(v.objects('DocumentInfo'), is_later=True)
     votes: v.Attribute[Tuple[VoteRuling, ...]] = v.Attribute(v.objects('VoteRuling'), is_later=True)
     concern: v.Attribute[Union[LevelRuling, MaybeNone]] = v.Attribute(v.objects('LevelRuling'), is_later=True)
     incident: v.Attribute[Union[IncidentRuling, MaybeNone]] = v.Attribute(v.objects('IncidentRuling'), is_later=True)
@@ -217,6 +218,15 @@ class ChecklistItem(v.Value):
     done: v.Attribute[Optional[datetime.date]] = v.Attribute(v.when)
     act: v.Attribute[Optional[str]] = v.Attribute()
     subject: v.Attribute[Optional[str]] = v.Attribute()
+
+
+class DocumentInfo(v.Value):
+    __slots__ = ()
+    name: v.Attribute[str] = v.Attribute()
+    title: v.Attribute[str] = v.Attribute()
+    to: v.Attribute[Optional[str]] = v.Attribute()
+    to_name: v.Attribute[Optional[str]] = v.Attribute()
+    confidential: v.Attribute[bool] = v.Attribute()
 
 
 class Table(v.Rows):

@@ -151,6 +151,11 @@ function adaptRecord(prototype) {
     for (const name of ['correct', 'retract'])
         replace(prototype, name, (change, id, reason, fields) => change(id, reason, pack(fields)));
     replace(prototype, 'describe', (describe, type) => JSON.parse(describe(type)));
+    replace(prototype, 'document', (document, name, format, to, at) => {
+        if (isPlainObject(to))
+            ({to, at} = checkOptions(to, ['to', 'at']));
+        return document(name, format ?? null, to ?? null, at ?? null);
+    });
     replace(prototype, 'evaluate', (evaluate, at, known) => {
         if (isPlainObject(at))
             ({at, known} = checkOptions(at, ['at', 'known']));

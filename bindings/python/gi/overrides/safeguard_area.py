@@ -214,7 +214,7 @@ def _adapt_record(klass: Any) -> None:
 
     for method in (add, correct, retract, describe):
         _replace(klass, method)  # type: ignore[arg-type]
-    for name in ('add', 'correct', 'retract', 'describe', 'evaluate'):
+    for name in ('add', 'correct', 'retract', 'describe', 'document', 'evaluate'):
         setattr(klass, name, _with_path(getattr(klass, name)))
     klass.current_events = property(lambda self: self.dup_current_events(), doc=klass.dup_current_events.__doc__)
     klass.__reduce_ex__ = lambda self, _protocol: (_reload, (self.area, self.to_json()))

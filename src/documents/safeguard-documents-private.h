@@ -1,0 +1,28 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#pragma once
+
+#include "safeguard-result-private.h"
+
+/* Which document to make. */
+typedef struct
+{
+  const char *name;
+  const char *format; /* "docx" or "html"; NULL for "docx" */
+  const char *to;     /* NULL unless the document is addressed to one party */
+} SafeguardDocumentChoice;
+
+/* The kind of record that the document @name is made from, or NULL for an unknown name. */
+const char *safeguard_documents_find_kind (const char *name);
+/* Returns the file. @made may be NULL, and gets its description (transfer full). (transfer full) */
+GBytes *safeguard_documents_make (SafeguardResult *result,
+                                  const SafeguardDocumentChoice *choice,
+                                  SafeguardDocumentInfo **made,
+                                  GError **error);
+
+SafeguardDocumentInfo *safeguard_document_info_new (const char *name,
+                                                    const char *title,
+                                                    const char *to,
+                                                    const char *to_name,
+                                                    gboolean confidential);
+/* A SafeguardWriteItem. */
+void safeguard_document_info_write (gpointer info, SafeguardJson *json);

@@ -1,0 +1,373 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Writes a paper as a Word file. Lengths are in twips (twentieths of a point). */
+#include "safeguard-paper-writers-private.h"
+
+#include <string.h>
+
+#include "safeguard-docx-package-private.h"
+#include "safeguard-markup-writer-private.h"
+#include "safeguard-paper-blocks-private.h"
+
+#define LABEL_WIDTH 2900
+#define LINE_HEIGHT 300
+/* A table that has no more rows than this stays on one page. */
+#define MAX_ROWS_TOGETHER 8
+/* A row with more bytes than this in a cell may be split between pages. */
+#define MAX_UNSPLIT_LENGTH 400
+
+/* The width of a typical character in a table, of the two margins of a cell, and the most that
+ * one word or one line can ask for. */
+#define CHARACTER_WIDTH 116
+#define SMALL_CHARACTER_WIDTH 93
+#define CELL_MARGINS 220
+#define MAX_WORD_LENGTH 18
+#define MAX_LINE_LENGTH 60
+
+typedef enum
+{
+  KEEP_WITH_NEXT = 1 << 0,
+  STARTS_PAGE = 1 << 1,
+  AFTER_TABLE = 1 << 2,
+  ALIGN_RIGHT = 1 << 3,
+  SHADED = 1 << 4, /* only for a cell */
+} Layout;
+
+/* --- paragraphs */
+
+static void
+add_run (const char *escaped, gboolean is_prompt, gpointer xml)
+{
+  if (escaped == NULL)
+    g_string_append (xml, "<w:r><w:br/></w:r>");
+  else
+    g_string_append_printf (xml, "<w:r>%s<w:t xml:space='preserve'>%s</w:t></w:r>",
+                            is_prompt ? "<w:rPr><w:highlight w:val='yellow'/></w:rPr>" : "",
+                            escaped);
+}
+
+static void
+add_paragraph (GString *xml, const char *style, Layout layout, const char *text)
+{
+  g_string_append_printf (xml, "<w:p><w:pPr><w:pStyle w:val='%s'/>%s%s%s%s</w:pPr>", style,
+                          layout & KEEP_WITH_NEXT ? "<w:keepNext/>" : "",
+                          layout & STARTS_PAGE ? "<w:pageBreakBefore/>" : "",
+                          layout & AFTER_TABLE ? "<w:spacing w:before='180'/>" : "",
+                          layout & ALIGN_RIGHT ? "<w:jc w:val='right'/>" : "");
+  safeguard_paper_split (text, add_run, xml);
+  g_string_append (xml, "</w:p>");
+}
+
+/* --- column widths */
+
+typedef struct
+{
+  guint word, line; /* the longest of each, in characters */
+} Extent;
+
+static void
+measure (Extent *extent, const char *text, gboolean can_wrap)
+{
+  guint word = 0, line = 0;
+
+  for (const guchar *at = (const guchar *)text; *at != '\0'; at++)
+    {
+      if ((*at & 0xC0) == 0x80) /* continues a character */
+        continue;
+      word = can_wrap && g_ascii_isspace (*at) ? 0 : word + 1;
+      line = *at == '\n' ? 0 : line + 1;
+      extent->word = MAX (extent->word, MIN (word, MAX_WORD_LENGTH));
+      extent->line = MAX (extent->line, MIN (line, MAX_LINE_LENGTH));
+    }
+}
+
+static Extent
+measure_column (const SafeguardListing *table, guint column)
+{
+  gboolean can_wrap
+      = g_array_index (table->columns, SafeguardListingColumn, column).type != SAFEGUARD_COLUMN_DAY;
+  Extent extent = {2, 2};
+
+  measure (&extent, safeguard_paper_get_heading (table, column), TRUE);
+  for (guint row = 0; row < safeguard_listing_get_n_rows (table); row++)
+    {
+      g_autofree char *text = safeguard_paper_format_cell (table, row, column);
+
+      measure (&extent, text,
+               can_wrap || !safeguard_listing_read_cell (table, row, column).has_number);
+    }
+
+  return extent;
+}
+
+/* Each column gets room for its longest word. The rest goes to the columns whose lines would wrap.
+ * Returns TRUE if the table needs small type. */
+static gboolean
+choose_widths (const SafeguardListing *table, guint *widths)
+{
+  guint n = table->columns->len;
+  g_autofree Extent *extents = g_new (Extent, n);
+  double words = 0, lines = 0;
+
+  for (guint i = 0; i < n; i++)
+    {
+      extents[i] = measure_column (table, i);
+      words += extents[i].word;
+      lines += extents[i].line;
+    }
+
+  double room = MAX (SAFEGUARD_DOCX_TEXT_WIDTH - (double)n * CELL_MARGINS, 0);
+  gboolean is_small = words * CHARACTER_WIDTH > room;
+  double characters = room / (is_small ? SMALL_CHARACTER_WIDTH : CHARACTER_WIDTH);
+  double share = characters >= lines   ? 1
+                 : characters <= words ? 0
+                                       : (characters - words) / (lines - words);
+
+  for (guint i = 0; i < n; i++)
+    widths[i] = CELL_MARGINS
+                + (guint)(room * (extents[i].word + share * (extents[i].line - extents[i].word))
+                          / (words + share * (lines - words)));
+
+  return is_small;
+}
+
+/* --- tables */
+
+/* @look says which row or column has the headings. @title is for screen readers, or NULL. */
+static void
+begin_table (
+    GString *xml, const guint *widths, guint n_columns, const char *look, const char *title)
+{
+  g_string_append_printf (xml,
+                          "<w:tbl><w:tblPr><w:tblStyle w:val='TableGrid'/>"
+                          "<w:tblW w:w='%d' w:type='dxa'/><w:tblLayout w:type='fixed'/>"
+                          "<w:tblLook %s/>",
+                          SAFEGUARD_DOCX_TEXT_WIDTH, look);
+  if (title != NULL)
+    {
+      g_string_append (xml, "<w:tblCaption w:val=\"");
+      safeguard_markup_add_text (xml, title);
+      g_string_append (xml, "\"/>");
+    }
+  g_string_append (xml, "</w:tblPr><w:tblGrid>");
+  for (guint i = 0; i < n_columns; i++)
+    g_string_append_printf (xml, "<w:gridCol w:w='%u'/>", widths[i]);
+  g_string_append (xml, "</w:tblGrid>");
+}
+
+/* @height is the least height, or 0. */
+static void
+begin_row (GString *xml, gboolean can_split, guint height, gboolean is_header)
+{
+  g_string_append_printf (xml, "<w:tr><w:trPr>%s", can_split ? "" : "<w:cantSplit/>");
+  if (height > 0)
+    g_string_append_printf (xml, "<w:trHeight w:val='%u' w:hRule='atLeast'/>", height);
+  g_string_append_printf (xml, "%s</w:trPr>", is_header ? "<w:tblHeader/>" : "");
+}
+
+static void
+add_cell (GString *xml, guint width, const char *style, Layout layout, const char *text)
+{
+  g_string_append_printf (xml, "<w:tc><w:tcPr><w:tcW w:w='%u' w:type='dxa'/>%s</w:tcPr>", width,
+                          layout & SHADED ? "<w:shd w:val='clear' w:color='auto' w:fill='E8ECF3'/>"
+                                          : "");
+  add_paragraph (xml, style, layout, text);
+  g_string_append (xml, "</w:tc>");
+}
+
+static gboolean
+is_long_row (const SafeguardListing *table, guint row)
+{
+  for (guint i = 0; i < table->columns->len; i++)
+    {
+      const char *text = safeguard_listing_read_cell (table, row, i).text;
+
+      if (text != NULL && strlen (text) > MAX_UNSPLIT_LENGTH)
+        return TRUE;
+    }
+
+  return FALSE;
+}
+
+static Layout
+align (const SafeguardListing *table, guint column)
+{
+  return safeguard_paper_is_number_column (table, column) ? ALIGN_RIGHT : 0;
+}
+
+static void
+add_table (GString *xml, const SafeguardPaperBlock *block)
+{
+  const SafeguardListing *table = block->table;
+  guint n_rows = safeguard_listing_get_n_rows (table), n_columns = table->columns->len;
+  g_autofree guint *widths = g_new (guint, n_columns);
+  gboolean is_small = choose_widths (table, widths);
+  const char *bold = is_small ? "SmallTableHeading" : "TableHeading";
+  const char *plain = is_small ? "SmallTableText" : "TableText";
+
+  begin_table (xml, widths, n_columns, "w:val='0020' w:firstRow='1'", table->title);
+  begin_row (xml, FALSE, 0, TRUE);
+  for (guint i = 0; i < n_columns; i++)
+    add_cell (xml, widths[i], bold, SHADED | KEEP_WITH_NEXT | align (table, i),
+              safeguard_paper_get_heading (table, i));
+  g_string_append (xml, "</w:tr>");
+  for (guint row = 0; row < n_rows; row++)
+    {
+      gboolean is_total = block->has_total && row == n_rows - 1;
+      /* A total is never alone at the top of a page. */
+      Layout keep = block->has_total && row + 2 == n_rows ? KEEP_WITH_NEXT : 0;
+
+      begin_row (xml, is_long_row (table, row), 0, FALSE);
+      for (guint i = 0; i < n_columns; i++)
+        {
+          g_autofree char *text = safeguard_paper_format_cell (table, row, i);
+
+          add_cell (xml, widths[i], is_total ? bold : plain, keep | align (table, i), text);
+        }
+      g_string_append (xml, "</w:tr>");
+    }
+  g_string_append (xml, "</w:tbl>");
+}
+
+/* Adds @n consecutive fields. */
+static void
+add_fields (GString *xml, const SafeguardPaperBlock *fields, guint n)
+{
+  static const guint widths[] = {LABEL_WIDTH, SAFEGUARD_DOCX_TEXT_WIDTH - LABEL_WIDTH};
+
+  begin_table (xml, widths, 2, "w:val='0080' w:firstColumn='1'", NULL);
+  for (guint i = 0; i < n; i++)
+    {
+      gboolean is_long = strlen (fields[i].text) > MAX_UNSPLIT_LENGTH;
+      Layout keep = n <= MAX_ROWS_TOGETHER && i + 1 < n && !is_long ? KEEP_WITH_NEXT : 0;
+
+      begin_row (xml, is_long, fields[i].text[0] == '\0' ? LINE_HEIGHT * 3 / 2 : 0, FALSE);
+      add_cell (xml, widths[0], "TableHeading", SHADED | keep, fields[i].label);
+      add_cell (xml, widths[1], "TableText", keep, fields[i].text);
+      g_string_append (xml, "</w:tr>");
+    }
+  g_string_append (xml, "</w:tbl>");
+}
+
+static void
+add_box (GString *xml, guint n_lines)
+{
+  static const guint width = SAFEGUARD_DOCX_TEXT_WIDTH;
+
+  begin_table (xml, &width, 1, "w:val='0000'", NULL);
+  begin_row (xml, TRUE, n_lines * LINE_HEIGHT, FALSE);
+  add_cell (xml, width, "TableText", 0, "");
+  g_string_append (xml, "</w:tr></w:tbl>");
+}
+
+/* --- the document */
+
+static gboolean
+is_table (const SafeguardPaperBlock *block)
+{
+  return block->type == SAFEGUARD_PAPER_TABLE || block->type == SAFEGUARD_PAPER_FIELD
+         || block->type == SAFEGUARD_PAPER_ANSWER_BOX;
+}
+
+/* Adds the block at @position, and returns the position of the next one to add. */
+static guint
+add_block (GString *xml, const SafeguardPaper *paper, guint position)
+{
+  static const char *const headings[] = {"Heading1", "Heading2", "Heading3"};
+  const SafeguardPaperBlock *block = &g_array_index (paper->blocks, SafeguardPaperBlock, position);
+  Layout start = block->starts_page ? STARTS_PAGE : 0;
+  Layout layout = start | (position > 0 && is_table (block - 1) ? AFTER_TABLE : 0);
+  guint next = position + 1;
+
+  if (block->type == SAFEGUARD_PAPER_ANSWER_BOX && block->text[0] != '\0')
+    add_paragraph (xml, "Question", start, block->text);
+  else if (is_table (block) && layout != 0)
+    add_paragraph (xml, "TableGap", start, ""); /* Word would join two tables that touch */
+  switch (block->type)
+    {
+    case SAFEGUARD_PAPER_HEADING:
+      add_paragraph (xml, headings[block->size - 1], start, block->text);
+      break;
+    case SAFEGUARD_PAPER_PARAGRAPH:
+      /* A paragraph that introduces a list or a table stays with it. */
+      if (next < paper->blocks->len && !block[1].starts_page
+          && (is_table (block + 1) || block[1].type == SAFEGUARD_PAPER_BULLET))
+        layout |= KEEP_WITH_NEXT;
+      add_paragraph (xml, "Normal", layout, block->text);
+      break;
+    case SAFEGUARD_PAPER_NOTICE:
+      add_paragraph (xml, "Notice", layout, block->text);
+      break;
+    case SAFEGUARD_PAPER_BULLET:
+      add_paragraph (xml, "ListBullet", layout, block->text);
+      break;
+    case SAFEGUARD_PAPER_FIELD:
+      while (safeguard_paper_continues (paper, next))
+        next++;
+      add_fields (xml, block, next - position);
+      break;
+    case SAFEGUARD_PAPER_ANSWER_BOX:
+      add_box (xml, block->size);
+      break;
+    case SAFEGUARD_PAPER_TABLE:
+      add_table (xml, block);
+      break;
+    }
+  if (next == paper->blocks->len && is_table (block))
+    add_paragraph (xml, "TableGap", 0, ""); /* a document must end in a paragraph */
+
+  return next;
+}
+
+static char *
+write_document (const SafeguardPaper *paper)
+{
+  GString *xml = g_string_new (SAFEGUARD_DOCX_DECLARATION "<w:document" SAFEGUARD_DOCX_NAMESPACES
+                                                          "><w:body>");
+
+  add_paragraph (xml, "Title", 0, paper->title);
+  for (guint i = 0; i < paper->blocks->len;)
+    i = add_block (xml, paper, i);
+  g_string_append (xml, "<w:sectPr><w:footerReference w:type='default' r:id='footer'/>"
+                        "<w:pgSz w:w='11906' w:h='16838'/>"
+                        "<w:pgMar w:top='1134' w:right='1134' w:bottom='1304' w:left='1134'"
+                        " w:header='567' w:footer='567' w:gutter='0'/>"
+                        "</w:sectPr></w:body></w:document>");
+
+  return g_string_free (xml, FALSE);
+}
+
+/* Adds @word and a space, and then a number that Word works out. */
+static void
+add_page_field (GString *xml, const char *word, const char *field)
+{
+  safeguard_paper_split (word, add_run, xml);
+  add_run (" ", FALSE, xml);
+  g_string_append_printf (xml, "<w:fldSimple w:instr=' %s '><w:r><w:t>1</w:t></w:r></w:fldSimple>",
+                          field);
+}
+
+static char *
+write_footer (const SafeguardPaper *paper)
+{
+  GString *xml
+      = g_string_new (SAFEGUARD_DOCX_DECLARATION "<w:ftr" SAFEGUARD_DOCX_NAMESPACES
+                                                 "><w:p><w:pPr><w:pStyle w:val='Footer'/></w:pPr>");
+
+  safeguard_paper_split (paper->footer, add_run, xml);
+  g_string_append (xml, "<w:r><w:tab/></w:r>");
+  add_page_field (xml, paper->page, "PAGE");
+  add_run (" ", FALSE, xml);
+  add_page_field (xml, paper->of, "NUMPAGES");
+  g_string_append (xml, "</w:p></w:ftr>");
+
+  return g_string_free (xml, FALSE);
+}
+
+GBytes *
+safeguard_paper_to_docx (const SafeguardPaper *self, gboolean is_public, GError **error)
+{
+  g_autofree char *document = write_document (self);
+  g_autofree char *footer = write_footer (self);
+
+  return safeguard_docx_pack (document, footer, self->name, is_public, error);
+}

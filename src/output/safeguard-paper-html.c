@@ -1,0 +1,141 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Writes a paper as one web page. */
+#include "safeguard-paper-writers-private.h"
+
+#include <string.h>
+
+#include "safeguard-markup-writer-private.h"
+#include "safeguard-paper-blocks-private.h"
+#include "safeguard-printed-page-private.h"
+
+static const char style[]
+    = "<style>\n"
+      "@page{@bottom-right{content:counter(page) \" / \" counter(pages);font:9pt sans-serif}}\n"
+      "h1{margin-bottom:.7em}h1+p{color:inherit}h3{font-size:1.05em}h4{font-size:1em}\n"
+      "h4,.question{break-after:avoid}\n"
+      "ul,.table,.fields,.answer{margin:0 0 1em}\n"
+      "th,td{overflow-wrap:break-word}.fields td{overflow-wrap:anywhere}\n"
+      ".fields th{width:30%;font-weight:700}.fields td:empty{height:2em}\n"
+      ".total th,.total td{font-weight:700;border-top:2px solid #333}\n"
+      "mark{background:#ff0;color:#111;print-color-adjust:exact}\n"
+      ".notice{font-weight:700;border-left:4px solid #b00;padding-left:.6em}\n"
+      ".question{font-weight:700;margin-bottom:.3em}\n"
+      ".answer{border:1px solid #666;break-inside:avoid}\n"
+      "hr{margin:2em 0}@media print{hr{break-after:page;border:0;margin:0}}\n"
+      "</style>\n";
+
+static void
+add_run (const char *escaped, gboolean is_prompt, gpointer page)
+{
+  if (escaped == NULL)
+    g_string_append (page, "<br>");
+  else
+    g_string_append_printf (page, is_prompt ? "<mark>%s</mark>" : "%s", escaped);
+}
+
+static void
+add_element (GString *page, const char *tag, const char *attributes, const char *text)
+{
+  g_string_append_printf (page, "<%s%s>", tag, attributes);
+  safeguard_paper_split (text, add_run, page);
+  g_string_append_printf (page, "</%s>\n", tag);
+}
+
+static void
+add_cell (GString *page, const SafeguardListing *table, guint row, guint column)
+{
+  g_autofree char *text = safeguard_paper_format_cell (table, row, column);
+  gboolean is_number = safeguard_paper_is_number_column (table, column);
+
+  if (column == 0 && text[0] != '\0')
+    add_element (page, "th", is_number ? " scope=\"row\" class=\"number\"" : " scope=\"row\"",
+                 text);
+  else
+    add_element (page, "td", is_number ? " class=\"number\"" : "", text);
+}
+
+static void
+add_table (GString *page, const SafeguardPaperBlock *block)
+{
+  const SafeguardListing *table = block->table;
+  guint n_rows = safeguard_listing_get_n_rows (table);
+
+  /* A wide table scrolls, so a keyboard must be able to reach it. */
+  g_string_append (page, "<div class=\"table\" tabindex=\"0\">\n<table aria-label=\"");
+  safeguard_markup_add_text (page, table->title);
+  g_string_append (page, "\">\n<thead><tr>\n");
+  for (guint i = 0; i < table->columns->len; i++)
+    add_element (page, "th",
+                 safeguard_paper_is_number_column (table, i) ? " scope=\"col\" class=\"number\""
+                                                             : " scope=\"col\"",
+                 safeguard_paper_get_heading (table, i));
+  g_string_append (page, "</tr></thead>\n<tbody>\n");
+  for (guint row = 0; row < n_rows; row++)
+    {
+      g_string_append (page,
+                       block->has_total && row == n_rows - 1 ? "<tr class=\"total\">\n" : "<tr>\n");
+      for (guint i = 0; i < table->columns->len; i++)
+        add_cell (page, table, row, i);
+      g_string_append (page, "</tr>\n");
+    }
+  g_string_append (page, "</tbody>\n</table>\n</div>\n");
+}
+
+static void
+add_block (GString *page, const SafeguardPaper *paper, guint position)
+{
+  static const char *const headings[] = {"h2", "h3", "h4"};
+  const SafeguardPaperBlock *block = &g_array_index (paper->blocks, SafeguardPaperBlock, position);
+  gboolean is_first = !safeguard_paper_continues (paper, position);
+  gboolean is_last = !safeguard_paper_continues (paper, position + 1);
+
+  if (block->starts_page)
+    g_string_append (page, "<hr>\n");
+  switch (block->type)
+    {
+    case SAFEGUARD_PAPER_HEADING:
+      add_element (page, headings[block->size - 1], "", block->text);
+      break;
+    case SAFEGUARD_PAPER_PARAGRAPH:
+      add_element (page, "p", "", block->text);
+      break;
+    case SAFEGUARD_PAPER_NOTICE:
+      add_element (page, "p", " class=\"notice\"", block->text);
+      break;
+    case SAFEGUARD_PAPER_BULLET:
+      g_string_append (page, is_first ? "<ul>\n" : "");
+      add_element (page, "li", "", block->text);
+      g_string_append (page, is_last ? "</ul>\n" : "");
+      break;
+    case SAFEGUARD_PAPER_FIELD:
+      g_string_append (page, is_first ? "<table class=\"fields\">\n<tr>\n" : "<tr>\n");
+      add_element (page, "th", " scope=\"row\"", block->label);
+      add_element (page, "td", "", block->text);
+      g_string_append (page, is_last ? "</tr>\n</table>\n" : "</tr>\n");
+      break;
+    case SAFEGUARD_PAPER_ANSWER_BOX:
+      if (block->text[0] != '\0')
+        add_element (page, "p", " class=\"question\"", block->text);
+      g_string_append_printf (page, "<div class=\"answer\" style=\"height:%upt\"></div>\n",
+                              block->size * 16);
+      break;
+    case SAFEGUARD_PAPER_TABLE:
+      add_table (page, block);
+      break;
+    }
+}
+
+GBytes *
+safeguard_paper_to_html (const SafeguardPaper *self, gboolean is_public)
+{
+  GString *page = safeguard_printed_page_begin_styled (self->name, style);
+
+  add_element (page, "h1", "", self->title);
+  for (guint i = 0; i < self->blocks->len; i++)
+    add_block (page, self, i);
+  add_element (page, "footer", "", self->footer);
+
+  char *text = safeguard_printed_page_end (page, is_public, NULL);
+
+  return g_bytes_new_take (text, strlen (text));
+}
