@@ -38,6 +38,7 @@ safeguard_sources += files(
   'safeguard-provisions-diff.c',
   'safeguard-quorum-missing.c',
   'safeguard-quorum.c',
+  'safeguard-ratings.c',
   'safeguard-responsibilities.c',
   'safeguard-right-ruling.c',
   'safeguard-right-words.c',

@@ -8,6 +8,7 @@
 #include "safeguard-json-private.h"
 #include "safeguard-list-private.h"
 #include "safeguard-phrase-private.h"
+#include "safeguard-ratings-private.h"
 
 /**
  * SafeguardAssuranceRuling:
@@ -29,17 +30,6 @@ typedef struct
   GPtrArray *missing;  /* likewise */
 } Due;
 
-/* The latest rating of a standard by one agency, or by nobody named. */
-typedef struct
-{
-  SafeguardProvision *provision;
-  char *by; /* or NULL */
-  char *rating;
-  char *when;
-  char *when_words;
-  gboolean superseded; /* while events are taken: there is a later one */
-} Rating;
-
 typedef struct
 {
   SafeguardProvision *provision;
@@ -59,8 +49,8 @@ struct _SafeguardAssuranceRuling
   SafeguardDayNumber to;
   GPtrArray *dues;     /* of Due */
   GHashTable *covered; /* set of provisions of which there is evidence, or that were looked at */
-  GPtrArray *ratings;  /* of Rating */
-  GPtrArray *actions;  /* of Action */
+  SafeguardRatings *ratings;
+  GPtrArray *actions; /* of Action */
   SafeguardIndex *action_names;
 };
 
@@ -80,16 +70,6 @@ due_free (Due *due)
 }
 
 static void
-rating_free (Rating *rating)
-{
-  g_free (rating->by);
-  g_free (rating->rating);
-  g_free (rating->when);
-  g_free (rating->when_words);
-  g_free (rating);
-}
-
-static void
 action_free (Action *action)
 {
   g_free (action->action);
@@ -106,7 +86,7 @@ safeguard_assurance_ruling_finalize (GObject *object)
 
   g_clear_pointer (&self->dues, g_ptr_array_unref);
   g_clear_pointer (&self->covered, g_hash_table_unref);
-  g_clear_pointer (&self->ratings, g_ptr_array_unref);
+  g_clear_pointer (&self->ratings, safeguard_ratings_free);
   g_clear_pointer (&self->action_names, safeguard_index_free);
   g_clear_pointer (&self->actions, g_ptr_array_unref);
   g_clear_object (&self->governance);
@@ -194,9 +174,13 @@ find_raters_missing (SafeguardAssuranceRuling *self, SafeguardProvision *provisi
   g_autoptr (GPtrArray) due = safeguard_provision_list_agencies (rules_of (self), provision, "by");
   gboolean anybody = due->len == 0;
 
-  for (guint i = 0; i < self->ratings->len; i++)
+  /* Nobody has to rate a standard that the model only suggests. */
+  if (safeguard_citations_get_basis (provision->citations, SAFEGUARD_BASIS_LOCAL)
+      == SAFEGUARD_BASIS_MODEL)
+    return NULL;
+  for (const GList *link = self->ratings->all.head; link != NULL; link = link->next)
     {
-      const Rating *rating = g_ptr_array_index (self->ratings, i);
+      const SafeguardRating *rating = link->data;
       guint position;
 
       if (rating->provision != provision)
@@ -225,18 +209,20 @@ add_ratings (SafeguardAssuranceRuling *self, GPtrArray *out)
                          safeguard_finding_new ("expectation-not-rated", provision->citations, NULL,
                                                 "name", provision->name, "who", who, NULL));
     }
-  for (guint i = 0; i < self->ratings->len; i++)
+  for (const GList *link = self->ratings->all.head; link != NULL; link = link->next)
     {
-      const Rating *rating = g_ptr_array_index (self->ratings, i);
+      const SafeguardRating *rating = link->data;
+      g_autofree char *when
+          = safeguard_moment_to_text (safeguard_event_peek_moment (rating->event));
 
       if (strcmp (rating->rating, "met") != 0)
-        g_ptr_array_add (out, safeguard_finding_new (
-                                  "expectation-not-met", rating->provision->citations, NULL, "name",
-                                  rating->provision->name, "who",
-                                  rating->by != NULL ? safeguard_assurance_rules_body_name (
-                                      rules_of (self), rating->by)
-                                                     : "somebody",
-                                  "rating", rating->rating, "when", rating->when_words, NULL));
+        g_ptr_array_add (
+            out, safeguard_finding_new ("expectation-not-met", rating->provision->citations, NULL,
+                                        "name", rating->provision->name, "who",
+                                        rating->by != NULL ? safeguard_assurance_rules_body_name (
+                                            rules_of (self), rating->by)
+                                                           : "somebody",
+                                        "rating", rating->rating, "when", when, NULL));
     }
 }
 
@@ -387,9 +373,9 @@ static void
 write_ratings (SafeguardAssuranceRuling *self, SafeguardJson *builder)
 {
   safeguard_json_begin_list (builder, "ratings");
-  for (guint i = 0; i < self->ratings->len; i++)
+  for (const GList *link = self->ratings->all.head; link != NULL; link = link->next)
     {
-      const Rating *rating = g_ptr_array_index (self->ratings, i);
+      const SafeguardRating *rating = link->data;
 
       safeguard_json_begin_object (builder);
       safeguard_json_add_text (builder, "expectation", rating->provision->id);
@@ -397,7 +383,7 @@ write_ratings (SafeguardAssuranceRuling *self, SafeguardJson *builder)
                                safeguard_provision_get_value (rating->provision, "set"));
       safeguard_json_add_text (builder, "by", rating->by);
       safeguard_json_add_text (builder, "rating", rating->rating);
-      safeguard_json_add_text (builder, "at", rating->when);
+      safeguard_json_add_text (builder, "at", safeguard_event_get_when_text (rating->event));
       safeguard_json_end_object (builder);
     }
   safeguard_json_end_array (builder);
@@ -550,7 +536,7 @@ safeguard_assurance_ruling_init (SafeguardAssuranceRuling *self)
 {
   self->dues = g_ptr_array_new_with_free_func ((GDestroyNotify)due_free);
   self->covered = g_hash_table_new (NULL, NULL);
-  self->ratings = g_ptr_array_new_with_free_func ((GDestroyNotify)rating_free);
+  self->ratings = safeguard_ratings_new ();
   self->actions = g_ptr_array_new_with_free_func ((GDestroyNotify)action_free);
   self->action_names = safeguard_index_new ();
 }
@@ -695,46 +681,14 @@ take_coverage (SafeguardAssuranceRuling *self,
                       safeguard_provisions_find (rules_of (self), section, id, NULL));
 }
 
-/* The latest rating of each agency counts. @latest: of each standard and agency, borrowed. */
 static void
-take_rating (SafeguardAssuranceRuling *self, SafeguardEvent *event, GHashTable *latest)
+take_rating (SafeguardAssuranceRuling *self, SafeguardEvent *event)
 {
   const char *id = safeguard_event_peek_particular (event, "expectation");
-  SafeguardProvision *provision
-      = safeguard_provisions_find (rules_of (self), "expectations", id, NULL);
-  const char *by = find_by (rules_of (self), event);
-  Rating *rating = g_new0 (Rating, 1);
-  char *key = g_strconcat (provision->id, "\n", by, NULL);
-  Rating *before = g_hash_table_lookup (latest, key);
 
-  if (before != NULL)
-    before->superseded = TRUE;
-  g_hash_table_insert (latest, key, rating);
-  rating->provision = provision;
-  rating->by = g_strdup (by);
-  rating->rating = g_strdup (safeguard_event_peek_particular (event, "rating"));
-  rating->when = g_strdup (safeguard_event_get_when_text (event));
-  rating->when_words = safeguard_moment_to_text (safeguard_event_peek_moment (event));
-  g_ptr_array_add (self->ratings, rating);
-}
-
-static void
-drop_superseded (SafeguardAssuranceRuling *self)
-{
-  GPtrArray *latest = g_ptr_array_new_with_free_func ((GDestroyNotify)rating_free);
-
-  for (guint i = 0; i < self->ratings->len; i++)
-    {
-      Rating *rating = g_ptr_array_index (self->ratings, i);
-
-      if (rating->superseded)
-        rating_free (rating);
-      else
-        g_ptr_array_add (latest, rating);
-    }
-  g_ptr_array_set_free_func (self->ratings, NULL);
-  g_ptr_array_unref (self->ratings);
-  self->ratings = latest;
+  safeguard_ratings_set (
+      self->ratings, safeguard_provisions_find (rules_of (self), "expectations", id, NULL),
+      find_by (rules_of (self), event), safeguard_event_peek_particular (event, "rating"), event);
 }
 
 static void
@@ -764,7 +718,7 @@ take_action (SafeguardAssuranceRuling *self, SafeguardEvent *event, gboolean ope
 }
 
 static void
-take_event (SafeguardAssuranceRuling *self, SafeguardEvent *event, GHashTable *latest)
+take_event (SafeguardAssuranceRuling *self, SafeguardEvent *event)
 {
   const char *type = safeguard_event_get_event_type (event);
 
@@ -777,7 +731,7 @@ take_event (SafeguardAssuranceRuling *self, SafeguardEvent *event, GHashTable *l
   else if (strcmp (type, "scrutinised") == 0)
     take_coverage (self, event, "scrutiny", "scrutiny");
   else if (strcmp (type, "rated") == 0)
-    take_rating (self, event, latest);
+    take_rating (self, event);
   else
     take_action (self, event, strcmp (type, "action-opened") == 0);
 }
@@ -812,7 +766,6 @@ safeguard_governance_assess_assurance (SafeguardGovernance *self,
   SAFEGUARD_HOLD_RECORD (assurance);
   SafeguardMoment moment = safeguard_moment_from_date_time (at);
   g_autoptr (GPtrArray) events = safeguard_record_list_by (SAFEGUARD_RECORD (assurance), &moment);
-  g_autoptr (GHashTable) latest = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, NULL);
   SafeguardAssuranceRuling *ruling;
 
   if (!safeguard_assurance_rules_check_policy (self->assurance, assurance->governance->assurance,
@@ -829,8 +782,7 @@ safeguard_governance_assess_assurance (SafeguardGovernance *self,
     if (strcmp (safeguard_event_get_event_type (g_ptr_array_index (events, i)), "requested") == 0)
       take_request (ruling, g_ptr_array_index (events, i));
   for (guint i = 0; i < events->len; i++)
-    take_event (ruling, g_ptr_array_index (events, i), latest);
-  drop_superseded (ruling);
+    take_event (ruling, g_ptr_array_index (events, i));
 
   return ruling;
 }
