@@ -13,7 +13,8 @@ struct _SafeguardProvision
   GHashTable *values; /* key -> vector of texts */
   GListModel *citations;
   SafeguardDayNumber last_day; /* of a sunset that is by a date; else 0 */
-  guint months; /* for which a submission is due each time; 0: it is made on request */
+  guint months;   /* for which a submission is due each time; 0: it is made on request */
+  gboolean meets; /* of a grade: whether it meets a standard */
 };
 
 /* One rule as a provision: its name, its citations, and all that it says under @keys (of which the

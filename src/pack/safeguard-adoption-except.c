@@ -66,6 +66,8 @@ add_governance (Units *units, const SafeguardNode *governance)
   const SafeguardNode *node;
 
   add_unit (units, "attendance", safeguard_node_get (governance, "attendance"));
+  add_unit (units, "audits", safeguard_node_get (governance, "expectations"));
+  add_unit (units, "audits", safeguard_node_get (governance, "grades"));
   add_unit (units, "risks", safeguard_node_get (governance, "risks"));
   add_unit (units, "quorums", safeguard_node_get (governance, "other-groups"));
   add_unit (units, "votes", safeguard_node_get (governance, "votes"));

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 /* Each group with its members is a unit, and so is each quorum and each vote. So are the rules for
- * risks and for attendance. */
+ * risks and for attendance, each set of audit standards, and the audit grades. */
 #include "safeguard-model-private.h"
 
 #include <string.h>
@@ -16,6 +16,7 @@ typedef struct
   GHashTable *seated;  /* groups that have a member */
   GHashTable *quorums; /* groups whose quorum has rows or is switched off */
   GHashTable *matters; /* what the rights are about */
+  GHashTable *sets;    /* of expectations */
 } Own;
 
 /* Local packs are not checked yet, so any node may be missing or of the wrong kind. */
@@ -74,6 +75,8 @@ read_layer (Own *own, const SafeguardNode *governance)
     }
   for (rule = first_of (governance, "rights"); rule != NULL; rule = rule->next)
     safeguard_model_add_texts (safeguard_node_get (rule, "matter"), own->matters);
+  for (rule = first_of (governance, "expectations"); rule != NULL; rule = rule->next)
+    safeguard_model_add_texts (safeguard_node_get (rule, "set"), own->sets);
 }
 
 static void
@@ -228,6 +231,16 @@ fit_risks (Own *own)
   safeguard_model_drop (own->fit, "definitions.risk-score");
 }
 
+static void
+fit_audits (Own *own, const SafeguardNode *governance)
+{
+  for (const SafeguardNode *rule = first_of (governance, "expectations"); rule != NULL;
+       rule = rule->next)
+    if (g_hash_table_contains (own->sets, text_of (rule, "set")))
+      drop (own, rule);
+  safeguard_model_yield (own->fit, "governance.grades");
+}
+
 void
 safeguard_model_fit_governance (SafeguardModelFit *self)
 {
@@ -235,7 +248,7 @@ safeguard_model_fit_governance (SafeguardModelFit *self)
   Own own
       = {.fit = self, .adopted = safeguard_model_find_local (self, "adopts.model", NULL) != NULL};
   GHashTable **sets[]
-      = {&own.bodies, &own.off, &own.seats, &own.seated, &own.quorums, &own.matters};
+      = {&own.bodies, &own.off, &own.seats, &own.seated, &own.quorums, &own.matters, &own.sets};
 
   if (governance == NULL || safeguard_model_find_local (self, "governance", NULL) == NULL)
     return;
@@ -252,6 +265,7 @@ safeguard_model_fit_governance (SafeguardModelFit *self)
   fit_counting (&own);
   fit_votes (&own, governance);
   fit_risks (&own);
+  fit_audits (&own, governance);
   safeguard_model_yield (self, "governance.attendance");
   safeguard_model_yield (self, "governance.other-groups");
   for (guint i = 0; i < G_N_ELEMENTS (sets); i++)

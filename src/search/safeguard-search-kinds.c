@@ -32,6 +32,7 @@ static const SafeguardSearchKind kinds[] = {
     {"governance/checklists/*/tests/*", "checklist question", "checklists", SECTION, 0.85, "checklist"},
     {"governance/checklists/*", "checklist", "checklists", SECTION, 1, "checklist criteria"},
     {"governance/expectations/*", "expectation", "expectations", SECTION, 0.9, "expectation"},
+    {"governance/grades/*", "audit grade", NULL, SECTION, 0.85, "grade"},
     {"governance/information/*", "information sharing", NULL, SECTION, 1, "information"},
     {"governance/leads/*", "lead", NULL, WHO, 0.9, "lead delegate"},
     {"governance/multi-agency-meetings/*", "meeting", NULL, WHO, 1, "meeting"},

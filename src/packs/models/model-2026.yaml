@@ -36,6 +36,7 @@ x-citations:
   - &fund {document: model, section: Fund}
   - &risk {document: model, section: Risk}
   - &attendance {document: model, section: Attendance}
+  - &audits {document: model, section: Audits}
   - &section-16c {document: children-act-2004, section: section 16C(1)}
 
 definitions:
@@ -526,6 +527,69 @@ governance:
       - {id: model-members, per-cent: 75, of: [statutory, core], cite: *attendance}
       - {id: model-advisers, per-cent: 50, of: [adviser], cite: *attendance}
     cite: *attendance
+
+  expectations:
+    # Basis: limited. These group the subjects of Stockport's lists for 2010 and 2017/18. The wording is our own.
+    s11-leadership:
+      {name: Leadership, set: section-11, cite: *audits,
+       says: "A senior person answers for safeguarding, and staff know who that is."}
+    s11-policies:
+      {name: Policies, set: section-11, cite: *audits,
+       says: "Safeguarding policies are up to date, and staff can find and follow them."}
+    s11-recruitment:
+      {name: Safer recruitment, set: section-11, cite: *audits,
+       says: "Staff, volunteers and contractors are checked before they work with children."}
+    s11-training:
+      {name: Training and supervision, set: section-11, cite: *audits,
+       says: "Staff get the training and supervision that their role needs."}
+    s11-allegations:
+      {name: Allegations and whistleblowing, set: section-11, cite: *audits,
+       says: "Concerns about staff can be raised safely, and reach the right person."}
+    s11-listening:
+      {name: Listening to children, set: section-11, cite: *audits,
+       says: "What children and families say changes how the service works."}
+    s11-joint-work:
+      {name: Working with other agencies, set: section-11, cite: *audits,
+       says: "Staff share information, attend meetings and challenge decisions when needed."}
+    s11-learning:
+      {name: Learning from reviews, set: section-11, cite: *audits,
+       says: "The agency acts on reviews and audits, and checks what has changed."}
+    # Basis: our own. The five documents list no standards for schools. Not checked against Keeping Children Safe in Education.
+    s175-governance:
+      {name: Leadership and governance, set: section-175, cite: *audits,
+       says: "Governors or trustees check safeguarding, and act on what they find."}
+    s175-lead:
+      {name: Designated safeguarding lead, set: section-175, cite: *audits,
+       says: "The lead and deputies are trained, have time for the role and can be reached."}
+    s175-policies:
+      {name: Policies, set: section-175, cite: *audits,
+       says: "The child protection and staff conduct policies are up to date and are followed."}
+    s175-recruitment:
+      {name: Safer recruitment, set: section-175, cite: *audits,
+       says: "Checks on staff, volunteers and governors are complete and recorded."}
+    s175-training:
+      {name: Training, set: section-175, cite: *audits,
+       says: "All staff can recognise a concern, and know what to do about it."}
+    s175-records:
+      {name: Concerns and records, set: section-175, cite: *audits,
+       says: "Concerns are recorded and referred promptly, and records follow a pupil who moves."}
+    s175-allegations:
+      {name: Allegations and whistleblowing, set: section-175, cite: *audits,
+       says: "Concerns about staff can be raised safely, and reach the right person."}
+    s175-attendance:
+      {name: Absence from education, set: section-175, cite: *audits,
+       says: "Absence is followed up, including for pupils who are taught elsewhere."}
+    s175-online:
+      {name: Online safety, set: section-175, cite: *audits,
+       says: "Filtering and monitoring are in place, and are checked."}
+    s175-pupils:
+      {name: Teaching and listening to pupils, set: section-175, cite: *audits,
+       says: "Pupils learn how to stay safe, and know who they can talk to."}
+  # Basis: our own. None of the five documents gives a scale.
+  grades:
+    met: {name: Met, meets: true, cite: *audits}
+    partly-met: {name: Partly met, meets: false, cite: *audits}
+    not-met: {name: Not met, meets: false, cite: *audits}
 
 # ------------------------------------------------------------------------------------------------------- Fund
 # There are no default shares. The law sets none, and only one full published split was found.
