@@ -744,7 +744,7 @@ export const version: string;
 /** Opens the JSON interface with the bundled and installed packs, and any files or folders in `packs`. */
 export function open(options?: {packs?: string | readonly string[]}): Door;
 
-export type RecordKind = 'concern' | 'incident' | 'dispute' | 'meeting' | 'fund';
+export type RecordKind = 'concern' | 'incident' | 'dispute' | 'meeting' | 'fund' | 'audit';
 
 /** The fields of an event, by the names in its schema. They come from the packs, so they are checked at run time. */
 export type Fields = Readonly<Record<string, unknown>> | ReadonlyMap<string, unknown>;
@@ -821,7 +821,7 @@ export interface AreaEvent {
   toJSON(): StoredEvent;
 }
 
-/** The events of one concern, incident, dispute, meeting or fund. */
+/** The events of one concern, incident, dispute, meeting, fund or audit. */
 export class AreaRecord {
   private constructor();
   readonly area: Area;

@@ -28,12 +28,13 @@ find_policy (SafeguardAreaRecord *self,
     {
       const GPtrArray *events
           = safeguard_history_get_events (safeguard_area_record_peek_history (self));
-      g_autoptr (GPtrArray) others = g_ptr_array_sized_new (events->len);
+      g_autoptr (GPtrArray) others = g_ptr_array_new ();
 
-      for (guint i = 0; i < events->len; i++)
+      for (guint i = 0; replaced != NULL && i < events->len; i++)
         if (events->pdata[i] != replaced)
           g_ptr_array_add (others, events->pdata[i]);
-      policy = safeguard_area_get_policy (self->area, self->kind->find_day (others, day), NULL);
+      policy = safeguard_area_get_policy (
+          self->area, self->kind->find_day (replaced != NULL ? others : events, day), NULL);
     }
 
   return policy != NULL ? policy : safeguard_area_get_policy (self->area, today, error);

@@ -276,12 +276,12 @@ safeguard_area_record_evaluate_at (SafeguardAreaRecord *self,
  *
  * A concern uses the rules in force at @at. So does a fund, unless its events only fit earlier or
  * later rules. An incident uses the rules in force when the local authority became aware of it. A
- * dispute or a meeting uses the rules in force when it began.
+ * dispute, a meeting or an audit uses the rules in force when it began.
  *
- * If the rules no longer accept an event of a concern, an incident or a dispute, the result leaves
- * it out or uses only its date, and the summary says so. For a meeting or a fund, that is an error
- * that names the event. The exceptions are a meeting's arrivals, departures and sign-offs, which
- * are left out with a notice if their person or vote is missing.
+ * If the rules no longer accept an event of a concern, an incident, a dispute or an audit, the
+ * result leaves it out or uses only its date, and the summary says so. For a meeting or a fund,
+ * that is an error that names the event. The exceptions are a meeting's arrivals, departures and
+ * sign-offs, which are left out with a notice if their person or vote is missing.
  *
  * Returns: (transfer full): the result
  *

@@ -11,7 +11,7 @@
 /**
  * SafeguardAreaRecord:
  *
- * The events of one concern, incident, dispute, meeting or fund.
+ * The events of one concern, incident, dispute, meeting, fund or audit.
  *
  * Get a record from [method@Area.create] or [method@Area.load]. Nothing in it is ever changed or
  * removed: a correction is a further event, so you can reproduce any earlier result.
@@ -179,7 +179,7 @@ safeguard_area_record_init (SafeguardAreaRecord *self)
 /**
  * safeguard_area_create:
  * @self: an area
- * @kind: "concern", "incident", "dispute", "meeting" or "fund"
+ * @kind: "concern", "incident", "dispute", "meeting", "fund" or "audit"
  * @id: (nullable): your reference for the record, or %NULL for a random one
  * @error: return location for an error
  *
@@ -318,7 +318,7 @@ safeguard_area_record_get_id (SafeguardAreaRecord *self)
  *
  * Gets the kind of record.
  *
- * Returns: (transfer none): "concern", "incident", "dispute", "meeting" or "fund"
+ * Returns: (transfer none): "concern", "incident", "dispute", "meeting", "fund" or "audit"
  *
  * Since: 1.3
  */

@@ -7,8 +7,8 @@
 #include "safeguard-history-private.h"
 #include "safeguard-summary-private.h"
 
-/* A kind of record: concern, incident, dispute, meeting or fund. It describes its events, and turns
- * them into the records that the rules of its domain module take. */
+/* A kind of record: concern, incident, dispute, meeting, fund or audit. It describes its events,
+ * and turns them into the records that the rules of its domain module take. */
 
 /* What a kind is given to work with. Everything is borrowed. */
 typedef struct
@@ -67,7 +67,7 @@ typedef struct
   const char *planned_type;
 } SafeguardKind;
 
-/* The most events in a record that is not a fund. */
+/* The most events in a record that is not a fund or an audit. */
 #define SAFEGUARD_CASE_MAX_EVENTS 10000
 
 extern const SafeguardKind safeguard_kind_concern;
@@ -75,6 +75,7 @@ extern const SafeguardKind safeguard_kind_incident;
 extern const SafeguardKind safeguard_kind_dispute;
 extern const SafeguardKind safeguard_kind_meeting;
 extern const SafeguardKind safeguard_kind_fund;
+extern const SafeguardKind safeguard_kind_audit;
 
 /* Fails with UNKNOWN_KIND. */
 const SafeguardKind *safeguard_kind_find (const char *name, GError **error);

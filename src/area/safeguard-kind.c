@@ -5,7 +5,7 @@
 
 static const SafeguardKind *const kinds[] = {
     &safeguard_kind_concern, &safeguard_kind_incident, &safeguard_kind_dispute,
-    &safeguard_kind_meeting, &safeguard_kind_fund,
+    &safeguard_kind_meeting, &safeguard_kind_fund,     &safeguard_kind_audit,
 };
 
 const SafeguardKind *

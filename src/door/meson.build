@@ -7,6 +7,7 @@ safeguard_sources += files(
   'safeguard-door-assess.c',
   'safeguard-door-assurance.c',
   'safeguard-door-attendance.c',
+  'safeguard-door-audit.c',
   'safeguard-door-caseload-request.c',
   'safeguard-door-caseload.c',
   'safeguard-door-check.c',

@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "safeguard-area-record-private.h"
+#include "safeguard-audit-private.h"
 #include "safeguard-past-private.h"
 #include "safeguard-result-private.h"
 #include "safeguard-result-table-private.h"
@@ -27,6 +28,7 @@ static const Reading readings[] = {
     {"vote", "meeting", safeguard_vote_ruling_get_type, "vote"},
     {"vote", "incident", safeguard_vote_ruling_get_type, "vote"},
     {"fund-statement", "fund", safeguard_fund_ruling_get_type, "received"},
+    {"audit", "audit", safeguard_audit_ruling_get_type, "opened"},
 };
 
 /* @request is NULL for any. */

@@ -12,6 +12,9 @@ test('area-meeting-and-fund',
 test('area-checklist',
   executable('test-area-checklist', 'test-checklist.c', dependencies: safeguard_dep),
   suite: ['unit', 'area'], protocol: 'tap', timeout: 120)
+test('area-audit',
+  executable('test-area-audit', 'test-audit.c', dependencies: safeguard_dep),
+  env: {'G_TEST_SRCDIR': meson.current_source_dir()}, suite: ['unit', 'area'], protocol: 'tap', timeout: 120)
 test_area_core = executable('test-area-core', 'test-core.c', 'core-properties.c',
   dependencies: [safeguard_dep, json_dep])
 test('area-core', test_area_core,

@@ -32,7 +32,7 @@ VERBS = ('assess', 'incident', 'dispute', 'review', 'due', 'working-days', 'poli
          'fund-shares', 'fund-export', 'fund-import', 'fund-approve', 'fund-commit', 'meeting', 'vote',
          'partnership', 'risk', 'may', 'decisions', 'check', 'attendance', 'workstream', 'assurance',
          'information', 'duties', 'journey', 'who', 'search', 'policy-diff', 'policy-compare', 'policy-impact',
-         'policy-news')
+         'policy-news', 'audit')
 PACKS = ('--packs', str(CONFORMANCE / 'packs'))
 OF_A_CASE = ('assess', 'incident', 'dispute', 'review')
 

@@ -100,7 +100,7 @@ class Area:
         return self._name
 
     def create(self, kind: str, id: Optional[str] = None) -> AreaRecord:
-        """Creates an empty 'concern', 'incident', 'dispute', 'meeting' or 'fund'. The default id is random."""
+        """Creates an empty 'concern', 'incident', 'dispute', 'meeting', 'fund' or 'audit'. The default id is random."""
         keys = _text('kind', kind)
         if id is not None:
             return AreaRecord(self, self._ask('open', self._now() + keys + _text('id', id)))
@@ -161,7 +161,7 @@ class _Revision:
 
 
 class AreaRecord:
-    """The events of one concern, incident, dispute, meeting or fund. Get one from `Area.create()` or `Area.load()`."""
+    """The events of one concern, incident, dispute, meeting, fund or audit, from `Area.create()` or `Area.load()`."""
 
     __module__ = 'safeguard'
 

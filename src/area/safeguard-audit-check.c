@@ -1,0 +1,303 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Checks a change to the record of an audit. */
+#include "safeguard-kind-audit-private.h"
+
+#include "safeguard-nearest-private.h"
+#include "safeguard-policy-private.h"
+
+/* What is kept between changes, so that adding an event does not read the earlier ones. */
+typedef struct
+{
+  SafeguardPolicy *policy;
+  SafeguardAuditScheme *scheme;
+  SafeguardFields *fields[SAFEGUARD_AUDIT_UNKNOWN_EVENT];
+  GHashTable *agencies; /* from a key to the name */
+  guint n_read;         /* how many stored events @agencies covers */
+} State;
+
+SafeguardEvent *
+safeguard_audit_find_opened (const GPtrArray *events)
+{
+  for (guint i = 0; i < events->len; i++)
+    if (safeguard_audit_event_get_type_of (events->pdata[i]) == SAFEGUARD_AUDIT_OPENED)
+      return events->pdata[i];
+
+  return NULL;
+}
+
+SafeguardAuditScheme *
+safeguard_audit_read_scheme (SafeguardPolicy *policy, SafeguardEvent *opened, GError **error)
+{
+  g_autoptr (GError) failure = NULL;
+  SafeguardGovernance *governance = safeguard_policy_get_governance (policy, &failure);
+
+  if (governance != NULL
+      || g_error_matches (failure, SAFEGUARD_ERROR, SAFEGUARD_ERROR_SECTION_ABSENT))
+    return safeguard_audit_scheme_new (governance, opened, error);
+  g_propagate_error (error, g_steal_pointer (&failure));
+
+  return NULL;
+}
+
+void
+safeguard_audit_free_state (gpointer state)
+{
+  State *self = state;
+
+  for (guint i = 0; i < G_N_ELEMENTS (self->fields); i++)
+    g_clear_pointer (&self->fields[i], safeguard_fields_unref);
+  g_clear_pointer (&self->agencies, g_hash_table_unref);
+  safeguard_audit_scheme_free (self->scheme);
+  g_object_unref (self->policy);
+  g_free (self);
+}
+
+static State *
+peek_state (const SafeguardContext *context, GError **error)
+{
+  SafeguardEvent *opened
+      = safeguard_audit_find_opened (safeguard_history_get_events (context->history));
+  State *self = *context->state;
+
+  if (opened == NULL)
+    {
+      safeguard_field_error_with_remedy (error, SAFEGUARD_ERROR_MISSING_KEY, NULL,
+                                         "Add the event 'opened' first.",
+                                         "the audit has not been opened");
+      return NULL;
+    }
+  if (self != NULL && self->scheme->opened == opened && self->policy == context->policy)
+    return self;
+
+  SafeguardAuditScheme *scheme = safeguard_audit_read_scheme (context->policy, opened, error);
+
+  if (scheme == NULL)
+    {
+      safeguard_error_name_event (error, "opened", safeguard_event_get_id (opened));
+      safeguard_error_blame_field (error, NULL);
+      return NULL;
+    }
+  g_clear_pointer (context->state, safeguard_audit_free_state);
+  *context->state = self = g_new0 (State, 1);
+  self->policy = g_object_ref (context->policy);
+  self->scheme = scheme;
+
+  return self;
+}
+
+SafeguardFields *
+safeguard_audit_describe (const SafeguardContext *context, const char *name, GError **error)
+{
+  SafeguardAuditEventType type = safeguard_audit_find_event_type (name);
+
+  if (type == SAFEGUARD_AUDIT_UNKNOWN_EVENT)
+    {
+      safeguard_field_error (error, SAFEGUARD_ERROR_UNKNOWN_EVENT, "type",
+                             safeguard_nearest (name, safeguard_audit_event_types),
+                             "an audit has no such type of event");
+      return NULL;
+    }
+  if (type == SAFEGUARD_AUDIT_OPENED)
+    return safeguard_audit_fields_new (NULL, type);
+
+  gpointer unshared = NULL;
+  SafeguardContext with_state = *context;
+
+  if (context->state == NULL)
+    with_state.state = &unshared;
+
+  State *self = peek_state (&with_state, error);
+
+  if (self == NULL)
+    return NULL;
+  if (self->fields[type] == NULL)
+    self->fields[type] = safeguard_audit_fields_new (self->scheme, type);
+
+  SafeguardFields *fields = safeguard_fields_ref (self->fields[type]);
+
+  g_clear_pointer (&unshared, safeguard_audit_free_state);
+
+  return fields;
+}
+
+/* --- agencies */
+
+static gboolean
+adds_agencies (SafeguardEvent *event)
+{
+  SafeguardAuditEventType type = safeguard_audit_event_get_type_of (event);
+
+  return type == SAFEGUARD_AUDIT_RETURN_REQUESTED || type == SAFEGUARD_AUDIT_RETURN_RECEIVED;
+}
+
+static void
+read_agencies (State *self, const GPtrArray *events, guint from)
+{
+  for (guint i = from; i < events->len; i++)
+    {
+      if (!adds_agencies (events->pdata[i]))
+        continue;
+
+      g_autoptr (GPtrArray) names = safeguard_audit_event_list_agencies (events->pdata[i]);
+
+      for (guint j = 0; j < names->len; j++)
+        g_hash_table_insert (self->agencies,
+                             safeguard_audit_scheme_make_key (self->scheme, names->pdata[j]),
+                             g_strdup (names->pdata[j]));
+    }
+}
+
+static GHashTable *
+peek_agencies (State *self, const SafeguardContext *context)
+{
+  if (self->agencies != NULL)
+    read_agencies (self, context->stored, self->n_read);
+  else
+    {
+      self->agencies = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, g_free);
+      read_agencies (self, safeguard_history_get_events (context->history), 0);
+    }
+  self->n_read = context->stored->len;
+
+  return self->agencies;
+}
+
+/* Whether replacing @replaced with @event, which may be NULL, can take an agency off the list. */
+static gboolean
+may_remove_agency (SafeguardEvent *event, SafeguardEvent *replaced)
+{
+  if (replaced == NULL || !adds_agencies (replaced))
+    return FALSE;
+
+  return event == NULL
+         || safeguard_audit_event_get_type_of (event) == SAFEGUARD_AUDIT_RETURN_REQUESTED
+         || g_strcmp0 (safeguard_event_get_by (event), safeguard_event_get_by (replaced)) != 0;
+}
+
+static gboolean
+reject_unasked (GHashTable *agencies, const char *key, const char *field, GError **error)
+{
+  g_autofree const char **keys = (const char **)g_hash_table_get_keys_as_array (agencies, NULL);
+  const char *nearest = safeguard_nearest (key, keys);
+
+  return safeguard_audit_reject_unasked (
+      field, nearest != NULL ? g_hash_table_lookup (agencies, nearest) : NULL, error);
+}
+
+/* A misspelt name must not become a second agency, and leave the first one missing. */
+static gboolean
+check_agencies (State *self, const SafeguardContext *context, SafeguardEvent *event, GError **error)
+{
+  SafeguardAuditEventType type = safeguard_audit_event_get_type_of (event);
+  const char *field = safeguard_audit_get_agency_field (type);
+  GHashTable *agencies = peek_agencies (self, context);
+  g_autoptr (GPtrArray) names = safeguard_audit_event_list_agencies (event);
+  g_autoptr (GHashTable) seen = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, NULL);
+  guint n_agencies = g_hash_table_size (agencies);
+
+  if (field != NULL && names->len == 0)
+    return safeguard_field_error (error, SAFEGUARD_ERROR_MISSING_KEY, field, NULL,
+                                  "the field is required");
+  for (guint i = 0; i < names->len; i++)
+    {
+      g_autofree char *key = safeguard_audit_scheme_make_key (self->scheme, names->pdata[i]);
+
+      if (*key == '\0' || !g_hash_table_add (seen, g_strdup (key)))
+        return safeguard_field_error_with_remedy (
+            error, SAFEGUARD_ERROR_WRONG_VALUE, field,
+            "Give each agency a different name. For a school, you can add its reference number.",
+            "agency %u %s", i + 1, *key == '\0' ? "has no name" : "is already in the list");
+      if (g_hash_table_contains (agencies, key))
+        continue;
+      if (type != SAFEGUARD_AUDIT_RETURN_REQUESTED)
+        return reject_unasked (agencies, key, field, error);
+      if (++n_agencies > SAFEGUARD_AUDIT_MAX_AGENCIES)
+        return safeguard_audit_reject_size (error);
+    }
+
+  return TRUE;
+}
+
+/* --- the other checks */
+
+static gboolean
+check_due (SafeguardEvent *event, GError **error)
+{
+  const char *text = safeguard_event_peek_particular (event, "due");
+  SafeguardMoment due;
+
+  return text == NULL || !safeguard_moment_parse (text, NULL, &due, NULL)
+         || due.day >= safeguard_audit_get_day (event)
+         || safeguard_field_error_with_remedy (
+             error, SAFEGUARD_ERROR_WRONG_VALUE, "due",
+             "Check the due date. If the request was made earlier, give that date in 'at'.",
+             "the due date is before the date of the request");
+}
+
+static gboolean
+check_moderation (const SafeguardAuditScheme *scheme, SafeguardEvent *event, GError **error)
+{
+  if (safeguard_audit_event_get_type_of (event) != SAFEGUARD_AUDIT_MODERATED
+      || g_strcmp0 (safeguard_event_peek_particular (event, "agree-rest"), "true") == 0)
+    return TRUE;
+  SAFEGUARD_NODE_FOREACH (field, safeguard_event_peek_payload (event, NULL))
+    if (safeguard_audit_scheme_find_standard (scheme, field->key) != NULL)
+      return TRUE;
+
+  return safeguard_field_error_with_remedy (
+      error, SAFEGUARD_ERROR_MISSING_KEY, "agree-rest",
+      "Give at least one grade, or set 'agree-rest' to agree with the agency's own grades.",
+      "the event moderates no grade");
+}
+
+/* A change to the standards or grades must not lose a grade that counts now. */
+static gboolean
+check_opening (const SafeguardContext *context,
+               SafeguardEvent *event,
+               SafeguardEvent *replaced,
+               GError **error)
+{
+  const GPtrArray *events = safeguard_history_get_events (context->history);
+  SafeguardEvent *first = safeguard_audit_find_opened (events);
+
+  if (first != NULL && first != replaced)
+    return event == NULL || safeguard_audit_reject_second_opening (error);
+  if (event == NULL)
+    return events->len == 1
+           || safeguard_field_error_with_remedy (error, SAFEGUARD_ERROR_WRONG_VALUE, NULL,
+                                                 "Correct it instead.",
+                                                 "the audit's other events depend on this one");
+
+  g_autoptr (SafeguardAuditScheme) scheme
+      = safeguard_audit_read_scheme (context->policy, event, error);
+  const State *before = peek_state (context, NULL);
+
+  for (guint i = 0; scheme != NULL && before != NULL && i < events->len; i++)
+    if (safeguard_audit_check_grades (before->scheme, events->pdata[i], NULL)
+        && !safeguard_audit_check_grades (scheme, events->pdata[i], error))
+      return safeguard_error_blame_other_event (error, events->pdata[i]);
+
+  return scheme != NULL;
+}
+
+gboolean
+safeguard_audit_check (const SafeguardContext *context,
+                       SafeguardEvent *event,
+                       SafeguardEvent *replaced,
+                       GError **error)
+{
+  if (safeguard_audit_event_get_type_of (event != NULL ? event : replaced)
+      == SAFEGUARD_AUDIT_OPENED)
+    return check_opening (context, event, replaced, error);
+
+  State *self = event != NULL ? peek_state (context, error) : *context->state;
+
+  if (event != NULL
+      && (self == NULL || !check_agencies (self, context, event, error) || !check_due (event, error)
+          || !check_moderation (self->scheme, event, error)))
+    return FALSE;
+  if (self != NULL && may_remove_agency (event, replaced))
+    g_clear_pointer (&self->agencies, g_hash_table_unref);
+
+  return TRUE;
+}

@@ -1,0 +1,26 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#pragma once
+
+#include "safeguard-audit-private.h"
+#include "safeguard-result-private.h"
+
+/* The first event "opened" in @events, or NULL. */
+SafeguardEvent *safeguard_audit_find_opened (const GPtrArray *events);
+/* The scheme that @opened gives under @policy. An error names the field. */
+SafeguardAuditScheme *
+safeguard_audit_read_scheme (SafeguardPolicy *policy, SafeguardEvent *opened, GError **error);
+
+/* The fields of @type. @scheme may be NULL for "opened". (transfer full) */
+SafeguardFields *safeguard_audit_fields_new (const SafeguardAuditScheme *scheme,
+                                             SafeguardAuditEventType type);
+
+/* The functions of the kind. */
+SafeguardFields *
+safeguard_audit_describe (const SafeguardContext *context, const char *type, GError **error);
+gboolean safeguard_audit_check (const SafeguardContext *context,
+                                SafeguardEvent *event,
+                                SafeguardEvent *replaced,
+                                GError **error);
+void safeguard_audit_free_state (gpointer state);
+/* @audit is NULL until it is opened. */
+void safeguard_audit_add_checklist (const SafeguardAudit *audit, GPtrArray *out);

@@ -1,0 +1,195 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* The kind of record "audit": one round of a section 11 or section 175 audit. */
+#include "safeguard-kind-audit-private.h"
+
+#include "safeguard-policy-private.h"
+
+#define MAX_EVENTS 100000
+
+static SafeguardDayNumber
+find_day (const GPtrArray *events, SafeguardDayNumber otherwise)
+{
+  SafeguardEvent *opened = safeguard_audit_find_opened (events);
+
+  return opened != NULL ? safeguard_audit_get_day (opened) : otherwise;
+}
+
+static void
+add_types (const SafeguardContext *context, GStrvBuilder *out)
+{
+  for (guint i = 0; safeguard_audit_event_types[i] != NULL; i++)
+    g_strv_builder_add (out, safeguard_audit_event_types[i]);
+}
+
+static void
+skip (SafeguardEvent *event, GError *error, gpointer result)
+{
+  safeguard_result_skip_event (result, event, &error);
+}
+
+static gboolean
+evaluate (const SafeguardContext *context, SafeguardResult *result, GError **error)
+{
+  SafeguardEvent *opened
+      = safeguard_audit_find_opened (safeguard_history_get_events (context->history));
+
+  if (opened == NULL)
+    return TRUE;
+
+  SafeguardAuditScheme *scheme = safeguard_audit_read_scheme (context->policy, opened, error);
+
+  if (scheme == NULL)
+    return safeguard_error_name_event (error, "opened", safeguard_event_get_id (opened));
+
+  g_autoptr (GPtrArray) events = safeguard_history_sort_events (context->history);
+  SafeguardAudit *audit
+      = safeguard_audit_new (scheme, events, context->at.day, skip, result, error);
+
+  if (audit == NULL)
+    return FALSE;
+  safeguard_result_take_part (
+      result, safeguard_audit_ruling_new (
+                  audit, context->id, safeguard_policy_peek_layers (context->policy),
+                  safeguard_policy_peek_timescales (context->policy), context->at));
+
+  return TRUE;
+}
+
+/* NULL until the audit is opened. */
+static const SafeguardAudit *
+peek_audit (SafeguardResult *result)
+{
+  SafeguardRuling *part = safeguard_result_find_part (result, SAFEGUARD_TYPE_AUDIT_RULING);
+
+  return part != NULL ? safeguard_audit_ruling_peek_audit (part) : NULL;
+}
+
+static void
+summarise (const SafeguardContext *context, SafeguardResult *result, SafeguardSummaryParts *parts)
+{
+  if (peek_audit (result) != NULL)
+    return;
+  parts->urgency = SAFEGUARD_URGENCY_NEXT;
+  parts->headline = g_strdup ("The audit has not been opened.");
+  safeguard_summary_add_step (parts, "Record whether it is a section 11 or section 175 audit", NULL,
+                              NULL, 0);
+  if (safeguard_history_get_events (context->history)->len > 0)
+    safeguard_summary_add_notice (
+        parts,
+        "The other events are not counted, because 'opened' is missing or has a later date.");
+}
+
+/* --- next steps */
+
+/* Makes the agencies of @requests the choices of @field. */
+static void
+offer_agencies (SafeguardField *field, const GPtrArray *requests)
+{
+  g_autoptr (GHashTable) seen = g_hash_table_new (NULL, NULL);
+
+  field->type
+      = field->type == SAFEGUARD_FIELD_TEXTS ? SAFEGUARD_FIELD_CHOICES : SAFEGUARD_FIELD_CHOICE;
+  /* safeguard_field_add_choice() would search the list for each of thousands of schools. */
+  field->choices = g_ptr_array_new_with_free_func (g_free);
+  field->choice_titles = g_ptr_array_new_with_free_func (g_free);
+  for (guint i = 0; i < requests->len; i++)
+    {
+      SafeguardAuditAgency *agency = ((SafeguardAuditRequest *)requests->pdata[i])->agency;
+
+      if (!g_hash_table_add (seen, agency))
+        continue;
+      g_ptr_array_add (field->choices, g_strdup (agency->name));
+      g_ptr_array_add (field->choice_titles, g_strdup (agency->name));
+    }
+}
+
+/* The step is about one of @requests, unless that is NULL. */
+static void
+add_step (SafeguardResult *result,
+          SafeguardAuditEventType type,
+          const GPtrArray *requests,
+          GPtrArray *out)
+{
+  if (requests != NULL && requests->len == 0)
+    return;
+
+  const SafeguardAudit *audit = peek_audit (result);
+  g_autoptr (SafeguardFields) fields
+      = safeguard_audit_fields_new (audit != NULL ? audit->scheme : NULL, type);
+
+  if (requests != NULL)
+    offer_agencies (safeguard_fields_find (fields, safeguard_audit_get_agency_field (type)),
+                    requests);
+  safeguard_result_add_step (result, out, fields, NULL);
+}
+
+static void
+add_steps (const SafeguardContext *context, SafeguardResult *result, GPtrArray *out)
+{
+  const SafeguardAudit *audit = peek_audit (result);
+
+  if (audit == NULL)
+    {
+      add_step (result, SAFEGUARD_AUDIT_OPENED, NULL, out);
+      return;
+    }
+
+  g_autoptr (GPtrArray) returns = safeguard_audit_list_open (audit->returns);
+  g_autoptr (GPtrArray) evidence = safeguard_audit_list_open (audit->evidence);
+  g_autoptr (GPtrArray) to_moderate = safeguard_audit_list_to_moderate (audit);
+  g_autoptr (GPtrArray) open = g_ptr_array_copy (returns, NULL, NULL);
+  g_autoptr (GPtrArray) received = g_ptr_array_new ();
+
+  g_ptr_array_extend (open, evidence, NULL, NULL);
+  for (guint i = 0; audit->signed_off == NULL && i < audit->returns->len; i++)
+    if (((SafeguardAuditRequest *)audit->returns->pdata[i])->received != NULL)
+      g_ptr_array_add (received, audit->returns->pdata[i]);
+  if (safeguard_audit_is_ready (audit))
+    add_step (result, SAFEGUARD_AUDIT_SIGNED_OFF, NULL, out);
+  add_step (result, SAFEGUARD_AUDIT_RETURN_RECEIVED, returns, out);
+  add_step (result, SAFEGUARD_AUDIT_EVIDENCE_RECEIVED, evidence, out);
+  add_step (result, SAFEGUARD_AUDIT_REMINDER_SENT, open, out);
+  add_step (result, SAFEGUARD_AUDIT_MODERATED, to_moderate, out);
+  add_step (result, SAFEGUARD_AUDIT_EVIDENCE_REQUESTED, received, out);
+  if (audit->signed_off == NULL)
+    add_step (result, SAFEGUARD_AUDIT_RETURN_REQUESTED, NULL, out);
+  add_step (result, SAFEGUARD_AUDIT_EXCUSED, returns, out);
+}
+
+static void
+add_checklist (const SafeguardContext *context, SafeguardResult *result, GPtrArray *out)
+{
+  safeguard_audit_add_checklist (peek_audit (result), out);
+}
+
+static void
+add_tables (const SafeguardContext *context, SafeguardResult *result, GPtrArray *out)
+{
+  if (peek_audit (result) != NULL)
+    safeguard_audit_add_tables (peek_audit (result), out);
+}
+
+static gboolean
+convert (SafeguardAreaRecord *record, const char *text, GError **error)
+{
+  return safeguard_field_error_with_remedy (
+      error, SAFEGUARD_ERROR_MISSING_KEY, "safeguard-record",
+      "Give the text of a saved audit. Audits have no older format.",
+      "this is not a stored record");
+}
+
+const SafeguardKind safeguard_kind_audit = {
+    .name = "audit",
+    .max_events = MAX_EVENTS,
+    .find_day = find_day,
+    .describe = safeguard_audit_describe,
+    .add_types = add_types,
+    .check = safeguard_audit_check,
+    .free_state = safeguard_audit_free_state,
+    .evaluate = evaluate,
+    .summarise = summarise,
+    .add_steps = add_steps,
+    .add_checklist = add_checklist,
+    .add_tables = add_tables,
+    .convert = convert,
+};

@@ -1,0 +1,14 @@
+# SPDX-License-Identifier: LGPL-2.1-or-later
+# Made-up standards for schools, and made-up grades.
+safeguard-pack: 1
+id: rutland-audits
+overlays: rutland
+in-force: {from: 2026-04-01}
+adopts: {model: 2026, by: the executive}
+governance:
+  expectations:
+    site: {name: A secure site, set: section-175}
+    reason: {name: Reasons for absence, set: section-175}
+  grades:
+    red: {name: Red, meets: false}
+    green: {name: Green, meets: true}
