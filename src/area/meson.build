@@ -39,6 +39,8 @@ safeguard_sources += files(
   'safeguard-kind-incident.c',
   'safeguard-kind-meeting.c',
   'safeguard-kind.c',
+  'safeguard-local-checklist.c',
+  'safeguard-local-events.c',
   'safeguard-meeting-check.c',
   'safeguard-meeting-checklist.c',
   'safeguard-meeting-convert.c',

@@ -7,6 +7,7 @@
 #include "safeguard-incident-review-private.h"
 #include "safeguard-kind-fund-private.h"
 #include "safeguard-kind-meeting-private.h"
+#include "safeguard-local-events-private.h"
 #include "safeguard-timescale-events-private.h"
 
 static void
@@ -64,6 +65,7 @@ safeguard_incident_add_types (const SafeguardContext *context, GStrvBuilder *out
   g_strv_builder_add (out, SAFEGUARD_EVENT_VOTE);
   add_all (out, events);
   add_acts (out, reviews->procedure);
+  safeguard_local_events_add_types (out);
 }
 
 void

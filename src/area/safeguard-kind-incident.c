@@ -9,6 +9,7 @@
 #include "safeguard-clock-private.h"
 #include "safeguard-event-types-private.h"
 #include "safeguard-list-private.h"
+#include "safeguard-local-events-private.h"
 #include "safeguard-rapid-review-private.h"
 #include "safeguard-vote-event-private.h"
 
@@ -85,6 +86,8 @@ describe_act (const SafeguardContext *context,
 
   if (is_only_of_rapid_review (reviews, type))
     return safeguard_rapid_review_describe (context, reviews, type, error);
+  if (reviews->procedure != NULL && safeguard_is_local_event (type))
+    return safeguard_local_events_describe (reviews->procedure, type);
   if (act != NULL)
     {
       SafeguardFields *fields = safeguard_acts_describe (reviews->procedure, act);
@@ -143,10 +146,15 @@ check (const SafeguardContext *context,
 
   /* describe() has already failed if there are no such rules. */
   SafeguardReviews *reviews = safeguard_policy_get_reviews (context->policy, NULL);
+  gboolean needs_review = TRUE;
 
+  if (reviews->procedure != NULL
+      && !safeguard_local_events_check (context, reviews->procedure, event, replaced, &needs_review,
+                                        error))
+    return FALSE;
   if (!safeguard_rapid_review_check (context, reviews, event, error))
     return FALSE;
-  if (is_only_of_rapid_review (reviews, safeguard_event_get_event_type (event))
+  if (!needs_review || is_only_of_rapid_review (reviews, safeguard_event_get_event_type (event))
       || is_only_of_incident (reviews, safeguard_event_get_event_type (event)))
     return TRUE;
 
@@ -251,7 +259,7 @@ evaluate (const SafeguardContext *context, SafeguardResult *result, GError **err
   if (reviews == NULL)
     return FALSE;
 
-  const GPtrArray *events = safeguard_history_get_events (context->history);
+  g_autoptr (GPtrArray) events = safeguard_local_events_leave_out (context, reviews->procedure);
   g_autoptr (SafeguardIncident) incident = safeguard_incident_new (reviews);
   g_autoptr (SafeguardReview) review
       = reviews->procedure != NULL ? new_review (result, reviews, events) : NULL;
@@ -285,6 +293,7 @@ evaluate (const SafeguardContext *context, SafeguardResult *result, GError **err
       if (position == NULL)
         return FALSE;
       safeguard_review_ruling_apply_facts (position, facts);
+      safeguard_local_events_apply (result, position);
       safeguard_result_take_part (result, position);
     }
   if (rapid != NULL)
@@ -352,6 +361,8 @@ summarise (const SafeguardContext *context, SafeguardResult *result, SafeguardSu
       && safeguard_incident_ruling_get_notifiable (incident) == SAFEGUARD_ANSWER_YES
       && is_review_next (incident))
     use_review_headline (review, parts);
+  if (review != NULL)
+    safeguard_review_ruling_summarise_local (review, parts);
   if (safeguard_rapid_review_is_used (context))
     safeguard_rapid_review_summarise (result, parts);
   if (safeguard_history_get_events (context->history)->len == 0)
@@ -414,6 +425,7 @@ add_steps (const SafeguardContext *context, SafeguardResult *result, GPtrArray *
     safeguard_acts_add_step (result, out, AWARE, NULL);
   if (is_open || safeguard_case_events_need_review (result))
     safeguard_case_events_add_steps (result, out);
+  safeguard_local_events_add_action_steps (result, out);
   for (guint i = 0; next != NULL && i < g_list_model_get_n_items (next); i++)
     {
       SafeguardNextStep *step = safeguard_list_peek (next, i);
@@ -422,6 +434,7 @@ add_steps (const SafeguardContext *context, SafeguardResult *result, GPtrArray *
       if (!is_ruled_out (safeguard_result_get_incident (result), type))
         safeguard_acts_add_step (result, out, type, step);
     }
+  safeguard_local_events_add_steps (result, out);
   /* A duty can outlast the stage in which the review expects it. */
   for (guint i = 0; i < due->len; i++)
     for (char **type = SAFEGUARD_CLOCK (due->pdata[i])->rule->met_by;
@@ -445,6 +458,7 @@ add_checklist (const SafeguardContext *context, SafeguardResult *result, GPtrArr
   if (review != NULL)
     safeguard_checklist_add_procedure (result, review, NULL, NULL, out);
   safeguard_rapid_review_add_checklist (result, out);
+  safeguard_local_review_extend_checklist (result, out);
 }
 
 static void
@@ -454,6 +468,7 @@ add_tables (const SafeguardContext *context, SafeguardResult *result, GPtrArray 
 
   if (returns != NULL)
     g_ptr_array_add (out, returns);
+  safeguard_local_review_add_tables (result, out);
 }
 
 /* --- the command's older files */

@@ -1,5 +1,7 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
 safeguard_sources += files(
+  'safeguard-action-plan-summary.c',
+  'safeguard-action-plan.c',
   'safeguard-incident-acts.c',
   'safeguard-incident-events.c',
   'safeguard-incident-ruling-findings.c',
@@ -7,6 +9,8 @@ safeguard_sources += files(
   'safeguard-incident-stance.c',
   'safeguard-incident-summary.c',
   'safeguard-incident.c',
+  'safeguard-local-review-summary.c',
+  'safeguard-local-review.c',
   'safeguard-review-counted-back.c',
   'safeguard-review-facts.c',
   'safeguard-review-joint-summary.c',

@@ -1,13 +1,14 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 /* Some duties fall a set time before another: the report must reach the national panel before it is
- * published. Nobody has recorded the later event yet, so the summary counts back from its due date.
- */
+ * published. Nobody has recorded the later event yet, so the summary counts back from its planned
+ * date, or otherwise from its due date. */
 #include "safeguard-reviews-private.h"
 
 #include "safeguard-clock-findings-private.h"
 #include "safeguard-clock-private.h"
 #include "safeguard-limit-screen-private.h"
 #include "safeguard-list-private.h"
+#include "safeguard-local-review-private.h"
 #include "safeguard-reckoning-private.h"
 #include "safeguard-stage-private.h"
 
@@ -16,6 +17,7 @@ typedef struct
   const SafeguardTimescaleRule *rule; /* the duty that comes first */
   guint stage;                        /* the first stage that lists it */
   SafeguardClock *later;              /* the duty that it is counted back from; borrowed */
+  SafeguardDayNumber planned;         /* for the later duty, or 0 */
 } Pair;
 
 /* The open duty that is met by the event that @rule counts back from. */
@@ -39,6 +41,7 @@ find_later (SafeguardProceedingRuling *self, const SafeguardTimescaleRule *rule)
 static gboolean
 find_pair (SafeguardProceedingRuling *self, Pair *out)
 {
+  SafeguardReviewRuling *review = SAFEGUARD_REVIEW_RULING (self);
   SafeguardTimescales *timescales = safeguard_procedure_peek_timescales (self->procedure);
 
   for (guint i = 0; i < safeguard_procedure_get_n_stages (self->procedure); i++)
@@ -51,8 +54,12 @@ find_pair (SafeguardProceedingRuling *self, Pair *out)
               = safeguard_timescales_find (timescales, g_array_index (ids, const char *, j), NULL);
 
           *out = (Pair){rule, i, rule != NULL ? find_later (self, rule) : NULL};
-          if (out->later != NULL)
-            return TRUE;
+          if (out->later == NULL)
+            continue;
+          if (review->local != NULL
+              && out->later == safeguard_review_ruling_find_publication (review))
+            out->planned = review->local->planned;
+          return TRUE;
         }
     }
 
@@ -87,18 +94,36 @@ find_first_allowed (SafeguardProceedingRuling *self, const Pair *pair, Safeguard
              : 0;
 }
 
+/* Whether the later duty has a planned date that can still be kept. */
+static gboolean
+is_plan_possible (const Pair *pair, SafeguardDayNumber allowed)
+{
+  return pair->planned
+         >= MAX (allowed, safeguard_moment_from_instant (pair->later->circumstances->at).day);
+}
+
+/* The date of the later duty's step. */
+static SafeguardDayNumber
+get_later_day (const Pair *pair)
+{
+  return MAX (pair->planned, pair->later->dates.due.day);
+}
+
 /* When to do the later duty, given that it may not be done before @allowed. (transfer full) */
 static char *
 say_later_by (const Pair *pair, SafeguardDayNumber allowed, const char *condition)
 {
-  if (allowed <= pair->later->dates.due.day)
+  gboolean is_planned = pair->planned != 0 && is_plan_possible (pair, allowed);
+
+  if (!is_planned && allowed <= pair->later->dates.due.day && (pair->planned == 0 || allowed == 0))
     return safeguard_summary_say_by (pair->later);
 
-  g_autofree char *first = safeguard_day_number_to_text (allowed);
+  g_autofree char *first = safeguard_day_number_to_text (is_planned ? pair->planned : allowed);
   g_autofree char *due = safeguard_clock_name_due (pair->later);
 
-  return g_strdup_printf ("on %s at the earliest%s: the due date %s %s", first, condition,
-                          safeguard_limit_is_late (pair->later) ? "was" : "is", due);
+  return g_strdup_printf (
+      "on %s%s%s: the due date %s %s", first, is_planned ? ", as planned" : " at the earliest",
+      is_planned ? "" : condition, safeguard_limit_is_late (pair->later) ? "was" : "is", due);
 }
 
 /* Names whoever is responsible at the stage of the two duties. */
@@ -177,13 +202,21 @@ lead_with_earlier (SafeguardProceedingRuling *self,
   if (!is_written)
     add_stage_step (self, pair, out);
   add_earlier_step (self, pair, earlier, out);
-  add_step (self, pair, get_act (pair->later->rule), later_by, pair->later->dates.due.day, out);
+  add_step (self, pair, get_act (pair->later->rule), later_by, get_later_day (pair), out);
   if (is_written)
     add_stage_step (self, pair, out);
   safeguard_limit_tell_headline (out, earlier->rule, earlier, by);
   tell_why (pair, out);
   out->urgency
       = is_late || earlier->dates.due.day == today ? SAFEGUARD_URGENCY_TODAY : SAFEGUARD_URGENCY_BY;
+  /* A planned date does not make an overdue duty any less urgent. */
+  if (!is_late && safeguard_limit_is_late (pair->later))
+    {
+      g_autofree char *headline = g_steal_pointer (&out->headline);
+
+      out->headline = g_strconcat ("Publication is overdue. ", headline, NULL);
+      out->urgency = SAFEGUARD_URGENCY_TODAY;
+    }
 }
 
 /* The earlier duty was done on @done. Nobody may be told to do the later one too soon after it. */
@@ -198,8 +231,15 @@ tell_wait (SafeguardProceedingRuling *self,
   g_autofree char *by = say_later_by (pair, must_wait ? allowed : 0, "");
 
   safeguard_summary_keep_steps (out, 0);
-  add_step (self, pair, get_act (pair->later->rule), by, pair->later->dates.due.day, out);
+  add_step (self, pair, get_act (pair->later->rule), by, get_later_day (pair), out);
   add_stage_step (self, pair, out);
+  if (pair->planned != 0 && is_plan_possible (pair, allowed))
+    {
+      safeguard_limit_tell_headline (out, pair->later->rule, NULL, by);
+      g_clear_pointer (&out->brief, g_free);
+      if (pair->planned == safeguard_proceeding_ruling_get_day (self))
+        out->urgency = SAFEGUARD_URGENCY_TODAY;
+    }
   if (!must_wait)
     return;
 
@@ -220,7 +260,8 @@ tell_wait (SafeguardProceedingRuling *self,
 static SafeguardClock *
 start_earlier (SafeguardProceedingRuling *self, const Pair *pair)
 {
-  SafeguardMoment last = safeguard_moment_from_day (pair->later->dates.due.day);
+  SafeguardMoment last
+      = safeguard_moment_from_day (pair->planned != 0 ? pair->planned : pair->later->dates.due.day);
   g_autoptr (SafeguardClock) earlier = safeguard_timescales_start_from (
       safeguard_procedure_peek_timescales (self->procedure), pair->rule->id, &last, NULL,
       pair->later->circumstances->at, NULL);
@@ -237,6 +278,21 @@ start_earlier (SafeguardProceedingRuling *self, const Pair *pair)
     }
 
   return g_steal_pointer (&earlier);
+}
+
+SafeguardClock *
+safeguard_review_ruling_count_back (SafeguardReviewRuling *self)
+{
+  SafeguardMoment none = SAFEGUARD_MOMENT_NONE, done, last;
+  Pair pair;
+
+  if (!find_pair (SAFEGUARD_PROCEEDING_RULING (self), &pair)
+      || safeguard_circumstances_find_met (pair.later->circumstances, pair.rule, &none, &done,
+                                           &last)
+             > 0)
+    return NULL;
+
+  return start_earlier (SAFEGUARD_PROCEEDING_RULING (self), &pair);
 }
 
 SafeguardClock *

@@ -4,6 +4,8 @@
 #include <string.h>
 
 #include "safeguard-json-private.h"
+#include "safeguard-list-private.h"
+#include "safeguard-local-review-private.h"
 
 /* The decision on which the partners' view is one, by the id that it has in every area. */
 #define NOTIFYING "notify-serious-incident"
@@ -26,6 +28,7 @@ static void
 safeguard_review_ruling_finalize (GObject *object)
 {
   g_clear_object (&SAFEGUARD_REVIEW_RULING (object)->view);
+  g_clear_pointer (&SAFEGUARD_REVIEW_RULING (object)->local, safeguard_local_review_free);
 
   G_OBJECT_CLASS (safeguard_review_ruling_parent_class)->finalize (object);
 }
@@ -73,6 +76,16 @@ safeguard_review_ruling_add_first (SafeguardProceedingRuling *ruling, GPtrArray 
   g_ptr_array_add (
       out, safeguard_finding_new (
                code, first != NULL ? safeguard_finding_get_citations (first) : NULL, NULL, NULL));
+}
+
+static void
+safeguard_review_ruling_add_clocks (SafeguardRuling *ruling, GPtrArray *out)
+{
+  const SafeguardLocalReview *local = SAFEGUARD_REVIEW_RULING (ruling)->local;
+
+  SAFEGUARD_RULING_CLASS (safeguard_review_ruling_parent_class)->add_clocks (ruling, out);
+  if (local != NULL)
+    g_ptr_array_extend (out, local->plan->clocks, safeguard_list_copy_object, NULL);
 }
 
 static void
@@ -130,7 +143,9 @@ safeguard_review_ruling_class_init (SafeguardReviewRulingClass *klass)
   proceeding_class->room = "reviews";
   SAFEGUARD_RULING_CLASS (klass)->summarise = safeguard_review_ruling_summarise;
   SAFEGUARD_RULING_CLASS (klass)->add_undecided = safeguard_review_ruling_add_undecided;
+  SAFEGUARD_RULING_CLASS (klass)->add_clocks = safeguard_review_ruling_add_clocks;
   proceeding_class->add_first = safeguard_review_ruling_add_first;
+  proceeding_class->add_last = safeguard_review_ruling_add_local_findings;
   proceeding_class->write_more = safeguard_review_ruling_write_more;
 }
 

@@ -79,7 +79,8 @@ limit_to_review (SafeguardProceedingRuling *self, SafeguardClock *step)
                          : SAFEGUARD_NO_STAGE;
   SafeguardClock *review = NULL;
 
-  if (stage == SAFEGUARD_NO_STAGE)
+  /* A step that counts back from a planned date keeps that date, even if the plan is late. */
+  if (stage == SAFEGUARD_NO_STAGE || step->circumstances->given != NULL)
     return step;
 
   const GArray *ids = safeguard_procedure_get_stage (self->procedure, (guint)stage)->clocks;

@@ -111,11 +111,16 @@ struct _SafeguardReviewClass
   SafeguardProceedingClass parent_class;
 };
 
+typedef struct _SafeguardLocalReview SafeguardLocalReview;
+
 struct _SafeguardReviewRuling
 {
   SafeguardProceedingRuling parent_instance;
 
   SafeguardRuling *view; /* of the partners, whether it is notified; NULL: none was given */
+
+  /* NULL if the record has none of its events. */
+  SafeguardLocalReview *local;
 };
 
 struct _SafeguardReviewRulingClass

@@ -27,3 +27,6 @@ test('area-progress',
 test('area-rapid-review',
   executable('test-area-rapid-review', 'test-rapid-review.c', dependencies: [safeguard_dep, json_dep]),
   suite: ['unit', 'area'], protocol: 'tap', timeout: 120)
+test('area-local-review',
+  executable('test-area-local-review', 'test-local-review.c', dependencies: safeguard_dep),
+  suite: ['unit', 'area'], protocol: 'tap', timeout: 120)

@@ -448,6 +448,7 @@ test_errors (void)
 static GVariant *
 fill_in (SafeguardNextStep *step, const char *date)
 {
+  static guint n_texts; /* a reference can be used only once */
   g_autoptr (JsonNode) schema = json_from_string (safeguard_next_step_get_schema (step), NULL);
   JsonArray *required = json_object_get_array_member (json_node_get_object (schema), "required");
   JsonObject *fields = json_object_get_object_member (json_node_get_object (schema), "properties");
@@ -457,7 +458,8 @@ fill_in (SafeguardNextStep *step, const char *date)
     {
       const char *name = json_array_get_string_element (required, i);
       JsonObject *field = json_object_get_object_member (fields, name);
-      const char *value = strcmp (name, "at") == 0 ? date : "An example";
+      g_autofree char *text = g_strdup_printf ("Example %u", ++n_texts);
+      const char *value = json_object_has_member (field, "format") ? date : text;
 
       if (json_object_has_member (field, "oneOf"))
         value = json_array_get_string_element (

@@ -508,6 +508,7 @@ governance:
     - {id: model-rapid-review-signed, body: delegated-safeguarding-partners, act: sign-off, matter: rapid-review, cite: *groups}
     - {id: model-review-overseen, body: practice-improvement, act: oversee, matter: local-review, cite: *groups}
     - {id: model-audits-overseen, body: quality-assurance, act: oversee, matter: audit, cite: *groups}
+    - {id: model-action-plan-moderated, body: quality-assurance, act: moderate, matter: action-plan, cite: *groups}
     - {id: model-action-plan-signed, body: executive, act: sign-off, matter: action-plan, cite: *groups}
 
   # Basis: limited. Stockport 2019 escalates scores above 12 and does not say what happens at 12. Escalating 12 is our own.

@@ -1,0 +1,64 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#pragma once
+
+#include "safeguard-action-plan-private.h"
+
+/* What a partnership records after the rapid review, beyond the steps in its packs: a planned date
+ * for publication, the reviewer's independence, and the actions. */
+
+#define SAFEGUARD_EVENT_PUBLICATION_PLANNED "publication-planned"
+#define SAFEGUARD_EVENT_REVIEWER_APPOINTED "reviewer-appointed"
+#define SAFEGUARD_EVENT_REVIEWER_CHECKED "reviewer-checked"
+
+/* The reviewer is independent only if the answer to each of these is "no". */
+typedef struct
+{
+  const char *field;
+  const char *ask;
+  const char *says; /* follows "the reviewer" */
+} SafeguardReviewerQuestion;
+
+#define SAFEGUARD_N_REVIEWER_QUESTIONS 3
+extern const SafeguardReviewerQuestion safeguard_reviewer_questions[SAFEGUARD_N_REVIEWER_QUESTIONS];
+
+/* A date is 0 if it is not recorded. */
+struct _SafeguardLocalReview
+{
+  SafeguardDayNumber planned;   /* for publication */
+  SafeguardDayNumber appointed; /* the current reviewer */
+  SafeguardDayNumber checked;   /* when the last of the answers changed */
+  SafeguardAnswer answers[SAFEGUARD_N_REVIEWER_QUESTIONS];
+  SafeguardActionPlan *plan;
+  gboolean has_immediate_action;   /* one that was agreed to keep a child safe is not done */
+  SafeguardDayNumber closed_early; /* when the review was closed, if actions keep it open */
+};
+
+SafeguardLocalReview *safeguard_local_review_new (SafeguardProcedure *procedure);
+void safeguard_local_review_free (SafeguardLocalReview *self);
+/* As safeguard_action_plan_apply(), for all the events above too. */
+gboolean
+safeguard_local_review_apply (SafeguardLocalReview *self, SafeguardEvent *event, GError **error);
+/* Takes @local, once it has every event. Call this before @self is shared. */
+void safeguard_review_ruling_take_local (SafeguardReviewRuling *self, SafeguardLocalReview *local);
+
+/* YES, NO or UNDETERMINED. @self may be NULL. */
+SafeguardAnswer safeguard_local_review_is_independent (const SafeguardLocalReview *self);
+/* Whether a local review has been decided on, and is neither published nor withheld. */
+gboolean safeguard_review_ruling_awaits_publication (SafeguardReviewRuling *self);
+/* The same, or another type of learning review is still to be completed. */
+gboolean safeguard_review_ruling_is_under_way (SafeguardReviewRuling *self);
+/* Whether the record shows that nothing is left to do except the actions. */
+gboolean safeguard_review_ruling_has_only_actions_left (SafeguardReviewRuling *self);
+/* The timescale for publishing the local review, or NULL. Borrowed. */
+SafeguardClock *safeguard_review_ruling_find_publication (SafeguardReviewRuling *self);
+/* The timescale for sending the report before it is published, counted back from the planned date
+ * or the due date. NULL unless both steps are still to do. (transfer full) */
+SafeguardClock *safeguard_review_ruling_count_back (SafeguardReviewRuling *self);
+
+/* These do nothing if @self has no SafeguardLocalReview. */
+void safeguard_review_ruling_add_local_findings (SafeguardProceedingRuling *ruling, GPtrArray *out);
+/* Adds to the summary of the whole incident. */
+void safeguard_review_ruling_summarise_local (SafeguardReviewRuling *self,
+                                              SafeguardSummaryParts *parts);
+void safeguard_review_ruling_summarise_actions (SafeguardReviewRuling *self,
+                                                SafeguardSummaryParts *parts);

@@ -1,0 +1,259 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Applies the planned publication date, the reviewer's answers and the actions to a review. */
+#include "safeguard-local-review-private.h"
+
+#include "safeguard-clock-private.h"
+#include "safeguard-incident-review-private.h"
+
+#define PUBLISHED "local-review-published"
+
+const SafeguardReviewerQuestion safeguard_reviewer_questions[] = {
+    {"involved-in-case",
+     "Has the reviewer worked with the child or family, or managed anyone who did?",
+     "was involved in the case"},
+    {"works-for-agency", "Does the reviewer work for an agency that was involved in the case?",
+     "works for an agency that was involved"},
+    {"conflict-of-interest",
+     "Does the reviewer have any other real or perceived conflict of interest?",
+     "has a conflict of interest"},
+};
+
+static void
+forget_answers (SafeguardLocalReview *self)
+{
+  self->checked = 0;
+  for (guint i = 0; i < SAFEGUARD_N_REVIEWER_QUESTIONS; i++)
+    self->answers[i] = SAFEGUARD_ANSWER_UNDETERMINED;
+}
+
+SafeguardLocalReview *
+safeguard_local_review_new (SafeguardProcedure *procedure)
+{
+  SafeguardLocalReview *self = g_new0 (SafeguardLocalReview, 1);
+
+  forget_answers (self);
+  self->plan = safeguard_action_plan_new (procedure);
+
+  return self;
+}
+
+void
+safeguard_local_review_free (SafeguardLocalReview *self)
+{
+  safeguard_action_plan_free (self->plan);
+  g_free (self);
+}
+
+/* --- events */
+
+/* The latest answer counts, except that "unknown" does not clear a "yes". */
+static void
+read_answers (SafeguardLocalReview *self, SafeguardEvent *event)
+{
+  for (guint i = 0; i < SAFEGUARD_N_REVIEWER_QUESTIONS; i++)
+    {
+      const char *text
+          = safeguard_event_peek_particular (event, safeguard_reviewer_questions[i].field);
+      SafeguardAnswer answer = g_strcmp0 (text, "yes") == 0  ? SAFEGUARD_ANSWER_YES
+                               : g_strcmp0 (text, "no") == 0 ? SAFEGUARD_ANSWER_NO
+                                                             : SAFEGUARD_ANSWER_UNDETERMINED;
+
+      if (text == NULL || answer == self->answers[i]
+          || (answer == SAFEGUARD_ANSWER_UNDETERMINED && self->answers[i] == SAFEGUARD_ANSWER_YES))
+        continue;
+      self->answers[i] = answer;
+      self->checked = safeguard_event_peek_moment (event)->day;
+    }
+}
+
+gboolean
+safeguard_local_review_apply (SafeguardLocalReview *self, SafeguardEvent *event, GError **error)
+{
+  const char *type = safeguard_event_get_event_type (event);
+
+  if (g_str_equal (type, SAFEGUARD_EVENT_PUBLICATION_PLANNED))
+    return safeguard_event_read_day (event, "date", &self->planned, error);
+  if (g_str_equal (type, SAFEGUARD_EVENT_REVIEWER_APPOINTED))
+    {
+      /* The answers about one reviewer say nothing about the next. */
+      if (self->appointed != 0)
+        forget_answers (self);
+      self->appointed = safeguard_event_peek_moment (event)->day;
+    }
+  else if (!g_str_equal (type, SAFEGUARD_EVENT_REVIEWER_CHECKED))
+    return safeguard_action_plan_apply (self->plan, event, error);
+  read_answers (self, event);
+
+  return TRUE;
+}
+
+SafeguardAnswer
+safeguard_local_review_is_independent (const SafeguardLocalReview *self)
+{
+  SafeguardAnswer answer = self != NULL ? SAFEGUARD_ANSWER_YES : SAFEGUARD_ANSWER_UNDETERMINED;
+
+  for (guint i = 0; self != NULL && i < SAFEGUARD_N_REVIEWER_QUESTIONS; i++)
+    {
+      if (self->answers[i] == SAFEGUARD_ANSWER_YES)
+        return SAFEGUARD_ANSWER_NO;
+      if (self->answers[i] != SAFEGUARD_ANSWER_NO)
+        answer = SAFEGUARD_ANSWER_UNDETERMINED;
+    }
+
+  return answer;
+}
+
+/* --- the timetable */
+
+static gboolean
+has_happened (SafeguardReviewRuling *self, const char *act)
+{
+  return safeguard_review_ruling_count (self, act) > 0;
+}
+
+gboolean
+safeguard_review_ruling_awaits_publication (SafeguardReviewRuling *self)
+{
+  return has_happened (self, "local-review-decided") && !has_happened (self, PUBLISHED)
+         && !has_happened (self, "publication-withheld");
+}
+
+gboolean
+safeguard_review_ruling_is_under_way (SafeguardReviewRuling *self)
+{
+  return safeguard_review_ruling_awaits_publication (self)
+         || (has_happened (self, "learning-review-decided")
+             && !has_happened (self, "learning-review-completed"));
+}
+
+SafeguardClock *
+safeguard_review_ruling_find_publication (SafeguardReviewRuling *self)
+{
+  const GPtrArray *clocks = SAFEGUARD_PROCEEDING_RULING (self)->clocks.clocks;
+
+  for (guint i = 0; i < clocks->len; i++)
+    {
+      SafeguardClock *clock = clocks->pdata[i];
+
+      if (!clock->rule->before
+          && g_strv_contains ((const char *const *)clock->rule->met_by, PUBLISHED))
+        return clock;
+    }
+
+  return NULL;
+}
+
+/* @milestone counted back from @planned, or NULL if it should stay as it is. (transfer full) */
+static SafeguardClock *
+move_milestone (SafeguardClock *milestone, SafeguardDayNumber planned)
+{
+  SafeguardMoment start = safeguard_moment_from_day (planned);
+  const SafeguardCircumstances *old = milestone->circumstances;
+  g_autoptr (SafeguardCircumstances) circumstances
+      = safeguard_circumstances_new (old->set, NULL, milestone->rule, &start, old->at);
+
+  g_ptr_array_unref (circumstances->events);
+  circumstances->events = g_ptr_array_ref (old->events);
+
+  g_autoptr (SafeguardClock) moved
+      = safeguard_clock_new (circumstances, milestone->rule, milestone->source, NULL);
+
+  /* Nobody can act before the decision to hold the review. */
+  if (moved == NULL || moved->dates.due.day < milestone->began.day)
+    return NULL;
+  /* A plan does not extend a binding timescale, or make a finished step late. */
+  if (safeguard_clock_binds_by (milestone, milestone->dates.due.day)
+      && (moved->dates.due.day > milestone->dates.due.day || milestone->dates.met.day != 0))
+    return NULL;
+  safeguard_clock_give_holder (moved, milestone->holder);
+
+  return g_steal_pointer (&moved);
+}
+
+static void
+move_milestones (SafeguardReviewRuling *self)
+{
+  GPtrArray *clocks = SAFEGUARD_PROCEEDING_RULING (self)->clocks.clocks;
+  SafeguardClock *publication = safeguard_review_ruling_find_publication (self);
+
+  for (guint i = 0; publication != NULL && i < clocks->len; i++)
+    {
+      SafeguardClock *clock = clocks->pdata[i];
+      SafeguardClock *moved
+          = clock->rule->before && clock->dates.due.day != 0
+                    && g_strcmp0 (clock->rule->start.due_of, publication->rule->id) == 0
+                ? move_milestone (clock, self->local->planned)
+                : NULL;
+
+      if (moved == NULL)
+        continue;
+      clocks->pdata[i] = moved;
+      g_object_unref (clock);
+    }
+}
+
+/* --- the end of the review */
+
+gboolean
+safeguard_review_ruling_has_only_actions_left (SafeguardReviewRuling *self)
+{
+  const GPtrArray *clocks = SAFEGUARD_PROCEEDING_RULING (self)->clocks.clocks;
+
+  for (guint i = 0; i < clocks->len; i++)
+    if (safeguard_summary_is_owed (clocks->pdata[i]))
+      return FALSE;
+
+  /* The Panel can still ask for a local review that the partners decided against. */
+  return !safeguard_review_ruling_is_under_way (self)
+         && (has_happened (self, "local-review-decided")
+             || has_happened (self, "learning-review-completed")
+             || (has_happened (self, "no-review-decided")
+                 && has_happened (self, "panel-answered")));
+}
+
+/* A review with actions ends when the last one is signed off, and not before. */
+static void
+settle_outcome (SafeguardReviewRuling *self)
+{
+  SafeguardProgress *progress = SAFEGUARD_PROCEEDING_RULING (self)->progress;
+  const SafeguardActionPlan *plan = self->local->plan;
+  gboolean is_finished = safeguard_action_plan_count_unfinished (plan) == 0;
+  SafeguardVisit *last
+      = progress->visits->len > 0
+            ? &g_array_index (progress->visits, SafeguardVisit, progress->visits->len - 1)
+            : NULL;
+  SafeguardDayNumber end = safeguard_action_plan_find_end (plan);
+
+  if (progress->outcome != NULL && !is_finished)
+    {
+      self->local->closed_early = progress->closed.day;
+      progress->outcome = NULL;
+      progress->closed = SAFEGUARD_MOMENT_NONE;
+      progress->stage = last != NULL ? (int)last->stage : SAFEGUARD_NO_STAGE;
+    }
+  else if (progress->outcome != NULL && end > progress->closed.day)
+    progress->closed = safeguard_moment_from_day (end);
+  else if (progress->outcome == NULL && is_finished && !self->local->has_immediate_action
+           && safeguard_action_plan_count (plan, SAFEGUARD_PLAN_SIGNED_OFF) > 0
+           && safeguard_review_ruling_has_only_actions_left (self))
+    {
+      progress->outcome = "completed";
+      progress->closed = safeguard_moment_from_day (MAX (end, progress->last.day));
+      progress->stage = SAFEGUARD_NO_STAGE;
+    }
+  else
+    return;
+  if (last != NULL)
+    last->left = progress->closed;
+}
+
+void
+safeguard_review_ruling_take_local (SafeguardReviewRuling *self, SafeguardLocalReview *local)
+{
+  self->local = local;
+  safeguard_action_plan_start_clocks (local->plan, &SAFEGUARD_RULING (self)->at);
+  if (local->planned != 0)
+    move_milestones (self);
+  if (local->plan->actions->len > 0)
+    settle_outcome (self);
+}
