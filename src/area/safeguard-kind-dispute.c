@@ -6,6 +6,8 @@
 
 #include "safeguard-catalogue-dangers-private.h"
 #include "safeguard-dispute-extras-private.h"
+#include "safeguard-dispute-log-private.h"
+#include "safeguard-dispute-progress-private.h"
 #include "safeguard-document-write-private.h"
 #include "safeguard-event-fields-private.h"
 #include "safeguard-event-types-private.h"
@@ -182,6 +184,29 @@ add_head_fields (SafeguardFields *fields, SafeguardEscalation *escalation)
     }
 }
 
+static void
+add_text (SafeguardFields *fields, const char *name, const char *title)
+{
+  safeguard_fields_add (fields, name, title, SAFEGUARD_FIELD_TEXT);
+}
+
+static void
+add_stage_fields (SafeguardFields *fields, const SafeguardActRule *act)
+{
+  if (act->role == SAFEGUARD_ACT_ESCALATES)
+    add_text (fields, SAFEGUARD_FIELD_OUTCOME, "How did the last stage end?");
+  else if (act->closes != NULL || strcmp (act->id, "mediated") == 0
+           || strcmp (act->id, "adviser-reported") == 0)
+    add_text (fields, SAFEGUARD_FIELD_OUTCOME, "What was the outcome?");
+  if (act->role == SAFEGUARD_ACT_BEGINS || act->role == SAFEGUARD_ACT_ESCALATES)
+    {
+      add_text (fields, SAFEGUARD_FIELD_CHALLENGE, "What do you disagree with, and why?");
+      add_text (fields, SAFEGUARD_FIELD_WANTED, "What do you want to happen?");
+    }
+  if (strcmp (act->id, "responded") == 0)
+    add_text (fields, SAFEGUARD_FIELD_RESPONSE, "What was the response?");
+}
+
 static SafeguardFields *
 describe_act (SafeguardDispute *dispute, const SafeguardActRule *act)
 {
@@ -190,6 +215,7 @@ describe_act (SafeguardDispute *dispute, const SafeguardActRule *act)
 
   if (act->role == SAFEGUARD_ACT_BEGINS)
     add_head_fields (fields, dispute->escalation);
+  add_stage_fields (fields, act);
   if (act->role == SAFEGUARD_ACT_RISK || act->role == SAFEGUARD_ACT_ESCALATES
       || strcmp (act->id, SAFEGUARD_EVENT_AT_RISK) == 0)
     safeguard_fields_add (fields, SAFEGUARD_FIELD_SUGGESTED_BY, "Words that suggest this",
@@ -315,11 +341,34 @@ evaluate (const SafeguardContext *context, SafeguardResult *result, GError **err
   return TRUE;
 }
 
+/* If a child is at risk, the headline already says who must act. If the record names no challenger
+ * and has no response, there is nothing to add to the stage. */
+static void
+add_turn (SafeguardResult *result, SafeguardSummaryParts *parts)
+{
+  g_autoptr (SafeguardDisputeLog) log = safeguard_dispute_log_new (result);
+  const SafeguardDisputeStage *stage = safeguard_dispute_log_get_last (log);
+
+  if (log->who == NULL || log->is_danger || log->is_at_risk
+      || (stage->challenger == NULL && stage->responses->len == 0))
+    return;
+
+  g_autofree char *where = safeguard_dispute_describe_stage (stage->number, stage->name);
+  g_autofree char *text
+      = g_strdup_printf ("Waiting for %s to %s%s%s.", log->who, log->action,
+                         where != NULL ? ", at " : "", where != NULL ? where : "");
+
+  safeguard_summary_add_row (parts, "next", text);
+}
+
 static void
 summarise (const SafeguardContext *context, SafeguardResult *result, SafeguardSummaryParts *parts)
 {
   if (safeguard_result_get_dispute (result) != NULL)
-    return;
+    {
+      add_turn (result, parts);
+      return;
+    }
   parts->urgency = SAFEGUARD_URGENCY_NEXT;
   parts->headline = g_strdup ("Record when the disagreement was raised, and who disagrees.");
   parts->brief = g_strdup ("Record the disagreement");
@@ -554,5 +603,7 @@ const SafeguardKind safeguard_kind_dispute = {
     .evaluate = evaluate,
     .summarise = summarise,
     .add_steps = add_steps,
+    .add_checklist = safeguard_dispute_add_checklist,
+    .add_tables = safeguard_dispute_add_tables,
     .convert = convert,
 };

@@ -42,8 +42,9 @@ SafeguardOfficeFile *safeguard_office_files_add (GPtrArray *files,
                                                  const char *name,
                                                  const char *folder);
 
-/* Returns @given with each folder replaced by its tables, and with the mapping. @for_report also
- * finds the written parts and JSON files. No file is read. (transfer full) */
+/* Returns @given with each folder replaced by its tables and stored disputes, and with the mapping.
+ * @for_report also finds the written parts and other JSON files. No file is loaded. (transfer full)
+ */
 GPtrArray *safeguard_office_files_find (const GPtrArray *given, gboolean for_report);
 /* The path that the mapping of @given has, or would have. NULL if no file has a path.
  * (transfer full) */
@@ -52,11 +53,15 @@ char *safeguard_office_files_find_mapping (const GPtrArray *given);
 /* Gives every file its bytes, or marks it as unread. Fails with FILE_UNREADABLE for a file that was
  * named, with TOO_LARGE, or with STOPPED. */
 gboolean safeguard_office_files_load (GPtrArray *files, SafeguardMonitor *monitor, GError **error);
-/* Reads the tables of loaded files. @for_report leaves JSON files to the caller. (transfer full) */
-SafeguardYearRecords *
-safeguard_office_files_read_records (const GPtrArray *files, gboolean for_report, GError **error);
+/* Reads the tables of loaded files. @for_report leaves JSON files to the caller, except stored
+ * disputes. (transfer full) */
+SafeguardYearRecords *safeguard_office_files_read_records (const GPtrArray *files,
+                                                           gboolean for_report,
+                                                           SafeguardCatalogue *catalogue,
+                                                           GError **error);
 
 /* Finds, loads and reads the records of a year. (transfer full) */
 SafeguardYearRecords *safeguard_year_records_read_inputs (SafeguardInput *const *inputs,
+                                                          SafeguardCatalogue *catalogue,
                                                           SafeguardMonitor *monitor,
                                                           GError **error);

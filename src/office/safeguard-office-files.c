@@ -5,6 +5,7 @@
 #include "safeguard-file-private.h"
 #include "safeguard-office-beside-private.h"
 #include "safeguard-office-private.h"
+#include "safeguard-office-stored-private.h"
 
 #include <string.h>
 
@@ -151,7 +152,10 @@ add_unread (GPtrArray *unread, const char *name)
 }
 
 SafeguardYearRecords *
-safeguard_office_files_read_records (const GPtrArray *files, gboolean for_report, GError **error)
+safeguard_office_files_read_records (const GPtrArray *files,
+                                     gboolean for_report,
+                                     SafeguardCatalogue *catalogue,
+                                     GError **error)
 {
   g_autoptr (GPtrArray) tables = g_ptr_array_new (), names = g_ptr_array_new ();
   g_autoptr (GPtrArray) unread = g_ptr_array_new_with_free_func (g_free);
@@ -163,7 +167,8 @@ safeguard_office_files_read_records (const GPtrArray *files, gboolean for_report
       if (file->role == SAFEGUARD_OFFICE_FILE_UNREAD)
         add_unread (unread, file->name);
       else if (file->role == SAFEGUARD_OFFICE_FILE_RECORDS
-               && !(for_report && safeguard_office_is_json (file->name)))
+               && !(for_report && safeguard_office_is_json (file->name)
+                    && safeguard_office_find_stored_kind (file->bytes) != SAFEGUARD_STORED_DISPUTE))
         {
           g_ptr_array_add (tables, file->bytes);
           g_ptr_array_add (names, file->name);
@@ -172,11 +177,12 @@ safeguard_office_files_read_records (const GPtrArray *files, gboolean for_report
   g_ptr_array_add (tables, NULL);
 
   return safeguard_office_read_files ((GBytes *const *)tables->pdata,
-                                      (const char *const *)names->pdata, unread, error);
+                                      (const char *const *)names->pdata, unread, catalogue, error);
 }
 
 SafeguardYearRecords *
 safeguard_year_records_read_inputs (SafeguardInput *const *inputs,
+                                    SafeguardCatalogue *catalogue,
                                     SafeguardMonitor *monitor,
                                     GError **error)
 {
@@ -184,6 +190,6 @@ safeguard_year_records_read_inputs (SafeguardInput *const *inputs,
   g_autoptr (GPtrArray) files = given != NULL ? safeguard_office_files_find (given, FALSE) : NULL;
 
   return files != NULL && safeguard_office_files_load (files, monitor, error)
-             ? safeguard_office_files_read_records (files, FALSE, error)
+             ? safeguard_office_files_read_records (files, FALSE, catalogue, error)
              : NULL;
 }

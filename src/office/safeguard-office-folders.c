@@ -4,6 +4,7 @@
 
 #include "safeguard-office-beside-private.h"
 #include "safeguard-office-private.h"
+#include "safeguard-office-stored-private.h"
 
 #include <glib/gstdio.h>
 #include <string.h>
@@ -64,6 +65,13 @@ is_readable (const char *path)
   return g_file_test (path, G_FILE_TEST_IS_REGULAR) && g_access (path, MAY_READ) == 0;
 }
 
+static gboolean
+may_be_dispute (const char *path)
+{
+  return !is_readable (path)
+         || safeguard_office_find_stored_kind_at (path) == SAFEGUARD_STORED_DISPUTE;
+}
+
 /* One that cannot be opened has no path, and so is empty. */
 static void
 add_beside (Search *self, const char *path, const char *name, const char *found_in)
@@ -113,7 +121,8 @@ add_folder (Search *self, const char *folder, const char *found_in, guint depth)
       else if (self->for_report && safeguard_office_is_document (name)
                && (depth == 1 || safeguard_office_is_always_written (name)))
         add_beside (self, path, name, found_in);
-      else if (has_tables (name) || (self->for_report && safeguard_office_is_json (name)))
+      else if (has_tables (name)
+               || (safeguard_office_is_json (name) && (self->for_report || may_be_dispute (path))))
         add_found (self, path, name, found_in);
     }
 }

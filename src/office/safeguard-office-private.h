@@ -186,10 +186,11 @@ void
 safeguard_office_refuse (SafeguardOffice *self, const char *file, const char *what, guint most);
 
 /* safeguard-office-read.c. @unread, which may be NULL, has the name of each file that could not be
- * opened, and why. */
+ * opened, and why. @catalogue, which may be NULL too, is for stored records. */
 SafeguardYearRecords *safeguard_office_read_files (GBytes *const *files,
                                                    const char *const *names,
                                                    const GPtrArray *unread,
+                                                   SafeguardCatalogue *catalogue,
                                                    GError **error);
 
 /* safeguard-office-sheets.c */
@@ -353,6 +354,15 @@ const SafeguardYearMeeting *safeguard_office_find_meeting (SafeguardOffice *self
 const SafeguardYearMeeting *safeguard_office_find_meeting_on (SafeguardOffice *self,
                                                               SafeguardDayNumber day);
 void safeguard_office_read_logs (SafeguardOffice *self);
+typedef struct
+{
+  const char *name; /* it belongs to the records */
+  GBytes *bytes;
+} SafeguardStoredFile;
+/* @files are SafeguardStoredFile. Call it after the logs are read. */
+void safeguard_office_read_stored_disputes (SafeguardOffice *self,
+                                            const GArray *files,
+                                            SafeguardCatalogue *catalogue);
 void safeguard_office_read_actions (SafeguardOffice *self);
 /* What explains likelihood and impact point by point is no register. */
 void safeguard_office_leave_out_scale (SafeguardOffice *self, SafeguardOfficeTable *table);

@@ -3,6 +3,7 @@
 #include "safeguard-office-private.h"
 
 #include "safeguard-office-beside-private.h"
+#include "safeguard-office-stored-private.h"
 
 static void
 for_known_tables (SafeguardOffice *self, void (*step) (SafeguardOffice *, SafeguardOfficeTable *))
@@ -145,10 +146,13 @@ SafeguardYearRecords *
 safeguard_office_read_files (GBytes *const *files,
                              const char *const *names,
                              const GPtrArray *unread,
+                             SafeguardCatalogue *catalogue,
                              GError **error)
 {
   g_autoptr (SafeguardOffice) self = safeguard_office_new (add_up_sizes (files));
+  g_autoptr (GArray) disputes = g_array_new (FALSE, FALSE, sizeof (SafeguardStoredFile));
   gsize n_bytes = 0;
+  guint n_tables = 0;
 
   for (guint i = 0; unread != NULL && i < unread->len; i += 2)
     safeguard_office_warn (self,
@@ -158,12 +162,18 @@ safeguard_office_read_files (GBytes *const *files,
     {
       g_autofree char *valid = g_utf8_make_valid (*names[i] != '\0' ? names[i] : "file", -1);
       const char *name = safeguard_office_keep (self, valid);
+      SafeguardStoredKind stored = safeguard_office_find_stored_kind (files[i]);
 
       n_bytes += g_bytes_get_size (files[i]);
-      if (i == SAFEGUARD_OFFICE_MAX_FILES)
+      if (stored != SAFEGUARD_STORED_DISPUTE && n_tables++ == SAFEGUARD_OFFICE_MAX_FILES)
         safeguard_office_refuse (self, name, "files", SAFEGUARD_OFFICE_MAX_FILES);
       else if (n_bytes > SAFEGUARD_OFFICE_MAX_BYTES)
         safeguard_office_refuse (self, name, "bytes", SAFEGUARD_OFFICE_MAX_BYTES);
+      else if (stored == SAFEGUARD_STORED_DISPUTE)
+        g_array_append_vals (disputes, &(SafeguardStoredFile){name, files[i]}, 1);
+      else if (stored == SAFEGUARD_STORED_OTHER)
+        safeguard_office_warn (self, (SafeguardCellPlace){name},
+                               "this stored record is not a dispute, so it is left out");
       /* Of an action log in Word it has to be said that it was not read. */
       else if (!safeguard_office_is_beside (name, files[i])
                || (safeguard_office_is_document (name)
@@ -175,6 +185,8 @@ safeguard_office_read_files (GBytes *const *files,
     find_tables (self);
   if (self->refusal == NULL)
     read_records (self);
+  if (self->refusal == NULL)
+    safeguard_office_read_stored_disputes (self, disputes, catalogue);
   if (self->refusal != NULL)
     g_propagate_error (error, g_steal_pointer (&self->refusal));
   else if (self->records->sources->len == 0 && self->records->questions->len == 0)
@@ -188,5 +200,5 @@ safeguard_office_read_files (GBytes *const *files,
 SafeguardYearRecords *
 safeguard_year_records_read (GBytes *const *files, const char *const *names, GError **error)
 {
-  return safeguard_office_read_files (files, names, NULL, error);
+  return safeguard_office_read_files (files, names, NULL, NULL, error);
 }

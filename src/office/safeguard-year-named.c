@@ -1,11 +1,14 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
-#include "safeguard-year-records-private.h"
+#include "safeguard-office-private.h"
 #include "safeguard-issue-private.h"
 
 /* Files out of memory, whose names a caller may leave out. */
 
 SafeguardYearRecords *
-safeguard_year_records_read_named (GBytes *const *files, const char *const *names, GError **error)
+safeguard_year_records_read_named (GBytes *const *files,
+                                   const char *const *names,
+                                   SafeguardCatalogue *catalogue,
+                                   GError **error)
 {
   g_autoptr (GPtrArray) numbered = g_ptr_array_new_with_free_func (g_free);
 
@@ -24,6 +27,6 @@ safeguard_year_records_read_named (GBytes *const *files, const char *const *name
     }
   g_ptr_array_add (numbered, NULL);
 
-  return safeguard_year_records_read (
-      files, names != NULL ? names : (const char *const *)numbered->pdata, error);
+  return safeguard_office_read_files (
+      files, names != NULL ? names : (const char *const *)numbered->pdata, NULL, catalogue, error);
 }

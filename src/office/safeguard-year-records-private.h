@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #pragma once
 
+#include <safeguard/safeguard.h>
+
 #include "safeguard-cell-place-private.h"
 #include "safeguard-issue-private.h"
 #include "safeguard-moment-private.h"
@@ -157,6 +159,7 @@ typedef struct
   const char *ref, *by, *with, *about, *outcome;
   int step;
   SafeguardDayNumber raised, settled;
+  SafeguardAreaRecord *record; /* NULL for a row of a table */
 } SafeguardYearDispute;
 
 typedef struct
@@ -266,7 +269,8 @@ typedef struct
 typedef struct
 {
   GStringChunk *texts;
-  GPtrArray *owned; /* the lists of texts */
+  GPtrArray *owned;  /* the lists of texts */
+  GPtrArray *stored; /* of SafeguardAreaRecord */
   const char *partnership, *partnership_file;
   guint year; /* in which most of the records lie: 2025 for 2025-26 */
   GArray *groups, *agencies, *meetings, *actions, *risks, *indicators, *audits, *courses;
@@ -290,6 +294,9 @@ gboolean safeguard_year_records_lack_columns (const SafeguardYearRecords *self,
  * file that cannot be read is a fault and stops no other; NULL if there are no records at all. */
 SafeguardYearRecords *
 safeguard_year_records_read (GBytes *const *files, const char *const *names, GError **error);
-/* The same where @names may be NULL, or not as many as the files, which is refused. */
-SafeguardYearRecords *
-safeguard_year_records_read_named (GBytes *const *files, const char *const *names, GError **error);
+/* The same where @names may be NULL, or not as many as the files, which is refused. Stored
+ * records are read with @catalogue, or with the bundled packs if it is NULL. */
+SafeguardYearRecords *safeguard_year_records_read_named (GBytes *const *files,
+                                                         const char *const *names,
+                                                         SafeguardCatalogue *catalogue,
+                                                         GError **error);

@@ -29,6 +29,7 @@ safeguard_year_records_new (void)
   *self = (SafeguardYearRecords){
       .texts = g_string_chunk_new (4096),
       .owned = g_ptr_array_new_with_free_func (g_free),
+      .stored = g_ptr_array_new_with_free_func (g_object_unref),
       .groups = LIST_OF (SafeguardYearGroup),
       .agencies = LIST_OF (SafeguardYearAgency),
       .meetings = LIST_OF (SafeguardYearMeeting),
@@ -69,6 +70,7 @@ safeguard_year_records_free (SafeguardYearRecords *self)
     g_array_unref (lists[i]);
   g_hash_table_unref (self->approvals);
   g_ptr_array_unref (self->owned);
+  g_ptr_array_unref (self->stored);
   g_string_chunk_free (self->texts);
   g_free (self);
 }

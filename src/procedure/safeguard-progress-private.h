@@ -50,7 +50,8 @@ typedef struct
 {
   guint stage;
   SafeguardMoment entered;
-  SafeguardMoment left; /* no day: the matter is there still */
+  SafeguardMoment left;  /* no day: the matter is there still */
+  SafeguardEvent *event; /* the one that led there */
 } SafeguardVisit;
 
 /* Where a matter stands once certain events have happened. */

@@ -245,14 +245,17 @@ leave (SafeguardProgress *progress, const SafeguardMoment *when)
 }
 
 static void
-enter (SafeguardProgress *progress, guint stage, const SafeguardMoment *when)
+enter (Replay *replay, guint stage)
 {
-  SafeguardVisit visit = {stage, *when, SAFEGUARD_MOMENT_NONE};
+  SafeguardProgress *progress = replay->progress;
 
   if (progress->stage == (int)stage)
     return;
 
-  leave (progress, when);
+  SafeguardVisit visit
+      = {stage, *replay->when, SAFEGUARD_MOMENT_NONE, g_object_ref (replay->event)};
+
+  leave (progress, replay->when);
   g_array_append_val (progress->visits, visit);
   progress->stage = (int)stage;
   progress->task = NULL;
@@ -448,7 +451,7 @@ escalate (Replay *replay)
     remark (replay, SAFEGUARD_REMARK_NO_MOVE, to, NULL);
   else if (named != NULL)
     judge_move (replay, (guint)to);
-  enter (replay->progress, (guint)to, replay->when);
+  enter (replay, (guint)to);
 }
 
 /* The first stage of a ladder, when the matter is raised. */
@@ -462,7 +465,7 @@ begin (Replay *replay)
 
   first = find_next (replay);
   if (first != SAFEGUARD_NO_STAGE)
-    enter (replay->progress, (guint)first, replay->when);
+    enter (replay, (guint)first);
 }
 
 /* What belongs to a stage that the matter has left may still be done; it does not go back for it,
@@ -479,7 +482,7 @@ enter_by_act (Replay *replay, guint to)
     remark (replay, SAFEGUARD_REMARK_PASSED_OVER, (int)to, NULL);
   if (progress->stage != (int)to)
     judge_entry (replay, to);
-  enter (replay->progress, to, replay->when);
+  enter (replay, to);
 }
 
 /* Of a matter that nobody raised in form, whatever happens in it shows that it has begun. */
@@ -712,6 +715,8 @@ safeguard_progress_new (const SafeguardProcedure *procedure,
 void
 safeguard_progress_free (SafeguardProgress *self)
 {
+  for (guint i = 0; i < self->visits->len; i++)
+    g_object_unref (g_array_index (self->visits, SafeguardVisit, i).event);
   g_free (self->counts);
   g_array_unref (self->visits);
   g_array_unref (self->remarks);

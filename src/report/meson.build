@@ -34,6 +34,7 @@ safeguard_sources += files(
   'safeguard-report-page.c',
   'safeguard-report-public.c',
   'safeguard-report-counts.c',
+  'safeguard-report-disputes.c',
   'safeguard-report-shares.c',
   'safeguard-report-sums.c',
 )

@@ -98,6 +98,8 @@ void safeguard_report_add_money (const SafeguardReportMaking *self);
 void safeguard_report_add_meetings (const SafeguardReportMaking *self);
 void safeguard_report_add_attendance (const SafeguardReportMaking *self);
 void safeguard_report_add_oversight (const SafeguardReportMaking *self);
+/* Adds its tables to that section. */
+void safeguard_report_add_ended_disputes (const SafeguardReportMaking *self);
 void safeguard_report_add_agencies (const SafeguardReportMaking *self);
 /* Says of the sections who asks for them, adds those that are asked for and not there, and finds
  * the due day. */

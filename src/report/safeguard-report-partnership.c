@@ -311,7 +311,10 @@ safeguard_report_add_oversight (const SafeguardReportMaking *self)
       {all->policies, "Policies overdue for review at year end", "policy_rows", "overdue",
        has_undated (all->policies, offsetof (SafeguardYearPolicy, due), TRUE)},
       {all->disputes, "Disputes raised", "dispute_rows", NULL, lacks_raised},
-      {all->disputes, "Of these, resolved by year end", "dispute_rows", "settled",
+      {all->disputes,
+       all->stored->len > 0 ? "Of these, resolved or withdrawn by year end"
+                            : "Of these, resolved by year end",
+       "dispute_rows", "settled",
        lacks_raised || safeguard_report_lacks_columns (self, "disputes", "settled", "notes")},
   };
   /* Records of an earlier year do not show that nothing happened in this one. */
@@ -339,6 +342,7 @@ safeguard_report_add_oversight (const SafeguardReportMaking *self)
           listing, safeguard_report_count_rows (self->report, counted[i].table, counted[i].column),
           counted[i].has_gaps || are_earlier);
     }
+  safeguard_report_add_ended_disputes (self);
   if (safeguard_listing_get_n_rows (office) + safeguard_listing_get_n_rows (disputes) == 0)
     safeguard_report_miss (self->report, "records of risks, policies or disputes",
                            SAFEGUARD_REPORT_OFFICE);

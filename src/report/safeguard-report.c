@@ -6,6 +6,7 @@
 #include "safeguard-ledger-private.h"
 #include "safeguard-office-beside-private.h"
 #include "safeguard-office-files-private.h"
+#include "safeguard-office-stored-private.h"
 #include "safeguard-report-labels-private.h"
 #include "safeguard-report-proof-private.h"
 #include "safeguard-issue-private.h"
@@ -99,13 +100,21 @@ add_sections (const SafeguardReportMaking *making)
   safeguard_report_add_agencies (making);
 }
 
+/* The importer reads these, whatever they are called. */
+static gboolean
+is_dispute (const SafeguardOfficeFile *file)
+{
+  return file->role == SAFEGUARD_OFFICE_FILE_RECORDS
+         && safeguard_office_find_stored_kind (file->bytes) == SAFEGUARD_STORED_DISPUTE;
+}
+
 static void
 take_file (const SafeguardReportMaking *making, const SafeguardOfficeFile *file)
 {
   g_autofree char *base = g_path_get_basename (file->name), *name = g_utf8_make_valid (base, -1);
   g_autofree char *found_in = g_utf8_make_valid (file->folder, -1);
 
-  if (safeguard_office_is_report (name))
+  if (safeguard_office_is_report (name) && !is_dispute (file))
     safeguard_report_take_last_year (making->report, name, file->bytes);
   else if (safeguard_office_is_writing (name, file->bytes))
     safeguard_report_take_writing (making, name, found_in, file->bytes);
@@ -156,7 +165,21 @@ static gboolean
 has_json_records (const SafeguardOfficeFile *file)
 {
   return file->role == SAFEGUARD_OFFICE_FILE_RECORDS && safeguard_office_is_json (file->name)
-         && !safeguard_office_is_report (file->name);
+         && !safeguard_office_is_report (file->name) && !is_dispute (file);
+}
+
+static void
+note_unread_disputes (SafeguardYearlyReport *self)
+{
+  for (guint i = 0; i < self->records->remarks->len; i++)
+    {
+      const SafeguardYearRemark *remark
+          = &g_array_index (self->records->remarks, SafeguardYearRemark, i);
+
+      if (remark->kind == SAFEGUARD_YEAR_REMARK_FAULT && remark->at.file != NULL
+          && safeguard_office_is_json (remark->at.file))
+        safeguard_report_note (self, remark->at.file, remark->says);
+    }
 }
 
 static void
@@ -180,10 +203,11 @@ take_json_records (const SafeguardReportMaking *making, const GPtrArray *files)
 
 /* JSON records are enough, so with them it is not an error to have no tables. (transfer full) */
 static SafeguardYearRecords *
-read_records (const GPtrArray *files, GError **error)
+read_records (const GPtrArray *files, SafeguardCatalogue *catalogue, GError **error)
 {
   g_autoptr (GError) failure = NULL;
-  SafeguardYearRecords *records = safeguard_office_files_read_records (files, TRUE, &failure);
+  SafeguardYearRecords *records
+      = safeguard_office_files_read_records (files, TRUE, catalogue, &failure);
 
   if (records != NULL)
     return records;
@@ -202,7 +226,7 @@ safeguard_yearly_report_read (const GPtrArray *files,
                               GError **error)
 {
   g_autoptr (SafeguardYearlyReport) self = report_new ();
-  SafeguardYearRecords *records = read_records (files, error);
+  SafeguardYearRecords *records = read_records (files, asked->catalogue, error);
 
   self->records = records;
   if (records == NULL || !settle_year (self, asked, error))
@@ -226,6 +250,7 @@ safeguard_yearly_report_read (const GPtrArray *files,
     return NULL;
   making.returns = returns;
   take_json_records (&making, files);
+  note_unread_disputes (self);
   learn_names (&making);
   add_sections (&making);
   take_beside (&making, files);

@@ -20,6 +20,7 @@ safeguard_sources += files(
   'safeguard-year-answers.c',
   'safeguard-year-asked.c',
   'safeguard-year-attendance.c',
+  'safeguard-year-dispute-stages.c',
   'safeguard-year-faults.c',
   'safeguard-year-figures.c',
   'safeguard-year-late.c',
@@ -28,6 +29,7 @@ safeguard_sources += files(
   'safeguard-year-reading.c',
   'safeguard-year-risks.c',
   'safeguard-year-standing.c',
+  'safeguard-year-stored-disputes.c',
   'safeguard-year-subjects.c',
   'safeguard-year-summary.c',
 )

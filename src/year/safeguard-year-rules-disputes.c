@@ -117,6 +117,11 @@ safeguard_year_judge_dispute (const SafeguardYearAsked *asked,
 {
   if (dispute->raised > asked->on)
     return FALSE;
+  if (dispute->record != NULL)
+    {
+      safeguard_year_judge_stored_dispute (asked, dispute, out);
+      return TRUE;
+    }
 
   SafeguardDayNumber settled = dispute->settled <= asked->on ? dispute->settled : 0;
   SafeguardDayNumber dated = settled > SAFEGUARD_SOME_DAY ? settled : 0;
@@ -126,6 +131,7 @@ safeguard_year_judge_dispute (const SafeguardYearAsked *asked,
       = policy != NULL ? assess (asked, policy, dispute, dated, &error) : NULL;
 
   *out = (SafeguardYearDisputeJudged){
+      .step = dispute->step,
       .working_days = safeguard_year_count_working_days (policy, dispute->raised,
                                                          settled != 0 ? settled : asked->on)};
   if (ruling != NULL)
@@ -139,8 +145,9 @@ safeguard_year_judge_dispute (const SafeguardYearAsked *asked,
   return TRUE;
 }
 
-static gboolean
-is_asked_for (const SafeguardYearAsked *asked, const SafeguardYearDispute *dispute)
+gboolean
+safeguard_year_asks_for_dispute (const SafeguardYearAsked *asked,
+                                 const SafeguardYearDispute *dispute)
 {
   return safeguard_year_asks_for_partnership (asked)
          && (asked->owner == NULL || g_strcmp0 (asked->owner, dispute->by) == 0
@@ -175,16 +182,19 @@ safeguard_year_list_disputes (const SafeguardYearAsked *asked)
       gboolean is_open = dispute->settled == 0 || dispute->settled > asked->on;
       SafeguardYearDisputeJudged judged;
 
-      if (!is_asked_for (asked, dispute) || !safeguard_year_judge_dispute (asked, dispute, &judged))
+      if (!safeguard_year_asks_for_dispute (asked, dispute)
+          || !safeguard_year_judge_dispute (asked, dispute, &judged))
         continue;
       safeguard_listing_put_text (listing, dispute->ref);
       safeguard_listing_put_day (listing,
                                  dispute->raised > SAFEGUARD_SOME_DAY ? dispute->raised : 0);
       safeguard_listing_put_text (listing, dispute->by);
       safeguard_listing_put_text (listing, dispute->with);
-      safeguard_listing_put_count (listing, dispute->step);
+      safeguard_listing_put_count (listing, judged.step);
       safeguard_listing_put_text (listing, judged.stage);
-      safeguard_listing_put_text (listing, is_open ? "open" : "settled");
+      safeguard_listing_put_text (listing, is_open               ? "open"
+                                           : judged.is_withdrawn ? "withdrawn"
+                                                                 : "settled");
       safeguard_listing_put_day (listing, judged.settling.done);
       safeguard_listing_put_count (listing, judged.working_days);
       safeguard_listing_put_day (listing, judged.settling.due);
@@ -208,7 +218,8 @@ safeguard_year_owe_disputes (const SafeguardYearAsked *asked, GArray *owed)
       const SafeguardYearDispute *dispute = &g_array_index (disputes, SafeguardYearDispute, i);
       SafeguardYearDisputeJudged judged;
 
-      if (!is_asked_for (asked, dispute) || !safeguard_year_judge_dispute (asked, dispute, &judged))
+      if (!safeguard_year_asks_for_dispute (asked, dispute)
+          || !safeguard_year_judge_dispute (asked, dispute, &judged))
         continue;
       safeguard_year_owe (
           owed,

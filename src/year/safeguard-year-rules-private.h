@@ -77,12 +77,24 @@ typedef struct
   SafeguardYearStep settling;
   int working_days; /* until it was settled, or until the day; or NOT_COUNTED */
   char *stage, *note;
+  int step; /* the number of the stage, or NOT_COUNTED */
+  gboolean is_withdrawn;
 } SafeguardYearDisputeJudged;
 
 /* FALSE if it was not raised yet on the day. The texts are the caller's. */
 gboolean safeguard_year_judge_dispute (const SafeguardYearAsked *asked,
                                        const SafeguardYearDispute *dispute,
                                        SafeguardYearDisputeJudged *out);
+void safeguard_year_judge_stored_dispute (const SafeguardYearAsked *asked,
+                                          const SafeguardYearDispute *dispute,
+                                          SafeguardYearDisputeJudged *out);
+gboolean safeguard_year_asks_for_dispute (const SafeguardYearAsked *asked,
+                                          const SafeguardYearDispute *dispute);
+/* Adds a sentence for the stored disputes in which a child is in danger, and one for those in which
+ * a child is at risk. It ignores the owner and the group. */
+void safeguard_year_tell_disputed_risks (const SafeguardYearAsked *asked, GPtrArray *lines);
+/* How many are open, and how many were raised since 1 April. (transfer full) */
+char *safeguard_year_count_disputes (const SafeguardYearAsked *asked);
 
 /* What the rules ask for and is not done, whenever it is due. */
 typedef struct
@@ -141,6 +153,7 @@ void safeguard_year_tell_incidents (const SafeguardYearAsked *asked, GPtrArray *
 /* Each (transfer full). */
 SafeguardListing *safeguard_year_list_incidents (const SafeguardYearAsked *asked);
 SafeguardListing *safeguard_year_list_disputes (const SafeguardYearAsked *asked);
+SafeguardListing *safeguard_year_list_dispute_stages (const SafeguardYearAsked *asked);
 SafeguardListing *safeguard_year_list_meetings (const SafeguardYearAsked *asked);
 SafeguardListing *safeguard_year_list_expected_attendance (const SafeguardYearAsked *asked);
 SafeguardListing *safeguard_year_list_decisions (const SafeguardYearAsked *asked);

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
-#include "safeguard-year-subjects-private.h"
+#include "safeguard-year-rules-private.h"
 
 #include "safeguard-catalogue-private.h"
 
@@ -116,7 +116,8 @@ say_headline (const SafeguardYearAsked *asked, guint n_late, guint n_soon)
                    : g_strdup (n_late == 1 ? "1 action is overdue" : "No actions are overdue");
 
   if (asked->records->actions->len == 0)
-    return g_strdup ("The files contain no actions.");
+    return asked->records->stored->len > 0 ? safeguard_year_count_disputes (asked)
+                                           : g_strdup ("The files contain no actions.");
   if (n_soon == 0)
     return g_strdup_printf ("%s. %s due within four weeks.", late,
                             n_late > 0 ? "No others are" : "None are");
@@ -231,6 +232,7 @@ safeguard_year_summarise (const SafeguardYearAsked *asked)
   g_ptr_array_add (lines, safeguard_year_say_scope (asked));
   for (guint i = 0; i < owners->len; i++)
     g_ptr_array_add (of_owners, say_owner (owners->pdata[i]));
+  safeguard_year_tell_disputed_risks (asked, lines);
   tell_doubts (asked, told);
   for (const SafeguardYearSubject *subject = safeguard_year_get_subjects (); subject->name != NULL;
        subject++)
@@ -241,6 +243,8 @@ safeguard_year_summarise (const SafeguardYearAsked *asked)
 
   guint left = ROWS - 1 - MIN (count_rows (lines->pdata[1]), OWNERS_ROWS);
 
+  for (guint i = 2; i < lines->len; i++)
+    left -= count_rows (lines->pdata[i]);
   left -= move_fitting (lines, of_owners, MAX (left - MIN (others, left), OWNERS_ROWS), "owner");
   move_fitting (lines, told, left, "item");
 

@@ -137,7 +137,8 @@ safeguard_year_read (const char *const *paths, SafeguardCatalogue *catalogue, GE
   g_autoptr (GPtrArray) inputs = safeguard_inputs_new_for_paths (paths);
 
   return year_new_take (safeguard_year_records_read_inputs ((SafeguardInput *const *)inputs->pdata,
-                                                            &(SafeguardMonitor){0}, error),
+                                                            catalogue, &(SafeguardMonitor){0},
+                                                            error),
                         catalogue, error);
 }
 
@@ -150,9 +151,9 @@ read_in_thread (gpointer source,
   g_autoptr (GPtrArray) inputs
       = safeguard_monitor_begin (monitor, (SafeguardInput *const *)arguments->inputs->pdata, NULL);
 
-  return year_new_take (
-      safeguard_year_records_read_inputs ((SafeguardInput *const *)inputs->pdata, monitor, error),
-      arguments->catalogue, error);
+  return year_new_take (safeguard_year_records_read_inputs ((SafeguardInput *const *)inputs->pdata,
+                                                            arguments->catalogue, monitor, error),
+                        arguments->catalogue, error);
 }
 
 /**
@@ -238,7 +239,8 @@ safeguard_year_read_bytes (GBytes *const *files,
   g_return_val_if_fail (catalogue == NULL || SAFEGUARD_IS_CATALOGUE (catalogue), NULL);
   g_return_val_if_fail (error == NULL || *error == NULL, NULL);
 
-  return year_new_take (safeguard_year_records_read_named (files, names, error), catalogue, error);
+  return year_new_take (safeguard_year_records_read_named (files, names, catalogue, error),
+                        catalogue, error);
 }
 
 /**

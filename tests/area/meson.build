@@ -30,3 +30,6 @@ test('area-rapid-review',
 test('area-local-review',
   executable('test-area-local-review', 'test-local-review.c', dependencies: safeguard_dep),
   suite: ['unit', 'area'], protocol: 'tap', timeout: 120)
+test('area-escalation',
+  executable('test-area-escalation', 'test-escalation.c', dependencies: safeguard_dep),
+  suite: ['unit', 'area'], protocol: 'tap', timeout: 120)

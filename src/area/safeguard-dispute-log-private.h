@@ -1,0 +1,100 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#pragma once
+
+#include <safeguard/safeguard.h>
+
+#include "safeguard-moment-private.h"
+
+/* What was said at each stage of a dispute, and who needs to act next. The rules decide the stages;
+ * this only sorts the record's events into them. */
+
+#define SAFEGUARD_FIELD_CHALLENGE "challenge"
+#define SAFEGUARD_FIELD_WANTED "wanted"
+#define SAFEGUARD_FIELD_RESPONSE "response"
+#define SAFEGUARD_FIELD_OUTCOME "outcome"
+
+/* Something that was recorded. */
+typedef struct
+{
+  SafeguardDayNumber day;
+  const char *by;   /* the name of an agency or role; or NULL */
+  const char *text; /* as it was typed; or NULL */
+} SafeguardDisputeEntry;
+
+/* One stay at a stage. The days of things that have not happened are 0. */
+typedef struct
+{
+  guint number;     /* from 1; 0 if the area's stages are not included */
+  const char *name; /* NULL likewise */
+  const char *body; /* who responds here in place of the agencies, such as "the executive" */
+  gboolean is_suggested;
+  SafeguardDayNumber began, ended;
+  const char *ending;    /* "escalated", "resolved", "decided" or "withdrawn"; NULL while open */
+  SafeguardClock *clock; /* the timescale for ending the stage; or NULL */
+
+  const char *challenger;    /* the agency's name; or NULL */
+  const char *respondents;   /* the names of the other agencies; or NULL */
+  const char *challenge_act; /* the type of the event that made the challenge; or NULL */
+  const char *wanted;
+  GArray *challenges, *responses, *outcomes; /* of SafeguardDisputeEntry */
+  SafeguardDayNumber acknowledged;
+  SafeguardDayNumber answered; /* when the last response that was awaited came */
+  GPtrArray *awaited;          /* the names of the agencies that are known not to have responded */
+} SafeguardDisputeStage;
+
+typedef enum
+{
+  SAFEGUARD_DISPUTE_TURN_NOBODY,
+  SAFEGUARD_DISPUTE_TURN_RESPOND,
+  SAFEGUARD_DISPUTE_TURN_ACCEPT, /* or escalate */
+  SAFEGUARD_DISPUTE_TURN_DECIDE,
+} SafeguardDisputeTurn;
+
+/* Its strings last as long as it does. */
+typedef struct
+{
+  SafeguardResult *result;
+  GStringChunk *texts;
+  const char *id, *area;
+  SafeguardPolicy *policy;
+  GArray *stages; /* of SafeguardDisputeStage, in order */
+  SafeguardDayNumber on, began, closed;
+  const char *outcome; /* NULL while the dispute is open */
+  const char *about;   /* as it was typed; or NULL */
+  const char *parties; /* their names; or NULL */
+  const char *goes_to; /* where it must go, if no escalation process covers it; or NULL */
+  gboolean is_danger, is_at_risk;
+  SafeguardDisputeTurn turn;
+  const char *who;    /* whose turn it is; NULL if it is nobody's */
+  const char *action; /* what they need to do, such as "respond to the school" */
+} SafeguardDisputeLog;
+
+/* @result is that of a dispute record. (transfer full) */
+SafeguardDisputeLog *safeguard_dispute_log_new (SafeguardResult *result);
+/* The same at the end of @day, or now if that is 0. (transfer full) */
+SafeguardDisputeLog *
+safeguard_dispute_log_new_on (SafeguardAreaRecord *record, SafeguardDayNumber day, GError **error);
+void safeguard_dispute_log_free (SafeguardDisputeLog *self);
+G_DEFINE_AUTOPTR_CLEANUP_FUNC (SafeguardDisputeLog, safeguard_dispute_log_free)
+
+/* The current stage, or the one at which the dispute ended. NULL if it has not begun. */
+const SafeguardDisputeStage *safeguard_dispute_log_get_last (const SafeguardDisputeLog *self);
+
+typedef struct
+{
+  const char *id, *name;
+  guint number;
+  gboolean is_suggested;
+} SafeguardLaterStage;
+
+/* The stages that further escalations would lead to, as SafeguardLaterStage. (transfer full) */
+GArray *safeguard_dispute_log_list_later (const SafeguardDisputeLog *self);
+
+/* "stage 2 (the line managers)". NULL if @name is. (transfer full) */
+char *safeguard_dispute_describe_stage (guint number, const char *name);
+/* The stage's due date or suggested date, or 0. */
+SafeguardDayNumber safeguard_dispute_stage_get_due (const SafeguardDisputeStage *self,
+                                                    gboolean *is_suggested);
+/* The texts of @entries, one per line. If there are several, each starts with who and when. NULL if
+ * none has a text. (transfer full) */
+char *safeguard_dispute_entries_join (const GArray *entries);

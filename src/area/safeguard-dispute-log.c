@@ -1,0 +1,559 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#include "safeguard-dispute-log-private.h"
+
+#include <string.h>
+
+#include "safeguard-acts-private.h"
+#include "safeguard-clock-private.h"
+#include "safeguard-escalation-private.h"
+#include "safeguard-event-fields-private.h"
+
+#define UNNAMED_CHALLENGER "the agency that raised it"
+#define UNNAMED_RESPONDENT "the other agency"
+
+typedef struct
+{
+  SafeguardDisputeLog *log;
+  SafeguardProceedingRuling *ruling;
+  const SafeguardActors *actors;
+  const char *challenger; /* an id; or NULL */
+  guint n_visits;         /* how many of the ruling's visits are in the log */
+} Reader;
+
+static const char *
+keep (SafeguardDisputeLog *self, char *text)
+{
+  g_autofree char *owned = text;
+
+  return owned != NULL ? g_string_chunk_insert_const (self->texts, owned) : NULL;
+}
+
+static SafeguardDisputeStage *
+get_last (const SafeguardDisputeLog *self)
+{
+  return self->stages->len > 0
+             ? &g_array_index (self->stages, SafeguardDisputeStage, self->stages->len - 1)
+             : NULL;
+}
+
+/* "a, b and c", or NULL if there are no @names. (transfer full) */
+static char *
+join_names (const GPtrArray *names)
+{
+  GString *text = g_string_new (NULL);
+
+  for (guint i = 0; i < names->len; i++)
+    {
+      if (i > 0)
+        g_string_append (text, i + 1 == names->len ? " and " : ", ");
+      g_string_append (text, names->pdata[i]);
+    }
+
+  return g_string_free (text, names->len == 0);
+}
+
+/* --- who is who */
+
+/* The packs say "a school", but a dispute is with a particular one. Equal names have one address.
+ */
+static const char *
+name_actor (const Reader *self, const char *id)
+{
+  const char *name = safeguard_actors_name (self->actors, id);
+  gboolean is_indefinite = g_str_has_prefix (name, "a ") || g_str_has_prefix (name, "an ");
+
+  return is_indefinite ? keep (self->log, g_strconcat ("the", strchr (name, ' '), NULL)) : name;
+}
+
+static char *
+name_parties (const Reader *self)
+{
+  g_autoptr (GPtrArray) names = g_ptr_array_new ();
+
+  for (const char *const *id = self->ruling->parties.ids; *id != NULL; id++)
+    g_ptr_array_add (names, (gpointer)name_actor (self, *id));
+
+  return join_names (names);
+}
+
+static const char *
+find_actor (const Reader *self, SafeguardEvent *event)
+{
+  const char *by = safeguard_event_get_by (event);
+
+  return by != NULL ? safeguard_actors_understand (self->actors, by, NULL) : NULL;
+}
+
+/* The party that @event is by, or NULL if the record does not show that. A record that lists one
+ * party or none has left some out. */
+static const char *
+find_party (const Reader *self, SafeguardEvent *event)
+{
+  const SafeguardParties *parties = &self->ruling->parties;
+  const char *actor = find_actor (self, event);
+
+  if (actor == NULL || g_strv_contains (parties->ids, actor))
+    return actor;
+  for (const char *const *id = parties->ids; *id != NULL; id++)
+    if (safeguard_actors_sits_for (self->actors, actor, (const char *const[]){*id, NULL}))
+      return *id;
+
+  return parties->n < 2 && !g_str_has_suffix (actor, "managers") ? actor : NULL;
+}
+
+static void
+await_others (const Reader *self, SafeguardDisputeStage *stage)
+{
+  stage->answered = 0;
+  g_ptr_array_set_size (stage->awaited, 0);
+  if (self->challenger == NULL)
+    return;
+  for (const char *const *id = self->ruling->parties.ids; *id != NULL; id++)
+    if (strcmp (*id, self->challenger) != 0)
+      g_ptr_array_add (stage->awaited, (gpointer)name_actor (self, *id));
+}
+
+/* Managers act for their own agencies. Any other holder of a stage hears both sides. */
+static char *
+name_body (const Reader *self, const SafeguardStageRule *rule, SafeguardDayNumber day)
+{
+  const char *gap;
+  g_autofree const char **holders = safeguard_stage_rule_list_holders (rule, day, &gap);
+
+  for (const char **id = holders; *id != NULL; id++)
+    if (strcmp (*id, SAFEGUARD_ACTOR_PARTIES) == 0 || g_str_has_suffix (*id, "managers"))
+      return NULL;
+
+  return holders[0] != NULL && gap == NULL
+             ? safeguard_stage_rule_name_holders (rule, self->actors, day)
+             : g_strdup ("the people responsible for this stage");
+}
+
+/* --- stages */
+
+/* A timescale of the stage that started during this stay, and that only its end can meet. A binding
+ * one comes before a suggestion. */
+static SafeguardClock *
+find_clock (const Reader *self, const SafeguardStageRule *rule, const SafeguardVisit *visit)
+{
+  const GPtrArray *clocks = self->ruling->clocks.clocks;
+  SafeguardClock *found = NULL;
+
+  for (guint i = 0; i < rule->clocks->len; i++)
+    for (guint j = 0; j < clocks->len; j++)
+      {
+        SafeguardClock *clock = clocks->pdata[j];
+        const char *const *met_by = (const char *const *)clock->rule->met_by;
+
+        if (strcmp (g_array_index (rule->clocks, const char *, i), safeguard_clock_get_id (clock))
+                != 0
+            || clock->dates.due.day == 0 || clock->dates.due.day < visit->entered.day
+            || (visit->left.day != 0 && clock->started.day > visit->left.day)
+            || g_strv_contains (met_by, "responded") || g_strv_contains (met_by, "acknowledged")
+            || g_strv_contains (met_by, SAFEGUARD_EVENT_AT_RISK_ENDED))
+          continue;
+        if (found == NULL || safeguard_clock_suggests (found, found->dates.due.day))
+          found = clock;
+      }
+
+  return found;
+}
+
+static void
+clear_stage (gpointer data)
+{
+  SafeguardDisputeStage *stage = data;
+
+  g_array_unref (stage->challenges);
+  g_array_unref (stage->responses);
+  g_array_unref (stage->outcomes);
+  g_ptr_array_unref (stage->awaited);
+}
+
+static void
+end_stage (SafeguardDisputeStage *stage, SafeguardDayNumber day, const char *ending)
+{
+  if (stage == NULL || stage->ending != NULL)
+    return;
+  stage->ended = day;
+  stage->ending = ending;
+}
+
+static void
+name_sides (const Reader *self, SafeguardDisputeStage *stage)
+{
+  await_others (self, stage);
+  stage->challenger = self->challenger != NULL ? name_actor (self, self->challenger) : NULL;
+  stage->respondents = keep (self->log, join_names (stage->awaited));
+}
+
+/* @visit is NULL for a stage that the rules do not know of. */
+static void
+begin_stage (Reader *self, const SafeguardVisit *visit, SafeguardDayNumber day)
+{
+  SafeguardDisputeStage *last = get_last (self->log);
+  SafeguardDisputeStage stage = {
+      .began = day,
+      .challenges = g_array_new (FALSE, FALSE, sizeof (SafeguardDisputeEntry)),
+      .responses = g_array_new (FALSE, FALSE, sizeof (SafeguardDisputeEntry)),
+      .outcomes = g_array_new (FALSE, FALSE, sizeof (SafeguardDisputeEntry)),
+      .awaited = g_ptr_array_new (),
+  };
+
+  end_stage (last, day, "escalated");
+  if (visit != NULL)
+    {
+      const SafeguardStageRule *rule
+          = safeguard_procedure_get_stage (self->ruling->procedure, visit->stage);
+
+      stage.number = visit->stage + 1;
+      stage.name = rule->name;
+      stage.body
+          = keep (self->log, name_body (self, rule, visit->left.day != 0 ? day : self->log->on));
+      stage.is_suggested = safeguard_stage_rule_is_suggested (rule);
+      stage.clock = find_clock (self, rule, visit);
+    }
+  name_sides (self, &stage);
+  g_array_append_val (self->log->stages, stage);
+}
+
+/* The rules get a copy without an id of an event that needs correcting. */
+static gboolean
+is_same_event (SafeguardEvent *counted, SafeguardEvent *event)
+{
+  if (safeguard_event_get_id (counted) != NULL)
+    return g_strcmp0 (safeguard_event_get_id (counted), safeguard_event_get_id (event)) == 0;
+
+  return strcmp (safeguard_event_get_event_type (counted), safeguard_event_get_event_type (event))
+             == 0
+         && safeguard_moment_compare (safeguard_event_peek_moment (counted),
+                                      safeguard_event_peek_moment (event))
+                == 0;
+}
+
+/* Adds the stages that @event led into. */
+static void
+follow (Reader *self, SafeguardEvent *event, const SafeguardActRule *act)
+{
+  const GArray *visits = self->ruling->progress->visits;
+  SafeguardDayNumber day = safeguard_event_peek_moment (event)->day;
+  const SafeguardDisputeStage *last = get_last (self->log);
+
+  if (safeguard_procedure_get_n_stages (self->ruling->procedure) == 0)
+    {
+      if (last == NULL ? act->role == SAFEGUARD_ACT_BEGINS || act->role == SAFEGUARD_ACT_PLAIN
+                             || act->role == SAFEGUARD_ACT_ESCALATES
+                       : last->ending == NULL && act->role == SAFEGUARD_ACT_ESCALATES)
+        begin_stage (self, NULL, day);
+      return;
+    }
+  for (; self->n_visits < visits->len; self->n_visits++)
+    {
+      const SafeguardVisit *visit = &g_array_index (visits, SafeguardVisit, self->n_visits);
+
+      if (!is_same_event (visit->event, event))
+        break;
+      begin_stage (self, visit, day);
+    }
+}
+
+/* --- what was said */
+
+static const char *
+get_text (SafeguardEvent *event, const char *field)
+{
+  const char *text = safeguard_event_peek_particular (event, field);
+
+  return text != NULL && *text != '\0' ? text : NULL;
+}
+
+/* An event without @field may have the same thing as its reason. */
+static void
+add_entry (const Reader *self, GArray *entries, SafeguardEvent *event, const char *field)
+{
+  const char *actor = find_actor (self, event), *text = get_text (event, field);
+  SafeguardDisputeEntry entry
+      = {safeguard_event_peek_moment (event)->day, actor != NULL ? name_actor (self, actor) : NULL,
+         text != NULL ? text : get_text (event, "reason")};
+
+  g_array_append_val (entries, entry);
+}
+
+static void
+read_challenge (Reader *self,
+                SafeguardDisputeStage *stage,
+                SafeguardEvent *event,
+                const SafeguardActRule *act)
+{
+  const char *party = find_party (self, event), *wanted = get_text (event, SAFEGUARD_FIELD_WANTED);
+
+  if (party != NULL)
+    self->challenger = party;
+  name_sides (self, stage);
+  add_entry (self, stage->challenges, event, SAFEGUARD_FIELD_CHALLENGE);
+  if (stage->challenge_act == NULL)
+    stage->challenge_act = act->id;
+  if (wanted != NULL)
+    stage->wanted = wanted;
+}
+
+/* A response from nobody in particular may be from anyone, so no agency is said to be missing. */
+static void
+read_response (const Reader *self, SafeguardDisputeStage *stage, SafeguardEvent *event)
+{
+  const char *party = find_party (self, event);
+
+  add_entry (self, stage->responses, event, SAFEGUARD_FIELD_RESPONSE);
+  if (party != NULL && g_strcmp0 (party, self->challenger) == 0)
+    {
+      await_others (self, stage);
+      return;
+    }
+  /* An agency can put its case to a body, but only the body can respond. */
+  if (stage->body != NULL && party != NULL && g_strv_contains (self->ruling->parties.ids, party))
+    return;
+  if (party != NULL && stage->body == NULL)
+    g_ptr_array_remove (stage->awaited, (gpointer)name_actor (self, party));
+  else
+    g_ptr_array_set_size (stage->awaited, 0);
+  if (stage->awaited->len == 0)
+    stage->answered = safeguard_event_peek_moment (event)->day;
+}
+
+/* The outcome on an event that moves the dispute on is that of the stage that it leaves. */
+static void
+read_outcome (const Reader *self,
+              guint n_before,
+              SafeguardEvent *event,
+              const SafeguardActRule *act)
+{
+  GArray *stages = self->log->stages;
+  gboolean has_left = n_before > 0 && stages->len > n_before && act->closes == NULL
+                      && strcmp (act->id, "mediated") != 0;
+  SafeguardDisputeStage *stage
+      = &g_array_index (stages, SafeguardDisputeStage, has_left ? n_before - 1 : stages->len - 1);
+
+  if (act->closes != NULL || get_text (event, SAFEGUARD_FIELD_OUTCOME) != NULL)
+    add_entry (self, stage->outcomes, event, SAFEGUARD_FIELD_OUTCOME);
+}
+
+static void
+read_event (Reader *self, SafeguardEvent *event)
+{
+  const SafeguardProcedure *procedure = self->ruling->procedure;
+  SafeguardDisputeLog *log = self->log;
+  SafeguardDayNumber day = safeguard_event_peek_moment (event)->day;
+  int position = safeguard_procedure_understand_act (procedure,
+                                                     safeguard_event_get_event_type (event), NULL);
+  guint n_before = log->stages->len;
+
+  if (log->about == NULL)
+    log->about = get_text (event, "about");
+  if (position == SAFEGUARD_NO_ACT)
+    return;
+
+  const SafeguardActRule *act = safeguard_procedure_get_act (procedure, (guint)position);
+  gboolean closes
+      = act->closes != NULL && (act->provided || safeguard_procedure_get_n_stages (procedure) == 0);
+
+  follow (self, event, act);
+
+  SafeguardDisputeStage *stage = get_last (log);
+
+  if (stage == NULL || stage->ending != NULL)
+    return;
+  if (act->role == SAFEGUARD_ACT_BEGINS || act->role == SAFEGUARD_ACT_ESCALATES)
+    read_challenge (self, stage, event, act);
+  else if (strcmp (act->id, "responded") == 0)
+    read_response (self, stage, event);
+  else if (strcmp (act->id, "acknowledged") == 0 && stage->acknowledged == 0)
+    stage->acknowledged = day;
+  read_outcome (self, n_before, event, act);
+  if (closes)
+    end_stage (stage, day, act->closes);
+}
+
+/* --- who needs to act next */
+
+static void
+find_turn (const Reader *self)
+{
+  SafeguardDisputeLog *log = self->log;
+  const SafeguardDisputeStage *stage = get_last (log);
+
+  if (stage == NULL || log->outcome != NULL || log->goes_to != NULL)
+    return;
+
+  gboolean is_last = stage->number > 0
+                     && safeguard_progress_find_next_stage (
+                            self->ruling->progress, self->ruling->procedure, &self->ruling->parties)
+                            == SAFEGUARD_NO_STAGE;
+
+  if (is_last && stage->body != NULL)
+    {
+      log->turn = SAFEGUARD_DISPUTE_TURN_DECIDE;
+      log->who = stage->body;
+      log->action = "make a decision";
+    }
+  else if (stage->answered != 0)
+    {
+      log->turn = SAFEGUARD_DISPUTE_TURN_ACCEPT;
+      log->who = stage->challenger != NULL ? stage->challenger : UNNAMED_CHALLENGER;
+      log->action = is_last ? "accept the response or reply" : "accept the response or escalate";
+    }
+  else
+    {
+      log->turn = SAFEGUARD_DISPUTE_TURN_RESPOND;
+      log->who = stage->body != NULL       ? stage->body
+                 : stage->awaited->len > 0 ? keep (log, join_names (stage->awaited))
+                                           : UNNAMED_RESPONDENT;
+      log->action = stage->challenger != NULL
+                        ? keep (log, g_strconcat ("respond to ", stage->challenger, NULL))
+                        : "respond";
+    }
+}
+
+SafeguardDisputeLog *
+safeguard_dispute_log_new (SafeguardResult *result)
+{
+  SafeguardDisputeLog *self = g_new0 (SafeguardDisputeLog, 1);
+  SafeguardDisputeRuling *dispute
+      = safeguard_result_find_part (result, SAFEGUARD_TYPE_DISPUTE_RULING);
+
+  self->result = g_object_ref (result);
+  self->texts = g_string_chunk_new (256);
+  self->stages = g_array_new (FALSE, FALSE, sizeof (SafeguardDisputeStage));
+  self->id = result->context.id;
+  self->area = safeguard_area_get_id (result->context.area);
+  self->policy = result->context.policy;
+  self->on = result->context.at.day;
+  g_array_set_clear_func (self->stages, clear_stage);
+  if (dispute == NULL)
+    return self;
+
+  SafeguardProceedingRuling *ruling = SAFEGUARD_PROCEEDING_RULING (dispute);
+  Reader reader = {self, ruling, safeguard_procedure_peek_actors (ruling->procedure), NULL, 0};
+  g_autoptr (GPtrArray) events = safeguard_history_sort_events (result->context.history);
+
+  self->outcome = ruling->progress->outcome;
+  self->closed = self->outcome != NULL ? ruling->progress->closed.day : 0;
+  self->is_danger = ruling->progress->risk;
+  self->is_at_risk = ruling->progress->at_risk;
+  self->goes_to = dispute->ladder->goes_to;
+  self->parties = keep (self, name_parties (&reader));
+  for (guint i = 0; i < events->len; i++)
+    read_event (&reader, events->pdata[i]);
+  if (self->stages->len > 0)
+    self->began = g_array_index (self->stages, SafeguardDisputeStage, 0).began;
+  find_turn (&reader);
+
+  return self;
+}
+
+SafeguardDisputeLog *
+safeguard_dispute_log_new_on (SafeguardAreaRecord *record, SafeguardDayNumber day, GError **error)
+{
+  SafeguardMoment whole = safeguard_moment_from_day (day);
+  g_autoptr (SafeguardResult) result = safeguard_area_record_evaluate_at (
+      record,
+      day != 0 ? safeguard_moment_from_instant (safeguard_moment_end (&whole))
+               : safeguard_area_get_now (record->area),
+      G_MAXINT64, error);
+
+  return result != NULL ? safeguard_dispute_log_new (result) : NULL;
+}
+
+void
+safeguard_dispute_log_free (SafeguardDisputeLog *self)
+{
+  g_array_unref (self->stages);
+  g_string_chunk_free (self->texts);
+  g_object_unref (self->result);
+  g_free (self);
+}
+
+const SafeguardDisputeStage *
+safeguard_dispute_log_get_last (const SafeguardDisputeLog *self)
+{
+  return get_last (self);
+}
+
+GArray *
+safeguard_dispute_log_list_later (const SafeguardDisputeLog *self)
+{
+  SafeguardProceedingRuling *ruling
+      = safeguard_result_find_part (self->result, SAFEGUARD_TYPE_DISPUTE_RULING);
+  const SafeguardDisputeStage *last = get_last (self);
+  GArray *later = g_array_new (FALSE, FALSE, sizeof (SafeguardLaterStage));
+
+  if (last == NULL || last->number == 0)
+    return later;
+
+  SafeguardProgress ahead = *ruling->progress;
+
+  ahead.stage = (int)last->number - 1;
+  for (int next;
+       (next = safeguard_progress_find_next_stage (&ahead, ruling->procedure, &ruling->parties))
+       > ahead.stage;
+       ahead.stage = next)
+    {
+      const SafeguardStageRule *rule
+          = safeguard_procedure_get_stage (ruling->procedure, (guint)next);
+      SafeguardLaterStage stage
+          = {rule->id, rule->name, (guint)next + 1, safeguard_stage_rule_is_suggested (rule)};
+
+      g_array_append_val (later, stage);
+    }
+
+  return later;
+}
+
+char *
+safeguard_dispute_describe_stage (guint number, const char *name)
+{
+  if (name == NULL || *name == '\0')
+    return NULL;
+
+  /* Any other first word may be a proper name. */
+  gboolean has_article = g_str_has_prefix (name, "The ") || g_str_has_prefix (name, "Their ")
+                         || g_str_has_prefix (name, "A ") || g_str_has_prefix (name, "An ");
+
+  return g_strdup_printf ("stage %u (%c%s)", number,
+                          has_article ? g_ascii_tolower (name[0]) : name[0], name + 1);
+}
+
+SafeguardDayNumber
+safeguard_dispute_stage_get_due (const SafeguardDisputeStage *self, gboolean *is_suggested)
+{
+  SafeguardDayNumber day = self->clock != NULL ? self->clock->dates.due.day : 0;
+
+  *is_suggested = day != 0 && !safeguard_clock_binds_by (self->clock, day);
+
+  return day;
+}
+
+char *
+safeguard_dispute_entries_join (const GArray *entries)
+{
+  GString *text = g_string_new (NULL);
+
+  for (guint i = 0; i < entries->len; i++)
+    {
+      const SafeguardDisputeEntry *entry = &g_array_index (entries, SafeguardDisputeEntry, i);
+
+      if (entry->text == NULL)
+        continue;
+      if (text->len > 0)
+        g_string_append_c (text, '\n');
+      if (entries->len > 1)
+        {
+          g_autofree char *day = safeguard_day_number_to_text (entry->day);
+
+          g_string_append_printf (text, "%s%s%s: ", day, entry->by != NULL ? ", " : "",
+                                  entry->by != NULL ? entry->by : "");
+        }
+      g_string_append (text, entry->text);
+    }
+
+  return g_string_free (text, text->len == 0);
+}

@@ -1,0 +1,87 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* The table "stages" of a dispute. */
+#include "safeguard-dispute-progress-private.h"
+
+#include "safeguard-dispute-log-private.h"
+#include "safeguard-listing-private.h"
+
+/* The first day is not counted. Returns -1 outside the calendar. */
+static int
+count_working_days (SafeguardPolicy *policy, SafeguardDayNumber from, SafeguardDayNumber to)
+{
+  SafeguardCalendar *calendar = safeguard_policy_get_calendar (policy, NULL);
+  g_autoptr (GDate) first = safeguard_day_number_to_date (from + 1);
+  g_autoptr (GDate) after = safeguard_day_number_to_date (to + 1);
+  g_autoptr (GError) outside = NULL;
+  int days = calendar != NULL ? safeguard_calendar_count (calendar, first, after, &outside) : -1;
+
+  return outside == NULL ? days : -1;
+}
+
+static void
+put_entries (SafeguardListing *table, const GArray *entries)
+{
+  g_autofree char *text = safeguard_dispute_entries_join (entries);
+
+  safeguard_listing_put_text (table, text);
+}
+
+static void
+put_stage (SafeguardListing *table,
+           const SafeguardDisputeLog *log,
+           const SafeguardDisputeStage *stage)
+{
+  const GArray *responses = stage->responses;
+  gboolean is_suggested;
+  SafeguardDayNumber due = safeguard_dispute_stage_get_due (stage, &is_suggested);
+
+  safeguard_listing_put_number (table, stage->number > 0, stage->number);
+  safeguard_listing_put_text (table, stage->name);
+  safeguard_listing_put_day (table, stage->began);
+  safeguard_listing_put_text (table, stage->challenger);
+  put_entries (table, stage->challenges);
+  safeguard_listing_put_text (table, stage->wanted);
+  safeguard_listing_put_day (table, stage->acknowledged);
+  safeguard_listing_put_day (
+      table, responses->len > 0 ? g_array_index (responses, SafeguardDisputeEntry, 0).day : 0);
+  put_entries (table, responses);
+  safeguard_listing_put_day (table, is_suggested ? 0 : due);
+  safeguard_listing_put_day (table, is_suggested ? due : 0);
+  safeguard_listing_put_day (table, stage->ended);
+  safeguard_listing_put_text (table, stage->ending != NULL ? stage->ending : "open");
+  put_entries (table, stage->outcomes);
+  safeguard_listing_put_count (
+      table,
+      count_working_days (log->policy, stage->began, stage->ended != 0 ? stage->ended : log->on));
+}
+
+void
+safeguard_dispute_add_tables (const SafeguardContext *context,
+                              SafeguardResult *result,
+                              GPtrArray *out)
+{
+  static const SafeguardListingColumn columns[] = {
+      {"number", "Stage number", SAFEGUARD_COLUMN_COUNT, FALSE},
+      {"stage", "Stage", SAFEGUARD_COLUMN_TEXT, FALSE},
+      {"began", "Began", SAFEGUARD_COLUMN_DAY, FALSE},
+      {"by", "Challenged by", SAFEGUARD_COLUMN_TEXT, TRUE},
+      {"challenge", "Challenge", SAFEGUARD_COLUMN_TEXT, TRUE},
+      {"wanted", "Outcome wanted", SAFEGUARD_COLUMN_TEXT, TRUE},
+      {"acknowledged", "Acknowledged", SAFEGUARD_COLUMN_DAY, TRUE},
+      {"responded", "First response", SAFEGUARD_COLUMN_DAY, TRUE},
+      {"response", "Response", SAFEGUARD_COLUMN_TEXT, TRUE},
+      {"due", "Due", SAFEGUARD_COLUMN_DAY, TRUE},
+      {"suggested", "Suggested date", SAFEGUARD_COLUMN_DAY, TRUE},
+      {"ended", "Ended", SAFEGUARD_COLUMN_DAY, FALSE},
+      {"state", "Status", SAFEGUARD_COLUMN_TEXT, FALSE},
+      {"outcome", "Outcome", SAFEGUARD_COLUMN_TEXT, TRUE},
+      {"working_days", "Working days", SAFEGUARD_COLUMN_COUNT, FALSE},
+      {0},
+  };
+  g_autoptr (SafeguardDisputeLog) log = safeguard_dispute_log_new (result);
+  SafeguardListing *table = safeguard_listing_new ("stages", "Stages", columns);
+
+  for (guint i = 0; i < log->stages->len; i++)
+    put_stage (table, log, &g_array_index (log->stages, SafeguardDisputeStage, i));
+  g_ptr_array_add (out, table);
+}

@@ -1,0 +1,247 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* The written challenge for the current stage of a dispute, with the history so far. */
+#include "safeguard-composer-private.h"
+
+#include "safeguard-dispute-log-private.h"
+
+#define ANSWER_LINES 5
+
+static const char *
+format_number (SafeguardComposer *self, guint number)
+{
+  return safeguard_composer_take (self, g_strdup_printf ("%u", number));
+}
+
+/* NULL if the stage is not known. */
+static const char *
+name_stage (SafeguardComposer *self, const SafeguardDisputeStage *stage)
+{
+  return stage->name != NULL ? safeguard_composer_fill (self, "stage-name", "number",
+                                                        format_number (self, stage->number), "name",
+                                                        stage->name, NULL)
+                             : NULL;
+}
+
+static const char *
+fill_date (SafeguardComposer *self, const char *id, SafeguardDayNumber day)
+{
+  return safeguard_composer_fill (self, id, "date", safeguard_composer_date (self, day), NULL);
+}
+
+static const char *
+describe_entry (SafeguardComposer *self, const SafeguardDisputeEntry *entry)
+{
+  return safeguard_composer_fill (self, entry->by != NULL ? "entry" : "entry-by-unknown", "who",
+                                  safeguard_composer_capitalise (self, entry->by), "date",
+                                  safeguard_composer_date (self, entry->day), "text",
+                                  safeguard_composer_or (self, entry->text, "no-text"), NULL);
+}
+
+static void
+add_notices (SafeguardComposer *self, const SafeguardDisputeLog *log)
+{
+  static const char *const known[] = {"resolved", "decided", "withdrawn", NULL};
+
+  if (log->is_danger || log->is_at_risk)
+    safeguard_paper_add_notice (
+        self->paper, safeguard_composer_text (self, log->is_danger ? "danger" : "at-risk"));
+  if (log->outcome != NULL)
+    {
+      g_autofree char *id = g_strv_contains (known, log->outcome)
+                                ? g_strconcat ("closed-", log->outcome, NULL)
+                                : g_strdup ("closed");
+
+      safeguard_paper_add_notice (self->paper, fill_date (self, id, log->closed));
+    }
+  else if (log->goes_to != NULL)
+    safeguard_paper_add_notice (
+        self->paper, safeguard_composer_fill (self, "elsewhere", "route", log->goes_to, NULL));
+}
+
+static void
+add_name (SafeguardComposer *self, const char *id, const char *name, const char *prompt)
+{
+  safeguard_composer_add_field (
+      self, id, safeguard_composer_or (self, safeguard_composer_capitalise (self, name), prompt));
+}
+
+static void
+add_details (SafeguardComposer *self,
+             const SafeguardDisputeLog *log,
+             const SafeguardDisputeStage *stage)
+{
+  safeguard_paper_set_title (
+      self->paper, safeguard_composer_fill (self, stage->number > 0 ? "title-at-stage" : "title",
+                                            "number", format_number (self, stage->number), NULL));
+  add_notices (self, log);
+  add_name (self, "from", stage->challenger, "from-prompt");
+  add_name (self, "to", stage->body != NULL ? stage->body : stage->respondents, "to-prompt");
+  if (log->parties != NULL && (stage->body != NULL || stage->challenger == NULL))
+    add_name (self, "between", log->parties, "not-recorded");
+  add_name (self, "stage", stage->name, "stage-prompt");
+  add_name (self, "about", log->about, "about-prompt");
+  add_name (self, "case", NULL, "case-prompt");
+  safeguard_composer_add_field (self, "date", safeguard_composer_date (self, stage->began));
+  if (log->stages->len > 1)
+    safeguard_composer_add_field (self, "raised", safeguard_composer_date (self, log->began));
+  safeguard_composer_add_field (self, "reference", log->id);
+}
+
+static void
+add_challenge (SafeguardComposer *self, const SafeguardDisputeStage *stage)
+{
+  gboolean has_text = FALSE;
+
+  safeguard_composer_add_heading (self, 1, "challenge");
+  for (guint i = 0; stage->challenges != NULL && i < stage->challenges->len; i++)
+    {
+      const char *text = g_array_index (stage->challenges, SafeguardDisputeEntry, i).text;
+
+      safeguard_paper_add_paragraph (self->paper, text);
+      has_text |= text != NULL;
+    }
+  if (!has_text)
+    safeguard_composer_add_paragraph (self, "challenge-prompt");
+  safeguard_composer_add_heading (self, 1, "wanted");
+  safeguard_paper_add_paragraph (self->paper,
+                                 safeguard_composer_or (self, stage->wanted, "wanted-prompt"));
+}
+
+static const char *
+describe_date (SafeguardComposer *self,
+               const SafeguardDisputeLog *log,
+               const SafeguardDisputeStage *stage)
+{
+  gboolean is_suggested;
+  SafeguardDayNumber due = safeguard_dispute_stage_get_due (stage, &is_suggested);
+
+  /* A later suggested date would compete with acting today. */
+  if (due == 0 || (is_suggested && (log->is_danger || log->is_at_risk)))
+    return safeguard_composer_text (self, "no-date");
+  if (!is_suggested)
+    return fill_date (self, safeguard_clock_is_overdue (stage->clock) ? "overdue" : "due", due);
+
+  return fill_date (self,
+                    due < log->on                                ? "past-suggested"
+                    : log->turn == SAFEGUARD_DISPUTE_TURN_DECIDE ? "suggested-decision"
+                                                                 : "suggested",
+                    due);
+}
+
+static void
+add_next (SafeguardComposer *self,
+          const SafeguardDisputeLog *log,
+          const SafeguardDisputeStage *stage)
+{
+  static const char *const requests[] = {[SAFEGUARD_DISPUTE_TURN_NOBODY] = "respond",
+                                         [SAFEGUARD_DISPUTE_TURN_RESPOND] = "respond",
+                                         [SAFEGUARD_DISPUTE_TURN_ACCEPT] = "accept",
+                                         [SAFEGUARD_DISPUTE_TURN_DECIDE] = "decide"};
+  g_autoptr (GArray) later = safeguard_dispute_log_list_later (log);
+  const SafeguardLaterStage *next
+      = stage->number > 0 && later->len > 0 ? &g_array_index (later, SafeguardLaterStage, 0) : NULL;
+
+  safeguard_composer_add_heading (self, 1, "next");
+  safeguard_paper_add_bullet (
+      self->paper, safeguard_composer_fill (self, requests[log->turn], "who", log->who, NULL));
+  safeguard_paper_add_bullet (self->paper, describe_date (self, log, stage));
+  if (next != NULL)
+    safeguard_paper_add_bullet (
+        self->paper,
+        safeguard_composer_fill (self, "next-stage", "stage",
+                                 safeguard_composer_take (self, safeguard_dispute_describe_stage (
+                                                                    next->number, next->name)),
+                                 NULL));
+  safeguard_paper_add_bullet (self->paper, safeguard_composer_text (self, "child-first"));
+  if (stage->is_suggested || (next != NULL && next->is_suggested))
+    safeguard_composer_add_paragraph (self, "model");
+}
+
+static void
+add_entries (SafeguardComposer *self, const char *label, const GArray *entries)
+{
+  for (guint i = 0; i < entries->len; i++)
+    safeguard_composer_add_field (
+        self, label, describe_entry (self, &g_array_index (entries, SafeguardDisputeEntry, i)));
+}
+
+static void
+add_earlier_stage (SafeguardComposer *self, const SafeguardDisputeStage *stage)
+{
+  safeguard_paper_add_heading (self->paper, 2,
+                               safeguard_composer_or (self, name_stage (self, stage), "earlier"));
+  safeguard_composer_add_field (
+      self, "dates",
+      safeguard_composer_fill (self, stage->began == stage->ended ? "one-day" : "period", "start",
+                               safeguard_composer_date (self, stage->began), "end",
+                               safeguard_composer_date (self, stage->ended), NULL));
+  add_entries (self, "challenge-label", stage->challenges);
+  if (stage->wanted != NULL)
+    safeguard_composer_add_field (self, "wanted-label", stage->wanted);
+  add_entries (self, "response-label", stage->responses);
+  if (stage->responses->len == 0)
+    safeguard_composer_add_field (self, "response-label",
+                                  safeguard_composer_text (self, "no-response"));
+  add_entries (self, "outcome-label", stage->outcomes);
+  if (stage->outcomes->len == 0)
+    safeguard_composer_add_field (self, "outcome-label",
+                                  fill_date (self, "escalated", stage->ended));
+}
+
+static void
+add_paragraphs (SafeguardComposer *self, const GArray *entries)
+{
+  for (guint i = 0; entries != NULL && i < entries->len; i++)
+    safeguard_paper_add_paragraph (
+        self->paper, describe_entry (self, &g_array_index (entries, SafeguardDisputeEntry, i)));
+}
+
+/* What has been recorded at this stage, and room for what has not. */
+static void
+add_replies (SafeguardComposer *self,
+             const SafeguardDisputeLog *log,
+             const SafeguardDisputeStage *stage)
+{
+  gboolean is_open = log->outcome == NULL;
+  gboolean needs_response
+      = is_open && stage->answered == 0 && log->turn != SAFEGUARD_DISPUTE_TURN_DECIDE;
+
+  if (needs_response || (stage->responses != NULL && stage->responses->len > 0))
+    safeguard_composer_add_heading (self, 1, "response");
+  add_paragraphs (self, stage->responses);
+  if (needs_response)
+    safeguard_paper_add_answer_box (
+        self->paper, safeguard_composer_text (self, "response-question"), ANSWER_LINES);
+  safeguard_composer_add_heading (self, 1, "outcome");
+  add_paragraphs (self, stage->outcomes);
+  if (is_open || stage->outcomes == NULL)
+    safeguard_paper_add_answer_box (self->paper, safeguard_composer_text (self, "outcome-question"),
+                                    ANSWER_LINES);
+}
+
+static void
+compose (SafeguardComposer *self)
+{
+  static const SafeguardDisputeStage blank;
+  g_autoptr (SafeguardDisputeLog) log = safeguard_dispute_log_new (self->result);
+  const SafeguardDisputeStage *last = safeguard_dispute_log_get_last (log);
+  const SafeguardDisputeStage *stage = last != NULL ? last : &blank;
+
+  add_details (self, log, stage);
+  add_challenge (self, stage);
+  if (log->outcome == NULL)
+    {
+      add_next (self, log, stage);
+      safeguard_composer_add_heading (self, 1, "sender");
+      add_name (self, "sender-name", NULL, "sender-name-prompt");
+      add_name (self, "sender-contact", NULL, "sender-contact-prompt");
+    }
+  if (log->stages->len > 1)
+    safeguard_composer_add_heading (self, 1, "history");
+  for (guint i = 0; i + 1 < log->stages->len; i++)
+    add_earlier_stage (self, &g_array_index (log->stages, SafeguardDisputeStage, i));
+  add_replies (self, log, stage);
+}
+
+const SafeguardDocumentType safeguard_document_type_escalation
+    = {.name = "escalation", .kind = "dispute", .is_about_case = TRUE, .compose = compose};

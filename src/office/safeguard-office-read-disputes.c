@@ -1,0 +1,240 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Adds stored dispute records to the disputes from a business unit's tables. */
+#include "safeguard-office-private.h"
+
+#include "safeguard-dispute-log-private.h"
+#include "safeguard-event-fields-private.h"
+#include "safeguard-ledger-private.h"
+#include "safeguard-office-stored-private.h"
+#include "safeguard-record-private.h"
+
+typedef struct
+{
+  SafeguardOffice *office;
+  GHashTable *stored; /* from an area and an id to a position in the disputes, from 1 */
+  GHashTable *rows;   /* from a folded reference and a date to the same */
+} Reader;
+
+/* The log once every event has happened. (transfer full) */
+static SafeguardDisputeLog *
+read_whole (SafeguardAreaRecord *record, GError **error)
+{
+  SafeguardDayNumber last = 0;
+
+  for (guint i = 0; i < safeguard_record_get_n_events (SAFEGUARD_RECORD (record)); i++)
+    {
+      SafeguardEvent *event = safeguard_record_peek_event (SAFEGUARD_RECORD (record), i);
+
+      last = MAX (last, safeguard_event_peek_moment (event)->day);
+    }
+
+  return safeguard_dispute_log_new_on (record, last, error);
+}
+
+/* The business unit's own name for the agency, if it has one. */
+static const char *
+name_agency (SafeguardOffice *self, const char *name)
+{
+  if (name == NULL)
+    return NULL;
+
+  g_autofree char *bare = g_strdup (g_str_has_prefix (name, "the ") ? name + 4 : name);
+
+  bare[0] = g_ascii_toupper (bare[0]);
+
+  return safeguard_office_name_agency (self, bare);
+}
+
+static SafeguardYearDispute
+describe (SafeguardOffice *self, const char *file, const SafeguardDisputeLog *log)
+{
+  SafeguardYearDispute dispute = {.at = {file},
+                                  .ref = safeguard_office_keep (self, log->id),
+                                  .step = SAFEGUARD_NOT_COUNTED,
+                                  .raised = log->began,
+                                  .settled = log->closed};
+
+  if (log->stages->len > 0)
+    {
+      const SafeguardDisputeStage *first = &g_array_index (log->stages, SafeguardDisputeStage, 0);
+
+      dispute.by = name_agency (self, first->challenger);
+      dispute.with = name_agency (self, first->respondents);
+    }
+
+  return dispute;
+}
+
+static const char *
+name_row (SafeguardOffice *self, const char *ref, SafeguardDayNumber raised)
+{
+  return safeguard_office_print (self, "%s %u", safeguard_office_key (self, ref),
+                                 raised > SAFEGUARD_SOME_DAY ? raised : 0);
+}
+
+/* The position of the row that has the same dispute, from 1; or 0. */
+static guint
+take_row (Reader *self, const SafeguardYearDispute *dispute)
+{
+  const SafeguardDayNumber days[] = {dispute->raised, 0};
+  gpointer position = NULL;
+
+  for (guint i = 0; position == NULL && i < G_N_ELEMENTS (days); i++)
+    g_hash_table_steal_extended (self->rows, name_row (self->office, dispute->ref, days[i]), NULL,
+                                 &position);
+
+  return GPOINTER_TO_UINT (position);
+}
+
+static guint
+count_events (const SafeguardYearDispute *dispute)
+{
+  return safeguard_record_get_n_events (SAFEGUARD_RECORD (dispute->record));
+}
+
+/* A record only grows, so the longer of two copies is the newer. */
+static void
+keep_newer (Reader *self, SafeguardYearDispute *kept, const SafeguardYearDispute *other)
+{
+  gboolean is_newer = count_events (other) > count_events (kept);
+
+  safeguard_office_remark (self->office, SAFEGUARD_YEAR_REMARK_FAULT,
+                           is_newer ? kept->at : other->at,
+                           "another file has the same dispute, so this copy is not counted");
+  if (is_newer)
+    *kept = *other;
+}
+
+static void
+add_dispute (Reader *self, const SafeguardYearDispute *dispute, const char *area)
+{
+  GArray *disputes = self->office->records->disputes;
+  const char *key = safeguard_office_print (self->office, "%s %s", area, dispute->ref);
+  guint position = GPOINTER_TO_UINT (g_hash_table_lookup (self->stored, key));
+
+  if (position != 0)
+    {
+      keep_newer (self, &g_array_index (disputes, SafeguardYearDispute, position - 1), dispute);
+      return;
+    }
+  position = take_row (self, dispute);
+  if (position != 0)
+    safeguard_office_remark (self->office, SAFEGUARD_YEAR_REMARK_READ_AS,
+                             g_array_index (disputes, SafeguardYearDispute, position - 1).at,
+                             "%s also has a stored record, which is used instead of this row",
+                             dispute->ref);
+  else
+    position = g_array_set_size (disputes, disputes->len + 1)->len;
+  g_array_index (disputes, SafeguardYearDispute, position - 1) = *dispute;
+  g_hash_table_insert (self->stored, (gpointer)key, GUINT_TO_POINTER (position));
+}
+
+/* If the record reports danger, the whole message starts with the advice to call 999. */
+static void
+warn (SafeguardOffice *self, const char *file, const GError *error)
+{
+  g_autofree char *message = g_strdelimit (g_strdup (error->message), "\n", ' ');
+
+  safeguard_office_warn (
+      self, (SafeguardCellPlace){file},
+      safeguard_office_print (self, "the stored record cannot be read (%s)", message));
+}
+
+static void
+read_file (Reader *self,
+           const SafeguardStoredFile *file,
+           SafeguardCatalogue *packs,
+           GHashTable *areas)
+{
+  SafeguardOffice *office = self->office;
+  g_autoptr (GError) error = NULL;
+  g_autoptr (SafeguardAreaRecord) record
+      = safeguard_office_load_stored (file->bytes, packs, areas, &error);
+  g_autoptr (SafeguardDisputeLog) log = record != NULL ? read_whole (record, &error) : NULL;
+
+  if (log == NULL)
+    {
+      warn (office, file->name, error);
+      return;
+    }
+  if (log->began == 0 && log->closed == 0 && !log->is_danger && !log->is_at_risk)
+    {
+      safeguard_office_remark (office, SAFEGUARD_YEAR_REMARK_FAULT,
+                               (SafeguardCellPlace){file->name},
+                               "the dispute has not been raised, so it is not counted");
+      return;
+    }
+
+  SafeguardYearDispute dispute = describe (office, file->name, log);
+
+  dispute.record = record;
+  g_ptr_array_add (office->records->stored, g_object_ref (record));
+  add_dispute (self, &dispute, log->area);
+}
+
+/* The year in which the most disputes were raised, and the later one if two are equal. */
+static guint
+find_year (const GArray *disputes)
+{
+  g_autoptr (GHashTable) counts = g_hash_table_new (NULL, NULL);
+  guint found = 0, most = 0;
+
+  SAFEGUARD_OFFICE_FOREACH (SafeguardYearDispute, dispute, disputes)
+    if (dispute->raised > SAFEGUARD_SOME_DAY)
+      {
+        guint year = (guint)safeguard_day_number_get_financial_year (dispute->raised);
+        guint n = GPOINTER_TO_UINT (g_hash_table_lookup (counts, GUINT_TO_POINTER (year))) + 1;
+
+        g_hash_table_insert (counts, GUINT_TO_POINTER (year), GUINT_TO_POINTER (n));
+        if (n > most || (n == most && year > found))
+          {
+            most = n;
+            found = year;
+          }
+      }
+
+  return found;
+}
+
+void
+safeguard_office_read_stored_disputes (SafeguardOffice *self,
+                                       const GArray *files,
+                                       SafeguardCatalogue *catalogue)
+{
+  static const char *fields[] = {"ref", "raised", "by", "with", "step", "settled", NULL};
+
+  if (files->len == 0)
+    return;
+
+  g_autoptr (SafeguardCatalogue) packs = catalogue != NULL
+                                             ? g_object_ref (catalogue)
+                                             : safeguard_catalogue_new (NULL, &self->refusal);
+  g_autoptr (GHashTable) areas
+      = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, g_object_unref);
+  g_autoptr (GHashTable) stored = g_hash_table_new (g_str_hash, g_str_equal);
+  g_autoptr (GHashTable) rows = g_hash_table_new (g_str_hash, g_str_equal);
+  Reader reader = {self, stored, rows};
+  GArray *disputes = self->records->disputes;
+
+  if (packs == NULL)
+    return;
+  for (guint i = 0; i < disputes->len; i++)
+    {
+      const SafeguardYearDispute *row = &g_array_index (disputes, SafeguardYearDispute, i);
+
+      if (row->ref != NULL)
+        g_hash_table_insert (rows, (gpointer)name_row (self, row->ref, row->raised),
+                             GUINT_TO_POINTER (i + 1));
+    }
+  SAFEGUARD_OFFICE_FOREACH (SafeguardStoredFile, file, files)
+    read_file (&reader, file, packs, areas);
+
+  SafeguardYearSource source = {{g_array_index (files, SafeguardStoredFile, 0).name},
+                                "disputes",
+                                g_hash_table_size (stored),
+                                fields};
+
+  g_array_append_val (self->records->sources, source);
+  if (self->records->year == 0)
+    self->records->year = find_year (disputes);
+}

@@ -1,0 +1,25 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#pragma once
+
+#include <safeguard/safeguard.h>
+
+/* Files in the format `safeguard-record` among a business unit's files. */
+
+typedef enum
+{
+  SAFEGUARD_STORED_NONE,    /* the file is not a stored record */
+  SAFEGUARD_STORED_DISPUTE, /* or a stored record that is too damaged to show its kind */
+  SAFEGUARD_STORED_OTHER,
+} SafeguardStoredKind;
+
+/* Goes by the content alone. */
+SafeguardStoredKind safeguard_office_find_stored_kind (GBytes *bytes);
+/* The same for a file on disk. It is NONE if the file cannot be opened. */
+SafeguardStoredKind safeguard_office_find_stored_kind_at (const char *path);
+
+/* Loads a stored record under its own area's rules. @areas maps names to the SafeguardArea that
+ * have been opened so far. (transfer full) */
+SafeguardAreaRecord *safeguard_office_load_stored (GBytes *bytes,
+                                                   SafeguardCatalogue *catalogue,
+                                                   GHashTable *areas,
+                                                   GError **error);

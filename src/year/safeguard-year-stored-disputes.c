@@ -1,0 +1,80 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* The position of stored dispute records on a date. Unlike a row of a sheet, a record has the date
+ * of every stage. */
+#include "safeguard-year-rules-private.h"
+
+#include "safeguard-dispute-log-private.h"
+
+#define DANGER "A child is at immediate risk"
+#define AT_RISK "A child is at risk"
+
+static char *
+make_note (const SafeguardDisputeLog *log)
+{
+  if (log->is_danger || log->is_at_risk)
+    return g_strdup (log->is_danger ? DANGER : AT_RISK);
+
+  return log->who != NULL ? g_strdup_printf ("waiting for %s to %s", log->who, log->action) : NULL;
+}
+
+static void
+read_stage (const SafeguardDisputeStage *stage, SafeguardYearDisputeJudged *out)
+{
+  gboolean is_suggested;
+
+  safeguard_dispute_stage_get_due (stage, &is_suggested);
+  out->step = stage->number > 0 ? (int)stage->number : SAFEGUARD_NOT_COUNTED;
+  out->stage = g_strdup (stage->name);
+  if (!is_suggested)
+    out->settling = safeguard_year_step_of_clock (stage->clock);
+}
+
+void
+safeguard_year_judge_stored_dispute (const SafeguardYearAsked *asked,
+                                     const SafeguardYearDispute *dispute,
+                                     SafeguardYearDisputeJudged *out)
+{
+  g_autoptr (GError) error = NULL;
+  g_autoptr (SafeguardDisputeLog) log
+      = safeguard_dispute_log_new_on (dispute->record, asked->on, &error);
+
+  *out = (SafeguardYearDisputeJudged){.step = SAFEGUARD_NOT_COUNTED,
+                                      .working_days = SAFEGUARD_NOT_COUNTED};
+  if (log == NULL)
+    {
+      out->note = g_strdup (safeguard_year_say_why (error));
+      return;
+    }
+
+  const SafeguardDisputeStage *stage = safeguard_dispute_log_get_last (log);
+
+  if (stage != NULL)
+    read_stage (stage, out);
+  out->note = make_note (log);
+  out->settling.done = log->closed;
+  out->is_withdrawn = g_strcmp0 (log->outcome, "withdrawn") == 0;
+  out->working_days = safeguard_year_count_working_days (
+      log->policy, log->began, log->closed != 0 ? log->closed : asked->on);
+}
+
+void
+safeguard_year_tell_disputed_risks (const SafeguardYearAsked *asked, GPtrArray *lines)
+{
+  g_autoptr (GPtrArray) in_danger = g_ptr_array_new (), at_risk = g_ptr_array_new ();
+  const GArray *disputes = asked->records->disputes;
+
+  for (guint i = 0; i < disputes->len; i++)
+    {
+      const SafeguardYearDispute *dispute = &g_array_index (disputes, SafeguardYearDispute, i);
+      g_autoptr (SafeguardDisputeLog) log
+          = dispute->record != NULL
+                ? safeguard_dispute_log_new_on (dispute->record, asked->on, NULL)
+                : NULL;
+
+      if (log != NULL && (log->is_danger || log->is_at_risk))
+        g_ptr_array_add (log->is_danger ? in_danger : at_risk, (gpointer)dispute->ref);
+    }
+  safeguard_year_tell_some (lines, "Call 999 if nobody has. " DANGER " in these disputes",
+                            in_danger);
+  safeguard_year_tell_some (lines, "Escalate today. " AT_RISK " in these disputes", at_risk);
+}
