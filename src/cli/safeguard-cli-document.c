@@ -4,6 +4,7 @@
 
 #include <string.h>
 
+#include "safeguard-cli-day-private.h"
 #include "safeguard-cli-stored-private.h"
 #include "safeguard-wording-private.h"
 
@@ -109,8 +110,9 @@ ask (SafeguardCommand *command, const char *name)
     return SAFEGUARD_EXIT_MISUSED;
 
   g_autoptr (SafeguardJson) request = safeguard_command_begin (command);
+  g_autofree char *now = is_stored ? NULL : safeguard_cli_now ();
 
-  safeguard_command_add (request, "now", is_stored ? NULL : command->at);
+  safeguard_command_add (request, "now", now);
   if (name != NULL)
     {
       safeguard_json_set_name (request, "document");

@@ -31,6 +31,14 @@ add_details (SafeguardComposer *self, const SafeguardMeeting *meeting)
 }
 
 static void
+put_name (SafeguardComposer *self, SafeguardListing *table, const char *name)
+{
+  safeguard_listing_put_text (
+      table,
+      safeguard_composer_or (self, safeguard_composer_capitalise (self, name), "not-recorded"));
+}
+
+static void
 add_attendees (SafeguardComposer *self, const SafeguardMeeting *meeting)
 {
   static const SafeguardListingColumn columns[] = {
@@ -52,10 +60,8 @@ add_attendees (SafeguardComposer *self, const SafeguardMeeting *meeting)
       const char *role = attendee->seat != NULL ? attendee->seat->name : attendee->role;
 
       safeguard_listing_put_text (table, attendee->person);
-      safeguard_listing_put_text (table, safeguard_composer_capitalise (self, agency));
-      safeguard_listing_put_text (
-          table,
-          safeguard_composer_or (self, safeguard_composer_capitalise (self, role), "not-recorded"));
+      put_name (self, table, agency);
+      put_name (self, table, role);
       safeguard_listing_put_text (table,
                                   safeguard_composer_text (self, capacities[attendee->as - 1]));
     }
@@ -84,25 +90,31 @@ add_movements (SafeguardComposer *self)
 static void
 add_attendance (SafeguardComposer *self, SafeguardMeetingRuling *ruling)
 {
-  gboolean is_known = ruling != NULL && ruling->meeting->attendees->len > 0;
-
   safeguard_composer_add_heading (self, 1, "attendance");
-  if (is_known)
+  if (ruling != NULL && ruling->meeting->attendees->len > 0)
     add_attendees (self, ruling->meeting);
   else
     safeguard_composer_add_paragraph (self, "attendance-prompt");
   add_movements (self);
   safeguard_composer_add_heading (self, 2, "apologies");
   safeguard_composer_add_paragraph (self, "apologies-prompt");
+}
 
-  g_autoptr (SafeguardSummary) summary
-      = is_known ? safeguard_ruling_get_summary (SAFEGUARD_RULING (ruling)) : NULL;
-
+static void
+add_quorum (SafeguardComposer *self, SafeguardMeetingRuling *ruling)
+{
   safeguard_composer_add_heading (self, 1, "quorum");
-  safeguard_paper_add_paragraph (
-      self->paper,
-      safeguard_composer_or (self, is_known ? safeguard_summary_get_headline (summary) : NULL,
-                             "quorum-prompt"));
+  if (ruling == NULL || ruling->meeting->attendees->len == 0)
+    {
+      safeguard_composer_add_paragraph (self, "quorum-prompt");
+      return;
+    }
+
+  g_autoptr (SafeguardSummary) summary = safeguard_ruling_get_summary (SAFEGUARD_RULING (ruling));
+
+  safeguard_paper_add_paragraph (self->paper, safeguard_summary_get_headline (summary));
+  if (safeguard_meeting_is_suggested (ruling->meeting))
+    safeguard_composer_add_paragraph (self, "suggested-quorum");
 }
 
 static void
@@ -214,6 +226,25 @@ add_sign_offs (SafeguardComposer *self, SafeguardVote *vote)
 }
 
 static void
+add_next_steps (SafeguardComposer *self, SafeguardSummary *summary)
+{
+  const GPtrArray *steps = safeguard_list_peek_all (safeguard_summary_get_steps (summary));
+  g_autoptr (GString) lines = g_string_new (NULL);
+
+  for (guint i = 0; i < steps->len; i++)
+    {
+      const char *act = safeguard_summary_step_get_act (steps->pdata[i]);
+      const char *by = safeguard_summary_step_get_by (steps->pdata[i]);
+
+      add_line (self, lines,
+                by != NULL
+                    ? safeguard_composer_fill (self, "step-when", "step", act, "when", by, NULL)
+                    : act);
+    }
+  flush_lines (self, "next-steps", lines);
+}
+
+static void
 add_vote (SafeguardComposer *self, SafeguardVoteRuling *ruling)
 {
   SafeguardVote *vote = ruling->vote;
@@ -224,8 +255,17 @@ add_vote (SafeguardComposer *self, SafeguardVoteRuling *ruling)
                                                                         ? vote->unlisted
                                                                         : vote->rule->name));
   safeguard_composer_add_field (self, "outcome", safeguard_summary_get_headline (summary));
+  if (safeguard_summary_get_basis (summary) == SAFEGUARD_BASIS_MODEL)
+    safeguard_composer_add_field (self, "rule", safeguard_composer_text (self, "suggested-rule"));
+  if (vote->quorate != 0 && vote->quorate != SAFEGUARD_QUORATE_YES)
+    safeguard_composer_add_field (
+        self, "quorum",
+        safeguard_composer_text (self, vote->quorate == SAFEGUARD_QUORATE_NO
+                                           ? "vote-not-quorate"
+                                           : "vote-quorum-unknown"));
   add_ballots (self, vote);
   add_sign_offs (self, vote);
+  add_next_steps (self, summary);
 }
 
 static void
@@ -247,6 +287,7 @@ compose (SafeguardComposer *self)
 
   add_details (self, ruling != NULL ? ruling->meeting : NULL);
   add_attendance (self, ruling);
+  add_quorum (self, ruling);
   add_items (self, ruling);
   add_votes (self);
   safeguard_composer_add_heading (self, 1, "actions");

@@ -121,6 +121,17 @@ class EveryDocument(DocumentTest):
         for name, text in zip(NAMES, texts[1:]):
             self.assertIn('name', yaml.safe_load(text)['documents'][name])
 
+    def test_the_code_names_only_wording_that_exists(self):
+        def list_ids(pattern):
+            return {found for path in (ROOT / 'src' / 'wording').glob(f'safeguard-wording-{pattern}.def')
+                    for found in re.findall(r'WORDING \(\s*"([^"]+)"', path.read_text())}
+
+        for path in (ROOT / 'src' / 'documents').glob('*.c'):
+            name = path.stem.removeprefix('safeguard-document-')
+            used = re.findall(r'safeguard_composer_(?:text|fill|add_\w+|new_table) \(\s*\w+,\s*(?:\d,\s*)?"([^"]+)"',
+                              path.read_text())
+            self.assertLessEqual(set(used), list_ids('common') | list_ids(name if name in NAMES else '*'), path.name)
+
 
 class Minutes(DocumentTest):
     def test_content(self):
@@ -131,7 +142,10 @@ class Minutes(DocumentTest):
             ('Attendee A', 'Member'), ('Attendee B', 'Member'), ('Attendee C', 'Member'), ('Attendee D', 'Observer')])
         self.assertEqual(len(dict(budget)['For'].split('\n')), 3)
         self.assertEqual([row[0] for row in training],
-                         ['Outcome', 'For', 'Abstained', 'No vote recorded', 'Conflicts of interest'])
+                         ['Outcome', 'Voting rule', 'Quorum', 'For', 'Abstained', 'No vote recorded',
+                          'Conflicts of interest', 'Next steps'])
+        # The police left between the two votes.
+        self.assertNotIn('Quorum', dict(budget))
         self.assertEqual([one.text for one in document.paragraphs if one.style.name == 'List Bullet'],
                          ['Attendee C left at 11:00.'])
 
