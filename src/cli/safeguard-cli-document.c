@@ -6,46 +6,19 @@
 
 #include "safeguard-cli-day-private.h"
 #include "safeguard-cli-stored-private.h"
-#include "safeguard-wording-private.h"
 
 static struct
 {
   char *output;
   char *to;
-  gboolean wording;
 } options;
 
 static const GOptionEntry option_entries[] = {
     {"output", 0, 0, G_OPTION_ARG_FILENAME, &options.output,
      "write the document to this .docx or .html file", "FILE"},
     {"to", 0, 0, G_OPTION_ARG_STRING, &options.to, "address the letter to this agency", "AGENCY"},
-    {"wording", 0, 0, G_OPTION_ARG_NONE, &options.wording,
-     "print the document's wording, for an overlay", NULL},
     {NULL},
 };
-
-static int
-print_wording (SafeguardCommand *command)
-{
-  if (options.output != NULL || options.to != NULL || command->json)
-    return safeguard_command_misuse (command,
-                                     "--wording cannot be used with --output, --to or --json\n"
-                                     "Give only the name of the document.");
-  if (!safeguard_command_check_arguments (command, 1, 1))
-    return SAFEGUARD_EXIT_MISUSED;
-
-  g_autoptr (GError) error = NULL;
-  g_autofree char *yaml = safeguard_wording_to_yaml (command->rest[0], &error);
-
-  if (yaml == NULL)
-    {
-      safeguard_cli_print_error (error);
-      return SAFEGUARD_EXIT_REFUSED;
-    }
-  fputs (yaml, stdout);
-
-  return SAFEGUARD_EXIT_ANSWERED;
-}
 
 /* The format that the name of the output asks for, or NULL. */
 static const char *
@@ -142,8 +115,6 @@ ask (SafeguardCommand *command, const char *name)
 static int
 run (SafeguardCommand *command)
 {
-  if (options.wording)
-    return print_wording (command);
   if (!safeguard_command_check_arguments (command, 1, 2))
     return SAFEGUARD_EXIT_MISUSED;
   if (command->rest[1] == NULL && (options.output != NULL || options.to != NULL))
@@ -173,15 +144,13 @@ const SafeguardCliVerb safeguard_cli_document = {
     .ask = "record-document",
     .arguments = "[NAME] RECORD",
     .summary = "write a letter, report or minutes from a record",
-    .details
-    = "RECORD is a stored record, or one of the other commands' files with --policy.\n"
-      "Without NAME, the command lists the documents that a stored record offers.\n"
-      "Anything that the record does not say is highlighted for you to fill in. Only\n"
-      "you can read the file of a document about a case. With --wording, give only NAME.\n\n"
-      "Examples:\n"
-      "  safeguard document meeting-record.json\n"
-      "  safeguard document minutes meeting-record.json --output minutes.docx\n"
-      "  safeguard document common --wording",
+    .details = "RECORD is a stored record, or one of the other commands' files with --policy.\n"
+               "Without NAME, the command lists the documents that a stored record offers.\n"
+               "Anything that the record does not say is highlighted for you to fill in. Only\n"
+               "you can read the file of a document about a case.\n\n"
+               "Examples:\n"
+               "  safeguard document meeting-record.json\n"
+               "  safeguard document minutes meeting-record.json --output minutes.docx",
     .options = {option_entries, safeguard_cli_force_options, safeguard_cli_policy_options,
                 safeguard_cli_at_options, safeguard_cli_packs_options, safeguard_cli_json_options},
     .run = run,

@@ -38,6 +38,7 @@ safeguard_sources += files(
   'safeguard-door-report.c',
   'safeguard-door-search.c',
   'safeguard-door-who.c',
+  'safeguard-door-wording.c',
   'safeguard-door-working-days.c',
   'safeguard-door-year.c',
   'safeguard-door.c',

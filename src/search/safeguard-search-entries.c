@@ -30,7 +30,7 @@ is_left_out (const char *key)
       = {"calendar",           "carries-over", "event-names", "first-screen",
          "first-screens",      "in-force",     "replaced",    "timescale-words",
          "order-of-questions", "sources",      "status",      "because",
-         "verified",           "when",         NULL};
+         "verified",           "when",         "documents",   NULL};
 
   return key != NULL && (g_str_has_prefix (key, "x-") || g_strv_contains (keys, key));
 }

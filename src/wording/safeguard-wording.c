@@ -227,7 +227,8 @@ safeguard_wording_to_yaml (const char *document, GError **error)
       g_autofree char *list = g_strjoinv (", ", names);
       g_autofree char *remedy = g_strdup_printf ("Use one of: %s.", list);
 
-      safeguard_error_set_with_remedy (error, SAFEGUARD_ERROR_WRONG_VALUE, NULL, remedy,
+      safeguard_error_set_with_remedy (error, SAFEGUARD_ERROR_WRONG_VALUE,
+                                       &(SafeguardPlace){.path = "name"}, remedy,
                                        "there is no document with this name");
       return NULL;
     }

@@ -114,7 +114,7 @@ class EveryDocument(DocumentTest):
                         self.assertNotIn('A Person', json.dumps(error))
 
     def test_the_default_wording_is_a_valid_overlay(self):
-        texts = [self.text('document', name, '--wording') for name in ['common'] + NAMES]
+        texts = [self.text('policy', 'wording', name) for name in ['common'] + NAMES]
         self.file('ours.yaml', OVERLAY + 'documents:\n' + ''.join(text.partition('\n')[2] for text in texts))
         self.assertEqual([issue for issue in self.answer('policy', 'check', 'ours.yaml')['issues']
                           if issue['at']['path'].startswith('documents')], [])
@@ -128,7 +128,7 @@ class EveryDocument(DocumentTest):
 
         for path in (ROOT / 'src' / 'documents').glob('*.c'):
             name = path.stem.removeprefix('safeguard-document-')
-            used = re.findall(r'safeguard_composer_(?:text|fill|add_\w+|new_table) \(\s*\w+,\s*(?:\d,\s*)?"([^"]+)"',
+            used = re.findall(r'composer_(?:text|fill|add_\w+|new_table) \(\s*\w+,\s*(?:\d,\s*)?"([^"]+)"',
                               path.read_text())
             self.assertLessEqual(set(used), list_ids('common') | list_ids(name if name in NAMES else '*'), path.name)
 
