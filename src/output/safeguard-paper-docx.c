@@ -115,7 +115,8 @@ choose_widths (const SafeguardListing *table, guint *widths)
       lines += extents[i].line;
     }
 
-  double room = MAX (SAFEGUARD_DOCX_TEXT_WIDTH - (double)n * CELL_MARGINS, 0);
+  guint margins = MIN (CELL_MARGINS, SAFEGUARD_DOCX_TEXT_WIDTH / n / 2);
+  double room = SAFEGUARD_DOCX_TEXT_WIDTH - n * margins;
   gboolean is_small = words * CHARACTER_WIDTH > room;
   double characters = room / (is_small ? SMALL_CHARACTER_WIDTH : CHARACTER_WIDTH);
   double share = characters >= lines   ? 1
@@ -123,7 +124,7 @@ choose_widths (const SafeguardListing *table, guint *widths)
                                        : (characters - words) / (lines - words);
 
   for (guint i = 0; i < n; i++)
-    widths[i] = CELL_MARGINS
+    widths[i] = margins
                 + (guint)(room * (extents[i].word + share * (extents[i].line - extents[i].word))
                           / (words + share * (lines - words)));
 
