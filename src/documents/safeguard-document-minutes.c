@@ -27,7 +27,6 @@ add_details (SafeguardComposer *self, const SafeguardMeeting *meeting)
   safeguard_composer_add_field (self, "date", safeguard_composer_date (self, start.day));
   safeguard_composer_add_field (self, "time", format_time (self, &start));
   safeguard_composer_add_field (self, "place", safeguard_composer_text (self, "place-prompt"));
-  safeguard_composer_add_field (self, "reference", self->context->id);
 }
 
 static void
@@ -104,7 +103,8 @@ static void
 add_quorum (SafeguardComposer *self, SafeguardMeetingRuling *ruling)
 {
   safeguard_composer_add_heading (self, 1, "quorum");
-  if (ruling == NULL || ruling->meeting->attendees->len == 0)
+  if (ruling == NULL || ruling->meeting->attendees->len == 0
+      || safeguard_meeting_ruling_get_quorate (ruling) == SAFEGUARD_QUORATE_UNDECIDED)
     {
       safeguard_composer_add_paragraph (self, "quorum-prompt");
       return;
@@ -254,7 +254,10 @@ add_vote (SafeguardComposer *self, SafeguardVoteRuling *ruling)
                                safeguard_composer_capitalise (self, vote->unlisted != NULL
                                                                         ? vote->unlisted
                                                                         : vote->rule->name));
-  safeguard_composer_add_field (self, "outcome", safeguard_summary_get_headline (summary));
+  safeguard_composer_add_field (self, "outcome",
+                                ruling->outcome == SAFEGUARD_VOTE_OUTCOME_UNDECIDED
+                                    ? safeguard_composer_text (self, "outcome-prompt")
+                                    : safeguard_summary_get_headline (summary));
   if (safeguard_summary_get_basis (summary) == SAFEGUARD_BASIS_MODEL)
     safeguard_composer_add_field (self, "rule", safeguard_composer_text (self, "suggested-rule"));
   if (vote->quorate != 0 && vote->quorate != SAFEGUARD_QUORATE_YES)

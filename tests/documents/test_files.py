@@ -173,6 +173,8 @@ class Minutes(DocumentTest):
     def test_an_older_file(self):
         document = self.make('minutes', str(ROOT / 'examples' / 'files' / 'meeting.json'), '--policy', 'stockport')
         self.assertEqual(rows(document.tables[0])[0], ['Date', '15 October 2019'])
+        # Stockport's arrangements give the executive no quorum.
+        self.assertIn('[State whether the meeting was quorate.]', prompts(document))
 
 
 class Errors(DocumentTest):
