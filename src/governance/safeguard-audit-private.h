@@ -64,6 +64,7 @@ struct _SafeguardAuditAgency
   const char *name;
   SafeguardAuditRequest request; /* for its return */
   GPtrArray *open_evidence;      /* of borrowed requests that it has not answered */
+  gboolean has_sent_evidence;
   guint n_reminders;
   SafeguardDayNumber reminded;
   SafeguardEvent *moderation; /* the latest, or NULL */

@@ -259,20 +259,21 @@ receive_evidence (const SafeguardAudit *self, SafeguardAuditAgency *agency, Safe
 {
   const SafeguardAuditStandard *standard = find_named_standard (self, event);
   gboolean is_for_all = safeguard_event_peek_particular (event, "standard") == NULL;
-  guint n_open = agency->open_evidence->len;
 
-  for (guint i = n_open; i-- > 0;)
+  for (guint i = agency->open_evidence->len; i-- > 0;)
     {
       SafeguardAuditRequest *request = agency->open_evidence->pdata[i];
 
       if (is_for_all || (standard != NULL && request->standard == standard))
         {
           request->received = event;
+          agency->has_sent_evidence = TRUE;
           g_ptr_array_remove_index_fast (agency->open_evidence, i);
         }
     }
 
-  return agency->open_evidence->len < n_open;
+  /* Evidence can come in several parts. */
+  return agency->has_sent_evidence;
 }
 
 static void

@@ -17,6 +17,7 @@ typedef struct
   GHashTable *quorums; /* groups whose quorum has rows or is switched off */
   GHashTable *matters; /* what the rights are about */
   GHashTable *sets;    /* of expectations */
+  gboolean has_grades;
 } Own;
 
 /* Local packs are not checked yet, so any node may be missing or of the wrong kind. */
@@ -75,8 +76,14 @@ read_layer (Own *own, const SafeguardNode *governance)
     }
   for (rule = first_of (governance, "rights"); rule != NULL; rule = rule->next)
     safeguard_model_add_texts (safeguard_node_get (rule, "matter"), own->matters);
+  /* Rewording one of the model's standards does not replace the others. */
   for (rule = first_of (governance, "expectations"); rule != NULL; rule = rule->next)
-    safeguard_model_add_texts (safeguard_node_get (rule, "set"), own->sets);
+    if (safeguard_node_get (safeguard_model_find (own->fit, "governance.expectations"),
+                            id_of (rule))
+        == NULL)
+      safeguard_model_add_texts (safeguard_node_get (rule, "set"), own->sets);
+  for (rule = first_of (governance, "grades"); rule != NULL; rule = rule->next)
+    own->has_grades |= safeguard_node_get (rule, "off") == NULL;
 }
 
 static void
@@ -238,7 +245,8 @@ fit_audits (Own *own, const SafeguardNode *governance)
        rule = rule->next)
     if (g_hash_table_contains (own->sets, text_of (rule, "set")))
       drop (own, rule);
-  safeguard_model_yield (own->fit, "governance.grades");
+  if (own->has_grades)
+    safeguard_model_drop (own->fit, "governance.grades");
 }
 
 void

@@ -9,6 +9,8 @@ governance:
   expectations:
     site: {name: A secure site, set: section-175}
     reason: {name: Reasons for absence, set: section-175}
+    s11-training: {name: Training, set: section-11}
+    s11-learning: {"off": it is covered in reviews}
   grades:
     red: {name: Red, meets: false}
     green: {name: Green, meets: true}

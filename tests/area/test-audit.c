@@ -126,7 +126,7 @@ find_item (SafeguardResult *result, const char *id)
                    SAFEGUARD_ITEM_STATE_##state)
 
 static guint
-count_findings (SafeguardResult *result, const char *code)
+count_findings (gpointer result, const char *code)
 {
   g_autoptr (GListModel) findings = safeguard_ruling_get_findings (SAFEGUARD_RULING (result));
   guint n = 0;
@@ -218,7 +218,7 @@ test_moderation (void)
   APPLY (
       record, OPEN_OWN, ASK, "return-received|at=2026-12-01|by=police|Leadership=Met|training=met",
       "evidence-requested|at=2026-12-02|agency=police|standard=Training|due=2026-12-04",
-      "evidence-received|at=2026-12-07|by=police",
+      "evidence-received|at=2026-12-07|by=police", "evidence-received|at=2026-12-08|by=police",
       "moderated|at=2026-12-08|agency=police|training=partly met",
       "moderated|at=2026-12-09|agency=police|agree-rest=yes",
       "return-received|at=2026-12-10|by=police|leadership=not-met|training=met",
@@ -228,10 +228,13 @@ test_moderation (void)
 
   assert_state (waiting, "evidence-received/police/e4", OVERDUE);
   assert_state (waiting, "moderated/police", LATER);
+  g_assert_cmpuint (count_findings (waiting, "audit-evidence-missing"), ==, 1);
   assert_due (waiting, "2026-12-04 2026-12-11 ");
 
   g_autoptr (SafeguardResult) part = evaluate (record, 8);
 
+  g_assert_cmpuint (count_findings (part, "audit-evidence-missing"), ==, 0);
+  g_assert_cmpuint (count_findings (part, "event-not-counted"), ==, 0);
   assert_state (part, "moderated/police", DUE);
   assert_cell (part, "evidence", 0, "status", "Received late");
   assert_cell (part, "grades", 0, "leadership", "Met (self-assessed)");
@@ -256,7 +259,7 @@ test_moderation (void)
   g_autoptr (SafeguardResult) closed = evaluate (record, 21);
 
   assert_state (closed, "return-received/housing", NOT_RECORDED);
-  assert_state (closed, "evidence-received/police/e10", DUE);
+  assert_state (closed, "evidence-received/police/e11", DUE);
   assert_due (closed, "2027-01-29 ");
   g_assert_cmpuint (count_findings (closed, "audit-return-missing"), ==, 2);
 }
@@ -272,7 +275,7 @@ test_standards (void)
   } cases[] = {
       {"hull", "opened|at=2026-11-02|under=section-11", 8, 3, SAFEGUARD_BASIS_MODEL},
       {"leeds", "opened|at=2026-11-02|under=section-175", 10, 3, SAFEGUARD_BASIS_MODEL},
-      {"rutland", "opened|at=2026-11-02|under=section-11", 8, 2, SAFEGUARD_BASIS_LOCAL},
+      {"rutland", "opened|at=2026-11-02|under=section-11", 7, 2, SAFEGUARD_BASIS_LOCAL},
       {"rutland", "opened|at=2026-11-02|under=section-175", 2, 2, SAFEGUARD_BASIS_LOCAL},
       {"stockport", "opened|at=2012-04-02|under=section-11", 11, 0, SAFEGUARD_BASIS_LOCAL},
       {"stockport", "opened|at=2017-11-01|under=section-11|grades=A,B|lowest-met=a", 3, 2,
@@ -303,6 +306,25 @@ test_standards (void)
           2 + cases[i].n_grades);
       g_assert_cmpint (safeguard_summary_get_basis (summary), ==, cases[i].basis);
       assert_due (result, "2026-12-11 ");
+    }
+}
+
+/* Rutland has adopted 7 of the model's standards and added 2. Hull has only suggestions. */
+static void
+test_unrated_in_assurance (void)
+{
+  g_autoptr (GDate) day = g_date_new_dmy (1, G_DATE_DECEMBER, 2026);
+
+  for (guint i = 0; i < 2; i++)
+    {
+      g_autoptr (SafeguardArea) area = open_area (i == 0 ? "hull" : "rutland");
+      g_autoptr (SafeguardPolicy) policy = safeguard_area_find_policy (area, day, NULL);
+      SafeguardGovernance *rules = safeguard_policy_get_governance (policy, NULL);
+      g_autoptr (SafeguardAssurance) year = safeguard_assurance_new (rules, "y", day, day, NULL);
+      g_autoptr (SafeguardAssuranceRuling) ruling
+          = safeguard_governance_assess_assurance (rules, year, NULL, NULL);
+
+      g_assert_cmpuint (count_findings (ruling, "expectation-not-rated"), ==, i == 0 ? 0 : 7 + 2);
     }
 }
 
@@ -531,6 +553,7 @@ main (int argc, char **argv)
   g_test_add_func ("/audit/returns", test_returns);
   g_test_add_func ("/audit/moderation", test_moderation);
   g_test_add_func ("/audit/standards", test_standards);
+  g_test_add_func ("/audit/unrated-in-assurance", test_unrated_in_assurance);
   g_test_add_func ("/audit/own-grades", test_own_grades);
   g_test_add_func ("/audit/rejected", test_rejected);
   g_test_add_func ("/audit/corrections", test_corrections);

@@ -111,6 +111,9 @@ governance:
   bodies:
     executive: {name: the Executive, kind: executive, size: 9, until: 2026-12-31, sunset: 2026-06-30, cite: {document: rules}}
     panel: {name: the Panel, kind: panel, cite: {document: rules}}
+  grades:
+    green: {name: Green, meets: true, cite: {document: rules}}
+    red: {name: Red, meets: false, cite: {document: rules}}
   risks:
     register: executive
     scale: {likelihood: 5, impact: 5}
