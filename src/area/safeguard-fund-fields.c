@@ -40,6 +40,11 @@ static const char *const titles[SAFEGUARD_FUND_N_TYPES] = {
     [SAFEGUARD_FUND_CONTRIBUTIONS_DISCUSSED] = "Future contributions are discussed",
     [SAFEGUARD_FUND_CONTRIBUTIONS_AGREED] = "Future contributions are agreed",
     [SAFEGUARD_FUND_UPLIFT_AGREED] = "An uplift is agreed",
+    [SAFEGUARD_FUND_BUDGET_PROPOSED] = "A new total or an uplift is proposed",
+    [SAFEGUARD_FUND_CUT_NOTIFIED] = "A partner gives notice of a lower contribution",
+    [SAFEGUARD_FUND_CONTRIBUTION_REQUESTED] = "A partner is asked to pay",
+    [SAFEGUARD_FUND_REVIEW_STARTED] = "A review starts, or its estimated cost changes",
+    [SAFEGUARD_FUND_REVIEW_ENDED] = "A review has ended and has been paid for",
 };
 
 typedef struct
@@ -177,7 +182,15 @@ static const struct
     {"commitment", "Id of the commitment", SAFEGUARD_FIELD_TEXT, NULL},
     {"reservation", "Id of the event that set the money aside", SAFEGUARD_FIELD_TEXT, NULL},
     {"entry", "Id of the event with the wrong amount", SAFEGUARD_FIELD_TEXT, NULL},
+    {"review", "Reference of the review (not the child's name)", SAFEGUARD_FIELD_TEXT, NULL},
     {"note", "Note", SAFEGUARD_FIELD_TEXT, NULL},
+};
+
+/* In these events, "Amount" could be misunderstood. */
+static const char *const amount_titles[SAFEGUARD_FUND_N_TYPES] = {
+    [SAFEGUARD_FUND_BUDGET_PROPOSED] = "New total in pence (or give an uplift)",
+    [SAFEGUARD_FUND_CUT_NOTIFIED] = "New contribution for the year, in pence",
+    [SAFEGUARD_FUND_REVIEW_STARTED] = "Estimated total cost in pence",
 };
 
 static SafeguardField *
@@ -186,7 +199,8 @@ add_field (const Form *form, SafeguardFields *fields, const char *name)
   for (guint i = 0; i < G_N_ELEMENTS (keys); i++)
     if (strcmp (keys[i].name, name) == 0)
       {
-        SafeguardField *field = safeguard_fields_add (fields, name, keys[i].title, keys[i].type);
+        const char *title = strcmp (name, "pence") == 0 ? amount_titles[form->type] : NULL;
+        SafeguardField *field = safeguard_fields_add (fields, name, title != NULL ? title : keys[i].title, keys[i].type);
 
         field->is_open = keys[i].type == SAFEGUARD_FIELD_CHOICE;
         safeguard_fund_key_get_range (form->type, name, &field->min, &field->max);

@@ -36,7 +36,9 @@ find_field (SafeguardEvent *event, SafeguardError code)
     return "type";
   if (type == SAFEGUARD_FUND_ENTRY)
     return code == SAFEGUARD_ERROR_PERIOD_LOCKED ? "at" : "postings";
-  if (code == SAFEGUARD_ERROR_OUT_OF_RANGE)
+  if (type == SAFEGUARD_FUND_REVIEW_ENDED)
+    return "review";
+  if (code == SAFEGUARD_ERROR_OUT_OF_RANGE || type == SAFEGUARD_FUND_BUDGET_PROPOSED)
     return "pence";
   if (code == SAFEGUARD_ERROR_MISSING_KEY)
     return type == SAFEGUARD_FUND_RECEIVED                                   ? "from"

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
-#include "safeguard-book-private.h"
+#include "safeguard-plans-private.h"
 
 /* The wrong entry stays, and the difference is an entry of its own, under the same clause. */
 
@@ -86,6 +86,7 @@ follow_up (SafeguardBook *self,
            const SafeguardFundAct *original,
            gint64 difference)
 {
+  safeguard_plans_add_review_cost (self->plans, original->review, difference);
   switch (original->type)
     {
     case SAFEGUARD_FUND_RECEIVED:

@@ -30,7 +30,11 @@ safeguard_book_count_receipt (SafeguardBook *self,
   int own = safeguard_funding_get_contributor (self->funding, (guint)receipt->contributor)->heading;
 
   if (receipt->heading >= 0 && receipt->heading != own)
-    return;
+    {
+      safeguard_book_get_promise (self, receipt->contributor, safeguard_fund_act_get_year (receipt))
+          ->other_income += pence;
+      return;
+    }
   for (guint i = self->receipts->len; i-- > 0;)
     {
       SafeguardReceipts *receipts = &g_array_index (self->receipts, SafeguardReceipts, i);

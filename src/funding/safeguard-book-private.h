@@ -20,6 +20,7 @@ typedef struct
   SafeguardDayNumber due;
   SafeguardDayNumber received_last;
   SafeguardDayNumber given_up_last;
+  gint64 other_income; /* the part of @received that is not under the contributor's own heading */
 } SafeguardPromise;
 
 /* What one contributor paid in under its own heading during one financial year. */
@@ -118,6 +119,7 @@ struct _SafeguardBook
   gboolean renewed;          /* further contributions were agreed */
   GArray *talks;             /* of SafeguardTalk: what was discussed and agreed of contributions */
   GArray *tallies;           /* of SafeguardYearTally */
+  struct _SafeguardPlans *plans;
   SafeguardDayNumber latest; /* on which anything happened; 0: nothing did */
 };
 

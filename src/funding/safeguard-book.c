@@ -2,6 +2,7 @@
 #include "safeguard-book-private.h"
 
 #include "safeguard-nearest-private.h"
+#include "safeguard-plans-private.h"
 
 #include <string.h>
 
@@ -162,6 +163,7 @@ safeguard_book_new (SafeguardFunding *funding)
   self->reservations = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, NULL);
   self->acts = g_ptr_array_new_with_free_func ((GDestroyNotify)safeguard_fund_act_unref);
   self->exceptions = g_ptr_array_new_with_free_func ((GDestroyNotify)exception_free);
+  self->plans = safeguard_plans_new ();
 
   return self;
 }
@@ -184,6 +186,7 @@ safeguard_book_free (SafeguardBook *self)
     g_ptr_array_unref (lists[i]);
   g_hash_table_unref (self->entries);
   g_hash_table_unref (self->reservations);
+  safeguard_plans_free (self->plans);
   g_free (self->heading_accounts);
   g_free (self->reserve_accounts);
   g_free (self->promised);
@@ -422,6 +425,12 @@ take_other (SafeguardBook *self, SafeguardFundAct *act, GError **error)
         self->renewed = self->renewed || act->type == SAFEGUARD_FUND_CONTRIBUTIONS_AGREED;
         return TRUE;
       }
+    case SAFEGUARD_FUND_BUDGET_PROPOSED:
+    case SAFEGUARD_FUND_CUT_NOTIFIED:
+    case SAFEGUARD_FUND_CONTRIBUTION_REQUESTED:
+    case SAFEGUARD_FUND_REVIEW_STARTED:
+    case SAFEGUARD_FUND_REVIEW_ENDED:
+      return safeguard_plans_check (self->plans, act, error);
     default:
       return safeguard_book_take_income (self, act, error);
     }
@@ -455,11 +464,13 @@ gboolean
 safeguard_book_take (SafeguardBook *self, SafeguardFundAct *act, GError **error)
 {
   gboolean spends = act->type >= SAFEGUARD_FUND_PAID && act->type <= SAFEGUARD_FUND_RELEASED;
+  guint32 first_entry = safeguard_ledger_get_n_entries (self->ledger);
 
   if (!(spends ? safeguard_book_take_spending (self, act, error) : take_other (self, act, error)))
     return FALSE;
   g_ptr_array_add (self->acts, safeguard_fund_act_ref (act));
   count (self, act);
+  safeguard_plans_add (self, act, first_entry);
 
   return TRUE;
 }

@@ -30,6 +30,7 @@ typedef enum
   RULING = 1 << 15,
   YEARS = 1 << 16,
   UPLIFT = 1 << 17,
+  REVIEW = 1 << 18,
 } Keys;
 
 /* What each event has to have, what it may have, and how it calls what it is about. */
@@ -48,8 +49,8 @@ static const struct
     [SAFEGUARD_FUND_IN_KIND] = {"in-kind", FROM | PENCE, REASON, NULL},
     [SAFEGUARD_FUND_UNDERTAKEN] = {"undertaken", FROM, PENCE | YEAR | YEARS | REASON, NULL},
     [SAFEGUARD_FUND_BUDGETED] = {"budgeted", HEADING | PENCE, YEAR, NULL},
-    [SAFEGUARD_FUND_PAID] = {"paid", PENCE, HEADING | TARGET | CLAUSE, "commitment"},
-    [SAFEGUARD_FUND_SPENT] = {"spent", HEADING | PENCE, CLAUSE, NULL},
+    [SAFEGUARD_FUND_PAID] = {"paid", PENCE, HEADING | TARGET | CLAUSE | REVIEW, "commitment"},
+    [SAFEGUARD_FUND_SPENT] = {"spent", HEADING | PENCE, CLAUSE | REVIEW, NULL},
     [SAFEGUARD_FUND_RESERVED] = {"reserved", ID | HEADING | PENCE, UNTIL, NULL},
     [SAFEGUARD_FUND_RESERVATION_POSTED] = {"reservation-posted", TARGET, PENCE, "reservation"},
     [SAFEGUARD_FUND_RESERVATION_VOIDED] = {"reservation-voided", TARGET, REASON, "reservation"},
@@ -69,6 +70,11 @@ static const struct
     [SAFEGUARD_FUND_CONTRIBUTIONS_DISCUSSED] = {"contributions-discussed", 0, YEAR, NULL},
     [SAFEGUARD_FUND_UPLIFT_AGREED] = {"uplift-agreed", YEAR | UPLIFT, 0, NULL},
     [SAFEGUARD_FUND_CONTRIBUTIONS_AGREED] = {"contributions-agreed", 0, YEAR, NULL},
+    [SAFEGUARD_FUND_BUDGET_PROPOSED] = {"budget-proposed", 0, PENCE | UPLIFT | YEAR, NULL},
+    [SAFEGUARD_FUND_CUT_NOTIFIED] = {"cut-notified", FROM | PENCE, YEAR | REASON, NULL},
+    [SAFEGUARD_FUND_CONTRIBUTION_REQUESTED] = {"contribution-requested", FROM, YEAR, NULL},
+    [SAFEGUARD_FUND_REVIEW_STARTED] = {"review-started", REVIEW, PENCE, NULL},
+    [SAFEGUARD_FUND_REVIEW_ENDED] = {"review-ended", REVIEW, 0, NULL},
 };
 
 static const struct
@@ -80,7 +86,7 @@ static const struct
     {RESERVE, "reserve"},     {PERIOD, "period"},   {UNTIL, "until"},   {TEST, "test"},
     {TEST, "answer"},         {TEST, "reason"},     {INDEX, "index"},   {POSTINGS, "postings"},
     {CLAUSE, "clause"},       {REASON, "reason"},   {RULING, "ruling"}, {YEARS, "years"},
-    {UPLIFT, "basis-points"},
+    {UPLIFT, "basis-points"}, {REVIEW, "review"},
 };
 
 const char *
@@ -112,7 +118,7 @@ static gint64
 get_min_pence (SafeguardFundType type)
 {
   return type == SAFEGUARD_FUND_CARRIED_FORWARD ? G_MININT64
-         : type == SAFEGUARD_FUND_CORRECTED     ? 0
+         : type == SAFEGUARD_FUND_CORRECTED || type == SAFEGUARD_FUND_CUT_NOTIFIED ? 0
                                                 : 1;
 }
 
@@ -157,6 +163,7 @@ safeguard_fund_act_unref (SafeguardFundAct *self)
   g_free (self->id);
   g_free (self->by);
   g_free (self->target);
+  g_free (self->review);
   g_free (self->test);
   g_free (self->ruling_subject);
   g_free (self->reason);
@@ -486,6 +493,9 @@ read_values (Reading *reading)
     read_integer (reading, "index", &act->index);
   if ((takes & UPLIFT) != 0)
     read_integer (reading, "basis-points", &act->index);
+  act->has_uplift = (takes & UPLIFT) != 0 && get (reading, "basis-points") != NULL;
+  if ((takes & REVIEW) != 0)
+    act->review = read_text (reading, "review");
   act->years = 1;
   if ((takes & YEARS) != 0)
     read_integer (reading, "years", &act->years);

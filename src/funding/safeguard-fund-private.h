@@ -36,6 +36,11 @@ typedef enum
   SAFEGUARD_FUND_CONTRIBUTIONS_DISCUSSED,
   SAFEGUARD_FUND_CONTRIBUTIONS_AGREED,
   SAFEGUARD_FUND_UPLIFT_AGREED,
+  SAFEGUARD_FUND_BUDGET_PROPOSED,
+  SAFEGUARD_FUND_CUT_NOTIFIED,
+  SAFEGUARD_FUND_CONTRIBUTION_REQUESTED,
+  SAFEGUARD_FUND_REVIEW_STARTED,
+  SAFEGUARD_FUND_REVIEW_ENDED,
   SAFEGUARD_FUND_N_TYPES,
 } SafeguardFundType;
 
@@ -64,6 +69,7 @@ typedef struct
   guint n_quarters;
   SafeguardDayNumber until;
   char *target; /* the case, commitment, reservation or entry that it is about */
+  char *review; /* the reference of a review that the fund pays for, or NULL */
   char *test;
   gboolean answer;
   char *reason;
@@ -71,6 +77,7 @@ typedef struct
   char *ruling_subject; /* of the ruling that it rests on; NULL: it names none */
   SafeguardAnswer ruling_answer;
   gint64 index; /* of prices; or an uplift, in hundredths of a per cent */
+  gboolean has_uplift;
   gboolean generated;
   GArray *postings; /* of SafeguardNamedPosting; NULL: none are given */
 } SafeguardFundAct;

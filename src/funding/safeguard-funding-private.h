@@ -150,6 +150,7 @@ struct _SafeguardFunding
   char *contribution_clock;
   char **standstill_clocks; /* of the standstill and its renewal; NULL: none */
   gint64 commitment_years; /* for how many contributions are asked at a time; 0: that is not said */
+  gint64 notice_months;    /* before a contribution may be cut; 0 if no rule gives a period */
   gboolean asks_uplift;
   gboolean carries_underspend;
   SafeguardOverspend overspend;

@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
-/* The model's fund is one unit. It has no shares, so an area can add its own and keep the rest. */
+/* The model's fund is one unit. It has no shares or notice period, so an area can add its own and
+ * keep the rest. */
 #include "safeguard-model-private.h"
 
 #include <string.h>
@@ -11,7 +12,7 @@ has_own_fund (SafeguardPack *pack)
 
   if (funding != NULL && funding->kind == SAFEGUARD_NODE_MAP)
     SAFEGUARD_NODE_FOREACH (child, funding)
-      if (strcmp (child->key, "shares") != 0 && !g_str_has_prefix (child->key, "x-"))
+      if (strcmp (child->key, "shares") != 0 && strcmp (child->key, "notice") != 0 && !g_str_has_prefix (child->key, "x-"))
         return TRUE;
 
   return FALSE;

@@ -185,6 +185,7 @@ static const Single singles[] = {
     {"calendar.school.closed", "timescales", SAFEGUARD_ASPECT_CALENDAR, FALSE, "schools-closed"},
     {"calendar.lists.years", "timescales", SAFEGUARD_ASPECT_CALENDAR, FALSE, "published"},
     {"funding.pool.clock", "funding", SAFEGUARD_ASPECT_FUND, FALSE, "clocks"},
+    {"funding.notice.months", "funding", SAFEGUARD_ASPECT_FUND, FALSE, "notice-months"},
     {"funding.standstill.renewal.by", "funding", SAFEGUARD_ASPECT_FUND, FALSE, "renewal"},
     {"funding.standstill.clocks", "funding", SAFEGUARD_ASPECT_FUND, FALSE, "standstill-clocks"},
     {"funding.standstill.years", "funding", SAFEGUARD_ASPECT_FUND, FALSE, "standstill-years"},

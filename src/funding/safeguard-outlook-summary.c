@@ -1,0 +1,76 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* The summary of the budget figures. Its rows are the messages of the findings. */
+#include "safeguard-outlook-private.h"
+
+#include "safeguard-division-private.h"
+
+#define MAX_IN_ROW 6
+
+char *
+safeguard_outlook_say (const SafeguardOutlook *self, SafeguardOutlookTopic topic, guint max)
+{
+  const GPtrArray *findings = self->findings[topic];
+
+  if (findings->len == 0)
+    return NULL;
+
+  GString *text = g_string_new (NULL);
+
+  for (guint i = 0; i < MIN (findings->len, max); i++)
+    g_string_append_printf (text, "%s%s", i > 0 ? " " : "",
+                            safeguard_finding_get_message (findings->pdata[i]));
+  if (findings->len > max)
+    g_string_append_printf (text, " The findings have %u more.", findings->len - max);
+
+  return g_string_free (text, FALSE);
+}
+
+static void
+set_rule (const SafeguardOutlook *self, SafeguardSummaryParts *parts)
+{
+  GListModel *shares = safeguard_funding_cite (self->funding, "shares");
+  GListModel *pool = safeguard_funding_cite (self->funding, "pool");
+  gboolean uses_shares
+      = self->proposal.after != NULL
+        && safeguard_funding_peek_division (self->funding, self->proposal.year)->rules->len > 0;
+
+  safeguard_summary_set_rule (parts, self->funding->layers, uses_shares ? shares : pool,
+                              uses_shares    ? "the partners have agreed their shares"
+                              : pool != NULL ? "the partners pool their contributions"
+                                             : NULL,
+                              NULL);
+  safeguard_summary_add_to_rule (parts, "The amounts are from your records.");
+}
+
+void
+safeguard_outlook_summarise (const SafeguardOutlook *self,
+                             gboolean as_headline,
+                             SafeguardSummaryParts *parts)
+{
+  static const struct
+  {
+    SafeguardOutlookTopic topic;
+    const char *name;
+  } rows[] = {
+      {SAFEGUARD_OUTLOOK_PROPOSAL, "budget"},   {SAFEGUARD_OUTLOOK_SHARES, "shares"},
+      {SAFEGUARD_OUTLOOK_CUTS, "cuts"},         {SAFEGUARD_OUTLOOK_RESERVE, "reserve"},
+      {SAFEGUARD_OUTLOOK_FORECAST, "forecast"}, {SAFEGUARD_OUTLOOK_METHOD, "method"},
+  };
+  SafeguardOutlookTopic lead
+      = self->proposal.year != 0 ? SAFEGUARD_OUTLOOK_PROPOSAL : SAFEGUARD_OUTLOOK_FORECAST;
+
+  for (guint i = 0; i < G_N_ELEMENTS (rows); i++)
+    {
+      g_autofree char *text = safeguard_outlook_say (self, rows[i].topic, MAX_IN_ROW);
+
+      if (as_headline && rows[i].topic == lead)
+        parts->headline = text != NULL ? g_steal_pointer (&text)
+                                       : g_strdup_printf ("%s has ended, and nothing is proposed "
+                                                          "for next year.",
+                                                          self->statement->year_text);
+      else if (text != NULL)
+        safeguard_summary_add_row (parts, rows[i].name, text);
+    }
+  if (as_headline)
+    set_rule (self, parts);
+}
