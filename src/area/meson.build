@@ -31,6 +31,7 @@ safeguard_sources += files(
   'safeguard-fields-values.c',
   'safeguard-fields.c',
   'safeguard-fund-change.c',
+  'safeguard-fund-checklist.c',
   'safeguard-fund-convert.c',
   'safeguard-fund-fields.c',
   'safeguard-fund-posted.c',

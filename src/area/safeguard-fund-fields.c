@@ -200,7 +200,8 @@ add_field (const Form *form, SafeguardFields *fields, const char *name)
     if (strcmp (keys[i].name, name) == 0)
       {
         const char *title = strcmp (name, "pence") == 0 ? amount_titles[form->type] : NULL;
-        SafeguardField *field = safeguard_fields_add (fields, name, title != NULL ? title : keys[i].title, keys[i].type);
+        SafeguardField *field = safeguard_fields_add (
+            fields, name, title != NULL ? title : keys[i].title, keys[i].type);
 
         field->is_open = keys[i].type == SAFEGUARD_FIELD_CHOICE;
         safeguard_fund_key_get_range (form->type, name, &field->min, &field->max);

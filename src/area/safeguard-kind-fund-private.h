@@ -61,4 +61,7 @@ gboolean safeguard_fund_check_change (const SafeguardContext *context,
 SafeguardFields *safeguard_fund_fields_new (const SafeguardFunding *funding,
                                             SafeguardFundType type,
                                             SafeguardDayNumber day);
+void safeguard_fund_add_checklist (const SafeguardContext *context,
+                                   SafeguardResult *result,
+                                   GPtrArray *out);
 gboolean safeguard_fund_convert (SafeguardAreaRecord *record, const char *text, GError **error);

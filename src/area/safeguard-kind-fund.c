@@ -7,6 +7,7 @@
 #include "safeguard-fund-ruling-private.h"
 #include "safeguard-list-private.h"
 #include "safeguard-next-step-private.h"
+#include "safeguard-outlook-private.h"
 
 /* The forms offer the headings and contributors that the record has added, so a table lasts only
  * until it adds another. */
@@ -72,8 +73,34 @@ static void
 summarise (const SafeguardContext *context, SafeguardResult *result, SafeguardSummaryParts *parts)
 {
   if (safeguard_history_get_events (context->history)->len == 0)
-    safeguard_summary_add_step (parts, "Record the contributions that were promised or received.",
-                                NULL, NULL, 0);
+    {
+      safeguard_summary_add_step (parts, "Record the contributions that were promised or received.",
+                                  NULL, NULL, 0);
+      return;
+    }
+
+  g_autoptr (SafeguardOutlook) outlook
+      = safeguard_outlook_new (safeguard_result_get_fund (result), NULL);
+
+  safeguard_outlook_summarise (outlook, FALSE, parts);
+}
+
+static void
+add_findings (const SafeguardContext *context, SafeguardResult *result, GPtrArray *out)
+{
+  g_autoptr (SafeguardOutlook) outlook
+      = safeguard_outlook_new (safeguard_result_get_fund (result), NULL);
+
+  safeguard_outlook_add_findings (outlook, out);
+}
+
+static void
+add_tables (const SafeguardContext *context, SafeguardResult *result, GPtrArray *out)
+{
+  g_autoptr (SafeguardOutlook) outlook
+      = safeguard_outlook_new (safeguard_result_get_fund (result), NULL);
+
+  safeguard_outlook_add_tables (outlook, out);
 }
 
 /* The earliest contribution that is unpaid, or NULL. Borrowed. */
@@ -125,6 +152,9 @@ const SafeguardKind safeguard_kind_fund = {
     .free_state = (GDestroyNotify)safeguard_posted_free,
     .evaluate = evaluate,
     .summarise = summarise,
+    .add_findings = add_findings,
     .add_steps = add_steps,
+    .add_checklist = safeguard_fund_add_checklist,
+    .add_tables = add_tables,
     .convert = safeguard_fund_convert,
 };

@@ -53,6 +53,8 @@ typedef struct
   void (*summarise) (const SafeguardContext *context,
                      SafeguardResult *result,
                      SafeguardSummaryParts *parts);
+  /* Adds SafeguardFindings that none of the parts gives. May be NULL. */
+  void (*add_findings) (const SafeguardContext *context, SafeguardResult *result, GPtrArray *out);
   /* Adds the steps to @out with safeguard_result_add_step(). */
   void (*add_steps) (const SafeguardContext *context, SafeguardResult *result, GPtrArray *out);
   /* Adds SafeguardChecklistItems to @out; see safeguard-checklist-item-private.h. If this is NULL,

@@ -104,8 +104,11 @@ safeguard_result_get_property (GObject *object, guint id, GValue *value, GParamS
 static void
 add_findings (SafeguardRuling *ruling, GPtrArray *out)
 {
-  const GPtrArray *warnings = SAFEGUARD_RESULT (ruling)->warnings;
+  SafeguardResult *self = SAFEGUARD_RESULT (ruling);
+  const GPtrArray *warnings = self->warnings;
 
+  if (self->kind->add_findings != NULL)
+    self->kind->add_findings (&self->context, self, out);
   for (guint i = 0; warnings != NULL && i < warnings->len; i++)
     g_ptr_array_add (out, safeguard_finding_new ("event-not-counted", NULL, NULL, "says",
                                                  warnings->pdata[i], (char *)NULL));

@@ -1,7 +1,9 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
 safeguard_sources += files(
   'safeguard-composer.c',
+  'safeguard-document-contribution-request.c',
   'safeguard-document-escalation.c',
+  'safeguard-document-fund-statement.c',
   'safeguard-document-info.c',
   'safeguard-document-minutes.c',
   'safeguard-documents.c',

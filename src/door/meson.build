@@ -21,6 +21,7 @@ safeguard_sources += files(
   'safeguard-door-governance.c',
   'safeguard-door-fund-act.c',
   'safeguard-door-fund.c',
+  'safeguard-door-fund-budget.c',
   'safeguard-door-fund-shares.c',
   'safeguard-door-incident.c',
   'safeguard-door-journey.c',

@@ -32,7 +32,8 @@ safeguard_book_count_receipt (SafeguardBook *self,
   if (receipt->heading >= 0 && receipt->heading != own)
     {
       safeguard_book_get_promise (self, receipt->contributor, safeguard_fund_act_get_year (receipt))
-          ->other_income += pence;
+          ->other_income
+          += pence;
       return;
     }
   for (guint i = self->receipts->len; i-- > 0;)

@@ -115,10 +115,10 @@ struct _SafeguardBook
   GPtrArray *acts;          /* of SafeguardFundAct: those that entries were made of, referenced */
   GHashTable *cases_by_id;  /* borrowed id -> SafeguardSpendingCase */
   GHashTable *commitments_by_id;
-  GPtrArray *exceptions;     /* of SafeguardBookException, as they came up */
-  gboolean renewed;          /* further contributions were agreed */
-  GArray *talks;             /* of SafeguardTalk: what was discussed and agreed of contributions */
-  GArray *tallies;           /* of SafeguardYearTally */
+  GPtrArray *exceptions; /* of SafeguardBookException, as they came up */
+  gboolean renewed;      /* further contributions were agreed */
+  GArray *talks;         /* of SafeguardTalk: what was discussed and agreed of contributions */
+  GArray *tallies;       /* of SafeguardYearTally */
   struct _SafeguardPlans *plans;
   SafeguardDayNumber latest; /* on which anything happened; 0: nothing did */
 };

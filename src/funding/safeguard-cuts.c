@@ -19,7 +19,9 @@ find_notice_due (const SafeguardFunding *funding, gint year)
 
 /* Without a promise or a notice, the year's contribution is not known yet. */
 static gboolean
-compare (const SafeguardContribution *now, const SafeguardContribution *before, SafeguardCut *cut)
+compare (const SafeguardContribution *now,
+         const SafeguardContribution *before,
+         SafeguardFundCut *cut)
 {
   gint64 promised = MAX (now->promised, now->undertaken);
 
@@ -62,14 +64,13 @@ report (SafeguardOutlook *self, const char *code, GListModel *citations, const W
 }
 
 static void
-report_notice (SafeguardOutlook *self, const SafeguardCut *cut, const Words *words)
+report_notice (SafeguardOutlook *self, const SafeguardFundCut *cut, const Words *words)
 {
   GListModel *citations = safeguard_funding_cite (self->funding, "notice");
   gboolean is_binding
       = safeguard_citations_get_basis (citations, SAFEGUARD_BASIS_LOCAL) == SAFEGUARD_BASIS_LOCAL;
   gint64 months = self->funding->notice_months;
-  g_autofree char *period
-      = g_strdup_printf ("%d month%s", (int)months, months == 1 ? "'s" : "s'");
+  g_autofree char *period = g_strdup_printf ("%d month%s", (int)months, months == 1 ? "'s" : "s'");
   g_autofree char *due = safeguard_day_number_to_text (cut->notice_due);
   g_autofree char *when = cut->notified != 0 ? safeguard_day_number_to_text (cut->notified) : NULL;
 
@@ -84,7 +85,7 @@ report_notice (SafeguardOutlook *self, const SafeguardCut *cut, const Words *wor
 
 /* The statement reports a lower pledge in its own year. This covers notices and later years. */
 static void
-report_standstill (SafeguardOutlook *self, const SafeguardCut *cut, const Words *words)
+report_standstill (SafeguardOutlook *self, const SafeguardFundCut *cut, const Words *words)
 {
   const GArray *ends = self->funding->standstill.ends;
   SafeguardDayNumber begins = safeguard_financial_year_begin (cut->year);
@@ -94,26 +95,28 @@ report_standstill (SafeguardOutlook *self, const SafeguardCut *cut, const Words 
       || begins > g_array_index (ends, SafeguardStandstillEnd, ends->len - 1).day)
     return;
   report (self,
-          begins <= g_array_index (ends, SafeguardStandstillEnd, 0).day ? "cut-in-standstill"
-                                                                        : "cut-perhaps-in-standstill",
+          begins <= g_array_index (ends, SafeguardStandstillEnd, 0).day
+              ? "cut-in-standstill"
+              : "cut-perhaps-in-standstill",
           safeguard_funding_cite (self->funding, "standstill"), words);
 }
 
 static void
-add_cut (SafeguardOutlook *self, const SafeguardCut *cut)
+add_cut (SafeguardOutlook *self, const SafeguardFundCut *cut)
 {
   gint64 size = MAX (cut->was - cut->now, 0), hundredths = 0;
 
   safeguard_change_to_percent (size, cut->was, &hundredths);
 
-  g_auto (Words) words = {safeguard_summary_make_sentence (
-                              safeguard_funding_get_contributor (self->funding, cut->contributor)->name),
-                          safeguard_financial_year_to_text (cut->year),
-                          safeguard_financial_year_to_text (cut->year - 1),
-                          safeguard_pence_to_text (cut->now),
-                          safeguard_pence_to_text (cut->was),
-                          safeguard_pence_to_text (size),
-                          safeguard_percent_to_text (hundredths)};
+  g_auto (Words) words
+      = {safeguard_summary_make_sentence (
+             safeguard_funding_get_contributor (self->funding, cut->contributor)->name),
+         safeguard_financial_year_to_text (cut->year),
+         safeguard_financial_year_to_text (cut->year - 1),
+         safeguard_pence_to_text (cut->now),
+         safeguard_pence_to_text (cut->was),
+         safeguard_pence_to_text (size),
+         safeguard_percent_to_text (hundredths)};
 
   if (size == 0 && cut->basis != SAFEGUARD_CUT_FROM_UNKNOWN)
     {
@@ -144,7 +147,7 @@ safeguard_outlook_find_cuts (SafeguardOutlook *self)
 
       for (guint i = 0; i < self->funding->contributors->len; i++)
         {
-          SafeguardCut cut = {.contributor = i, .year = year};
+          SafeguardFundCut cut = {.contributor = i, .year = year};
 
           if (!compare (&now[i], &before[i], &cut))
             continue;

@@ -30,6 +30,8 @@ SafeguardDivision *safeguard_division_read_short (const SafeguardNode *total,
 /* Reads an amount such as "£240,000" into @pence. */
 gboolean
 safeguard_division_read_pounds (const SafeguardNode *node, SafeguardIssueLog *log, gint64 *pence);
+/* "33.5%" gives 3350. Returns -1 if @text is not a percentage from 0 to 100. */
+gint64 safeguard_percent_parse (const char *text);
 /* Whether @node names any contributor. */
 gboolean safeguard_division_has_short_shares (const SafeguardNode *node);
 /* The rules of a short form, with the amounts that they give for a total of @pence. Their names

@@ -64,9 +64,8 @@ safeguard_division_read_pounds (const SafeguardNode *node, SafeguardIssueLog *lo
   return TRUE;
 }
 
-/* "33.5%" gives 3350. Returns -1 if @text is not a percentage from 0 to 100. */
-static gint64
-parse_percent (const char *text)
+gint64
+safeguard_percent_parse (const char *text)
 {
   const char *c = text;
   gint64 value = 0;
@@ -96,7 +95,7 @@ read_share (const SafeguardNode *node, SafeguardShareRule *rule, SafeguardIssueL
     return safeguard_division_read_pounds (node, log, &rule->flat);
   rule->takes_rest
       = g_ascii_strcasecmp (text, "the rest") == 0 || g_ascii_strcasecmp (text, "rest") == 0;
-  rule->percent = rule->takes_rest ? 0 : parse_percent (text);
+  rule->percent = rule->takes_rest ? 0 : safeguard_percent_parse (text);
   if (rule->percent < 0)
     safeguard_node_complain (node, log, SAFEGUARD_ERROR_WRONG_VALUE, NULL,
                              "expected an amount (£20,000), a percentage up to 100 with at most "

@@ -117,9 +117,9 @@ safeguard_fund_type_list_keys (SafeguardFundType type)
 static gint64
 get_min_pence (SafeguardFundType type)
 {
-  return type == SAFEGUARD_FUND_CARRIED_FORWARD ? G_MININT64
+  return type == SAFEGUARD_FUND_CARRIED_FORWARD                                    ? G_MININT64
          : type == SAFEGUARD_FUND_CORRECTED || type == SAFEGUARD_FUND_CUT_NOTIFIED ? 0
-                                                : 1;
+                                                                                   : 1;
 }
 
 gboolean

@@ -15,7 +15,8 @@ safeguard_pence_add (gint64 a, gint64 b)
 {
   gint64 sum;
 
-  return __builtin_add_overflow (a, b, &sum) ? (a > 0 ? G_MAXINT64 : -G_MAXINT64) : MAX (sum, -G_MAXINT64);
+  return __builtin_add_overflow (a, b, &sum) ? (a > 0 ? G_MAXINT64 : -G_MAXINT64)
+                                             : MAX (sum, -G_MAXINT64);
 }
 
 /* --- contributions */
@@ -80,8 +81,8 @@ typedef struct
 {
   gint year; /* 0 if nothing is proposed */
   SafeguardProposalTerms terms;
-  SafeguardDayNumber agreed;   /* 0 if no agreement is recorded since the proposal */
-  gint64 *before, *after;      /* by contributor. @after is NULL if the total cannot be divided */
+  SafeguardDayNumber agreed; /* 0 if no agreement is recorded since the proposal */
+  gint64 *before, *after;    /* by contributor. @after is NULL if the total cannot be divided */
   gint64 total_before, total;
 } SafeguardProposal;
 
@@ -92,17 +93,17 @@ typedef enum
   SAFEGUARD_CUT_FROM_UNKNOWN,
   SAFEGUARD_CUT_FROM_PROMISE,
   SAFEGUARD_CUT_FROM_LAST_YEAR,
-} SafeguardCutBasis;
+} SafeguardFundCutBasis;
 
 typedef struct
 {
   guint contributor;
   gint year;
-  SafeguardCutBasis basis;
+  SafeguardFundCutBasis basis;
   gint64 was, now;
   SafeguardDayNumber notified;   /* 0 if no notice is recorded */
   SafeguardDayNumber notice_due; /* 0 if no rule gives a period */
-} SafeguardCut;
+} SafeguardFundCut;
 
 /* --- the reserve */
 
@@ -142,7 +143,7 @@ typedef struct
 
   SafeguardForecast forecast;
   SafeguardProposal proposal;
-  GArray *cuts; /* of SafeguardCut */
+  GArray *cuts; /* of SafeguardFundCut */
   SafeguardReviewCover cover;
   GPtrArray *findings[SAFEGUARD_OUTLOOK_N_TOPICS];
 } SafeguardOutlook;
@@ -170,7 +171,6 @@ void safeguard_outlook_add_tables (const SafeguardOutlook *self, GPtrArray *out)
 SafeguardListing *safeguard_outlook_list_forecast (const SafeguardOutlook *self);
 SafeguardListing *safeguard_outlook_list_recent (const SafeguardOutlook *self);
 SafeguardListing *safeguard_outlook_list_shares (const SafeguardOutlook *self);
-SafeguardListing *safeguard_outlook_list_cuts (const SafeguardOutlook *self);
 
 /* --- for the parts */
 

@@ -112,7 +112,8 @@ find_first_year (const SafeguardOutlook *self)
   for (guint i = 0; i < self->book->promises_by_year->len; i++)
     first = MIN (first, g_array_index (self->book->promises_by_year, SafeguardPromise, i).year);
   for (guint i = 0; i < self->book->undertakings->len; i++)
-    first = MIN (first, g_array_index (self->book->undertakings, SafeguardUndertaking, i).first_year);
+    first
+        = MIN (first, g_array_index (self->book->undertakings, SafeguardUndertaking, i).first_year);
 
   return MAX (first, SAFEGUARD_LEDGER_FIRST_YEAR);
 }
@@ -184,8 +185,10 @@ safeguard_outlook_list_recent (const SafeguardOutlook *self)
 
       years[i] = safeguard_contributions_new (self->book, self->year - (gint)ago);
       shares[i] = find_shares (self, years[i]);
-      columns[2 + 2 * i] = (SafeguardListingColumn){ids[ago][0], heading, SAFEGUARD_COLUMN_PENCE, FALSE};
-      columns[3 + 2 * i] = (SafeguardListingColumn){ids[ago][1], "Share", SAFEGUARD_COLUMN_PERCENT, FALSE};
+      columns[2 + 2 * i]
+          = (SafeguardListingColumn){ids[ago][0], heading, SAFEGUARD_COLUMN_PENCE, FALSE};
+      columns[3 + 2 * i]
+          = (SafeguardListingColumn){ids[ago][1], "Share", SAFEGUARD_COLUMN_PERCENT, FALSE};
       g_ptr_array_add (owned, heading);
       g_ptr_array_add (owned, years[i]);
       g_ptr_array_add (owned, shares[i]);
@@ -255,8 +258,8 @@ safeguard_outlook_list_shares (const SafeguardOutlook *self)
   return table;
 }
 
-SafeguardListing *
-safeguard_outlook_list_cuts (const SafeguardOutlook *self)
+static SafeguardListing *
+list_cuts (const SafeguardOutlook *self)
 {
   static const SafeguardListingColumn columns[] = {
       {"year", "Year", SAFEGUARD_COLUMN_TEXT, FALSE},
@@ -271,13 +274,13 @@ safeguard_outlook_list_cuts (const SafeguardOutlook *self)
       {"notice_due", "Notice due", SAFEGUARD_COLUMN_DAY, TRUE},
       {NULL},
   };
-  static const char *const bases[]
-      = {[SAFEGUARD_CUT_FROM_PROMISE] = "The promise", [SAFEGUARD_CUT_FROM_LAST_YEAR] = "The year before"};
+  static const char *const bases[] = {[SAFEGUARD_CUT_FROM_PROMISE] = "The promise",
+                                      [SAFEGUARD_CUT_FROM_LAST_YEAR] = "The year before"};
   SafeguardListing *table = safeguard_listing_new ("cuts", "Cuts in contributions", columns);
 
   for (guint i = 0; i < self->cuts->len; i++)
     {
-      const SafeguardCut *cut = &g_array_index (self->cuts, SafeguardCut, i);
+      const SafeguardFundCut *cut = &g_array_index (self->cuts, SafeguardFundCut, i);
       gboolean is_known = cut->basis != SAFEGUARD_CUT_FROM_UNKNOWN;
 
       put_year (table, cut->year);
@@ -327,10 +330,9 @@ list_reviews (const SafeguardOutlook *self)
 void
 safeguard_outlook_add_tables (const SafeguardOutlook *self, GPtrArray *out)
 {
-  SafeguardListing *tables[]
-      = {safeguard_outlook_list_shares (self), safeguard_outlook_list_cuts (self),
-         safeguard_outlook_list_forecast (self), list_reviews (self),
-         safeguard_outlook_list_recent (self), list_contributions (self)};
+  SafeguardListing *tables[] = {safeguard_outlook_list_shares (self),   list_cuts (self),
+                                safeguard_outlook_list_forecast (self), list_reviews (self),
+                                safeguard_outlook_list_recent (self),   list_contributions (self)};
 
   for (guint i = 0; i < G_N_ELEMENTS (tables); i++)
     if (safeguard_listing_get_n_rows (tables[i]) > 0)

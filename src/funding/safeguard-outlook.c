@@ -12,7 +12,7 @@ outlook_new (SafeguardFundRuling *statement, gint year, const SafeguardProposalT
   self->year = statement->year;
   self->day = statement->day;
   self->forecast.lines = g_array_new (FALSE, FALSE, sizeof (SafeguardForecastLine));
-  self->cuts = g_array_new (FALSE, FALSE, sizeof (SafeguardCut));
+  self->cuts = g_array_new (FALSE, FALSE, sizeof (SafeguardFundCut));
   for (guint i = 0; i < SAFEGUARD_OUTLOOK_N_TOPICS; i++)
     self->findings[i] = g_ptr_array_new_with_free_func (g_object_unref);
   safeguard_outlook_make_forecast (self);

@@ -33,11 +33,15 @@ make_key (guint subject, gint year)
 static gpointer
 make_act_key (SafeguardFundType type, int contributor, gint year)
 {
-  return GUINT_TO_POINTER (make_key ((guint)(contributor + 1) * SAFEGUARD_FUND_N_TYPES + type, year));
+  return GUINT_TO_POINTER (
+      make_key ((guint)(contributor + 1) * SAFEGUARD_FUND_N_TYPES + type, year));
 }
 
 const SafeguardFundAct *
-safeguard_plans_find (const SafeguardPlans *self, SafeguardFundType type, int contributor, gint year)
+safeguard_plans_find (const SafeguardPlans *self,
+                      SafeguardFundType type,
+                      int contributor,
+                      gint year)
 {
   return self->latest != NULL && year >= SAFEGUARD_LEDGER_FIRST_YEAR
                  && year <= SAFEGUARD_LEDGER_LAST_YEAR
@@ -285,10 +289,12 @@ safeguard_plans_copy (SafeguardPlans *self, const SafeguardPlans *other)
   gpointer key, value;
 
   if (other->latest != NULL)
-    for (g_hash_table_iter_init (&iter, other->latest); g_hash_table_iter_next (&iter, &key, &value);)
+    for (g_hash_table_iter_init (&iter, other->latest);
+         g_hash_table_iter_next (&iter, &key, &value);)
       put_act (self, key, value);
   if (other->months != NULL)
-    for (g_hash_table_iter_init (&iter, other->months); g_hash_table_iter_next (&iter, &key, &value);)
+    for (g_hash_table_iter_init (&iter, other->months);
+         g_hash_table_iter_next (&iter, &key, &value);)
       memcpy (open_months (self, key), value, 12 * sizeof (gint64));
   for (guint i = 0; other->reviews != NULL && i < other->reviews->len; i++)
     {

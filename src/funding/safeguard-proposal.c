@@ -64,7 +64,8 @@ divide (const SafeguardFunding *funding, SafeguardShares *shares, GError **error
   for (guint i = 0; i < g_list_model_get_n_items (parts); i++)
     {
       SafeguardShare *share = safeguard_list_peek (parts, i);
-      int who = safeguard_funding_find_contributor (funding, safeguard_share_get_who (share), error);
+      int who
+          = safeguard_funding_find_contributor (funding, safeguard_share_get_who (share), error);
 
       if (who < 0)
         {
@@ -214,7 +215,8 @@ report_total (SafeguardOutlook *self, const char *year, const char *base)
 {
   const SafeguardProposal *proposal = &self->proposal;
   gint64 change = proposal->total - proposal->total_before, hundredths = 0;
-  gboolean compares = safeguard_change_to_percent (ABS (change), proposal->total_before, &hundredths);
+  gboolean compares
+      = safeguard_change_to_percent (ABS (change), proposal->total_before, &hundredths);
   g_autofree char *total = safeguard_pence_to_text (proposal->total);
   g_autofree char *difference = safeguard_pence_to_text (ABS (change));
   g_autofree char *percent = safeguard_percent_to_text (hundredths);
@@ -246,8 +248,8 @@ report_gaps (SafeguardOutlook *self, const char *year)
       g_autofree char *offer = safeguard_pence_to_text (all[i].amount);
       g_autofree char *gap = safeguard_pence_to_text (proposal->after[i] - all[i].amount);
 
-      safeguard_outlook_report (self, SHARES, "proposal-above-offer", NULL, "who", who, "year", year,
-                                "pence", offer, "gap", gap);
+      safeguard_outlook_report (self, SHARES, "proposal-above-offer", NULL, "who", who, "year",
+                                year, "pence", offer, "gap", gap);
     }
 }
 

@@ -12,7 +12,8 @@ has_own_fund (SafeguardPack *pack)
 
   if (funding != NULL && funding->kind == SAFEGUARD_NODE_MAP)
     SAFEGUARD_NODE_FOREACH (child, funding)
-      if (strcmp (child->key, "shares") != 0 && strcmp (child->key, "notice") != 0 && !g_str_has_prefix (child->key, "x-"))
+      if (strcmp (child->key, "shares") != 0 && strcmp (child->key, "notice") != 0
+          && !g_str_has_prefix (child->key, "x-"))
         return TRUE;
 
   return FALSE;

@@ -15,6 +15,9 @@ test('area-checklist',
 test('area-audit',
   executable('test-area-audit', 'test-audit.c', dependencies: safeguard_dep),
   env: {'G_TEST_SRCDIR': meson.current_source_dir()}, suite: ['unit', 'area'], protocol: 'tap', timeout: 120)
+test('area-budget',
+  executable('test-area-budget', 'test-budget.c', include_directories: test_inc, dependencies: [safeguard_dep, json_dep]),
+  env: {'G_TEST_SRCDIR': meson.current_source_dir()}, suite: ['unit', 'area'], protocol: 'tap', timeout: 120)
 test_area_core = executable('test-area-core', 'test-core.c', 'core-properties.c',
   dependencies: [safeguard_dep, json_dep])
 test('area-core', test_area_core,

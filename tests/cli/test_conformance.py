@@ -18,7 +18,7 @@ sys.path.insert(0, str(CONFORMANCE))
 from matching import missing  # noqa: E402
 
 OPTIONS = ('policy', 'on', 'at', 'known-on', 'clock', 'from', 'to', 'year', 'format', 'section', 'score',
-           'profile', 'total', 'of', 'decides', 'since', 'as', 'group', 'threshold')
+           'profile', 'total', 'uplift', 'of', 'decides', 'since', 'as', 'group', 'threshold')
 AREA_VERBS = ('policy-show', 'policy-new')
 FLAGS = ('model', 'lapsed', 'explain', 'readings')
 SIDES = ('first', 'second')
@@ -28,7 +28,7 @@ SAID = {'safeguard-request', 'verb', 'events', 'input', 'input-text', 'input-nam
         *SIDES, *OPTIONS, *FLAGS}
 VERBS = ('assess', 'incident', 'dispute', 'review', 'due', 'working-days', 'policy-list',
          'policy-show', 'policy-check', 'policy-new', 'explain', 'diary', 'redate', 'statistics',
-         'fund-statement', 'fund-check',
+         'fund-statement', 'fund-check', 'fund-budget',
          'fund-shares', 'fund-export', 'fund-import', 'fund-approve', 'fund-commit', 'meeting', 'vote',
          'partnership', 'risk', 'may', 'decisions', 'check', 'attendance', 'workstream', 'assurance',
          'information', 'duties', 'journey', 'who', 'search', 'policy-diff', 'policy-compare', 'policy-impact',
