@@ -4,7 +4,7 @@ safeguard-pack: 1
 id: our-town-2024
 area: our-town
 title: Our arrangements
-in-force: {from: 2024-04-01, until: 2025-03-31}
+in-force: {from: 2024-04-01, to: 2025-03-31}
 published: 2024-04-01
 builds-on: [england]
 sources:
