@@ -24,6 +24,7 @@ typedef struct
   gint64 amount, paid;
   SafeguardDayNumber due;
   SafeguardDayNumber requested;
+  gboolean is_pledged;
 } Debt;
 
 /* A partner is never asked for more than a cut that it has given notice of. */
@@ -35,20 +36,27 @@ find_debt (const SafeguardBook *book, int contributor, gint year, Debt *debt)
   const SafeguardFundAct *request = safeguard_plans_find (
       book->plans, SAFEGUARD_FUND_CONTRIBUTION_REQUESTED, contributor, year);
 
-  *debt = (Debt){year, own->amount, own->promise != NULL ? own->promise->received : 0,
+  *debt = (Debt){year,
+                 own->amount,
+                 own->promise != NULL ? own->promise->received : 0,
                  own->promise != NULL ? own->promise->due : 0,
-                 request != NULL ? request->moment.day : 0};
+                 request != NULL ? request->moment.day : 0,
+                 own->promise != NULL && own->promise->pledged > 0};
 
   return own->promised > 0 || own->notice != NULL;
 }
 
-/* Uses the partner's agreed share if it has made no promise for the year. */
+/* Uses the partner's agreed share if it has made no promise for the year. An earlier year counts
+ * only if the statement shows it as unpaid. */
 static void
 add_debt (SafeguardFundRuling *statement, int contributor, gint year, GArray *debts)
 {
   Debt debt;
+  gboolean is_promised = find_debt (statement->book, contributor, year, &debt);
 
-  if (!find_debt (statement->book, contributor, year, &debt) && year >= statement->year)
+  if (year < statement->year && !debt.is_pledged)
+    return;
+  if (!is_promised)
     {
       g_autoptr (SafeguardOutlook) outlook = safeguard_outlook_new_for_year (statement, year);
 

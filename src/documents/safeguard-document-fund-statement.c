@@ -121,6 +121,25 @@ add_summary (SafeguardComposer *self, SafeguardFundRuling *statement)
                                               safeguard_composer_pounds (self, committed), NULL));
 }
 
+/* The estimate, and anything in the later sections that needs a decision. */
+static void
+add_key_points (SafeguardComposer *self, const SafeguardOutlook *outlook)
+{
+  if (outlook->forecast.lines->len > 0)
+    safeguard_paper_add_bullet (
+        self->paper,
+        safeguard_composer_take (
+            self, safeguard_outlook_say (outlook, SAFEGUARD_OUTLOOK_FORECAST, G_MAXUINT)));
+  for (guint topic = SAFEGUARD_OUTLOOK_CUTS; topic <= SAFEGUARD_OUTLOOK_RESERVE; topic++)
+    for (guint i = 0; i < outlook->findings[topic]->len; i++)
+      {
+        SafeguardFinding *finding = outlook->findings[topic]->pdata[i];
+
+        if (safeguard_finding_get_severity (finding) != SAFEGUARD_FINDING_SEVERITY_INFORMATION)
+          safeguard_paper_add_bullet (self->paper, safeguard_finding_get_message (finding));
+      }
+}
+
 static void
 add_lines (SafeguardComposer *self, const SafeguardOutlook *outlook, SafeguardAccountKind kind)
 {
@@ -276,22 +295,33 @@ add_next_year (SafeguardComposer *self, const SafeguardOutlook *outlook)
   safeguard_paper_take_table_with_total (self->paper, table);
 }
 
+/* Unpaid contributions have their own table. */
 static void
 add_exceptions (SafeguardComposer *self, SafeguardFundRuling *statement)
 {
   g_autoptr (GListModel) exceptions = safeguard_fund_ruling_get_exceptions (statement);
-  guint n = g_list_model_get_n_items (exceptions);
-  g_autofree char *more = g_strdup_printf ("%u", n - MIN (n, MAX_EXCEPTIONS));
+  guint n = 0;
 
-  if (n > 0)
-    safeguard_composer_add_heading (self, 1, "exceptions");
-  for (guint i = 0; i < MIN (n, MAX_EXCEPTIONS); i++)
-    safeguard_paper_add_bullet (self->paper, safeguard_composer_capitalise (
-                                                 self, safeguard_finding_get_message (
-                                                           safeguard_list_peek (exceptions, i))));
+  for (guint i = 0; i < g_list_model_get_n_items (exceptions); i++)
+    {
+      SafeguardFinding *finding = safeguard_list_peek (exceptions, i);
+
+      if (g_str_equal (safeguard_finding_get_code (finding), "contribution-outstanding"))
+        continue;
+      if (n++ == 0)
+        safeguard_composer_add_heading (self, 1, "exceptions");
+      if (n <= MAX_EXCEPTIONS)
+        safeguard_paper_add_bullet (
+            self->paper,
+            safeguard_composer_capitalise (self, safeguard_finding_get_message (finding)));
+    }
   if (n > MAX_EXCEPTIONS)
-    safeguard_paper_add_paragraph (
-        self->paper, safeguard_composer_fill (self, "more-exceptions", "number", more, NULL));
+    {
+      g_autofree char *more = g_strdup_printf ("%u", n - MAX_EXCEPTIONS);
+
+      safeguard_paper_add_paragraph (
+          self->paper, safeguard_composer_fill (self, "more-exceptions", "number", more, NULL));
+    }
 }
 
 static void
@@ -303,6 +333,7 @@ compose (SafeguardComposer *self)
   safeguard_paper_set_title (
       self->paper, safeguard_composer_fill (self, "title", "year", statement->year_text, NULL));
   add_summary (self, statement);
+  add_key_points (self, outlook);
   add_lines (self, outlook, SAFEGUARD_ACCOUNT_INCOME);
   add_lines (self, outlook, SAFEGUARD_ACCOUNT_EXPENDITURE);
   add_contributions (self, outlook);

@@ -66,7 +66,7 @@ safeguard_outlook_list_forecast (const SafeguardOutlook *self)
       [SAFEGUARD_FORECAST_AVERAGE] = "Monthly average",
       [SAFEGUARD_FORECAST_BUDGET] = "Budget",
       [SAFEGUARD_FORECAST_COMMITTED] = "Commitments",
-      [SAFEGUARD_FORECAST_NO_MORE] = "No more assumed",
+      [SAFEGUARD_FORECAST_NO_MORE] = "Amount so far",
   };
   g_autofree char *title = g_strdup_printf ("Estimate for 31 March %d", self->year + 1);
   SafeguardListing *table = safeguard_listing_new ("forecast", title, columns);
