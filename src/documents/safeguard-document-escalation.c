@@ -18,14 +18,15 @@ name_stage (SafeguardComposer *self, const SafeguardDisputeStage *stage)
 {
   return stage->name != NULL ? safeguard_composer_fill (self, "stage-name", "number",
                                                         format_number (self, stage->number), "name",
-                                                        stage->name, NULL)
+                                                        stage->name, (char *)NULL)
                              : NULL;
 }
 
 static const char *
 fill_date (SafeguardComposer *self, const char *id, SafeguardDayNumber day)
 {
-  return safeguard_composer_fill (self, id, "date", safeguard_composer_date (self, day), NULL);
+  return safeguard_composer_fill (self, id, "date", safeguard_composer_date (self, day),
+                                  (char *)NULL);
 }
 
 static const char *
@@ -34,7 +35,8 @@ describe_entry (SafeguardComposer *self, const SafeguardDisputeEntry *entry)
   return safeguard_composer_fill (self, entry->by != NULL ? "entry" : "entry-by-unknown", "who",
                                   safeguard_composer_capitalise (self, entry->by), "date",
                                   safeguard_composer_date (self, entry->day), "text",
-                                  safeguard_composer_or (self, entry->text, "no-text"), NULL);
+                                  safeguard_composer_or (self, entry->text, "no-text"),
+                                  (char *)NULL);
 }
 
 static void
@@ -54,8 +56,8 @@ add_notices (SafeguardComposer *self, const SafeguardDisputeLog *log)
       safeguard_paper_add_notice (self->paper, fill_date (self, id, log->closed));
     }
   else if (log->goes_to != NULL)
-    safeguard_paper_add_notice (
-        self->paper, safeguard_composer_fill (self, "elsewhere", "route", log->goes_to, NULL));
+    safeguard_paper_add_notice (self->paper, safeguard_composer_fill (self, "elsewhere", "route",
+                                                                      log->goes_to, (char *)NULL));
 }
 
 static void
@@ -71,8 +73,9 @@ add_details (SafeguardComposer *self,
              const SafeguardDisputeStage *stage)
 {
   safeguard_paper_set_title (
-      self->paper, safeguard_composer_fill (self, stage->number > 0 ? "title-at-stage" : "title",
-                                            "number", format_number (self, stage->number), NULL));
+      self->paper,
+      safeguard_composer_fill (self, stage->number > 0 ? "title-at-stage" : "title", "number",
+                               format_number (self, stage->number), (char *)NULL));
   add_notices (self, log);
   add_name (self, "from", stage->challenger, "from-prompt");
   add_name (self, "to", stage->body != NULL ? stage->body : stage->respondents, "to-prompt");
@@ -142,8 +145,8 @@ add_next (SafeguardComposer *self,
       = stage->number > 0 && later->len > 0 ? &g_array_index (later, SafeguardLaterStage, 0) : NULL;
 
   safeguard_composer_add_heading (self, 1, "next");
-  safeguard_paper_add_bullet (
-      self->paper, safeguard_composer_fill (self, requests[log->turn], "who", log->who, NULL));
+  safeguard_paper_add_bullet (self->paper, safeguard_composer_fill (self, requests[log->turn],
+                                                                    "who", log->who, (char *)NULL));
   safeguard_paper_add_bullet (self->paper, describe_date (self, log, stage));
   if (next != NULL)
     safeguard_paper_add_bullet (
@@ -151,7 +154,7 @@ add_next (SafeguardComposer *self,
         safeguard_composer_fill (self, "next-stage", "stage",
                                  safeguard_composer_take (self, safeguard_dispute_describe_stage (
                                                                     next->number, next->name)),
-                                 NULL));
+                                 (char *)NULL));
   safeguard_paper_add_bullet (self->paper, safeguard_composer_text (self, "child-first"));
   if (stage->is_suggested || (next != NULL && next->is_suggested))
     safeguard_composer_add_paragraph (self, "model");
@@ -174,7 +177,7 @@ add_earlier_stage (SafeguardComposer *self, const SafeguardDisputeStage *stage)
       self, "dates",
       safeguard_composer_fill (self, stage->began == stage->ended ? "one-day" : "period", "start",
                                safeguard_composer_date (self, stage->began), "end",
-                               safeguard_composer_date (self, stage->ended), NULL));
+                               safeguard_composer_date (self, stage->ended), (char *)NULL));
   add_entries (self, "challenge-label", stage->challenges);
   if (stage->wanted != NULL)
     safeguard_composer_add_field (self, "wanted-label", stage->wanted);
