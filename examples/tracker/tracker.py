@@ -17,6 +17,7 @@ MAX_FORM_BYTES = 1_000_000
 CONFLICT = 'Your change was not saved, because someone else changed this record. Check it and try again.'
 HEADERS = {'Content-Type': 'text/html; charset=utf-8', 'Cache-Control': 'no-store', 'Content-Security-Policy':
            "default-src 'none'; style-src 'unsafe-inline'; form-action 'self'; frame-ancestors 'none'"}
+WORD = {'Content-Type': 'application/octet-stream', 'Content-Disposition': 'attachment'}
 HEAD = '''<!doctype html><html lang="en-GB"><meta name="viewport" content="width=device-width"><title>Tracker</title>
 <style>body { font: 1rem/1.5 sans-serif; max-width: 60rem; margin: 1rem auto; padding: 0 1rem }
 pre { white-space: pre-wrap } label { display: block; margin: .6rem 0 } summary { cursor: pointer; padding: .2rem }
@@ -72,8 +73,8 @@ def draw_table(id: str, headings: list[str], rows: list[list[str]]) -> str:
     return f'<table id="{id}"><thead><tr><th>{"<th>".join(headings)}<tbody>{body}</table>' if rows else '<p>None.</p>'
 
 
-def address(id: str) -> str:
-    return '/?' + urlencode({'id': id})
+def address(id: str, **more: str) -> str:
+    return '/?' + urlencode({'id': id, **more})
 
 
 def describe(record: AreaRecord, type: str) -> Values:
@@ -92,7 +93,13 @@ def draw_record(record: AreaRecord, typed: Values) -> str:
               for event in record.current_events for schema in [describe(record, event.type)]]
     changes = [[escape(event[name]) for name in ('recorded', 'corrects', 'type', 'correction-reason')]
                for event in record.events if 'corrects' in event]
+    items = [[escape(str(cell or '')) for cell in (item.section, item.name, item.state.replace('-', ' '), item.who,
+              f'{item.due} (suggested)' if item.suggested else item.due, item.done)] for item in result.checklist]
+    documents = [[f'<a download="{one.name}.docx" href="{escape(address(record.id, name=one.name, to=one.to or ""))}">'
+                  f'{escape(one.title)}</a>', escape(one.to_name or '')] for one in result.documents]
     return (f'<h1>{KINDS[record.kind]} {escape(record.id)}</h1><pre>{escape(str(result.summary))}</pre>'
+            f'<h2>Checklist</h2>{draw_table("checklist", ["Stage", "Step", "Status", "Who", "Due", "Done"], items)}'
+            f'<h2>Documents</h2>{draw_table("documents", ["Word file", "To"], documents)}'
             f'<h2>Record a step</h2>{"".join(steps)}<h2>Events</h2>{"".join(events) or "<p>None.</p>"}'
             f'<h2>Corrections</h2>{draw_table("corrections", ["Entered", "Event", "Type", "Reason"], changes)}')
 
@@ -133,8 +140,9 @@ def save(db: sqlite3.Connection, record: AreaRecord, form: Values) -> bool:
                           (record.to_json(), record.revision, record.id, form['_revision'])).rowcount == 1
 
 
-def respond(area: Area, db: sqlite3.Connection, id: str, form: Values) -> tuple[int, str, str]:
-    """Returns the HTTP status, a message for the user, and the page or the address to go to."""
+def respond(area: Area, db: sqlite3.Connection, query: Values, form: Values) -> tuple[int, str, Any]:
+    """Returns the HTTP status, a message for the user, and the page, the address to go to or a document's bytes."""
+    id = query.get('id', '')
     if not id and form.get('kind') in KINDS:
         record = area.create(form['kind'], form['id'].strip())
         with db:
@@ -145,6 +153,8 @@ def respond(area: Area, db: sqlite3.Connection, id: str, form: Values) -> tuple[
     if row is None:
         return 404 if id else 200, 'There is no such record.' if id else '', draw_index(area, db)
     record, changed = area.load(row[0]), area.load(row[0])
+    if 'name' in query:
+        return 200, '', record.document(query['name'], 'docx', query.get('to'))
     if not form:
         return 200, '', draw_record(record, {})
     try:
@@ -168,17 +178,19 @@ class Handler(BaseHTTPRequestHandler):
             return self.send_error(403, f'Open http://{host}/')
         try:
             with contextlib.closing(sqlite3.connect(self.database)) as db:
-                id = dict(parse_qsl(urlsplit(self.path).query)).get('id', '')
-                status, message, page = respond(self.area, db, id, self.read_form())
+                query = dict(parse_qsl(urlsplit(self.path).query))
+                status, message, page = respond(self.area, db, query, self.read_form())
         except Error as error:
             status, message, page = 422, str(error), ''
         except (KeyError, ValueError):
             return self.send_error(400, 'The form is incomplete or too long')
         self.send_response(status)
-        for name, value in {**HEADERS, **({'Location': page} if status == 303 else {})}.items():
+        is_file = isinstance(page, bytes)
+        for name, value in {**HEADERS, **(WORD if is_file else {'Location': page} if status == 303 else {})}.items():
             self.send_header(name, value)
         self.end_headers()
-        self.wfile.write((HEAD + (message and f'<p role="alert">{escape(message)}</p>') + page).encode())
+        alert = message and f'<p role="alert">{escape(message)}</p>'
+        self.wfile.write(page if is_file else (HEAD + alert + page).encode())
 
     do_POST = do_GET
 

@@ -99,6 +99,25 @@ test('a mistyped date is corrected, and a mistaken event is retracted', async ()
   assert.deepEqual(await page.locator('#corrections td:last-child').allTextContents(), ['Wrong date', 'Wrong record']);
 });
 
+test('the checklist follows the returns, and each agency has a letter to download', async () => {
+  const page = await create('New rapid review', 'r-2');
+  const steps = () => page.locator('#checklist tbody tr').evaluateAll(found => found.map(row => [...row.cells].map(cell => cell.textContent)));
+  const returns = async () => (await steps()).filter(row => row[4] === daysAgo(1) && [MARKUP, 'Elm Academy'].includes(row[3]))
+    .map(row => [row[3], row[2], row[5]]);
+  await submit(page, 'authority-aware', {at: daysAgo(6)});
+  await submit(page, 'facts', {'at': daysAgo(6), 'child-seriously-harmed': 'yes', 'abuse-or-neglect-known-or-suspected': 'yes'});
+  await submit(page, 'notification-sent', {at: daysAgo(5)});
+  await submit(page, 'information-requested', {'at': daysAgo(5), 'agencies[]': `Elm Academy\n${MARKUP}`, 'due': daysAgo(1)});
+  assert.equal(await submit(page, 'information-received', {at: daysAgo(2), by: 'Elm Academy', nil: 'yes'}), 200);
+  assert.deepEqual(await returns(), [['Elm Academy', 'done', daysAgo(2)], [MARKUP, 'overdue', '']]);
+
+  const letter = page.locator('#documents tr', {hasText: MARKUP}).getByRole('link');
+  const [download] = await Promise.all([page.waitForEvent('download'), letter.click()]);
+  assert.equal(download.suggestedFilename(), 'information-request.docx');
+  assert.ok(readFileSync(await download.path()).includes('word/document.xml'));
+  assert.equal((await page.goto(`${page.url()}&name=nothing`)).status(), 422);
+});
+
 test('a conflicting save is rejected, and keeps what was typed', async () => {
   const first = await create('New escalation', 'd-1');
   await submit(first, 'raised', {'at': daysAgo(2), 'parties[]': ['school', 'local-authority'], 'kind': 'between-practitioners'});
