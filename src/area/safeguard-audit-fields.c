@@ -106,14 +106,17 @@ safeguard_audit_fields_new (const SafeguardAuditScheme *scheme, SafeguardAuditEv
       = safeguard_fields_new (safeguard_audit_event_types[type], wording[type].title);
   const char *agencies = safeguard_audit_get_agency_field (type);
 
+  if (scheme == NULL)
+    {
+      add_opening (fields);
+      return fields;
+    }
   if (agencies != NULL)
     safeguard_fields_add (fields, agencies, wording[type].agencies,
                           g_str_equal (agencies, "agencies") ? SAFEGUARD_FIELD_TEXTS
                                                              : SAFEGUARD_FIELD_TEXT)
         ->is_required
         = TRUE;
-  if (type == SAFEGUARD_AUDIT_OPENED)
-    add_opening (fields);
   if (type == SAFEGUARD_AUDIT_EVIDENCE_REQUESTED)
     add_standard_choice (fields, scheme, "Leave this empty if it is about the whole return.");
   if (type == SAFEGUARD_AUDIT_EVIDENCE_RECEIVED)

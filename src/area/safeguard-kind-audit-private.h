@@ -10,7 +10,7 @@ SafeguardEvent *safeguard_audit_find_opened (const GPtrArray *events);
 SafeguardAuditScheme *
 safeguard_audit_read_scheme (SafeguardPolicy *policy, SafeguardEvent *opened, GError **error);
 
-/* The fields of @type. @scheme may be NULL for "opened". (transfer full) */
+/* The fields of @type. @scheme is NULL for "opened", and only then. (transfer full) */
 SafeguardFields *safeguard_audit_fields_new (const SafeguardAuditScheme *scheme,
                                              SafeguardAuditEventType type);
 
