@@ -4,10 +4,10 @@
 
 #include "safeguard-concern-events-private.h"
 #include "safeguard-escalation-private.h"
-#include "safeguard-incident-review-private.h"
 #include "safeguard-kind-fund-private.h"
 #include "safeguard-kind-meeting-private.h"
 #include "safeguard-local-events-private.h"
+#include "safeguard-rapid-review-private.h"
 #include "safeguard-timescale-events-private.h"
 
 static void
@@ -66,6 +66,7 @@ safeguard_incident_add_types (const SafeguardContext *context, GStrvBuilder *out
   add_all (out, events);
   add_acts (out, reviews->procedure);
   safeguard_local_events_add_types (out);
+  add_all (out, safeguard_rapid_review_types);
 }
 
 void

@@ -158,7 +158,8 @@ add_returns (const Section *self)
 
   add_step (self,
             (SafeguardItemParts){SAFEGUARD_EVENT_INFORMATION_REQUESTED,
-                                 "Agencies are asked for information", .done = get_day (asked)},
+                                 "Agencies are asked for information", .who = "the business unit",
+                                 .done = get_day (asked)},
             "agencies-asked", TRUE, is_passed || agencies->len > 0);
   for (guint i = 0; i < agencies->len; i++)
     {
@@ -182,6 +183,7 @@ add_returns (const Section *self)
     add_step (self,
               (SafeguardItemParts){SAFEGUARD_EVENT_RETURNS_COMPLETE,
                                    "Every agency has sent its return",
+                                   .who = "the agencies that are asked",
                                    .done = get_day (safeguard_rapid_review_find (
                                        review, SAFEGUARD_EVENT_RETURNS_COMPLETE)),
                                    .act = SAFEGUARD_EVENT_INFORMATION_RECEIVED},

@@ -5,10 +5,10 @@
 #include <string.h>
 
 #include "safeguard-acts-private.h"
-#include "safeguard-case-events-private.h"
 #include "safeguard-clock-private.h"
 #include "safeguard-kind-meeting-private.h"
 #include "safeguard-meeting-private.h"
+#include "safeguard-note-review-private.h"
 #include "safeguard-review-returns-private.h"
 
 const char *
@@ -179,35 +179,71 @@ safeguard_rapid_review_meets_again (const SafeguardRapidReview *self, SafeguardE
 
 /* --- immediate actions */
 
-/* The event that says that the action of the rule @id is done, or NULL. A later note that nobody
- * has reviewed may describe new harm, so the action is needed again until someone reviews it. */
-static SafeguardEvent *
-find_done (const SafeguardRapidReview *self, const char *id)
+/* Whether the fact @id is one that calls for @act, or is a sign of one. */
+static gboolean
+calls_for (const SafeguardReviews *reviews, const SafeguardIncidentAct *act, const char *id)
 {
-  SafeguardEvent *done = g_hash_table_lookup (self->done, id);
+  int fact = safeguard_vocabulary_find (reviews->vocabulary, id);
 
-  if (done == NULL || safeguard_rapid_review_find (self, SAFEGUARD_EVENT_NOTE) == NULL)
-    return done;
-
-  g_autoptr (GHashTable) reviewed = g_hash_table_new (g_str_hash, g_str_equal);
-
-  for (guint i = self->events->len; self->events->pdata[--i] != done;)
+  if (fact == SAFEGUARD_NO_FACT)
+    return FALSE;
+  for (guint i = 0; i < reviews->shown->len; i++)
     {
-      SafeguardEvent *event = self->events->pdata[i];
-      const char *type = safeguard_event_get_event_type (event);
-      const char *note = safeguard_event_peek_particular (event, "note");
-      const SafeguardNode *suggested
-          = safeguard_node_get (safeguard_event_peek_payload (event, NULL), "suggested");
+      const SafeguardShownFact *shown = &g_array_index (reviews->shown, SafeguardShownFact, i);
 
-      if (strcmp (type, SAFEGUARD_EVENT_NOTE_REVIEWED) == 0 && note != NULL)
-        g_hash_table_add (reviewed, (char *)note);
-      else if (strcmp (type, SAFEGUARD_EVENT_NOTE) == 0 && suggested != NULL
-               && suggested->first != NULL
-               && !g_hash_table_contains (reviewed, safeguard_event_get_id (event)))
-        return NULL;
+      if (shown->sign == (guint)fact && safeguard_table_uses (act->when, shown->fact))
+        return TRUE;
     }
 
-  return done;
+  return safeguard_table_uses (act->when, (guint)fact);
+}
+
+/* The event that says that @act is done, or NULL. New harm needs the action again, and a note may
+ * describe new harm until someone has reviewed it. */
+static SafeguardEvent *
+find_done (const SafeguardRapidReview *self, const SafeguardIncidentAct *act)
+{
+  SafeguardEvent *done = g_hash_table_lookup (self->done, act->id);
+
+  if (done == NULL)
+    return NULL;
+
+  const GPtrArray *events = safeguard_history_get_events (self->result->context.history);
+  g_autoptr (GHashTable) known = g_hash_table_new (g_str_hash, g_str_equal);
+  g_autoptr (GHashTable) new_notes = g_hash_table_new (g_str_hash, g_str_equal);
+  gboolean is_past_done = FALSE;
+
+  for (guint i = 0; i < events->len; i++)
+    {
+      SafeguardEvent *event = events->pdata[i];
+      const char *type = safeguard_event_get_event_type (event);
+      gboolean is_new = is_past_done && get_day (event) >= get_day (done);
+
+      is_past_done |= event == done;
+      if (!safeguard_is_case_event (type))
+        continue;
+      if (strcmp (type, SAFEGUARD_EVENT_NOTE) == 0)
+        {
+          if (is_new)
+            g_hash_table_add (new_notes, (char *)safeguard_event_get_id (event));
+          continue;
+        }
+
+      const char *note = safeguard_event_peek_particular (event, SAFEGUARD_FIELD_NOTE);
+
+      is_new = is_new && (note == NULL || g_hash_table_contains (new_notes, note));
+      SAFEGUARD_NODE_FOREACH (value, safeguard_event_peek_payload (event, NULL))
+        if (value->kind == SAFEGUARD_NODE_SCALAR
+            && (safeguard_word_to_answer (value->text) == 1
+                || strcmp (value->text, SAFEGUARD_REVIEW_CONFIRMED) == 0)
+            && g_hash_table_add (known, (char *)value->key) && is_new
+            && calls_for (self->reviews, act, value->key))
+          return NULL;
+    }
+
+  return g_hash_table_size (new_notes) > 0 && safeguard_case_events_need_review (self->result)
+             ? NULL
+             : done;
 }
 
 static SafeguardEvent *
@@ -252,7 +288,7 @@ safeguard_rapid_review_list_actions (const SafeguardRapidReview *self)
   for (guint i = 0; i < self->reviews->acts->len; i++)
     {
       const SafeguardIncidentAct *act = self->reviews->acts->pdata[i];
-      SafeguardEvent *done = find_done (self, act->id);
+      SafeguardEvent *done = find_done (self, act);
 
       if (done != NULL || safeguard_incident_act_holds (act, incident->facts))
         add_action (actions, (SafeguardImmediateAction){act->id, .who = act->by, .done = done},
@@ -321,9 +357,9 @@ safeguard_rapid_review_count (const SafeguardRapidReview *self,
 {
   for (guint i = 0; i < self->reviews->acts->len; i++)
     {
-      const char *id = ((SafeguardIncidentAct *)self->reviews->acts->pdata[i])->id;
-      g_autofree char *type = g_strconcat (SAFEGUARD_DONE_PREFIX, id, NULL);
-      SafeguardEvent *done = find_done (self, id);
+      const SafeguardIncidentAct *act = self->reviews->acts->pdata[i];
+      g_autofree char *type = g_strconcat (SAFEGUARD_DONE_PREFIX, act->id, NULL);
+      SafeguardEvent *done = find_done (self, act);
 
       if (done != NULL)
         store (incident, type, done);

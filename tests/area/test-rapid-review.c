@@ -500,8 +500,19 @@ test_danger_after_actions (void)
 
   g_autoptr (SafeguardAreaRecord) record = create_notified ("rutland", "2026-12-14");
 
-  add (record, "note", "2026-12-15", "'text': <'his baby sister has an unexplained bruise'>");
+  add (record, "facts", "2026-12-15", HARM ", 'looked-after': <true>");
+  assert_item (record, "2026-12-15", ACTION ("other-children"), "done on 12-14");
+
+  const char *note
+      = add (record, "note", "2026-12-15", "'text': <'his baby sister has an unexplained bruise'>");
+
   assert_item (record, "2026-12-15", ACTION ("other-children"), "due");
+  g_assert_true (safeguard_area_record_retract (record, note, "Wrong record", NULL, NULL));
+  assert_item (record, "2026-12-15", ACTION ("other-children"), "done on 12-14");
+  add (record, "facts", "2026-12-16", "'sexual-abuse': <true>");
+  assert_item (record, "2026-12-16", ACTION ("strategy-discussion"), "due");
+  add (record, "immediate-action-done", "2026-12-17", "'action': <'strategy-discussion'>");
+  assert_item (record, "2026-12-17", ACTION ("strategy-discussion"), "done on 12-17");
 }
 
 static void
@@ -535,7 +546,7 @@ test_not_needed (void)
   assert_item (record, "2026-12-14", SIGN_OFF ("health"), "later");
   add (record, "facts", "2026-12-15", "'child-seriously-harmed': <false>, 'child-died': <false>");
   assert_item (record, "2026-12-15", SIGN_OFF ("health"), "not-needed");
-  assert_item (record, "2026-12-15", "rapid-review-sent", "not-needed");
+  assert_item (record, "2026-12-15", "facts-gathered", "not-needed");
 }
 
 /* These years come before the model. Each notification is on a Monday with no bank holiday in the
