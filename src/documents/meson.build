@@ -5,6 +5,10 @@ safeguard_sources += files(
   'safeguard-document-escalation.c',
   'safeguard-document-fund-statement.c',
   'safeguard-document-info.c',
+  'safeguard-document-information-request.c',
   'safeguard-document-minutes.c',
+  'safeguard-document-notification.c',
+  'safeguard-document-rapid-review.c',
   'safeguard-documents.c',
+  'safeguard-incident-sections.c',
 )

@@ -12,4 +12,13 @@ if get_option('cli')
       'SAFEGUARD_SOURCE_ROOT': meson.project_source_root(),
     },
     suite: ['cli', 'documents'], timeout: 120)
+  test('documents-incident', python, args: files('test_incident.py'), depends: safeguard_cli,
+    env: no_installed_packs + {
+      'G_DEBUG': 'fatal-criticals',
+      'PYTHONDONTWRITEBYTECODE': '1',
+      'PYTHONPATH': meson.project_source_root() / 'tests' / 'cli',
+      'SAFEGUARD': safeguard_cli.full_path(),
+      'SAFEGUARD_SOURCE_ROOT': meson.project_source_root(),
+    },
+    suite: ['cli', 'documents'], timeout: 120)
 endif

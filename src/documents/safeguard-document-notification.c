@@ -1,0 +1,129 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* What the local authority needs in order to notify a serious incident, with the gaps marked. */
+#include "safeguard-incident-sections-private.h"
+
+#include "safeguard-clock-private.h"
+
+/* The id of the wording that says whether the incident must be notified. */
+static const char *
+get_conclusion (SafeguardResult *result)
+{
+  SafeguardIncidentRuling *incident = safeguard_result_get_incident (result);
+  SafeguardRuling *ruling = SAFEGUARD_RULING (incident);
+  SafeguardAnswer answer = safeguard_incident_ruling_get_notifiable (incident);
+
+  if (ruling->assumes
+      && (ruling->baseline == NULL
+          || safeguard_incident_ruling_get_notifiable (SAFEGUARD_INCIDENT_RULING (ruling->baseline))
+                 != answer))
+    return "depends-on-note";
+  if (answer == SAFEGUARD_ANSWER_YES)
+    return "notifiable";
+  if (safeguard_incident_ruling_find_notifier (incident) != NULL)
+    return "notified-elsewhere";
+
+  return answer == SAFEGUARD_ANSWER_NO ? "not-notifiable" : "undetermined";
+}
+
+static const char *
+name_recipients (SafeguardComposer *self, SafeguardReviews *reviews, char **ids)
+{
+  GString *text = g_string_new (NULL);
+
+  for (guint i = 0; ids[i] != NULL; i++)
+    g_string_append_printf (
+        text, "%s%s", i > 0 ? "\n" : "",
+        safeguard_composer_capitalise (self, safeguard_reviews_name (reviews, ids[i])));
+
+  return safeguard_composer_take (self, g_string_free (text, FALSE));
+}
+
+static SafeguardClock *
+find_clock (SafeguardIncidentRuling *incident, const SafeguardCriterion *criterion)
+{
+  for (guint i = 0; criterion->clocks != NULL && i < incident->clocks.clocks->len; i++)
+    if (g_strcmp0 (SAFEGUARD_CLOCK (incident->clocks.clocks->pdata[i])->rule->id,
+                   criterion->clocks[0])
+        == 0)
+      return incident->clocks.clocks->pdata[i];
+
+  return NULL;
+}
+
+static void
+add_recipients (SafeguardComposer *self)
+{
+  static const SafeguardListingColumn columns[] = {
+      {"to", "recipient", SAFEGUARD_COLUMN_TEXT, FALSE},
+      {"due", "due", SAFEGUARD_COLUMN_TEXT, FALSE},
+      {"sent", "sent", SAFEGUARD_COLUMN_TEXT, FALSE},
+      {0},
+  };
+  SafeguardIncidentRuling *incident = safeguard_result_get_incident (self->result);
+  SafeguardListing *table = safeguard_composer_new_table (self, "duty", columns);
+  g_autoptr (GHashTable) listed = g_hash_table_new (NULL, NULL);
+
+  for (guint i = 0; i < incident->reviews->criteria->len; i++)
+    {
+      const SafeguardCriterion *criterion = incident->reviews->criteria->pdata[i];
+      SafeguardClock *clock = find_clock (incident, criterion);
+      const char *due = safeguard_composer_date (self, clock != NULL ? clock->dates.due.day : 0);
+      const char *sent = safeguard_composer_date (self, clock != NULL ? clock->dates.met.day : 0);
+
+      if (incident->states[i] != SAFEGUARD_ROW_STATE_YES
+          || (clock != NULL && !g_hash_table_add (listed, clock)))
+        continue;
+      if (clock != NULL && clock->state == SAFEGUARD_CLOCK_STATE_OVERDUE)
+        due = safeguard_composer_fill (self, "overdue", "date", due, NULL);
+      safeguard_listing_put_text (table, name_recipients (self, incident->reviews, criterion->to));
+      safeguard_listing_put_text (table, safeguard_composer_or (self, due, "due-prompt"));
+      safeguard_listing_put_text (table, safeguard_composer_or (self, sent, "not-recorded"));
+    }
+  safeguard_paper_take_table (self->paper, table);
+}
+
+static void
+compose (SafeguardComposer *self)
+{
+  g_autoptr (SafeguardRapidReview) review = safeguard_rapid_review_new (self->result);
+  const char *conclusion = get_conclusion (self->result);
+  const char *due = safeguard_incident_get_due_date (self, "notify-panel");
+
+  safeguard_incident_add_danger (self);
+  safeguard_composer_add_paragraph (self, "purpose");
+  safeguard_composer_add_field (self, "authority", safeguard_incident_get_authority (self));
+  safeguard_composer_add_field (self, "reference", self->context->id);
+  safeguard_composer_add_field (self, "aware",
+                                safeguard_incident_get_date (self, review, "authority-aware"));
+  safeguard_composer_add_field (self, "partners-aware",
+                                safeguard_incident_get_date (self, review, "partners-aware"));
+
+  safeguard_composer_add_heading (self, 1, "duty");
+  safeguard_composer_add_paragraph (self, conclusion);
+  if (due != NULL
+      && (g_str_equal (conclusion, "undetermined") || g_str_equal (conclusion, "depends-on-note")))
+    safeguard_paper_add_notice (
+        self->paper, safeguard_composer_fill (self, "due-if-notifiable", "date", due, NULL));
+  add_recipients (self);
+
+  safeguard_incident_add_child (self);
+  safeguard_incident_add_facts (self, TRUE);
+  safeguard_incident_add_actions (self, review);
+
+  safeguard_composer_add_heading (self, 1, "agencies");
+  safeguard_composer_add_paragraph (self, "agencies-prompt");
+  safeguard_composer_add_heading (self, 1, "views");
+  if (safeguard_incident_add_votes (self, TRUE) == 0)
+    safeguard_composer_add_paragraph (self, "views-prompt");
+  safeguard_composer_add_heading (self, 1, "author");
+  safeguard_composer_add_field (self, "author-name", "");
+  safeguard_composer_add_field (self, "author-contact", "");
+  safeguard_composer_add_field (self, "approver", "");
+}
+
+const SafeguardDocumentType safeguard_document_type_notification = {
+    .name = "notification",
+    .kind = "incident",
+    .is_about_case = TRUE,
+    .compose = compose,
+};

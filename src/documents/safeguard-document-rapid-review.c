@@ -1,0 +1,374 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* The outline of a rapid review's report: what the record shows, and prompts for the rest. */
+#include "safeguard-incident-sections-private.h"
+
+#include <string.h>
+
+#include "safeguard-case-events-private.h"
+#include "safeguard-meeting-private.h"
+#include "safeguard-review-returns-private.h"
+#include "safeguard-vote-event-private.h"
+#include "safeguard-vote-private.h"
+
+#define SENT "rapid-review-sent"
+
+static const char *
+get_date (SafeguardComposer *self, SafeguardEvent *event)
+{
+  return safeguard_composer_date (self,
+                                  event != NULL ? safeguard_event_peek_moment (event)->day : 0);
+}
+
+static const char *
+get_recommendation (const SafeguardRapidReview *review)
+{
+  return review->recommendation != NULL
+             ? safeguard_event_get_recommendation (review->recommendation)->name
+             : NULL;
+}
+
+static void
+add_details (SafeguardComposer *self, const SafeguardRapidReview *review)
+{
+  const char *sent = safeguard_incident_get_date (self, review, SENT);
+
+  safeguard_composer_add_field (self, "authority", safeguard_incident_get_authority (self));
+  safeguard_composer_add_field (self, "reference", self->context->id);
+  safeguard_composer_add_field (self, "aware",
+                                safeguard_incident_get_date (self, review, "authority-aware"));
+  safeguard_composer_add_field (self, "notified",
+                                safeguard_incident_get_date (self, review, "notification-sent"));
+  safeguard_composer_add_field (
+      self, "due", safeguard_incident_get_due_date (self, SAFEGUARD_CLOCK_RAPID_REVIEW));
+  if (sent != NULL)
+    safeguard_composer_add_field (self, "sent", sent);
+  safeguard_composer_add_field (self, "recommendation",
+                                safeguard_composer_capitalise (self, get_recommendation (review)));
+}
+
+static void
+add_prompt (SafeguardComposer *self, guint level, const char *id)
+{
+  g_autofree char *prompt = g_strconcat (id, "-prompt", NULL);
+
+  safeguard_composer_add_heading (self, level, id);
+  safeguard_composer_add_paragraph (self, prompt);
+}
+
+/* --- returns */
+
+static const char *
+describe_return (SafeguardComposer *self, const SafeguardAgency *agency)
+{
+  if (safeguard_agency_is_missing (agency))
+    return safeguard_composer_text (self,
+                                    agency->n_received > 0 ? "return-partial" : "return-missing");
+
+  return safeguard_composer_fill (
+      self, safeguard_agency_is_nil (agency) ? "return-nil" : "return-received", "date",
+      safeguard_composer_date (self, agency->received), NULL);
+}
+
+static void
+add_return_summary (SafeguardComposer *self, const SafeguardAgency *agency)
+{
+  guint n = 0;
+
+  if ((agency->n_received == 0 && agency->returns->len == 0) || safeguard_agency_is_nil (agency))
+    return;
+  safeguard_paper_add_heading (
+      self->paper, 2, safeguard_composer_take (self, safeguard_agency_make_label (agency)));
+  for (guint i = 0; i < agency->returns->len; i++)
+    {
+      const char *summary = safeguard_event_peek_particular (agency->returns->pdata[i], "summary");
+
+      safeguard_paper_add_paragraph (self->paper, summary);
+      n += summary != NULL;
+    }
+  if (n == 0)
+    safeguard_composer_add_paragraph (self, "return-prompt");
+}
+
+static void
+add_returns (SafeguardComposer *self)
+{
+  static const SafeguardListingColumn columns[] = {
+      {"agency", "agency", SAFEGUARD_COLUMN_TEXT, FALSE},
+      {"asked", "asked", SAFEGUARD_COLUMN_TEXT, FALSE},
+      {"return", "return", SAFEGUARD_COLUMN_TEXT, FALSE},
+      {0},
+  };
+  SafeguardProceedingRuling *ruling
+      = safeguard_result_find_part (self->result, SAFEGUARD_TYPE_REVIEW_RULING);
+  const GPtrArray *agencies = ruling != NULL ? ruling->returns->agencies : NULL;
+
+  safeguard_composer_add_heading (self, 1, "returns");
+  if (agencies == NULL || agencies->len == 0)
+    {
+      safeguard_composer_add_paragraph (self, "returns-prompt");
+      return;
+    }
+
+  SafeguardListing *table = safeguard_composer_new_table (self, "returns", columns);
+
+  for (guint i = 0; i < agencies->len; i++)
+    {
+      const SafeguardAgency *agency = agencies->pdata[i];
+      g_autofree char *label = safeguard_agency_make_label (agency);
+
+      safeguard_listing_put_text (table, label);
+      safeguard_listing_put_text (
+          table,
+          safeguard_composer_or (self, safeguard_composer_date (self, agency->asked), "not-asked"));
+      safeguard_listing_put_text (table, describe_return (self, agency));
+    }
+  safeguard_paper_take_table (self->paper, table);
+  if (ruling->returns->missing->len > 0)
+    safeguard_composer_add_paragraph (self, "missing-prompt");
+  for (guint i = 0; i < agencies->len; i++)
+    add_return_summary (self, agencies->pdata[i]);
+}
+
+/* --- the panel and its decisions */
+
+static void
+add_attendance (SafeguardComposer *self, const SafeguardRapidReview *review)
+{
+  static const SafeguardListingColumn columns[] = {
+      {"person", "person", SAFEGUARD_COLUMN_TEXT, FALSE},
+      {"agency", "agency", SAFEGUARD_COLUMN_TEXT, FALSE},
+      {"role", "role", SAFEGUARD_COLUMN_TEXT, FALSE},
+      {0},
+  };
+  SafeguardGovernance *governance = safeguard_policy_get_governance (self->context->policy, NULL);
+  SafeguardListing *table = safeguard_composer_new_table (self, "panel", columns);
+
+  for (guint i = 0; i < review->attendance->len; i++)
+    {
+      SafeguardEvent *event = review->attendance->pdata[i];
+      const char *role = safeguard_event_peek_particular (event, "role");
+      const SafeguardSeat *seat = role != NULL && governance != NULL
+                                      ? safeguard_governance_find_seat (governance, role, NULL)
+                                      : NULL;
+      const char *agency = safeguard_event_peek_particular (event, "agency");
+      const char *cells[] = {
+          safeguard_event_peek_particular (event, "person"),
+          safeguard_incident_name_actor (self, review,
+                                         agency == NULL && seat != NULL ? seat->agency : agency),
+          safeguard_composer_capitalise (self, seat != NULL ? seat->name : role),
+      };
+
+      for (guint j = 0; j < G_N_ELEMENTS (cells); j++)
+        safeguard_listing_put_text (table, safeguard_composer_or (self, cells[j], "not-recorded"));
+    }
+  safeguard_paper_take_table (self->paper, table);
+}
+
+static void
+add_panel (SafeguardComposer *self, const SafeguardRapidReview *review)
+{
+  SafeguardMeetingRuling *meeting = safeguard_result_get_meeting (self->result);
+  SafeguardQuorate answer
+      = meeting != NULL ? meeting->answer.answer : SAFEGUARD_QUORATE_UNDETERMINED;
+
+  safeguard_composer_add_heading (self, 1, "panel");
+  safeguard_paper_add_paragraph (
+      self->paper,
+      safeguard_composer_fill (self, review->convened != NULL ? "panel-met" : "panel-prompt",
+                               "date", get_date (self, review->convened), NULL));
+  if (review->attendance->len == 0)
+    safeguard_composer_add_paragraph (self, "attendance-prompt");
+  add_attendance (self, review);
+  if (answer != SAFEGUARD_QUORATE_YES && answer != SAFEGUARD_QUORATE_NO)
+    safeguard_composer_add_paragraph (self, "quorum-prompt");
+  else if (safeguard_meeting_is_suggested (meeting->meeting))
+    safeguard_composer_add_paragraph (self, answer == SAFEGUARD_QUORATE_YES
+                                                ? "suggested-quorum-met"
+                                                : "suggested-quorum-not-met");
+  else
+    safeguard_composer_add_paragraph (self,
+                                      answer == SAFEGUARD_QUORATE_YES ? "quorate" : "not-quorate");
+}
+
+static void
+add_decisions (SafeguardComposer *self, const SafeguardRapidReview *review)
+{
+  const char *reason = review->recommendation != NULL
+                           ? safeguard_event_peek_particular (review->recommendation, "reason")
+                           : NULL;
+  guint n = 0;
+
+  safeguard_composer_add_heading (self, 1, "decisions");
+  safeguard_composer_add_heading (self, 2, "recommendation");
+  safeguard_paper_add_paragraph (
+      self->paper,
+      safeguard_composer_fill (
+          self, review->recommendation != NULL ? "recommended" : "recommendation-prompt", "date",
+          get_date (self, review->recommendation), "recommendation", get_recommendation (review),
+          NULL));
+  safeguard_paper_add_paragraph (self->paper,
+                                 safeguard_composer_or (self, reason, "reasons-prompt"));
+  safeguard_composer_add_heading (self, 2, "decision");
+  safeguard_incident_add_votes (self, FALSE);
+  for (const SafeguardRecommendation *one = safeguard_recommendations; one->id != NULL; one++)
+    {
+      SafeguardEvent *event = safeguard_rapid_review_find (review, one->decision);
+
+      if (event == NULL)
+        continue;
+      safeguard_paper_add_paragraph (
+          self->paper,
+          safeguard_composer_fill (self, one->decision, "date", get_date (self, event), NULL));
+      safeguard_paper_add_paragraph (self->paper,
+                                     safeguard_event_peek_particular (event, "reason"));
+      n++;
+    }
+  if (n == 0)
+    safeguard_composer_add_paragraph (self, "decision-prompt");
+  add_prompt (self, 2, "next-steps");
+}
+
+static void
+add_sign_offs (SafeguardComposer *self, const SafeguardRapidReview *review)
+{
+  const SafeguardProcedure *procedure = review->reviews->procedure;
+  g_autofree const char **partners
+      = procedure != NULL ? safeguard_list_partners (safeguard_procedure_peek_actors (procedure))
+                          : g_new0 (const char *, 1);
+
+  safeguard_composer_add_heading (self, 1, "sign-off");
+  if (partners[0] == NULL)
+    safeguard_composer_add_paragraph (self, "not-signed");
+  for (const char **partner = partners; *partner != NULL; partner++)
+    {
+      SafeguardEvent *event = g_hash_table_lookup (review->sign_offs, *partner);
+      const char *comment
+          = event != NULL ? safeguard_event_peek_particular (event, "comment") : NULL;
+
+      safeguard_paper_add_field (
+          self->paper, safeguard_incident_name_actor (self, review, *partner),
+          safeguard_composer_fill (self,
+                                   event == NULL     ? "not-signed"
+                                   : comment == NULL ? "signed"
+                                                     : "signed-with-comment",
+                                   "date", get_date (self, event), "comment", comment, NULL));
+    }
+}
+
+/* --- the chronology */
+
+/* The agencies or the action that @event is about, or who did it; otherwise NULL. */
+static const char *
+describe_event (SafeguardComposer *self,
+                const SafeguardRapidReview *review,
+                GHashTable *actions,
+                SafeguardEvent *event)
+{
+  const SafeguardNode *agencies
+      = safeguard_node_get (safeguard_event_peek_payload (event, NULL), "agencies");
+  const char *action = safeguard_event_peek_particular (event, "action");
+  const SafeguardRecommendation *recommendation = safeguard_event_get_recommendation (event);
+  g_autoptr (GError) unread = NULL; /* the result already has a warning for it */
+  g_autoptr (SafeguardVote) vote
+      = strcmp (safeguard_event_get_event_type (event), SAFEGUARD_EVENT_VOTE) == 0
+            ? safeguard_vote_event_read (self->context->policy, event, &unread)
+            : NULL;
+
+  if (action != NULL)
+    return g_hash_table_contains (actions, action) ? g_hash_table_lookup (actions, action)
+                                                   : safeguard_composer_capitalise (self, action);
+  if (recommendation != NULL)
+    return safeguard_composer_capitalise (self, recommendation->name);
+  if (vote != NULL)
+    return vote->unlisted != NULL ? safeguard_event_peek_particular (event, "decision")
+                                  : vote->rule->name;
+  if (agencies == NULL)
+    return strcmp (safeguard_event_get_event_type (event), SAFEGUARD_EVENT_INFORMATION_RECEIVED)
+                   == 0
+               ? safeguard_composer_capitalise (self, safeguard_event_get_by (event))
+               : safeguard_incident_name_actor (self, review, safeguard_event_get_by (event));
+
+  GString *text = g_string_new (agencies->kind == SAFEGUARD_NODE_SCALAR ? agencies->text : NULL);
+
+  SAFEGUARD_NODE_FOREACH (agency, agencies)
+    if (agency->kind == SAFEGUARD_NODE_SCALAR)
+      g_string_append_printf (text, "%s%s", text->len > 0 ? ", " : "", agency->text);
+
+  return safeguard_composer_capitalise (
+      self, safeguard_composer_take (self, g_string_free (text, FALSE)));
+}
+
+static void
+add_chronology (SafeguardComposer *self, const SafeguardRapidReview *review)
+{
+  static const SafeguardListingColumn columns[] = {
+      {"date", "date", SAFEGUARD_COLUMN_DAY, FALSE},
+      {"step", "step", SAFEGUARD_COLUMN_TEXT, FALSE},
+      {"details", "details", SAFEGUARD_COLUMN_TEXT, FALSE},
+      {0},
+  };
+  SafeguardListing *table = safeguard_composer_new_table (self, "chronology", columns);
+  SafeguardEvent *sent = safeguard_rapid_review_find (review, SENT);
+  g_autoptr (GPtrArray) actions = safeguard_rapid_review_list_actions (review);
+  g_autoptr (GHashTable) names = g_hash_table_new (g_str_hash, g_str_equal);
+
+  for (guint i = 0; i < actions->len; i++)
+    {
+      const SafeguardImmediateAction *action = actions->pdata[i];
+
+      g_hash_table_insert (names, (char *)action->id, action->name);
+    }
+  for (guint i = 0; i < review->events->len; i++)
+    {
+      SafeguardEvent *event = review->events->pdata[i];
+      SafeguardDayNumber day = safeguard_event_peek_moment (event)->day;
+      const char *type = safeguard_event_get_event_type (event);
+
+      /* What follows the rapid review has its own report. */
+      if (sent != NULL && day > safeguard_event_peek_moment (sent)->day)
+        break;
+      if (safeguard_is_case_event (type) || strcmp (type, SAFEGUARD_EVENT_PANEL_ATTENDED) == 0)
+        continue;
+
+      g_autoptr (SafeguardFields) fields = self->result->kind->describe (self->context, type, NULL);
+
+      safeguard_listing_put_day (table, day);
+      safeguard_listing_put_text (table, fields != NULL ? fields->title : type);
+      safeguard_listing_put_text (table, describe_event (self, review, names, event));
+    }
+  safeguard_composer_add_heading (self, 1, "chronology");
+  if (safeguard_listing_get_n_rows (table) == 0)
+    safeguard_composer_add_paragraph (self, "not-recorded");
+  safeguard_paper_take_table (self->paper, table);
+}
+
+static void
+compose (SafeguardComposer *self)
+{
+  static const char *const topics[]
+      = {"experience", "equality", "improvements", "good-practice", "learning"};
+  g_autoptr (SafeguardRapidReview) review = safeguard_rapid_review_new (self->result);
+
+  safeguard_incident_add_danger (self);
+  add_details (self, review);
+  safeguard_incident_add_child (self);
+  safeguard_incident_add_facts (self, FALSE);
+  add_prompt (self, 2, "history");
+  safeguard_incident_add_actions (self, review);
+  add_returns (self);
+  add_panel (self, review);
+  safeguard_composer_add_heading (self, 1, "analysis");
+  for (guint i = 0; i < G_N_ELEMENTS (topics); i++)
+    add_prompt (self, 2, topics[i]);
+  add_prompt (self, 1, "family");
+  add_decisions (self, review);
+  add_sign_offs (self, review);
+  add_chronology (self, review);
+}
+
+const SafeguardDocumentType safeguard_document_type_rapid_review = {
+    .name = "rapid-review",
+    .kind = "incident",
+    .is_about_case = TRUE,
+    .compose = compose,
+};

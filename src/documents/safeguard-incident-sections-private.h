@@ -1,0 +1,30 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#pragma once
+
+#include "safeguard-composer-private.h"
+#include "safeguard-rapid-review-private.h"
+
+/* What the documents about an incident share. Its wording is in safeguard-wording-incident.def. */
+
+/* The local authority's name, or NULL if the record is for no particular area. */
+const char *safeguard_incident_get_authority (SafeguardComposer *self);
+/* The date of the first event of the act @id, or NULL. */
+const char *safeguard_incident_get_date (SafeguardComposer *self,
+                                         const SafeguardRapidReview *review,
+                                         const char *id);
+/* The due date of the timescale @id, or NULL. */
+const char *safeguard_incident_get_due_date (SafeguardComposer *self, const char *id);
+/* The name of the actor @said, or @said itself if it is not an id. NULL stays NULL. */
+const char *safeguard_incident_name_actor (SafeguardComposer *self,
+                                           const SafeguardRapidReview *review,
+                                           const char *said);
+
+/* Adds a notice if a child is in danger. */
+void safeguard_incident_add_danger (SafeguardComposer *self);
+/* Each of these adds its own heading. */
+void safeguard_incident_add_child (SafeguardComposer *self);
+/* @with_unknown also lists the criteria that nobody has answered. */
+void safeguard_incident_add_facts (SafeguardComposer *self, gboolean with_unknown);
+void safeguard_incident_add_actions (SafeguardComposer *self, const SafeguardRapidReview *review);
+/* Adds the outcome of each vote on notifying, or of each other vote. Returns how many there are. */
+guint safeguard_incident_add_votes (SafeguardComposer *self, gboolean on_notifying);

@@ -1,0 +1,230 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#include "safeguard-incident-sections-private.h"
+
+#include <string.h>
+
+#include "safeguard-clock-private.h"
+#include "safeguard-governance-unlisted-private.h"
+#include "safeguard-list-private.h"
+#include "safeguard-vote-private.h"
+
+const char *
+safeguard_incident_get_authority (SafeguardComposer *self)
+{
+  return strcmp (safeguard_area_get_id (self->context->area), "england") != 0
+             ? safeguard_area_get_name (self->context->area)
+             : NULL;
+}
+
+const char *
+safeguard_incident_get_date (SafeguardComposer *self,
+                             const SafeguardRapidReview *review,
+                             const char *id)
+{
+  SafeguardEvent *event = safeguard_rapid_review_find (review, id);
+
+  return safeguard_composer_date (self,
+                                  event != NULL ? safeguard_event_peek_moment (event)->day : 0);
+}
+
+const char *
+safeguard_incident_get_due_date (SafeguardComposer *self, const char *id)
+{
+  g_autoptr (GListModel) clocks = safeguard_ruling_get_clocks (SAFEGUARD_RULING (self->result));
+
+  for (guint i = 0; i < g_list_model_get_n_items (clocks); i++)
+    {
+      SafeguardClock *clock = safeguard_list_peek (clocks, i);
+
+      if (strcmp (clock->rule->id, id) == 0 && clock->dates.due.day != 0)
+        return safeguard_composer_date (self, clock->dates.due.day);
+    }
+
+  return NULL;
+}
+
+const char *
+safeguard_incident_name_actor (SafeguardComposer *self,
+                               const SafeguardRapidReview *review,
+                               const char *said)
+{
+  if (said != NULL && review->reviews->procedure != NULL)
+    said = safeguard_actors_name (safeguard_procedure_peek_actors (review->reviews->procedure),
+                                  said);
+
+  return safeguard_composer_capitalise (self, said);
+}
+
+void
+safeguard_incident_add_danger (SafeguardComposer *self)
+{
+  g_autoptr (SafeguardSummary) summary
+      = safeguard_ruling_get_summary (SAFEGUARD_RULING (self->result));
+
+  if (safeguard_summary_is_danger (summary))
+    safeguard_paper_add_notice (
+        self->paper, safeguard_composer_fill (self, "danger", "advice",
+                                              safeguard_summary_get_headline (summary), NULL));
+}
+
+/* A record has no personal details, so these are always prompts. */
+static void
+add_prompts (SafeguardComposer *self, const char *const *ids)
+{
+  for (; *ids != NULL; ids++)
+    {
+      g_autofree char *prompt = g_strconcat (*ids, "-prompt", NULL);
+
+      safeguard_composer_add_field (self, *ids, safeguard_composer_text (self, prompt));
+    }
+}
+
+void
+safeguard_incident_add_child (SafeguardComposer *self)
+{
+  safeguard_composer_add_heading (self, 1, "child");
+  add_prompts (self, (const char *[]){"child-name", "child-born", "child-identity", "child-address",
+                                      "child-status", "child-school", "child-carers",
+                                      "child-siblings", NULL});
+}
+
+static gboolean
+is_criterion (const SafeguardReviews *reviews, guint fact)
+{
+  for (guint i = 0; i < reviews->criteria->len; i++)
+    if (safeguard_table_uses (((SafeguardCriterion *)reviews->criteria->pdata[i])->table, fact))
+      return TRUE;
+
+  return FALSE;
+}
+
+/* The id of the wording for what is known about @fact, or NULL if nothing is. */
+static const char *
+get_answer (SafeguardIncidentRuling *incident, guint fact)
+{
+  SafeguardRuling *ruling = SAFEGUARD_RULING (incident);
+  SafeguardTruth assumed = safeguard_facts_get_flag (incident->facts, fact);
+  SafeguardTruth confirmed
+      = ruling->baseline != NULL
+            ? safeguard_facts_get_flag (SAFEGUARD_INCIDENT_RULING (ruling->baseline)->facts, fact)
+        : ruling->assumes ? safeguard_facts_get_flag (ruling->confirmed, fact)
+                          : assumed;
+
+  if (assumed == SAFEGUARD_TRUTH_PRESENT)
+    return confirmed == assumed ? "yes" : "suggested";
+
+  return confirmed == SAFEGUARD_TRUTH_ABSENT ? "no" : NULL;
+}
+
+void
+safeguard_incident_add_facts (SafeguardComposer *self, gboolean with_unknown)
+{
+  static const SafeguardListingColumn columns[] = {
+      {"question", "question", SAFEGUARD_COLUMN_TEXT, FALSE},
+      {"answer", "answer", SAFEGUARD_COLUMN_TEXT, FALSE},
+      {0},
+  };
+  SafeguardIncidentRuling *incident = safeguard_result_get_incident (self->result);
+  const SafeguardVocabulary *vocabulary = incident->reviews->vocabulary;
+  SafeguardListing *table = safeguard_composer_new_table (self, "incident", columns);
+
+  safeguard_composer_add_heading (self, 1, "incident");
+  add_prompts (self, (const char *[]){"incident-date", "incident-place", "incident-account", NULL});
+  /* The criteria come first, and then anything else that is known to apply. */
+  for (int criteria = TRUE; criteria >= FALSE; criteria--)
+    for (guint i = 0; i < safeguard_vocabulary_get_n_facts (vocabulary); i++)
+      {
+        const SafeguardFactDeclaration *fact = safeguard_vocabulary_get_fact (vocabulary, i);
+
+        if (fact->type != SAFEGUARD_FACT_FLAG || fact->ask == NULL
+            || is_criterion (incident->reviews, i) != criteria)
+          continue;
+
+        const char *answer = get_answer (incident, i);
+
+        if (criteria ? answer == NULL && !with_unknown
+                     : answer == NULL || strcmp (answer, "no") == 0)
+          continue;
+        safeguard_listing_put_text (table, fact->ask);
+        safeguard_listing_put_text (
+            table, safeguard_composer_text (self, answer != NULL ? answer : "not-known"));
+      }
+  if (safeguard_listing_get_n_rows (table) > 0)
+    safeguard_composer_add_heading (self, 2, "facts");
+  safeguard_paper_take_table (self->paper, table);
+}
+
+static const char *
+describe_action (SafeguardComposer *self, const SafeguardImmediateAction *action)
+{
+  if (action->done == NULL)
+    return safeguard_composer_fill (self, action->due != 0 ? "action-due" : "action-open", "date",
+                                    safeguard_composer_date (self, action->due), NULL);
+
+  const char *outcome = safeguard_event_peek_particular (action->done, "outcome");
+
+  return safeguard_composer_fill (
+      self, outcome != NULL ? "action-done-with-outcome" : "action-done", "date",
+      safeguard_composer_date (self, safeguard_event_peek_moment (action->done)->day), "outcome",
+      outcome, NULL);
+}
+
+void
+safeguard_incident_add_actions (SafeguardComposer *self, const SafeguardRapidReview *review)
+{
+  static const SafeguardListingColumn columns[] = {
+      {"action", "action", SAFEGUARD_COLUMN_TEXT, FALSE},
+      {"who", "action-who", SAFEGUARD_COLUMN_TEXT, FALSE},
+      {"progress", "action-progress", SAFEGUARD_COLUMN_TEXT, FALSE},
+      {0},
+  };
+  g_autoptr (GPtrArray) actions = safeguard_rapid_review_list_actions (review);
+  SafeguardListing *table = safeguard_composer_new_table (self, "actions", columns);
+
+  for (guint i = 0; i < actions->len; i++)
+    {
+      const SafeguardImmediateAction *action = actions->pdata[i];
+      const char *by = action->done != NULL ? safeguard_event_get_by (action->done) : NULL;
+      const char *who = safeguard_incident_name_actor (self, review, by != NULL ? by : action->who);
+
+      safeguard_listing_put_text (table, action->name);
+      safeguard_listing_put_text (table, safeguard_composer_or (self, who, "not-recorded"));
+      safeguard_listing_put_text (table, describe_action (self, action));
+    }
+  safeguard_composer_add_heading (self, 1, "actions");
+  safeguard_paper_take_table (self->paper, table);
+  safeguard_composer_add_paragraph (self, "actions-prompt");
+}
+
+guint
+safeguard_incident_add_votes (SafeguardComposer *self, gboolean on_notifying)
+{
+  const GPtrArray *votes = safeguard_list_peek_all (safeguard_result_get_votes (self->result));
+  guint n = 0;
+
+  for (guint i = 0; i < votes->len; i++)
+    {
+      const SafeguardVote *vote = SAFEGUARD_VOTE_RULING (votes->pdata[i])->vote;
+
+      if (safeguard_vote_rule_is_to_notify (vote->rule) != on_notifying)
+        continue;
+
+      g_autoptr (SafeguardSummary) summary = safeguard_ruling_get_summary (votes->pdata[i]);
+      const char *ballots = safeguard_summary_get_row (summary, "vote");
+
+      /* The headline of a vote on notifying counts a due date from the vote, which can be later
+       * than the incident's own. */
+      safeguard_paper_add_paragraph (
+          self->paper,
+          safeguard_composer_fill (
+              self, "vote", "date", safeguard_composer_date (self, vote->day), "result",
+              on_notifying ? ballots
+                           : safeguard_composer_take (
+                               self, g_strjoin (" ", safeguard_summary_get_headline (summary),
+                                                ballots, NULL)),
+              NULL));
+      n++;
+    }
+
+  return n;
+}
