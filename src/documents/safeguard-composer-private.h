@@ -51,8 +51,10 @@ SafeguardPaper *safeguard_compose (const SafeguardDocumentType *type,
 const char *safeguard_composer_text (SafeguardComposer *self, const char *id);
 /* The same with its {placeholders} filled in, from pairs of a name and a value. A NULL value
  * becomes a prompt: {due-date} becomes [due date]. */
+#define safeguard_composer_fill(self, id, ...)                                                     \
+  safeguard_composer_fill_from (self, id, (const char *const[]){__VA_ARGS__, NULL})
 const char *
-safeguard_composer_fill (SafeguardComposer *self, const char *id, ...) G_GNUC_NULL_TERMINATED;
+safeguard_composer_fill_from (SafeguardComposer *self, const char *id, const char *const *pairs);
 /* @value, or the wording with @id if @value is NULL or empty. */
 const char *safeguard_composer_or (SafeguardComposer *self, const char *value, const char *id);
 /* Takes @text, which may be NULL, and returns it. */

@@ -46,22 +46,14 @@ safeguard_composer_take (SafeguardComposer *self, char *text)
 }
 
 static void
-append_value (GString *out, const char *name, va_list arguments)
+append_value (GString *out, const char *name, const char *const *pairs)
 {
-  const char *key, *value = NULL;
-  va_list rest;
-
-  va_copy (rest, arguments);
-  do
-    {
-      key = va_arg (rest, const char *);
-      value = key != NULL ? va_arg (rest, const char *) : NULL;
-    }
-  while (key != NULL && strcmp (key, name) != 0);
-  va_end (rest);
-  if (key == NULL)
+  while (pairs[0] != NULL && strcmp (pairs[0], name) != 0)
+    pairs += 2;
+  if (pairs[0] == NULL)
     g_critical ("No value was given for {%s}", name);
 
+  const char *value = pairs[0] != NULL ? pairs[1] : NULL;
   g_autofree char *words = value == NULL ? g_strdelimit (g_strdup (name), "-", ' ') : NULL;
 
   if (value != NULL)
@@ -71,7 +63,7 @@ append_value (GString *out, const char *name, va_list arguments)
 }
 
 const char *
-safeguard_composer_fill (SafeguardComposer *self, const char *id, ...)
+safeguard_composer_fill_from (SafeguardComposer *self, const char *id, const char *const *pairs)
 {
   const char *text = g_hash_table_lookup (self->wording, id);
 
@@ -82,22 +74,19 @@ safeguard_composer_fill (SafeguardComposer *self, const char *id, ...)
     }
 
   GString *out = g_string_new (NULL);
-  va_list arguments;
 
-  va_start (arguments, id);
   for (const char *at = text; *at != '\0'; at++)
     if (*at == '{' && strchr (at, '}') != NULL)
       {
         g_autofree char *name = g_strndup (at + 1, strcspn (at + 1, "}"));
 
-        append_value (out, name, arguments);
+        append_value (out, name, pairs);
         at += strlen (name) + 1;
       }
     else if (*at == '[' || *at == ']')
       g_string_append (out, *at == '[' ? SAFEGUARD_PROMPT_START : SAFEGUARD_PROMPT_END);
     else
       g_string_append_c (out, *at);
-  va_end (arguments);
 
   return safeguard_composer_take (self, g_string_free (out, FALSE));
 }

@@ -14,7 +14,7 @@ static const char style[]
       "h1{margin-bottom:.7em}h1+p{color:inherit}h3{font-size:1.05em}h4{font-size:1em}\n"
       "h4,.question{break-after:avoid}\n"
       "ul,.table,.fields,.answer{margin:0 0 1em}\n"
-      "th,td{overflow-wrap:break-word}.fields td{overflow-wrap:anywhere}\n"
+      "th,td{overflow-wrap:break-word}.day{white-space:nowrap}.fields td{overflow-wrap:anywhere}\n"
       ".fields th{width:30%;font-weight:700}.fields td:empty{height:2em}\n"
       ".total th,.total td{font-weight:700;border-top:2px solid #333}\n"
       "mark{background:#ff0;color:#111;print-color-adjust:exact}\n"
@@ -45,13 +45,14 @@ static void
 add_cell (GString *page, const SafeguardListing *table, guint row, guint column)
 {
   g_autofree char *text = safeguard_paper_format_cell (table, row, column);
-  gboolean is_number = safeguard_paper_is_number_column (table, column);
+  const char *style_class = safeguard_paper_is_number_column (table, column) ? " class=\"number\""
+                            : safeguard_listing_read_cell (table, row, column).has_number
+                                ? " class=\"day\""
+                                : "";
+  gboolean is_heading = column == 0 && text[0] != '\0';
+  g_autofree char *attributes = g_strconcat (is_heading ? " scope=\"row\"" : "", style_class, NULL);
 
-  if (column == 0 && text[0] != '\0')
-    add_element (page, "th", is_number ? " scope=\"row\" class=\"number\"" : " scope=\"row\"",
-                 text);
-  else
-    add_element (page, "td", is_number ? " class=\"number\"" : "", text);
+  add_element (page, is_heading ? "th" : "td", attributes, text);
 }
 
 static void

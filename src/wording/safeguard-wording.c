@@ -61,8 +61,10 @@ collect (GHashTable *texts, const SafeguardLayers *layers, const char *document)
       if (changes == NULL || changes->kind != SAFEGUARD_NODE_MAP)
         continue;
       SAFEGUARD_NODE_FOREACH (change, changes)
-        if (change->kind == SAFEGUARD_NODE_SCALAR)
-          g_hash_table_insert (texts, (gpointer)change->key, (gpointer)change->text);
+        {
+          if (change->kind == SAFEGUARD_NODE_SCALAR)
+            g_hash_table_insert (texts, (gpointer)change->key, (gpointer)change->text);
+        }
     }
 }
 
@@ -176,17 +178,21 @@ static void
 check_document (const SafeguardNode *changes, SafeguardIssueLog *log)
 {
   if (safeguard_wording_list (changes->key) == NULL)
-    reject_key (changes, list_documents (), "document called", log);
-  else if (safeguard_node_is_map (changes, log))
-    SAFEGUARD_NODE_FOREACH (change, changes)
-      {
-        const char *original = find_default (changes->key, change->key);
+    {
+      reject_key (changes, list_documents (), "document called", log);
+      return;
+    }
+  if (!safeguard_node_is_map (changes, log))
+    return;
+  SAFEGUARD_NODE_FOREACH (change, changes)
+    {
+      const char *original = find_default (changes->key, change->key);
 
-        if (original == NULL)
-          reject_key (change, list_ids (changes->key), "wording with the id", log);
-        else if (safeguard_node_as_text (change, log) != NULL)
-          check_text (change, original, log);
-      }
+      if (original == NULL)
+        reject_key (change, list_ids (changes->key), "wording with the id", log);
+      else if (safeguard_node_as_text (change, log) != NULL)
+        check_text (change, original, log);
+    }
 }
 
 void
@@ -196,9 +202,12 @@ safeguard_wording_check (const SafeguardLayers *layers, SafeguardIssueLog *log)
     {
       const SafeguardNode *section = get_section (layers, layer);
 
-      if (safeguard_node_is_map (section, log))
-        SAFEGUARD_NODE_FOREACH (changes, section)
+      if (!safeguard_node_is_map (section, log))
+        continue;
+      SAFEGUARD_NODE_FOREACH (changes, section)
+        {
           check_document (changes, log);
+        }
     }
 }
 
