@@ -846,7 +846,8 @@ export class AreaRecord {
   evaluate(at?: Moment | null, known?: Moment | null): Result;
   evaluate(options: {at?: Moment | null; known?: Moment | null}): Result;
   /** Returns a Word file (the default) or a web page in UTF-8. `result.documents` lists `name` and `to`. */
-  document(name: string, format?: 'docx' | 'html' | null, options?: {to?: string | null; at?: Moment | null}): Uint8Array;
+  document(name: string, format?: 'docx' | 'html' | null,
+    options?: {to?: string | null; at?: Moment | null}): Uint8Array;
   /** Returns the record as a string to store. It may contain personal data, so store it securely. */
   toJson(): string;
   /**

@@ -113,6 +113,10 @@ class EveryDocument(DocumentTest):
                                                     info['to'])
                         self.assertNotIn('A Person', json.dumps(error))
 
+    def test_the_guide_lists_each(self):
+        listed = re.findall(r'^\| `([a-z-]+)` \|', (ROOT / 'doc' / 'documents.md').read_text(), re.M)
+        self.assertEqual(sorted(listed), sorted(NAMES))
+
     def test_the_default_wording_is_a_valid_overlay(self):
         texts = [self.text('policy', 'wording', name) for name in ['common'] + NAMES]
         self.file('ours.yaml', OVERLAY + 'documents:\n' + ''.join(text.partition('\n')[2] for text in texts))
