@@ -5,6 +5,7 @@
 #include "safeguard-acts-private.h"
 #include "safeguard-clock-private.h"
 #include "safeguard-list-private.h"
+#include "safeguard-local-events-private.h"
 
 typedef struct
 {
@@ -258,6 +259,9 @@ mark_done (Walk *walk)
 
   for (guint i = 0; i < events->len; i++)
     {
+      if (safeguard_event_is_about_action (events->pdata[i]))
+        continue;
+
       const SafeguardActRule *act = safeguard_acts_find (
           walk->procedure, safeguard_event_get_event_type (events->pdata[i]));
       SafeguardDayNumber day = safeguard_event_peek_moment (events->pdata[i])->day;

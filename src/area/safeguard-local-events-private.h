@@ -7,6 +7,9 @@
 /* The events of an incident that are about its local review and its actions. */
 
 gboolean safeguard_is_local_event (const char *type);
+/* Whether @event is about one agreed action, and is not the act `action-completed`. Ask this
+ * first, because searching the names of a procedure's acts for an unknown type is slow. */
+gboolean safeguard_event_is_about_action (SafeguardEvent *event);
 void safeguard_local_events_add_types (GStrvBuilder *out);
 /* @type must be one of these events. (transfer full) */
 SafeguardFields *safeguard_local_events_describe (const SafeguardProcedure *procedure,

@@ -41,6 +41,15 @@ safeguard_is_local_event (const char *type)
   return find_local_event (type) != NULL;
 }
 
+gboolean
+safeguard_event_is_about_action (SafeguardEvent *event)
+{
+  const char *type = safeguard_event_get_event_type (event);
+
+  return safeguard_is_local_event (type) && !g_str_equal (type, SAFEGUARD_PLAN_EVENT_COMPLETED)
+         && safeguard_event_peek_particular (event, "action") != NULL;
+}
+
 void
 safeguard_local_events_add_types (GStrvBuilder *out)
 {

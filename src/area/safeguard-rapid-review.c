@@ -7,6 +7,7 @@
 #include "safeguard-acts-private.h"
 #include "safeguard-clock-private.h"
 #include "safeguard-kind-meeting-private.h"
+#include "safeguard-local-events-private.h"
 #include "safeguard-meeting-private.h"
 #include "safeguard-note-review-private.h"
 #include "safeguard-review-returns-private.h"
@@ -15,11 +16,11 @@ const char *
 safeguard_rapid_review_get_type_of (SafeguardReviews *reviews, SafeguardEvent *event)
 {
   const char *type = safeguard_event_get_event_type (event);
-  const SafeguardActRule *act = reviews->procedure != NULL
-                                        && !safeguard_rapid_review_has_type (type)
-                                        && !safeguard_is_case_event (type)
-                                    ? safeguard_acts_find (reviews->procedure, type)
-                                    : NULL;
+  const SafeguardActRule *act
+      = reviews->procedure != NULL && !safeguard_event_is_about_action (event)
+                && !safeguard_rapid_review_has_type (type) && !safeguard_is_case_event (type)
+            ? safeguard_acts_find (reviews->procedure, type)
+            : NULL;
 
   return act != NULL ? act->id : type;
 }
