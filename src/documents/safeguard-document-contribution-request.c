@@ -140,16 +140,16 @@ add_request (SafeguardComposer *self, const GArray *debts)
                                                                          : "request",
                                "amount", total > 0 ? safeguard_composer_pounds (self, total) : NULL,
                                "year", only != NULL ? format_year (self, only->year) : NULL,
-                               "due-date", safeguard_composer_date (self, due), NULL));
+                               "due-date", safeguard_composer_date (self, due)));
   if (debts->len == 0)
     safeguard_composer_add_paragraph (self, "nothing-due");
   safeguard_paper_add_paragraph (
       self->paper, safeguard_composer_fill (self, "purpose", "area",
-                                            safeguard_area_get_name (self->context->area), NULL));
+                                            safeguard_area_get_name (self->context->area)));
   if (requested != 0 && requested < self->context->at.day)
     safeguard_paper_add_paragraph (
         self->paper, safeguard_composer_fill (self, "asked-before", "date",
-                                              safeguard_composer_date (self, requested), NULL));
+                                              safeguard_composer_date (self, requested)));
 }
 
 static void

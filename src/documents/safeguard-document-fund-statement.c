@@ -107,7 +107,7 @@ add_summary (SafeguardComposer *self, SafeguardFundRuling *statement)
           self, has_ended ? "period-ended" : "period-so-far", "area",
           safeguard_area_get_name (self->context->area), "start",
           safeguard_composer_date (self, safeguard_financial_year_begin (statement->year)), "end",
-          safeguard_composer_date (self, statement->day), NULL));
+          safeguard_composer_date (self, statement->day)));
   safeguard_composer_add_heading (self, 1, "summary");
   if (brought != 0)
     add_amount (self, table, "brought-forward", brought);
@@ -118,7 +118,7 @@ add_summary (SafeguardComposer *self, SafeguardFundRuling *statement)
   if (committed > 0)
     safeguard_paper_add_paragraph (
         self->paper, safeguard_composer_fill (self, "committed", "amount",
-                                              safeguard_composer_pounds (self, committed), NULL));
+                                              safeguard_composer_pounds (self, committed)));
 }
 
 /* The estimate, and anything in the later sections that needs a decision. */
@@ -237,7 +237,7 @@ add_contributions (SafeguardComposer *self, const SafeguardOutlook *outlook)
       if (pence != 0)
         safeguard_paper_add_paragraph (
             self->paper, safeguard_composer_fill (self, "in-kind", "partner", name, "amount",
-                                                  safeguard_composer_pounds (self, pence), NULL));
+                                                  safeguard_composer_pounds (self, pence)));
     }
   add_unpaid (self, outlook);
   if (outlook->findings[SAFEGUARD_OUTLOOK_CUTS]->len == 0)
@@ -278,7 +278,7 @@ add_next_year (SafeguardComposer *self, const SafeguardOutlook *outlook)
   gboolean compares = safeguard_change_to_percent (change, proposal->total_before, &percent);
 
   safeguard_paper_add_heading (self->paper, 1,
-                               safeguard_composer_fill (self, "next-year", "year", year, NULL));
+                               safeguard_composer_fill (self, "next-year", "year", year));
   if (proposal->year == 0)
     safeguard_composer_add_paragraph (self, "next-year-prompt");
   add_findings (self, outlook, SAFEGUARD_OUTLOOK_PROPOSAL);
@@ -320,7 +320,7 @@ add_exceptions (SafeguardComposer *self, SafeguardFundRuling *statement)
       g_autofree char *more = g_strdup_printf ("%u", n - MAX_EXCEPTIONS);
 
       safeguard_paper_add_paragraph (
-          self->paper, safeguard_composer_fill (self, "more-exceptions", "number", more, NULL));
+          self->paper, safeguard_composer_fill (self, "more-exceptions", "number", more));
     }
 }
 
@@ -330,8 +330,8 @@ compose (SafeguardComposer *self)
   SafeguardFundRuling *statement = safeguard_result_get_fund (self->result);
   g_autoptr (SafeguardOutlook) outlook = safeguard_outlook_new (statement, NULL);
 
-  safeguard_paper_set_title (
-      self->paper, safeguard_composer_fill (self, "title", "year", statement->year_text, NULL));
+  safeguard_paper_set_title (self->paper,
+                             safeguard_composer_fill (self, "title", "year", statement->year_text));
   add_summary (self, statement);
   add_key_points (self, outlook);
   add_lines (self, outlook, SAFEGUARD_ACCOUNT_INCOME);
