@@ -36,16 +36,16 @@ add_letter (SafeguardComposer *self, const char *asked, const char *due)
   safeguard_composer_add_field (self, "from",
                                 safeguard_composer_fill (self, "sender", "area",
                                                          safeguard_incident_get_authority (self),
-                                                         NULL));
+                                                         (char *)NULL));
   safeguard_composer_add_field (self, "date", asked);
   safeguard_composer_add_field (self, "reference", self->context->id);
   safeguard_composer_add_paragraph (self, "greeting");
   safeguard_composer_add_paragraph (self, "purpose");
-  safeguard_paper_add_notice (self->paper,
-                              safeguard_composer_fill (self, "reply-by", "due-date", due, NULL));
+  safeguard_paper_add_notice (
+      self->paper, safeguard_composer_fill (self, "reply-by", "due-date", due, (char *)NULL));
   if (review_due != NULL)
-    safeguard_paper_add_paragraph (
-        self->paper, safeguard_composer_fill (self, "review-due", "date", review_due, NULL));
+    safeguard_paper_add_paragraph (self->paper, safeguard_composer_fill (self, "review-due", "date",
+                                                                         review_due, (char *)NULL));
   safeguard_composer_add_heading (self, 1, "tasks");
   for (guint i = 0; i < G_N_ELEMENTS (tasks); i++)
     safeguard_paper_add_bullet (self->paper, safeguard_composer_text (self, tasks[i]));

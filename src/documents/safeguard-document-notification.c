@@ -74,7 +74,7 @@ add_recipients (SafeguardComposer *self)
           || (clock != NULL && !g_hash_table_add (listed, clock)))
         continue;
       if (clock != NULL && clock->state == SAFEGUARD_CLOCK_STATE_OVERDUE)
-        due = safeguard_composer_fill (self, "overdue", "date", due, NULL);
+        due = safeguard_composer_fill (self, "overdue", "date", due, (char *)NULL);
       safeguard_listing_put_text (table, name_recipients (self, incident->reviews, criterion->to));
       safeguard_listing_put_text (table, safeguard_composer_or (self, due, "due-prompt"));
       safeguard_listing_put_text (table, safeguard_composer_or (self, sent, "not-recorded"));
@@ -102,8 +102,8 @@ compose (SafeguardComposer *self)
   safeguard_composer_add_paragraph (self, conclusion);
   if (due != NULL
       && (g_str_equal (conclusion, "undetermined") || g_str_equal (conclusion, "depends-on-note")))
-    safeguard_paper_add_notice (
-        self->paper, safeguard_composer_fill (self, "due-if-notifiable", "date", due, NULL));
+    safeguard_paper_add_notice (self->paper, safeguard_composer_fill (self, "due-if-notifiable",
+                                                                      "date", due, (char *)NULL));
   add_recipients (self);
 
   safeguard_incident_add_child (self);

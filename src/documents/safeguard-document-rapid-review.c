@@ -49,7 +49,7 @@ add_details (SafeguardComposer *self, const SafeguardRapidReview *review)
 static void
 add_prompt (SafeguardComposer *self, guint level, const char *id)
 {
-  g_autofree char *prompt = g_strconcat (id, "-prompt", NULL);
+  g_autofree char *prompt = g_strconcat (id, "-prompt", (char *)NULL);
 
   safeguard_composer_add_heading (self, level, id);
   safeguard_composer_add_paragraph (self, prompt);
@@ -66,7 +66,7 @@ describe_return (SafeguardComposer *self, const SafeguardAgency *agency)
 
   return safeguard_composer_fill (
       self, safeguard_agency_is_nil (agency) ? "return-nil" : "return-received", "date",
-      safeguard_composer_date (self, agency->received), NULL);
+      safeguard_composer_date (self, agency->received), (char *)NULL);
 }
 
 static void
@@ -175,7 +175,7 @@ add_panel (SafeguardComposer *self, const SafeguardRapidReview *review)
   safeguard_paper_add_paragraph (
       self->paper,
       safeguard_composer_fill (self, review->convened != NULL ? "panel-met" : "panel-prompt",
-                               "date", get_date (self, review->convened), NULL));
+                               "date", get_date (self, review->convened), (char *)NULL));
   if (review->attendance->len == 0)
     safeguard_composer_add_paragraph (self, "attendance-prompt");
   add_attendance (self, review);
@@ -205,7 +205,7 @@ add_decisions (SafeguardComposer *self, const SafeguardRapidReview *review)
       safeguard_composer_fill (
           self, review->recommendation != NULL ? "recommended" : "recommendation-prompt", "date",
           get_date (self, review->recommendation), "recommendation", get_recommendation (review),
-          NULL));
+          (char *)NULL));
   safeguard_paper_add_paragraph (self->paper,
                                  safeguard_composer_or (self, reason, "reasons-prompt"));
   safeguard_composer_add_heading (self, 2, "decision");
@@ -217,8 +217,8 @@ add_decisions (SafeguardComposer *self, const SafeguardRapidReview *review)
       if (event == NULL)
         continue;
       safeguard_paper_add_paragraph (
-          self->paper,
-          safeguard_composer_fill (self, one->decision, "date", get_date (self, event), NULL));
+          self->paper, safeguard_composer_fill (self, one->decision, "date", get_date (self, event),
+                                                (char *)NULL));
       safeguard_paper_add_paragraph (self->paper,
                                      safeguard_event_peek_particular (event, "reason"));
       n++;
@@ -245,13 +245,14 @@ add_sign_offs (SafeguardComposer *self, const SafeguardRapidReview *review)
       const char *comment
           = event != NULL ? safeguard_event_peek_particular (event, "comment") : NULL;
 
-      safeguard_paper_add_field (
-          self->paper, safeguard_incident_name_actor (self, review, *partner),
-          safeguard_composer_fill (self,
-                                   event == NULL     ? "not-signed"
-                                   : comment == NULL ? "signed"
-                                                     : "signed-with-comment",
-                                   "date", get_date (self, event), "comment", comment, NULL));
+      safeguard_paper_add_field (self->paper,
+                                 safeguard_incident_name_actor (self, review, *partner),
+                                 safeguard_composer_fill (self,
+                                                          event == NULL     ? "not-signed"
+                                                          : comment == NULL ? "signed"
+                                                                            : "signed-with-comment",
+                                                          "date", get_date (self, event), "comment",
+                                                          comment, (char *)NULL));
     }
 }
 

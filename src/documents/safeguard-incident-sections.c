@@ -62,9 +62,10 @@ safeguard_incident_add_danger (SafeguardComposer *self)
       = safeguard_ruling_get_summary (SAFEGUARD_RULING (self->result));
 
   if (safeguard_summary_is_danger (summary))
-    safeguard_paper_add_notice (
-        self->paper, safeguard_composer_fill (self, "danger", "advice",
-                                              safeguard_summary_get_headline (summary), NULL));
+    safeguard_paper_add_notice (self->paper,
+                                safeguard_composer_fill (self, "danger", "advice",
+                                                         safeguard_summary_get_headline (summary),
+                                                         (char *)NULL));
 }
 
 /* A record has no personal details, so these are always prompts. */
@@ -73,7 +74,7 @@ add_prompts (SafeguardComposer *self, const char *const *ids)
 {
   for (; *ids != NULL; ids++)
     {
-      g_autofree char *prompt = g_strconcat (*ids, "-prompt", NULL);
+      g_autofree char *prompt = g_strconcat (*ids, "-prompt", (char *)NULL);
 
       safeguard_composer_add_field (self, *ids, safeguard_composer_text (self, prompt));
     }
@@ -159,14 +160,14 @@ describe_action (SafeguardComposer *self, const SafeguardImmediateAction *action
 {
   if (action->done == NULL)
     return safeguard_composer_fill (self, action->due != 0 ? "action-due" : "action-open", "date",
-                                    safeguard_composer_date (self, action->due), NULL);
+                                    safeguard_composer_date (self, action->due), (char *)NULL);
 
   const char *outcome = safeguard_event_peek_particular (action->done, "outcome");
 
   return safeguard_composer_fill (
       self, outcome != NULL ? "action-done-with-outcome" : "action-done", "date",
       safeguard_composer_date (self, safeguard_event_peek_moment (action->done)->day), "outcome",
-      outcome, NULL);
+      outcome, (char *)NULL);
 }
 
 void
@@ -221,8 +222,8 @@ safeguard_incident_add_votes (SafeguardComposer *self, gboolean on_notifying)
               on_notifying ? ballots
                            : safeguard_composer_take (
                                self, g_strjoin (" ", safeguard_summary_get_headline (summary),
-                                                ballots, NULL)),
-              NULL));
+                                                ballots, (char *)NULL)),
+              (char *)NULL));
       n++;
     }
 
