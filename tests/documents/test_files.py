@@ -126,15 +126,13 @@ class EveryDocument(DocumentTest):
             self.assertIn('name', yaml.safe_load(text)['documents'][name])
 
     def test_the_code_names_only_wording_that_exists(self):
-        def list_ids(pattern):
-            return {found for path in (ROOT / 'src' / 'wording').glob(f'safeguard-wording-{pattern}.def')
-                    for found in re.findall(r'WORDING \(\s*"([^"]+)"', path.read_text())}
-
+        ids = {name: set(yaml.safe_load(self.text('policy', 'wording', name))['documents'][name])
+               for name in ['common'] + NAMES}
         for path in (ROOT / 'src' / 'documents').glob('*.c'):
             name = path.stem.removeprefix('safeguard-document-')
             used = re.findall(r'composer_(?:text|fill|add_\w+|new_table) \(\s*\w+,\s*(?:\d,\s*)?"([^"]+)"',
                               path.read_text())
-            self.assertLessEqual(set(used), list_ids('common') | list_ids(name if name in NAMES else '*'), path.name)
+            self.assertEqual(set(used) - ids['common'] - ids.get(name, set().union(*ids.values())), set(), path.name)
 
 
 class Minutes(DocumentTest):
