@@ -63,6 +63,7 @@ safeguard_sources += files(
   'safeguard-result-table.c',
   'safeguard-result.c',
   'safeguard-stored-note.c',
+  'safeguard-text-danger.c',
   'safeguard-variant-fields.c',
   'safeguard-vote-event.c',
 )

@@ -14,6 +14,7 @@
 #include "safeguard-list-private.h"
 #include "safeguard-note-private.h"
 #include "safeguard-phrase-private.h"
+#include "safeguard-text-danger-private.h"
 
 #define RAISED "raised"
 /* Keeps the description from a converted file that has no events. It is not a step. */
@@ -367,6 +368,7 @@ summarise (const SafeguardContext *context, SafeguardResult *result, SafeguardSu
   if (safeguard_result_get_dispute (result) != NULL)
     {
       add_turn (result, parts);
+      safeguard_text_danger_add_notice (context, parts);
       return;
     }
   parts->urgency = SAFEGUARD_URGENCY_NEXT;

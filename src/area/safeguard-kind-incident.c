@@ -11,6 +11,7 @@
 #include "safeguard-list-private.h"
 #include "safeguard-local-events-private.h"
 #include "safeguard-rapid-review-private.h"
+#include "safeguard-text-danger-private.h"
 #include "safeguard-vote-event-private.h"
 
 #define AWARE "authority-aware"
@@ -365,6 +366,7 @@ summarise (const SafeguardContext *context, SafeguardResult *result, SafeguardSu
     safeguard_review_ruling_summarise_local (review, parts);
   if (safeguard_rapid_review_is_used (context))
     safeguard_rapid_review_summarise (result, parts);
+  safeguard_text_danger_add_notice (context, parts);
   if (safeguard_history_get_events (context->history)->len == 0)
     safeguard_summary_add_notice (
         parts, "Record when the local authority became aware of the incident, and what is known.");

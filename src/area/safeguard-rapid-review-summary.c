@@ -35,6 +35,16 @@ make_step (const SafeguardImmediateAction *action, SafeguardDayNumber today)
   return safeguard_summary_step_new (act, action->who, by, action->due, NULL);
 }
 
+/* An action with no date is for now, so it comes first. */
+static int
+compare_due (gconstpointer a, gconstpointer b)
+{
+  const SafeguardImmediateAction *one = *(const SafeguardImmediateAction *const *)a;
+  const SafeguardImmediateAction *other = *(const SafeguardImmediateAction *const *)b;
+
+  return (one->due > other->due) - (one->due < other->due);
+}
+
 /* An agreed action stays in the summary until it is done, even after the review has been sent. */
 static void
 add_agreed_actions (const SafeguardRapidReview *self, SafeguardSummaryParts *parts)
@@ -43,6 +53,7 @@ add_agreed_actions (const SafeguardRapidReview *self, SafeguardSummaryParts *par
   SafeguardDayNumber today = self->result->context.at.day;
   guint n = 0, n_urgent = 0, place = 0;
 
+  g_ptr_array_sort (actions, compare_due);
   for (; place < parts->steps->len && !parts->danger; place++)
     {
       g_autoptr (GDate) due = safeguard_summary_step_get_due_day (parts->steps->pdata[place]);

@@ -241,6 +241,31 @@ class Values(unittest.TestCase):
             self.assertIs(copied(Safeguard.Answer.NO), Safeguard.Answer.NO)
 
 
+class Warnings(unittest.TestCase):
+    def count_notices(self, kind, text):
+        if kind == 'incident':
+            record = make_incident()
+            record.add('information-requested', at='2026-12-21', agencies=['school'])
+            record.add('information-received', at='2026-12-21', by='school', summary=text)
+        else:
+            record = LEEDS.create('dispute', 'd-1')
+            record.add('raised', at='2026-12-21', by='school', parties=['school', 'local-authority'], challenge=text)
+        summary = record.evaluate().summary
+        self.assertFalse(summary.danger)
+        return len(summary.notices)
+
+    def test_danger_in_free_text_gives_a_notice(self):
+        for kind in ('incident', 'dispute'):
+            self.assertEqual(self.count_notices(kind, 'The child is not breathing'),
+                             self.count_notices(kind, 'Attendance has fallen') + 1)
+
+    def test_an_overdue_action_is_not_left_out_for_later_ones(self):
+        record = make_incident('2026-12-14')
+        for i, due in enumerate(['2027-01-20'] * 5 + ['2026-12-16']):
+            record.add('immediate-action-determined', at='2026-12-15', action=f'Visit home {i}', due=due)
+        self.assertIn('Visit home 5.', [step.act for step in record.evaluate().summary.steps])
+
+
 class ChecklistTest(unittest.TestCase):
     def test_an_item_has_dates_and_is_a_row(self):
         result = make_incident().evaluate()

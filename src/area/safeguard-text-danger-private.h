@@ -1,0 +1,10 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#pragma once
+
+#include "safeguard-kind-private.h"
+
+/* Puts a notice first if the text of a challenge, response, return, outcome or sign-off may
+ * describe immediate danger. The words are only a sign, so the rest of the summary does not change.
+ */
+void safeguard_text_danger_add_notice (const SafeguardContext *context,
+                                       SafeguardSummaryParts *parts);

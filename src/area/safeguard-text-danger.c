@@ -1,0 +1,63 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Warns about danger that is described in the free text of an incident's or a dispute's events. */
+#include "safeguard-text-danger-private.h"
+
+#include "safeguard-words-private.h"
+
+static gboolean
+describes_danger (const char *text)
+{
+  g_autoptr (GPtrArray) taken = safeguard_words_read (text);
+
+  for (guint i = 0; i < taken->len; i++)
+    {
+      const SafeguardTaken *one = taken->pdata[i];
+
+      if (one->said == SAFEGUARD_SAID_PRESENT
+          && one->meaning->leads_to == SAFEGUARD_LEADS_TO_DANGER)
+        return TRUE;
+    }
+
+  return FALSE;
+}
+
+/* The name of the first field of @event that describes danger, or NULL. */
+static const char *
+find_field (SafeguardEvent *event)
+{
+  static const char *const fields[]
+      = {"challenge", "wanted", "response", "outcome", "summary", "comment"};
+
+  for (guint i = 0; i < G_N_ELEMENTS (fields); i++)
+    {
+      const char *text = safeguard_event_peek_particular (event, fields[i]);
+
+      if (text != NULL && describes_danger (text))
+        return fields[i];
+    }
+
+  return NULL;
+}
+
+void
+safeguard_text_danger_add_notice (const SafeguardContext *context, SafeguardSummaryParts *parts)
+{
+  const GPtrArray *events = safeguard_history_get_events (context->history);
+
+  for (guint i = events->len; !parts->danger && i-- > 0;)
+    {
+      const char *field = find_field (events->pdata[i]);
+
+      if (field == NULL)
+        continue;
+
+      g_autofree char *day
+          = safeguard_day_number_to_text (safeguard_event_peek_moment (events->pdata[i])->day);
+
+      g_ptr_array_insert (parts->notices, 0,
+                          g_strdup_printf ("The '%s' recorded on %s may describe immediate danger. "
+                                           "If a child is in danger now, call 999.",
+                                           field, day));
+      return;
+    }
+}
