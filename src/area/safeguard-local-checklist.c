@@ -92,7 +92,9 @@ add_reviewer (SafeguardReviewRuling *review, GPtrArray *out)
   const SafeguardItemParts *beside = find_item (out, SAFEGUARD_EVENT_REVIEWER_APPOINTED, &position);
   SafeguardItemParts parts
       = {.id = SAFEGUARD_EVENT_REVIEWER_CHECKED,
-         .name = "The reviewer is confirmed to be independent",
+         .name = independent == SAFEGUARD_ANSWER_NO
+                     ? "The reviewer, who is not independent, is replaced"
+                     : "The reviewer is confirmed to be independent",
          .state = find_open_state (review),
          .act = independent == SAFEGUARD_ANSWER_NO ? SAFEGUARD_EVENT_REVIEWER_APPOINTED
                                                    : SAFEGUARD_EVENT_REVIEWER_CHECKED};

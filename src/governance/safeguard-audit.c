@@ -454,6 +454,9 @@ count_grades (const SafeguardAudit *self, SafeguardAuditAgency *agency)
       else
         agency->n_not_met++;
     }
+  /* Without a return or a grade, there was nothing to moderate. */
+  if (agency->request.received == NULL && agency->n_met + agency->n_not_met == 0)
+    agency->is_moderated = FALSE;
 }
 
 SafeguardAudit *

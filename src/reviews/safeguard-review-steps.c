@@ -66,6 +66,8 @@ append_step (GString *text, const char *act, SafeguardClock *clock)
     g_string_append_printf (text, " (the suggested date, %s, has passed).", day);
   else if (clock->state == SAFEGUARD_CLOCK_STATE_OVERDUE)
     g_string_append_printf (text, " today (overdue since %s).", day);
+  else if (safeguard_clock_is_open_suggestion (clock))
+    g_string_append_printf (text, " by %s (a suggested date).", day);
   else
     g_string_append_printf (text, " by %s.", day);
 }
