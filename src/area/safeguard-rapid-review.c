@@ -58,6 +58,14 @@ read_convened (SafeguardRapidReview *self, SafeguardEvent *event)
 }
 
 /* The partners signed off the earlier recommendation, so they must sign off a different one. */
+static gboolean
+is_signed_before (gpointer partner, gpointer sign_off, gpointer recommendation)
+{
+  return safeguard_event_peek_moment (sign_off)->day
+         < safeguard_event_peek_moment (recommendation)->day;
+}
+
+/* A sign-off counts only for the recommendation that had been made by then. */
 static void
 read_recommendation (SafeguardRapidReview *self, SafeguardEvent *event)
 {
@@ -70,6 +78,9 @@ read_recommendation (SafeguardRapidReview *self, SafeguardEvent *event)
       g_hash_table_remove_all (self->sign_offs);
       self->last_sign_off = NULL;
     }
+  else if (self->recommendation == NULL
+           && g_hash_table_foreach_remove (self->sign_offs, is_signed_before, event) > 0)
+    self->last_sign_off = NULL;
   self->recommendation = event;
 }
 

@@ -25,6 +25,7 @@ typedef struct
   SafeguardDayNumber due;
   SafeguardDayNumber requested;
   gboolean is_pledged;
+  gboolean is_only_notified; /* the amount is from a notice of a cut, with no promise */
 } Debt;
 
 /* A partner is never asked for more than a cut that it has given notice of. */
@@ -41,7 +42,8 @@ find_debt (const SafeguardBook *book, int contributor, gint year, Debt *debt)
                  own->promise != NULL ? own->promise->received : 0,
                  own->promise != NULL ? own->promise->due : 0,
                  request != NULL ? request->moment.day : 0,
-                 own->promise != NULL && own->promise->pledged > 0};
+                 own->promise != NULL && own->promise->pledged > 0,
+                 own->promised == 0 && own->notice != NULL};
 
   return own->promised > 0 || own->notice != NULL;
 }
@@ -124,6 +126,7 @@ add_request (SafeguardComposer *self, const GArray *debts)
   const Debt *only = debts->len == 1 ? &g_array_index (debts, Debt, 0) : NULL;
   SafeguardDayNumber due = only != NULL ? only->due : 0, requested = 0;
   gint64 total = 0;
+  gboolean is_only_notified = FALSE;
 
   for (guint i = 0; i < debts->len; i++)
     {
@@ -131,6 +134,7 @@ add_request (SafeguardComposer *self, const GArray *debts)
 
       total = safeguard_pence_add (total, debt->amount - debt->paid);
       requested = MAX (requested, debt->requested);
+      is_only_notified |= debt->is_only_notified;
     }
   safeguard_paper_add_notice (
       self->paper,
@@ -143,6 +147,8 @@ add_request (SafeguardComposer *self, const GArray *debts)
                                "due-date", safeguard_composer_date (self, due)));
   if (debts->len == 0)
     safeguard_composer_add_paragraph (self, "nothing-due");
+  if (is_only_notified)
+    safeguard_composer_add_paragraph (self, "only-notified");
   safeguard_paper_add_paragraph (
       self->paper, safeguard_composer_fill (self, "purpose", "area",
                                             safeguard_area_get_name (self->context->area)));

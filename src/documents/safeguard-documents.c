@@ -182,7 +182,10 @@ check_to (const SafeguardDocumentType *type,
         "the record has no agency that '%s' can be addressed to", type->name);
 
   g_autofree char *list = join (addressees->ids);
-  g_autofree char *remedy = g_strdup_printf ("Set 'to' to %s.", list);
+  /* In a case's record, an agency's name is the user's text, and it may name a person. */
+  g_autofree char *remedy = g_strdup_printf (
+      "Set 'to' to %s.",
+      strcmp (type->kind, "fund") == 0 ? list : "an agency from the record's list of documents");
 
   if (to == NULL)
     return safeguard_field_error_with_remedy (error, SAFEGUARD_ERROR_MISSING_KEY, "to", remedy,

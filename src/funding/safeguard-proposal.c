@@ -170,6 +170,15 @@ report_names (SafeguardOutlook *self, const char *code, GString *names, gint yea
     safeguard_outlook_report (self, SHARES, code, NULL, "who", names->str, "year", text);
 }
 
+/* The three safeguarding partners share the cost, so each is expected to contribute. */
+static gboolean
+is_safeguarding_partner (const SafeguardFunding *funding, guint contributor)
+{
+  static const char *const ids[] = {"local-authority", "health", "police", NULL};
+
+  return g_strv_contains (ids, safeguard_funding_get_contributor (funding, contributor)->id);
+}
+
 /* An amount that lapsed or was waived for one year does not lower the next year's share. A cut
  * that the partner gave notice of does. */
 static void
@@ -195,8 +204,11 @@ find_before (SafeguardOutlook *self, gint year)
       else
         {
           before[i] = all[i].paid;
-          doubt = all[i].paid > 0 ? (is_running ? unpromised : NULL)
-                                  : (earlier[i].amount > 0 ? missing : NULL);
+          doubt
+              = all[i].paid > 0
+                    ? (is_running ? unpromised : NULL)
+                    : (earlier[i].amount > 0 || is_safeguarding_partner (self->funding, i) ? missing
+                                                                                           : NULL);
         }
       if (doubt != NULL)
         g_string_append_printf (doubt, "%s%s", doubt->len > 0 ? ", " : "",

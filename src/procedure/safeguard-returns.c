@@ -240,7 +240,8 @@ add_request (SafeguardReturns *self, Tally *tally, SafeguardEvent *event, guint 
       guint n = GPOINTER_TO_UINT (g_hash_table_lookup (listed, agency)) + 1;
 
       g_hash_table_insert (listed, agency, GUINT_TO_POINTER (n));
-      if (due.day != 0)
+      /* A return that has arrived keeps its due date. */
+      if (due.day != 0 && (agency->n_asked == 0 || agency->n_received < MAX (n, agency->n_asked)))
         agency->due = due.day;
       if (agency->n_asked == 0)
         {

@@ -264,6 +264,19 @@ test_budget_of_subtotal (void)
 /* --- contributions and shares */
 
 static void
+test_partner_with_no_amount (void)
+{
+  g_autoptr (SafeguardAreaRecord) record = create ("rutland", NOW);
+  SafeguardResult *result = apply (record, "pledged at=2026-04-01 from=local-authority pence=100"
+                                           "; pledged at=2026-04-01 from=health pence=100"
+                                           "; budget-proposed basis-points=1000");
+
+  g_assert_true (has (result, "proposal-omits-partner"));
+  result = apply (record, "pledged at=2026-04-01 from=police pence=100");
+  g_assert_false (has (result, "proposal-omits-partner"));
+}
+
+static void
 test_years (void)
 {
   g_autoptr (SafeguardAreaRecord) record = create ("rutland", NOW);
@@ -528,6 +541,7 @@ main (int argc, char **argv)
   g_test_add_func ("/area/budget/too-little-data", test_too_little_data);
   g_test_add_func ("/area/budget/budget-of-subtotal", test_budget_of_subtotal);
   g_test_add_func ("/area/budget/years", test_years);
+  g_test_add_func ("/area/budget/partner-with-no-amount", test_partner_with_no_amount);
   g_test_add_func ("/area/budget/proposal", test_proposal);
   g_test_add_func ("/area/budget/own-shares", test_own_shares);
   g_test_add_func ("/area/budget/shares-add-up", test_shares_add_up);

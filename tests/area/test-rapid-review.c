@@ -441,6 +441,18 @@ test_sign_offs (void)
 }
 
 static void
+test_early_sign_off (void)
+{
+  g_autoptr (SafeguardAreaRecord) record = create_notified ("rutland", "2026-12-14");
+
+  add (record, "partner-signed-off", "2027-01-04", "'by': <'police'>");
+  add (record, "partner-signed-off", "2027-01-05", "'by': <'ICB'>");
+  add (record, "recommendation-made", "2027-01-05", "'recommendation': <'no-review'>");
+  assert_item (record, "2027-01-05", SIGN_OFF ("police"), "due suggested 01-06");
+  assert_item (record, "2027-01-05", SIGN_OFF ("health"), "done suggested 01-06 on 01-05");
+}
+
+static void
 test_votes (void)
 {
   g_autoptr (SafeguardAreaRecord) record = create ("rutland", "2026-12-11");
@@ -664,6 +676,7 @@ main (int argc, char **argv)
   g_test_add_func ("/rapid-review/random-returns", test_random_returns);
   g_test_add_func ("/rapid-review/panel", test_panel);
   g_test_add_func ("/rapid-review/sign-offs", test_sign_offs);
+  g_test_add_func ("/rapid-review/early-sign-off", test_early_sign_off);
   g_test_add_func ("/rapid-review/votes", test_votes);
   g_test_add_func ("/rapid-review/immediate-actions", test_immediate_actions);
   g_test_add_func ("/rapid-review/danger-after-actions", test_danger_after_actions);

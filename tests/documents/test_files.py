@@ -109,9 +109,14 @@ class EveryDocument(DocumentTest):
                     path.unlink()
                 if info['to']:
                     for to, code in (((), 'missing-key'), (('--to', 'A Person'), 'unknown-actor')):
-                        error = self.assert_refused(('document', name, sample, '--output', 'out.docx', *AT, *to), code,
-                                                    info['to'])
+                        error = self.assert_refused(('document', name, sample, '--output', 'out.docx', *AT, *to), code)
+                        # A case's agencies are the user's text, so only a fund's partners are listed.
+                        self.assertEqual(f"'{info['to']}'" in error['remedy'], not info['confidential'])
                         self.assertNotIn('A Person', json.dumps(error))
+
+    def test_a_notified_cut_is_not_requested_as_if_agreed(self):
+        letter = self.make('contribution-request', str(SAMPLES / 'fund-statement.json'), *AT, '--to', 'police')
+        self.assertIn('notice of a cut', all_text(letter))
 
     def test_the_guide_lists_each(self):
         listed = re.findall(r'^\| `([a-z-]+)` \|', (ROOT / 'doc' / 'documents.md').read_text(), re.M)
