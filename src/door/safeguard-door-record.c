@@ -458,8 +458,8 @@ safeguard_door_record_evaluate (SafeguardRequest *request, SafeguardJson *builde
   g_auto (Opened) self = {.request = request, .is_compact = get_flag (request, "compact")};
   const char *attribute = get_text (request, "attribute");
   gboolean is_whole = get_flag (request, "whole");
-  gboolean with_checklist = get_flag (request, "checklist");
-  gboolean with_tables = get_flag (request, "tables");
+  gboolean with_checklist = get_flag (request, "with-checklist");
+  gboolean with_tables = get_flag (request, "with-tables");
   SafeguardResult *result = open_required (&self, NULL, error) ? evaluate (&self, error) : NULL;
 
   if (result == NULL)

@@ -11,14 +11,15 @@ from command import PROGRAM, CommandTest
 VERBS = ('assess', 'incident', 'dispute', 'review', 'due', 'policy list', 'policy show', 'policy check', 'policy new',
          'policy sign', 'policy verify', 'working-days')
 CASE = {'--policy', '--lapsed', '--model', '--no-model', '--on', '--at', '--known-on', '--explain'}
+STORED = {'--checklist', '--tables', '--table', '--csv'}
 # Beside --packs, --require-signed, --key and --json: what the verb heeds, and no more.
 # Verbs whose keys are their subject.
 KEYS = ('policy sign', 'policy verify')
 TAKES = {
-    'assess': CASE | {'--as', '--confirm', '--reject'},
-    'incident': CASE | {'--svg', '--confirm', '--reject'},
-    'dispute': CASE | {'--svg'},
-    'review': CASE | {'--svg'},
+    'assess': CASE | STORED | {'--as', '--confirm', '--reject'},
+    'incident': CASE | STORED | {'--svg', '--confirm', '--reject'},
+    'dispute': CASE | STORED | {'--svg'},
+    'review': CASE | STORED | {'--svg'},
     'due': CASE | {'--clock', '--from', '--event', '--readings'},
     'policy list': {'--known-on', '--to-check', '--on', '--explain'},
     'policy show': {'--on', '--known-on', '--lapsed', '--model', '--no-model', '--explain', '--section', '--of'},

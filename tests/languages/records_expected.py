@@ -39,7 +39,7 @@ def request_of(step):
     if step['do'] == 'evaluate':
         return {'verb': 'record-evaluate', **{key: step[key] for key in ('at', 'known') if key in step}}
     if step['do'] == 'list':
-        return {**request_of({**step, 'do': 'evaluate'}), 'checklist': True, 'tables': True}
+        return {**request_of({**step, 'do': 'evaluate'}), 'with-checklist': True, 'with-tables': True}
     if step['do'] == 'add':
         return {'verb': 'record-add', 'type': step['type'], 'fields': step['fields']}
     return {'verb': 'record-add', 'corrects': step['id'], 'reason': step['reason'], 'fields': step['fields'],
