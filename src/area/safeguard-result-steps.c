@@ -26,7 +26,10 @@ has_lapsed (SafeguardResult *self, SafeguardClock *clock)
 {
   const GPtrArray *parts = SAFEGUARD_RULING (self)->parts;
 
-  if (clock->state != SAFEGUARD_CLOCK_STATE_RUNNING || clock->dates.due.day != 0)
+  /* A closed dispute needs no response, however it ended. A closed review may still owe a report.
+   */
+  if (safeguard_result_get_dispute (self) == NULL
+      && (clock->state != SAFEGUARD_CLOCK_STATE_RUNNING || clock->dates.due.day != 0))
     return FALSE;
   for (guint i = 0; i < parts->len; i++)
     if (SAFEGUARD_IS_PROCEEDING_RULING (parts->pdata[i])

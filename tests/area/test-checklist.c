@@ -164,11 +164,7 @@ static gboolean
 has_overdue_clock (SafeguardResult *result)
 {
   GListModel *due = safeguard_result_get_due (result);
-  SafeguardProceedingRuling *dispute = (gpointer)safeguard_result_get_dispute (result);
 
-  /* A decision ends a dispute, even if the stage's timescale only lists other ways to end it. */
-  if (dispute != NULL && safeguard_proceeding_ruling_is_closed (dispute))
-    return FALSE;
   for (guint i = 0; i < g_list_model_get_n_items (due); i++)
     {
       g_autoptr (SafeguardClock) clock = g_list_model_get_item (due, i);
