@@ -66,14 +66,23 @@ name_responsible (SafeguardProceedingRuling *self)
   return people != NULL ? people : g_strdup (get_stage (self, self->progress->stage)->name);
 }
 
+/* Adds the stage's name to @number, as in "stage 2 (the first line managers)". (transfer full) */
+static char *
+add_stage_name (SafeguardProceedingRuling *self, int position, const char *number)
+{
+  const char *name = get_stage (self, position)->name;
+
+  return g_str_has_prefix (name, "The ") ? g_strdup_printf ("%s (t%s)", number, name + 1)
+                                         : g_strdup_printf ("%s (%s)", number, name);
+}
+
 char *
 safeguard_dispute_name_stage (SafeguardProceedingRuling *self, int position)
 {
   char *people = name_people (self, position);
+  g_autofree char *number = g_strdup_printf ("stage %d", position + 1);
 
-  return people != NULL
-             ? people
-             : g_strdup_printf ("stage %d (%s)", position + 1, get_stage (self, position)->name);
+  return people != NULL ? people : add_stage_name (self, position, number);
 }
 
 /* "stage 2 of 4". We do not know how many stages a partly included process has. (transfer full) */
@@ -100,7 +109,7 @@ name_position (SafeguardProceedingRuling *self, gboolean *has_people)
   *has_people = people != NULL;
 
   return people != NULL ? g_strdup_printf ("%s (%s)", people, number)
-                        : g_strdup_printf ("%s (%s)", number, get_stage (self, position)->name);
+                        : add_stage_name (self, position, number);
 }
 
 gboolean

@@ -49,9 +49,9 @@ test('what could not be read, by its place', async () => {
   assert.equal(await page.evaluate(() => document.activeElement.textContent), 'Data errors');
   const texts = await page.locator('.sg-faults tbody tr').allInnerTexts();
   assert.deepEqual(texts.map(text => text.replaceAll(/\s+/g, ' ')), [
-    'cases.csv Row 7 Referral date A referral is dated after today, and is left out.',
-    'cases.csv Row 8 Child ID A row has no id of a child, and is left out.',
-    'cases.csv Row 9 Referral date A referral has no day that can be read, and is taken as not recorded.',
+    'cases.csv Row 7 Referral date The referral date is in the future, so it is ignored.',
+    'cases.csv Row 8 Child ID A row has no child ID, so it is left out.',
+    'cases.csv Row 9 Referral date The referral date is not a valid date, so it is treated as not recorded.',
   ]);
   const sheet = await saved(page, page.getByRole('button', {name: 'Save this list'}));
   assert.equal(sheet.name, 'faults.csv');
@@ -135,7 +135,7 @@ test('paper has every row of every list', async () => {
   await page.locator('#counted').waitFor();
   await page.evaluate(() => dispatchEvent(new Event('beforeprint')));
   assert.equal(await page.locator('.sg-list tbody tr').count(), 40);
-  assert.equal(await page.locator('.sg-faults tbody tr', {hasText: 'no day that can be read'}).count(), 40);
+  assert.equal(await page.locator('.sg-faults tbody tr', {hasText: 'not a valid date'}).count(), 40);
 });
 
 test('files stay open while another screen is looked at, until they are closed', async () => {

@@ -109,5 +109,5 @@ test('money is saved in report.json as the command writes it', async () => {
 
 test('a file that holds no records is refused', async () => {
   const page = await opened([file('notes.csv', 'Zebra,Yak\n1,2\n')]);
-  assert.match(await page.innerText('#files-error'), /The report could not be created: no table is recognised/);
+  assert.match(await page.innerText('#files-error'), /The report could not be created: .*no table has recognised headings/);
 });

@@ -192,7 +192,7 @@ test('who decides, and what a group does', async () => {
   await page.check('#q-wanted-q-does');
   await page.fill('#q-who', 'strategy discussion');
   await page.locator('#q-who').blur();
-  await page.locator('#answer').getByText('the local authority, the health partner and the police, at least').waitFor();
+  await page.locator('#answer').getByText('the local authority, the health partner and the police, as a minimum').waitFor();
   await page.fill('#q-who', 'xyz');
   await page.locator('#q-who').blur();
   await page.locator('#answer').getByText('No group or role called “xyz” was found.').waitFor();
