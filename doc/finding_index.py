@@ -27,7 +27,12 @@ These phrases fill any placeholder that is not a name from a pack, a number or a
 '''
 _FINDING = re.compile(r'FINDING \("([a-z-]+)",\s*(\w+),\s*"((?:[^"\\]|\\.)*)"\)')
 _INCLUDE = re.compile(r'^#include "([^"]+)"$', re.MULTILINE)
-_PHRASE = re.compile(r'PHRASE \("([a-z0-9-]+)", "((?:[^"\\]|\\.)*)"\)')
+_PHRASE = re.compile(r'PHRASE \("([a-z0-9-]+)",\s*"((?:[^"\\]|\\.)*)"\)')
+
+
+def join_literals(text):
+    """Joins a string that continues on the next line, as the compiler does."""
+    return re.sub(r'"\n\s*"', '', text)
 
 
 def read(registry):
@@ -37,11 +42,11 @@ def read(registry):
 
 
 def main(registry, phrases, output):
-    text = read(registry)
+    text = join_literals(read(registry))
     entries = _FINDING.findall(text)
     if len(entries) != text.count('\nFINDING ('):
         sys.exit('Some FINDING entries in the registry could not be parsed.')
-    said = pathlib.Path(phrases).read_text()
+    said = join_literals(pathlib.Path(phrases).read_text())
     rows = _PHRASE.findall(said)
     if len(rows) != said.count('\nPHRASE ('):
         sys.exit('Some PHRASE entries in the registry could not be parsed.')
