@@ -226,17 +226,20 @@ assess_votes (SafeguardResult *result, GPtrArray *votes)
 {
   g_autoptr (GPtrArray) events = safeguard_history_sort_events (result->context.history);
   SafeguardRuling *view = NULL;
+  SafeguardDayNumber aware = 0;
 
   for (guint i = 0; i < events->len; i++)
     {
       g_autoptr (GError) error = NULL;
       SafeguardConclusion conclusion;
 
+      if (aware == 0 && is_type (events->pdata[i], AWARE))
+        aware = safeguard_event_peek_moment (events->pdata[i])->day;
       if (!is_type (events->pdata[i], SAFEGUARD_EVENT_VOTE))
         continue;
 
       SafeguardRuling *vote = (SafeguardRuling *)safeguard_vote_event_assess (
-          result->context.policy, events->pdata[i], &error);
+          result->context.policy, events->pdata[i], aware, &error);
 
       if (vote == NULL)
         {

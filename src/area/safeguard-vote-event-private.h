@@ -17,8 +17,10 @@ safeguard_vote_event_read (SafeguardPolicy *policy, SafeguardEvent *event, GErro
 gboolean
 safeguard_vote_event_check (SafeguardPolicy *policy, SafeguardEvent *event, GError **error);
 /* The result of a vote outside a meeting. (transfer full) */
-SafeguardVoteRuling *
-safeguard_vote_event_assess (SafeguardPolicy *policy, SafeguardEvent *event, GError **error);
+SafeguardVoteRuling *safeguard_vote_event_assess (SafeguardPolicy *policy,
+                                                  SafeguardEvent *event,
+                                                  SafeguardDayNumber aware,
+                                                  GError **error);
 /* Converts the @vote of an older file, apart from its `events`. If it has no date, it is stored
  * with
  * @otherwise, from which no due date is counted. */

@@ -175,11 +175,18 @@ safeguard_vote_event_check (SafeguardPolicy *policy, SafeguardEvent *event, GErr
 }
 
 SafeguardVoteRuling *
-safeguard_vote_event_assess (SafeguardPolicy *policy, SafeguardEvent *event, GError **error)
+safeguard_vote_event_assess (SafeguardPolicy *policy,
+                             SafeguardEvent *event,
+                             SafeguardDayNumber aware,
+                             GError **error)
 {
   g_autoptr (SafeguardVote) vote = safeguard_vote_event_read (policy, event, error);
 
-  return vote != NULL ? safeguard_vote_ruling_new (vote) : NULL;
+  if (vote == NULL)
+    return NULL;
+  vote->aware = aware;
+
+  return safeguard_vote_ruling_new (vote);
 }
 
 /* --- converting */

@@ -22,6 +22,7 @@ struct _SafeguardVote
   char *unlisted; /* the name of the decision if the policy does not list it; or NULL */
   SafeguardNaming naming;
   SafeguardDayNumber day;   /* of the vote; 0 if it is not known */
+  SafeguardDayNumber aware; /* when the council became aware of the incident; 0 if not known */
   GPtrArray *entries;       /* of SafeguardVoterEntry, in the order of their recording */
   SafeguardQuorate quorate; /* of its meeting, at the time of the vote; 0 outside a meeting */
   gboolean is_quorum_suggested;

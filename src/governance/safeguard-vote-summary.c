@@ -95,17 +95,18 @@ add_notify_votes (SafeguardVoteRuling *self, SafeguardSummaryParts *out)
     safeguard_summary_add_row (out, "vote", text->str);
 }
 
-/* The council knew of the incident by the day of the vote, so this is the latest possible date.
- * Returns 0 if there is no day to count from, or the calendar does not reach that far. */
+/* If it is not known when the council became aware, counts from the vote for the latest possible
+ * date. Returns 0 if there is no day to count from, or the calendar does not reach that far. */
 static SafeguardDayNumber
 find_latest_date (SafeguardVoteRuling *self, SafeguardSummaryParts *out)
 {
   SafeguardGovernance *governance = self->vote->governance;
+  SafeguardDayNumber day = self->vote->aware != 0 ? self->vote->aware : self->vote->day;
 
-  if (self->vote->day == 0)
+  if (day == 0)
     return 0;
 
-  SafeguardMoment start = safeguard_moment_from_day (self->vote->day);
+  SafeguardMoment start = safeguard_moment_from_day (day);
   g_autoptr (SafeguardClock) clock = safeguard_timescales_start_from (
       governance->assurance->timescales, NOTIFY_TIMESCALE, &start, NULL, G_MININT64, NULL);
 
@@ -166,7 +167,7 @@ summarise_notifying (SafeguardVoteRuling *self,
 
   out->headline = g_steal_pointer (&headline);
   out->brief = g_strdup ("The council must notify if the criteria are met");
-  if (due != 0)
+  if (due != 0 && vote->aware == 0)
     safeguard_summary_add_notice (out, "This date is counted from the vote. If the council knew "
                                        "about the incident earlier, the due date is earlier too.");
   add_notify_votes (self, out);

@@ -56,6 +56,7 @@ safeguard_vote_copy_as_known (SafeguardRecord *record, GDateTime *known)
   copy->unlisted = g_strdup (self->unlisted);
   copy->naming = self->naming;
   copy->day = self->day;
+  copy->aware = self->aware;
   copy->quorate = self->quorate;
   copy->is_quorum_suggested = self->is_quorum_suggested;
   for (guint i = 0; i < self->entries->len; i++)

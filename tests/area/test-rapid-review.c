@@ -469,6 +469,25 @@ test_votes (void)
   g_assert_false (offers (record, "2027-01-05", "vote"));
 }
 
+/* Five working days from Friday 11 December, however much later the vote is. */
+static void
+test_vote_keeps_due_date (void)
+{
+  g_autoptr (SafeguardAreaRecord) record = create ("rutland", "2026-12-11");
+
+  add (record, "vote", "2026-12-15",
+       "'decision': <'notify-serious-incident'>, 'local-authority': <'yes'>");
+
+  g_autoptr (SafeguardResult) result = evaluate (record, "2026-12-15");
+  g_autoptr (SafeguardRuling) vote = g_list_model_get_item (safeguard_result_get_votes (result), 0);
+  g_autoptr (SafeguardSummary) summary = safeguard_ruling_get_summary (vote);
+  g_autoptr (SafeguardSummaryStep) step
+      = g_list_model_get_item (safeguard_summary_get_steps (summary), 0);
+  g_autoptr (GDate) due = safeguard_summary_step_get_due_day (step);
+
+  g_assert_cmpint (g_date_get_day (due), ==, 18);
+}
+
 static void
 test_immediate_actions (void)
 {
@@ -678,6 +697,7 @@ main (int argc, char **argv)
   g_test_add_func ("/rapid-review/sign-offs", test_sign_offs);
   g_test_add_func ("/rapid-review/early-sign-off", test_early_sign_off);
   g_test_add_func ("/rapid-review/votes", test_votes);
+  g_test_add_func ("/rapid-review/vote-keeps-due-date", test_vote_keeps_due_date);
   g_test_add_func ("/rapid-review/immediate-actions", test_immediate_actions);
   g_test_add_func ("/rapid-review/danger-after-actions", test_danger_after_actions);
   g_test_add_func ("/rapid-review/agreed-actions", test_agreed_actions);
