@@ -19,7 +19,11 @@ const AMOUNTS = new Set([
   'expenditure_total_real', 'given_up', 'held', 'income_total', 'income_total_real', 'outstanding', 'paid',
   'pledged', 'previous', 'promised', 'put_by', 'received', 'released', 'reserves', 'surplus', 'uncommitted',
   'uplifted',
+  // The columns of a budget's tables.
+  'amount_paid', 'amount_promised', 'budgeted', 'contribution', 'cut', 'difference', 'estimate', 'forecast', 'now',
+  'so_far', 'spent', 'to_pay', 'was', 'year_before',
 ]);
+const YEARLY_AMOUNT = /^contribution_\d+$/;
 // What may stand beside a question. The library would answer in spite of some other keys, and only tell of them.
 const OPTIONS = ['on', 'at', 'known-on', 'today', 'explain', 'readings', 'lapsed', 'model', 'leave-out-unknown', 'svg'];
 // More than the library reads, so that a circle ends.
@@ -116,7 +120,7 @@ function read(text, ofFund) {
   return JSON.parse(exact, (key, value) => {
     if (typeof value === 'string' && value[0] === '\0')
       return BigInt(value.slice(1));
-    if (typeof value === 'number' && (key === 'pence' || ofFund && AMOUNTS.has(key)))
+    if (typeof value === 'number' && (key === 'pence' || ofFund && (AMOUNTS.has(key) || YEARLY_AMOUNT.test(key))))
       return BigInt(value);
     return key === 'quarters' && Array.isArray(value) ? value.map(BigInt) : value;
   });

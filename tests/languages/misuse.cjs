@@ -70,7 +70,7 @@ assert.deepEqual([result.income_total, result.surplus, result.income[0].pence, r
 
 // Whatever else is a number in an answer about a fund is no money.
 const counts = new Set(['safeguard-answer', 'safeguard-ruling', 'share', 'basis_points', 'years', 'slack', 'line', 'column',
-  'repeated', 'left_out']);
+  'repeated', 'left_out', 'share_0', 'difference_percent']);
 const numbers = (key, value) => typeof value === 'number' ? [key]
   : value === null || typeof value !== 'object' ? []
     : Object.entries(value).flatMap(([name, item]) => numbers(Array.isArray(value) ? key : name, item));
