@@ -219,6 +219,7 @@ not-shown:
 funding:
   pool: {says: Partners pay into one fund., cite: {document: rules}}
   before-commitment: {says: The Executive votes on it., decision: budget, decision-by: executive, cite: {document: rules}}
+  notice: {months: 6, cite: {document: rules}}
   headings:
     contributions: {name: Contributions, kind: income, cite: {document: rules}}
     grants: {name: Grants, kind: income, cite: {document: rules}}
@@ -268,3 +269,6 @@ gaps:
   - {id: what-it-shows, where: not-shown/map, says: what it shows is not said, cite: {document: rules}}
   - {id: how-long, where: timescales, says: how long a report is, is not said, cite: {document: rules}}
   - {id: who-inquires, where: governance/votes/inquiry, says: what follows where one is against it is not said, cite: {document: rules}}
+
+documents:
+  minutes: {name: Record of the meeting}
