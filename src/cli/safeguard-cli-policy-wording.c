@@ -31,7 +31,7 @@ const SafeguardCliVerb safeguard_cli_policy_wording = {
     .summary = "print a document's wording, to change in an overlay",
     .details = "NAME is a document, such as minutes, or common for the wording that they all\n"
                "share. Copy the lines that you want to change into an overlay.\n\n"
-               "Example:\n"
+               "Examples:\n"
                "  safeguard policy wording common",
     .options = {safeguard_cli_json_options},
     .run = run,

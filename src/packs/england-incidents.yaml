@@ -95,7 +95,7 @@ reviews:
     joint-response:
       when: child-died
       unless: death-expected
-      do: begin the joint agency response, unless the death was expected
+      do: begin the joint response to any unexpected death
       by: police, health and social care
       verified: false
       because: the sources say that the response starts at once, but it has not been checked which deaths need one

@@ -48,11 +48,11 @@ describe_reviewer (SafeguardReviewRuling *self)
                               : list_answers (local, SAFEGUARD_ANSWER_UNDETERMINED, ", or ");
 
   if (independent == SAFEGUARD_ANSWER_YES)
-    return safeguard_finding_new ("reviewer-independent", citations, NULL, NULL);
+    return safeguard_finding_new ("reviewer-independent", citations, NULL, (char *)NULL);
 
   return safeguard_finding_new (independent == SAFEGUARD_ANSWER_NO ? "reviewer-not-independent"
                                                                    : "reviewer-not-checked",
-                                citations, NULL, "says", says, NULL);
+                                citations, NULL, "says", says, (char *)NULL);
 }
 
 /* A problem with the planned date, or NULL. (transfer full) */
@@ -70,14 +70,15 @@ describe_planned_date (SafeguardReviewRuling *self)
   g_autofree char *when = safeguard_day_number_to_text (planned);
 
   if (planned < SAFEGUARD_RULING (self)->at.day)
-    return safeguard_finding_new ("planned-publication-passed", NULL, NULL, "when", when, NULL);
+    return safeguard_finding_new ("planned-publication-passed", NULL, NULL, "when", when,
+                                  (char *)NULL);
   if (due == 0 || planned <= due)
     return NULL;
 
   g_autofree char *limit = safeguard_day_number_to_text (due);
 
   return safeguard_finding_new ("planned-publication-late", publication->rule->citations, NULL,
-                                "when", when, "due", limit, NULL);
+                                "when", when, "due", limit, (char *)NULL);
 }
 
 /* (transfer full) (nullable) */
@@ -89,7 +90,7 @@ describe_early_closure (const SafeguardLocalReview *local)
 
   g_autofree char *when = safeguard_day_number_to_text (local->closed_early);
 
-  return safeguard_finding_new ("review-closed-early", NULL, NULL, "when", when, NULL);
+  return safeguard_finding_new ("review-closed-early", NULL, NULL, "when", when, (char *)NULL);
 }
 
 static void
@@ -120,7 +121,7 @@ add_action_findings (const SafeguardPlanAction *action, GPtrArray *out)
     if (gaps[i].applies)
       g_ptr_array_add (out,
                        safeguard_finding_new (gaps[i].code, NULL, NULL, "action", action->reference,
-                                              "missing", gaps[i].missing, NULL));
+                                              "missing", gaps[i].missing, (char *)NULL));
 }
 
 void
