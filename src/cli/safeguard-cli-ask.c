@@ -246,7 +246,8 @@ shows_summary (SafeguardCommand *self, JsonObject *answer)
 {
   return safeguard_json_object (answer, "summary") != NULL
          && (json_object_has_member (answer, "safeguard-ruling")
-             || g_strcmp0 (self->verb->ask, "fund-shares") == 0);
+             || g_strcmp0 (self->verb->ask, "fund-shares") == 0
+             || g_strcmp0 (self->verb->ask, "record-document") == 0);
 }
 
 /* What answered in place of arrangements in force, or was read long ago; (transfer full)
