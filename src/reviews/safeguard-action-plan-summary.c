@@ -2,6 +2,8 @@
 /* What the summary of an incident says about its actions. */
 #include "safeguard-local-review-private.h"
 
+#include <string.h>
+
 #include "safeguard-phrase-private.h"
 
 #define MAX_ACTIONS_SHOWN 3
@@ -281,10 +283,38 @@ tell_finished (SafeguardReviewRuling *self, SafeguardSummaryParts *parts)
              NULL, parts);
 }
 
+/* The stage for actions also has the timescales for publication. Each action has its own step, so
+ * the stage's step names the timescale that its date belongs to. */
+static void
+rename_stage_step (SafeguardProceedingRuling *ruling, SafeguardSummaryParts *parts)
+{
+  int position = safeguard_procedure_find_stage (ruling->procedure, "learning-and-actions", NULL);
+  SafeguardClock *clock = safeguard_proceeding_ruling_find_stage_clock (ruling);
+
+  if (clock == NULL || position != ruling->progress->stage)
+    return;
+
+  const char *task = safeguard_node_say (
+      safeguard_procedure_get_stage (ruling->procedure, (guint)position)->node, "do");
+
+  for (guint i = 0; task != NULL && i < parts->steps->len; i++)
+    {
+      SafeguardSummaryStep *step = parts->steps->pdata[i];
+
+      if (g_ascii_strncasecmp (safeguard_summary_step_get_act (step), task, strlen (task)) != 0)
+        continue;
+      parts->steps->pdata[i] = safeguard_summary_step_new_timed (
+          safeguard_clock_get_name (clock), safeguard_summary_step_get_who (step), NULL, clock,
+          NULL);
+      g_object_unref (step);
+    }
+}
+
 void
 safeguard_review_ruling_summarise_actions (SafeguardReviewRuling *self,
                                            SafeguardSummaryParts *parts)
 {
+  rename_stage_step (SAFEGUARD_PROCEEDING_RULING (self), parts);
   /* The actions are more specific than the task of the review's stage. */
   if (parts->urgency <= SAFEGUARD_URGENCY_NEXT && !parts->provisional
       && safeguard_action_plan_count_unfinished (self->local->plan) > 0

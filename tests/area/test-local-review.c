@@ -392,6 +392,24 @@ finish (SafeguardAreaRecord *record, const char *action, const char *day)
 }
 
 static void
+test_report_not_sent (void)
+{
+  g_autoptr (SafeguardAreaRecord) record = start ("local-review-decided");
+
+  add (record, "local-review-commissioned", "2026-12-14", NULL);
+  add (record, "review-written", "2027-03-01", NULL);
+  add (record, "local-review-published", "2027-04-09", NULL);
+  add (record, "action-agreed", "2027-04-09", A1 ", 'what': <'Brief all staff'>");
+  finish (record, A1, "2027-04-12");
+
+  g_autoptr (SafeguardSummary) summary = summarise (record, "2027-04-13");
+  g_autofree char *text = safeguard_summary_to_text (summary);
+
+  assert_headline (record, "2027-04-13", SAFEGUARD_URGENCY_TODAY, "Send the full report");
+  g_assert_null (strstr (text, "Carry out the actions"));
+}
+
+static void
 test_after_rapid_review (void)
 {
   g_autoptr (SafeguardAreaRecord) record = start ("no-review-decided");
@@ -683,6 +701,7 @@ main (int argc, char **argv)
   g_test_add_func ("/reviewer/every-answer", test_every_answer);
   g_test_add_func ("/reviewer/new-reviewer", test_new_reviewer);
   g_test_add_func ("/actions/after-rapid-review", test_after_rapid_review);
+  g_test_add_func ("/actions/report-not-sent", test_report_not_sent);
   g_test_add_func ("/actions/due-dates", test_due_dates);
   g_test_add_func ("/actions/not-finished-early", test_not_finished_early);
   g_test_add_func ("/actions/immediate-action", test_immediate_action);
