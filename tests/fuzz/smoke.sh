@@ -2,6 +2,7 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
 # smoke.sh TARGET CORPUS DICTIONARY (OPTION|FOLDER)...: libFuzzer, in a folder of its own,
 # since it writes what it finds into the first folder that it is given.
+# If SAFEGUARD_FUZZ_SECONDS is set, it stops after that long, even if it has runs left.
 set -eu
 target=$1
 corpus=$2
@@ -12,5 +13,6 @@ trap 'rm -rf "$found"' EXIT
 status=0
 # What libFuzzer exits with when it finds something is 77, which Meson takes for a skipped test.
 "$target" -error_exitcode=1 -seed=1 -max_len=4096 -timeout=20 -rss_limit_mb=2048 -print_final_stats=1 \
+  -max_total_time="${SAFEGUARD_FUZZ_SECONDS:-0}" \
   -artifact_prefix="$PWD/" -dict="$dictionary" "$found" "$corpus" "$@" 2>&1 || status=$?
 exit "$status"
