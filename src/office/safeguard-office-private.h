@@ -93,6 +93,7 @@ typedef struct
   SafeguardOfficeLook look;
   const SafeguardOfficeField *field; /* NULL: it has none */
   double fit;
+  const char *doubt;  /* why its field is only a guess; NULL if it is certain or confirmed */
   gboolean is_mapped; /* a person has said what it is */
   gboolean
       is_series; /* its heading is itself a quarter, a year, a meeting, an agency or an indicator */
@@ -175,11 +176,23 @@ void safeguard_office_remark (SafeguardOffice *self,
                               ...) G_GNUC_PRINTF (4, 5);
 /* A fault that may hide a late action or a high risk, and so stands on the first screen. */
 void safeguard_office_warn (SafeguardOffice *self, SafeguardCellPlace at, const char *says);
-/* @answers has each choice, and behind it its line of the mapping. */
-void safeguard_office_ask (SafeguardOffice *self,
-                           SafeguardCellPlace at,
-                           const char *asks,
-                           const GPtrArray *answers);
+/* Reports a file, sheet, table or rows that were not read. @may_hide is TRUE if they could contain
+ * an open action. */
+void safeguard_office_omit (SafeguardOffice *self,
+                            SafeguardCellPlace at,
+                            gboolean may_hide,
+                            const char *reason);
+/* For a sanity check that has failed: makes @column a guess, unless a person has confirmed it.
+ * @reason is such as "3 incidents would have been notified before they were known". */
+void safeguard_office_doubt_column (SafeguardOffice *self,
+                                    SafeguardOfficeColumn *column,
+                                    const char *reason);
+/* @answers has each choice, followed by its line of the mapping. Returns the question, which is
+ * valid until the next one is asked. Tables with the same headings share a question. */
+SafeguardYearQuestion *safeguard_office_ask (SafeguardOffice *self,
+                                             SafeguardCellPlace at,
+                                             const char *asks,
+                                             const GPtrArray *answers);
 void
 safeguard_office_set_too_large (const char *file, const char *what, guint most, GError **error);
 void

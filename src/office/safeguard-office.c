@@ -135,6 +135,33 @@ safeguard_office_warn (SafeguardOffice *self, SafeguardCellPlace at, const char 
 }
 
 void
+safeguard_office_omit (SafeguardOffice *self,
+                       SafeguardCellPlace at,
+                       gboolean may_hide,
+                       const char *reason)
+{
+  SafeguardYearOmission omission = {at, safeguard_office_keep (self, reason), may_hide};
+  guint n = self->records->remarks->len;
+
+  safeguard_office_remark (self,
+                           may_hide ? SAFEGUARD_YEAR_REMARK_FAULT : SAFEGUARD_YEAR_REMARK_READ_AS,
+                           at, "%s", reason);
+  if (self->records->remarks->len == n)
+    return;
+  g_array_index (self->records->remarks, SafeguardYearRemark, n).may_hide = may_hide;
+  g_array_append_val (self->records->omissions, omission);
+}
+
+void
+safeguard_office_doubt_column (SafeguardOffice *self,
+                               SafeguardOfficeColumn *column,
+                               const char *reason)
+{
+  if (column != NULL && !column->is_mapped && column->doubt == NULL)
+    column->doubt = safeguard_office_print (self, "%s", reason);
+}
+
+SafeguardYearQuestion *
 safeguard_office_ask (SafeguardOffice *self,
                       SafeguardCellPlace at,
                       const char *asks,
@@ -142,11 +169,13 @@ safeguard_office_ask (SafeguardOffice *self,
 {
   g_autoptr (GPtrArray) choices = g_ptr_array_new ();
   g_autoptr (GPtrArray) lines = g_ptr_array_new ();
+  GArray *questions = self->records->questions;
+  const char *key = safeguard_office_print (self, "%s %s", asks, (const char *)answers->pdata[1]);
+  guint number = GPOINTER_TO_UINT (g_hash_table_lookup (self->told, key));
 
-  /* Tables with the same headings have the same answer. */
-  if (!g_hash_table_add (self->told, (gpointer)safeguard_office_print (
-                                         self, "%s %s", asks, (const char *)answers->pdata[1])))
-    return;
+  if (number > 0)
+    return &g_array_index (questions, SafeguardYearQuestion, number - 1);
+  g_hash_table_insert (self->told, (gpointer)key, GUINT_TO_POINTER (questions->len + 1));
   for (guint i = 0; i < answers->len; i++)
     g_ptr_array_add (i % 2 == 0 ? choices : lines, answers->pdata[i]);
 
@@ -154,7 +183,9 @@ safeguard_office_ask (SafeguardOffice *self,
       = {at, safeguard_office_keep (self, asks), safeguard_office_keep_list (self, choices),
          safeguard_office_keep_list (self, lines)};
 
-  g_array_append_val (self->records->questions, question);
+  g_array_append_val (questions, question);
+
+  return &g_array_index (questions, SafeguardYearQuestion, questions->len - 1);
 }
 
 void

@@ -238,6 +238,35 @@ typedef struct
   gboolean may_hide; /* a late action or a high risk */
 } SafeguardYearRemark;
 
+typedef enum
+{
+  SAFEGUARD_YEAR_CERTAIN,   /* its heading is a known name, and its values fit */
+  SAFEGUARD_YEAR_GUESSED,   /* there is a question about it */
+  SAFEGUARD_YEAR_CONFIRMED, /* by a line of the mapping */
+} SafeguardYearCertainty;
+
+/* How a column of a recognised table was read. */
+typedef struct
+{
+  SafeguardCellPlace at; /* of its heading */
+  guint last_row;        /* of its table */
+  const char *kind;      /* of its table: "actions" */
+  const char *heading;   /* NULL if it has none */
+  const char *field;     /* "due"; NULL if the column is not used */
+  const char *meaning;   /* "the due date"; NULL if the column is not used */
+  SafeguardYearCertainty certainty;
+  const char *reason;   /* why it is only a guess, or NULL */
+  const char **samples; /* up to three of its values; ends in NULL */
+} SafeguardYearColumn;
+
+/* A file, a sheet, a table or some rows that were not read. The summary names each one. */
+typedef struct
+{
+  SafeguardCellPlace at;
+  const char *reason; /* "the sheet is hidden" */
+  gboolean may_hide;  /* it may contain an open action, so the actions are not all understood */
+} SafeguardYearOmission;
+
 /* A table that was recognised. */
 typedef struct
 {
@@ -262,6 +291,8 @@ typedef struct
   const char *asks;
   const char **choices; /* for people; ends in NULL */
   const char **lines;   /* for the mapping, one for each choice */
+  const char *kind;     /* of the table whose results depend on the answer, or NULL */
+  guint n_affected;     /* the number of records whose result the answer could change */
 } SafeguardYearQuestion;
 
 /* Each list holds the struct of its name, in the order of the files; the first group is the one
@@ -275,7 +306,7 @@ typedef struct
   guint year; /* in which most of the records lie: 2025 for 2025-26 */
   GArray *groups, *agencies, *meetings, *actions, *risks, *indicators, *audits, *courses;
   GArray *disputes, *incidents, *policies, *feedback, *decisions, *items, *entries;
-  GArray *remarks, *sources, *questions;
+  GArray *remarks, *sources, *questions, *columns, *omissions;
   GHashTable *approvals; /* a folded text -> SafeguardYearApproval */
 } SafeguardYearRecords;
 

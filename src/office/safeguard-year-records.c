@@ -48,6 +48,8 @@ safeguard_year_records_new (void)
       .remarks = LIST_OF (SafeguardYearRemark),
       .sources = LIST_OF (SafeguardYearSource),
       .questions = LIST_OF (SafeguardYearQuestion),
+      .columns = LIST_OF (SafeguardYearColumn),
+      .omissions = LIST_OF (SafeguardYearOmission),
       .approvals = g_hash_table_new_full (g_str_hash, g_str_equal, NULL, g_free),
   };
   g_array_set_clear_func (self->meetings, clear_meeting);
@@ -64,7 +66,7 @@ safeguard_year_records_free (SafeguardYearRecords *self)
       = {self->groups,     self->agencies, self->meetings,  self->actions,  self->risks,
          self->indicators, self->audits,   self->courses,   self->disputes, self->incidents,
          self->policies,   self->feedback, self->decisions, self->items,    self->entries,
-         self->remarks,    self->sources,  self->questions};
+         self->remarks,    self->sources,  self->questions, self->columns,  self->omissions};
 
   for (guint i = 0; i < G_N_ELEMENTS (lists); i++)
     g_array_unref (lists[i]);
