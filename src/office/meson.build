@@ -9,6 +9,7 @@ safeguard_sources += files(
   'safeguard-office-folders.c',
   'safeguard-office-groups.c',
   'safeguard-office-headings.c',
+  'safeguard-office-key.c',
   'safeguard-office-kinds.c',
   'safeguard-office-mapping.c',
   'safeguard-office-read-actions.c',

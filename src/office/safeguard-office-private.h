@@ -211,6 +211,8 @@ void safeguard_office_add_file (SafeguardOffice *self, const char *name, GBytes 
 void safeguard_office_sheet_free (SafeguardOfficeSheet *sheet);
 /* The year of the records, and in which sheets the month comes first. */
 void safeguard_office_survey_days (SafeguardOffice *self);
+
+/* safeguard-office-key.c */
 void
 safeguard_office_add_note (SafeguardOffice *self, SafeguardOfficeSheet *sheet, const char *text);
 /* What the sheet's key says of a word; the word itself if it says nothing. */
