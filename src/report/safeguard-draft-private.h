@@ -4,6 +4,7 @@
 #include "safeguard-error-private.h"
 #include "safeguard-figures-private.h"
 #include "safeguard-json-private.h"
+#include "safeguard-text-document-private.h"
 
 /* The tables of a report that somebody drafted: in Word, a workbook, CSV or HTML. */
 
@@ -12,10 +13,6 @@
 /* Each table counts as its rows times its longest row. */
 #define SAFEGUARD_DRAFT_MAX_CELLS 500000
 #define SAFEGUARD_DRAFT_MAX_COLUMNS 500
-/* Styles in a Word document, or CSS selectors that hide, strike out or raise text. */
-#define SAFEGUARD_DRAFT_MAX_STYLES 100000
-/* HTML elements that are open at once. */
-#define SAFEGUARD_DRAFT_MAX_HTML_DEPTH 100000
 /* A longer paragraph above a table is not its title. */
 #define SAFEGUARD_DRAFT_TITLE_LENGTH 200
 
@@ -71,13 +68,6 @@ typedef struct
   GString *prose; /* NULL, or it takes the paragraphs outside the tables */
 } SafeguardDrafting;
 
-typedef enum
-{
-  SAFEGUARD_DRAFT_ROWS_HEAD,
-  SAFEGUARD_DRAFT_ROWS_BODY,
-  SAFEGUARD_DRAFT_ROWS_FOOT,
-} SafeguardDraftRows;
-
 /* As it is shown, without blanks at its ends or in a row. */
 const char *safeguard_drafting_keep (SafeguardDrafting *self, const char *text);
 /* FALSE if there are too many by now. */
@@ -87,7 +77,7 @@ void safeguard_drafting_begin_row (SafeguardDrafting *self);
 void safeguard_drafting_drop_row (SafeguardDrafting *self);
 /* Ends a group of rows, and any cells that span them. The first head is moved to the top of the
  * table and the first foot to the bottom. */
-void safeguard_drafting_end_rows (SafeguardDrafting *self, SafeguardDraftRows group);
+void safeguard_drafting_end_rows (SafeguardDrafting *self, SafeguardTablePart group);
 void safeguard_drafting_begin_cell (SafeguardDrafting *self);
 /* Of the cell that has begun. */
 void safeguard_drafting_span (SafeguardDrafting *self, guint64 columns, guint64 rows);

@@ -178,7 +178,7 @@ safeguard_drafting_drop_row (SafeguardDrafting *self)
 }
 
 void
-safeguard_drafting_end_rows (SafeguardDrafting *self, SafeguardDraftRows group)
+safeguard_drafting_end_rows (SafeguardDrafting *self, SafeguardTablePart group)
 {
   Open *open = get_open (self);
 
@@ -188,9 +188,9 @@ safeguard_drafting_end_rows (SafeguardDrafting *self, SafeguardDraftRows group)
 
   Rows rows = {open->group_start, open->grid->rows->len};
 
-  if (group == SAFEGUARD_DRAFT_ROWS_HEAD && open->head.start == open->head.end)
+  if (group == SAFEGUARD_TABLE_HEAD && open->head.start == open->head.end)
     open->head = rows;
-  else if (group == SAFEGUARD_DRAFT_ROWS_FOOT && open->foot.start == open->foot.end)
+  else if (group == SAFEGUARD_TABLE_FOOT && open->foot.start == open->foot.end)
     open->foot = rows;
   if (open->row != NULL)
     memset (open->taken, 0, open->width * sizeof *open->taken);
@@ -361,7 +361,7 @@ read_file (SafeguardDraft *draft, const char *name, GBytes *bytes, gboolean is_l
           "the draft is too large. The limits are %d MiB, %d table cells in total, %d columns per "
           "table, %d levels of nested tables, %d styles and %d open HTML elements",
           SAFEGUARD_DRAFT_MAX_BYTES >> 20, SAFEGUARD_DRAFT_MAX_CELLS, SAFEGUARD_DRAFT_MAX_COLUMNS,
-          MOST_OPEN, SAFEGUARD_DRAFT_MAX_STYLES, SAFEGUARD_DRAFT_MAX_HTML_DEPTH);
+          MOST_OPEN, SAFEGUARD_TEXT_DOCUMENT_MAX_STYLES, SAFEGUARD_TEXT_DOCUMENT_MAX_HTML_DEPTH);
       g_autoptr (SafeguardIssue) issue
           = safeguard_issue_new_advised (SAFEGUARD_ERROR_TOO_LARGE, &place, message,
                                          "Split the draft into smaller files, and check each one.");

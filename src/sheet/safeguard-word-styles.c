@@ -1,10 +1,10 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 /* Reads the styles of a Word document, and works out the formatting of a run (17.7). */
-#include "safeguard-draft-word-private.h"
+#include "safeguard-word-private.h"
 
 #include <string.h>
 
-#include "safeguard-draft-private.h"
+#include "safeguard-text-document-private.h"
 #include "safeguard-error-private.h"
 
 /* Each kind of style that turns one of these on reverses it (17.7.3). */
@@ -206,7 +206,7 @@ add_style (Reading *self, SafeguardAttributes attributes)
     if (is_default != NULL && safeguard_word_is_on (is_default)
         && strcmp (type != NULL ? type : "paragraph", types[i]) == 0)
       self->styles->default_styles[i] = style;
-  if (self->styles->all->len > SAFEGUARD_DRAFT_MAX_STYLES)
+  if (self->styles->all->len > SAFEGUARD_TEXT_DOCUMENT_MAX_STYLES)
     {
       GError *error = NULL;
 

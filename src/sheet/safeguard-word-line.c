@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 /* Collects the visible text of a Word paragraph, and leaves out raised footnote marks. */
-#include "safeguard-draft-word-private.h"
+#include "safeguard-word-private.h"
 
 #include <string.h>
 

@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
-#include "safeguard-draft-css-private.h"
+#include "safeguard-css-private.h"
 
 #include <string.h>
 
-#include "safeguard-draft-private.h"
+#include "safeguard-text-document-private.h"
 
 #define BLANKS " \t\r\n\f"
 #define N_PROPERTIES 4
@@ -156,7 +156,7 @@ ensure_rule (SafeguardCssSheet *self, const char *selector, gsize length)
   g_autofree char *key = g_strndup (selector, length);
   Rule *rule = g_hash_table_lookup (self->rules, key);
 
-  if (rule == NULL && g_hash_table_size (self->rules) < SAFEGUARD_DRAFT_MAX_STYLES)
+  if (rule == NULL && g_hash_table_size (self->rules) < SAFEGUARD_TEXT_DOCUMENT_MAX_STYLES)
     g_hash_table_insert (self->rules, g_steal_pointer (&key), rule = g_new0 (Rule, 1));
 
   return rule;

@@ -1,12 +1,12 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 /* Reads the tables of an HTML page as a browser shows them. End tags may be missing, so this keeps
  * a stack of open elements and closes them as a browser does. No step searches the stack. */
-#include "safeguard-draft-private.h"
+#include "safeguard-text-document-private.h"
 
 #include <string.h>
 
-#include "safeguard-draft-css-private.h"
-#include "safeguard-draft-html-private.h"
+#include "safeguard-css-private.h"
+#include "safeguard-web-page-private.h"
 
 typedef enum
 {
@@ -65,7 +65,7 @@ typedef struct
 
 typedef struct
 {
-  SafeguardDrafting *drafting;
+  SafeguardTextDocument *document;
   GArray *stack;         /* of Element; the first stands for the page */
   GHashTable *kinds;     /* by name */
   GHashTable *innermost; /* the place on the stack of the last open element, by name */
@@ -143,7 +143,7 @@ add_text (const Page *self, const char *text, gsize length)
   const Element *top = get_top (self), *scope = get_element (self, top->scope);
 
   if (top->properties == 0 && scope->kind != TABLE && scope->n_strikes == 0)
-    safeguard_drafting_add_text (self->drafting, text, length);
+    self->document->reader->add_text (self->document->data, text, length);
 }
 
 /* --- the stack */
@@ -160,34 +160,34 @@ static void
 show_start (const Page *self, const SafeguardHtmlTag *tag, Kind kind)
 {
   if (kind == TABLE)
-    safeguard_drafting_begin_table (self->drafting);
+    self->document->reader->begin_table (self->document->data);
   else if (kind == ROW)
-    safeguard_drafting_begin_row (self->drafting);
+    self->document->reader->begin_row (self->document->data);
   else if (kind == CELL)
     {
       guint64 rows = read_span (tag->rowspan);
 
-      safeguard_drafting_begin_cell (self->drafting);
+      self->document->reader->begin_cell (self->document->data);
       /* A span of 0 rows reaches to the end of the group. */
-      safeguard_drafting_span (self->drafting, read_span (tag->colspan),
-                               rows > 0 ? rows : G_MAXUINT);
+      self->document->reader->span (self->document->data, read_span (tag->colspan),
+                                    rows > 0 ? rows : G_MAXUINT);
     }
   else if (kind == BLOCK || kind == LIST || kind == ITEM)
-    safeguard_drafting_end_paragraph (self->drafting);
+    self->document->reader->end_paragraph (self->document->data);
 }
 
 static void
 show_end (const Page *self, const Element *element)
 {
   if (element->kind == TABLE)
-    safeguard_drafting_end_table (self->drafting);
+    self->document->reader->end_table (self->document->data);
   else if (element->kind == GROUP || element->kind == CAPTION)
-    safeguard_drafting_end_rows (
-        self->drafting, strcmp (element->name, "thead") == 0   ? SAFEGUARD_DRAFT_ROWS_HEAD
-                        : strcmp (element->name, "tfoot") == 0 ? SAFEGUARD_DRAFT_ROWS_FOOT
-                                                               : SAFEGUARD_DRAFT_ROWS_BODY);
+    self->document->reader->end_rows (
+        self->document->data, strcmp (element->name, "thead") == 0   ? SAFEGUARD_TABLE_HEAD
+                              : strcmp (element->name, "tfoot") == 0 ? SAFEGUARD_TABLE_FOOT
+                                                                     : SAFEGUARD_TABLE_BODY);
   else if (element->kind == BLOCK || element->kind == LIST || element->kind == ITEM)
-    safeguard_drafting_end_paragraph (self->drafting);
+    self->document->reader->end_paragraph (self->document->data);
 }
 
 static void
@@ -217,7 +217,7 @@ push (Page *self, const SafeguardHtmlTag *tag, Kind kind)
   g_array_append_val (self->stack, element);
   /* The key is the name of the outermost such element, which is the last to be freed. */
   g_hash_table_insert (self->innermost, element.name, GUINT_TO_POINTER (place));
-  self->drafting->is_too_large |= place > SAFEGUARD_DRAFT_MAX_HTML_DEPTH;
+  *self->document->is_too_large |= place > SAFEGUARD_TEXT_DOCUMENT_MAX_HTML_DEPTH;
   if (!is_removed (element.properties))
     show_start (self, tag, kind);
 }
@@ -283,7 +283,7 @@ begin_tag (Page *self, const SafeguardHtmlTag *tag, Kind kind)
   else if (kind == STRIKE)
     get_element (self, top.scope)->n_strikes++;
   else if (kind == LINE_BREAK && !is_removed (find_properties (self, tag, kind)))
-    safeguard_drafting_end_paragraph (self->drafting);
+    self->document->reader->end_paragraph (self->document->data);
   else if (kind == BLOCK || kind == LIST || kind == ITEM || kind == TABLE)
     {
       if (kind == ITEM)
@@ -314,7 +314,7 @@ end_tag (Page *self, const SafeguardHtmlTag *tag, Kind kind)
     close_named (self, tag->name, top.table != 0 ? top.table - 1 : G_MAXUINT);
   else if (!close_named (self, tag->name, kind == INLINE ? top.block : top.scope)
            && (kind == LINE_BREAK || strcmp (tag->name, "p") == 0) && !is_removed (top.properties))
-    safeguard_drafting_end_paragraph (self->drafting);
+    self->document->reader->end_paragraph (self->document->data);
 }
 
 static const char *
@@ -333,7 +333,7 @@ read_tag (Page *self, const char *at)
       const char *end = safeguard_html_find_end_tag (at, tag.name);
 
       if (strcmp (tag.name, "style") == 0 && find_open (self, "template") == 0)
-        self->drafting->is_too_large
+        *self->document->is_too_large
             |= !safeguard_css_sheet_add (self->sheet, at, (gsize)(end - at), tag.media);
       return end;
     }
@@ -360,16 +360,16 @@ index_kinds (void)
 }
 
 void
-safeguard_drafting_read_html (SafeguardDrafting *drafting, const char *html)
+safeguard_text_document_read_html (SafeguardTextDocument *document, const char *html)
 {
   g_autoptr (GArray) stack = g_array_new (FALSE, TRUE, sizeof (Element));
   g_autoptr (GHashTable) kinds = index_kinds ();
   g_autoptr (GHashTable) innermost = g_hash_table_new (g_str_hash, g_str_equal);
   g_autoptr (SafeguardCssSheet) sheet = safeguard_css_sheet_new ();
-  Page self = {drafting, stack, kinds, innermost, sheet};
+  Page self = {document, stack, kinds, innermost, sheet};
 
   g_array_set_size (stack, 1);
-  for (const char *at = html; *at != '\0' && !drafting->is_too_large;)
+  for (const char *at = html; *at != '\0' && !*document->is_too_large;)
     if (at[0] == '<' && (g_ascii_isalpha (at[1]) || at[1] == '/' || at[1] == '!' || at[1] == '?'))
       at = read_tag (&self, at + 1);
     else if (at[0] == '&')

@@ -1,11 +1,11 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 /* Reads the body of a Word document as Word shows it, with tracked changes accepted. */
-#include "safeguard-draft-private.h"
+#include "safeguard-text-document-private.h"
 
 #include <string.h>
 
-#include "safeguard-draft-css-private.h"
-#include "safeguard-draft-word-private.h"
+#include "safeguard-css-private.h"
+#include "safeguard-word-private.h"
 #include "safeguard-error-private.h"
 
 #define HIDDEN (SAFEGUARD_WORD_VANISH | SAFEGUARD_WORD_SPEC_VANISH | SAFEGUARD_WORD_WEB_HIDDEN)
@@ -68,7 +68,7 @@ struct _Element
 typedef struct
 {
   SafeguardMarkup markup;
-  SafeguardDrafting *drafting;
+  SafeguardTextDocument *document;
   const SafeguardWordStyles *styles;
   GHashTable *unsupported; /* namespace prefixes for which Word uses mc:Fallback */
   Element *open;           /* by depth */
@@ -142,8 +142,7 @@ add_text (Word *self, const Element *element, const char *text, gsize length)
   self->has_placeholder |= (properties & SAFEGUARD_WORD_PLACEHOLDER) != 0;
   if (element->row != NULL && (properties & HIDDEN) == 0)
     element->row->is_visible = TRUE;
-  if ((properties & LEFT_OUT) == 0
-      && (self->drafting->prose == NULL || (properties & CONCEALED) == 0))
+  if ((properties & LEFT_OUT) == 0 && (!self->document->is_prose || (properties & CONCEALED) == 0))
     safeguard_word_line_add (element->line, text, length, properties);
 }
 
@@ -155,14 +154,14 @@ end_line (Word *self, const Element *element, guint properties)
 
   if (last != 0)
     {
-      if ((properties & SAFEGUARD_WORD_LIST_ITEM) != 0 && self->drafting->prose != NULL)
+      if ((properties & SAFEGUARD_WORD_LIST_ITEM) != 0 && self->document->is_prose)
         g_string_prepend (text, "• ");
-      safeguard_drafting_add_text (self->drafting, text->str, text->len);
+      self->document->reader->add_text (self->document->data, text->str, text->len);
       /* A template has labels and questions as well as headings. */
       self->has_body_text |= element->table == NULL && (properties & SAFEGUARD_WORD_HEADING) == 0
                              && last != ':' && last != '?';
     }
-  safeguard_drafting_end_paragraph (self->drafting);
+  self->document->reader->end_paragraph (self->document->data);
   g_string_truncate (text, 0);
 }
 
@@ -226,19 +225,19 @@ begin_cell (Word *self, Element *element)
   if (cell == NULL || cell->has_begun)
     return;
   if (!table->has_begun)
-    safeguard_drafting_begin_table (self->drafting);
+    self->document->reader->begin_table (self->document->data);
   if (!row->has_begun)
     {
-      safeguard_drafting_begin_row (self->drafting);
+      self->document->reader->begin_row (self->document->data);
       table->n_children++;
       if (row->columns > 0)
         {
-          safeguard_drafting_begin_cell (self->drafting);
-          safeguard_drafting_span (self->drafting, row->columns, 1);
+          self->document->reader->begin_cell (self->document->data);
+          self->document->reader->span (self->document->data, row->columns, 1);
         }
     }
-  safeguard_drafting_begin_cell (self->drafting);
-  safeguard_drafting_span (self->drafting, cell->columns, 1);
+  self->document->reader->begin_cell (self->document->data);
+  self->document->reader->span (self->document->data, cell->columns, 1);
   row->n_children++;
   table->has_begun = row->has_begun = cell->has_begun = TRUE;
 }
@@ -380,7 +379,7 @@ begin_story (const Word *self, Element *element)
   element->in_drawing = FALSE;
   element->run = NULL;
   element->line = &element->own_line;
-  safeguard_word_line_init (element->line, self->drafting->prose != NULL);
+  safeguard_word_line_init (element->line, self->document->is_prose);
 }
 
 static void
@@ -526,9 +525,9 @@ on_end (SafeguardMarkup *markup, const char *name)
     }
   else if (element->kind == ROW && element->has_begun && element->has_hidden_mark
            && !element->is_visible)
-    safeguard_drafting_drop_row (self->drafting);
+    self->document->reader->drop_row (self->document->data);
   else if (element->kind == TABLE && element->has_begun)
-    safeguard_drafting_end_table (self->drafting);
+    self->document->reader->end_table (self->document->data);
   else if (element->kind == TEXT_BOX)
     {
       end_line (self, element, 0);
@@ -540,7 +539,7 @@ on_end (SafeguardMarkup *markup, const char *name)
 /* --- the document */
 
 static gboolean
-read_body (SafeguardDrafting *drafting,
+read_body (SafeguardTextDocument *document,
            SafeguardWordPackage *package,
            zip_int64_t part,
            const SafeguardWordStyles *styles,
@@ -550,7 +549,7 @@ read_body (SafeguardDrafting *drafting,
   g_autoptr (GHashTable) unsupported
       = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, NULL);
   g_autofree Element *open = g_new0 (Element, SAFEGUARD_MARKUP_MAX_DEPTH + 2);
-  Word self = {{.reader = &reader}, drafting, styles, unsupported, open};
+  Word self = {{.reader = &reader}, document, styles, unsupported, open};
   gboolean is_read = safeguard_word_read_part (package, part, &self.markup, error);
 
   for (guint depth = 1; depth <= SAFEGUARD_MARKUP_MAX_DEPTH; depth++)
@@ -563,14 +562,13 @@ read_body (SafeguardDrafting *drafting,
                            "a field in the document is not closed");
       return FALSE;
     }
-  if (drafting->prose != NULL && self.has_placeholder && !self.has_body_text)
-    g_string_truncate (drafting->prose, 0);
+  document->is_template = self.has_placeholder && !self.has_body_text;
 
   return is_read;
 }
 
 static gboolean
-refuse_damaged (const SafeguardDrafting *self, GError **error)
+refuse_damaged (const SafeguardTextDocument *self, GError **error)
 {
   SafeguardPlace place = {self->name, 0, 0, NULL};
 
@@ -581,15 +579,15 @@ refuse_damaged (const SafeguardDrafting *self, GError **error)
 }
 
 gboolean
-safeguard_drafting_read_word (SafeguardDrafting *self,
-                              GBytes *bytes,
-                              gboolean *is_word,
-                              GError **error)
+safeguard_text_document_read_word (SafeguardTextDocument *self,
+                                   GBytes *bytes,
+                                   gboolean *is_word,
+                                   GError **error)
 {
   SafeguardWordPackage package
       = {self->name,
          safeguard_zip_open (bytes),
-         {.left = SAFEGUARD_DRAFT_MAX_BYTES, .packed = g_bytes_get_size (bytes)}};
+         {.left = SAFEGUARD_TEXT_DOCUMENT_MAX_BYTES, .packed = g_bytes_get_size (bytes)}};
   g_autoptr (SafeguardWordStyles) styles = NULL;
   g_autoptr (GError) found = NULL;
   zip_int64_t document, styles_part;
@@ -602,7 +600,7 @@ safeguard_drafting_read_word (SafeguardDrafting *self,
     read_body (self, &package, document, styles, &found);
   zip_discard (package.zip);
   *is_word = document >= 0 || found != NULL;
-  self->is_too_large |= g_error_matches (found, SAFEGUARD_ERROR, SAFEGUARD_ERROR_TOO_LARGE);
+  *self->is_too_large |= g_error_matches (found, SAFEGUARD_ERROR, SAFEGUARD_ERROR_TOO_LARGE);
 
-  return found == NULL || self->is_too_large || refuse_damaged (self, error);
+  return found == NULL || *self->is_too_large || refuse_damaged (self, error);
 }

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
-#include "safeguard-draft-html-private.h"
+#include "safeguard-web-page-private.h"
 
 #include <string.h>
 

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 /* Finds the parts of a Word document through its relationships, and reads them. */
-#include "safeguard-draft-word-private.h"
+#include "safeguard-word-private.h"
 
 #include <string.h>
 
