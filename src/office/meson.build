@@ -3,7 +3,9 @@ safeguard_sources += files(
   'safeguard-office-agencies.c',
   'safeguard-office-beside.c',
   'safeguard-office-cells.c',
+  'safeguard-office-certainty.c',
   'safeguard-office-columns.c',
+  'safeguard-office-copies.c',
   'safeguard-office-days.c',
   'safeguard-office-files.c',
   'safeguard-office-folders.c',
@@ -12,6 +14,7 @@ safeguard_sources += files(
   'safeguard-office-key.c',
   'safeguard-office-kinds.c',
   'safeguard-office-mapping.c',
+  'safeguard-office-meanings.c',
   'safeguard-office-read-actions.c',
   'safeguard-office-read-disputes.c',
   'safeguard-office-read-figures.c',
@@ -33,7 +36,7 @@ safeguard_sources += files(
   'safeguard-year-records.c',
 )
 safeguard_generated += custom_target('office-lists',
-  input: ['lists/headings.txt', 'lists/labels.txt', 'lists/words.txt'],
+  input: ['lists/headings.txt', 'lists/labels.txt', 'lists/meanings.txt', 'lists/words.txt'],
   output: 'safeguard-office-lists.c',
   command: [python, files('embed_lists.py'), '@OUTPUT@', '@INPUT@'],
 )

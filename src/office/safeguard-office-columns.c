@@ -45,6 +45,7 @@ place (SafeguardOffice *self,
        const SafeguardOfficeField *field)
 {
   column->field = field;
+  safeguard_office_doubt_column (self, column, "it was recognised by its values, not its heading");
   if (table->shape == SAFEGUARD_SHAPE_LIST)
     safeguard_office_remark (
         self, SAFEGUARD_YEAR_REMARK_READ_AS, safeguard_office_table_place (table, column),

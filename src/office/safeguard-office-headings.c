@@ -132,6 +132,7 @@ get_headings (void)
           }
         else
           add_field (self, self->kinds->pdata[self->kinds->len - 1], *line);
+      safeguard_office_add_meanings (self->kinds);
       g_once_init_leave (&headings, self);
     }
 

@@ -29,6 +29,14 @@ typedef enum
   SAFEGUARD_FIELD_MARK,
 } SafeguardOfficeFieldType;
 
+/* What a wrong guess at a field would change. */
+typedef enum
+{
+  SAFEGUARD_FIELD_HARMLESS, /* no result */
+  SAFEGUARD_FIELD_MATTERS,  /* a count, or who or what a result is about */
+  SAFEGUARD_FIELD_DECIDES,  /* whether something is overdue, done, paid or spent */
+} SafeguardOfficeImportance;
+
 typedef struct
 {
   const char *name;
@@ -37,14 +45,22 @@ typedef struct
   double weight;
   SafeguardOfficeFieldType type;
   gboolean is_needed, is_asked, has_many, runs_down;
+  const char *meaning;      /* "the due date" */
+  const char *const *vague; /* its folded headings that could also mean something else */
+  SafeguardOfficeImportance importance;
 } SafeguardOfficeField;
 
 typedef struct
 {
   const char *name;
-  guint index;       /* of the names of its sheet, among the fits of a heading */
-  GPtrArray *fields; /* of SafeguardOfficeField */
+  guint index;          /* of the names of its sheet, among the fits of a heading */
+  GPtrArray *fields;    /* of SafeguardOfficeField */
+  const char *meaning;  /* "a list of actions" */
+  char **neutral_words; /* that add nothing to a heading in such a table */
 } SafeguardOfficeKind;
+
+/* safeguard-office-meanings.c: completes the kinds and their fields from lists/meanings.txt. */
+void safeguard_office_add_meanings (const GPtrArray *kinds);
 
 /* Of SafeguardOfficeKind. */
 const GPtrArray *safeguard_office_get_kinds (void);
@@ -253,7 +269,13 @@ double safeguard_office_suits (const SafeguardOfficeLook *look, SafeguardOfficeF
 void safeguard_office_tidy_rows (SafeguardOffice *self, SafeguardOfficeTable *table);
 /* Fills what was merged downwards, and finds references in titles. */
 void safeguard_office_fill_rows (SafeguardOffice *self, SafeguardOfficeTable *table);
+
+/* safeguard-office-copies.c */
 void safeguard_office_leave_out_copies (SafeguardOffice *self);
+
+/* safeguard-office-certainty.c */
+/* Adds the table's columns to the records. Call it after all readers have run. */
+void safeguard_office_record_columns (SafeguardOffice *self, SafeguardOfficeTable *table);
 
 /* safeguard-office-columns.c: those that no heading explains are placed by their cells, or asked.
  */

@@ -109,6 +109,7 @@ read_records (SafeguardOffice *self)
   safeguard_office_read_fund (self);
   safeguard_office_finish_groups (self);
   tell_tables (self);
+  for_known_tables (self, safeguard_office_record_columns);
 }
 
 static void

@@ -10,6 +10,7 @@
 extern const char *const safeguard_office_words_list[];
 extern const char *const safeguard_office_headings_list[];
 extern const char *const safeguard_office_labels_list[];
+extern const char *const safeguard_office_meanings_list[];
 
 /* --- words */
 

@@ -241,7 +241,7 @@ typedef struct
 typedef enum
 {
   SAFEGUARD_YEAR_CERTAIN,   /* its heading is a known name, and its values fit */
-  SAFEGUARD_YEAR_GUESSED,   /* there is a question about it */
+  SAFEGUARD_YEAR_GUESSED,   /* there is a question about it or its table, unless it is harmless */
   SAFEGUARD_YEAR_CONFIRMED, /* by a line of the mapping */
 } SafeguardYearCertainty;
 
@@ -257,6 +257,8 @@ typedef struct
   SafeguardYearCertainty certainty;
   const char *reason;   /* why it is only a guess, or NULL */
   const char **samples; /* up to three of its values; ends in NULL */
+  gboolean is_harmless; /* a wrong guess would change no result, so there is no question */
+  gboolean is_series;   /* it has no field, because its heading is a meeting, quarter or agency */
 } SafeguardYearColumn;
 
 /* A file, a sheet, a table or some rows that were not read. The summary names each one. */
