@@ -1,5 +1,8 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
 safeguard_sources += files(
+  'safeguard-chart-docx.c',
+  'safeguard-chart-html.c',
+  'safeguard-chart.c',
   'safeguard-csv-writer.c',
   'safeguard-docx-package.c',
   'safeguard-listing.c',

@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "safeguard-docx-package-private.h"
 
-#include <string.h>
 #include <zip.h>
 
 #include "safeguard-issue-remedy-private.h"
@@ -20,25 +19,39 @@
   " ContentType='application/vnd.openxmlformats-officedocument.wordprocessingml." type "+xml'/>"
 #define RELATIONSHIP(name) "<Relationship Id='" name "' Type='" OFFICE name "' Target='" name ".xml'/>"
 
-static const char content_types[] = SAFEGUARD_DOCX_DECLARATION
-  "<Types xmlns='" PACKAGE "content-types'>"
-  "<Default Extension='rels' ContentType='application/vnd.openxmlformats-package.relationships+xml'/>"
+#define OFFICE_TYPE "application/vnd.openxmlformats-officedocument."
+#define TYPES_START SAFEGUARD_DOCX_DECLARATION "<Types xmlns='" PACKAGE "content-types'>" \
+  "<Default Extension='rels' ContentType='application/vnd.openxmlformats-package.relationships+xml'/>" \
   "<Default Extension='xml' ContentType='application/xml'/>"
+#define RELATIONSHIPS_START SAFEGUARD_DOCX_DECLARATION "<Relationships xmlns='" PACKAGE "relationships'>"
+#define ONE_RELATIONSHIP(id, type, target) \
+  RELATIONSHIPS_START "<Relationship Id='" id "' Type='" OFFICE type "' Target='" target "'/></Relationships>"
+
+static const char content_types_start[] = TYPES_START
+  "<Default Extension='xlsx' ContentType='" OFFICE_TYPE "spreadsheetml.sheet'/>"
   WORD_PART ("document", "document.main") WORD_PART ("styles", "styles")
   WORD_PART ("numbering", "numbering") WORD_PART ("settings", "settings") WORD_PART ("footer", "footer")
-  "<Override PartName='/docProps/core.xml' ContentType='application/vnd.openxmlformats-package.core-properties+xml'/>"
-  "</Types>";
+  "<Override PartName='/docProps/core.xml' ContentType='application/vnd.openxmlformats-package.core-properties+xml'/>";
 
-static const char package_relationships[] = SAFEGUARD_DOCX_DECLARATION
-  "<Relationships xmlns='" PACKAGE "relationships'>"
+static const char package_relationships[] = RELATIONSHIPS_START
   "<Relationship Id='document' Type='" OFFICE "officeDocument' Target='word/document.xml'/>"
   "<Relationship Id='core' Type='" PACKAGE "relationships/metadata/core-properties' Target='docProps/core.xml'/>"
   "</Relationships>";
 
-static const char document_relationships[] = SAFEGUARD_DOCX_DECLARATION
-  "<Relationships xmlns='" PACKAGE "relationships'>"
-  RELATIONSHIP ("styles") RELATIONSHIP ("numbering") RELATIONSHIP ("settings") RELATIONSHIP ("footer")
-  "</Relationships>";
+static const char document_relationships_start[] = RELATIONSHIPS_START
+  RELATIONSHIP ("styles") RELATIONSHIP ("numbering") RELATIONSHIP ("settings") RELATIONSHIP ("footer");
+
+/* The fixed parts of the workbook that contains a chart's data. */
+static const char *const workbook_parts[][2] = {
+  {"[Content_Types].xml", TYPES_START
+   "<Override PartName='/xl/workbook.xml' ContentType='" OFFICE_TYPE "spreadsheetml.sheet.main+xml'/>"
+   "<Override PartName='/xl/worksheets/sheet1.xml' ContentType='" OFFICE_TYPE "spreadsheetml.worksheet+xml'/></Types>"},
+  {"_rels/.rels", ONE_RELATIONSHIP ("rId1", "officeDocument", "xl/workbook.xml")},
+  {"xl/workbook.xml", SAFEGUARD_DOCX_DECLARATION
+   "<workbook xmlns='" SAFEGUARD_DOCX_SPREADSHEET "'" SAFEGUARD_DOCX_NAMESPACES ">"
+   "<sheets><sheet name='Sheet1' sheetId='1' r:id='rId1'/></sheets></workbook>"},
+  {"xl/_rels/workbook.xml.rels", ONE_RELATIONSHIP ("rId1", "worksheet", "worksheets/sheet1.xml")},
+};
 
 static const char properties_start[] = SAFEGUARD_DOCX_DECLARATION
   "<cp:coreProperties xmlns:cp='" PACKAGE "metadata/core-properties' xmlns:dc='http://purl.org/dc/elements/1.1/'>"
@@ -50,12 +63,18 @@ static const char settings[] = SAFEGUARD_DOCX_DECLARATION
   "<w:compatSetting w:name='compatibilityMode' w:uri='http://schemas.microsoft.com/office/word' w:val='15'/>"
   "</w:compat></w:settings>";
 
-static const char numbering[] = SAFEGUARD_DOCX_DECLARATION
+#define LEVEL(level, text, left, hanging) \
+  "<w:lvl w:ilvl='" #level "'><w:start w:val='1'/><w:numFmt w:val='decimal'/><w:lvlText w:val='" text "'/>" \
+  "<w:lvlJc w:val='left'/><w:pPr><w:ind w:left='" #left "' w:hanging='" #hanging "'/></w:pPr></w:lvl>"
+
+static const char numbering_start[] = SAFEGUARD_DOCX_DECLARATION
   "<w:numbering" SAFEGUARD_DOCX_NAMESPACES ">"
   "<w:abstractNum w:abstractNumId='0'><w:multiLevelType w:val='singleLevel'/><w:lvl w:ilvl='0'>"
   "<w:start w:val='1'/><w:numFmt w:val='bullet'/><w:pStyle w:val='ListBullet'/><w:lvlText w:val='&#8226;'/>"
   "<w:lvlJc w:val='left'/><w:pPr><w:ind w:left='454' w:hanging='284'/></w:pPr></w:lvl></w:abstractNum>"
-  "<w:num w:numId='1'><w:abstractNumId w:val='0'/></w:num></w:numbering>";
+  "<w:abstractNum w:abstractNumId='1'><w:multiLevelType w:val='multilevel'/>"
+  LEVEL (0, "%1.", 510, 510) LEVEL (1, "%1.%2", 1190, 680) "</w:abstractNum>"
+  "<w:num w:numId='1'><w:abstractNumId w:val='0'/></w:num>";
 
 /* Word requires the children of w:pPr and w:rPr in the order of its schema. */
 #define STYLE(id, name, next, paragraph, run) \
@@ -68,6 +87,10 @@ static const char numbering[] = SAFEGUARD_DOCX_DECLARATION
 #define HEADING(level, outline, before, size) \
   STYLE ("Heading" #level, "heading " #level, "Normal", \
          KEEP SPACING (before, 100) "<w:outlineLvl w:val='" #outline "'/>", NAVY SIZE (size))
+#define CONTENTS(level, indent, before, run) \
+  STYLE ("TOC" #level, "toc " #level, "Normal", \
+         "<w:tabs><w:tab w:val='right' w:leader='dot' w:pos='" G_STRINGIFY (SAFEGUARD_DOCX_TEXT_WIDTH) "'/></w:tabs>" \
+         SPACING (before, 40) "<w:ind w:left='" #indent "'/>", run)
 #define CELL "<w:spacing w:before='50' w:after='50' w:line='240' w:lineRule='auto'/>"
 #define BORDER(side) "<w:" side " w:val='single' w:sz='4' w:space='0' w:color='8C8C8C'/>"
 
@@ -82,6 +105,15 @@ static const char styles[] = SAFEGUARD_DOCX_DECLARATION
   HEADING (1, 0, 320, 28) HEADING (2, 1, 240, 24) HEADING (3, 2, 180, 22)
   STYLE ("ListBullet", "List Bullet", "ListBullet",
          "<w:numPr><w:numId w:val='1'/></w:numPr>" SPACING (0, 80), "")
+  STYLE ("ListNumber", "List Number", "ListNumber", "<w:keepLines/>" SPACING (0, 80), "")
+  STYLE ("NumberedTitle", "Numbered Title", "ListNumber", "<w:keepLines/>" SPACING (200, 80), "<w:b/>")
+  STYLE ("Subtitle", "Subtitle", "Normal",
+         "<w:pBdr><w:top w:val='single' w:sz='12' w:space='20' w:color='1F3864'/></w:pBdr>"
+         "<w:spacing w:line='360' w:lineRule='auto'/><w:jc w:val='center'/>", SIZE (28))
+  STYLE ("TOCHeading", "TOC Heading", "Normal", KEEP SPACING (320, 100), NAVY SIZE (28))
+  CONTENTS (1, 0, 120, "<w:b/>") CONTENTS (2, 284, 0, "") CONTENTS (3, 567, 0, "")
+  STYLE ("Caption", "caption", "Normal", KEEP SPACING (180, 80), NAVY SIZE (20))
+  STYLE ("Chart", "Chart", "Normal", "<w:spacing w:before='180' w:after='180' w:line='240' w:lineRule='auto'/>", "")
   STYLE ("Notice", "Notice", "Normal",
          "<w:keepLines/><w:pBdr><w:left w:val='single' w:sz='24' w:space='8' w:color='B00000'/></w:pBdr>"
          SPACING (140, 180) "<w:ind w:left='220'/>", "<w:b/>")
@@ -102,13 +134,45 @@ static const char styles[] = SAFEGUARD_DOCX_DECLARATION
 
 typedef struct
 {
-  const char *name, *xml;
+  char *name;
+  GString *contents;
 } Part;
+
+static void
+clear_part (gpointer data)
+{
+  Part *part = data;
+
+  g_free (part->name);
+  g_string_free (part->contents, TRUE);
+}
+
+static GArray *
+new_parts (void)
+{
+  GArray *parts = g_array_new (FALSE, FALSE, sizeof (Part));
+
+  g_array_set_clear_func (parts, clear_part);
+
+  return parts;
+}
+
+/* Returns the contents of the new part, which can be added to. (transfer none) */
+static GString *
+begin_part (GArray *parts, const char *name, const char *start)
+{
+  Part part = {.name = g_strdup (name), .contents = g_string_new (start)};
+
+  g_array_append_val (parts, part);
+
+  return part.contents;
+}
 
 static gboolean
 add_part (zip_t *zip, const Part *part)
 {
-  zip_source_t *source = zip_source_buffer_create (part->xml, strlen (part->xml), 0, NULL);
+  zip_source_t *source
+      = zip_source_buffer_create (part->contents->str, part->contents->len, 0, NULL);
   zip_int64_t index = source != NULL ? zip_file_add (zip, part->name, source, 0) : -1;
 
   if (index < 0)
@@ -118,7 +182,7 @@ add_part (zip_t *zip, const Part *part)
 }
 
 static gboolean
-write_archive (zip_source_t *buffer, const Part *parts, guint n_parts)
+write_archive (zip_source_t *buffer, const GArray *parts)
 {
   zip_t *zip = zip_open_from_source (buffer, ZIP_TRUNCATE, NULL);
   gboolean is_written = zip != NULL;
@@ -127,8 +191,8 @@ write_archive (zip_source_t *buffer, const Part *parts, guint n_parts)
     return FALSE;
   /* The archive has taken the caller's reference. */
   zip_source_keep (buffer);
-  for (guint i = 0; is_written && i < n_parts; i++)
-    is_written = add_part (zip, &parts[i]);
+  for (guint i = 0; is_written && i < parts->len; i++)
+    is_written = add_part (zip, &g_array_index (parts, Part, i));
   if (is_written && zip_close (zip) == 0)
     return TRUE;
   zip_discard (zip);
@@ -150,33 +214,96 @@ read_archive (zip_source_t *buffer, GString *out)
   return zip_source_close (buffer) == 0 && n == 0;
 }
 
-GBytes *
-safeguard_docx_pack (
-    const char *document, const char *footer, const char *title, gboolean is_public, GError **error)
+static gboolean
+pack (const GArray *parts, GString *archive)
 {
-  g_autoptr (GString) properties = g_string_new (properties_start);
-
-  safeguard_markup_add_element (properties, "dc:title", title);
-  g_string_append (properties, "</cp:coreProperties>");
-
-  const Part parts[] = {
-      {"[Content_Types].xml", content_types},
-      {"_rels/.rels", package_relationships},
-      {"word/document.xml", document},
-      {"word/_rels/document.xml.rels", document_relationships},
-      {"word/styles.xml", styles},
-      {"word/numbering.xml", numbering},
-      {"word/settings.xml", settings},
-      {"word/footer.xml", footer},
-      {"docProps/core.xml", properties->str},
-  };
-  g_autoptr (GString) archive = g_string_new (NULL);
   zip_source_t *buffer = zip_source_buffer_create (NULL, 0, 0, NULL);
-  gboolean is_packed = buffer != NULL && write_archive (buffer, parts, G_N_ELEMENTS (parts))
-                       && read_archive (buffer, archive);
+  gboolean is_packed
+      = buffer != NULL && write_archive (buffer, parts) && read_archive (buffer, archive);
 
   zip_source_free (buffer);
-  if (!is_packed)
+
+  return is_packed;
+}
+
+static gboolean
+add_chart (GArray *parts, guint number, const char *chart, const char *sheet)
+{
+  g_autofree char *name = g_strdup_printf ("word/charts/chart%u.xml", number);
+  g_autofree char *relationships = g_strdup_printf ("word/charts/_rels/chart%u.xml.rels", number);
+  g_autofree char *data = g_strdup_printf ("word/embeddings/chart%u.xlsx", number);
+  g_autoptr (GArray) workbook = new_parts ();
+
+  begin_part (parts, name, chart);
+  g_string_printf (begin_part (parts, relationships, NULL),
+                   ONE_RELATIONSHIP ("data", "package", "../embeddings/chart%u.xlsx"), number);
+  for (guint i = 0; i < G_N_ELEMENTS (workbook_parts); i++)
+    begin_part (workbook, workbook_parts[i][0], workbook_parts[i][1]);
+  begin_part (workbook, "xl/worksheets/sheet1.xml", sheet);
+
+  return pack (workbook, begin_part (parts, data, NULL));
+}
+
+static void
+add_numbering (GArray *parts, guint n_lists)
+{
+  GString *xml = begin_part (parts, "word/numbering.xml", numbering_start);
+
+  for (guint i = 0; i < n_lists; i++)
+    g_string_append_printf (
+        xml,
+        "<w:num w:numId='%u'><w:abstractNumId w:val='1'/>"
+        "<w:lvlOverride w:ilvl='0'><w:startOverride w:val='1'/></w:lvlOverride></w:num>",
+        i + 2);
+  g_string_append (xml, "</w:numbering>");
+}
+
+static gboolean
+add_parts (GArray *parts, const SafeguardDocx *docx)
+{
+  GString *types = begin_part (parts, "[Content_Types].xml", content_types_start);
+
+  begin_part (parts, "_rels/.rels", package_relationships);
+  begin_part (parts, "word/document.xml", docx->document);
+
+  GString *relationships
+      = begin_part (parts, "word/_rels/document.xml.rels", document_relationships_start);
+
+  begin_part (parts, "word/styles.xml", styles);
+  add_numbering (parts, docx->n_lists);
+  begin_part (parts, "word/settings.xml", settings);
+  begin_part (parts, "word/footer.xml", docx->footer);
+
+  GString *properties = begin_part (parts, "docProps/core.xml", properties_start);
+
+  safeguard_markup_add_element (properties, "dc:title", docx->title);
+  g_string_append (properties, "</cp:coreProperties>");
+  for (guint n = 1; n <= docx->charts->len; n++)
+    {
+      g_string_append_printf (types,
+                              "<Override PartName='/word/charts/chart%u.xml'"
+                              " ContentType='" OFFICE_TYPE "drawingml.chart+xml'/>",
+                              n);
+      g_string_append_printf (relationships,
+                              "<Relationship Id='chart%u' Type='" OFFICE "chart'"
+                              " Target='charts/chart%u.xml'/>",
+                              n, n);
+      if (!add_chart (parts, n, docx->charts->pdata[n - 1], docx->chart_sheets->pdata[n - 1]))
+        return FALSE;
+    }
+  g_string_append (types, "</Types>");
+  g_string_append (relationships, "</Relationships>");
+
+  return TRUE;
+}
+
+GBytes *
+safeguard_docx_pack (const SafeguardDocx *docx, gboolean is_public, GError **error)
+{
+  g_autoptr (GArray) parts = new_parts ();
+  g_autoptr (GString) archive = g_string_new (NULL);
+
+  if (!add_parts (parts, docx) || !pack (parts, archive))
     {
       safeguard_error_set_with_remedy (error, SAFEGUARD_ERROR_TOO_LARGE, NULL,
                                        "Close other programs, or use HTML instead.",

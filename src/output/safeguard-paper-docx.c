@@ -4,12 +4,17 @@
 
 #include <string.h>
 
+#include "safeguard-chart-writers-private.h"
 #include "safeguard-docx-package-private.h"
 #include "safeguard-markup-writer-private.h"
 #include "safeguard-paper-blocks-private.h"
 
 #define LABEL_WIDTH 2900
 #define LINE_HEIGHT 300
+#define CHART_HEIGHT 3900
+#define MAX_CHART_HEIGHT 13000
+/* Drawings are measured in English Metric Units. */
+#define EMU_PER_TWIP 635u
 /* A table that has no more rows than this stays on one page. */
 #define MAX_ROWS_TOGETHER 8
 /* A row with more bytes than this in a cell may be split between pages. */
@@ -46,15 +51,140 @@ add_run (const char *escaped, gboolean is_prompt, gpointer xml)
 }
 
 static void
-add_paragraph (GString *xml, const char *style, Layout layout, const char *text)
+begin_paragraph (GString *xml, const char *style, Layout layout)
 {
   g_string_append_printf (xml, "<w:p><w:pPr><w:pStyle w:val='%s'/>%s%s%s%s</w:pPr>", style,
                           layout & KEEP_WITH_NEXT ? "<w:keepNext/>" : "",
                           layout & STARTS_PAGE ? "<w:pageBreakBefore/>" : "",
                           layout & AFTER_TABLE ? "<w:spacing w:before='180'/>" : "",
                           layout & ALIGN_RIGHT ? "<w:jc w:val='right'/>" : "");
+}
+
+static void
+end_paragraph (GString *xml, const char *text)
+{
   safeguard_paper_split (text, add_run, xml);
   g_string_append (xml, "</w:p>");
+}
+
+static void
+add_paragraph (GString *xml, const char *style, Layout layout, const char *text)
+{
+  begin_paragraph (xml, style, layout);
+  end_paragraph (xml, text);
+}
+
+static void
+add_numbered (GString *xml, const SafeguardPaperBlock *block, Layout layout)
+{
+  g_string_append_printf (xml,
+                          "<w:p><w:pPr><w:pStyle w:val='%s'/>%s%s"
+                          "<w:numPr><w:ilvl w:val='%u'/><w:numId w:val='%u'/></w:numPr>%s</w:pPr>",
+                          block->is_bold ? "NumberedTitle" : "ListNumber",
+                          layout & KEEP_WITH_NEXT ? "<w:keepNext/>" : "",
+                          layout & STARTS_PAGE ? "<w:pageBreakBefore/>" : "", block->size - 1,
+                          block->list + 1,
+                          layout & AFTER_TABLE ? "<w:spacing w:before='220'/>" : "");
+  end_paragraph (xml, block->text);
+}
+
+static void
+add_caption (GString *xml, const SafeguardPaperBlock *block, Layout layout)
+{
+  begin_paragraph (xml, "Caption", layout);
+  add_run ("Table ", FALSE, xml);
+  g_string_append_printf (
+      xml, "<w:fldSimple w:instr=' SEQ Table \\* ARABIC '><w:r><w:t>%u</w:t></w:r></w:fldSimple>",
+      block->number);
+  add_run (": ", FALSE, xml);
+  end_paragraph (xml, block->text);
+}
+
+/* --- headings and the table of contents */
+
+static void
+add_heading (GString *xml, const SafeguardPaper *paper, guint position, Layout layout)
+{
+  static const char *const styles[] = {"Heading1", "Heading2", "Heading3"};
+  const SafeguardPaperBlock *block = &g_array_index (paper->blocks, SafeguardPaperBlock, position);
+
+  begin_paragraph (xml, styles[block->size - 1], layout);
+  if (paper->has_contents)
+    g_string_append_printf (
+        xml, "<w:bookmarkStart w:id='%u' w:name='_Toc%09u'/><w:bookmarkEnd w:id='%u'/>", position,
+        position, position);
+  end_paragraph (xml, block->text);
+}
+
+static void
+add_contents (GString *xml,
+              const SafeguardPaper *paper,
+              const SafeguardPaperBlock *contents,
+              Layout layout)
+{
+  static const char *const styles[] = {"TOC1", "TOC2", "TOC3"};
+  guint n_entries = 0;
+
+  add_paragraph (xml, "TOCHeading", layout, contents->text);
+  for (guint i = 0; i < paper->blocks->len; i++)
+    {
+      const SafeguardPaperBlock *heading = &g_array_index (paper->blocks, SafeguardPaperBlock, i);
+
+      if (!safeguard_paper_is_in_contents (paper, contents, i))
+        continue;
+      g_string_append (
+          xml, n_entries > 0
+                   ? "</w:p>"
+                   : "<w:sdt><w:sdtPr><w:docPartObj><w:docPartGallery w:val='Table of Contents'/>"
+                     "<w:docPartUnique/></w:docPartObj></w:sdtPr><w:sdtContent>");
+      begin_paragraph (xml, styles[heading->size - 1], 0);
+      if (n_entries++ == 0)
+        g_string_append_printf (xml,
+                                "<w:r><w:fldChar w:fldCharType='begin'/></w:r>"
+                                "<w:r><w:instrText xml:space='preserve'> TOC \\o \"1-%u\" \\h \\z "
+                                "\\u </w:instrText></w:r>"
+                                "<w:r><w:fldChar w:fldCharType='separate'/></w:r>",
+                                contents->size);
+      g_string_append_printf (xml, "<w:hyperlink w:anchor='_Toc%09u' w:history='1'>", i);
+      safeguard_paper_split (heading->text, add_run, xml);
+      g_string_append (xml, "</w:hyperlink>");
+    }
+  if (n_entries > 0)
+    g_string_append (xml,
+                     "<w:r><w:fldChar w:fldCharType='end'/></w:r></w:p></w:sdtContent></w:sdt>");
+}
+
+/* --- charts */
+
+static guint
+get_chart_height (const SafeguardChart *chart)
+{
+  if (chart->type != SAFEGUARD_CHART_BAR)
+    return CHART_HEIGHT;
+
+  return MIN (MAX_CHART_HEIGHT, (chart->n_series > 1 ? 1300 : 900)
+                                    + chart->n_categories * (140 + 240 * chart->n_series));
+}
+
+static void
+add_chart (GString *xml, const SafeguardPaperBlock *block, Layout layout)
+{
+  begin_paragraph (xml, "Chart", layout);
+  g_string_append_printf (
+      xml,
+      "<w:r><w:drawing><wp:inline xmlns:wp='" SAFEGUARD_DOCX_DRAWING "wordprocessingDrawing'"
+      " distT='0' distB='0' distL='0' distR='0'><wp:extent cx='%u' cy='%u'/>"
+      "<wp:effectExtent l='0' t='0' r='0' b='0'/><wp:docPr id='%u' name='Chart %u' descr=\"",
+      SAFEGUARD_DOCX_TEXT_WIDTH * EMU_PER_TWIP, get_chart_height (block->chart) * EMU_PER_TWIP,
+      block->number, block->number);
+  safeguard_markup_add_text (xml, block->chart->alt_text);
+  g_string_append_printf (xml,
+                          "\"/><wp:cNvGraphicFramePr/><a:graphic xmlns:a='" SAFEGUARD_DOCX_DRAWING
+                          "main'>"
+                          "<a:graphicData uri='" SAFEGUARD_DOCX_DRAWING "chart'>"
+                          "<c:chart xmlns:c='" SAFEGUARD_DOCX_DRAWING "chart' r:id='chart%u'/>"
+                          "</a:graphicData></a:graphic></wp:inline></w:drawing></w:r></w:p>",
+                          block->number);
 }
 
 /* --- column widths */
@@ -273,7 +403,6 @@ is_table (const SafeguardPaperBlock *block)
 static guint
 add_block (GString *xml, const SafeguardPaper *paper, guint position)
 {
-  static const char *const headings[] = {"Heading1", "Heading2", "Heading3"};
   const SafeguardPaperBlock *block = &g_array_index (paper->blocks, SafeguardPaperBlock, position);
   Layout start = block->starts_page ? STARTS_PAGE : 0;
   Layout layout = start | (position > 0 && is_table (block - 1) ? AFTER_TABLE : 0);
@@ -281,12 +410,14 @@ add_block (GString *xml, const SafeguardPaper *paper, guint position)
 
   if (block->type == SAFEGUARD_PAPER_ANSWER_BOX && block->text[0] != '\0')
     add_paragraph (xml, "Question", start, block->text);
+  else if (block->type == SAFEGUARD_PAPER_TABLE && block->number > 0)
+    add_caption (xml, block, start);
   else if (is_table (block) && layout != 0)
     add_paragraph (xml, "TableGap", start, ""); /* Word would join two tables that touch */
   switch (block->type)
     {
     case SAFEGUARD_PAPER_HEADING:
-      add_paragraph (xml, headings[block->size - 1], start, block->text);
+      add_heading (xml, paper, position, start);
       break;
     case SAFEGUARD_PAPER_PARAGRAPH:
       /* A paragraph that introduces a list or a table stays with it. */
@@ -312,6 +443,19 @@ add_block (GString *xml, const SafeguardPaper *paper, guint position)
     case SAFEGUARD_PAPER_TABLE:
       add_table (xml, block);
       break;
+    case SAFEGUARD_PAPER_NUMBERED:
+      /* An item stays with what is listed under it. */
+      if (next < paper->blocks->len && !block[1].starts_page
+          && (is_table (block + 1) || (block->size == 1 && block[1].sub_number > 0)))
+        layout |= KEEP_WITH_NEXT;
+      add_numbered (xml, block, layout);
+      break;
+    case SAFEGUARD_PAPER_CONTENTS:
+      add_contents (xml, paper, block, start);
+      break;
+    case SAFEGUARD_PAPER_CHART:
+      add_chart (xml, block, start);
+      break;
     }
   if (next == paper->blocks->len && is_table (block))
     add_paragraph (xml, "TableGap", 0, ""); /* a document must end in a paragraph */
@@ -325,14 +469,24 @@ write_document (const SafeguardPaper *paper)
   GString *xml = g_string_new (SAFEGUARD_DOCX_DECLARATION "<w:document" SAFEGUARD_DOCX_NAMESPACES
                                                           "><w:body>");
 
-  add_paragraph (xml, "Title", 0, paper->title);
+  if (paper->cover != NULL)
+    {
+      g_string_append (
+          xml, "<w:p><w:pPr><w:pStyle w:val='Title'/><w:spacing w:before='4200' w:after='480'/>"
+               "<w:jc w:val='center'/></w:pPr>");
+      end_paragraph (xml, paper->title);
+      add_paragraph (xml, "Subtitle", 0, paper->cover);
+    }
+  else
+    add_paragraph (xml, "Title", 0, paper->title);
   for (guint i = 0; i < paper->blocks->len;)
     i = add_block (xml, paper, i);
   g_string_append (xml, "<w:sectPr><w:footerReference w:type='default' r:id='footer'/>"
                         "<w:pgSz w:w='11906' w:h='16838'/>"
                         "<w:pgMar w:top='1134' w:right='1134' w:bottom='1304' w:left='1134'"
-                        " w:header='567' w:footer='567' w:gutter='0'/>"
-                        "</w:sectPr></w:body></w:document>");
+                        " w:header='567' w:footer='567' w:gutter='0'/>");
+  g_string_append_printf (xml, "%s</w:sectPr></w:body></w:document>",
+                          paper->cover != NULL ? "<w:titlePg/>" : "");
 
   return g_string_free (xml, FALSE);
 }
@@ -369,6 +523,26 @@ safeguard_paper_to_docx (const SafeguardPaper *self, gboolean is_public, GError 
 {
   g_autofree char *document = write_document (self);
   g_autofree char *footer = write_footer (self);
+  g_autoptr (GPtrArray) charts = g_ptr_array_new_with_free_func (g_free);
+  g_autoptr (GPtrArray) sheets = g_ptr_array_new_with_free_func (g_free);
 
-  return safeguard_docx_pack (document, footer, self->name, is_public, error);
+  for (guint i = 0; i < self->blocks->len; i++)
+    {
+      const SafeguardChart *chart = g_array_index (self->blocks, SafeguardPaperBlock, i).chart;
+
+      if (chart != NULL)
+        {
+          g_ptr_array_add (charts, safeguard_chart_to_drawingml (chart));
+          g_ptr_array_add (sheets, safeguard_chart_to_worksheet (chart));
+        }
+    }
+
+  SafeguardDocx docx = {.document = document,
+                        .footer = footer,
+                        .title = self->name,
+                        .n_lists = self->n_lists,
+                        .charts = charts,
+                        .chart_sheets = sheets};
+
+  return safeguard_docx_pack (&docx, is_public, error);
 }

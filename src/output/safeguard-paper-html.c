@@ -4,6 +4,7 @@
 
 #include <string.h>
 
+#include "safeguard-chart-writers-private.h"
 #include "safeguard-markup-writer-private.h"
 #include "safeguard-paper-blocks-private.h"
 #include "safeguard-printed-page-private.h"
@@ -21,6 +22,19 @@ static const char style[]
       ".notice{font-weight:700;border-left:4px solid #b00;padding-left:.6em}\n"
       ".question{font-weight:700;margin-bottom:.3em}\n"
       ".answer{border:1px solid #666;break-inside:avoid}\n"
+      ".cover{margin:25vh 0;text-align:center}.cover h1{font-size:2.4em}.cover p{font-size:1.3em}\n"
+      "nav ul{list-style:none;padding:0}nav .level2{margin-left:1.2em}nav "
+      ".level3{margin-left:2.4em}\n"
+      "ol{margin:.5em 0;padding-left:2em}ol.bold{font-weight:700;break-after:avoid}\n"
+      ".sub-item{margin:.3em 0 .3em 4.6em;text-indent:-2.6em}\n"
+      ".sub-item span{display:inline-block;min-width:2.6em;text-indent:0}\n"
+      ".table caption,.chart caption{font-size:1.05em;margin:.6em 0 .3em}\n"
+      ".chart{margin:0 0 1em;overflow-x:auto}.chart th,.chart td{vertical-align:middle}\n"
+      ".chart svg{display:block;width:100%;height:1.2em}.bar{width:50%}.bars th,.bars "
+      "td{border:0}\n"
+      ".columns table{table-layout:fixed;min-width:30em}.corner{width:20%}.plot svg{height:12em}\n"
+      ".columns td,.columns th[scope=col]{text-align:center;padding:.3em 0}\n"
+      ".chart .key{display:inline-block;width:1.6em;height:.8em;margin-right:.4em}\n"
       "hr{margin:2em 0}@media print{hr{break-after:page;border:0;margin:0}}\n"
       "</style>\n";
 
@@ -64,7 +78,14 @@ add_table (GString *page, const SafeguardPaperBlock *block)
   /* A wide table scrolls, so a keyboard must be able to reach it. */
   g_string_append (page, "<div class=\"table\" tabindex=\"0\">\n<table aria-label=\"");
   safeguard_markup_add_text (page, table->title);
-  g_string_append (page, "\">\n<thead><tr>\n");
+  g_string_append (page, "\">\n");
+  if (block->number > 0)
+    {
+      g_autofree char *caption = g_strdup_printf ("Table %u: %s", block->number, block->text);
+
+      add_element (page, "caption", "", caption);
+    }
+  g_string_append (page, "<thead><tr>\n");
   for (guint i = 0; i < table->columns->len; i++)
     add_element (page, "th",
                  safeguard_paper_is_number_column (table, i) ? " scope=\"col\" class=\"number\""
@@ -82,10 +103,52 @@ add_table (GString *page, const SafeguardPaperBlock *block)
   g_string_append (page, "</tbody>\n</table>\n</div>\n");
 }
 
+/* Each item has its own list, because tables and paragraphs can come between items. */
+static void
+add_numbered (GString *page, const SafeguardPaperBlock *block)
+{
+  if (block->size == 1)
+    g_string_append_printf (page, "<ol start=\"%u\"%s><li>", block->number,
+                            block->is_bold ? " class=\"bold\"" : "");
+  else
+    g_string_append_printf (page, "<p class=\"sub-item\"><span>%u.%u </span>", block->number,
+                            block->sub_number);
+  safeguard_paper_split (block->text, add_run, page);
+  g_string_append (page, block->size == 1 ? "</li></ol>\n" : "</p>\n");
+}
+
+static void
+add_contents (GString *page, const SafeguardPaper *paper, const SafeguardPaperBlock *contents)
+{
+  g_string_append (page, "<nav>\n");
+  add_element (page, "h2", "", contents->text);
+  g_string_append (page, "<ul>\n");
+  for (guint i = 0; i < paper->blocks->len; i++)
+    if (safeguard_paper_is_in_contents (paper, contents, i))
+      {
+        const SafeguardPaperBlock *heading = &g_array_index (paper->blocks, SafeguardPaperBlock, i);
+
+        g_string_append_printf (page, "<li class=\"level%u\"><a href=\"#section-%u\">",
+                                heading->size, i);
+        safeguard_paper_split (heading->text, add_run, page);
+        g_string_append (page, "</a></li>\n");
+      }
+  g_string_append (page, "</ul>\n</nav>\n");
+}
+
+static void
+add_heading (GString *page, const SafeguardPaper *paper, guint position)
+{
+  static const char *const tags[] = {"h2", "h3", "h4"};
+  const SafeguardPaperBlock *block = &g_array_index (paper->blocks, SafeguardPaperBlock, position);
+  g_autofree char *id = g_strdup_printf (" id=\"section-%u\"", position);
+
+  add_element (page, tags[block->size - 1], paper->has_contents ? id : "", block->text);
+}
+
 static void
 add_block (GString *page, const SafeguardPaper *paper, guint position)
 {
-  static const char *const headings[] = {"h2", "h3", "h4"};
   const SafeguardPaperBlock *block = &g_array_index (paper->blocks, SafeguardPaperBlock, position);
   gboolean is_first = !safeguard_paper_continues (paper, position);
   gboolean is_last = !safeguard_paper_continues (paper, position + 1);
@@ -95,7 +158,7 @@ add_block (GString *page, const SafeguardPaper *paper, guint position)
   switch (block->type)
     {
     case SAFEGUARD_PAPER_HEADING:
-      add_element (page, headings[block->size - 1], "", block->text);
+      add_heading (page, paper, position);
       break;
     case SAFEGUARD_PAPER_PARAGRAPH:
       add_element (page, "p", "", block->text);
@@ -123,6 +186,15 @@ add_block (GString *page, const SafeguardPaper *paper, guint position)
     case SAFEGUARD_PAPER_TABLE:
       add_table (page, block);
       break;
+    case SAFEGUARD_PAPER_NUMBERED:
+      add_numbered (page, block);
+      break;
+    case SAFEGUARD_PAPER_CONTENTS:
+      add_contents (page, paper, block);
+      break;
+    case SAFEGUARD_PAPER_CHART:
+      safeguard_chart_append_html (block->chart, page);
+      break;
     }
 }
 
@@ -131,7 +203,14 @@ safeguard_paper_to_html (const SafeguardPaper *self, gboolean is_public)
 {
   GString *page = safeguard_printed_page_begin_styled (self->name, style);
 
+  if (self->cover != NULL)
+    g_string_append (page, "<div class=\"cover\">\n");
   add_element (page, "h1", "", self->title);
+  if (self->cover != NULL)
+    {
+      add_element (page, "p", "", self->cover);
+      g_string_append (page, "</div>\n");
+    }
   for (guint i = 0; i < self->blocks->len; i++)
     add_block (page, self, i);
   add_element (page, "footer", "", self->footer);

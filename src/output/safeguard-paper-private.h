@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #pragma once
 
+#include "safeguard-chart-private.h"
 #include "safeguard-listing-private.h"
 
 /* A document for people, such as a letter or minutes. It is built once, and written as a Word file
@@ -20,6 +21,8 @@ G_DEFINE_AUTOPTR_CLEANUP_FUNC (SafeguardPaper, safeguard_paper_free)
 
 /* The title at the top of the first page. */
 void safeguard_paper_set_title (SafeguardPaper *self, const char *title);
+/* Puts the title on a cover page, with @text below it. The cover page has no footer. */
+void safeguard_paper_set_cover (SafeguardPaper *self, const char *text);
 /* The title in the file's properties. It must contain no personal data. */
 void safeguard_paper_set_name (SafeguardPaper *self, const char *name);
 /* @text is beside the page number on every page. @page and @of are the words in "Page 1 of 2". */
@@ -37,6 +40,14 @@ void safeguard_paper_add_paragraph (SafeguardPaper *self, const char *text);
 void safeguard_paper_add_notice (SafeguardPaper *self, const char *text);
 /* Consecutive bullets form one list. */
 void safeguard_paper_add_bullet (SafeguardPaper *self, const char *text);
+/* An item that is numbered "1." at @level 1, or "1.1" at @level 2. The numbers continue past
+ * paragraphs and tables, and start again after a heading. */
+void safeguard_paper_add_numbered (SafeguardPaper *self, guint level, const char *text);
+/* The same at level 1, in bold, as on an agenda. */
+void safeguard_paper_add_numbered_title (SafeguardPaper *self, const char *text);
+/* A table of contents with the title @text. It links to every later heading up to @max_level. In
+ * Word it has page numbers once it is updated, because only Word knows where its pages end. */
+void safeguard_paper_add_contents (SafeguardPaper *self, const char *text, guint max_level);
 /* Consecutive fields form one table of labels and values. An empty @text leaves room to write. */
 void safeguard_paper_add_field (SafeguardPaper *self, const char *label, const char *text);
 /* The question @text, which may be empty, above a box that is @n_lines high. */
@@ -47,5 +58,12 @@ void safeguard_paper_add_answer_box (SafeguardPaper *self, const char *text, gui
 void safeguard_paper_take_table (SafeguardPaper *self, SafeguardListing *listing);
 /* The same, with the last row in bold. */
 void safeguard_paper_take_table_with_total (SafeguardPaper *self, SafeguardListing *listing);
+/* The same below a numbered caption: "Table 1: @caption". */
+void safeguard_paper_take_captioned_table (SafeguardPaper *self,
+                                           const char *caption,
+                                           SafeguardListing *listing,
+                                           gboolean has_total);
+/* Takes @chart, and adds it unless all its values are missing. It cannot contain prompts. */
+void safeguard_paper_take_chart (SafeguardPaper *self, SafeguardChart *chart);
 /* What comes next starts a new page. */
 void safeguard_paper_add_page_break (SafeguardPaper *self);

@@ -9,6 +9,7 @@ static void
 clear_block (gpointer block)
 {
   g_clear_pointer (&((SafeguardPaperBlock *)block)->table, safeguard_listing_free);
+  g_clear_pointer (&((SafeguardPaperBlock *)block)->chart, safeguard_chart_free);
 }
 
 SafeguardPaper *
@@ -45,6 +46,16 @@ safeguard_paper_set_title (SafeguardPaper *self, const char *title)
 }
 
 void
+safeguard_paper_set_cover (SafeguardPaper *self, const char *text)
+{
+  self->cover = copy (self, text);
+  if (self->blocks->len > 0)
+    g_array_index (self->blocks, SafeguardPaperBlock, 0).starts_page = TRUE;
+  else
+    self->next_starts_page = TRUE;
+}
+
+void
 safeguard_paper_set_name (SafeguardPaper *self, const char *name)
 {
   self->name = copy (self, name);
@@ -78,6 +89,8 @@ safeguard_paper_add_heading (SafeguardPaper *self, guint level, const char *text
 {
   g_return_if_fail (level >= 1 && level <= 3);
 
+  if (text != NULL)
+    self->number = self->sub_number = 0;
   add (self, (SafeguardPaperBlock){.type = SAFEGUARD_PAPER_HEADING, .text = text, .size = level});
 }
 
@@ -99,6 +112,51 @@ safeguard_paper_add_bullet (SafeguardPaper *self, const char *text)
   add (self, (SafeguardPaperBlock){.type = SAFEGUARD_PAPER_BULLET, .text = text});
 }
 
+static void
+add_numbered (SafeguardPaper *self, guint level, gboolean is_bold, const char *text)
+{
+  if (text == NULL)
+    return;
+  if (self->number == 0)
+    {
+      self->n_lists++;
+      level = 1;
+    }
+  self->number += level == 1;
+  self->sub_number = level == 1 ? 0 : self->sub_number + 1;
+  add (self, (SafeguardPaperBlock){.type = SAFEGUARD_PAPER_NUMBERED,
+                                   .text = text,
+                                   .size = level,
+                                   .is_bold = is_bold,
+                                   .list = self->n_lists,
+                                   .number = self->number,
+                                   .sub_number = self->sub_number});
+}
+
+void
+safeguard_paper_add_numbered (SafeguardPaper *self, guint level, const char *text)
+{
+  g_return_if_fail (level == 1 || level == 2);
+
+  add_numbered (self, level, FALSE, text);
+}
+
+void
+safeguard_paper_add_numbered_title (SafeguardPaper *self, const char *text)
+{
+  add_numbered (self, 1, TRUE, text);
+}
+
+void
+safeguard_paper_add_contents (SafeguardPaper *self, const char *text, guint max_level)
+{
+  g_return_if_fail (max_level >= 1 && max_level <= 3);
+
+  self->has_contents = TRUE;
+  add (self,
+       (SafeguardPaperBlock){.type = SAFEGUARD_PAPER_CONTENTS, .text = text, .size = max_level});
+}
+
 void
 safeguard_paper_add_field (SafeguardPaper *self, const char *label, const char *text)
 {
@@ -112,27 +170,46 @@ safeguard_paper_add_answer_box (SafeguardPaper *self, const char *text, guint n_
                  .type = SAFEGUARD_PAPER_ANSWER_BOX, .text = text, .size = MAX (n_lines, 1)});
 }
 
-static void
-take_table (SafeguardPaper *self, SafeguardListing *listing, gboolean has_total)
+void
+safeguard_paper_take_captioned_table (SafeguardPaper *self,
+                                      const char *caption,
+                                      SafeguardListing *listing,
+                                      gboolean has_total)
 {
   if (safeguard_listing_get_n_rows (listing) == 0)
     safeguard_listing_free (listing);
   else
-    add (self,
-         (SafeguardPaperBlock){
-             .type = SAFEGUARD_PAPER_TABLE, .text = "", .table = listing, .has_total = has_total});
+    add (self, (SafeguardPaperBlock){.type = SAFEGUARD_PAPER_TABLE,
+                                     .text = caption != NULL ? caption : "",
+                                     .table = listing,
+                                     .has_total = has_total,
+                                     .number = caption != NULL ? ++self->n_captions : 0});
 }
 
 void
 safeguard_paper_take_table (SafeguardPaper *self, SafeguardListing *listing)
 {
-  take_table (self, listing, FALSE);
+  safeguard_paper_take_captioned_table (self, NULL, listing, FALSE);
 }
 
 void
 safeguard_paper_take_table_with_total (SafeguardPaper *self, SafeguardListing *listing)
 {
-  take_table (self, listing, TRUE);
+  safeguard_paper_take_captioned_table (self, NULL, listing, TRUE);
+}
+
+void
+safeguard_paper_take_chart (SafeguardPaper *self, SafeguardChart *chart)
+{
+  double low, high;
+
+  if (safeguard_chart_get_range (chart, &low, &high))
+    add (self, (SafeguardPaperBlock){.type = SAFEGUARD_PAPER_CHART,
+                                     .text = "",
+                                     .chart = chart,
+                                     .number = ++self->n_charts});
+  else
+    safeguard_chart_free (chart);
 }
 
 void
@@ -152,6 +229,17 @@ safeguard_paper_continues (const SafeguardPaper *self, guint position)
   const SafeguardPaperBlock *block = &g_array_index (self->blocks, SafeguardPaperBlock, position);
 
   return block->type == block[-1].type && !block->starts_page;
+}
+
+gboolean
+safeguard_paper_is_in_contents (const SafeguardPaper *self,
+                                const SafeguardPaperBlock *contents,
+                                guint position)
+{
+  const SafeguardPaperBlock *block = &g_array_index (self->blocks, SafeguardPaperBlock, position);
+
+  return block > contents && block->type == SAFEGUARD_PAPER_HEADING
+         && block->size <= contents->size;
 }
 
 char *

@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 /* The Word and HTML writers, and every document through the C API. */
+#include <math.h>
 #include <string.h>
 
 #include "safeguard-paper-writers-private.h"
@@ -56,7 +57,7 @@ on_text (
 }
 
 static Body
-read_body (GBytes *file)
+read_part (GBytes *file, const char *name)
 {
   static const GMarkupParser parser = {on_start, on_end, on_text, NULL, NULL};
   Body self = {g_string_new (NULL), g_string_new (NULL), g_array_new (FALSE, FALSE, sizeof (int))};
@@ -64,7 +65,7 @@ read_body (GBytes *file)
   g_autoptr (GString) xml = g_string_new (NULL);
   g_autoptr (GError) error = NULL;
   zip_t *zip = safeguard_zip_open (file);
-  zip_file_t *part = zip_fopen (zip, "word/document.xml", 0);
+  zip_file_t *part = zip_fopen (zip, name, 0);
   char chunk[4096];
 
   for (zip_int64_t n; (n = zip_fread (part, chunk, sizeof chunk)) > 0;)
@@ -78,6 +79,12 @@ read_body (GBytes *file)
   g_assert_no_error (error);
 
   return self;
+}
+
+static Body
+read_body (GBytes *file)
+{
+  return read_part (file, "word/document.xml");
 }
 
 static Body
@@ -328,6 +335,95 @@ test_errors (void)
     }
 }
 
+static SafeguardPaper *
+make_report (void)
+{
+  static const char *const years[] = {"2022/23", "2023/24", "2024/25", "<A & B>", NULL};
+  static const SafeguardColumnType formats[]
+      = {SAFEGUARD_COLUMN_PENCE, SAFEGUARD_COLUMN_PERCENT, SAFEGUARD_COLUMN_COUNT};
+  const SafeguardListingColumn columns[] = {{"a", "Agency", SAFEGUARD_COLUMN_TEXT, FALSE}, {0}};
+  SafeguardListing *table = safeguard_listing_new ("table", "Table", columns);
+  SafeguardPaper *paper = safeguard_paper_new ();
+  SafeguardChart *empty
+      = safeguard_chart_new (SAFEGUARD_CHART_BAR, "Empty", NULL, SAFEGUARD_COLUMN_COUNT, years);
+
+  safeguard_paper_set_title (paper, "Report");
+  safeguard_paper_set_footer (paper, "Report", "Page", "of");
+  safeguard_paper_set_cover (paper, "2024/25\nDraft");
+  safeguard_paper_add_contents (paper, "Contents", 1);
+  safeguard_paper_add_heading (paper, 1, "First");
+  safeguard_paper_add_numbered_title (paper, "One");
+  safeguard_paper_add_numbered (paper, 2, "One point one\nLead: Police");
+  safeguard_listing_put_text (table, "Police");
+  safeguard_paper_take_captioned_table (paper, "No rows",
+                                        safeguard_listing_new ("none", "None", columns), FALSE);
+  safeguard_paper_take_captioned_table (paper, "Agencies", table, FALSE);
+  safeguard_paper_add_numbered (paper, 1, "Two");
+  safeguard_paper_add_heading (paper, 2, "Inner");
+  safeguard_paper_add_numbered (paper, 1, "One again");
+  safeguard_paper_add_heading (paper, 1, "Second");
+  safeguard_chart_add_series (empty, "None", (const double[]){NAN, NAN, NAN, NAN});
+  safeguard_paper_take_chart (paper, empty);
+  for (SafeguardChartType type = SAFEGUARD_CHART_BAR; type <= SAFEGUARD_CHART_LINE; type++)
+    {
+      SafeguardChart *chart = safeguard_chart_new (type, "Title", "\"Alt\"", formats[type], years);
+
+      safeguard_chart_add_series (chart, "Here", (const double[]){50, NAN, 0, 75});
+      safeguard_chart_add_series (chart, "England", (const double[]){20, 30, -10, 60});
+      safeguard_paper_take_chart (paper, chart);
+    }
+
+  return paper;
+}
+
+/* A missing value has no point, and 0 has one. Word's units are pounds and fractions. */
+static void
+test_charts (void)
+{
+  static const char *const values[] = {"0.500.75", "0.500.75", "50075"};
+  g_autoptr (SafeguardPaper) paper = make_report ();
+  g_autoptr (GBytes) file = safeguard_paper_to_docx (paper, FALSE, NULL);
+  g_auto (Body) body = read_body (file);
+  g_autofree char *html = write_html (paper);
+
+  g_assert_cmpuint (count (body.elements->str, "c:chart "), ==, 3);
+  for (guint i = 0; i < 3; i++)
+    {
+      g_autofree char *name = g_strdup_printf ("word/charts/chart%u.xml", i + 1);
+      g_autofree char *cache = g_strconcat ("$B$5General", values[i], "Sheet1!$C$1", (char *)NULL);
+      g_auto (Body) chart = read_part (file, name);
+
+      g_assert_nonnull (strstr (chart.text->str, cache));
+      g_assert_cmpuint (count (chart.text->str, "<A & B>"), ==, 2);
+      g_assert_cmpuint (count (chart.elements->str, "c:pt "), ==, 2 * (1 + 4) + 3 + 4);
+    }
+  g_assert_cmpuint (count (html, "<figure"), ==, 3);
+  g_assert_cmpuint (count (html, ">Not shown<"), ==, 3);
+  g_assert_cmpuint (count (html, "<circle"), ==, 3 + 4);
+  /* One segment after the gap, three in the whole series, and two keys. */
+  g_assert_cmpuint (count (html, "<line"), ==, 1 + 3 + 2);
+  g_assert_null (strstr (html, "<A & B>"));
+}
+
+static void
+test_report_structure (void)
+{
+  g_autoptr (SafeguardPaper) paper = make_report ();
+  g_auto (Body) body = write_and_read (paper);
+  g_autofree char *html = write_html (paper);
+
+  g_assert_true (g_str_has_prefix (body.text->str, "Report|2024/25\nDraft|Contents|"));
+  g_assert_nonnull (strstr (body.text->str, "First|Second|First|One|"));
+  g_assert_nonnull (strstr (body.text->str, "|Table 1: Agencies|"));
+  g_assert_cmpuint (count (body.elements->str, "w:hyperlink "), ==, 2);
+  g_assert_cmpuint (count (body.elements->str, "w:fldChar "), ==, 3);
+  g_assert_cmpuint (count (body.elements->str, "w:numPr "), ==, 4);
+  g_assert_cmpuint (count (body.elements->str, "w:titlePg "), ==, 1);
+  g_assert_cmpuint (count (html, "<ol start=\"1\""), ==, 2);
+  g_assert_cmpuint (count (html, "<ol start=\"2\""), ==, 1);
+  g_assert_cmpuint (count (html, "href=\"#section-1\""), ==, count (html, "id=\"section-1\""));
+}
+
 int
 main (int argc, char **argv)
 {
@@ -335,6 +431,8 @@ main (int argc, char **argv)
   g_test_add_func ("/documents/text-stays-text", test_text_stays_text);
   g_test_add_func ("/documents/prompts", test_prompts);
   g_test_add_func ("/documents/widths", test_widths);
+  g_test_add_func ("/documents/charts", test_charts);
+  g_test_add_func ("/documents/report-structure", test_report_structure);
   g_test_add_func ("/documents/samples", test_samples);
   g_test_add_func ("/documents/errors", test_errors);
 

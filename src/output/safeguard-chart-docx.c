@@ -1,0 +1,251 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Writes a chart as DrawingML (ECMA-376, part 1, 21.2). Word rejects the whole file if an element
+ * is out of the schema's order, and treats many missing elements as true, so they are all given. */
+#include "safeguard-chart-writers-private.h"
+
+#include <math.h>
+
+#include "safeguard-docx-package-private.h"
+#include "safeguard-markup-writer-private.h"
+
+/* Lines with more points than this have no labels, which would overlap. */
+#define MAX_LABELLED_POINTS 13
+
+/* clang-format off */
+#define FILL(colour) "<a:solidFill><a:srgbClr val='" colour "'/></a:solidFill>"
+#define OUTLINE(colour) "<a:ln w='9525'>" FILL (colour) "</a:ln>"
+#define AXES "<c:axId val='1001'/><c:axId val='1002'/>"
+#define TEXT_STYLE \
+  "<c:txPr><a:bodyPr/><a:lstStyle/><a:p><a:pPr><a:defRPr sz='900'>" FILL ("000000") \
+  "<a:latin typeface='Arial'/></a:defRPr></a:pPr><a:endParaRPr lang='en-GB'/></a:p></c:txPr>"
+/* clang-format on */
+
+/* Adds a value in the unit that a spreadsheet uses: pounds for pence, and 0.5 for 50%. */
+static void
+add_value (GString *xml, const SafeguardChart *chart, double value)
+{
+  char digits[G_ASCII_DTOSTR_BUF_SIZE];
+
+  if (chart->format == SAFEGUARD_COLUMN_PENCE || chart->format == SAFEGUARD_COLUMN_PERCENT)
+    value /= 100;
+  g_string_append (xml, g_ascii_formatd (digits, sizeof digits, "%.15g", value));
+}
+
+static gboolean
+has_fractions (const SafeguardChart *chart)
+{
+  double unit = chart->format == SAFEGUARD_COLUMN_PENCE ? 100 : 1;
+
+  for (guint s = 0; s < chart->n_series; s++)
+    for (guint i = 0; i < chart->n_categories; i++)
+      if (fabs (remainder (chart->series[s].values[i], unit)) > 1e-6)
+        return TRUE;
+
+  return FALSE;
+}
+
+static const char *
+get_format_code (const SafeguardChart *chart, gboolean with_fractions)
+{
+  if (chart->format == SAFEGUARD_COLUMN_PENCE)
+    return with_fractions ? "&quot;£&quot;#,##0.00" : "&quot;£&quot;#,##0";
+  if (chart->format == SAFEGUARD_COLUMN_PERCENT)
+    return with_fractions ? "0.0%" : "0%";
+
+  return with_fractions ? "#,##0.0" : "#,##0";
+}
+
+static gboolean
+has_labels (const SafeguardChart *chart)
+{
+  return chart->type != SAFEGUARD_CHART_LINE
+         || (chart->n_series == 1 && chart->n_categories <= MAX_LABELLED_POINTS);
+}
+
+/* --- series */
+
+static void
+add_strings (GString *xml, char *const *strings, guint n)
+{
+  g_string_append_printf (xml, "<c:strCache><c:ptCount val='%u'/>", n);
+  for (guint i = 0; i < n; i++)
+    {
+      g_string_append_printf (xml, "<c:pt idx='%u'>", i);
+      safeguard_markup_add_element (xml, "c:v", strings[i]);
+      g_string_append (xml, "</c:pt>");
+    }
+  g_string_append (xml, "</c:strCache>");
+}
+
+static void
+add_appearance (GString *xml, const SafeguardChart *chart, guint series)
+{
+  static const char *const dashes[] = {"solid", "dash", "sysDot", "dashDot"};
+  static const char *const markers[] = {"circle", "square", "triangle", "diamond"};
+  const char *colour = safeguard_chart_get_colour (chart, series);
+
+  /* clang-format off */
+  if (chart->type == SAFEGUARD_CHART_LINE)
+    g_string_append_printf (xml,
+      "<c:spPr><a:ln w='25400'>" FILL ("%s") "<a:prstDash val='%s'/></a:ln></c:spPr>"
+      "<c:marker><c:symbol val='%s'/><c:size val='7'/><c:spPr>" FILL ("%s") OUTLINE ("%s") "</c:spPr></c:marker>",
+      colour, dashes[series], markers[series], colour, colour);
+  else
+    g_string_append_printf (xml,
+      "<c:spPr>" FILL ("%s") OUTLINE ("1F3864") "</c:spPr><c:invertIfNegative val='0'/>", colour);
+  if (has_labels (chart))
+    g_string_append_printf (xml,
+      "<c:dLbls><c:numFmt formatCode='%s' sourceLinked='0'/>"
+      "<c:spPr><a:noFill/><a:ln><a:noFill/></a:ln></c:spPr>" TEXT_STYLE "<c:dLblPos val='%s'/>"
+      "<c:showLegendKey val='0'/><c:showVal val='1'/><c:showCatName val='0'/>"
+      "<c:showSerName val='0'/><c:showPercent val='0'/><c:showBubbleSize val='0'/></c:dLbls>",
+      get_format_code (chart, has_fractions (chart)), chart->type == SAFEGUARD_CHART_LINE ? "t" : "outEnd");
+  /* clang-format on */
+}
+
+static void
+add_series (GString *xml, const SafeguardChart *chart, guint index)
+{
+  const SafeguardChartSeries *series = &chart->series[index];
+  char column = (char)('B' + index);
+  guint n = chart->n_categories;
+
+  g_string_append_printf (xml,
+                          "<c:ser><c:idx val='%u'/><c:order val='%u'/>"
+                          "<c:tx><c:strRef><c:f>Sheet1!$%c$1</c:f>",
+                          index, index, column);
+  add_strings (xml, &series->name, 1);
+  g_string_append (xml, "</c:strRef></c:tx>");
+  add_appearance (xml, chart, index);
+  g_string_append_printf (xml, "<c:cat><c:strRef><c:f>Sheet1!$A$2:$A$%u</c:f>", n + 1);
+  add_strings (xml, chart->categories, n);
+  g_string_append_printf (xml,
+                          "</c:strRef></c:cat><c:val><c:numRef><c:f>Sheet1!$%c$2:$%c$%u</c:f>"
+                          "<c:numCache><c:formatCode>General</c:formatCode><c:ptCount val='%u'/>",
+                          column, column, n + 1, n);
+  for (guint i = 0; i < n; i++)
+    if (isfinite (series->values[i]))
+      {
+        g_string_append_printf (xml, "<c:pt idx='%u'><c:v>", i);
+        add_value (xml, chart, series->values[i]);
+        g_string_append (xml, "</c:v></c:pt>");
+      }
+  g_string_append_printf (xml, "</c:numCache></c:numRef></c:val>%s</c:ser>",
+                          chart->type == SAFEGUARD_CHART_LINE ? "<c:smooth val='0'/>" : "");
+}
+
+/* --- the plot */
+
+static void
+add_plot (GString *xml, const SafeguardChart *chart)
+{
+  gboolean is_line = chart->type == SAFEGUARD_CHART_LINE;
+
+  if (is_line)
+    g_string_append (xml, "<c:lineChart><c:grouping val='standard'/>");
+  else
+    g_string_append_printf (xml, "<c:barChart><c:barDir val='%s'/><c:grouping val='clustered'/>",
+                            chart->type == SAFEGUARD_CHART_BAR ? "bar" : "col");
+  g_string_append (xml, "<c:varyColors val='0'/>");
+  for (guint i = 0; i < chart->n_series; i++)
+    add_series (xml, chart, i);
+  g_string_append (xml, is_line ? "<c:marker val='1'/>" AXES "</c:lineChart>"
+                                : "<c:gapWidth val='60'/>" AXES "</c:barChart>");
+}
+
+/* The axis includes 0, so that differences are not exaggerated. It is hidden if every value has a
+ * label. */
+static void
+add_axes (GString *xml, const SafeguardChart *chart)
+{
+  gboolean is_bar = chart->type == SAFEGUARD_CHART_BAR;
+  gboolean is_labelled = has_labels (chart);
+  double low, high;
+
+  safeguard_chart_get_range (chart, &low, &high);
+
+  /* Otherwise a count of up to 3 would have marks at 0.5, shown as 1. */
+  gboolean has_unit_steps = chart->format == SAFEGUARD_COLUMN_COUNT && high - low <= 8;
+
+  /* clang-format off */
+  g_string_append_printf (xml,
+    "<c:catAx><c:axId val='1001'/><c:scaling><c:orientation val='%s'/></c:scaling><c:delete val='0'/>"
+    "<c:axPos val='%s'/><c:numFmt formatCode='General' sourceLinked='0'/><c:majorTickMark val='none'/>"
+    "<c:minorTickMark val='none'/><c:tickLblPos val='low'/><c:spPr>" OUTLINE ("595959") "</c:spPr>" TEXT_STYLE
+    "<c:crossAx val='1002'/><c:crosses val='autoZero'/><c:auto val='0'/><c:lblAlgn val='ctr'/>"
+    "<c:lblOffset val='100'/>%s<c:noMultiLvlLbl val='1'/></c:catAx>",
+    is_bar ? "maxMin" : "minMax", is_bar ? "l" : "b", is_bar ? "<c:tickLblSkip val='1'/>" : "");
+  g_string_append_printf (xml,
+    "<c:valAx><c:axId val='1002'/><c:scaling><c:orientation val='minMax'/>%s</c:scaling><c:delete val='%d'/>"
+    "<c:axPos val='%s'/>%s<c:numFmt formatCode='%s' sourceLinked='0'/><c:majorTickMark val='none'/>"
+    "<c:minorTickMark val='none'/><c:tickLblPos val='nextTo'/><c:spPr><a:ln><a:noFill/></a:ln></c:spPr>" TEXT_STYLE
+    "<c:crossAx val='1001'/><c:crosses val='autoZero'/><c:crossBetween val='between'/>%s</c:valAx>",
+    low >= 0 ? "<c:min val='0'/>" : high <= 0 ? "<c:max val='0'/>" : "", is_labelled, is_bar ? "t" : "l",
+    is_labelled ? "" : "<c:majorGridlines><c:spPr>" OUTLINE ("D9D9D9") "</c:spPr></c:majorGridlines>",
+    get_format_code (chart, high - low <= 8 && !has_unit_steps), has_unit_steps ? "<c:majorUnit val='1'/>" : "");
+  /* clang-format on */
+}
+
+char *
+safeguard_chart_to_drawingml (const SafeguardChart *self)
+{
+  /* clang-format off */
+  GString *xml = g_string_new (SAFEGUARD_DOCX_DECLARATION
+    "<c:chartSpace xmlns:c='" SAFEGUARD_DOCX_DRAWING "chart' xmlns:a='" SAFEGUARD_DOCX_DRAWING "main'"
+    " xmlns:r='http://schemas.openxmlformats.org/officeDocument/2006/relationships'>"
+    "<c:date1904 val='0'/><c:lang val='en-GB'/><c:roundedCorners val='0'/>"
+    "<c:chart><c:title><c:tx><c:rich><a:bodyPr/><a:lstStyle/><a:p><a:r>"
+    "<a:rPr lang='en-GB' sz='1100' b='1'>" FILL ("1F3864") "<a:latin typeface='Arial'/></a:rPr>");
+
+  safeguard_markup_add_element (xml, "a:t", self->title);
+  g_string_append (xml,
+    "</a:r></a:p></c:rich></c:tx><c:overlay val='0'/></c:title><c:autoTitleDeleted val='0'/><c:plotArea><c:layout/>");
+  add_plot (xml, self);
+  add_axes (xml, self);
+  g_string_append (xml, "<c:spPr><a:noFill/></c:spPr></c:plotArea>");
+  if (self->n_series > 1)
+    g_string_append (xml, "<c:legend><c:legendPos val='b'/><c:overlay val='0'/>" TEXT_STYLE "</c:legend>");
+  g_string_append (xml,
+    "<c:plotVisOnly val='1'/><c:dispBlanksAs val='gap'/></c:chart>"
+    "<c:spPr>" FILL ("FFFFFF") OUTLINE ("BFBFBF") "</c:spPr>"
+    "<c:externalData r:id='data'><c:autoUpdate val='0'/></c:externalData></c:chartSpace>");
+  /* clang-format on */
+
+  return g_string_free (xml, FALSE);
+}
+
+/* --- the data */
+
+static void
+add_text_cell (GString *xml, guint column, guint row, const char *text)
+{
+  g_string_append_printf (xml, "<c r='%c%u' t='inlineStr'><is>", 'A' + column, row);
+  safeguard_markup_add_element (xml, "t", text);
+  g_string_append (xml, "</is></c>");
+}
+
+char *
+safeguard_chart_to_worksheet (const SafeguardChart *self)
+{
+  GString *xml = g_string_new (SAFEGUARD_DOCX_DECLARATION
+                               "<worksheet xmlns='" SAFEGUARD_DOCX_SPREADSHEET "'><sheetData>"
+                               "<row r='1'>");
+
+  for (guint s = 0; s < self->n_series; s++)
+    add_text_cell (xml, s + 1, 1, self->series[s].name);
+  for (guint i = 0; i < self->n_categories; i++)
+    {
+      g_string_append_printf (xml, "</row><row r='%u'>", i + 2);
+      add_text_cell (xml, 0, i + 2, self->categories[i]);
+      for (guint s = 0; s < self->n_series; s++)
+        if (isfinite (self->series[s].values[i]))
+          {
+            g_string_append_printf (xml, "<c r='%c%u'><v>", 'B' + s, i + 2);
+            add_value (xml, self, self->series[s].values[i]);
+            g_string_append (xml, "</v></c>");
+          }
+    }
+  g_string_append (xml, "</row></sheetData></worksheet>");
+
+  return g_string_free (xml, FALSE);
+}
