@@ -17,9 +17,13 @@ void safeguard_cli_print_table_rows (const SafeguardCommand *command,
                                      SafeguardTable *table,
                                      SafeguardPage *page);
 
-/* Asks the open questions at the terminal until one is answered, and adds the answer to the
- * mapping. Returns FALSE if none was. @asked remembers the questions between calls. */
-gboolean safeguard_cli_year_ask_question (SafeguardResponse *response, GHashTable *asked);
+/* Asks up to five questions at the terminal, and adds the answers to the mapping. Returns whether
+ * any was saved. @asked remembers the questions between calls. @is_stopped is set if no further
+ * round should follow. */
+gboolean
+safeguard_cli_year_ask_round (SafeguardResponse *response, GHashTable *asked, gboolean *is_stopped);
+/* Prints the table "check", sheet by sheet. */
+void safeguard_cli_year_print_check (SafeguardPage *page, SafeguardTable *check);
 /* Prints up to @most open questions, each with the lines that would answer it. @heading may be
  * NULL. */
 void safeguard_cli_year_print_questions (SafeguardPage *page,

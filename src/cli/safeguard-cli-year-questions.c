@@ -68,6 +68,26 @@ append_line (const char *path, const char *line, GError **error)
 
 #define SKIPPED (-1)
 #define STOPPED (-2)
+#define QUESTIONS_PER_ROUND 5
+
+/* The only one of @n choices that starts with @typed, such as "y" for "Yes"; otherwise SKIPPED. */
+static int
+find_choice (SafeguardTable *questions, guint first, guint n, const char *typed)
+{
+  int found = SKIPPED;
+
+  for (guint i = 0; i < n; i++)
+    if (g_ascii_strncasecmp (safeguard_cli_get_cell (questions, first + i, "choice"), typed,
+                             strlen (typed))
+        == 0)
+      {
+        if (found != SKIPPED)
+          return SKIPPED;
+        found = (int)i;
+      }
+
+  return found;
+}
 
 /* The choice, from 0. */
 static int
@@ -99,43 +119,86 @@ ask (SafeguardTable *questions, guint first, const char *said)
         return SKIPPED;
       if (g_ascii_string_to_unsigned (typed, 10, 1, n, &choice, NULL))
         return (int)choice - 1;
+
+      int named = g_ascii_isalpha (typed[0]) ? find_choice (questions, first, n, typed) : SKIPPED;
+
+      if (named != SKIPPED)
+        return named;
+      safeguard_cli_print_line (stdout, "Type a number from 1 to %u.", n);
     }
 }
 
-gboolean
-safeguard_cli_year_ask_question (SafeguardResponse *response, GHashTable *asked)
+/* The first row of each question that is not in @asked. (transfer full) */
+static GArray *
+find_new_questions (SafeguardTable *questions, GHashTable *asked)
 {
-  g_autoptr (SafeguardTable) questions
-      = safeguard_response_make_table (response, "questions", NULL);
-  g_autofree char *mapping = find_mapping (response);
+  GArray *rows = g_array_new (FALSE, FALSE, sizeof (guint));
 
   for (guint row = 0; row < safeguard_table_get_n_rows (questions); row = find_end (questions, row))
     {
       g_autofree char *said = say_question (questions, row);
+
+      if (safeguard_cli_get_cell (questions, row, "choice") != NULL
+          && !g_hash_table_contains (asked, said))
+        g_array_append_val (rows, row);
+    }
+
+  return rows;
+}
+
+/* Overdue work is shown first, in case the user never reaches the last question. */
+static gboolean
+introduce_round (SafeguardResponse *response, guint n_now, guint n_later)
+{
+  g_autofree char *later = g_strdup_printf (", and %u more after that", n_later);
+  g_autofree char *text = g_strdup_printf ("This is provisional. Please answer %u question%s%s.",
+                                           n_now, n_now > 1 ? "s" : "", n_later > 0 ? later : "");
+  SafeguardPage page;
+
+  safeguard_page_open (&page, stdout);
+  safeguard_page_paragraph (
+      &page, SAFEGUARD_TONE_STRONG, "",
+      safeguard_summary_get_headline (safeguard_response_get_summary (response)));
+  safeguard_page_paragraph (&page, SAFEGUARD_TONE_PLAIN, "", text);
+
+  return safeguard_page_close (&page, stdout);
+}
+
+gboolean
+safeguard_cli_year_ask_round (SafeguardResponse *response, GHashTable *asked, gboolean *is_stopped)
+{
+  g_autoptr (SafeguardTable) questions
+      = safeguard_response_make_table (response, "questions", NULL);
+  g_autoptr (GArray) rows = find_new_questions (questions, asked);
+  g_autofree char *mapping = find_mapping (response);
+  guint n_now = MIN (rows->len, QUESTIONS_PER_ROUND), n_saved = 0;
+
+  *is_stopped = n_now == 0 || !introduce_round (response, n_now, rows->len - n_now);
+  for (guint i = 0; i < n_now && !*is_stopped; i++)
+    {
+      guint row = g_array_index (rows, guint, i);
+      char *said = say_question (questions, row);
       g_autoptr (GError) error = NULL;
 
-      if (safeguard_cli_get_cell (questions, row, "choice") == NULL
-          || !g_hash_table_add (asked, g_strdup (said)))
-        continue;
+      putchar ('\n');
 
       int choice = ask (questions, row, said);
 
-      if (choice == STOPPED)
-        return FALSE;
-      if (choice == SKIPPED)
-        continue;
-      if (!append_line (mapping, safeguard_cli_get_cell (questions, row + (guint)choice, "line"),
-                        &error))
-        {
-          safeguard_cli_print_error (error);
-          return FALSE;
-        }
-      safeguard_cli_print_line (stdout, "Saved in %s.", mapping);
-
-      return TRUE;
+      g_hash_table_add (asked, said);
+      if (choice >= 0
+          && append_line (mapping, safeguard_cli_get_cell (questions, row + (guint)choice, "line"),
+                          &error))
+        n_saved++;
+      if (error != NULL)
+        safeguard_cli_print_error (error);
+      *is_stopped = choice == STOPPED || error != NULL;
     }
+  if (n_saved > 0)
+    safeguard_cli_print_line (stdout, "Saved in %s.", mapping);
+  if (n_now > 0)
+    putchar ('\n');
 
-  return FALSE;
+  return n_saved > 0;
 }
 
 void
@@ -169,7 +232,7 @@ safeguard_cli_year_print_questions (SafeguardPage *page,
   g_autofree char *mapping = find_mapping (response);
   g_autofree char *how
       = g_strdup_printf ("To answer, copy the correct line into %s%s.", mapping,
-                         row < n_rows ? ". Use --faults to see all the questions" : "");
+                         row < n_rows ? ". Use --check to see all the questions" : "");
 
   safeguard_page_paragraph (page, SAFEGUARD_TONE_PLAIN, "", how);
 }

@@ -195,7 +195,10 @@ print_table (const SafeguardCommand *command,
   g_autoptr (SafeguardTable) table = safeguard_response_make_table (response, id, NULL);
 
   safeguard_page_heading (page, safeguard_table_get_title (table));
-  safeguard_cli_print_table_rows (command, table, page);
+  if (g_str_equal (id, "check") && !command->explain && safeguard_table_get_n_rows (table) > 0)
+    safeguard_cli_year_print_check (page, table);
+  else
+    safeguard_cli_print_table_rows (command, table, page);
 }
 
 static void
@@ -230,6 +233,10 @@ print_summary (const SafeguardCommand *command, SafeguardResponse *response, Saf
                               notices[i]);
   if (command->explain)
     print_sources (page, response);
+  else if (safeguard_summary_is_provisional (summary))
+    safeguard_page_paragraph (
+        page, SAFEGUARD_TONE_FAINT, "",
+        "Run this at a terminal to answer. For more, use --check, --late or --help.");
   else
     safeguard_page_paragraph (
         page, SAFEGUARD_TONE_FAINT, "",
@@ -246,7 +253,7 @@ print_tables (const SafeguardCommand *command, SafeguardResponse *response, Safe
   for (const char *const *id = safeguard_response_get_table_ids (response); *id != NULL; id++)
     if (asks_for (*id))
       print_table (command, response, *id, page);
-  if (asks_for ("faults"))
+  if (asks_for ("faults") || asks_for ("check"))
     safeguard_cli_year_print_questions (page, response, "Questions", G_MAXUINT);
 }
 
@@ -273,7 +280,9 @@ print_aside (const SafeguardCommand *command, SafeguardResponse *response)
   /* The text for people already names the council. */
   if (command->json || options.csv)
     safeguard_cli_print_place (response);
-  if (command->json || (asks_for ("faults") && !options.csv) || safeguard_cli_can_interview ())
+  /* The summary and these tables have the questions already. */
+  if (command->json || safeguard_cli_can_interview ()
+      || (!options.csv && (count_tables () == 0 || asks_for ("faults") || asks_for ("check"))))
     return;
   safeguard_page_open (&page, stderr);
   safeguard_cli_year_print_questions (&page, response, NULL, 1);
@@ -355,12 +364,13 @@ ask (SafeguardCommand *command, SafeguardDayNumber on, gboolean is_narrowed, GEr
   return safeguard_command_ask_paths (command, request, error);
 }
 
-/* An answer may settle other questions or raise new ones, so the files are read again after each.
- * (transfer full) */
+/* An answer may settle other questions or raise new ones, so the files are read again after each
+ * round. (transfer full) */
 static SafeguardResponse *
 ask_with_questions (SafeguardCommand *command, SafeguardDayNumber on, GError **error)
 {
   g_autoptr (GHashTable) asked = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, NULL);
+  gboolean is_stopped = FALSE;
 
   while (TRUE)
     {
@@ -371,7 +381,11 @@ ask_with_questions (SafeguardCommand *command, SafeguardDayNumber on, GError **e
       if (g_error_matches (failure, SAFEGUARD_ERROR, SAFEGUARD_ERROR_UNKNOWN_ACTOR)
           || g_error_matches (failure, SAFEGUARD_ERROR, SAFEGUARD_ERROR_UNKNOWN_BODY))
         response = ask (command, on, FALSE, NULL);
-      if (response != NULL && safeguard_cli_year_ask_question (response, asked))
+      gboolean is_changed = FALSE;
+
+      while (response != NULL && !is_stopped && !is_changed)
+        is_changed = safeguard_cli_year_ask_round (response, asked, &is_stopped);
+      if (is_changed)
         continue;
       if (failure == NULL)
         return g_steal_pointer (&response);
@@ -454,6 +468,9 @@ const SafeguardCliVerb safeguard_cli_year = {
                "keeps, such as actions, meetings, risks, figures, audits and courses. Each table\n"
                "is recognised by its columns, and your files are not changed. --explain shows\n"
                "every column, and where each row came from.\n\n"
+               "If a column's meaning is only a guess, the answer is provisional. At a terminal\n"
+               "you are asked about it, and your answers are saved in safeguard-year.txt.\n"
+               "--check shows how each column was read.\n\n"
                "Examples:\n"
                "  safeguard year office --on 2025-12-31\n"
                "  safeguard year office --on 2025-12-31 --actions --owner police\n"

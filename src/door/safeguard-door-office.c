@@ -2,12 +2,25 @@
 /* A business unit's files in the JSON interface. */
 #include "safeguard-door-office-private.h"
 
+#include <string.h>
+
 /* An uploaded file has a path too, but the other files in its folder have nothing to do with it. */
 static gboolean
 describes_files (const SafeguardNode *root)
 {
   return safeguard_node_get (root, "files") != NULL || safeguard_node_get (root, "folders") != NULL
          || safeguard_node_get (root, "beside") != NULL;
+}
+
+/* They are read last, so they outrank the lines of a mapping file. */
+static void
+add_answers (GPtrArray *files, const char *const *answers)
+{
+  g_autofree char *text = g_strjoinv ("\n", (char **)answers);
+  g_autoptr (GBytes) bytes = g_bytes_new (text, strlen (text));
+
+  safeguard_office_files_add (files, SAFEGUARD_OFFICE_FILE_RECORDS, NULL, bytes,
+                              "answers/" SAFEGUARD_YEAR_MAPPING, "");
 }
 
 GPtrArray *
@@ -19,6 +32,8 @@ safeguard_door_load_office (const SafeguardFileRequest *request,
   g_autoptr (SafeguardIssueLog) log = safeguard_issue_log_new (TRUE);
   g_autofree const char **unread
       = safeguard_node_as_texts (safeguard_node_get (request->root, "unread"), log);
+  g_autofree const char **answers
+      = safeguard_node_as_texts (safeguard_node_get (request->root, "answers"), log);
 
   if (!safeguard_issue_log_check (log, error))
     return NULL;
@@ -29,6 +44,8 @@ safeguard_door_load_office (const SafeguardFileRequest *request,
 
   for (guint i = 0; unread != NULL && unread[i] != NULL; i++)
     safeguard_office_files_add (files, SAFEGUARD_OFFICE_FILE_UNREAD, NULL, NULL, unread[i], "");
+  if (answers != NULL && answers[0] != NULL)
+    add_answers (files, answers);
 
   return safeguard_office_files_load (files, request->monitor, error) ? g_steal_pointer (&files)
                                                                       : NULL;

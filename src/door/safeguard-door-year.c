@@ -87,7 +87,8 @@ next_sheet (gpointer data)
       if (are_named && !g_ptr_array_find (self->asked->sheets, subject, NULL))
         continue;
 
-      g_autoptr (SafeguardListing) listing = subject->list (&self->asked->year);
+      g_autoptr (SafeguardListing) listing
+          = safeguard_year_make_table (&self->asked->year, subject);
 
       if (are_named || self->with_empty || subject == safeguard_year_get_subjects ()
           || safeguard_listing_get_n_rows (listing) > 0)
@@ -110,11 +111,8 @@ make_workbook (const Asked *asked, gboolean with_empty, GError **error)
 
 /* (transfer full) */
 static GPtrArray *
-summarise (const Asked *asked)
+summarise_new (const Asked *asked)
 {
-  if (!asked->is_new)
-    return safeguard_year_summarise (&asked->year);
-
   g_autofree char *year
       = safeguard_financial_year_to_text (safeguard_day_number_get_financial_year (asked->year.on));
   GPtrArray *lines = g_ptr_array_new_with_free_func (g_free);
@@ -183,7 +181,7 @@ write_json (gpointer content, SafeguardJson *builder, GError **error)
   safeguard_json_begin_object (builder);
   if (asked->is_new)
     {
-      g_autoptr (GPtrArray) lines = summarise (asked);
+      g_autoptr (GPtrArray) lines = summarise_new (asked);
 
       safeguard_summary_add_lines_to_json (lines, builder);
     }
@@ -202,7 +200,12 @@ write_json (gpointer content, SafeguardJson *builder, GError **error)
 static SafeguardSummary *
 make_summary (gpointer content)
 {
-  g_autoptr (GPtrArray) lines = summarise (content);
+  const Asked *asked = content;
+
+  if (!asked->is_new)
+    return safeguard_year_make_summary (&asked->year);
+
+  g_autoptr (GPtrArray) lines = summarise_new (asked);
 
   return safeguard_summary_new_for_lines (lines);
 }
@@ -256,15 +259,13 @@ make_table (gpointer content, const char *id, GError **error)
     return safeguard_year_list_questions (asked->records);
 
   const SafeguardYearSubject *subject = safeguard_year_find_subject (id, NULL);
-  SafeguardListing *listing = subject->list (&asked->year);
-  g_auto (GStrv) details = g_strsplit (subject->details != NULL ? subject->details : "", " ", -1);
+  SafeguardListing *listing = safeguard_year_make_table (&asked->year, subject);
 
   for (guint i = 0; i < listing->columns->len; i++)
     {
       SafeguardListingColumn *column = &g_array_index (listing->columns, SafeguardListingColumn, i);
 
-      column->is_detail = g_str_equal (column->id, "place")
-                          || g_strv_contains ((const char *const *)details, column->id);
+      column->is_detail = safeguard_year_is_detail (subject, column->id);
     }
 
   return listing;

@@ -56,6 +56,7 @@ safeguard_office_record_columns (SafeguardOffice *self, SafeguardOfficeTable *ta
           .samples = list_samples (self, table, column),
           .is_harmless = field != NULL && field->importance == SAFEGUARD_FIELD_HARMLESS,
           .is_series = column->is_series,
+          .is_deciding = field != NULL && field->importance == SAFEGUARD_FIELD_DECIDES,
       };
 
       g_array_append_val (self->records->columns, record);

@@ -189,6 +189,11 @@ read_action (SafeguardOfficeLine *line, gpointer origins)
     action.due = safeguard_office_get_day (line, "due", &action.due_doubt);
   action.ended = safeguard_office_settle_end (line, "finished", NULL, &ending);
   action.is_dropped = ending == SAFEGUARD_ENDING_DROPPED;
+  action.has_end_date
+      = action.ended > SAFEGUARD_SOME_DAY && *safeguard_office_get (line, "finished") != '\0';
+  action.has_end_status = action.ended != 0
+                          && safeguard_office_says (action.is_dropped ? "dropped" : "done",
+                                                    safeguard_office_get (line, "status"));
   check_days (line, &action);
   g_array_append_val (line->office->records->actions, action);
 

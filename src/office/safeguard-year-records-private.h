@@ -76,6 +76,8 @@ typedef struct
   SafeguardDayNumber raised, due, ended;
   gboolean is_dropped; /* it ended as no longer needed */
   SafeguardYearDoubt due_doubt;
+  /* Whether its completion date, and its status, would each be enough to close it. */
+  gboolean has_end_date, has_end_status;
 } SafeguardYearAction;
 
 typedef struct
@@ -259,6 +261,7 @@ typedef struct
   const char **samples; /* up to three of its values; ends in NULL */
   gboolean is_harmless; /* a wrong guess would change no result, so there is no question */
   gboolean is_series;   /* it has no field, because its heading is a meeting, quarter or agency */
+  gboolean is_deciding; /* it can make something overdue, done, paid or spent */
 } SafeguardYearColumn;
 
 /* A file, a sheet, a table or some rows that were not read. The summary names each one. */
@@ -310,6 +313,9 @@ typedef struct
   GArray *disputes, *incidents, *policies, *feedback, *decisions, *items, *entries;
   GArray *remarks, *sources, *questions, *columns, *omissions;
   GHashTable *approvals; /* a folded text -> SafeguardYearApproval */
+  /* safeguard-year-guesses.c builds this index when it is first needed. */
+  gpointer index;
+  GDestroyNotify free_index;
 } SafeguardYearRecords;
 
 SafeguardYearRecords *safeguard_year_records_new (void);

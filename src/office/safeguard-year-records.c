@@ -68,6 +68,8 @@ safeguard_year_records_free (SafeguardYearRecords *self)
          self->policies,   self->feedback, self->decisions, self->items,    self->entries,
          self->remarks,    self->sources,  self->questions, self->columns,  self->omissions};
 
+  if (self->index != NULL)
+    self->free_index (self->index);
   for (guint i = 0; i < G_N_ELEMENTS (lists); i++)
     g_array_unref (lists[i]);
   g_hash_table_unref (self->approvals);

@@ -38,6 +38,7 @@ typedef struct
   /* Only in a table that computes its cells. */
   SafeguardComputeCell compute;
   guint n_computed_rows;
+  /* For @compute, or otherwise for the maker of the table. */
   gpointer data;
   GDestroyNotify free_data;
 } SafeguardListing;

@@ -599,7 +599,8 @@ safeguard_summary_get_tell_family (SafeguardSummary *self)
  * @self: a summary
  *
  * Checks whether the answer depends on a note that nobody has confirmed.
- * [method@Ruling.get_suggestions] lists the facts to confirm.
+ * [method@Ruling.get_suggestions] lists the facts to confirm. The summary of a business unit's
+ * files is provisional while a question about them is unanswered.
  *
  * Returns: %TRUE if the answer is provisional
  *
@@ -839,7 +840,14 @@ safeguard_summary_write (SafeguardSummary *self, SafeguardJson *builder)
 SafeguardSummary *
 safeguard_summary_new_for_lines (const GPtrArray *lines)
 {
-  SafeguardSummaryParts parts = {.headline = g_strdup (lines->pdata[0]),
+  return safeguard_summary_new_for_provisional_lines (lines, FALSE);
+}
+
+SafeguardSummary *
+safeguard_summary_new_for_provisional_lines (const GPtrArray *lines, gboolean is_provisional)
+{
+  SafeguardSummaryParts parts = {.provisional = is_provisional,
+                                 .headline = g_strdup (lines->pdata[0]),
                                  .brief = safeguard_summary_shorten (lines->pdata[0]),
                                  .notices = g_ptr_array_new (),
                                  .steps = g_ptr_array_new (),
@@ -856,9 +864,15 @@ safeguard_summary_add_lines_to_json (const GPtrArray *lines, SafeguardJson *buil
 {
   g_autoptr (SafeguardSummary) summary = safeguard_summary_new_for_lines (lines);
 
+  safeguard_summary_add_with_lines (summary, builder);
+}
+
+void
+safeguard_summary_add_with_lines (SafeguardSummary *self, SafeguardJson *builder)
+{
   safeguard_json_set_name (builder, "summary");
-  begin_json (summary, builder);
-  safeguard_json_add_texts (builder, "lines", (const char *const *)summary->notices);
+  begin_json (self, builder);
+  safeguard_json_add_texts (builder, "lines", (const char *const *)self->notices);
   safeguard_json_end_object (builder);
 }
 

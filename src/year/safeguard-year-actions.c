@@ -60,7 +60,8 @@ select_actions (const SafeguardYearAsked *asked, gboolean only_open)
           = &g_array_index (asked->records->actions, SafeguardYearAction, i);
 
       if (is_asked_for (asked, action)
-          && (!only_open || safeguard_year_action_is_open (action, asked->on)))
+          && (!only_open || safeguard_year_action_is_open (action, asked->on)
+              || safeguard_year_action_may_be_open (asked->records, action, asked->on)))
         g_ptr_array_add (actions, action);
     }
   g_ptr_array_sort (actions, compare_names);
@@ -72,6 +73,20 @@ GPtrArray *
 safeguard_year_select_open_actions (const SafeguardYearAsked *asked)
 {
   return select_actions (asked, TRUE);
+}
+
+void
+safeguard_year_put_days_late (SafeguardListing *listing,
+                              SafeguardDayNumber due,
+                              SafeguardDayNumber on,
+                              gboolean is_uncertain)
+{
+  gboolean is_past = due != 0 && due < on;
+
+  safeguard_listing_put_number (listing, is_past && !is_uncertain, (double)on - due);
+  safeguard_year_set_row_doubt (listing, !is_uncertain ? NULL
+                                         : is_past     ? "may be overdue"
+                                                       : "not confirmed");
 }
 
 SafeguardListing *
@@ -107,8 +122,9 @@ safeguard_year_list_actions (const SafeguardYearAsked *asked)
       safeguard_listing_put_text (listing, action->priority);
       safeguard_year_put_past_day (listing, action->raised, asked->on);
       safeguard_listing_put_day (listing, action->due);
-      safeguard_listing_put_number (listing, safeguard_year_action_is_late (action, asked->on),
-                                    (double)asked->on - action->due);
+      safeguard_year_put_days_late (
+          listing, action->due, asked->on,
+          safeguard_year_action_is_uncertain (asked->records, action, asked->on));
       safeguard_year_put_place (listing, &action->at);
     }
 
@@ -218,6 +234,37 @@ write_member (const Member *member,
     safeguard_year_add_grouped (builder, member->name, grouped);
 }
 
+/* The other members follow the best reading of the files. These say how far it can be trusted. */
+static void
+write_certainty (const SafeguardYearAsked *asked, const GPtrArray *actions, SafeguardJson *builder)
+{
+  const SafeguardYearRecords *records = asked->records;
+  g_autoptr (GPtrArray) late = g_ptr_array_new (), may_be_late = g_ptr_array_new ();
+  g_autoptr (GPtrArray) may_be_open = g_ptr_array_new ();
+
+  for (guint i = 0; i < actions->len; i++)
+    {
+      const SafeguardYearAction *action = actions->pdata[i];
+      gboolean is_hidden = safeguard_year_action_may_be_open (records, action, asked->on);
+
+      if (is_hidden)
+        g_ptr_array_add (may_be_open, (char *)get_name (action));
+      if ((is_hidden || safeguard_year_action_is_open (action, asked->on))
+          && safeguard_year_has_come (action->due, asked->on - 1))
+        g_ptr_array_add (
+            safeguard_year_action_is_uncertain (records, action, asked->on) ? may_be_late : late,
+            (char *)get_name (action));
+    }
+  safeguard_json_add_boolean (builder, "provisional",
+                              safeguard_year_find_guess_in_kinds (records, "actions").reason
+                                  != NULL);
+  safeguard_json_add_boolean (builder, "all_understood",
+                              safeguard_year_are_actions_understood (records));
+  safeguard_year_add_refs (builder, "certainly_late_refs", late);
+  safeguard_year_add_refs (builder, "may_be_late_refs", may_be_late);
+  safeguard_year_add_refs (builder, "may_be_open_refs", may_be_open);
+}
+
 void
 safeguard_year_write_actions (const SafeguardYearAsked *asked, SafeguardJson *builder)
 {
@@ -229,6 +276,7 @@ safeguard_year_write_actions (const SafeguardYearAsked *asked, SafeguardJson *bu
   safeguard_json_add_integer (builder, "all", actions->len);
   for (guint i = 0; i < G_N_ELEMENTS (members); i++)
     write_member (&members[i], actions, asked->on, builder);
+  write_certainty (asked, actions, builder);
   g_ptr_array_sort (actions, compare_due);
   safeguard_json_set_name (builder, "late_days");
   safeguard_json_begin_object (builder);

@@ -222,6 +222,7 @@ find_agenda (const SafeguardYearAsked *asked)
 
   self.is_first = g_strcmp0 (self.body, first) == 0;
   self.asked.owner = self.asked.group = NULL;
+  self.asked.records = safeguard_year_get_cautious_records (asked->records);
   for (guint i = 0; i < PART_N; i++)
     self.items[i] = g_array_new (FALSE, FALSE, sizeof (Item));
   find_meetings (&self);
@@ -238,12 +239,21 @@ is_late (const Agenda *self, const Item *item)
   return safeguard_year_has_come (item->due, self->asked.on - 1);
 }
 
+static const char *
+describe_lateness (const Agenda *self, const Item *item)
+{
+  if (!is_late (self, item))
+    return NULL;
+
+  return safeguard_year_find_guess (self->asked.records, item->at).decides ? "may be late" : "late";
+}
+
 /* --- the table */
 
 static void
-put_item (SafeguardListing *listing, const char *heading, const Item *item, gboolean is_past)
+put_item (SafeguardListing *listing, const char *heading, const Item *item, const char *status)
 {
-  const char *note = is_past ? "late" : item->purpose;
+  const char *note = status != NULL ? status : item->purpose;
   g_autofree char *what
       = note != NULL ? g_strdup_printf ("%s (%s)", safeguard_year_name (item->title, NULL), note)
                      : g_strdup (item->title);
@@ -275,7 +285,7 @@ put_missing_figures (SafeguardListing *listing, const SafeguardYearAsked *asked)
       Item item = {indicator->ref, indicator->title, indicator->agency, 0, &figure.at, name};
 
       if (figure.state == SAFEGUARD_FIGURE_MISSING)
-        put_item (listing, "Figure missing", &item, FALSE);
+        put_item (listing, "Figure missing", &item, NULL);
     }
 }
 
@@ -305,7 +315,7 @@ safeguard_year_list_agenda (const SafeguardYearAsked *asked)
 
         /* A decision whose day fell between two meetings is looked at in time. */
         put_item (listing, parts[part].heading, item,
-                  part != PART_DECISIONS && is_late (&agenda, item));
+                  part != PART_DECISIONS ? describe_lateness (&agenda, item) : NULL);
       }
   put_missing_figures (listing, &agenda.asked);
 
@@ -329,6 +339,8 @@ write_item (const Agenda *self, Part part, const Item *item, SafeguardJson *buil
       safeguard_json_add_text (builder, "ref", item->ref);
       safeguard_json_add_day (builder, "due", item->due);
       safeguard_json_add_boolean (builder, "late", is_late (self, item));
+      if (safeguard_year_find_guess (self->asked.records, item->at).decides)
+        safeguard_json_add_boolean (builder, "provisional", TRUE);
     }
   safeguard_json_end_object (builder);
 }

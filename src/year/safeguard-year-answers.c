@@ -8,8 +8,8 @@
 #include "safeguard-summary-lines-private.h"
 
 static const SafeguardYearSubject subjects[] = {
-#define TABLE(name, id, description, write, tell, details, is_on_page)                             \
-  {name, safeguard_year_list_##id, write, tell, details, is_on_page},
+#define TABLE(name, id, description, write, tell, details, is_on_page, rows, totals)               \
+  {name, safeguard_year_list_##id, write, tell, details, is_on_page, rows, totals},
 #define TABLE_OF_GROUP TABLE
 #include "safeguard-year-tables.def"
     {NULL},
@@ -58,18 +58,21 @@ safeguard_year_list (const SafeguardYearAsked *asked, const char *name, GError *
 {
   const SafeguardYearSubject *subject = safeguard_year_find_subject (name, error);
 
-  return subject != NULL ? subject->list (asked) : NULL;
+  return subject != NULL ? safeguard_year_make_table (asked, subject) : NULL;
 }
 
 SafeguardListing *
 safeguard_year_list_briefly (const SafeguardYearAsked *asked, const SafeguardYearSubject *subject)
 {
-  SafeguardListing *listing = subject->list (asked);
-  g_auto (GStrv) details = g_strsplit (subject->details != NULL ? subject->details : "", " ", -1);
+  SafeguardListing *listing = safeguard_year_make_table (asked, subject);
 
-  for (guint i = 0; details[i] != NULL; i++)
-    safeguard_listing_leave_out (listing, details[i]);
-  safeguard_listing_leave_out (listing, "place");
+  for (guint i = listing->columns->len; i-- > 0;)
+    {
+      const char *id = g_array_index (listing->columns, SafeguardListingColumn, i).id;
+
+      if (safeguard_year_is_detail (subject, id))
+        safeguard_listing_leave_out (listing, id);
+    }
 
   return listing;
 }
@@ -80,10 +83,10 @@ safeguard_year_write (const SafeguardYearAsked *asked, SafeguardJson *builder)
   g_autofree char *year = asked->records->year != 0
                               ? safeguard_financial_year_to_text ((gint)asked->records->year)
                               : NULL;
-  g_autoptr (GPtrArray) lines = safeguard_year_summarise (asked);
+  g_autoptr (SafeguardSummary) summary = safeguard_year_make_summary (asked);
 
   safeguard_json_neutralise (builder);
-  safeguard_summary_add_lines_to_json (lines, builder);
+  safeguard_summary_add_with_lines (summary, builder);
   safeguard_json_add_text (builder, "partnership", asked->records->partnership);
   safeguard_json_add_text (builder, "year", year);
   safeguard_json_add_day (builder, "on", asked->on);
@@ -96,7 +99,7 @@ safeguard_year_write (const SafeguardYearAsked *asked, SafeguardJson *builder)
   safeguard_json_begin_object (builder);
   for (const SafeguardYearSubject *subject = subjects; subject->name != NULL; subject++)
     {
-      g_autoptr (SafeguardListing) listing = subject->list (asked);
+      g_autoptr (SafeguardListing) listing = safeguard_year_make_table (asked, subject);
 
       safeguard_json_set_name (builder, subject->name);
       safeguard_listing_write (listing, builder);

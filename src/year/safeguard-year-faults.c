@@ -97,6 +97,20 @@ safeguard_year_write_faults (const SafeguardYearAsked *asked, SafeguardJson *bui
       safeguard_json_add_text (builder, "asks", question->asks);
       safeguard_json_add_texts (builder, "choices", question->choices);
       safeguard_json_add_texts (builder, "lines", question->lines);
+      safeguard_json_add_text (builder, "kind", question->kind);
+      safeguard_json_add_integer (builder, "affects", question->n_affected);
+      safeguard_json_end_object (builder);
+    }
+  safeguard_json_end_array (builder);
+  safeguard_json_begin_list (builder, "not_read");
+  for (guint i = 0; i < records->omissions->len; i++)
+    {
+      const SafeguardYearOmission *omission
+          = &g_array_index (records->omissions, SafeguardYearOmission, i);
+
+      begin_placed (builder, &omission->at);
+      safeguard_json_add_text (builder, "reason", omission->reason);
+      safeguard_json_add_boolean (builder, "may_hide_actions", omission->may_hide);
       safeguard_json_end_object (builder);
     }
   safeguard_json_end_array (builder);
@@ -132,6 +146,5 @@ safeguard_year_tell_faults (const SafeguardYearAsked *asked, GPtrArray *lines)
   count (said, n[SAFEGUARD_YEAR_REMARK_FAULT], "error", "errors");
   count (said, n[SAFEGUARD_YEAR_REMARK_READ_AS], "assumption", "assumptions");
   count (said, n[SAFEGUARD_YEAR_REMARK_MISSING], "missing detail", "missing details");
-  count (said, records->questions->len, "unanswered question", "unanswered questions");
   safeguard_year_tell_some (lines, "Data quality", said);
 }

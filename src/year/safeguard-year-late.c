@@ -9,6 +9,8 @@ typedef struct
   const SafeguardYearAction *action; /* or NULL */
   SafeguardDayNumber due;
   const SafeguardCellPlace *at;
+  gboolean is_uncertain; /* a guess decides whether it is overdue */
+  gboolean is_urgent;    /* a notification or a rapid review */
 } Owed;
 
 static void
@@ -20,18 +22,29 @@ add_owed (const SafeguardYearAsked *asked, GArray *all, Owed owed)
     g_array_append_val (all, owed);
 }
 
-/* The rules have chosen by owner and group. */
+/* The rules have chosen by owner and group. @seen has the items that were added earlier. */
 static void
-add_what_rules_ask (const SafeguardYearAsked *asked, GArray *all)
+add_what_rules_ask (const SafeguardYearAsked *asked, GArray *all, GHashTable *seen)
 {
   g_autoptr (GArray) ruled = safeguard_year_find_owed (asked);
+  gboolean is_repeat = g_hash_table_size (seen) > 0;
 
   for (guint i = 0; i < ruled->len; i++)
     {
       const SafeguardYearOwed *one = &g_array_index (ruled, SafeguardYearOwed, i);
-      Owed owed = {one->kind, one->ref, one->what, one->owner, NULL, NULL, one->due, one->at};
+      Owed owed = {one->kind,  one->ref, one->what,
+                   one->owner, NULL,     NULL,
+                   one->due,   one->at,  .is_urgent = one->is_urgent};
 
-      if (one->due <= asked->on + SAFEGUARD_YEAR_SOON)
+      if (one->due > asked->on + SAFEGUARD_YEAR_SOON)
+        continue;
+
+      g_autofree char *place = one->at != NULL ? safeguard_cell_place_to_text (one->at) : NULL;
+      char *key
+          = g_strdup_printf ("%s|%d|%s|%s", safeguard_year_name (place, ""), one->due < asked->on,
+                             safeguard_year_name (one->ref, ""), one->what);
+
+      if (g_hash_table_add (seen, key) || !is_repeat)
         g_array_append_val (all, owed);
     }
 }
@@ -48,8 +61,10 @@ compare_due (gconstpointer a, gconstpointer b)
 static GArray *
 find_owed (const SafeguardYearAsked *asked)
 {
-  const SafeguardYearRecords *records = asked->records;
+  const SafeguardYearRecords *records = safeguard_year_get_cautious_records (asked->records);
+  g_autoptr (GHashTable) seen = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, NULL);
   g_autoptr (GPtrArray) actions = safeguard_year_select_open_actions (asked);
+  SafeguardYearAsked cautious = *asked;
   GArray *all = g_array_new (FALSE, FALSE, sizeof (Owed));
 
   for (guint i = 0; i < actions->len; i++)
@@ -82,7 +97,21 @@ find_owed (const SafeguardYearAsked *asked)
                   (Owed){"review of policy", NULL, policy->title, policy->group, policy->group,
                          NULL, policy->due, &policy->at});
     }
-  add_what_rules_ask (asked, all);
+  add_what_rules_ask (asked, all, seen);
+  /* A guessed date can start a timescale as well as end one, so both readings count. */
+  cautious.records = records;
+  if (records->incidents != asked->records->incidents
+      || records->disputes != asked->records->disputes)
+    add_what_rules_ask (&cautious, all, seen);
+  for (guint i = 0; i < all->len; i++)
+    {
+      Owed *owed = &g_array_index (all, Owed, i);
+
+      owed->is_uncertain
+          = owed->action != NULL
+                ? safeguard_year_action_is_uncertain (records, owed->action, asked->on)
+                : safeguard_year_find_guess (records, owed->at).decides;
+    }
   g_array_sort (all, compare_due);
 
   return all;
@@ -123,7 +152,7 @@ safeguard_year_list_late (const SafeguardYearAsked *asked)
       safeguard_listing_put_text (listing, owners);
       safeguard_listing_put_text (listing, owed->group);
       safeguard_listing_put_day (listing, owed->due);
-      safeguard_listing_put_number (listing, owed->due < asked->on, (double)asked->on - owed->due);
+      safeguard_year_put_days_late (listing, owed->due, asked->on, owed->is_uncertain);
       if (owed->at != NULL)
         safeguard_year_put_place (listing, owed->at);
       else
@@ -169,24 +198,86 @@ tell_doubts (const SafeguardYearAsked *asked, GPtrArray *lines)
   safeguard_year_tell_some (lines, "Other unclear due dates", others);
 }
 
-void
-safeguard_year_tell_late (const SafeguardYearAsked *asked, GPtrArray *lines)
+/* "send the rapid review for SI3 (overdue, was due 3 Dec 2025)"; (transfer full) */
+static char *
+describe_incident (const Owed *owed, SafeguardDayNumber on)
 {
-  g_autoptr (GArray) all = find_owed (asked);
-  g_autoptr (GPtrArray) late = g_ptr_array_new_with_free_func (g_free);
-  g_autoptr (GPtrArray) soon = g_ptr_array_new_with_free_func (g_free);
+  g_autofree char *date = safeguard_year_say_day (owed->due);
+  const char *status = owed->due < on
+                           ? (owed->is_uncertain ? "may be overdue since" : "overdue, was due")
+                           : (owed->is_uncertain ? "may be due by" : "by");
 
-  safeguard_year_tell_incidents (asked, lines);
-  tell_doubts (asked, lines);
+  return g_strdup_printf ("%c%s for %s (%s %s)", g_ascii_tolower (*owed->title), owed->title + 1,
+                          safeguard_year_name (owed->ref, "an incident"), status, date);
+}
+
+static gboolean
+is_incident (const Owed *owed)
+{
+  return g_str_equal (owed->kind, "incident");
+}
+
+/* Incidents have their own sentence, so that no other list can crowd them out. */
+static char *
+tell_incidents (const GArray *all, SafeguardDayNumber on, GPtrArray *lines)
+{
+  g_autoptr (GPtrArray) texts = g_ptr_array_new_with_free_func (g_free);
+  const Owed *lead = NULL;
+
   for (guint i = 0; i < all->len; i++)
     {
       const Owed *owed = &g_array_index (all, Owed, i);
 
-      if (owed->action == NULL && strcmp (owed->kind, "incident") != 0)
-        g_ptr_array_add (
-            owed->due < asked->on ? late : soon,
-            g_strconcat (owed->kind, " ", safeguard_year_name (owed->ref, owed->title), NULL));
+      if (owed->is_urgent && owed->due < on
+          && (lead == NULL || (lead->is_uncertain && !owed->is_uncertain)))
+        lead = owed;
     }
-  safeguard_year_tell_some (lines, "Also overdue", late);
-  safeguard_year_tell_some (lines, "Also due soon", soon);
+  for (int is_urgent = 1; is_urgent >= 0; is_urgent--)
+    for (guint i = 0; i < all->len; i++)
+      {
+        const Owed *owed = &g_array_index (all, Owed, i);
+
+        if (owed != lead && is_incident (owed) && owed->is_urgent == is_urgent)
+          g_ptr_array_add (texts, describe_incident (owed, on));
+      }
+  safeguard_year_tell_some (
+      lines, lead != NULL ? "Also for serious incidents" : "Serious incidents", texts);
+  if (lead == NULL)
+    return NULL;
+
+  g_autoptr (GPtrArray) first = g_ptr_array_new_with_free_func (g_free);
+
+  g_ptr_array_add (first, describe_incident (lead, on));
+
+  g_autofree char *text = safeguard_year_say_some (first, 130);
+
+  return g_strdup_printf ("Serious incident: %s.", text);
+}
+
+char *
+safeguard_year_tell_late (const SafeguardYearAsked *asked, GPtrArray *urgent, GPtrArray *lines)
+{
+  static const char *const headings[]
+      = {"Also overdue", "May also be overdue", "Also due soon", "May also be due soon"};
+  g_autoptr (GArray) all = find_owed (asked);
+
+  tell_doubts (asked, lines);
+  for (guint list = 0; list < G_N_ELEMENTS (headings); list++)
+    {
+      g_autoptr (GPtrArray) names = g_ptr_array_new_with_free_func (g_free);
+
+      for (guint i = 0; i < all->len; i++)
+        {
+          const Owed *owed = &g_array_index (all, Owed, i);
+
+          if (owed->action == NULL && !is_incident (owed)
+              && list == (owed->due < asked->on ? 0u : 2u) + (owed->is_uncertain ? 1u : 0u))
+            g_ptr_array_add (names, g_strconcat (owed->kind, " ",
+                                                 safeguard_year_name (owed->ref, owed->title),
+                                                 (char *)NULL));
+        }
+      safeguard_year_tell_some (lines, headings[list], names);
+    }
+
+  return tell_incidents (all, asked->on, urgent);
 }

@@ -237,11 +237,12 @@ safeguard_year_owe_incidents (const SafeguardYearAsked *asked, GArray *owed)
       safeguard_year_owe (owed,
                           (SafeguardYearOwed){"incident", incident->ref,
                                               "Notify the national panel", "Local authority",
-                                              &incident->at},
+                                              &incident->at, .is_urgent = TRUE},
                           &judged.notification);
       safeguard_year_owe (owed,
                           (SafeguardYearOwed){"incident", incident->ref, "Send the rapid review",
-                                              "Safeguarding partners", &incident->at},
+                                              "Safeguarding partners", &incident->at,
+                                              .is_urgent = TRUE},
                           &judged.rapid_review);
       safeguard_year_owe (owed,
                           (SafeguardYearOwed){"incident", incident->ref, PUBLISH,
@@ -249,32 +250,4 @@ safeguard_year_owe_incidents (const SafeguardYearAsked *asked, GArray *owed)
                           &judged.local_review);
       g_free (judged.note);
     }
-}
-
-/* A line of their own, so that no list of other things hides them. */
-void
-safeguard_year_tell_incidents (const SafeguardYearAsked *asked, GPtrArray *lines)
-{
-  g_autoptr (GArray) all = g_array_new (FALSE, FALSE, sizeof (SafeguardYearOwed));
-  g_autoptr (GPtrArray) texts = g_ptr_array_new_with_free_func (g_free);
-
-  safeguard_year_owe_incidents (asked, all);
-  /* What comes before the local review is a matter of days, and is told first. */
-  for (guint of_months = 0; of_months < 2; of_months++)
-    for (guint i = 0; i < all->len; i++)
-      {
-        const SafeguardYearOwed *owed = &g_array_index (all, SafeguardYearOwed, i);
-
-        if ((strcmp (owed->what, PUBLISH) == 0) != (of_months == 1)
-            || owed->due > asked->on + SAFEGUARD_YEAR_SOON)
-          continue;
-
-        g_autofree char *day = safeguard_year_say_day (owed->due);
-
-        g_ptr_array_add (texts,
-                         g_strdup_printf ("%c%s for %s (%s %s)", g_ascii_tolower (*owed->what),
-                                          owed->what + 1, safeguard_year_name (owed->ref, NULL),
-                                          owed->due < asked->on ? "overdue, was due" : "by", day));
-      }
-  safeguard_year_tell_some (lines, "Serious incidents", texts);
 }

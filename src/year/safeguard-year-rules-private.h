@@ -103,6 +103,7 @@ typedef struct
   const char *ref, *what, *owner; /* they live as long as the records */
   const SafeguardCellPlace *at;   /* NULL of a duty */
   SafeguardDayNumber due;         /* before the day that is asked for: it is late */
+  gboolean is_urgent;             /* a notification or a rapid review */
 } SafeguardYearOwed;
 
 /* (transfer full): of SafeguardYearOwed */
@@ -148,7 +149,6 @@ int safeguard_year_find_area_limit (const SafeguardYearAsked *asked,
 /* Their lines of the first screen. */
 void safeguard_year_tell_limits (const SafeguardYearAsked *asked, GPtrArray *lines);
 void safeguard_year_tell_expected_attendance (const SafeguardYearAsked *asked, GPtrArray *lines);
-void safeguard_year_tell_incidents (const SafeguardYearAsked *asked, GPtrArray *lines);
 
 /* Each (transfer full). */
 SafeguardListing *safeguard_year_list_incidents (const SafeguardYearAsked *asked);

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "safeguard-year-answers-private.h"
+#include "safeguard-year-guesses-private.h"
 #include "safeguard-year-standing-private.h"
 
 /* What the year is asked about. Each subject is one entry in safeguard-year-tables.def,
@@ -23,12 +24,22 @@ typedef struct
    * or NULL. The place is one of them in any case. */
   const char *details;
   gboolean is_on_page; /* of a group */
+  /* The kinds of table that its rows come from, and the kinds that all its rows depend on. Each has
+   * spaces between the kinds, or is NULL. A guess in them makes the table provisional. */
+  const char *rows, *totals;
 } SafeguardYearSubject;
 
 /* It ends in one without a name. */
 const SafeguardYearSubject *safeguard_year_get_subjects (void);
 /* NULL, with the nearest name, if there is no such table. */
 const SafeguardYearSubject *safeguard_year_find_subject (const char *name, GError **error);
+gboolean safeguard_year_subject_is_provisional (const SafeguardYearSubject *subject,
+                                                const SafeguardYearRecords *records);
+gboolean safeguard_year_is_detail (const SafeguardYearSubject *subject, const char *column);
+/* Its table. If any row depends on a guess, it also has the columns "provisional" and "depends_on".
+ * (transfer full) */
+SafeguardListing *safeguard_year_make_table (const SafeguardYearAsked *asked,
+                                             const SafeguardYearSubject *subject);
 /* Its table without the details. (transfer full) */
 SafeguardListing *safeguard_year_list_briefly (const SafeguardYearAsked *asked,
                                                const SafeguardYearSubject *subject);
@@ -49,7 +60,11 @@ GPtrArray *safeguard_year_name_pages (const GPtrArray *groups);
 /* clang-format off */
 #define SAFEGUARD_YEAR_PLACE {"place", "Location", SAFEGUARD_COLUMN_TEXT}
 /* clang-format on */
+/* The place also shows whether the row depends on a guess. */
 void safeguard_year_put_place (SafeguardListing *listing, const SafeguardCellPlace *at);
+/* For a table that knows more than the place shows. @doubt is a static string such as "may be
+ * overdue", or NULL if no guess decides the row. Call it before the row's last cell. */
+void safeguard_year_set_row_doubt (SafeguardListing *listing, const char *doubt);
 /* Of a day that may be SAFEGUARD_SOME_DAY, or lie after @on: empty then. */
 void safeguard_year_put_past_day (SafeguardListing *listing,
                                   SafeguardDayNumber day,
@@ -82,17 +97,26 @@ void safeguard_year_sort_refs (GPtrArray *refs);
 #define SAFEGUARD_YEAR_NO_OWNER "No owner"
 #define SAFEGUARD_YEAR_NOT_SAID "Not said"
 
-/* Those that are asked for, by reference. (transfer container) */
+/* Those that are asked for, by reference. It includes those that only a guess closes.
+ * (transfer container) */
 GPtrArray *safeguard_year_select_open_actions (const SafeguardYearAsked *asked);
 /* It ends in NULL, and has SAFEGUARD_YEAR_NO_OWNER if nobody else. */
 const char *const *safeguard_year_action_get_owners (const SafeguardYearAction *self);
 /* (transfer full) */
 char *safeguard_year_action_say_owners (const SafeguardYearAction *self);
+/* Adds the cell for the days that an item is overdue, and the row's doubt. */
+void safeguard_year_put_days_late (SafeguardListing *listing,
+                                   SafeguardDayNumber due,
+                                   SafeguardDayNumber on,
+                                   gboolean is_uncertain);
 SafeguardListing *safeguard_year_list_actions (const SafeguardYearAsked *asked);
 void safeguard_year_write_actions (const SafeguardYearAsked *asked, SafeguardJson *builder);
 
 SafeguardListing *safeguard_year_list_late (const SafeguardYearAsked *asked);
-void safeguard_year_tell_late (const SafeguardYearAsked *asked, GPtrArray *lines);
+/* Adds a sentence about serious incidents to @urgent, and the others to @lines. Returns the start
+ * of the headline if a notification or a rapid review is overdue, or NULL. (transfer full) */
+char *
+safeguard_year_tell_late (const SafeguardYearAsked *asked, GPtrArray *urgent, GPtrArray *lines);
 
 /* The highest score that @group keeps, or NOT_COUNTED; and who takes what is above it, borrowed, or
  * NULL. No limit of a risk is looked up anywhere else. */
@@ -134,7 +158,15 @@ SafeguardListing *safeguard_year_list_faults (const SafeguardYearAsked *asked);
 void safeguard_year_write_faults (const SafeguardYearAsked *asked, SafeguardJson *builder);
 void safeguard_year_tell_faults (const SafeguardYearAsked *asked, GPtrArray *lines);
 
+SafeguardListing *safeguard_year_list_check (const SafeguardYearAsked *asked);
+/* Sentences that name the unread data, in at most @rows of a terminal. (transfer full) */
+GPtrArray *safeguard_year_describe_omissions (const SafeguardYearRecords *records, guint rows);
+/* How many rows of a terminal @text takes. */
+guint safeguard_year_count_rows (const char *text);
+
 /* Whose records, and of which day: the second line of the first screen. (transfer full) */
 char *safeguard_year_say_scope (const SafeguardYearAsked *asked);
 /* The first screen: the headline, and then its lines. (transfer full) */
 GPtrArray *safeguard_year_summarise (const SafeguardYearAsked *asked);
+/* (transfer full) */
+SafeguardSummary *safeguard_year_make_summary (const SafeguardYearAsked *asked);

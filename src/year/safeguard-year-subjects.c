@@ -9,14 +9,6 @@
 #define SENTENCE 140
 
 void
-safeguard_year_put_place (SafeguardListing *listing, const SafeguardCellPlace *at)
-{
-  g_autofree char *place = safeguard_cell_place_to_text (at);
-
-  safeguard_listing_put_text (listing, place);
-}
-
-void
 safeguard_year_put_past_day (SafeguardListing *listing,
                              SafeguardDayNumber day,
                              SafeguardDayNumber on)

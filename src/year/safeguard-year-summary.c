@@ -2,21 +2,30 @@
 #include "safeguard-year-rules-private.h"
 
 #include "safeguard-catalogue-private.h"
+#include "safeguard-shown-private.h"
+#include "safeguard-summary-lines-private.h"
 
 #include <string.h>
 
 /* The first screen: what is late and due, owner by owner, and then what each subject tells. */
 
 /* Of the 25 rows of a terminal, some are left for what a door says below. */
-#define ROWS 22
+#define ROWS 23
 #define WIDTH 78
 /* The owners keep so many rows, however much else there is to tell. */
 #define OWNERS_ROWS 6
+#define MAX_QUESTIONS 5
+
+typedef struct
+{
+  guint late, may_be_late, soon;
+  gboolean is_soon_uncertain;
+} Counts;
 
 typedef struct
 {
   const char *name;
-  GPtrArray *late, *soon; /* references */
+  GPtrArray *late, *may_be_late, *soon; /* references */
 } Owner;
 
 static void
@@ -25,6 +34,7 @@ owner_free (gpointer data)
   Owner *self = data;
 
   g_ptr_array_unref (self->late);
+  g_ptr_array_unref (self->may_be_late);
   g_ptr_array_unref (self->soon);
   g_free (self);
 }
@@ -36,6 +46,8 @@ compare_owners (gconstpointer a, gconstpointer b)
 
   if (one->late->len != other->late->len)
     return one->late->len > other->late->len ? -1 : 1;
+  if (one->may_be_late->len != other->may_be_late->len)
+    return one->may_be_late->len > other->may_be_late->len ? -1 : 1;
   if (one->soon->len != other->soon->len)
     return one->soon->len > other->soon->len ? -1 : 1;
 
@@ -50,7 +62,7 @@ find_owner (GPtrArray *owners, GHashTable *by_name, const char *name)
   if (owner != NULL)
     return owner;
   owner = g_new (Owner, 1);
-  *owner = (Owner){name, g_ptr_array_new (), g_ptr_array_new ()};
+  *owner = (Owner){name, g_ptr_array_new (), g_ptr_array_new (), g_ptr_array_new ()};
   g_hash_table_insert (by_name, (char *)name, owner);
   g_ptr_array_add (owners, owner);
 
@@ -59,7 +71,7 @@ find_owner (GPtrArray *owners, GHashTable *by_name, const char *name)
 
 /* Who has most that is late comes first. (transfer full) */
 static GPtrArray *
-find_owners (const SafeguardYearAsked *asked, guint *n_late, guint *n_soon)
+find_owners (const SafeguardYearAsked *asked, Counts *counts)
 {
   g_autoptr (GPtrArray) actions = safeguard_year_select_open_actions (asked);
   g_autoptr (GHashTable) by_name = g_hash_table_new (g_str_hash, g_str_equal);
@@ -69,17 +81,24 @@ find_owners (const SafeguardYearAsked *asked, guint *n_late, guint *n_soon)
     {
       const SafeguardYearAction *action = actions->pdata[i];
       const char *const *names = safeguard_year_action_get_owners (action);
-      gboolean is_late = safeguard_year_action_is_late (action, asked->on);
+      gboolean is_past = action->due < asked->on;
 
       if (!safeguard_year_has_come (action->due, asked->on + SAFEGUARD_YEAR_SOON))
         continue;
-      ++*(is_late ? n_late : n_soon);
+
+      gboolean is_uncertain
+          = safeguard_year_action_is_uncertain (asked->records, action, asked->on);
+
+      ++*(!is_past ? &counts->soon : is_uncertain ? &counts->may_be_late : &counts->late);
+      counts->is_soon_uncertain |= !is_past && is_uncertain;
       for (; *names != NULL; names++)
         if (safeguard_year_asks_owner (asked, *names))
           {
             const Owner *owner = find_owner (owners, by_name, *names);
 
-            g_ptr_array_add (is_late ? owner->late : owner->soon,
+            g_ptr_array_add (!is_past       ? owner->soon
+                             : is_uncertain ? owner->may_be_late
+                                            : owner->late,
                              (char *)safeguard_year_name (action->ref, action->title));
           }
     }
@@ -90,40 +109,72 @@ find_owners (const SafeguardYearAsked *asked, guint *n_late, guint *n_soon)
 
 /* (transfer full) */
 static char *
-say_owner (const Owner *owner)
+say_owner (const Owner *owner, gboolean is_soon_uncertain)
 {
-  gsize room = owner->late->len > 0 && owner->soon->len > 0 ? 28 : 38;
-  g_autofree char *late = safeguard_year_say_some (owner->late, room);
-  g_autofree char *soon = safeguard_year_say_some (owner->soon, room);
+  const GPtrArray *lists[] = {owner->late, owner->may_be_late, owner->soon};
+  const char *labels[]
+      = {"overdue", "may be overdue", is_soon_uncertain ? "may be due soon" : "due soon"};
   GString *said = g_string_new (owner->name);
+  guint n_lists = 0, n_said = 0;
 
-  g_string_append_c (said, ':');
-  if (owner->late->len > 0)
-    g_string_append_printf (said, " %u overdue (%s)%s", owner->late->len, late,
-                            owner->soon->len > 0 ? "," : "");
-  if (owner->soon->len > 0)
-    g_string_append_printf (said, " %u due soon (%s)", owner->soon->len, soon);
+  for (guint i = 0; i < G_N_ELEMENTS (lists); i++)
+    n_lists += lists[i]->len > 0;
+  for (guint i = 0; i < G_N_ELEMENTS (lists); i++)
+    {
+      g_autofree char *refs = safeguard_year_say_some (lists[i], n_lists > 1 ? 28 : 38);
+
+      if (lists[i]->len > 0)
+        g_string_append_printf (said, "%c %u %s (%s)", n_said++ == 0 ? ':' : ',', lists[i]->len,
+                                labels[i], refs);
+    }
 
   return g_string_free (g_string_append_c (said, '.'), FALSE);
 }
 
+static void
+add_overdue (GString *headline, const Counts *counts, gboolean is_understood)
+{
+  if (counts->late > 0)
+    g_string_append_printf (headline, "%u %s overdue", counts->late,
+                            counts->late > 1 ? "actions are" : "action is");
+  if (counts->late > 0 && counts->may_be_late > 0)
+    g_string_append_printf (headline, ", and %u more may be", counts->may_be_late);
+  else if (counts->may_be_late > 0)
+    g_string_append_printf (headline, "%u action%s may be overdue", counts->may_be_late,
+                            counts->may_be_late > 1 ? "s" : "");
+  else if (counts->late == 0)
+    g_string_append (headline, is_understood ? "No actions are overdue"
+                                             : "It is not known whether any actions are overdue");
+  g_string_append_c (headline, '.');
+}
+
 /* (transfer full) */
 static char *
-say_headline (const SafeguardYearAsked *asked, guint n_late, guint n_soon)
+say_actions (const SafeguardYearAsked *asked, const Counts *counts)
 {
-  g_autofree char *late
-      = n_late > 1 ? g_strdup_printf ("%u actions are overdue", n_late)
-                   : g_strdup (n_late == 1 ? "1 action is overdue" : "No actions are overdue");
+  gboolean is_understood = safeguard_year_are_actions_understood (asked->records);
+  gboolean has_overdue = counts->late + counts->may_be_late > 0;
 
   if (asked->records->actions->len == 0)
-    return asked->records->stored->len > 0 ? safeguard_year_count_disputes (asked)
-                                           : g_strdup ("The files contain no actions.");
-  if (n_soon == 0)
-    return g_strdup_printf ("%s. %s due within four weeks.", late,
-                            n_late > 0 ? "No others are" : "None are");
+    return asked->records->stored->len > 0
+               ? safeguard_year_count_disputes (asked)
+               : g_strdup (is_understood ? "The files contain no actions."
+                                         : "No actions were found in the data that could be read.");
 
-  return g_strdup_printf ("%s. %u %s%s due within four weeks.", late, n_soon,
-                          n_late > 0 ? "more " : "", n_soon == 1 ? "is" : "are");
+  GString *headline = g_string_new (NULL);
+
+  add_overdue (headline, counts, is_understood);
+  if (counts->soon > 0)
+    g_string_append_printf (headline, " %u %s%s due within four weeks.", counts->soon,
+                            has_overdue ? "more " : "",
+                            counts->is_soon_uncertain ? "may be"
+                            : counts->soon == 1       ? "is"
+                                                      : "are");
+  else if (is_understood)
+    g_string_append_printf (headline, " %s due within four weeks.",
+                            has_overdue ? "No others are" : "None are");
+
+  return g_string_free (headline, FALSE);
 }
 
 char *
@@ -137,13 +188,15 @@ safeguard_year_say_scope (const SafeguardYearAsked *asked)
     if (names[i] != NULL)
       g_string_append_printf (said, "%s, ", names[i]);
   g_string_append_printf (said, "%s %s.", said->len > 0 ? "on" : "As at", day);
+  if (safeguard_year_is_provisional (asked->records))
+    g_string_append (said, " This answer is provisional.");
 
   return g_string_free (said, FALSE);
 }
 
 /* As it is wrapped at its blanks. */
-static guint
-count_rows (const char *text)
+guint
+safeguard_year_count_rows (const char *text)
 {
   guint rows = 1;
   gsize used = 0;
@@ -174,7 +227,7 @@ move_fitting (GPtrArray *lines, const GPtrArray *from, guint rows, const char *w
 
   for (guint i = 0; i < from->len; i++)
     {
-      guint needed = count_rows (from->pdata[i]);
+      guint needed = safeguard_year_count_rows (from->pdata[i]);
 
       if (used + needed + (i + 1 < from->len) > rows)
         {
@@ -190,22 +243,54 @@ move_fitting (GPtrArray *lines, const GPtrArray *from, guint rows, const char *w
   return used;
 }
 
-/* What makes the lines above less than they seem: old rules, and what could not be read. */
+static guint
+count_all_rows (const GPtrArray *lines)
+{
+  guint rows = 0;
+
+  for (guint i = 0; i < lines->len; i++)
+    rows += safeguard_year_count_rows (lines->pdata[i]);
+
+  return rows;
+}
+
 static void
-tell_doubts (const SafeguardYearAsked *asked, GPtrArray *told)
+tell_lapsed_rules (const SafeguardYearAsked *asked, GPtrArray *lines)
 {
   g_autoptr (SafeguardPolicy) policy
       = asked->area != NULL
             ? safeguard_catalogue_get_lapsed_on (asked->catalogue, asked->area, asked->on, NULL)
             : NULL;
-  const SafeguardYearRemark *first = NULL;
-  guint n = 0;
 
   if (policy != NULL && safeguard_policy_get_notice (policy) != NULL)
-    g_ptr_array_add (told, g_strdup (safeguard_policy_get_notice (policy)));
-  for (guint i = 0; i < asked->records->remarks->len; i++)
-    if (g_array_index (asked->records->remarks, SafeguardYearRemark, i).may_hide && n++ == 0)
-      first = &g_array_index (asked->records->remarks, SafeguardYearRemark, i);
+    g_ptr_array_add (lines, g_strdup (safeguard_policy_get_notice (policy)));
+}
+
+/* The first data error that could hide an overdue action or a high risk. Omissions are data errors
+ * too, but they have their own sentences. */
+static void
+tell_hidden_items (const SafeguardYearRecords *records, GPtrArray *lines)
+{
+  g_autoptr (GHashTable) reasons = g_hash_table_new (g_str_hash, g_str_equal);
+  const SafeguardYearRemark *first = NULL;
+  gboolean omits = FALSE;
+  guint n = 0;
+
+  for (guint i = 0; i < records->omissions->len; i++)
+    g_hash_table_add (
+        reasons, (gpointer)g_array_index (records->omissions, SafeguardYearOmission, i).reason);
+  for (guint i = 0; i < records->remarks->len; i++)
+    {
+      const SafeguardYearRemark *remark = &g_array_index (records->remarks, SafeguardYearRemark, i);
+
+      if (remark->may_hide && g_hash_table_contains (reasons, remark->says))
+        omits = TRUE;
+      else if (remark->may_hide && n++ == 0)
+        first = remark;
+    }
+  if (first == NULL && omits)
+    g_ptr_array_add (lines,
+                     g_strdup ("Items that were not read may be overdue or above their limit."));
   if (first == NULL)
     return;
 
@@ -215,38 +300,150 @@ tell_doubts (const SafeguardYearAsked *asked, GPtrArray *told)
                               : g_strdup ("");
 
   g_ptr_array_add (
-      told, g_strdup_printf ("Other items may be overdue or above their limit. Check %s: %s%s.",
-                             place, first->says, more));
+      lines, g_strdup_printf ("Other items may be overdue or above their limit. Check %s: %s%s.",
+                              place, first->says, more));
+}
+
+static void
+tell_subjects (const SafeguardYearAsked *asked, GPtrArray *lines)
+{
+  for (const SafeguardYearSubject *subject = safeguard_year_get_subjects (); subject->name != NULL;
+       subject++)
+    {
+      guint first = lines->len;
+
+      if (subject->tell == NULL)
+        continue;
+      subject->tell (asked, lines);
+      if (!safeguard_year_subject_is_provisional (subject, asked->records))
+        continue;
+      for (guint i = first; i < lines->len; i++)
+        {
+          g_autofree char *line = lines->pdata[i];
+
+          lines->pdata[i] = g_strconcat (line, " This is not confirmed.", (char *)NULL);
+        }
+    }
+}
+
+/* The first questions that fit in @rows, after a sentence that counts them all. (transfer full) */
+static GPtrArray *
+list_questions (const GArray *questions, guint rows)
+{
+  GPtrArray *lines = g_ptr_array_new_with_free_func (g_free);
+  guint used = 1;
+
+  if (questions->len == 0)
+    return lines;
+  for (guint i = 0; i < MIN (questions->len, MAX_QUESTIONS); i++)
+    {
+      const SafeguardYearQuestion *question = &g_array_index (questions, SafeguardYearQuestion, i);
+      g_autofree char *line = g_strdup_printf (
+          "%u. %s: %s", i + 1, safeguard_year_name (question->at.sheet, question->at.file),
+          question->asks);
+      g_autofree char *shown = safeguard_shown_text (line);
+
+      used += safeguard_year_count_rows (shown);
+      if (used > rows)
+        break;
+      g_ptr_array_add (lines, g_steal_pointer (&shown));
+    }
+
+  guint n_more = questions->len - lines->len;
+  const char *plural = (lines->len > 0 ? lines->len : n_more) > 1 ? "s" : "";
+
+  g_ptr_array_insert (
+      lines, 0,
+      lines->len == 0
+          ? g_strdup_printf ("To confirm the results, answer %u question%s.", n_more, plural)
+      : n_more == 0
+          ? g_strdup_printf ("To confirm the results, answer %u question%s:", lines->len, plural)
+          : g_strdup_printf (
+              "To confirm the results, answer %u question%s now, and %u more after that:",
+              lines->len, plural, n_more));
+
+  return lines;
+}
+
+/* Raises @rows towards @wanted, as far as @spare allows. */
+static void
+allot (guint *rows, guint wanted, guint *spare)
+{
+  guint more = MIN (wanted - MIN (*rows, wanted), *spare);
+
+  *rows += more;
+  *spare -= more;
+}
+
+/* Adds the parts that can be shortened. Each gets a few rows before any gets all that it needs. */
+static void
+add_fitting (GPtrArray *lines,
+             const SafeguardYearRecords *records,
+             const GPtrArray *owners,
+             const GPtrArray *others)
+{
+  g_autoptr (GPtrArray) all_unread = safeguard_year_describe_omissions (records, G_MAXUINT);
+  g_autoptr (GPtrArray) all_questions = list_questions (records->questions, G_MAXUINT);
+  guint for_owners = 0, for_others = 0, for_unread = 0, for_questions = 0;
+  guint need_owners = count_all_rows (owners), need_others = count_all_rows (others);
+  guint need_unread = count_all_rows (all_unread), need_questions = count_all_rows (all_questions);
+  guint spare = ROWS - MIN (count_all_rows (lines), ROWS / 2);
+
+  allot (&for_owners, MIN (need_owners, 3), &spare);
+  allot (&for_unread, MIN (need_unread, 2), &spare);
+  allot (&for_others, MIN (need_others, 3), &spare);
+  allot (&for_questions, MIN (need_questions, 5), &spare);
+  allot (&for_unread, MIN (need_unread, 6), &spare);
+  allot (&for_owners, MIN (need_owners, OWNERS_ROWS), &spare);
+  allot (&for_others, MIN (need_others, 6), &spare);
+  allot (&for_questions, need_questions, &spare);
+  allot (&for_others, need_others, &spare);
+  allot (&for_unread, need_unread, &spare);
+  allot (&for_owners, need_owners, &spare);
+
+  g_autoptr (GPtrArray) unread = safeguard_year_describe_omissions (records, for_unread);
+  g_autoptr (GPtrArray) questions = list_questions (records->questions, for_questions);
+  guint left = spare + for_owners + for_others + for_unread + for_questions;
+
+  left -= MIN (left, count_all_rows (unread) + count_all_rows (questions));
+  left -= MIN (left, move_fitting (lines, owners, for_owners, "owner"));
+  g_ptr_array_extend_and_steal (lines, g_steal_pointer (&unread));
+  move_fitting (lines, others, left, "item");
+  g_ptr_array_extend_and_steal (lines, g_steal_pointer (&questions));
 }
 
 GPtrArray *
 safeguard_year_summarise (const SafeguardYearAsked *asked)
 {
-  guint n_late = 0, n_soon = 0, others = 0;
-  g_autoptr (GPtrArray) owners = find_owners (asked, &n_late, &n_soon);
+  Counts counts = {0};
+  g_autoptr (GPtrArray) owners = find_owners (asked, &counts);
   g_autoptr (GPtrArray) of_owners = g_ptr_array_new_with_free_func (g_free);
-  g_autoptr (GPtrArray) told = g_ptr_array_new_with_free_func (g_free);
+  g_autoptr (GPtrArray) others = g_ptr_array_new_with_free_func (g_free);
+  g_autofree char *actions = say_actions (asked, &counts);
   GPtrArray *lines = g_ptr_array_new_with_free_func (g_free);
 
-  g_ptr_array_add (lines, say_headline (asked, n_late, n_soon));
   g_ptr_array_add (lines, safeguard_year_say_scope (asked));
-  for (guint i = 0; i < owners->len; i++)
-    g_ptr_array_add (of_owners, say_owner (owners->pdata[i]));
   safeguard_year_tell_disputed_risks (asked, lines);
-  tell_doubts (asked, told);
-  for (const SafeguardYearSubject *subject = safeguard_year_get_subjects (); subject->name != NULL;
-       subject++)
-    if (subject->tell != NULL)
-      subject->tell (asked, told);
-  for (guint i = 0; i < told->len; i++)
-    others += count_rows (told->pdata[i]);
+  for (guint i = 0; i < owners->len; i++)
+    g_ptr_array_add (of_owners, say_owner (owners->pdata[i], counts.is_soon_uncertain));
+  tell_hidden_items (asked->records, others);
+  tell_lapsed_rules (asked, others);
 
-  guint left = ROWS - 1 - MIN (count_rows (lines->pdata[1]), OWNERS_ROWS);
+  g_autofree char *lead = safeguard_year_tell_late (asked, lines, others);
 
-  for (guint i = 2; i < lines->len; i++)
-    left -= count_rows (lines->pdata[i]);
-  left -= move_fitting (lines, of_owners, MAX (left - MIN (others, left), OWNERS_ROWS), "owner");
-  move_fitting (lines, told, left, "item");
+  g_ptr_array_insert (
+      lines, 0, lead != NULL ? g_strconcat (lead, " ", actions, (char *)NULL) : g_strdup (actions));
+  tell_subjects (asked, others);
+  add_fitting (lines, asked->records, of_owners, others);
 
   return lines;
+}
+
+SafeguardSummary *
+safeguard_year_make_summary (const SafeguardYearAsked *asked)
+{
+  g_autoptr (GPtrArray) lines = safeguard_year_summarise (asked);
+
+  return safeguard_summary_new_for_provisional_lines (
+      lines, safeguard_year_is_provisional (asked->records));
 }

@@ -1,0 +1,37 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#pragma once
+
+#include "safeguard-year-records-private.h"
+
+/* Which records depend on a guessed column or an unanswered question. */
+
+/* What is unconfirmed about a table, or about any table of a kind. */
+typedef struct
+{
+  const char *reason; /* "'Target' is read as the due date"; NULL if nothing is unconfirmed */
+  gboolean decides;   /* it could change whether something is overdue, done, paid or spent */
+} SafeguardYearGuess;
+
+gboolean safeguard_year_is_provisional (const SafeguardYearRecords *records);
+/* The guess in the table that contains @at, which may be NULL. */
+SafeguardYearGuess safeguard_year_find_guess (const SafeguardYearRecords *records,
+                                              const SafeguardCellPlace *at);
+/* @kinds has spaces between the kinds, and may be NULL. */
+SafeguardYearGuess safeguard_year_find_guess_in_kinds (const SafeguardYearRecords *records,
+                                                       const char *kinds);
+
+/* The records without the completion dates and decisions that come from guessed columns, so that
+ * a guess cannot hide unfinished work. Returns @records if there are none. (transfer none) */
+const SafeguardYearRecords *
+safeguard_year_get_cautious_records (const SafeguardYearRecords *records);
+
+/* Whether the action is closed, or not raised yet, only according to a guessed column. */
+gboolean safeguard_year_action_may_be_open (const SafeguardYearRecords *records,
+                                            const SafeguardYearAction *action,
+                                            SafeguardDayNumber on);
+/* Whether the action's due date, or its being open, depends on a guess. */
+gboolean safeguard_year_action_is_uncertain (const SafeguardYearRecords *records,
+                                             const SafeguardYearAction *action,
+                                             SafeguardDayNumber on);
+/* FALSE if a guess, a question, a data error or unread data could hide an overdue action. */
+gboolean safeguard_year_are_actions_understood (const SafeguardYearRecords *records);

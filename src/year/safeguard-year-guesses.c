@@ -1,0 +1,369 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#include "safeguard-year-guesses-private.h"
+
+#include <string.h>
+
+#include "safeguard-office-private.h"
+#include "safeguard-year-standing-private.h"
+
+typedef struct
+{
+  SafeguardCellPlace at; /* of its headings */
+  guint last_row;
+  const char *kind;
+  SafeguardYearGuess guess;
+  gboolean has_question; /* that is not about one guessed column */
+  GPtrArray *fields;     /* those that are guessed; may be NULL */
+} Table;
+
+typedef struct
+{
+  GArray *tables;    /* of Table, by file, sheet and row */
+  GHashTable *kinds; /* a kind -> SafeguardYearGuess */
+  GPtrArray *texts;
+  SafeguardYearRecords cautious; /* it borrows every list that is not in @copies */
+  GPtrArray *copies;
+} Index;
+
+static void
+table_clear (gpointer data)
+{
+  g_clear_pointer (&((Table *)data)->fields, g_ptr_array_unref);
+}
+
+static void
+index_free (gpointer data)
+{
+  Index *self = data;
+
+  g_array_unref (self->tables);
+  g_hash_table_unref (self->kinds);
+  g_ptr_array_unref (self->texts);
+  g_ptr_array_unref (self->copies);
+  g_free (self);
+}
+
+static int
+compare_sheets (const SafeguardCellPlace *one, const SafeguardCellPlace *other)
+{
+  int order = one->file == other->file ? 0 : g_strcmp0 (one->file, other->file);
+
+  return order != 0 || one->sheet == other->sheet ? order : g_strcmp0 (one->sheet, other->sheet);
+}
+
+/* Also compares two Table, which begin with their place. */
+static int
+compare_rows (gconstpointer a, gconstpointer b)
+{
+  const SafeguardCellPlace *one = a, *other = b;
+  int order = compare_sheets (one, other);
+
+  return order != 0 ? order : (one->row > other->row) - (one->row < other->row);
+}
+
+static const Table *
+find_table (const Index *self, const SafeguardCellPlace *at)
+{
+  guint low = 0, high = at != NULL ? self->tables->len : 0;
+
+  while (low < high)
+    {
+      guint middle = low + (high - low) / 2;
+
+      if (compare_rows (&g_array_index (self->tables, Table, middle), at) <= 0)
+        low = middle + 1;
+      else
+        high = middle;
+    }
+
+  const Table *table = low > 0 ? &g_array_index (self->tables, Table, low - 1) : NULL;
+
+  return table != NULL && compare_sheets (&table->at, at) == 0 && at->row <= table->last_row ? table
+                                                                                             : NULL;
+}
+
+static gboolean
+is_guessed (const Table *table, const char *field)
+{
+  return table != NULL && table->fields != NULL
+         && g_ptr_array_find_with_equal_func (table->fields, field, g_str_equal, NULL);
+}
+
+/* --- building the index */
+
+/* The first guess that decides something gives the reason. */
+static void
+add_guess (SafeguardYearGuess *total, SafeguardYearGuess guess)
+{
+  if (total->reason == NULL || (guess.decides && !total->decides))
+    *total = guess;
+}
+
+static void
+add_to_kind (Index *self, const char *kind, SafeguardYearGuess guess)
+{
+  if (!g_hash_table_contains (self->kinds, kind))
+    g_hash_table_insert (self->kinds, (gpointer)kind, g_new0 (SafeguardYearGuess, 1));
+  add_guess (g_hash_table_lookup (self->kinds, kind), guess);
+}
+
+static gboolean
+is_guess (const SafeguardYearColumn *column)
+{
+  return column->certainty == SAFEGUARD_YEAR_GUESSED && !column->is_harmless;
+}
+
+static void
+add_guessed_column (Index *self, Table *table, const SafeguardYearColumn *column)
+{
+  g_autofree char *name = column->heading != NULL ? g_strdup_printf ("'%s'", column->heading)
+                                                  : g_strdup ("a column with no heading");
+  char *reason = column->meaning != NULL
+                     ? g_strdup_printf ("%s is read as %s", name, column->meaning)
+                     : g_strdup_printf ("the meaning of %s is not confirmed", name);
+  SafeguardYearGuess guess = {reason, column->is_deciding || column->field == NULL};
+
+  g_ptr_array_add (self->texts, reason);
+  add_guess (&table->guess, guess);
+  add_to_kind (self, column->kind, guess);
+  if (table->fields == NULL)
+    table->fields = g_ptr_array_new ();
+  if (column->field != NULL)
+    g_ptr_array_add (table->fields, (gpointer)column->field);
+  else
+    table->has_question = TRUE;
+}
+
+static void
+add_tables (Index *self, const SafeguardYearRecords *records)
+{
+  Table *table = NULL;
+
+  SAFEGUARD_OFFICE_FOREACH (SafeguardYearColumn, column, records->columns)
+    {
+      if (table == NULL || compare_rows (table, &column->at) != 0)
+        {
+          g_array_append_vals (self->tables, &(Table){column->at, 0, column->kind}, 1);
+          table = &g_array_index (self->tables, Table, self->tables->len - 1);
+        }
+      table->last_row = MAX (table->last_row, column->last_row);
+      if (is_guess (column))
+        add_guessed_column (self, table, column);
+    }
+  g_array_sort (self->tables, compare_rows);
+}
+
+/* Tables with the same headings share a question, so it applies to every table of its kind. */
+static void
+add_questions (Index *self, const SafeguardYearRecords *records)
+{
+  g_autoptr (GHashTable) asked = g_hash_table_new (g_str_hash, g_str_equal);
+  SafeguardYearGuess guess = {"a question about these records is unanswered", TRUE};
+
+  SAFEGUARD_OFFICE_FOREACH (SafeguardYearQuestion, question, records->questions)
+    {
+      const Table *table = find_table (self, &question->at);
+      gboolean is_about_guessed_column
+          = table != NULL && table->fields != NULL && question->at.row == table->at.row;
+
+      if (question->kind == NULL || is_about_guessed_column)
+        continue;
+      g_hash_table_add (asked, (gpointer)question->kind);
+      add_to_kind (self, question->kind, guess);
+    }
+  SAFEGUARD_OFFICE_FOREACH (Table, table, self->tables)
+    if (g_hash_table_contains (asked, table->kind))
+      {
+        table->has_question = TRUE;
+        add_guess (&table->guess, guess);
+      }
+}
+
+/* Replaces @list with a copy if any table of @kind has a guess, and returns whether it did. */
+static gboolean
+copy_if_guessed (Index *self, const char *kind, GArray **list)
+{
+  if (!g_hash_table_contains (self->kinds, kind))
+    return FALSE;
+  *list = g_array_copy (*list);
+  g_ptr_array_add (self->copies, *list);
+
+  return TRUE;
+}
+
+static void
+clear_if_guessed (Index *self,
+                  const SafeguardCellPlace *at,
+                  const char *field,
+                  SafeguardDayNumber *date)
+{
+  if (is_guessed (find_table (self, at), field))
+    *date = 0;
+}
+
+static void
+make_cautious (Index *self, const SafeguardYearRecords *records)
+{
+  SafeguardYearRecords *cautious = &self->cautious;
+
+  *cautious = *records;
+  cautious->index = self;
+  if (copy_if_guessed (self, "incidents", &cautious->incidents))
+    SAFEGUARD_OFFICE_FOREACH (SafeguardYearIncident, incident, cautious->incidents)
+      {
+        clear_if_guessed (self, &incident->at, "notified", &incident->notified);
+        clear_if_guessed (self, &incident->at, "rapid", &incident->rapid_review);
+        clear_if_guessed (self, &incident->at, "due", &incident->review_due);
+        clear_if_guessed (self, &incident->at, "published", &incident->published);
+        if (is_guessed (find_table (self, &incident->at), "decision"))
+          incident->decision = NULL;
+      }
+  if (copy_if_guessed (self, "disputes", &cautious->disputes))
+    SAFEGUARD_OFFICE_FOREACH (SafeguardYearDispute, dispute, cautious->disputes)
+      clear_if_guessed (self, &dispute->at, "settled", &dispute->settled);
+  if (copy_if_guessed (self, "audits", &cautious->audits))
+    SAFEGUARD_OFFICE_FOREACH (SafeguardYearAudit, audit, cautious->audits)
+      clear_if_guessed (self, &audit->at, "reported", &audit->reported);
+  if (copy_if_guessed (self, "policies", &cautious->policies))
+    SAFEGUARD_OFFICE_FOREACH (SafeguardYearPolicy, policy, cautious->policies)
+      clear_if_guessed (self, &policy->at, "reviewed", &policy->reviewed);
+  if (copy_if_guessed (self, "risks", &cautious->risks))
+    SAFEGUARD_OFFICE_FOREACH (SafeguardYearRisk, risk, cautious->risks)
+      clear_if_guessed (self, &risk->at, "closed", &risk->closed);
+}
+
+static const Index *
+get_index (const SafeguardYearRecords *records)
+{
+  SafeguardYearRecords *cache = (SafeguardYearRecords *)records;
+
+  if (g_once_init_enter (&cache->index))
+    {
+      Index *self = g_new0 (Index, 1);
+
+      self->tables = g_array_new (FALSE, FALSE, sizeof (Table));
+      g_array_set_clear_func (self->tables, table_clear);
+      self->kinds = g_hash_table_new_full (g_str_hash, g_str_equal, NULL, g_free);
+      self->texts = g_ptr_array_new_with_free_func (g_free);
+      self->copies = g_ptr_array_new_with_free_func ((GDestroyNotify)g_array_unref);
+      add_tables (self, records);
+      add_questions (self, records);
+      make_cautious (self, records);
+      cache->free_index = index_free;
+      g_once_init_leave (&cache->index, self);
+    }
+
+  return records->index;
+}
+
+/* --- looking up */
+
+/* NULL unless the table has a guess. */
+static const Table *
+find_guessed_table (const SafeguardYearRecords *records, const SafeguardCellPlace *at)
+{
+  const Index *self = get_index (records);
+  const Table *table = g_hash_table_size (self->kinds) > 0 ? find_table (self, at) : NULL;
+
+  return table != NULL && table->guess.reason != NULL ? table : NULL;
+}
+
+gboolean
+safeguard_year_is_provisional (const SafeguardYearRecords *records)
+{
+  return records->questions->len > 0 || g_hash_table_size (get_index (records)->kinds) > 0;
+}
+
+SafeguardYearGuess
+safeguard_year_find_guess (const SafeguardYearRecords *records, const SafeguardCellPlace *at)
+{
+  const Table *table = find_guessed_table (records, at);
+
+  return table != NULL ? table->guess : (SafeguardYearGuess){NULL};
+}
+
+SafeguardYearGuess
+safeguard_year_find_guess_in_kinds (const SafeguardYearRecords *records, const char *kinds)
+{
+  g_auto (GStrv) names = g_strsplit (kinds != NULL ? kinds : "", " ", -1);
+  SafeguardYearGuess total = {NULL};
+
+  for (guint i = 0; names[i] != NULL; i++)
+    {
+      const SafeguardYearGuess *guess = g_hash_table_lookup (get_index (records)->kinds, names[i]);
+
+      if (guess != NULL)
+        add_guess (&total, *guess);
+    }
+
+  return total;
+}
+
+const SafeguardYearRecords *
+safeguard_year_get_cautious_records (const SafeguardYearRecords *records)
+{
+  const Index *self = get_index (records);
+
+  return self->copies->len > 0 ? &self->cautious : records;
+}
+
+static gboolean
+is_closed_by_guess (const Table *table, const SafeguardYearAction *action)
+{
+  gboolean is_date_guessed = is_guessed (table, "finished");
+  gboolean is_status_guessed = is_guessed (table, "status");
+
+  if ((action->has_end_date && !is_date_guessed) || (action->has_end_status && !is_status_guessed))
+    return FALSE;
+
+  return is_date_guessed || is_status_guessed || is_guessed (table, "notes")
+         || is_guessed (table, "labels");
+}
+
+gboolean
+safeguard_year_action_may_be_open (const SafeguardYearRecords *records,
+                                   const SafeguardYearAction *action,
+                                   SafeguardDayNumber on)
+{
+  const Table *table = safeguard_year_action_is_open (action, on)
+                           ? NULL
+                           : find_guessed_table (records, &action->at);
+
+  return table != NULL && (action->raised <= on || is_guessed (table, "raised"))
+         && (!safeguard_year_has_come (action->ended, on) || is_closed_by_guess (table, action));
+}
+
+gboolean
+safeguard_year_action_is_uncertain (const SafeguardYearRecords *records,
+                                    const SafeguardYearAction *action,
+                                    SafeguardDayNumber on)
+{
+  const Table *table = find_guessed_table (records, &action->at);
+
+  return table != NULL
+         && (table->has_question || is_guessed (table, "due") || is_guessed (table, "revised")
+             || safeguard_year_action_may_be_open (records, action, on));
+}
+
+gboolean
+safeguard_year_are_actions_understood (const SafeguardYearRecords *records)
+{
+  static const char *const due[] = {"due", "revised", NULL};
+  const Index *self = get_index (records);
+
+  if (g_hash_table_contains (self->kinds, "actions")
+      || safeguard_year_records_lack_columns (records, "actions", due))
+    return FALSE;
+  SAFEGUARD_OFFICE_FOREACH (SafeguardYearOmission, omission, records->omissions)
+    if (omission->may_hide)
+      return FALSE;
+  SAFEGUARD_OFFICE_FOREACH (SafeguardYearRemark, remark, records->remarks)
+    {
+      const Table *table = remark->may_hide ? find_table (self, &remark->at) : NULL;
+
+      if (remark->may_hide && (table == NULL || g_str_equal (table->kind, "actions")))
+        return FALSE;
+    }
+
+  return TRUE;
+}
