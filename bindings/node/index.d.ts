@@ -512,6 +512,8 @@ export interface YearOptions {
   group?: string;
   /** The names of files that were found but cannot be opened. The name of a folder ends in a slash. */
   unread?: readonly string[];
+  /** The chosen `lines` of earlier questions. They outrank the lines in safeguard-year.txt. */
+  answers?: readonly string[];
   /** The tables to include in the workbook. The default is all of them. */
   sheets?: readonly string[];
   /** The name of a table to add as `csv`. */
@@ -528,14 +530,30 @@ export interface YearTable {
   rows: Record<string, string | number | bigint | null>[];
 }
 
+/** A question about a business unit's files. */
+export interface YearQuestion {
+  place: string | null;
+  asks: string;
+  choices: string[];
+  /** The answer for each choice. Pass it in `answers`, or add it to safeguard-year.txt. */
+  lines: string[];
+  /** The kind of table whose results depend on the answer, such as "actions". */
+  kind: string | null;
+  /** The number of records whose result the answer could change. */
+  affects: number;
+}
+
 /** The position of a partnership's work on one date. */
 export interface Year {
-  summary: {headline: string; lines: string[]};
+  /** It is provisional while a question is unanswered. */
+  summary: {headline: string; lines: string[]; provisional: boolean};
   tables: Record<string, YearTable>;
   /** The values that the `owner` and `group` options accept. */
   choices: {owners: string[]; groups: string[]};
-  /** Questions about unclear data. Each choice has a line to add to the mapping file, safeguard-year.txt. */
-  questions: {place: string | null; asks: string; choices: string[]; lines: string[]}[];
+  /** Questions about unclear data, starting with the one that changes most. */
+  questions: YearQuestion[];
+  /** The files, sheets and rows that were not read. */
+  not_read: {place: string | null; reason: string; may_hide_actions: boolean}[];
   csv?: string;
   html?: string;
   /** The .xlsx file in base64, if requested. */
@@ -562,6 +580,8 @@ export interface ReportOptions {
   folders?: readonly string[];
   /** The names of files that were found but cannot be opened. The name of a folder ends in a slash. */
   unread?: readonly string[];
+  /** The chosen `lines` of earlier questions. They outrank the lines in safeguard-year.txt. */
+  answers?: readonly string[];
   csv?: boolean;
   html?: boolean;
   workbook?: boolean;

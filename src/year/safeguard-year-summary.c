@@ -10,7 +10,7 @@
 /* The first screen: what is late and due, owner by owner, and then what each subject tells. */
 
 /* Of the 25 rows of a terminal, some are left for what a door says below. */
-#define ROWS 23
+#define ROWS 22
 #define WIDTH 78
 /* The owners keep so many rows, however much else there is to tell. */
 #define OWNERS_ROWS 6
@@ -406,7 +406,8 @@ add_fitting (GPtrArray *lines,
   guint left = spare + for_owners + for_others + for_unread + for_questions;
 
   left -= MIN (left, count_all_rows (unread) + count_all_rows (questions));
-  left -= MIN (left, move_fitting (lines, owners, for_owners, "owner"));
+  for_owners = move_fitting (lines, owners, for_owners, "owner");
+  left -= MIN (left, for_owners);
   g_ptr_array_extend_and_steal (lines, g_steal_pointer (&unread));
   move_fitting (lines, others, left, "item");
   g_ptr_array_extend_and_steal (lines, g_steal_pointer (&questions));

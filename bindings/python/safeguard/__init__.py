@@ -17,7 +17,7 @@ from ._event import Event
 from ._library import version
 from ._report import Report, check_report
 from ._table import Table
-from ._year import Year
+from ._year import Year, YearQuestion
 from .results import Result
 
 answer = _SHARED.answer
@@ -28,5 +28,6 @@ form = _SHARED.form
 incident = _SHARED.incident
 working_days = _SHARED.working_days
 
-__all__ = ['Area', 'AreaRecord', 'Caseload', 'Door', 'Error', 'Event', 'Report', 'Result', 'Table', 'Year', 'answer',
+__all__ = ['Area', 'AreaRecord', 'Caseload', 'Door', 'Error', 'Event', 'Report', 'Result', 'Table', 'Year',
+           'YearQuestion', 'answer',
            'ask', 'assess', 'check_report', 'due', 'form', 'incident', 'results', 'version', 'working_days']

@@ -1,7 +1,8 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
 """A partnership's year, read from its business unit's records."""
+import copy
 import datetime
-from typing import Any, Iterable, List, Mapping, Optional, Union
+from typing import Any, Dict, Iterable, List, Mapping, NamedTuple, Optional, Union
 
 from ._door import Answer, Door
 from ._error import refusal
@@ -47,12 +48,21 @@ class Listing(Table):
         return frame
 
 
+class YearQuestion(NamedTuple):
+    """A question about the files. `choices` maps each choice to its line of safeguard-year.txt."""
+    place: Optional[str]
+    asks: str
+    choices: Dict[str, str]
+    kind: Optional[str]
+    affects: int
+
+
 class Year(OfficeSubject):
     """A partnership's overdue and upcoming work.
 
     `files` is a workbook, a folder, bytes or a DataFrame, or a list of them. The keyword arguments are on (today by
-    default), policy, owner and group. Each method also accepts them, to override the values given here. The `answer`
-    attribute has the library's full answer.
+    default), policy, owner, group and answers. Each method also accepts them, to override the values given here. The
+    `answer` attribute has the library's full answer.
     """
     __module__ = 'safeguard'
     _VERB = 'year'
@@ -66,6 +76,24 @@ class Year(OfficeSubject):
 
     def _answer(self, keys: Mapping[str, Any]) -> Answer:
         return self._ask(**keys) if keys else self.answer
+
+    @property
+    def provisional(self) -> bool:
+        """Whether the results depend on a question that has not been answered."""
+        return bool(self.answer['summary']['provisional'])
+
+    @property
+    def questions(self) -> List[YearQuestion]:
+        """The unanswered questions, starting with the one that changes most."""
+        return [YearQuestion(one['place'], one['asks'], dict(zip(one['choices'], one['lines'])), one['kind'],
+                             one['affects']) for one in self.answer['questions']]
+
+    def with_answers(self, *lines: str) -> 'Year':
+        """Returns the same files, read again with these lines from `questions`. It does not save them."""
+        year = copy.copy(self)
+        year._request = {**self._request, 'answers': [*(self._request.get('answers') or ()), *lines]}
+        year.answer = year._ask()
+        return year
 
     @property
     def tables(self) -> List[str]:

@@ -6,12 +6,13 @@ import {yearTable} from './year-table.js';
 /**
  * @typedef {import('../../../node/index').Year} Year
  * @typedef {{on: string, policy: string, owner: string, group: string, table: string}} Chosen
- * @typedef {{change(name: keyof Chosen, value: string): void, map(lines: string[]): void, close(): void,
+ * @typedef {{change(name: keyof Chosen, value: string): void, map(lines: string[], skipped: string[]): void, close(): void,
  *   save(what: 'csv' | 'html' | 'workbook' | 'mapping'): void}} Acts
  */
 
 // Always in sight, below the table that was chosen.
 const BELOW = ['agenda', 'faults'];
+const QUESTIONS_PER_ROUND = 5;
 
 /**
  * @param {string} id
@@ -56,37 +57,51 @@ function choosers(answer, chosen, areas, acts) {
       .map(([value, {title}]) => ({value, label: title}))));
 }
 
+/** @param {Year['questions'][number]} question */
+const keyOf = ({place, asks}) => `${place} ${asks}`;
+
+/**
+ * Skipped questions go to the end, so that they do not keep the others waiting.
+ * @param {Year['questions']} all
+ * @param {string[]} skipped
+ */
+const inOrder = (all, skipped) => [...all].sort((a, b) => skipped.lastIndexOf(keyOf(a)) - skipped.lastIndexOf(keyOf(b)));
+
 /**
  * What only a person can say of the files. Each answer is a line of the mapping.
- * @param {Year['questions']} asked
+ * @param {Year['questions']} all
  * @param {Acts} acts
  */
-function questions(asked, acts) {
+function questions(all, acts) {
+  const asked = all.slice(0, QUESTIONS_PER_ROUND);
+  const later = all.length - asked.length;
   const lists = asked.map(({choices, lines}, at) => element('select', {class: 'govuk-select', id: `question-${at}`},
     ...offered([{value: '', label: 'Not known'}, ...choices.map((label, choice) => ({value: lines[choice], label}))])));
   return element('div', {class: 'sg-screen'},
     element('h2', {class: 'govuk-heading-m'}, `Answer ${asked.length === 1 ? '1 question' : `${asked.length} questions`} about your files`),
-    paragraph('The data in each question is left out of the results until you answer.'),
+    paragraph('The results are provisional until you answer.'
+      + `${later > 0 ? ` There ${later === 1 ? 'is 1 more question' : `are ${later} more questions`} after these.` : ''}`),
     ...asked.map(({place, asks}, at) => labelled(`question-${at}`, place ? `${place}: ${asks}` : asks, lists[at])),
-    button('Use these answers', () => acts.map(lists.map(list => list.value).filter(Boolean))));
+    button('Use these answers', () => acts.map(lists.map(list => list.value).filter(Boolean),
+      asked.filter((_, at) => !lists[at].value).map(keyOf))));
 }
 
 /**
  * What the records say of a day.
  * @param {Year} first
  * @param {Chosen} chosen
- * @param {{areas: import('./types').Option[], isMapped: boolean}} context
+ * @param {{areas: import('./types').Option[], isMapped: boolean, skipped: string[]}} context
  * @param {Acts} acts
  */
-export function yearResult(first, chosen, {areas, isMapped}, acts) {
+export function yearResult(first, chosen, {areas, isMapped, skipped}, acts) {
   const heading = element('h1', {class: 'govuk-heading-l', tabindex: -1});
   const summary = element('div', {});
   const trouble = element('div', {role: 'alert'});
   const tables = element('div', {});
   const node = element('div', {}, heading, summary,
-    first.questions.length > 0 ? questions(first.questions, acts) : null,
+    first.questions.length > 0 ? questions(inOrder(first.questions, skipped), acts) : null,
     isMapped ? element('div', {class: 'sg-screen'},
-      paragraph('Keep your answers with your files. If you open them together next time, you will not be asked again.', 'sg-note'),
+      paragraph('Keep your answers with your files, and open them together here or for the yearly report. You will not be asked again.', 'sg-note'),
       button('Save your answers', () => acts.save('mapping'))) : null,
     choosers(first, chosen, areas, acts), trouble,
     element('div', {class: 'sg-buttons sg-screen'}, button('Save this table as a spreadsheet', () => acts.save('csv'), true),
@@ -98,7 +113,11 @@ export function yearResult(first, chosen, {areas, isMapped}, acts) {
     /** @param {Year} answer @param {Chosen} of */
     show(answer, of) {
       heading.textContent = answer.summary.headline;
-      summary.replaceChildren(element('ul', {class: 'govuk-list'}, ...answer.summary.lines.map(line => element('li', {}, line))));
+      // The form below has the questions.
+      const lines = answer.summary.lines.filter(line => !answer.questions.some(({asks}) => line.endsWith(asks)));
+      summary.replaceChildren(
+        ...answer.summary.provisional ? [element('p', {class: 'govuk-body sg-provisional'}, element('strong', {class: 'sg-tag'}, 'Provisional'))] : [],
+        element('ul', {class: 'govuk-list'}, ...lines.map(line => element('li', {}, line))));
       trouble.replaceChildren();
       tables.replaceChildren(yearTable(answer.tables[of.table], 'chosen'),
         ...BELOW.filter(name => answer.tables[name]?.rows.length > 0).map(name => yearTable(answer.tables[name], name)));

@@ -51,6 +51,9 @@ export function year(tools) {
   let shown = null;
   /** @type {Chosen} */
   let wanted = {on: '', policy: '', owner: '', group: '', table: 'late'};
+  /** @type {string[]} */
+  let skipped = [];
+  let hasAnswers = false;
   // Only the last that was asked is shown.
   let asked = 0;
 
@@ -93,8 +96,8 @@ export function year(tools) {
     }
   }
 
-  /** @param {File[]} files @param {boolean} isMapped questions were answered here */
-  async function read(files, isMapped) {
+  /** @param {File[]} files */
+  async function read(files) {
     opened = files;
     shown = null;
     wanted = {...wanted, owner: '', group: ''};
@@ -105,8 +108,8 @@ export function year(tools) {
     if (answer?.error) {
       start([`${answer.error.source ? `“${answer.error.source}”` : 'These files'} could not be read: ${describeError(answer.error)}`]);
     } else if (answer) {
-      const view = yearResult(answer, wanted, {areas: tools.areas, isMapped}, {close, save: what => save(what).catch(tools.fail),
-        change: (name, value) => change(name, value).catch(tools.fail), map: lines => map(lines).catch(tools.fail)});
+      const view = yearResult(answer, wanted, {areas: tools.areas, isMapped: hasAnswers, skipped}, {close, save: what => save(what).catch(tools.fail),
+        change: (name, value) => change(name, value).catch(tools.fail), map: (lines, unanswered) => map(lines, unanswered).catch(tools.fail)});
       shown = {chosen: wanted, answer, view};
       view.show(answer, wanted);
       show(view.node);
@@ -117,10 +120,13 @@ export function year(tools) {
   async function open(files) {
     const refusals = (await Promise.all(files.map(file => refusal(file, false)))).flatMap(error => error ?? []);
     wanted = {...wanted, on: wanted.on || tools.now().slice(0, 10)};
-    if (refusals.length > 0)
+    if (refusals.length > 0) {
       start(refusals);
-    else if (files.length > 0)
-      await read(files, false);
+    } else if (files.length > 0) {
+      skipped = [];
+      hasAnswers = false;
+      await read(files);
+    }
   }
 
   /** @param {keyof Chosen} name @param {string} value */
@@ -138,12 +144,13 @@ export function year(tools) {
     tools.say(answer.summary.headline);
   }
 
-  /** @param {string[]} lines are added to the mapping */
-  async function map(lines) {
+  /** @param {string[]} lines are added to the mapping @param {string[]} unanswered are asked last */
+  async function map(lines, unanswered) {
     const before = await opened.find(file => file.name === MAPPING)?.text() ?? '';
     const mapping = new File([`${[before.trimEnd(), ...lines].filter(Boolean).join('\n')}\n`], MAPPING);
-    if (lines.length > 0)
-      await read([...opened.filter(file => file.name !== MAPPING), mapping], true);
+    skipped = [...skipped, ...unanswered];
+    hasAnswers ||= lines.length > 0;
+    await read(lines.length > 0 ? [...opened.filter(file => file.name !== MAPPING), mapping] : opened);
   }
 
   /** @param {'csv' | 'html' | 'workbook' | 'mapping'} what */
