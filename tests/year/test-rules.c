@@ -391,8 +391,9 @@ test_first_screen (void)
   g_autoptr (GPtrArray) lines = safeguard_year_summarise (&asked);
   g_autoptr (SafeguardListing) late = safeguard_year_list (&asked, "late", NULL);
 
-  IS (lines->pdata[2],
-      "Serious incidents: notify the national panel for SI1 (overdue, was due 8 Sep 2020).");
+  IS (lines->pdata[0],
+      "Serious incident: notify the national panel for SI1 (overdue, was due 8 Sep "
+      "2020). The files contain no actions.");
   g_assert_true (g_ptr_array_find_with_equal_func (
       lines, "Risk limits higher than the area's rules allow: Quality Group (15 instead of 12).",
       g_str_equal, NULL));

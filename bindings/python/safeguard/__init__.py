@@ -29,5 +29,5 @@ incident = _SHARED.incident
 working_days = _SHARED.working_days
 
 __all__ = ['Area', 'AreaRecord', 'Caseload', 'Door', 'Error', 'Event', 'Report', 'Result', 'Table', 'Year',
-           'YearQuestion', 'answer',
-           'ask', 'assess', 'check_report', 'due', 'form', 'incident', 'results', 'version', 'working_days']
+           'YearQuestion', 'answer', 'ask', 'assess', 'check_report', 'due', 'form', 'incident', 'results', 'version',
+           'working_days']
