@@ -4,9 +4,10 @@
 #include "safeguard-error-private.h"
 #include "safeguard-figures-private.h"
 #include "safeguard-json-private.h"
+#include "safeguard-sentences-private.h"
 #include "safeguard-text-document-private.h"
 
-/* The tables of a report that somebody drafted: in Word, a workbook, CSV or HTML. */
+/* The tables and sentences of a draft report, in Word, a workbook, CSV, HTML or plain text. */
 
 /* With its pictures. */
 #define SAFEGUARD_DRAFT_MAX_BYTES (256 * 1024 * 1024)
@@ -21,16 +22,18 @@ typedef struct
   GStringChunk *texts;
   GPtrArray *grids;   /* of SafeguardGrid; the file of one in a document is "draft.docx, table 3" */
   GHashTable *tables; /* that 3, by that very text */
-  GHashTable *numbers; /* of the grids of workbooks */
-  GArray *faults;      /* of SafeguardYearRemark */
-  guint n_tables, n_figures;
+  GHashTable *numbers;     /* of the grids of workbooks */
+  GArray *faults;          /* of SafeguardYearRemark */
+  GArray *passages;        /* of SafeguardPassage */
+  GArray *sentence_faults; /* of SafeguardSentenceFault */
+  guint n_tables, n_figures, n_sentences;
   const char *reported; /* the name of last year's report.json; NULL: none was given */
   guint n_compared;     /* with that */
 } SafeguardDraft;
 
 /* Reads and checks it. The kind of a file is known by its content, JSON by its name. @last_year may
- * be NULL. NULL with TOO_LARGE, MALFORMED_TEXT, NOT_UTF8, or WRONG_VALUE for a file without a table
- * of figures.
+ * be NULL. NULL with TOO_LARGE, MALFORMED_TEXT, NOT_UTF8, or WRONG_VALUE for a file with no
+ * sentences and no table of figures.
  */
 SafeguardDraft *safeguard_draft_check (
     const char *name, GBytes *draft, const char *last_name, GBytes *last_year, GError **error);
@@ -38,8 +41,9 @@ void safeguard_draft_free (SafeguardDraft *self);
 G_DEFINE_AUTOPTR_CLEANUP_FUNC (SafeguardDraft, safeguard_draft_free)
 /* The headline, and then the notices. The last says what is not checked. (transfer full) */
 GPtrArray *safeguard_draft_summarise (const SafeguardDraft *self);
-/* {"summary", "tables", "figures", "faults": [{"place", "table", "sheet", "row", "column",
- * "says"}]} */
+/* {"summary", "tables", "figures", "sentences", "faults": [{"place", "table", "sheet", "row",
+ * "column", "says"}]}. A fault in a sentence also has "paragraph", "check", "figure" and
+ * "sentence". */
 void safeguard_draft_write (const SafeguardDraft *self, SafeguardJson *builder);
 
 /* Returns the paragraphs that a Word document shows, with an empty line between them. Tables and
@@ -62,14 +66,19 @@ typedef struct
   GArray *open;  /* the tables that have begun, one within the other */
   GString *text; /* of the paragraph outside them */
   const char *title;
-  guint n_tables;
+  guint n_tables, n_paragraphs;
   gsize n_cells;
-  gboolean is_too_large;
+  gboolean is_too_large, is_last_year;
   GString *prose; /* NULL, or it takes the paragraphs outside the tables */
 } SafeguardDrafting;
 
 /* As it is shown, without blanks at its ends or in a row. */
 const char *safeguard_drafting_keep (SafeguardDrafting *self, const char *text);
+/* Keeps @text for the checks of sentences, if it is long enough to be one. @at is its cell, or NULL
+ * for a paragraph. */
+void safeguard_drafting_add_passage (SafeguardDrafting *self,
+                                     const char *text,
+                                     const SafeguardCellPlace *at);
 /* FALSE if there are too many by now. */
 gboolean safeguard_drafting_count (SafeguardDrafting *self, gsize n_cells, guint width);
 void safeguard_drafting_begin_table (SafeguardDrafting *self);
@@ -93,6 +102,8 @@ gboolean safeguard_drafting_read_word (SafeguardDrafting *self,
 /* Of valid UTF-8. */
 void safeguard_drafting_read_html (SafeguardDrafting *self, const char *html);
 gboolean safeguard_drafting_read_workbook (SafeguardDrafting *self, GBytes *bytes, GError **error);
+/* Returns FALSE, and reads nothing, if the file is not plain text or looks like a table. */
+gboolean safeguard_drafting_read_text (SafeguardDrafting *self, const char *text, gsize length);
 gboolean safeguard_drafting_read_csv (SafeguardDrafting *self,
                                       const char *text,
                                       gsize length,

@@ -165,7 +165,12 @@ read_extract (SafeguardDrafting *self,
       GPtrArray *cells = safeguard_grid_add_row (sheet);
 
       for (guint j = 0; j < row->n_held; j++)
-        g_ptr_array_add (cells, (gpointer)keep_field (self, row, j));
+        {
+          g_ptr_array_add (cells, (gpointer)keep_field (self, row, j));
+          safeguard_drafting_add_passage (
+              self, safeguard_extract_field (row, j),
+              &(SafeguardCellPlace){self->name, name, sheet->rows->len, j + 1});
+        }
     }
   self->is_too_large |= held.is_too_large;
   if (broken == NULL)

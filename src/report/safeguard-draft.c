@@ -16,6 +16,8 @@
 #define CELL_LENGTH 400
 /* Tables within each other. */
 #define MOST_OPEN 64
+/* Anything shorter is a label. */
+#define MIN_SENTENCE_WORDS 4
 
 typedef struct
 {
@@ -62,21 +64,46 @@ simplify_letter (gunichar letter)
   return g_unichar_isspace (letter) ? ' ' : safeguard_shown_letter (letter);
 }
 
-const char *
-safeguard_drafting_keep (SafeguardDrafting *self, const char *text)
+static const char *
+keep_text (SafeguardDrafting *self, const char *text, gboolean is_passage)
 {
   g_autoptr (GString) kept = g_string_new (NULL);
 
-  for (const char *at = text; *at != '\0' && kept->len < CELL_LENGTH; at = g_utf8_next_char (at))
+  for (const char *at = text; *at != '\0' && (is_passage || kept->len < CELL_LENGTH);
+       at = g_utf8_next_char (at))
     {
-      gunichar letter
-          = separates_thousands (kept, at) ? ',' : simplify_letter (g_utf8_get_char (at));
+      gunichar letter = g_utf8_get_char (at);
 
+      if (!is_passage || letter != g_utf8_get_char (SAFEGUARD_PARAGRAPH_SEPARATOR))
+        letter = separates_thousands (kept, at) ? ',' : simplify_letter (letter);
       if (letter != 0 && (letter != ' ' || (kept->len > 0 && kept->str[kept->len - 1] != ' ')))
         g_string_append_unichar (kept, letter);
     }
 
   return g_string_chunk_insert_const (self->draft->texts, g_strchomp (kept->str));
+}
+
+const char *
+safeguard_drafting_keep (SafeguardDrafting *self, const char *text)
+{
+  return keep_text (self, text, FALSE);
+}
+
+void
+safeguard_drafting_add_passage (SafeguardDrafting *self,
+                                const char *text,
+                                const SafeguardCellPlace *at)
+{
+  SafeguardPassage passage = {NULL, at != NULL ? *at : (SafeguardCellPlace){self->name},
+                              at != NULL ? 0 : ++self->n_paragraphs, self->draft->grids->len};
+  guint n_words = 0;
+
+  for (const char *letter = text; *letter != '\0' && n_words < MIN_SENTENCE_WORDS; letter++)
+    n_words += !g_ascii_isspace (*letter) && (letter == text || g_ascii_isspace (letter[-1]));
+  if (n_words < MIN_SENTENCE_WORDS || self->is_last_year || self->prose != NULL)
+    return;
+  passage.text = keep_text (self, text, TRUE);
+  g_array_append_val (self->draft->passages, passage);
 }
 
 gboolean
@@ -128,6 +155,11 @@ end_cell (SafeguardDrafting *self, Open *open)
   while (open->in_cell && !self->is_too_large && open->row->len < open->width
          && open->taken[open->row->len] >= open->grid->rows->len)
     put (self, open, "", 1);
+  if (open->in_cell)
+    safeguard_drafting_add_passage (self, open->text->str,
+                                    &(SafeguardCellPlace){open->grid->at.file, NULL,
+                                                          open->grid->rows->len,
+                                                          open->row->len + 1});
   for (guint i = 0; open->in_cell && i < open->columns; i++)
     put (self, open, i == 0 ? text : "", open->rows);
   open->in_cell = FALSE;
@@ -236,7 +268,8 @@ safeguard_drafting_end_paragraph (SafeguardDrafting *self)
 {
   if (self->open->len > 0)
     {
-      safeguard_drafting_add_text (self, " ", 1);
+      safeguard_drafting_add_text (self, SAFEGUARD_PARAGRAPH_SEPARATOR,
+                                   strlen (SAFEGUARD_PARAGRAPH_SEPARATOR));
       return;
     }
 
@@ -245,7 +278,10 @@ safeguard_drafting_end_paragraph (SafeguardDrafting *self)
   if (*text != '\0' && self->prose != NULL)
     g_string_append_printf (self->prose, "%s\n\n", g_strstrip (self->text->str));
   if (*text != '\0')
-    self->title = strlen (text) <= SAFEGUARD_DRAFT_TITLE_LENGTH ? text : NULL;
+    {
+      self->title = strlen (text) <= SAFEGUARD_DRAFT_TITLE_LENGTH ? text : NULL;
+      safeguard_drafting_add_passage (self, self->text->str, NULL);
+    }
   g_string_truncate (self->text, 0);
 }
 
@@ -336,7 +372,10 @@ read_any (SafeguardDrafting *self, GBytes *bytes, GError **error)
     return FALSE;
   text = g_bytes_get_data (decoded, &length);
 
-  return safeguard_drafting_read_csv (self, text != NULL ? text : "", length, error);
+  text = text != NULL ? text : "";
+
+  return safeguard_drafting_read_text (self, text, length)
+         || safeguard_drafting_read_csv (self, text, length, error);
 }
 
 static gboolean
@@ -345,7 +384,8 @@ read_file (SafeguardDraft *draft, const char *name, GBytes *bytes, gboolean is_l
   g_autoptr (GArray) open = g_array_new (FALSE, FALSE, sizeof (Open));
   g_autoptr (GString) text = g_string_new (NULL);
   g_autofree char *shown = safeguard_shown_text (name);
-  SafeguardDrafting self = {draft, g_string_chunk_insert (draft->texts, shown), open, text};
+  SafeguardDrafting self
+      = {draft, g_string_chunk_insert (draft->texts, shown), open, text, .is_last_year = is_last};
   SafeguardPlace place = {self.name, 0, 0, NULL};
   guint first = draft->grids->len, n_tables = 0;
 
@@ -355,6 +395,7 @@ read_file (SafeguardDraft *draft, const char *name, GBytes *bytes, gboolean is_l
     return FALSE;
   while (get_open (&self) != NULL)
     safeguard_drafting_end_table (&self);
+  safeguard_drafting_end_paragraph (&self);
   if (self.is_too_large)
     {
       g_autofree char *message = g_strdup_printf (
@@ -381,17 +422,20 @@ read_file (SafeguardDraft *draft, const char *name, GBytes *bytes, gboolean is_l
     }
   if (!is_last)
     draft->n_tables = n_tables;
-  if (n_tables == 0)
+  if (n_tables == 0 && (is_last || draft->passages->len == 0))
     {
       g_autoptr (SafeguardIssue) issue = safeguard_issue_new_advised (
           SAFEGUARD_ERROR_WRONG_VALUE, &place,
-          "the draft has no tables of figures. Sentences and pictures are not checked",
-          "Give a Word, Excel, CSV or HTML file that contains the report's tables.");
+          is_last ? "last year's report has no tables of figures to compare"
+                  : "the draft has no tables of figures and no sentences. Pictures are not checked",
+          is_last ? "Give a Word, Excel, CSV or HTML file that contains the report's tables."
+                  : "Give a Word, Excel, CSV, HTML or text file that contains the report.");
 
       safeguard_error_set_issue (error, issue);
+      return FALSE;
     }
 
-  return n_tables > 0;
+  return TRUE;
 }
 
 static SafeguardDraft *
@@ -404,6 +448,8 @@ draft_new (void)
   self->tables = g_hash_table_new (NULL, NULL);
   self->numbers = safeguard_numbers_new ();
   self->faults = g_array_new (FALSE, FALSE, sizeof (SafeguardYearRemark));
+  self->passages = g_array_new (FALSE, FALSE, sizeof (SafeguardPassage));
+  self->sentence_faults = g_array_new (FALSE, FALSE, sizeof (SafeguardSentenceFault));
 
   return self;
 }
@@ -471,6 +517,8 @@ safeguard_draft_check (
   self->n_figures = safeguard_grids_check (self->grids, self->texts, self->faults);
   if (shown != NULL && !safeguard_draft_compare_reported (self, last_year, error))
     return NULL;
+  self->n_sentences
+      = safeguard_sentences_check (self->passages, self->grids, self->texts, self->sentence_faults);
 
   return g_steal_pointer (&self);
 }
@@ -481,6 +529,8 @@ safeguard_draft_free (SafeguardDraft *self)
   if (self == NULL)
     return;
   g_array_unref (self->faults);
+  g_array_unref (self->passages);
+  g_array_unref (self->sentence_faults);
   g_hash_table_unref (self->tables);
   g_hash_table_unref (self->numbers);
   g_ptr_array_unref (self->grids);
@@ -493,13 +543,19 @@ safeguard_draft_free (SafeguardDraft *self)
 static char *
 say_headline (const SafeguardDraft *self)
 {
-  guint n = self->faults->len;
+  guint n = self->faults->len + self->sentence_faults->len;
   g_autofree char *found = n == 0   ? g_strdup ("No inconsistent figures were found")
                            : n == 1 ? g_strdup ("1 figure is inconsistent")
                                     : g_strdup_printf ("%u figures are inconsistent", n);
 
-  return g_strdup_printf ("%s (%u checked, in %u table%s).", found, self->n_figures, self->n_tables,
-                          self->n_tables == 1 ? "" : "s");
+  g_autofree char *tables = g_strdup_printf ("%u checked, in %u table%s", self->n_figures,
+                                             self->n_tables, self->n_tables == 1 ? "" : "s");
+  g_autofree char *sentences = g_strdup_printf (
+      "%u sentence%s with figures read", self->n_sentences, self->n_sentences == 1 ? "" : "s");
+
+  return self->n_tables > 0 && self->n_sentences > 0
+             ? g_strdup_printf ("%s (%s; %s).", found, tables, sentences)
+             : g_strdup_printf ("%s (%s).", found, self->n_tables > 0 ? tables : sentences);
 }
 
 GPtrArray *
@@ -512,11 +568,48 @@ safeguard_draft_summarise (const SafeguardDraft *self)
     g_ptr_array_add (lines,
                      g_strdup_printf ("Figures compared with the same year and label in %s: %u.",
                                       self->reported, self->n_compared));
-  g_ptr_array_add (
-      lines,
-      g_strdup ("Only tables are checked. Check the figures in sentences and pictures yourself."));
+  g_ptr_array_add (lines, g_strdup ("Check pictures yourself, and figures that have nothing in the "
+                                    "draft to be compared with."));
 
   return lines;
+}
+
+static void
+write_fault (const SafeguardDraft *self,
+             const SafeguardCellPlace *at,
+             const char *place,
+             const char *says,
+             SafeguardJson *builder)
+{
+  guint table = GPOINTER_TO_UINT (g_hash_table_lookup (self->tables, at->file));
+
+  safeguard_json_add_text (builder, "place", place);
+  safeguard_json_set_name (builder, "table");
+  if (table > 0)
+    safeguard_json_put_integer (builder, table);
+  else
+    safeguard_json_put_null (builder);
+  safeguard_json_add_text (builder, "sheet", at->sheet);
+  safeguard_json_add_integer (builder, "row", at->row);
+  safeguard_json_add_integer (builder, "column", at->column);
+  safeguard_json_add_text (builder, "says", says);
+}
+
+static void
+write_sentence_fault (const SafeguardDraft *self,
+                      const SafeguardSentenceFault *fault,
+                      SafeguardJson *builder)
+{
+  g_autofree char *place = safeguard_passage_describe_place (fault->passage);
+
+  safeguard_json_begin_object (builder);
+  write_fault (self, &fault->passage->at, place, fault->says, builder);
+  if (fault->passage->paragraph > 0)
+    safeguard_json_add_integer (builder, "paragraph", fault->passage->paragraph);
+  safeguard_json_add_text (builder, "check", fault->check);
+  safeguard_json_add_text (builder, "figure", fault->figure);
+  safeguard_json_add_text (builder, "sentence", fault->sentence);
+  safeguard_json_end_object (builder);
 }
 
 void
@@ -528,28 +621,22 @@ safeguard_draft_write (const SafeguardDraft *self, SafeguardJson *builder)
   safeguard_summary_add_lines_to_json (lines, builder);
   safeguard_json_add_integer (builder, "tables", self->n_tables);
   safeguard_json_add_integer (builder, "figures", self->n_figures);
+  safeguard_json_add_integer (builder, "sentences", self->n_sentences);
   if (self->reported != NULL)
     safeguard_json_add_integer (builder, "compared", self->n_compared);
   safeguard_json_begin_list (builder, "faults");
   for (guint i = 0; i < self->faults->len; i++)
     {
       const SafeguardYearRemark *fault = &g_array_index (self->faults, SafeguardYearRemark, i);
-      guint table = GPOINTER_TO_UINT (g_hash_table_lookup (self->tables, fault->at.file));
       g_autofree char *place = safeguard_cell_place_to_text (&fault->at);
 
       safeguard_json_begin_object (builder);
-      safeguard_json_add_text (builder, "place", place);
-      safeguard_json_set_name (builder, "table");
-      if (table > 0)
-        safeguard_json_put_integer (builder, table);
-      else
-        safeguard_json_put_null (builder);
-      safeguard_json_add_text (builder, "sheet", fault->at.sheet);
-      safeguard_json_add_integer (builder, "row", fault->at.row);
-      safeguard_json_add_integer (builder, "column", fault->at.column);
-      safeguard_json_add_text (builder, "says", fault->says);
+      write_fault (self, &fault->at, place, fault->says, builder);
       safeguard_json_end_object (builder);
     }
+  for (guint i = 0; i < self->sentence_faults->len; i++)
+    write_sentence_fault (self, &g_array_index (self->sentence_faults, SafeguardSentenceFault, i),
+                          builder);
   safeguard_json_end_array (builder);
   safeguard_json_end_object (builder);
 }

@@ -70,6 +70,7 @@ LLVMFuzzerTestOneInput (const uint8_t *data, size_t size)
   g_autoptr (GBytes) plain = g_bytes_new_static (table, sizeof table - 1);
 
   try_percent (data, size);
+  safeguard_draft_free (safeguard_draft_check ("draft.txt", given, NULL, NULL, NULL));
   g_assert_true (prose == NULL || g_utf8_validate (prose, -1, NULL));
   safeguard_draft_free (safeguard_draft_check ("draft", plain, "report.json", given, NULL));
   if (draft == NULL)
