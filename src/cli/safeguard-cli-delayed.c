@@ -116,8 +116,11 @@ GIVES (int, zip_stat_index, (zip_t *a, zip_uint64_t b, zip_flags_t c, zip_stat_t
 #ifdef DELAYED_XLSXWRITER
 #include <xlsxwriter.h>
 #define LIBRARY DELAYED_XLSXWRITER
+DOES (format_set_align, (lxw_format *a, uint8_t b), (a, b))
+DOES (format_set_bg_color, (lxw_format *a, lxw_color_t b), (a, b))
 DOES (format_set_bold, (lxw_format *a), (a))
 DOES (format_set_num_format, (lxw_format *a, const char *b), (a, b))
+DOES (format_set_text_wrap, (lxw_format *a), (a))
 GIVES (char *, lxw_strerror, (lxw_error a), (a))
 GIVES (lxw_format *, workbook_add_format, (lxw_workbook *a), (a))
 GIVES (lxw_worksheet *, workbook_add_worksheet, (lxw_workbook *a, const char *b), (a, b))
@@ -127,9 +130,16 @@ GIVES (lxw_error, workbook_set_properties, (lxw_workbook *a, lxw_doc_properties 
 GIVES (lxw_error, workbook_validate_sheet_name, (lxw_workbook *a, const char *b), (a, b))
 GIVES (lxw_error, worksheet_autofilter, (lxw_worksheet *a, lxw_row_t b, lxw_col_t c, lxw_row_t d, lxw_col_t e), (a, b, c, d, e))
 GIVES (lxw_error, worksheet_data_validation_range, (lxw_worksheet *a, lxw_row_t b, lxw_col_t c, lxw_row_t d, lxw_col_t e, lxw_data_validation *f), (a, b, c, d, e, f))
+DOES (worksheet_fit_to_pages, (lxw_worksheet *a, uint16_t b, uint16_t c), (a, b, c))
 DOES (worksheet_freeze_panes, (lxw_worksheet *a, lxw_row_t b, lxw_col_t c), (a, b, c))
+DOES (worksheet_gridlines, (lxw_worksheet *a, uint8_t b), (a, b))
 DOES (worksheet_hide, (lxw_worksheet *a), (a))
+GIVES (lxw_error, worksheet_repeat_rows, (lxw_worksheet *a, lxw_row_t b, lxw_row_t c), (a, b, c))
 GIVES (lxw_error, worksheet_set_column, (lxw_worksheet *a, lxw_col_t b, lxw_col_t c, double d, lxw_format *e), (a, b, c, d, e))
+GIVES (lxw_error, worksheet_set_footer, (lxw_worksheet *a, const char *b), (a, b))
+DOES (worksheet_set_landscape, (lxw_worksheet *a), (a))
+DOES (worksheet_set_margins, (lxw_worksheet *a, double b, double c, double d, double e), (a, b, c, d, e))
+DOES (worksheet_set_paper, (lxw_worksheet *a, uint8_t b), (a, b))
 GIVES (lxw_error, worksheet_write_number, (lxw_worksheet *a, lxw_row_t b, lxw_col_t c, double d, lxw_format *e), (a, b, c, d, e))
 GIVES (lxw_error, worksheet_write_string, (lxw_worksheet *a, lxw_row_t b, lxw_col_t c, const char *d, lxw_format *e), (a, b, c, d, e))
 GIVES (lxw_error, worksheet_write_url_opt, (lxw_worksheet *a, lxw_row_t b, lxw_col_t c, const char *d, lxw_format *e, const char *f, const char *g), (a, b, c, d, e, f, g))

@@ -398,16 +398,47 @@ put_in_sheet (SafeguardWorkbookWriter *writer, SafeguardListingCell cell, Safegu
                                                                   : SAFEGUARD_SHOWN_PLAIN);
 }
 
+/* A heading wraps onto about two lines, and leaves room for its filter button. */
+static gsize
+measure_heading (const char *heading)
+{
+  gsize width = strlen (heading) / 2;
+
+  for (const char *word = heading; *word != '\0'; word += strspn (word, " "))
+    {
+      gsize length = strcspn (word, " ");
+
+      width = MAX (width, length);
+      word += length;
+    }
+
+  return width + 2;
+}
+
+static gsize
+measure_cell (SafeguardListingCell cell, SafeguardColumnType type)
+{
+  if (!cell.has_number)
+    return cell.text != NULL ? strlen (cell.text) : 0;
+  if (type == SAFEGUARD_COLUMN_DAY)
+    return strlen ("31/12/2025");
+  if (type == SAFEGUARD_COLUMN_PENCE)
+    return strlen ("£9,999,999.00");
+
+  return fabs (cell.number) < 1e5 ? 6 : 11;
+}
+
 static double
 find_width (const SafeguardListing *self, guint column)
 {
-  gsize width = strlen (COLUMN (self, column)->heading) + 2;
+  gsize width = measure_heading (COLUMN (self, column)->heading);
 
-  for (guint row = 0; row < safeguard_listing_get_n_rows (self); row++)
+  for (guint row = 0; row < safeguard_listing_get_n_rows (self) && width < WIDEST; row++)
     {
-      const char *text = safeguard_listing_read_cell (self, row, column).text;
+      gsize length = measure_cell (safeguard_listing_read_cell (self, row, column),
+                                   COLUMN (self, column)->type);
 
-      width = MAX (width, text != NULL ? strlen (text) : strlen ("£999,999.00"));
+      width = MAX (width, length);
     }
 
   return (double)MIN (width + 2, WIDEST);

@@ -10,8 +10,9 @@ typedef struct _SafeguardWorkbookWriter SafeguardWorkbookWriter;
 
 typedef struct
 {
-  const char *name; /* NULL: there is no further one */
-  double width;     /* in characters */
+  const char *name;        /* NULL: there is no further one */
+  double width;            /* in characters */
+  SafeguardDayNumber date; /* if it is not 0, the cell has this date instead of the name */
 } SafeguardWorkbookHeading;
 
 /* How a number is shown. */
@@ -32,7 +33,9 @@ void safeguard_workbook_mark_public (SafeguardWorkbookWriter *self);
  * FILE_UNWRITABLE. (transfer full) */
 GBytes *safeguard_workbook_writer_finish (SafeguardWorkbookWriter *self, GError **error);
 
-/* The headings stay in sight. @name has 31 characters at most, and is not "Choices". */
+/* The headings stay in sight, and are repeated on each printed page. The sheet prints one A4 page
+ * wide, so the widest columns may be made narrower, and their text wraps. @name has 31 characters
+ * at most, and is not "Choices". */
 void safeguard_workbook_begin_sheet (SafeguardWorkbookWriter *self,
                                      const char *name,
                                      const SafeguardWorkbookHeading *headings);

@@ -25,6 +25,14 @@
 /* A list in a rule holds 255 characters and no comma; one on a sheet holds any. */
 #define CHOICES "Choices"
 
+/* Widths in characters. A landscape page is still easy to read when it is reduced to fit
+ * MAX_SHEET_WIDTH. No column is narrowed below MIN_WRAPPED_WIDTH. */
+#define PORTRAIT_WIDTH 95
+#define MAX_SHEET_WIDTH 165
+#define MIN_WRAPPED_WIDTH 22
+#define PAPER_A4 9
+#define MARGIN_INCHES 0.5
+
 struct _SafeguardWorkbookWriter
 {
   gboolean is_public;
@@ -34,7 +42,7 @@ struct _SafeguardWorkbookWriter
   const char *packed;
   size_t packed_size;
   lxw_workbook *book;
-  lxw_format *heading, *text, *day, *numbers[SAFEGUARD_SHOWN_N];
+  lxw_format *heading, *date_heading, *plain, *text, *day, *numbers[SAFEGUARD_SHOWN_N];
   SafeguardDayNumber day_0; /* from which a spreadsheet counts */
   GPtrArray *choices;       /* of all columns, one list after the other */
   /* The next cell. Rows go to a temporary file one by one, and none is written twice. */
@@ -225,18 +233,62 @@ add_sheet (SafeguardWorkbookWriter *self, const char *name)
   g_ptr_array_set_size (self->column_names, 0);
 }
 
+static double
+add_up_widths (const SafeguardWorkbookHeading *headings, double limit)
+{
+  double total = 0;
+
+  for (; headings->name != NULL; headings++)
+    total += MIN (headings->width, limit);
+
+  return total;
+}
+
+static double
+choose_width_limit (const SafeguardWorkbookHeading *headings)
+{
+  guint limit = MAX_SHEET_WIDTH;
+
+  while (limit > MIN_WRAPPED_WIDTH && add_up_widths (headings, limit) > MAX_SHEET_WIDTH)
+    limit--;
+
+  return limit;
+}
+
+static void
+set_up_pages (SafeguardWorkbookWriter *self, double width)
+{
+  lxw_worksheet *sheet = self->sheet;
+
+  worksheet_freeze_panes (sheet, 1, 0);
+  worksheet_set_paper (sheet, PAPER_A4);
+  if (width > PORTRAIT_WIDTH)
+    worksheet_set_landscape (sheet);
+  worksheet_set_margins (sheet, MARGIN_INCHES, MARGIN_INCHES, -1, -1);
+  worksheet_fit_to_pages (sheet, 1, 0);
+  worksheet_gridlines (sheet, LXW_SHOW_ALL_GRIDLINES);
+  note (self, worksheet_repeat_rows (sheet, 0, 0));
+  note (self, worksheet_set_footer (sheet, "&L&A&RPage &P of &N"));
+}
+
 void
 safeguard_workbook_begin_sheet (SafeguardWorkbookWriter *self,
                                 const char *name,
                                 const SafeguardWorkbookHeading *headings)
 {
+  double limit = choose_width_limit (headings);
+
   add_sheet (self, name);
   if (self->sheet != NULL)
-    worksheet_freeze_panes (self->sheet, 1, 0);
+    set_up_pages (self, add_up_widths (headings, limit));
   for (lxw_col_t i = 0; headings[i].name != NULL && self->sheet != NULL; i++)
     {
-      note (self, worksheet_set_column (self->sheet, i, i, headings[i].width, NULL));
-      put_string (self, headings[i].name, self->heading);
+      note (self,
+            worksheet_set_column (self->sheet, i, i, MIN (headings[i].width, limit), self->plain));
+      if (headings[i].date != 0)
+        put_double (self, headings[i].date - self->day_0, self->date_heading);
+      else
+        put_string (self, headings[i].name, self->heading);
       g_ptr_array_add (self->column_names, safeguard_shown_text (headings[i].name));
     }
   self->n_columns = self->column;
@@ -316,10 +368,29 @@ add_format (SafeguardWorkbookWriter *self, const char *number_format)
 {
   lxw_format *format = workbook_add_format (self->book);
 
-  if (format != NULL)
+  if (format == NULL)
+    {
+      note (self, LXW_ERROR_MEMORY_MALLOC_FAILED);
+      return NULL;
+    }
+  if (number_format != NULL)
     format_set_num_format (format, number_format);
-  else
-    note (self, LXW_ERROR_MEMORY_MALLOC_FAILED);
+  format_set_align (format, LXW_ALIGN_VERTICAL_TOP);
+  format_set_text_wrap (format);
+
+  return format;
+}
+
+static lxw_format *
+add_heading_format (SafeguardWorkbookWriter *self, const char *number_format)
+{
+  lxw_format *format = add_format (self, number_format);
+
+  if (format != NULL)
+    {
+      format_set_bold (format);
+      format_set_bg_color (format, 0xE8ECF3);
+    }
 
   return format;
 }
@@ -327,9 +398,9 @@ add_format (SafeguardWorkbookWriter *self, const char *number_format)
 static void
 add_formats (SafeguardWorkbookWriter *self)
 {
-  self->heading = add_format (self, "@");
-  if (self->heading != NULL)
-    format_set_bold (self->heading);
+  self->heading = add_heading_format (self, "@");
+  self->date_heading = add_heading_format (self, "dd/mm/yyyy");
+  self->plain = add_format (self, NULL);
   self->text = add_format (self, "@");
   self->day = add_format (self, "dd/mm/yyyy");
   self->numbers[SAFEGUARD_SHOWN_TENTHS] = add_format (self, "0.0");
