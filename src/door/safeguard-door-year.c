@@ -118,7 +118,7 @@ summarise_new (const Asked *asked)
   GPtrArray *lines = g_ptr_array_new_with_free_func (g_free);
 
   g_ptr_array_add (lines, g_strdup_printf ("This is an empty workbook for %s.", year));
-  g_ptr_array_add (lines, g_strdup ("Replace the examples with your own records."));
+  g_ptr_array_add (lines, g_strdup ("Add your own records. The example rows are not counted."));
 
   return lines;
 }

@@ -79,7 +79,8 @@ typedef struct
   guint number; /* from 1 */
   guint n_cells;
   const char **cells;
-  const char *section; /* in a table: what stands alone in a row above it; or "" */
+  const char *section;   /* in a table: what stands alone in a row above it; or "" */
+  guint n_removed_above; /* rows that were left out, and so are not a gap between tables */
 } SafeguardOfficeRow;
 
 typedef struct
@@ -269,6 +270,9 @@ double safeguard_office_suits (const SafeguardOfficeLook *look, SafeguardOfficeF
 void safeguard_office_tidy_rows (SafeguardOffice *self, SafeguardOfficeTable *table);
 /* Fills what was merged downwards, and finds references in titles. */
 void safeguard_office_fill_rows (SafeguardOffice *self, SafeguardOfficeTable *table);
+
+/* safeguard-office-examples.c */
+void safeguard_office_leave_out_examples (SafeguardOffice *self);
 
 /* safeguard-office-copies.c */
 void safeguard_office_leave_out_copies (SafeguardOffice *self);

@@ -20,6 +20,7 @@ for_known_tables (SafeguardOffice *self, void (*step) (SafeguardOffice *, Safegu
 static void
 find_tables (SafeguardOffice *self)
 {
+  safeguard_office_leave_out_examples (self);
   safeguard_office_survey_days (self);
   for (guint i = 0; i < self->sheets->len && self->refusal == NULL; i++)
     safeguard_office_find_tables (self, self->sheets->pdata[i]);

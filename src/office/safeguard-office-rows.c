@@ -170,7 +170,7 @@ safeguard_office_tidy_rows (SafeguardOffice *self, SafeguardOfficeTable *table)
           = table->rows->len > 0
                 ? &g_array_index (table->rows, SafeguardOfficeRow, table->rows->len - 1)
                 : NULL;
-      gboolean is_apart = row->number > last_record + 1;
+      gboolean is_apart = row->number - row->n_removed_above > last_record + 1;
 
       if (n == 0)
         continue;

@@ -64,7 +64,9 @@ count_cells (const Area *area, guint r, guint *first)
 static gboolean
 follows_directly (const Area *area, guint r)
 {
-  return r > 0 && r < area->to && get_row (area, r)->number == get_row (area, r - 1)->number + 1
+  return r > 0 && r < area->to
+         && get_row (area, r)->number - get_row (area, r)->n_removed_above
+                == get_row (area, r - 1)->number + 1
          && count_cells (area, r - 1, NULL) > 0;
 }
 

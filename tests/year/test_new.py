@@ -4,6 +4,7 @@ import datetime
 import json
 import os
 import pathlib
+import re
 import subprocess
 import tempfile
 import unittest
@@ -35,6 +36,17 @@ class NewWorkbook(unittest.TestCase):
         self.assertEqual(len(shown), 17)
         self.assertIsInstance(self.book['Actions']['I2'].value, datetime.datetime)
         self.assertEqual(self.book['Fund']['E3'].value, 1240)
+        self.assertEqual(self.book['Attendance']['C1'].value, datetime.datetime(self.first, 4, 24))
+
+    def test_each_sheet_prints_one_page_wide(self):
+        for sheet in self.book.worksheets[:-1]:
+            setup = sheet.page_setup
+            self.assertTrue(sheet.sheet_properties.pageSetUpPr.fitToPage)
+            self.assertEqual((setup.paperSize, setup.fitToWidth or 1, setup.fitToHeight), (9, 1, 0))
+            self.assertEqual(sheet.print_title_rows.replace('$', ''), '1:1')
+            self.assertTrue(sheet['A2'].alignment.wrap_text)
+        self.assertEqual([self.book[name].page_setup.orientation for name in ('About', 'Actions')],
+                         ['portrait', 'landscape'])
 
     def test_examples_are_among_the_choices(self):
         lists = [(sheet, rule) for sheet in self.book for rule in sheet.data_validations.dataValidation]
@@ -46,10 +58,57 @@ class NewWorkbook(unittest.TestCase):
                 value = sheet.cell(row, next(iter(rule.sqref.ranges)).min_col).value
                 self.assertTrue(value is None or str(value) in choices, (sheet.title, value))
 
-    def test_it_is_read_without_a_question_or_a_fault(self):
+    def rows(self):
+        self.book.save(self.path)
         answer = self.answer()
+        self.assertEqual(answer['questions'], [])
         rows = {name: table['rows'] for name, table in answer['tables'].items()}
         self.assertEqual(rows['faults'], [])
+        return rows
+
+    def test_the_examples_are_not_counted(self):
+        rows = self.rows()
+        for name in 'actions risks figures attendance training audits disputes incidents decisions meetings'.split():
+            self.assertEqual(rows[name], [], name)
+        self.assertEqual(self.answer()['choices'], {'owners': [], 'groups': []})
+
+    def test_the_examples_can_be_deleted(self):
+        for sheet in self.book.worksheets[1:-1]:
+            sheet.delete_rows(2, 2)
+        self.assertEqual(self.rows()['meetings'], [])
+
+    def test_an_example_counts_once_a_cell_is_changed(self):
+        self.book['Actions']['I3'] = datetime.date(self.first, 10, 1)
+        self.assertEqual([row['ref'] for row in self.rows()['late']], ['A02'])
+
+    def test_only_meetings_with_marks_are_read_from_the_grid(self):
+        grid = self.book['Attendance']
+        grid['G1'] = datetime.date(self.first, 12, 4)
+        grid.append(['Health', 'Executive', None, 'Yes', None, None, 'Apologies'])
+        grid.append(['Probation', 'Executive', None, 'Deputy', None, None, 'Yes'])
+        self.assertEqual(len(self.rows()['meetings']), 2)
+        self.assertEqual(self.answer()['attendance']['all']['all']['present'], 3)
+
+    def test_an_earlier_workbook_is_still_read(self):
+        day = datetime.date(self.first, 4, 24)
+        del self.book['Attendance']
+        listed = self.book.create_sheet('Attendance')
+        for row in (['Meeting', 'Body', 'Date', 'Agency', 'Present'], ['M01', 'Executive', day, 'Police', 'Deputy'],
+                    ['M01', 'Executive', day, 'Health', 'Yes']):
+            listed.append(row)
+        self.book['Actions'].delete_cols(12)
+        self.book['Fund']['C2'] = 'Police'
+        rows = self.rows()
+        self.assertEqual(rows['actions'], [])
+        self.assertEqual(self.answer()['choices']['owners'], ['Health'])
+
+    def test_it_is_read_without_a_question_or_a_fault_when_filled_in(self):
+        for sheet in self.book:
+            for cell in (cell for row in sheet.iter_rows() for cell in row if isinstance(cell.value, str)):
+                cell.value = re.sub(r'^Example(?= \d)', 'SI', cell.value)
+                cell.value = re.sub('^Example:? ', '', cell.value)
+        rows = self.rows()
+        answer = self.answer()
         self.assertEqual(rows['late'], [])
         self.assertEqual((answer['actions']['open'], answer['risks']['open']), (1, 1))
         self.assertEqual(answer['agenda']['meeting'], f'{self.first + 1}-03-19')
