@@ -295,6 +295,173 @@ test_listing (void)
   g_assert_nonnull (strstr (html->str, ">-£1,234,567.80<"));
 }
 
+#define AT(name, row)                                                                              \
+  {                                                                                                \
+    name, NULL, row                                                                                \
+  }
+
+/* Adds a column to a table that has its headings in row 1 and ends at row 99. */
+static void
+add_column (SafeguardYearRecords *records,
+            const char *file,
+            const char *kind,
+            const char *field,
+            SafeguardYearCertainty certainty)
+{
+  static const char *samples[] = {"one", "two", NULL};
+
+  ADD (records->columns, SafeguardYearColumn, .at = {file, NULL, 1, records->columns->len + 1},
+       .last_row = 99, .kind = kind, .heading = field, .field = field, .meaning = field,
+       .certainty = certainty, .samples = samples, .is_deciding = strcmp (field, "owner") != 0);
+}
+
+/* @expected has the cells of one column, with commas between them. */
+static void
+assert_column (SafeguardYearAsked asked, const char *table, const char *id, const char *expected)
+{
+  g_autoptr (SafeguardListing) listing = safeguard_year_list (&asked, table, NULL);
+  g_autoptr (GString) found = g_string_new (NULL);
+
+  for (guint i = 0; i < listing->columns->len; i++)
+    for (guint row = 0; row < safeguard_listing_get_n_rows (listing); row++)
+      if (g_str_equal (g_array_index (listing->columns, SafeguardListingColumn, i).id, id))
+        {
+          g_autofree char *cell = safeguard_listing_say_cell (listing, row, i);
+
+          g_string_append_printf (found, "%s%s", row > 0 ? "," : "", cell);
+        }
+  g_assert_cmpstr (found->str, ==, expected);
+}
+
+static void
+test_guessed_actions (void)
+{
+  g_autoptr (SafeguardYearRecords) records = new_records ();
+  SafeguardYearAsked asked = ask (records, "2025-12-31");
+  SafeguardDayNumber on = asked.on;
+
+  add_column (records, "owner.csv", "actions", "owner", SAFEGUARD_YEAR_GUESSED);
+  add_column (records, "due.csv", "actions", "due", SAFEGUARD_YEAR_GUESSED);
+  add_column (records, "end.csv", "actions", "finished", SAFEGUARD_YEAR_GUESSED);
+  add_column (records, "confirmed.csv", "actions", "due", SAFEGUARD_YEAR_CONFIRMED);
+  ADD (records->actions, SafeguardYearAction, AT ("confirmed.csv", 2), "A", .due = on - 9);
+  ADD (records->actions, SafeguardYearAction, AT ("due.csv", 2), "B", .due = on - 8);
+  ADD (records->actions, SafeguardYearAction, AT ("due.csv", 100), "C", .due = on - 7);
+  ADD (records->actions, SafeguardYearAction, AT ("end.csv", 2), "D", .due = on - 6, .ended = on,
+       .has_end_date = TRUE);
+  ADD (records->actions, SafeguardYearAction, AT ("end.csv", 3), "E", .due = on - 5, .ended = on,
+       .has_end_date = TRUE, .has_end_status = TRUE);
+  ADD (records->actions, SafeguardYearAction, AT ("end.csv", 4), "F", .due = on - 4);
+  ADD (records->actions, SafeguardYearAction, AT ("owner.csv", 2), "G", .due = on - 3);
+  assert_member (asked, "summary.provisional", "true");
+  assert_member (asked, "summary.headline", "'4 actions are overdue, and 2 more may be.'");
+  assert_member (asked, "actions.certainly_late_refs", "['A','C','F','G']");
+  assert_member (asked, "actions.may_be_late_refs", "['B','D']");
+  assert_member (asked, "actions.may_be_open_refs", "['D']");
+  assert_column (asked, "late", "ref", "A,B,C,D,F,G");
+  assert_column (asked, "late", "days_late", "9,,7,,4,3");
+  assert_column (asked, "actions", "provisional", ",may be overdue,,may be overdue,,not confirmed");
+  assert_column (asked, "check", "certainty", "guessed,guessed,guessed,confirmed");
+}
+
+static void
+test_guess_hides_nothing (void)
+{
+  g_autoptr (SafeguardYearRecords) records = new_records ();
+  SafeguardYearAsked asked = ask (records, "2025-12-31");
+
+  add_column (records, "reviews.csv", "incidents", "rapid", SAFEGUARD_YEAR_GUESSED);
+  add_column (records, "policies.csv", "policies", "reviewed", SAFEGUARD_YEAR_GUESSED);
+  add_column (records, "fund.csv", "fund", "amount", SAFEGUARD_YEAR_GUESSED);
+  ADD (records->incidents, SafeguardYearIncident, AT ("reviews.csv", 2), "SI1",
+       .known = day ("2025-09-01"), .notified = day ("2025-09-03"),
+       .rapid_review = day ("2025-09-10"));
+  ADD (records->policies, SafeguardYearPolicy, AT ("policies.csv", 2), "Neglect",
+       .due = day ("2025-10-01"), .reviewed = day ("2025-10-01"));
+  ADD (records->entries, SafeguardYearEntry, AT ("fund.csv", 2), SAFEGUARD_ENTRY_SPENDING,
+       .pence = 100);
+  assert_column (asked, "incidents", "rapid_review", "may have been in time");
+  assert_column (asked, "late", "what",
+                 "Incident: Send the rapid review,Review of policy: Neglect");
+  assert_column (asked, "late", "provisional", "may be overdue,may be overdue");
+  assert_column (asked, "fund", "provisional",
+                 "not confirmed,not confirmed,not confirmed,not confirmed,not confirmed");
+
+  g_autofree char *summary = summarise (asked);
+
+  g_assert_true (g_str_has_prefix (
+      summary,
+      "Serious incident: send the rapid review for SI1 (may be overdue since 24 Sep 2025)."));
+}
+
+static void
+test_actions_understood (void)
+{
+  static const char *choices[] = {"Yes", NULL};
+
+  for (guint i = 0; i < 7; i++)
+    {
+      g_autoptr (SafeguardYearRecords) records = new_records ();
+      SafeguardYearAsked asked = ask (records, "2025-12-31");
+
+      add_column (records, "a.csv", "actions", "due",
+                  i == 3 ? SAFEGUARD_YEAR_GUESSED : SAFEGUARD_YEAR_CERTAIN);
+      add_column (records, "r.csv", "risks", "score", SAFEGUARD_YEAR_CERTAIN);
+      ADD (records->actions, SafeguardYearAction, AT ("a.csv", 2), "A", .due = asked.on + 99);
+      if (i == 1 || i == 4)
+        ADD (records->omissions, SafeguardYearOmission, AT ("b.csv", 0), "unread", i == 4);
+      if (i == 2 || i == 5)
+        ADD (records->remarks, SafeguardYearRemark, AT (i == 2 ? "r.csv" : "a.csv", 2),
+             .says = "wrong", .may_hide = TRUE);
+      if (i == 6)
+        ADD (records->questions, SafeguardYearQuestion, AT ("a.csv", 2), "Green?", choices, choices,
+             "actions");
+      assert_member (asked, "actions.all_understood", i < 3 ? "true" : "false");
+      assert_member (asked, "summary.headline",
+                     i < 3 ? "'No actions are overdue. None are due within four weeks.'"
+                           : "'It is not known whether any actions are overdue.'");
+    }
+}
+
+static void
+test_many_questions_and_omissions (void)
+{
+  static const char *choices[] = {"Yes", NULL};
+  static const guint sizes[] = {1, 12, 400};
+
+  for (guint size = 0; size < G_N_ELEMENTS (sizes); size++)
+    {
+      g_autoptr (SafeguardYearRecords) records = new_records ();
+      SafeguardYearAsked asked = ask (records, "2025-12-31");
+      guint n = sizes[size], rows = 0, n_asked = 0;
+
+      for (guint i = 0; i < n; i++)
+        {
+          g_autofree char *made = g_strdup_printf ("file-%u.csv", i);
+          const char *name = g_string_chunk_insert (records->texts, made);
+
+          ADD (records->omissions, SafeguardYearOmission, AT (name, 0), name, TRUE);
+          ADD (records->questions, SafeguardYearQuestion, AT ("a.csv", 1), "Is it?", choices,
+               choices);
+        }
+
+      g_autoptr (GPtrArray) lines = safeguard_year_summarise (&asked);
+      g_autofree char *summary = summarise (asked);
+
+      for (guint i = 0; i < lines->len; i++)
+        {
+          rows += safeguard_year_count_rows (lines->pdata[i]);
+          n_asked += g_str_has_suffix (lines->pdata[i], "Is it?");
+        }
+      g_assert_cmpuint (rows, <=, 22);
+      g_assert_cmpuint (n_asked, ==, MIN (n, 5));
+      g_assert_nonnull (strstr (summary, n == 1    ? "file-0.csv"
+                                         : n == 12 ? "file-11.csv"
+                                                   : "400 files"));
+      g_assert_nonnull (strstr (summary, n == 1 ? "1 question:" : n == 12 ? "7 more" : "395 more"));
+    }
+}
+
 int
 main (int argc, char **argv)
 {
@@ -307,6 +474,10 @@ main (int argc, char **argv)
   g_test_add_func ("/year/answers/quarters", test_quarters);
   g_test_add_func ("/year/answers/many-owners", test_many_owners);
   g_test_add_func ("/year/answers/listing", test_listing);
+  g_test_add_func ("/year/guessed-actions", test_guessed_actions);
+  g_test_add_func ("/year/guess-hides-nothing", test_guess_hides_nothing);
+  g_test_add_func ("/year/actions-understood", test_actions_understood);
+  g_test_add_func ("/year/many-questions-and-omissions", test_many_questions_and_omissions);
 
   return g_test_run ();
 }
