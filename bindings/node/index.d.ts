@@ -552,6 +552,8 @@ export interface Year {
   choices: {owners: string[]; groups: string[]};
   /** Questions about unclear data, starting with the one that changes most. */
   questions: YearQuestion[];
+  /** The names of the tables that depend on a guess. */
+  provisional_tables: string[];
   /** The files, sheets and rows that were not read. */
   not_read: {place: string | null; reason: string; may_hide_actions: boolean}[];
   csv?: string;

@@ -84,6 +84,7 @@ safeguard_year_write (const SafeguardYearAsked *asked, SafeguardJson *builder)
                               ? safeguard_financial_year_to_text ((gint)asked->records->year)
                               : NULL;
   g_autoptr (SafeguardSummary) summary = safeguard_year_make_summary (asked);
+  g_autoptr (GPtrArray) provisional = g_ptr_array_new ();
 
   safeguard_json_neutralise (builder);
   safeguard_summary_add_with_lines (summary, builder);
@@ -103,6 +104,9 @@ safeguard_year_write (const SafeguardYearAsked *asked, SafeguardJson *builder)
 
       safeguard_json_set_name (builder, subject->name);
       safeguard_listing_write (listing, builder);
+      if (safeguard_year_table_is_provisional (listing, subject, asked->records))
+        g_ptr_array_add (provisional, (gpointer)subject->name);
     }
   safeguard_json_end_object (builder);
+  safeguard_year_add_refs (builder, "provisional_tables", provisional);
 }

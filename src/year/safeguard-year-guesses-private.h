@@ -13,6 +13,10 @@ typedef struct
 } SafeguardYearGuess;
 
 gboolean safeguard_year_is_provisional (const SafeguardYearRecords *records);
+/* Whether @field comes from a guessed column in the table that contains @at. */
+gboolean safeguard_year_is_guessed (const SafeguardYearRecords *records,
+                                    const SafeguardCellPlace *at,
+                                    const char *field);
 /* The guess in the table that contains @at, which may be NULL. */
 SafeguardYearGuess safeguard_year_find_guess (const SafeguardYearRecords *records,
                                               const SafeguardCellPlace *at);

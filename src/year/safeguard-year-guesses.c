@@ -13,7 +13,7 @@ typedef struct
   const char *kind;
   SafeguardYearGuess guess;
   gboolean has_question; /* that is not about one guessed column */
-  GPtrArray *fields;     /* those that are guessed; may be NULL */
+  GPtrArray *guessed;    /* of SafeguardYearColumn; may be NULL */
 } Table;
 
 typedef struct
@@ -28,7 +28,7 @@ typedef struct
 static void
 table_clear (gpointer data)
 {
-  g_clear_pointer (&((Table *)data)->fields, g_ptr_array_unref);
+  g_clear_pointer (&((Table *)data)->guessed, g_ptr_array_unref);
 }
 
 static void
@@ -85,8 +85,23 @@ find_table (const Index *self, const SafeguardCellPlace *at)
 static gboolean
 is_guessed (const Table *table, const char *field)
 {
-  return table != NULL && table->fields != NULL
-         && g_ptr_array_find_with_equal_func (table->fields, field, g_str_equal, NULL);
+  for (guint i = 0; table != NULL && table->guessed != NULL && i < table->guessed->len; i++)
+    if (g_strcmp0 (((const SafeguardYearColumn *)table->guessed->pdata[i])->field, field) == 0)
+      return TRUE;
+
+  return FALSE;
+}
+
+static gboolean
+is_at_guessed_heading (const Index *self, const SafeguardCellPlace *at)
+{
+  const Table *table = find_table (self, at);
+
+  for (guint i = 0; table != NULL && table->guessed != NULL && i < table->guessed->len; i++)
+    if (((const SafeguardYearColumn *)table->guessed->pdata[i])->at.column == at->column)
+      return at->row == table->at.row;
+
+  return FALSE;
 }
 
 /* --- building the index */
@@ -126,12 +141,10 @@ add_guessed_column (Index *self, Table *table, const SafeguardYearColumn *column
   g_ptr_array_add (self->texts, reason);
   add_guess (&table->guess, guess);
   add_to_kind (self, column->kind, guess);
-  if (table->fields == NULL)
-    table->fields = g_ptr_array_new ();
-  if (column->field != NULL)
-    g_ptr_array_add (table->fields, (gpointer)column->field);
-  else
-    table->has_question = TRUE;
+  if (table->guessed == NULL)
+    table->guessed = g_ptr_array_new ();
+  g_ptr_array_add (table->guessed, (gpointer)column);
+  table->has_question |= column->field == NULL;
 }
 
 static void
@@ -162,11 +175,7 @@ add_questions (Index *self, const SafeguardYearRecords *records)
 
   SAFEGUARD_OFFICE_FOREACH (SafeguardYearQuestion, question, records->questions)
     {
-      const Table *table = find_table (self, &question->at);
-      gboolean is_about_guessed_column
-          = table != NULL && table->fields != NULL && question->at.row == table->at.row;
-
-      if (question->kind == NULL || is_about_guessed_column)
+      if (question->kind == NULL || is_at_guessed_heading (self, &question->at))
         continue;
       g_hash_table_add (asked, (gpointer)question->kind);
       add_to_kind (self, question->kind, guess);
@@ -272,6 +281,14 @@ gboolean
 safeguard_year_is_provisional (const SafeguardYearRecords *records)
 {
   return records->questions->len > 0 || g_hash_table_size (get_index (records)->kinds) > 0;
+}
+
+gboolean
+safeguard_year_is_guessed (const SafeguardYearRecords *records,
+                           const SafeguardCellPlace *at,
+                           const char *field)
+{
+  return is_guessed (find_guessed_table (records, at), field);
 }
 
 SafeguardYearGuess

@@ -78,7 +78,8 @@ find_owed (const SafeguardYearAsked *asked)
   for (guint i = 0; i < records->audits->len; i++)
     {
       const SafeguardYearAudit *audit = &g_array_index (records->audits, SafeguardYearAudit, i);
-      gboolean is_done = safeguard_year_has_come (audit->done, asked->on);
+      gboolean is_done = safeguard_year_has_come (audit->done, asked->on)
+                         && !safeguard_year_is_guessed (records, &audit->at, "done");
 
       if (!safeguard_year_has_come (audit->reported, asked->on))
         add_owed (asked, all,

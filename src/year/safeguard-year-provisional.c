@@ -140,8 +140,7 @@ mark_table (const SafeguardYearRecords *records,
     }
   if (has_marks)
     add_marks (listing, marks);
-  /* A guess can also leave a row out. */
-  if (has_marks || safeguard_year_subject_is_provisional (subject, records))
+  if (safeguard_year_table_is_provisional (listing, subject, records))
     {
       g_autofree char *title = g_strconcat (listing->title, " (provisional)", (char *)NULL);
 
@@ -155,6 +154,19 @@ safeguard_year_subject_is_provisional (const SafeguardYearSubject *subject,
 {
   return safeguard_year_find_guess_in_kinds (records, subject->rows).reason != NULL
          || safeguard_year_find_guess_in_kinds (records, subject->totals).reason != NULL;
+}
+
+gboolean
+safeguard_year_table_is_provisional (const SafeguardListing *listing,
+                                     const SafeguardYearSubject *subject,
+                                     const SafeguardYearRecords *records)
+{
+  for (guint i = 0; i < listing->columns->len; i++)
+    if (g_str_equal (g_array_index (listing->columns, SafeguardListingColumn, i).id, "provisional"))
+      return TRUE;
+
+  /* A guess can also leave a row out. */
+  return safeguard_year_subject_is_provisional (subject, records);
 }
 
 SafeguardListing *

@@ -35,6 +35,9 @@ const SafeguardYearSubject *safeguard_year_get_subjects (void);
 const SafeguardYearSubject *safeguard_year_find_subject (const char *name, GError **error);
 gboolean safeguard_year_subject_is_provisional (const SafeguardYearSubject *subject,
                                                 const SafeguardYearRecords *records);
+gboolean safeguard_year_table_is_provisional (const SafeguardListing *listing,
+                                              const SafeguardYearSubject *subject,
+                                              const SafeguardYearRecords *records);
 gboolean safeguard_year_is_detail (const SafeguardYearSubject *subject, const char *column);
 /* Its table. If any row depends on a guess, it also has the columns "provisional" and "depends_on".
  * (transfer full) */

@@ -380,6 +380,7 @@ test_guess_hides_nothing (void)
        .due = day ("2025-10-01"), .reviewed = day ("2025-10-01"));
   ADD (records->entries, SafeguardYearEntry, AT ("fund.csv", 2), SAFEGUARD_ENTRY_SPENDING,
        .pence = 100);
+  assert_member (asked, "provisional_tables", "['late','incidents','fund','statement']");
   assert_column (asked, "incidents", "rapid_review", "may have been in time");
   assert_column (asked, "late", "what",
                  "Incident: Send the rapid review,Review of policy: Neglect");
@@ -474,10 +475,10 @@ main (int argc, char **argv)
   g_test_add_func ("/year/answers/quarters", test_quarters);
   g_test_add_func ("/year/answers/many-owners", test_many_owners);
   g_test_add_func ("/year/answers/listing", test_listing);
-  g_test_add_func ("/year/guessed-actions", test_guessed_actions);
-  g_test_add_func ("/year/guess-hides-nothing", test_guess_hides_nothing);
-  g_test_add_func ("/year/actions-understood", test_actions_understood);
-  g_test_add_func ("/year/many-questions-and-omissions", test_many_questions_and_omissions);
+  g_test_add_func ("/year/answers/guessed-actions", test_guessed_actions);
+  g_test_add_func ("/year/answers/guess-hides-nothing", test_guess_hides_nothing);
+  g_test_add_func ("/year/answers/actions-understood", test_actions_understood);
+  g_test_add_func ("/year/answers/many-questions-and-omissions", test_many_questions_and_omissions);
 
   return g_test_run ();
 }
