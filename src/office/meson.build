@@ -16,6 +16,7 @@ safeguard_sources += files(
   'safeguard-office-kinds.c',
   'safeguard-office-mapping.c',
   'safeguard-office-meanings.c',
+  'safeguard-office-questions.c',
   'safeguard-office-read-actions.c',
   'safeguard-office-read-disputes.c',
   'safeguard-office-read-figures.c',

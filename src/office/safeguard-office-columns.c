@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
-/* Columns that no heading explains: they are placed by their cells, or a person is asked. */
+/* Columns that no heading explains: they are placed by their cells. */
 #include "safeguard-office-private.h"
 
 #include <string.h>
@@ -30,6 +30,36 @@ is_free (const SafeguardOfficeTable *table, const SafeguardOfficeColumn *column)
               && safeguard_office_says ("unused", column->heading));
 }
 
+gboolean
+safeguard_office_is_unexplained (SafeguardOffice *self,
+                                 const SafeguardOfficeTable *table,
+                                 const SafeguardOfficeColumn *column,
+                                 const SafeguardOfficeField *field)
+{
+  gboolean is_named = FALSE;
+
+  if (!is_free (table, column))
+    return FALSE;
+  for (guint i = 0; i < table->kind->fields->len; i++)
+    {
+      const SafeguardOfficeField *named = table->kind->fields->pdata[i];
+
+      if (safeguard_office_fits (self, column->heading)[named->index] < 50
+          || safeguard_office_match_column (self, table, column, named, NULL)
+                 != SAFEGUARD_HEADING_KNOWN)
+        continue;
+      if (named == field)
+        return TRUE;
+      /* "Action" above A1 and A2 is not the title, and "Item" above sentences is not a number. */
+      is_named |= named->type == SAFEGUARD_FIELD_DAY ? column->look.day > 0.3
+                  : named->type == SAFEGUARD_FIELD_CODE
+                      ? column->look.length < 6
+                      : safeguard_office_values_fit (column, named);
+    }
+
+  return !is_named;
+}
+
 static const char *
 say_column (SafeguardOffice *self, const SafeguardOfficeColumn *column)
 {
@@ -45,50 +75,57 @@ place (SafeguardOffice *self,
        const SafeguardOfficeField *field)
 {
   column->field = field;
-  safeguard_office_doubt_column (self, column, "it was recognised by its values, not its heading");
   if (table->shape == SAFEGUARD_SHAPE_LIST)
     safeguard_office_remark (
         self, SAFEGUARD_YEAR_REMARK_READ_AS, safeguard_office_table_place (table, column),
         "%s is read as \"%s\", based on its contents", say_column (self, column), field->usual);
 }
 
-static void
-add_answer (SafeguardOffice *self,
-            GPtrArray *answers,
-            const char *choice,
-            const char *verb,
-            const char *subject,
-            const char *value)
+/* --- by a known heading */
+
+static gboolean
+can_claim (SafeguardOffice *self,
+           const SafeguardOfficeTable *table,
+           const SafeguardOfficeColumn *column,
+           const SafeguardOfficeField *field)
 {
-  g_ptr_array_add (answers, (gpointer)choice);
-  g_ptr_array_add (answers,
-                   (gpointer)safeguard_office_print (self, "%s %s = %s", verb, subject, value));
+  const SafeguardOfficeColumn *holder = safeguard_office_find_column (table, field->name);
+
+  if (safeguard_office_fits (self, column->heading)[field->index] < 50
+      || safeguard_office_match_column (self, table, column, field, NULL)
+             != SAFEGUARD_HEADING_KNOWN)
+    return FALSE;
+  if (holder != NULL)
+    return !field->has_many && !holder->is_mapped && column->look.count > 0
+           && safeguard_office_values_fit (column, field)
+           && safeguard_office_match_column (self, table, holder, field, NULL)
+                  == SAFEGUARD_HEADING_UNKNOWN;
+
+  /* References such as Q1 look like dates. Deadlines that cannot be read must not be ignored. */
+  return field->type == SAFEGUARD_FIELD_CODE
+             ? column->look.length < 6
+             : field->type == SAFEGUARD_FIELD_DAY && field->importance == SAFEGUARD_FIELD_DECIDES
+                   && strlen (column->heading) > 2;
 }
 
-/* What it has been taken for, if anything, comes first. */
+/* A known heading outranks a similar heading, and any guess from values. */
 static void
-ask_column (SafeguardOffice *self,
-            const SafeguardOfficeTable *table,
-            const SafeguardOfficeColumn *column,
-            const GPtrArray *fields)
+place_known (SafeguardOffice *self, SafeguardOfficeTable *table)
 {
-  g_autoptr (GPtrArray) answers = g_ptr_array_new ();
-  const char *subject = safeguard_office_name_column (self, table->kind, column);
+  SAFEGUARD_OFFICE_FOREACH (SafeguardOfficeColumn, column, table->columns)
+    for (guint i = 0; i < table->kind->fields->len && is_free (table, column); i++)
+      {
+        const SafeguardOfficeField *field = table->kind->fields->pdata[i];
+        SafeguardOfficeColumn *holder = safeguard_office_find_column (table, field->name);
 
-  if (column->field != NULL)
-    add_answer (self, answers, column->field->usual, "column", subject, column->field->name);
-  for (guint i = 0; i < fields->len; i++)
-    {
-      const SafeguardOfficeField *field = fields->pdata[i];
-
-      if (field != column->field)
-        add_answer (self, answers, field->usual, "column", subject, field->name);
-    }
-  add_answer (self, answers, "none of these", "column", subject, "nothing");
-  safeguard_office_ask (self, safeguard_office_table_place (table, column),
-                        safeguard_office_print (self, "What is in %s of the %s table?",
-                                                say_column (self, column), table->kind->name),
-                        answers);
+        if (!can_claim (self, table, column, field))
+          continue;
+        if (holder != NULL)
+          holder->field = NULL;
+        column->field = field;
+        if (field->type == SAFEGUARD_FIELD_CODE)
+          column->look.code = 1;
+      }
 }
 
 /* --- by what a cell is */
@@ -178,8 +215,9 @@ place_field (SafeguardOffice *self, SafeguardOfficeTable *table, const Safeguard
       /* Plain numbers are references only at the left edge. */
       gboolean counts = field->type == SAFEGUARD_FIELD_CODE && column->look.number > 0.5
                         && (gpointer)column != table->columns->data;
-      double share
-          = is_free (table, column) && !counts ? measure_share (self, table, column, field) : 0;
+      double share = !counts && safeguard_office_is_unexplained (self, table, column, field)
+                         ? measure_share (self, table, column, field)
+                         : 0;
 
       /* Of two texts the title is the first. */
       if (share > most + (best != NULL ? 0.15 : 0))
@@ -300,8 +338,9 @@ place_days (SafeguardOffice *self, SafeguardOfficeTable *table)
 
   SAFEGUARD_OFFICE_FOREACH (SafeguardOfficeColumn, column, table->columns)
     {
-      Days days = missing->len > 0 && is_free (table, column) ? survey_days (self, table, column)
-                                                              : (Days){NULL};
+      Days days = missing->len > 0 && safeguard_office_is_unexplained (self, table, column, NULL)
+                      ? survey_days (self, table, column)
+                      : (Days){NULL};
 
       if (days.column != NULL)
         g_array_append_val (found, days);
@@ -321,10 +360,6 @@ place_days (SafeguardOffice *self, SafeguardOfficeTable *table)
         next++;
       if (next < missing->len)
         place (self, table, days->column, missing->pdata[next++]);
-      /* Their order is a guess, and whether something is late hangs on it. */
-      if (missing->len > 1
-          || (days->column->field == NULL && ((SafeguardOfficeField *)missing->pdata[0])->is_asked))
-        ask_column (self, table, days->column, missing);
     }
 }
 
@@ -342,40 +377,41 @@ place_deadline (SafeguardOffice *self, SafeguardOfficeTable *table)
         && safeguard_office_is_said_open (&(SafeguardOfficeLine){self, table, row}))
       {
         place (self, table, finished, safeguard_office_find_field (table->kind, "due"));
+        safeguard_office_doubt_column (self, finished, "open actions have a date in it");
         return;
       }
 }
 
-/* --- what is still open */
+/* --- statuses */
+
+static gboolean
+holds_statuses (const SafeguardOfficeTable *table, const SafeguardOfficeColumn *column)
+{
+  guint n_filled = 0, n_statuses = 0;
+
+  for (guint i = 0; i < MIN (table->rows->len, SAMPLE_ROWS); i++)
+    {
+      const char *text = safeguard_office_cell (&g_array_index (table->rows, SafeguardOfficeRow, i),
+                                                column->index);
+
+      n_filled += *text != '\0' ? 1 : 0;
+      n_statuses
+          += safeguard_office_says ("done", text) || safeguard_office_says ("dropped", text)
+             || (safeguard_office_says ("open", text) && !safeguard_office_says ("no", text));
+    }
+
+  return n_statuses > n_filled * MOST;
+}
 
 static void
-ask_about_rest (SafeguardOffice *self, const SafeguardOfficeTable *table)
+place_statuses (SafeguardOffice *self, SafeguardOfficeTable *table)
 {
-  gboolean has_lists = safeguard_office_table_is (table, "attendance")
-                       && safeguard_office_find_column (table, "agency") == NULL;
+  const SafeguardOfficeField *status = safeguard_office_find_field (table->kind, "status");
 
   SAFEGUARD_OFFICE_FOREACH (SafeguardOfficeColumn, column, table->columns)
-    {
-      g_autoptr (GPtrArray) fields = g_ptr_array_new ();
-
-      if (!is_free (table, column) || column->look.count == 0
-          || table->shape != SAFEGUARD_SHAPE_LIST)
-        continue;
-      for (guint i = 0; i < table->kind->fields->len; i++)
-        {
-          const SafeguardOfficeField *field = table->kind->fields->pdata[i];
-          gboolean is_wanted
-              = has_lists
-                    ? field->weight >= 1.5 && field->type == SAFEGUARD_FIELD_ANY
-                    : field->is_asked && field->weight >= 1.2 && field->type != SAFEGUARD_FIELD_DAY;
-
-          if (is_wanted && safeguard_office_find_column (table, field->name) == NULL
-              && safeguard_office_suits (&column->look, field->type) > 0.9)
-            g_ptr_array_add (fields, (gpointer)field);
-        }
-      if (fields->len > 0)
-        ask_column (self, table, column, fields);
-    }
+    if (status != NULL && safeguard_office_is_unexplained (self, table, column, status)
+        && holds_statuses (table, column))
+      place (self, table, column, status);
 }
 
 void
@@ -399,6 +435,8 @@ safeguard_office_place_columns (SafeguardOffice *self, SafeguardOfficeTable *tab
                        && (safeguard_office_find_column (table, "apologies") != NULL
                            || safeguard_office_find_column (table, "absent") != NULL);
 
+  place_known (self, table);
+  place_statuses (self, table);
   place_days (self, table);
   place_deadline (self, table);
   /* Any words may be a title, so that comes last. */
@@ -411,24 +449,4 @@ safeguard_office_place_columns (SafeguardOffice *self, SafeguardOfficeTable *tab
             && !(has_lists && field->type == SAFEGUARD_FIELD_AGENCY))
           place_field (self, table, field);
       }
-  ask_about_rest (self, table);
-}
-
-void
-safeguard_office_ask_kind (SafeguardOffice *self, const SafeguardOfficeTable *table)
-{
-  const GPtrArray *kinds = safeguard_office_get_kinds ();
-  g_autoptr (GPtrArray) answers = g_ptr_array_new ();
-  const char *subject = safeguard_office_name_table (self, table);
-
-  for (guint i = 0; i < kinds->len; i++)
-    {
-      const SafeguardOfficeKind *kind = kinds->pdata[i];
-
-      if (table->kind == NULL || kind == table->kind || kind == table->rival)
-        add_answer (self, answers, kind->name, "table", subject, kind->name);
-    }
-  add_answer (self, answers, "none of these", "table", subject, "nothing");
-  safeguard_office_ask (self, safeguard_office_table_place (table, NULL),
-                        "What does this table contain?", answers);
 }

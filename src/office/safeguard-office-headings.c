@@ -250,3 +250,82 @@ safeguard_office_fit_heading (const char *text)
 
   return fits;
 }
+
+/* --- known names */
+
+/* A word that does not change what a heading means. */
+static gboolean
+is_neutral (const SafeguardOfficeKind *kind, const SafeguardOfficeField *field, const char *word)
+{
+  return g_ascii_isdigit (*word) || safeguard_office_says ("heading-hint", word)
+         || g_strv_contains ((const char *const *)kind->neutral_words, word)
+         || (field->type == SAFEGUARD_FIELD_DAY && safeguard_office_says ("heading-date", word))
+         || (field->has_many && safeguard_office_says ("heading-update", word))
+         || ((field->type == SAFEGUARD_FIELD_AGENCY || field->type == SAFEGUARD_FIELD_TEXT
+              || field->type == SAFEGUARD_FIELD_GROUP)
+             && safeguard_office_says ("heading-name", word));
+}
+
+static gboolean
+has_all_words (const Name *name, const GPtrArray *words)
+{
+  g_autoptr (GPtrArray) own = name->n_words <= words->len ? list_words (name->folded) : NULL;
+
+  for (guint i = 0; own != NULL && i < own->len; i++)
+    if (!g_ptr_array_find_with_equal_func ((GPtrArray *)words, own->pdata[i], g_str_equal, NULL))
+      return FALSE;
+
+  return own != NULL;
+}
+
+static const char *
+find_other_meaning (const SafeguardOfficeField *field, const Name *name)
+{
+  for (const char *const *pair = field->ambiguous; *pair != NULL; pair += 2)
+    if (strcmp (pair[0], name->folded) == 0)
+      return pair[1];
+
+  return NULL;
+}
+
+SafeguardHeadingMatch
+safeguard_office_match_heading (const SafeguardOfficeKind *kind,
+                                const SafeguardOfficeField *field,
+                                const char *text,
+                                const char **instead)
+{
+  /* Brackets matter in "Due (rapid review)" and "Score (target)", but not in "Owner (job title)".
+   */
+  gboolean is_value = field->type == SAFEGUARD_FIELD_DAY || field->type == SAFEGUARD_FIELD_NUMBER;
+  g_autofree char *start
+      = g_strndup (text, is_value || *text == '(' ? strlen (text) : strcspn (text, "("));
+  g_autofree char *folded = safeguard_office_fold (strlen (start) <= LONGEST_HEADING ? start : "");
+  g_autoptr (GPtrArray) words = list_words (folded);
+  SafeguardHeadingMatch match = SAFEGUARD_HEADING_UNKNOWN;
+
+  for (guint i = 0; i < words->len; i++)
+    {
+      const GPtrArray *names = g_hash_table_lookup (get_headings ()->by_word, words->pdata[i]);
+      gboolean is_in_name = FALSE;
+
+      for (guint k = 0; names != NULL && k < names->len; k++)
+        {
+          const Name *name = names->pdata[k];
+
+          if (name->index != field->index || !has_all_words (name, words))
+            continue;
+
+          const char *other = find_other_meaning (field, name);
+
+          is_in_name = TRUE;
+          match
+              = MAX (match, other != NULL ? SAFEGUARD_HEADING_AMBIGUOUS : SAFEGUARD_HEADING_KNOWN);
+          if (other != NULL && instead != NULL)
+            *instead = other;
+        }
+      if (!is_in_name && !is_neutral (kind, field, words->pdata[i]))
+        return SAFEGUARD_HEADING_UNKNOWN;
+    }
+
+  return match;
+}

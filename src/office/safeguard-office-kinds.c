@@ -120,8 +120,7 @@ fit_columns (SafeguardOffice *self,
     {
       const SafeguardOfficeColumn *column
           = &g_array_index (table->columns, SafeguardOfficeColumn, c);
-      const char *mapped = safeguard_office_get_mapped (
-          self, "column", safeguard_office_name_column (self, trial->kind, column));
+      const char *mapped = safeguard_office_get_mapped_column (self, table, trial->kind, column);
       const guint8 *fits = safeguard_office_fits (self, column->heading);
       const guint8 *with_top
           = *column->top == '\0'
@@ -467,6 +466,7 @@ safeguard_office_recognise (SafeguardOffice *self,
   if (table->score < LEAST_SCORE)
     return;
   table->kind = best->kind;
+  table->is_named_as_kind = fit_names (self, table, best->kind) >= 0.8;
   table->rival = trials->len > 1 && best[1].score > best->score - TOO_CLOSE ? best[1].kind : NULL;
   if (!takes_series (best->kind, table, series_of))
     table->shape = SAFEGUARD_SHAPE_LIST;
@@ -476,9 +476,7 @@ safeguard_office_recognise (SafeguardOffice *self,
 
       column->is_series &= table->shape != SAFEGUARD_SHAPE_LIST;
       column->is_mapped
-          = safeguard_office_get_mapped (self, "column",
-                                         safeguard_office_name_column (self, best->kind, column))
-            != NULL;
+          = safeguard_office_get_mapped_column (self, table, best->kind, column) != NULL;
       if (best->fields[c] != 0)
         {
           column->field = best->kind->fields->pdata[best->fields[c] - 1];

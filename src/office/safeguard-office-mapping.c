@@ -11,8 +11,9 @@
 
 struct _SafeguardOfficeMapping
 {
-  GHashTable *values; /* verb and key of the subject: value */
-  GPtrArray *lines;   /* verb, subject and value of each */
+  GHashTable *values;       /* verb and key of the subject: value */
+  GPtrArray *lines;         /* verb, subject and value of each */
+  GHashTable *column_kinds; /* the kinds that have a "column" line */
 };
 
 SafeguardOfficeMapping *
@@ -20,7 +21,8 @@ safeguard_office_mapping_new (void)
 {
   SafeguardOfficeMapping *mapping = g_new (SafeguardOfficeMapping, 1);
 
-  *mapping = (SafeguardOfficeMapping){g_hash_table_new (NULL, NULL), g_ptr_array_new ()};
+  *mapping = (SafeguardOfficeMapping){g_hash_table_new (NULL, NULL), g_ptr_array_new (),
+                                      g_hash_table_new (NULL, NULL)};
 
   return mapping;
 }
@@ -30,6 +32,7 @@ safeguard_office_mapping_free (SafeguardOfficeMapping *mapping)
 {
   g_hash_table_unref (mapping->values);
   g_ptr_array_unref (mapping->lines);
+  g_hash_table_unref (mapping->column_kinds);
   g_free (mapping);
 }
 
@@ -64,16 +67,110 @@ safeguard_office_name_table (SafeguardOffice *self, const SafeguardOfficeTable *
   return join_sorted (self, keys);
 }
 
-const char *
-safeguard_office_name_column (SafeguardOffice *self,
-                              const SafeguardOfficeKind *kind,
-                              const SafeguardOfficeColumn *column)
+/* The name of a column in every table of a kind. */
+static const char *
+name_generally (SafeguardOffice *self,
+                const SafeguardOfficeKind *kind,
+                const SafeguardOfficeColumn *column)
 {
   const char *key = safeguard_office_key (self, column->heading);
 
   return *key != '\0'
              ? safeguard_office_print (self, "%s: %s", kind->name, key)
              : safeguard_office_print (self, "%s: column %u", kind->name, column->index + 1);
+}
+
+static gboolean
+has_twin (SafeguardOffice *self,
+          const SafeguardOfficeTable *table,
+          const SafeguardOfficeColumn *column)
+{
+  const char *key = safeguard_office_key (self, column->heading);
+
+  SAFEGUARD_OFFICE_FOREACH (SafeguardOfficeColumn, other, table->columns)
+    if (other != column && safeguard_office_key (self, other->heading) == key)
+      return TRUE;
+
+  return FALSE;
+}
+
+/* The name of a column in the tables that have the headings of @table. */
+static const char *
+name_in_table (SafeguardOffice *self,
+               const SafeguardOfficeTable *table,
+               const SafeguardOfficeKind *kind,
+               const SafeguardOfficeColumn *column)
+{
+  const char *name
+      = has_twin (self, table, column)
+            ? safeguard_office_print (self, "%s: column %u", kind->name, column->index + 1)
+            : name_generally (self, kind, column);
+
+  return safeguard_office_print (self, "%s in %s", name, safeguard_office_name_table (self, table));
+}
+
+static gboolean
+is_read_otherwise (SafeguardOffice *self,
+                   const SafeguardOfficeTable *table,
+                   const SafeguardOfficeColumn *column)
+{
+  const char *key = safeguard_office_key (self, column->heading);
+
+  for (guint i = 0; i < self->tables->len; i++)
+    {
+      const SafeguardOfficeTable *other = self->tables->pdata[i];
+
+      if (other == table || other->kind != table->kind)
+        continue;
+      SAFEGUARD_OFFICE_FOREACH (SafeguardOfficeColumn, same, other->columns)
+        if ((same->field != column->field || same->doubt == NULL)
+            && safeguard_office_key (self, same->heading) == key)
+          return TRUE;
+    }
+
+  return FALSE;
+}
+
+const char *
+safeguard_office_name_column (SafeguardOffice *self,
+                              const SafeguardOfficeTable *table,
+                              const SafeguardOfficeColumn *column)
+{
+  /* A usual heading is only in doubt because of this table's values or other columns. */
+  gboolean is_local = *safeguard_office_key (self, column->heading) == '\0'
+                      || safeguard_office_is_usual_heading (column->heading)
+                      || has_twin (self, table, column) || is_read_otherwise (self, table, column)
+                      || safeguard_office_find_rival_column (self, table, column) != NULL;
+
+  return is_local ? name_in_table (self, table, table->kind, column)
+                  : name_generally (self, table->kind, column);
+}
+
+const char *
+safeguard_office_get_mapped_column (SafeguardOffice *self,
+                                    const SafeguardOfficeTable *table,
+                                    const SafeguardOfficeKind *kind,
+                                    const SafeguardOfficeColumn *column)
+{
+  if (!g_hash_table_contains (self->mapping->column_kinds, kind))
+    return NULL;
+
+  const char *field
+      = safeguard_office_get_mapped (self, "column", name_in_table (self, table, kind, column));
+
+  return field != NULL
+             ? field
+             : safeguard_office_get_mapped (self, "column", name_generally (self, kind, column));
+}
+
+gboolean
+safeguard_office_is_mapped_here (SafeguardOffice *self,
+                                 const SafeguardOfficeTable *table,
+                                 const SafeguardOfficeColumn *column)
+{
+  return safeguard_office_get_mapped (self, "column",
+                                      name_in_table (self, table, table->kind, column))
+         != NULL;
 }
 
 static gpointer
@@ -140,6 +237,14 @@ add_approval (SafeguardOffice *self, const char *subject, const char *value)
                          g_memdup2 (&approval, sizeof approval));
 }
 
+static const SafeguardOfficeKind *
+find_kind_of_column (const char *subject)
+{
+  g_autofree char *name = g_ascii_strdown (subject, (gssize)strcspn (subject, ":"));
+
+  return safeguard_office_find_kind (g_strstrip (name));
+}
+
 /* What is wrong with a line; NULL if nothing is. */
 static const char *
 check_line (SafeguardOffice *self, const char *verb, const char *subject, const char *value)
@@ -152,8 +257,7 @@ check_line (SafeguardOffice *self, const char *verb, const char *subject, const 
                : expect_one_of (self, "the table type", safeguard_office_get_kinds ());
   if (strcmp (verb, "column") == 0)
     {
-      g_autofree char *name = g_ascii_strdown (subject, (gssize)strcspn (subject, ":"));
-      const SafeguardOfficeKind *kind = safeguard_office_find_kind (g_strstrip (name));
+      const SafeguardOfficeKind *kind = find_kind_of_column (subject);
 
       if (kind == NULL)
         return expect_one_of (self, "the word before the colon", safeguard_office_get_kinds ());
@@ -161,6 +265,10 @@ check_line (SafeguardOffice *self, const char *verb, const char *subject, const 
                  ? NULL
                  : expect_one_of (self, "the column type", kind->fields);
     }
+  if (strcmp (verb, "copy") == 0)
+    return safeguard_office_says ("yes", value) || safeguard_office_says ("no", value)
+               ? NULL
+               : "a copy line must end with \"= yes\" or \"= no\"";
   if (strcmp (verb, "limit") == 0)
     return safeguard_office_is_number (value) && safeguard_office_read_count (value) >= 0
                ? NULL
@@ -174,7 +282,8 @@ check_line (SafeguardOffice *self, const char *verb, const char *subject, const 
   if (strcmp (verb, "name") == 0 || (strcmp (verb, "first") == 0 && strcmp (subject, "group") == 0))
     return NULL;
 
-  return "each line must start with format, table, column, name, limit, publish or first group";
+  return "each line must start with format, table, column, copy, name, limit, publish or first "
+         "group";
 }
 
 static const char *
@@ -212,6 +321,8 @@ read_line (SafeguardOffice *self, const char *line)
         g_ptr_array_add (keys, (gpointer)safeguard_office_key (self, *heading));
       named = join_sorted (self, keys);
     }
+  if (strcmp (verb, "column") == 0)
+    g_hash_table_add (self->mapping->column_kinds, (gpointer)find_kind_of_column (subject));
   g_hash_table_insert (self->mapping->values, make_key (self, verb, named), (gpointer)value);
   g_ptr_array_add (self->mapping->lines, (gpointer)safeguard_office_print (self, "%s", verb));
   g_ptr_array_add (self->mapping->lines, (gpointer)named);

@@ -4,21 +4,33 @@
 
 #include <string.h>
 
-/* Splits "TEXT | MORE" into the text and the folded rest. */
 static char **
 split_line (const char *text)
 {
   char **parts = g_strsplit (text, "|", -1);
 
-  g_strstrip (parts[0]);
-  for (char **part = parts + 1; *part != NULL; part++)
-    {
-      g_autofree char *typed = *part;
-
-      *part = safeguard_office_fold (typed);
-    }
+  for (char **part = parts; *part != NULL; part++)
+    g_strstrip (*part);
 
   return parts;
+}
+
+/* Makes a pair from each "HEADING = FIELD" or "HEADING". */
+static const char *const *
+list_ambiguous (char *const *parts)
+{
+  GPtrArray *pairs = g_ptr_array_new ();
+
+  for (; *parts != NULL; parts++)
+    {
+      g_auto (GStrv) sides = g_strsplit (*parts, "=", 2);
+
+      g_ptr_array_add (pairs, safeguard_office_fold (sides[0]));
+      g_ptr_array_add (pairs, g_strdup (sides[1] != NULL ? g_strstrip (sides[1]) : ""));
+    }
+  g_ptr_array_add (pairs, NULL);
+
+  return (const char *const *)g_ptr_array_free (pairs, FALSE);
 }
 
 static void
@@ -35,7 +47,7 @@ describe_field (const SafeguardOfficeKind *kind, const char *line)
   g_auto (GStrv) parts = split_line (sides[1]);
 
   field->meaning = g_strdup (parts[0]);
-  field->vague = (const char *const *)g_strdupv (parts + 1);
+  field->ambiguous = list_ambiguous (parts + 1);
   field->importance = g_strv_contains (flags, "decides")    ? SAFEGUARD_FIELD_DECIDES
                       : g_strv_contains (flags, "harmless") ? SAFEGUARD_FIELD_HARMLESS
                                                             : SAFEGUARD_FIELD_MATTERS;
@@ -49,7 +61,7 @@ describe_by_default (SafeguardOfficeField *field)
 
   field->meaning = is_other ? "other information, which is not used"
                             : g_strdup_printf ("the '%s' column", field->usual);
-  field->vague = none;
+  field->ambiguous = none;
   field->importance = field->type == SAFEGUARD_FIELD_DAY || field->type == SAFEGUARD_FIELD_NUMBER
                           ? SAFEGUARD_FIELD_DECIDES
                       : field->is_asked ? SAFEGUARD_FIELD_MATTERS

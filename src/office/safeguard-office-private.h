@@ -45,8 +45,9 @@ typedef struct
   double weight;
   SafeguardOfficeFieldType type;
   gboolean is_needed, is_asked, has_many, runs_down;
-  const char *meaning;      /* "the due date" */
-  const char *const *vague; /* its folded headings that could also mean something else */
+  const char *meaning; /* "the due date" */
+  /* Pairs: a folded heading that could mean something else, and the name of that field or "". */
+  const char *const *ambiguous;
   SafeguardOfficeImportance importance;
 } SafeguardOfficeField;
 
@@ -71,6 +72,20 @@ const SafeguardOfficeField *safeguard_office_find_field (const SafeguardOfficeKi
 gboolean safeguard_office_is_usual_heading (const char *text);
 /* How well a text fits each field and kind, from 0 to 100, by their index. (transfer full) */
 guint8 *safeguard_office_fit_heading (const char *text);
+
+typedef enum
+{
+  SAFEGUARD_HEADING_UNKNOWN,   /* it has words that could change the meaning */
+  SAFEGUARD_HEADING_AMBIGUOUS, /* it is a name of the field, but also of other things */
+  SAFEGUARD_HEADING_KNOWN,
+} SafeguardHeadingMatch;
+
+/* Whether @text consists only of names of @field and neutral words. For an ambiguous heading,
+ * @instead gets the name of the other field that it could mean, or "". @instead may be NULL. */
+SafeguardHeadingMatch safeguard_office_match_heading (const SafeguardOfficeKind *kind,
+                                                      const SafeguardOfficeField *field,
+                                                      const char *text,
+                                                      const char **instead);
 
 /* --- sheets and tables */
 
@@ -112,6 +127,7 @@ typedef struct
   double fit;
   const char *doubt;  /* why its field is only a guess; NULL if it is certain or confirmed */
   gboolean is_mapped; /* a person has said what it is */
+  gboolean is_asked;  /* there is a question about it */
   gboolean
       is_series; /* its heading is itself a quarter, a year, a meeting, an agency or an indicator */
 } SafeguardOfficeColumn;
@@ -132,6 +148,8 @@ typedef struct
   SafeguardOfficeShape shape;
   double score;
   gboolean is_mapped, is_left_out;
+  gboolean is_named_as_kind; /* by its title, sheet or file */
+  gboolean is_guessed;       /* its kind is only a guess */
   gboolean titles_have_refs; /* "A01 Ask families ..." */
   GArray *columns;           /* of SafeguardOfficeColumn */
   GArray *rows;              /* of SafeguardOfficeRow */
@@ -248,9 +266,19 @@ safeguard_office_get_mapped (SafeguardOffice *self, const char *verb, const char
 GPtrArray *safeguard_office_list_mapped (SafeguardOffice *self, const char *verb);
 /* By which a line names a table: its headings, in whatever order. */
 const char *safeguard_office_name_table (SafeguardOffice *self, const SafeguardOfficeTable *table);
-/* By which a line names a column of a kind of table. */
+/* The name of a column in a line. It includes the table's headings if the column's heading could
+ * mean something else in another table. */
 const char *safeguard_office_name_column (SafeguardOffice *self,
-                                          const SafeguardOfficeKind *kind,
+                                          const SafeguardOfficeTable *table,
+                                          const SafeguardOfficeColumn *column);
+/* The field that the mapping gives a column if its table is of @kind; "nothing"; or NULL. */
+const char *safeguard_office_get_mapped_column (SafeguardOffice *self,
+                                                const SafeguardOfficeTable *table,
+                                                const SafeguardOfficeKind *kind,
+                                                const SafeguardOfficeColumn *column);
+/* Whether the column's line names its table too. */
+gboolean safeguard_office_is_mapped_here (SafeguardOffice *self,
+                                          const SafeguardOfficeTable *table,
                                           const SafeguardOfficeColumn *column);
 
 /* safeguard-office-tables.c */
@@ -278,16 +306,40 @@ void safeguard_office_leave_out_examples (SafeguardOffice *self);
 void safeguard_office_leave_out_copies (SafeguardOffice *self);
 
 /* safeguard-office-certainty.c */
+gboolean safeguard_office_values_fit (const SafeguardOfficeColumn *column,
+                                      const SafeguardOfficeField *field);
+/* As safeguard_office_match_heading(), but it also tries the heading with the text above it. */
+SafeguardHeadingMatch safeguard_office_match_column (SafeguardOffice *self,
+                                                     const SafeguardOfficeTable *table,
+                                                     const SafeguardOfficeColumn *column,
+                                                     const SafeguardOfficeField *field,
+                                                     const char **instead);
+/* An unused column with other values, whose heading also names the field of @column; or NULL. */
+const SafeguardOfficeColumn *safeguard_office_find_rival_column (
+    SafeguardOffice *self, const SafeguardOfficeTable *table, const SafeguardOfficeColumn *column);
+/* Marks the columns that are only guesses. Call it before the readers run. */
+void safeguard_office_check_columns (SafeguardOffice *self, SafeguardOfficeTable *table);
 /* Adds the table's columns to the records. Call it after all readers have run. */
 void safeguard_office_record_columns (SafeguardOffice *self, SafeguardOfficeTable *table);
 
-/* safeguard-office-columns.c: those that no heading explains are placed by their cells, or asked.
- */
+/* safeguard-office-columns.c: those that no heading explains are placed by their cells. */
 /* Those of the tables from which the names of agencies and groups are learned, ... */
 void safeguard_office_place_names (SafeguardOffice *self, SafeguardOfficeTable *table);
 /* ... and, with those names, all. */
 void safeguard_office_place_columns (SafeguardOffice *self, SafeguardOfficeTable *table);
+/* Whether the column has no field, and its heading names no field except perhaps @field, which may
+ * be NULL. */
+gboolean safeguard_office_is_unexplained (SafeguardOffice *self,
+                                          const SafeguardOfficeTable *table,
+                                          const SafeguardOfficeColumn *column,
+                                          const SafeguardOfficeField *field);
+
+/* safeguard-office-questions.c */
 void safeguard_office_ask_kind (SafeguardOffice *self, const SafeguardOfficeTable *table);
+/* Call it after all readers have run. */
+void safeguard_office_ask_columns (SafeguardOffice *self, SafeguardOfficeTable *table);
+/* Puts the question that changes most first. No more can be asked afterwards. */
+void safeguard_office_sort_questions (SafeguardOffice *self);
 
 /* safeguard-office-cells.c: a row of a table, by its fields. */
 typedef struct

@@ -125,9 +125,8 @@ safeguard_office_leave_out_scale (SafeguardOffice *self, SafeguardOfficeTable *t
     }
   table->is_left_out = ABS (n_steps) == n_points - 1;
   if (table->is_left_out)
-    safeguard_office_remark (
-        self, SAFEGUARD_YEAR_REMARK_READ_AS, safeguard_office_table_place (table, NULL),
-        "this table is read as the risk scoring scale, not as a list of risks");
+    safeguard_office_omit (self, safeguard_office_table_place (table, NULL), FALSE,
+                           "this table is read as the risk scoring scale, not as a list of risks");
 }
 
 void

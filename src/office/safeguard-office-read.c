@@ -76,14 +76,17 @@ tell_tables (SafeguardOffice *self)
       const SafeguardOfficeTable *table = self->tables->pdata[i];
       SafeguardCellPlace at = safeguard_office_table_place (table, NULL);
 
+      if (table->is_left_out && table->kind == NULL)
+        safeguard_office_omit (self, at, FALSE,
+                               "this table is left out, as " SAFEGUARD_YEAR_MAPPING " says");
       if (table->is_left_out || is_preamble (self->tables, i) || explains_colours (table))
         continue;
       if (table->kind != NULL)
         add_source (self, table, at);
       else
-        safeguard_office_warn (self, at,
+        safeguard_office_omit (self, at, TRUE,
                                "the table's headings are not recognised, so it is left out");
-      if (table->kind == NULL || table->rival != NULL)
+      if (table->kind == NULL || table->is_guessed)
         safeguard_office_ask_kind (self, table);
     }
 }
@@ -98,6 +101,7 @@ read_records (SafeguardOffice *self)
   safeguard_office_learn_agencies (self);
   for_known_tables (self, safeguard_office_place_columns);
   for_known_tables (self, safeguard_office_fill_rows);
+  for_known_tables (self, safeguard_office_check_columns);
   for_known_tables (self, safeguard_office_find_group_of);
   safeguard_office_leave_out_copies (self);
   /* Actions come from meetings, audits and reviews, and are dated by them. */
@@ -109,6 +113,7 @@ read_records (SafeguardOffice *self)
   safeguard_office_read_training (self);
   safeguard_office_read_fund (self);
   safeguard_office_finish_groups (self);
+  for_known_tables (self, safeguard_office_ask_columns);
   tell_tables (self);
   for_known_tables (self, safeguard_office_record_columns);
 }
@@ -116,10 +121,15 @@ read_records (SafeguardOffice *self)
 static void
 refuse_nothing (const SafeguardYearRecords *records, GError **error)
 {
-  const SafeguardYearRemark *why = records->remarks->len > 0
-                                       ? &g_array_index (records->remarks, SafeguardYearRemark, 0)
-                                       : NULL;
-  gboolean is_fault = why != NULL && why->kind == SAFEGUARD_YEAR_REMARK_FAULT;
+  const SafeguardYearRemark *why = NULL;
+  gboolean is_fault = FALSE;
+
+  SAFEGUARD_OFFICE_FOREACH (SafeguardYearRemark, remark, records->remarks)
+    if (!is_fault && (why == NULL || remark->kind == SAFEGUARD_YEAR_REMARK_FAULT))
+      {
+        why = remark;
+        is_fault = remark->kind == SAFEGUARD_YEAR_REMARK_FAULT;
+      }
 
   const SafeguardPlace place = {.source = why != NULL ? why->at.file : NULL};
   g_autoptr (SafeguardIssue) issue
@@ -157,9 +167,9 @@ safeguard_office_read_files (GBytes *const *files,
   guint n_tables = 0;
 
   for (guint i = 0; unread != NULL && i < unread->len; i += 2)
-    safeguard_office_warn (self,
+    safeguard_office_omit (self,
                            (SafeguardCellPlace){safeguard_office_keep (self, unread->pdata[i])},
-                           unread->pdata[i + 1]);
+                           TRUE, unread->pdata[i + 1]);
   for (guint i = 0; files[i] != NULL && self->refusal == NULL; i++)
     {
       g_autofree char *valid = g_utf8_make_valid (*names[i] != '\0' ? names[i] : "file", -1);
@@ -174,7 +184,7 @@ safeguard_office_read_files (GBytes *const *files,
       else if (stored == SAFEGUARD_STORED_DISPUTE)
         g_array_append_vals (disputes, &(SafeguardStoredFile){name, files[i]}, 1);
       else if (stored == SAFEGUARD_STORED_OTHER)
-        safeguard_office_warn (self, (SafeguardCellPlace){name},
+        safeguard_office_omit (self, (SafeguardCellPlace){name}, TRUE,
                                "this stored record is not a dispute, so it is left out");
       /* Of an action log in Word it has to be said that it was not read. */
       else if (!safeguard_office_is_beside (name, files[i])
@@ -182,6 +192,9 @@ safeguard_office_read_files (GBytes *const *files,
                    && !safeguard_office_is_always_written (name)))
         (safeguard_office_is_mapping (name) ? safeguard_office_read_mapping
                                             : safeguard_office_add_file) (self, name, files[i]);
+      else
+        safeguard_office_omit (self, (SafeguardCellPlace){name}, FALSE,
+                               "this file has no table, so only the yearly report can use it");
     }
   if (self->refusal == NULL)
     find_tables (self);
@@ -189,6 +202,7 @@ safeguard_office_read_files (GBytes *const *files,
     read_records (self);
   if (self->refusal == NULL)
     safeguard_office_read_stored_disputes (self, disputes, catalogue);
+  safeguard_office_sort_questions (self);
   if (self->refusal != NULL)
     g_propagate_error (error, g_steal_pointer (&self->refusal));
   else if (self->records->sources->len == 0 && self->records->questions->len == 0)

@@ -453,6 +453,17 @@ scan (const Area *area, guint from, const GPtrArray *above)
     }
 }
 
+/* Rows of three or more cells may be records that have lost their headings. */
+static gboolean
+has_wide_rows (const Area *area)
+{
+  for (guint r = 0; r < area->to; r++)
+    if (count_cells (area, r, NULL) >= 3)
+      return TRUE;
+
+  return FALSE;
+}
+
 void
 safeguard_office_find_tables (SafeguardOffice *self, SafeguardOfficeSheet *sheet)
 {
@@ -462,11 +473,11 @@ safeguard_office_find_tables (SafeguardOffice *self, SafeguardOfficeSheet *sheet
   scan (&area, 0, NULL);
   if (self->tables->len == before && sheet->rows->len > 0 && sheet->sheet == NULL
       && !g_str_has_suffix (sheet->file, ".txt"))
-    safeguard_office_warn (self, (SafeguardCellPlace){sheet->file},
+    safeguard_office_omit (self, (SafeguardCellPlace){sheet->file}, TRUE,
                            "no table with headings was found");
   else if (self->tables->len == before && sheet->rows->len > 0
            && (sheet->sheet == NULL || !safeguard_office_says ("choices", sheet->sheet)))
-    safeguard_office_remark (
-        self, SAFEGUARD_YEAR_REMARK_READ_AS, (SafeguardCellPlace){sheet->file, sheet->sheet},
+    safeguard_office_omit (
+        self, (SafeguardCellPlace){sheet->file, sheet->sheet}, has_wide_rows (&area),
         "no table with headings was found, so the contents are treated as notes");
 }

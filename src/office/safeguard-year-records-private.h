@@ -262,6 +262,7 @@ typedef struct
   gboolean is_harmless; /* a wrong guess would change no result, so there is no question */
   gboolean is_series;   /* it has no field, because its heading is a meeting, quarter or agency */
   gboolean is_deciding; /* it can make something overdue, done, paid or spent */
+  const char *line;     /* of the mapping, which would confirm the guess; or NULL */
 } SafeguardYearColumn;
 
 /* A file, a sheet, a table or some rows that were not read. The summary names each one. */
@@ -298,6 +299,7 @@ typedef struct
   const char **lines;   /* for the mapping, one for each choice */
   const char *kind;     /* of the table whose results depend on the answer, or NULL */
   guint n_affected;     /* the number of records whose result the answer could change */
+  gboolean is_minor;    /* it cannot change whether something is now overdue, paid or spent */
 } SafeguardYearQuestion;
 
 /* Each list holds the struct of its name, in the order of the files; the first group is the one
