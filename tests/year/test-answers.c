@@ -380,7 +380,7 @@ test_guess_hides_nothing (void)
        .due = day ("2025-10-01"), .reviewed = day ("2025-10-01"));
   ADD (records->entries, SafeguardYearEntry, AT ("fund.csv", 2), SAFEGUARD_ENTRY_SPENDING,
        .pence = 100);
-  assert_member (asked, "provisional_tables", "['late','incidents','fund','statement']");
+  assert_member (asked, "provisional_tables", "['late','agenda','incidents','fund','statement']");
   assert_column (asked, "incidents", "rapid_review", "may have been in time");
   assert_column (asked, "late", "what",
                  "Incident: Send the rapid review,Review of policy: Neglect");
