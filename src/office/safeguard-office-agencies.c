@@ -4,6 +4,8 @@
 
 #include <string.h>
 
+#include "safeguard-office-vocabulary-private.h"
+
 #define ALL_PARTNERS "All partners"
 #define LONGEST_NAME 120
 
@@ -84,6 +86,67 @@ split_at_word (SafeguardOffice *self, const char *text, GPtrArray *out)
   return FALSE;
 }
 
+/* Whether it names an organisation or a job. */
+static gboolean
+is_agency_or_role (SafeguardOffice *self, const char *text)
+{
+  return *text == '(' || safeguard_office_mentions ("role", text)
+         || safeguard_vocabulary_covers (SAFEGUARD_LABEL_AGENCY, text)
+         || (safeguard_office_find_agency (self, text) != NULL && strchr (text, ' ') == NULL);
+}
+
+/* "Jane Smith", "J. Smith", "DCI Smith" */
+static gboolean
+is_person (SafeguardOffice *self, const char *text)
+{
+  if (strchr (text, ' ') == NULL || strpbrk (text, "(/&,0123456789") != NULL)
+    return FALSE;
+
+  g_autoptr (GArray) words = safeguard_office_split (text);
+
+  SAFEGUARD_OFFICE_FOREACH (SafeguardToken, word, words)
+    if (!g_unichar_isupper (g_utf8_get_char (text + word->start)))
+      return FALSE;
+
+  return words->len <= 4
+         && (safeguard_office_begins ("rank", text) || !is_agency_or_role (self, text));
+}
+
+static gboolean
+ends_unfinished (const char *text)
+{
+  const char *last = strrchr (text, ' ');
+
+  return safeguard_office_says ("continues", last != NULL ? last : text);
+}
+
+/* How many of @parts, from the first, are one owner: a person with their role and agency, or a name
+ * that is wrapped. If that is more than one, it adds the owner to @out. */
+static guint
+join_parts (SafeguardOffice *self, char **parts, GPtrArray *out)
+{
+  if (parts[1] == NULL || *parts[1] == '\0' || strlen (parts[0]) + strlen (parts[1]) > LONGEST_NAME)
+    return 1;
+  if (ends_unfinished (parts[0]) || *parts[1] == '(')
+    {
+      g_ptr_array_add (out, (gpointer)safeguard_office_print (self, "%s %s", parts[0], parts[1]));
+      return 2;
+    }
+  if (!is_person (self, parts[0]) || is_person (self, parts[1]) || strchr (parts[1], '(') != NULL
+      || !is_agency_or_role (self, parts[1]) || safeguard_office_says ("all-partners", parts[1]))
+    return 1;
+
+  gboolean has_both = parts[2] != NULL
+                      && !safeguard_vocabulary_covers (SAFEGUARD_LABEL_AGENCY, parts[1])
+                      && safeguard_office_mentions ("role", parts[1])
+                      && safeguard_vocabulary_covers (SAFEGUARD_LABEL_AGENCY, parts[2]);
+
+  g_ptr_array_add (
+      out, (gpointer)safeguard_office_print (self, "%s (%s)", parts[0], parts[has_both ? 2 : 1]));
+
+  return has_both ? 3 : 2;
+}
+
 /* By the strongest of @dividers first, so that "Children, Families; Police" may be two. */
 static void
 split (SafeguardOffice *self, const char *text, const char *const *dividers, GPtrArray *out)
@@ -96,15 +159,25 @@ split (SafeguardOffice *self, const char *text, const char *const *dividers, GPt
     {
       g_auto (GStrv) parts = g_strsplit_set (text, *dividers, -1);
 
+      gboolean may_join = strpbrk (*dividers, "\n,") != NULL;
+
       for (char **part = parts; *part != NULL; part++)
-        split (self, g_strstrip (*part), dividers + 1, out);
+        g_strstrip (*part);
+      for (char **part = parts; *part != NULL;)
+        {
+          guint n = may_join ? join_parts (self, part, out) : 1;
+
+          if (n == 1)
+            split (self, *part, dividers + 1, out);
+          part += n;
+        }
     }
 }
 
 GPtrArray *
 safeguard_office_split_agencies (SafeguardOffice *self, const char *text)
 {
-  static const char *const dividers[] = {";\n|", "/+", ",", NULL};
+  static const char *const dividers[] = {";|", "\n", "/+", ",", NULL};
   GPtrArray *names = g_ptr_array_new ();
 
   split (self, text, dividers, names);
@@ -144,7 +217,8 @@ read_short_name (SafeguardOfficeLine *line, gpointer data)
 
   if (*brief == '\0' || *full == '\0')
     return FALSE;
-  if (safeguard_office_says ("colour", brief)
+  if (safeguard_office_says ("colour", brief) || safeguard_office_says ("done", full)
+      || safeguard_office_says ("open", full) || safeguard_office_says ("dropped", full)
       || safeguard_office_read_mark (full) != SAFEGUARD_MARK_UNKNOWN)
     for (guint i = 0; i < line->office->sheets->len; i++)
       safeguard_office_add_note (line->office, line->office->sheets->pdata[i],

@@ -221,8 +221,9 @@ safeguard_office_tell_unread (const SafeguardOfficeLine *line,
           : "this cell",
       what);
 
-  if (safeguard_office_table_is (line->table, "actions")
-      && safeguard_office_column_is (column, "due"))
+  if (safeguard_office_table_is (line->table, "incidents")
+      || (safeguard_office_table_is (line->table, "actions")
+          && safeguard_office_column_is (column, "due")))
     safeguard_office_warn (line->office, safeguard_office_place_in (line, column), says);
   else
     safeguard_office_remark (line->office, SAFEGUARD_YEAR_REMARK_FAULT,
@@ -319,26 +320,6 @@ safeguard_office_get_day_above (const SafeguardOfficeLine *line)
   return day;
 }
 
-SafeguardDayNumber
-safeguard_office_get_end (const SafeguardOfficeLine *line, const char *field)
-{
-  const char *text = safeguard_office_get (line, field);
-  SafeguardDayNumber day = safeguard_office_get_held_day (line->days.held, text);
-
-  if (day != 0 || *text == '\0')
-    return day;
-  if (safeguard_office_read_ending (text, "removed", &line->days, &day) != SAFEGUARD_ENDING_NONE)
-    return day != 0 ? day : SAFEGUARD_SOME_DAY;
-  if (safeguard_office_begins ("yes", text))
-    return MAX (safeguard_office_read_day (text, &line->days, NULL), SAFEGUARD_SOME_DAY);
-
-  /* "Not yet, due 3/3/26" */
-  return safeguard_office_begins ("no", text) || safeguard_office_begins ("open", text)
-                 || safeguard_office_begins ("not-yet", text)
-             ? 0
-             : safeguard_office_get_day (line, field, NULL);
-}
-
 gboolean
 safeguard_office_holds_notes (const SafeguardOfficeColumn *column)
 {
@@ -347,103 +328,6 @@ safeguard_office_holds_notes (const SafeguardOfficeColumn *column)
                                : safeguard_office_column_is (column, "status")
                                      || safeguard_office_column_is (column, "notes")
                                      || safeguard_office_column_is (column, "reviewed");
-}
-
-/* "Completed actions", and not "Closed cases audit". */
-static gboolean
-names_ended (const char *name)
-{
-  g_autoptr (GArray) tokens = safeguard_office_split (strlen (name) < 60 ? name : "");
-  gboolean is_named = FALSE;
-
-  SAFEGUARD_OFFICE_FOREACH (SafeguardToken, token, tokens)
-    if (safeguard_office_match ("ended-list", token) > 0)
-      is_named = TRUE;
-    else if (token->digits == 0
-             && (safeguard_office_match ("filler", token) == 0
-                 || safeguard_office_match ("open", token) > 0))
-      return FALSE;
-
-  return is_named;
-}
-
-static gboolean
-stands_among_ended (const SafeguardOfficeLine *line)
-{
-  const SafeguardOfficeTable *table = line->table;
-
-  return names_ended (line->row->section)
-         || (table->titles->len > 0 && names_ended (table->titles->pdata[0]))
-         || (table->sheet->sheet != NULL && names_ended (table->sheet->sheet))
-         || (table->sheet->is_alone && names_ended (table->sheet->stem));
-}
-
-gboolean
-safeguard_office_is_said_open (const SafeguardOfficeLine *line)
-{
-  SAFEGUARD_OFFICE_FOREACH (SafeguardOfficeColumn, column, line->table->columns)
-    if (column->field != NULL && safeguard_office_holds_notes (column)
-        && safeguard_office_says ("open", safeguard_office_cell (line->row, column->index)))
-      return TRUE;
-
-  return FALSE;
-}
-
-/* "Done 3/3/26" speaks of the matter itself; "Letter delivered 3/3/26" may be one step of it. */
-static gboolean
-speaks_of_whole (const char *text)
-{
-  g_autoptr (GArray) tokens = safeguard_office_split (text);
-
-  SAFEGUARD_OFFICE_FOREACH (SafeguardToken, token, tokens)
-    if (((gpointer)token == tokens->data || token->mark != '\0'
-         || token->sentence != token[-1].sentence)
-        && (safeguard_office_match ("done", token) > 0
-            || safeguard_office_match ("dropped", token) > 0
-            || safeguard_office_match ("removed", token) > 0))
-      return TRUE;
-
-  return FALSE;
-}
-
-/* @day is left unless it is not known yet. */
-static SafeguardEnding
-read_notes (const SafeguardOfficeLine *line, const char *also, SafeguardDayNumber *day)
-{
-  gboolean is_open = safeguard_office_is_said_open (line);
-  SafeguardEnding ending = SAFEGUARD_ENDING_NONE;
-
-  SAFEGUARD_OFFICE_FOREACH (SafeguardOfficeColumn, column, line->table->columns)
-    {
-      /* A colour means what the sheet's key says. */
-      const char *text = safeguard_office_explain (
-          line->office, line->table->sheet, safeguard_office_cell (line->row, column->index));
-      SafeguardDayNumber its;
-
-      if (*text == '\0' || g_str_has_suffix (text, "?")
-          || !(safeguard_office_holds_notes (column)
-               || safeguard_office_column_is (column, "labels")
-               || safeguard_office_column_is (column, "finished")
-               || safeguard_office_column_is (column, "due")))
-        continue;
-
-      SafeguardEnding said = safeguard_office_read_ending (text, also, &line->days, &its);
-
-      /* Of a column that nobody explained, only what comes with its day counts. */
-      if ((column->field == NULL && its == 0) || (is_open && !speaks_of_whole (text)))
-        continue;
-      ending = MAX (ending, said);
-      if (*day <= SAFEGUARD_SOME_DAY && its != 0)
-        *day = its;
-    }
-  if (ending == SAFEGUARD_ENDING_NONE && (*day != 0 || (!is_open && stands_among_ended (line))))
-    ending = SAFEGUARD_ENDING_DONE;
-  if (is_open && ending != SAFEGUARD_ENDING_NONE)
-    safeguard_office_warn (line->office, safeguard_office_place (line, NULL),
-                           "one cell says that this item is closed and another says that it is "
-                           "open. It is treated as closed");
-
-  return ending;
 }
 
 SafeguardDayNumber
@@ -457,26 +341,6 @@ safeguard_office_get_noted_day (const SafeguardOfficeLine *line, const char *lis
                                        &line->days);
 
   return day;
-}
-
-SafeguardDayNumber
-safeguard_office_settle_end (const SafeguardOfficeLine *line,
-                             const char *field,
-                             const char *also,
-                             SafeguardEnding *ending)
-{
-  SafeguardDayNumber day = safeguard_office_get_end (line, field);
-  SafeguardEnding said = read_notes (line, also, &day);
-
-  if (ending != NULL)
-    *ending = said;
-  if (said == SAFEGUARD_ENDING_NONE || day > SAFEGUARD_SOME_DAY)
-    return day;
-  safeguard_office_remark (
-      line->office, SAFEGUARD_YEAR_REMARK_READ_AS, safeguard_office_place (line, field),
-      "this item is closed but has no closing date, so it is treated as closed on every date");
-
-  return SAFEGUARD_SOME_DAY;
 }
 
 gboolean

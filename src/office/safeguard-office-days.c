@@ -350,6 +350,35 @@ move_in_month (const char *text,
   return last;
 }
 
+/* A season or a school term: "Autumn 2026", "Spring term", "Winter 2026/27". Its month is its last.
+ */
+static gboolean
+spot_season (const SafeguardToken *t, SafeguardTypedDay *out)
+{
+  static const struct
+  {
+    const char *name;
+    guint month, month_of_term;
+  } seasons[] = {{"spring", 5, 3}, {"summer", 8, 7}, {"autumn", 11, 12}, {"winter", 2, 12}};
+
+  for (guint i = 0; i < G_N_ELEMENTS (seasons); i++)
+    if (is (t, seasons[i].name))
+      {
+        gboolean is_term = is (t + 1, "term");
+        guint n = is_term ? 2 : 1, month = is_term ? seasons[i].month_of_term : seasons[i].month;
+        guint year = read_year (t + n);
+        gboolean has_two_years = year != 0 && read_two_years (t + n) != 0;
+
+        /* Winter ends in the year after it starts. A school year starts in September. */
+        if (year != 0 && (month == 2 || (has_two_years && month <= (is_term ? 7 : 5))))
+          year++;
+        *out = (SafeguardTypedDay){n + (has_two_years ? 2 : year != 0 ? 1 : 0), year, month};
+        return TRUE;
+      }
+
+  return FALSE;
+}
+
 /* "next meeting", "year end", "3 months", or the number that a spreadsheet has for a day. */
 static SafeguardDayNumber
 read_without_month (const char *text, const SafeguardToken *t, const SafeguardDayContext *context)
@@ -364,6 +393,13 @@ read_without_month (const char *text, const SafeguardToken *t, const SafeguardDa
     return make_day (t->number / 10000, t->number / 100 % 100, t->number % 100);
   if (safeguard_office_mentions ("year-end", text))
     return find_first (3, 0, context);
+  for (const SafeguardToken *word = t; word->word[0] != '\0'; word++)
+    {
+      SafeguardTypedDay season;
+
+      if (spot_season (word, &season))
+        return safeguard_office_settle_day (&season, context, NULL);
+    }
   for (; context->after > SAFEGUARD_SOME_DAY && t->word[0] != '\0'; t++)
     {
       if (is (t, "next") && safeguard_office_match ("meeting", t + 1) > 0)
@@ -380,6 +416,29 @@ read_without_month (const char *text, const SafeguardToken *t, const SafeguardDa
     }
 
   return 0;
+}
+
+enum
+{
+  RANK_FORMER = 1, /* "was 3/3/26" */
+  RANK_MONTH,
+  RANK_DATE,
+  RANK_REVISED, /* "extended to June" */
+};
+
+static int
+rank_date (const SafeguardToken *tokens, guint i, const SafeguardTypedDay *typed)
+{
+  while (i > 0
+         && (is (tokens + i - 1, "due") || is (tokens + i - 1, "date") || is (tokens + i - 1, "end")
+             || is (tokens + i - 1, "of")))
+    i--;
+  if (i > 0 && safeguard_office_match ("former", tokens + i - 1) > 0)
+    return RANK_FORMER;
+  if (i > 0 && safeguard_office_match ("revised", tokens + i - 1) > 0)
+    return RANK_REVISED;
+
+  return typed->day != 0 ? RANK_DATE : RANK_MONTH;
 }
 
 SafeguardDayNumber
@@ -399,14 +458,17 @@ safeguard_office_read_day (const char *text,
   SafeguardTypedDay best = {0}, typed;
   int best_rank = 0;
 
-  /* Of several the last holds, as a deadline is moved; but not "was 3/3/26". */
+  /* A deadline that is moved becomes later, whether the new date is typed first or last. */
   for (guint i = 0; i < split->len; i++)
     if (safeguard_office_spot_day (tokens, i, context->month_first, &typed))
       {
-        gboolean is_former = i > 0 && safeguard_office_match ("former", tokens + i - 1) > 0;
-        int rank = is_former ? 1 : typed.day != 0 ? 3 : 2;
+        int rank = rank_date (tokens, i, &typed);
 
-        if (rank >= best_rank)
+        if (rank > best_rank
+            || (rank == best_rank
+                && (rank == RANK_REVISED
+                    || safeguard_office_settle_day (&typed, context, NULL)
+                           >= safeguard_office_settle_day (&best, context, NULL))))
           {
             best = typed;
             best_rank = rank;
@@ -473,7 +535,9 @@ safeguard_office_is_day (GHashTable *held, const char *text)
     if (safeguard_office_spot_day (&g_array_index (split, SafeguardToken, 0), i, FALSE, &typed))
       return split->len - typed.n_tokens <= (typed.day == 0 ? 3 : i == 0 ? 8 : 4);
 
-  return FALSE;
+  /* "Summer" alone may be a name, and "Winter pressures" is a title. */
+  return split->len > 1 && spot_season (&g_array_index (split, SafeguardToken, 0), &typed)
+         && typed.n_tokens == split->len;
 }
 
 guint

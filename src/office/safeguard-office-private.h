@@ -403,6 +403,9 @@ SafeguardDayNumber safeguard_office_settle_end (const SafeguardOfficeLine *line,
                                                 const char *field,
                                                 const char *also,
                                                 SafeguardEnding *ending);
+/* What its status alone says. @day is 0 if the status has no date. */
+SafeguardEnding safeguard_office_get_status (const SafeguardOfficeLine *line,
+                                             SafeguardDayNumber *day);
 /* Whether its status is "Open", "Overdue" or the like. */
 gboolean safeguard_office_is_said_open (const SafeguardOfficeLine *line);
 gboolean safeguard_office_holds_notes (const SafeguardOfficeColumn *column);

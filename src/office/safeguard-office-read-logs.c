@@ -9,6 +9,15 @@
 #define DAYS_OF_ONE_REVIEW 270
 
 static gboolean
+is_dropped (const SafeguardOfficeLine *line, const char *field)
+{
+  SafeguardDayNumber day;
+
+  return safeguard_office_read_ending (safeguard_office_get (line, field), NULL, &line->days, &day)
+         == SAFEGUARD_ENDING_DROPPED;
+}
+
+static gboolean
 read_audit (SafeguardOfficeLine *line, gpointer data)
 {
   SafeguardYearAudit audit
@@ -25,6 +34,19 @@ read_audit (SafeguardOfficeLine *line, gpointer data)
     return FALSE;
   audit.planned = safeguard_office_get_day (line, "planned", NULL);
   audit.done = safeguard_office_get_end (line, "done");
+
+  SafeguardDayNumber ended;
+  SafeguardEnding status = safeguard_office_get_status (line, &ended);
+
+  if (audit.done <= SAFEGUARD_SOME_DAY
+      && (status == SAFEGUARD_ENDING_DROPPED || is_dropped (line, "done")))
+    {
+      safeguard_office_remark (line->office, SAFEGUARD_YEAR_REMARK_READ_AS, audit.at,
+                               "this audit is not going ahead, so it is left out");
+      return FALSE;
+    }
+  if (audit.done == 0 && status == SAFEGUARD_ENDING_DONE)
+    audit.done = MAX (ended, SAFEGUARD_SOME_DAY);
   audit.report_due = safeguard_office_get_day (line, "due", NULL);
   audit.reported = safeguard_office_get_end (line, "reported");
   audit.asked = safeguard_office_get_count (line, "asked");
@@ -63,7 +85,17 @@ read_dispute (SafeguardOfficeLine *line, gpointer data)
       dispute.with = between[1];
     }
   line->days.after = dispute.raised;
-  dispute.settled = safeguard_office_settle_end (line, "settled", NULL, NULL);
+
+  SafeguardEnding ending;
+
+  dispute.settled = safeguard_office_settle_end (line, "settled", NULL, &ending);
+  /* Some logs have only an outcome, such as "Resolved 3/3/26". */
+  if (dispute.settled == 0 && dispute.outcome != NULL && !safeguard_office_is_said_open (line)
+      && (safeguard_office_begins ("done", dispute.outcome)
+          || safeguard_office_begins ("dropped", dispute.outcome)))
+    dispute.settled = safeguard_office_get_end (line, "outcome");
+  dispute.is_withdrawn = dispute.settled != 0
+                         && (ending == SAFEGUARD_ENDING_DROPPED || is_dropped (line, "outcome"));
   g_array_append_val (line->office->records->disputes, dispute);
 
   return TRUE;

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
-/* Endings, numbers, references and marks as people type them. */
+/* Numbers, references and marks as people type them. */
 #include "safeguard-office-words-private.h"
 
 #include <string.h>
@@ -7,102 +7,6 @@
 #define DIGITS "0123456789"
 #define HIGHEST_ON_A_SCALE 5
 #define MOST_COUNTED 1000000
-
-/* Whether the word of "done" at @i, of @n tokens, says that the whole matter is. */
-static gboolean
-ends_it (const SafeguardToken *tokens, guint i, guint n)
-{
-  const SafeguardToken *next = tokens + i + n;
-  SafeguardTypedDay typed;
-
-  for (guint k = i; k > 0 && k + 3 > i && tokens[k - 1].sentence == tokens[i].sentence; k--)
-    {
-      if (strcmp (tokens[k - 1].word, "%") == 0)
-        return k >= 2 && tokens[k - 2].number == 100;
-      if (tokens[k].is_spaced && tokens[k].mark != '\0')
-        break;
-      if (safeguard_office_match ("not-yet", tokens + k - 1) > 0)
-        return FALSE;
-    }
-  if (next->mark == '?'
-      || (strcmp (next->word, "by") == 0
-          && (strcmp (next[1].word, "end") == 0
-              || safeguard_office_spot_day (tokens, i + n + 1, FALSE, &typed))))
-    return FALSE;
-
-  return next->word[0] == '\0' || next->mark != '\0' || next->digits > 0
-         || next->sentence != tokens[i].sentence || safeguard_office_match ("after-done", next) > 0
-         || safeguard_office_spot_day (tokens, i + n, FALSE, &typed)
-         || (next[1].digits > 0 && safeguard_office_spot_day (tokens, i + n + 1, FALSE, &typed));
-}
-
-/* The day behind the word at @i in its sentence, or else the last one before it. */
-static SafeguardDayNumber
-find_day_of (const SafeguardToken *tokens, guint i, const SafeguardDayContext *context)
-{
-  const guint reach = 16;
-  SafeguardDayNumber day = 0;
-  SafeguardTypedDay typed;
-
-  for (guint k = i > reach ? i - reach : 0; k < i + reach && tokens[k].word[0] != '\0'; k++)
-    if (tokens[k].sentence == tokens[i].sentence
-        && safeguard_office_spot_day (tokens, k, context->month_first, &typed)
-        && (typed.n_tokens > 1 || (k > i && k < i + 4)))
-      {
-        day = safeguard_office_settle_day (&typed, context, NULL);
-        if (k > i)
-          break;
-        k += typed.n_tokens - 1;
-      }
-
-  return day;
-}
-
-SafeguardEnding
-safeguard_office_read_ending (const char *text,
-                              const char *also,
-                              const SafeguardDayContext *context,
-                              SafeguardDayNumber *day)
-{
-  *day = 0;
-  if (safeguard_office_get_held_day (context->held, text) != 0)
-    return SAFEGUARD_ENDING_NONE;
-
-  g_autoptr (GArray) split = safeguard_office_split (text);
-  const SafeguardToken *tokens = &g_array_index (split, SafeguardToken, 0);
-  SafeguardEnding ending = SAFEGUARD_ENDING_NONE;
-
-  for (guint i = 0; i < split->len; i++)
-    {
-      guint n_dropped = safeguard_office_match ("dropped", tokens + i);
-      guint n_done = MAX (safeguard_office_match ("done", tokens + i),
-                          also != NULL ? safeguard_office_match (also, tokens + i) : 0);
-      /* "Meeting cancelled" drops no action. */
-      gboolean stands_first = i == 0 || tokens[i].mark != '\0' || tokens[i - 1].digits > 0
-                              || tokens[i].sentence != tokens[i - 1].sentence
-                              || strcmp (tokens[i - 1].word, "action") == 0
-                              || safeguard_office_match ("done", tokens + i - 1) > 0;
-
-      if (safeguard_office_match ("reopened", tokens + i) > 0)
-        {
-          ending = SAFEGUARD_ENDING_NONE;
-          *day = 0;
-          continue;
-        }
-      if (n_dropped > 1 || (n_dropped == 1 && stands_first))
-        ending = SAFEGUARD_ENDING_DROPPED;
-      else if (n_done > 0 && ends_it (tokens, i, n_done))
-        ending = MAX (ending, SAFEGUARD_ENDING_DONE);
-      else
-        continue;
-
-      SafeguardDayNumber its = find_day_of (tokens, i, context);
-
-      *day = its != 0 ? its : *day;
-    }
-
-  return ending;
-}
 
 /* "1,234.5", "19,5": a comma before three digits divides thousands. Returns where it ends. */
 static const char *

@@ -162,6 +162,7 @@ typedef struct
   int step;
   SafeguardDayNumber raised, settled;
   SafeguardAreaRecord *record; /* NULL for a row of a table */
+  gboolean is_withdrawn;       /* a row says so */
 } SafeguardYearDispute;
 
 typedef struct

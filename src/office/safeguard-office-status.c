@@ -1,0 +1,316 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Whether a row is open or has ended, from its closing date, status, notes and section. */
+#include "safeguard-office-private.h"
+
+#include <string.h>
+
+typedef enum
+{
+  STATUS_EMPTY,
+  STATUS_UNKNOWN,
+  STATUS_OPEN,
+  STATUS_ENDED,
+} Status;
+
+static Status
+classify (const SafeguardOfficeLine *line, const char *text)
+{
+  SafeguardDayNumber day;
+  double percent;
+
+  if (safeguard_office_says ("open", text))
+    return STATUS_OPEN;
+  if (strpbrk (text, "?") == NULL && *safeguard_office_key (line->office, text) == '\0')
+    return STATUS_EMPTY;
+  if (safeguard_office_says ("yes", text)
+      || safeguard_office_read_ending (text, NULL, &line->days, &day) != SAFEGUARD_ENDING_NONE)
+    return STATUS_ENDED;
+  if (strchr (text, '%') != NULL && safeguard_office_read_numbers (text, &percent, 1) == 1)
+    return percent < 100                       ? STATUS_OPEN
+           : safeguard_office_is_number (text) ? STATUS_ENDED
+                                               : STATUS_UNKNOWN;
+
+  return safeguard_office_mentions ("open", text) || safeguard_office_mentions ("going-on", text)
+                 || safeguard_office_mentions ("partly", text)
+                 || safeguard_office_mentions ("reopened", text)
+                 || safeguard_office_says ("behind-colour", text)
+             ? STATUS_OPEN
+             : STATUS_UNKNOWN;
+}
+
+/* The text of a cell, or what the sheet's key says that it means. A key such as "Complete = all
+ * evidence seen" only describes the word. */
+static const char *
+explain (const SafeguardOfficeLine *line, const SafeguardOfficeColumn *column)
+{
+  const char *text = safeguard_office_cell (line->row, column->index);
+  const char *meaning = safeguard_office_explain (line->office, line->table->sheet, text);
+
+  if (meaning != text)
+    return classify (line, meaning) >= STATUS_OPEN ? meaning : text;
+  /* 100 under "% complete" */
+  if (g_ascii_isdigit (*text) && strchr (text, '%') == NULL && safeguard_office_is_number (text)
+      && safeguard_office_mentions ("percent", column->heading))
+    return safeguard_office_print (line->office, "%s%%", text);
+
+  return text;
+}
+
+/* A bare tick or "Yes" under "On track?" does not close anything. */
+static Status
+read_status (const SafeguardOfficeLine *line, const SafeguardOfficeColumn *column)
+{
+  const char *text = explain (line, column);
+
+  return safeguard_office_says ("yes", text) && safeguard_office_mentions ("open", column->heading)
+             ? STATUS_UNKNOWN
+             : classify (line, text);
+}
+
+static gboolean
+is_status (const SafeguardOfficeColumn *column)
+{
+  return safeguard_office_column_is (column, "status");
+}
+
+/* Whether the cell has a date for something that is only planned, or only partly done. */
+static gboolean
+is_planned (const char *text)
+{
+  return strchr (text, '?') != NULL || safeguard_office_mentions ("planned", text)
+         || safeguard_office_mentions ("partly", text);
+}
+
+SafeguardDayNumber
+safeguard_office_get_end (const SafeguardOfficeLine *line, const char *field)
+{
+  const char *text = safeguard_office_get (line, field);
+  SafeguardDayNumber day = safeguard_office_get_held_day (line->days.held, text);
+
+  if (day != 0 || *text == '\0')
+    return day;
+  if (text[strspn (text, "0123456789/.-")] == '\0')
+    return safeguard_office_get_day (line, field, NULL);
+  if (safeguard_office_read_ending (text, "removed", &line->days, &day) != SAFEGUARD_ENDING_NONE)
+    return day != 0 ? day : SAFEGUARD_SOME_DAY;
+
+  /* In "3/3/26 (due 1/3/26)", the remark is about the other date. */
+  const char *remark = strpbrk (text, "(;\n");
+
+  if (remark != NULL && safeguard_office_find_day (remark, NULL, &line->days) != 0)
+    {
+      g_autofree char *before = g_strndup (text, (gsize)(remark - text));
+
+      day = safeguard_office_begins ("open", before) || is_planned (before)
+                ? 0
+                : safeguard_office_find_day (before, NULL, &line->days);
+      if (day != 0)
+        return day;
+    }
+  if (is_planned (text) || safeguard_office_begins ("no", text)
+      || safeguard_office_begins ("open", text) || safeguard_office_begins ("not-yet", text))
+    return 0;
+  if (safeguard_office_begins ("yes", text))
+    return MAX (safeguard_office_read_day (text, &line->days, NULL), SAFEGUARD_SOME_DAY);
+  if (strchr (text, '%') != NULL)
+    return classify (line, text) == STATUS_ENDED ? SAFEGUARD_SOME_DAY : 0;
+
+  return safeguard_office_get_day (line, field, NULL);
+}
+
+/* "Completed actions", and not "Closed cases audit". */
+static gboolean
+names_ended (const char *name)
+{
+  g_autoptr (GArray) tokens = safeguard_office_split (strlen (name) < 60 ? name : "");
+  gboolean is_named = FALSE;
+
+  SAFEGUARD_OFFICE_FOREACH (SafeguardToken, token, tokens)
+    if (safeguard_office_match ("ended-list", token) > 0)
+      is_named = TRUE;
+    else if (token->digits == 0
+             && (safeguard_office_match ("filler", token) == 0
+                 || safeguard_office_match ("open", token) > 0))
+      return FALSE;
+
+  return is_named;
+}
+
+static gboolean
+stands_among_ended (const SafeguardOfficeLine *line)
+{
+  const SafeguardOfficeTable *table = line->table;
+
+  return names_ended (line->row->section)
+         || (table->titles->len > 0 && names_ended (table->titles->pdata[0]))
+         || (table->sheet->sheet != NULL && names_ended (table->sheet->sheet))
+         || (table->sheet->is_alone && names_ended (table->sheet->stem));
+}
+
+gboolean
+safeguard_office_is_said_open (const SafeguardOfficeLine *line)
+{
+  SAFEGUARD_OFFICE_FOREACH (SafeguardOfficeColumn, column, line->table->columns)
+    if (column->field != NULL && safeguard_office_holds_notes (column))
+      {
+        const char *text = explain (line, column);
+
+        /* A colour may only say how late a closed item was. */
+        if (is_status (column)
+                ? classify (line, text) == STATUS_OPEN && !safeguard_office_says ("colour", text)
+                : safeguard_office_says ("open", text))
+          return TRUE;
+      }
+
+  return FALSE;
+}
+
+/* "Done 3/3/26" is about the whole item. "Letter delivered 3/3/26" may be one step of it. */
+static gboolean
+is_about_whole (const char *text)
+{
+  g_autoptr (GArray) tokens = safeguard_office_split (text);
+  gboolean has_subject = FALSE;
+
+  SAFEGUARD_OFFICE_FOREACH (SafeguardToken, token, tokens)
+    {
+      if ((gpointer)token == tokens->data || token->mark != '\0' || token[-1].digits > 0
+          || token->sentence != token[-1].sentence)
+        has_subject = FALSE;
+      if (!has_subject
+          && (safeguard_office_match ("done", token) > 0
+              || safeguard_office_match ("dropped", token) > 0
+              || safeguard_office_match ("removed", token) > 0))
+        return TRUE;
+      has_subject |= token->digits == 0 && safeguard_office_match ("about-item", token) == 0;
+    }
+
+  return FALSE;
+}
+
+/* What the cells of a row say about its end. */
+typedef struct
+{
+  SafeguardEnding ending;
+  gboolean is_open;                     /* its status says so */
+  gboolean has_status;                  /* that is understood */
+  const SafeguardOfficeColumn *unknown; /* a status that is not understood */
+  const SafeguardOfficeColumn *step;    /* a note that may end only one step of it */
+  gboolean is_certain;
+} Reading;
+
+static void
+read_cell (const SafeguardOfficeLine *line,
+           const SafeguardOfficeColumn *column,
+           const char *also,
+           Reading *reading,
+           SafeguardDayNumber *day)
+{
+  const char *text = explain (line, column);
+  SafeguardDayNumber its = 0;
+  SafeguardEnding said = g_str_has_suffix (text, "?")
+                             ? SAFEGUARD_ENDING_NONE
+                             : safeguard_office_read_ending (text, also, &line->days, &its);
+
+  if (is_status (column) && said == SAFEGUARD_ENDING_NONE)
+    {
+      Status status = g_str_has_suffix (text, "?") ? STATUS_UNKNOWN : read_status (line, column);
+
+      reading->has_status |= status == STATUS_OPEN;
+      if (status == STATUS_UNKNOWN)
+        reading->unknown = column;
+      else if (status == STATUS_ENDED)
+        reading->ending = MAX (reading->ending, SAFEGUARD_ENDING_DONE);
+      reading->is_certain |= status == STATUS_ENDED;
+    }
+  /* In a column that was not recognised, only an ending with a date counts. */
+  if (said == SAFEGUARD_ENDING_NONE || (column->field == NULL && its == 0))
+    return;
+  if (is_about_whole (text) || text != safeguard_office_cell (line->row, column->index))
+    reading->is_certain = TRUE;
+  else if (reading->is_open)
+    return;
+  else
+    reading->step = column;
+  reading->ending = MAX (reading->ending, said);
+  if (*day <= SAFEGUARD_SOME_DAY && its != 0)
+    *day = its;
+}
+
+/* Green may mean "complete" or "on track". If the row has a place for its closing date, an empty
+ * one decides. A longer status is an update, which is searched like a note. */
+static void
+warn_of_unknown (const SafeguardOfficeLine *line,
+                 const SafeguardOfficeColumn *column,
+                 const char *field)
+{
+  const char *text = safeguard_office_cell (line->row, column->index);
+  gboolean is_colour = safeguard_office_says ("colour", text);
+
+  if ((is_colour && g_ascii_tolower (*text) == 'g' && safeguard_office_has (line, field))
+      || (!is_colour && !safeguard_office_mentions ("status-heading", column->heading)))
+    return;
+  safeguard_office_warn (
+      line->office, safeguard_office_place_in (line, column),
+      is_colour ? safeguard_office_print (line->office,
+                                          "the sheet has no key for the status \"%s\", so the item "
+                                          "is treated as open. Add a key such as \"%s = complete\"",
+                                          text, text)
+                : "the status is not understood, so the item is treated as open");
+}
+
+SafeguardDayNumber
+safeguard_office_settle_end (const SafeguardOfficeLine *line,
+                             const char *field,
+                             const char *also,
+                             SafeguardEnding *ending)
+{
+  SafeguardDayNumber day = safeguard_office_get_end (line, field);
+  Reading reading = {.is_open = safeguard_office_is_said_open (line), .is_certain = day != 0};
+
+  SAFEGUARD_OFFICE_FOREACH (SafeguardOfficeColumn, column, line->table->columns)
+    if (*safeguard_office_cell (line->row, column->index) != '\0'
+        && (safeguard_office_holds_notes (column) || safeguard_office_column_is (column, "labels")
+            || safeguard_office_column_is (column, field)
+            || safeguard_office_column_is (column, "due")))
+      read_cell (line, column, also, &reading, &day);
+  if (reading.ending == SAFEGUARD_ENDING_NONE
+      && (day != 0 || (!reading.is_open && stands_among_ended (line))))
+    reading.ending = SAFEGUARD_ENDING_DONE;
+  if (ending != NULL)
+    *ending = reading.ending;
+  if (reading.ending == SAFEGUARD_ENDING_NONE)
+    {
+      if (reading.unknown != NULL && !reading.has_status)
+        warn_of_unknown (line, reading.unknown, field);
+      return 0;
+    }
+  if (reading.is_open)
+    safeguard_office_warn (line->office, safeguard_office_place (line, NULL),
+                           "one cell says that this item is closed and another says that it is "
+                           "open. It is treated as closed");
+  else if (reading.step != NULL && !reading.is_certain)
+    safeguard_office_warn (line->office, safeguard_office_place_in (line, reading.step),
+                           "this note may be about only one step of the item. The whole item is "
+                           "treated as closed");
+  if (day > SAFEGUARD_SOME_DAY)
+    return day;
+  safeguard_office_remark (
+      line->office, SAFEGUARD_YEAR_REMARK_READ_AS, safeguard_office_place (line, field),
+      "this item is closed but has no closing date, so it is treated as closed on every date");
+
+  return SAFEGUARD_SOME_DAY;
+}
+
+SafeguardEnding
+safeguard_office_get_status (const SafeguardOfficeLine *line, SafeguardDayNumber *day)
+{
+  Reading reading = {.is_open = TRUE};
+
+  *day = 0;
+  SAFEGUARD_OFFICE_FOREACH (SafeguardOfficeColumn, column, line->table->columns)
+    if (is_status (column))
+      read_cell (line, column, NULL, &reading, day);
+
+  return reading.ending;
+}
