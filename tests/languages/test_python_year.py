@@ -30,6 +30,19 @@ class YearTest(unittest.TestCase):
     def setUpClass(cls):
         cls.year = safeguard.Year(OFFICE, on=DAY)
 
+    def test_questions_are_answered_without_a_file(self):
+        files = {'a.csv': b'Ref,Action,Owner,Zebra,Yak\nB1,Write the plan,Police,01/09/2025,31/10/2025\n'
+                          b'B2,Send it,Police,02/09/2025,30/11/2025\n'}
+        year = safeguard.Year(files, on=DAY)
+        lines = ['column actions: zebra = raised', 'column actions: yak = due']
+        self.assertTrue(year.provisional)
+        self.assertIn(lines[1], [line for question in year.questions for line in question.choices.values()])
+        self.assertEqual(year.answer['actions']['certainly_late_refs'], [])
+        for known in (year.with_answers(lines[0]).with_answers(lines[1]), safeguard.Year(files, on=DAY, answers=lines)):
+            self.assertEqual((known.provisional, known.questions), (False, []))
+            self.assertEqual([row['days_late'] for row in known.table('late')], [61, 31])
+        self.assertTrue(year.provisional)
+
     def test_a_long_answer_is_read_in_parts(self):
         answer = {**self.year.answer, 'a "name" : [': [[['x,\n  y' * 99]], {}], 'text': '{\n' * 500}
         text = json.dumps(answer, indent=2, separators=(',', ' : '), ensure_ascii=False).encode()

@@ -69,12 +69,29 @@ test('money is in pounds, on the screen and in the saved files', async () => {
 test('a column is asked about once', async () => {
   const file = await pages.file('tracker.csv', UNCLEAR);
   const page = await opened([file]);
-  await page.selectOption('#question-0', {label: 'due'});
+  assert.equal(await page.locator('.sg-provisional').count(), 1);
+  for (const line of ['column actions: zebra = raised', 'column actions: yak = due'])
+    await page.locator(`select:has(option[value="${line}"])`).selectOption(line);
   await page.click('text=Use these answers');
   const mapping = await press(page, 'Save your answers');
-  assert.match(await page.innerText('h1'), /^2 actions/);
+  assert.equal(mapping.name, 'safeguard-year.txt');
+  assert.match(await page.innerText('h1'), /^2 actions are overdue/);
+  assert.equal(await page.locator('.sg-provisional').count(), 0);
   const again = await opened([file, await pages.file(mapping.name, mapping.text)]);
-  assert.match(await again.innerText('h1'), /^2 actions/);
+  assert.match(await again.innerText('h1'), /^2 actions are overdue/);
+  await choose(again, '#table', 'check');
+  assert.match(await again.innerText('[aria-labelledby=chosen]'), /Yak.*confirmed/);
+});
+
+test('five questions are asked at a time, and skipped ones come last', async () => {
+  const names = ['Ant', 'Bee', 'Cat', 'Dog', 'Eel', 'Fox', 'Gnu'];
+  const page = await opened(await Promise.all(names.map(name => pages.file(`${name}.csv`, `${name},Yak,Zebu\nx,y,z\nu,v,w\n`))));
+  const asked = async () => (await page.locator('label[for^=question-]').allInnerTexts()).map(text => text.slice(0, 3));
+  const first = await asked();
+  assert.equal(first.length, 5);
+  await page.click('text=Use these answers');
+  await page.locator('#chosen').waitFor();
+  assert.deepEqual(await asked(), [...names.filter(name => !first.includes(name)), ...first.slice(0, 3)]);
 });
 
 test('files that are dropped on the first page find their screen', async () => {

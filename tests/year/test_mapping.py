@@ -58,14 +58,11 @@ class MappingTest(unittest.TestCase):
         self.assertIn('line 3 is ignored', ' '.join(remark['says'] for remark in answer['remarks']))
         self.assertEqual(answer['actions']['late_refs'], ['A1'])
 
-    def test_terminal_appends(self):
-        self.file.write_text(ODD_COLUMNS)
-        self.mapping.write_text('# ours\n')
-        line = self.offered()[0]
+    def at_terminal(self, typed):
         process, terminal = pty.fork()
         if process == 0:
             os.execv(COMMAND, self.command)
-        os.write(terminal, b'1\nq\n')
+        os.write(terminal, typed)
         shown = b''
         while select.select([terminal], [], [], 30)[0]:
             try:
@@ -77,9 +74,39 @@ class MappingTest(unittest.TestCase):
             shown += more
         os.close(terminal)
         os.waitpid(process, 0)
+        return shown.decode()
+
+    def test_terminal_appends(self):
+        self.file.write_text(ODD_COLUMNS)
+        self.mapping.write_text('# ours\n')
+        line = self.offered()[0]
+        shown = self.at_terminal(b'1\nq\n')
         kept = self.mapping.read_text().splitlines()
         self.assertEqual((kept[0], kept[-1]), ('# ours', line), shown)
         self.assertEqual(self.file.read_text(), ODD_COLUMNS)
+
+    def test_five_questions_at_a_time_and_each_only_once(self):
+        self.file.write_text(ACTIONS)
+        for name in ('Ant', 'Bee', 'Cat', 'Dog', 'Eel', 'Fox', 'Gnu'):
+            (self.folder / f'{name}.csv').write_text(f'{name},Yak,Zebu\nx,y,z\nu,v,w\n')
+        before = self.answer()
+        self.assertTrue(before['summary']['provisional'])
+        ignore = [question['lines'].index(line) + 1 for question in before['questions']
+                  for line in question['lines'] if line.endswith('= nothing')]
+        self.assertEqual(len(ignore), 7)
+        shown = self.at_terminal(b'99\n' + b''.join(b'%d\n' % number for number in ignore))
+        rounds = shown.split('Saved in')
+        self.assertEqual([part.count('Which is right?') for part in rounds], [6, 2, 0], shown)  # 99 is not a choice
+        self.assertFalse(self.answer()['summary']['provisional'])
+        self.assertNotIn('Which is right?', self.at_terminal(b''))
+
+    def test_check_shows_confirmed_columns(self):
+        self.file.write_text(ODD_COLUMNS)
+        self.mapping.write_text('column actions: alpha = raised\ncolumn actions: omega = due\n')
+        rows = {row['heading']: row for row in self.answer()['tables']['check']['rows']}
+        self.assertEqual([(rows[name]['field'], rows[name]['certainty']) for name in ('Owner', 'Omega')],
+                         [('owner', 'certain'), ('due', 'confirmed')])
+        self.assertEqual(rows['Omega']['samples'], '30/06/2025 | 30/03/2026')
 
     def test_stacked_tables(self):
         self.file.write_text(f'Executive\n{ACTIONS}\nTraining Subgroup\n' + ACTIONS.replace('\nA', '\nT'))
