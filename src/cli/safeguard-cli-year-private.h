@@ -24,12 +24,9 @@ gboolean
 safeguard_cli_year_ask_round (SafeguardResponse *response, GHashTable *asked, gboolean *is_stopped);
 /* Prints the table "check", sheet by sheet. */
 void safeguard_cli_year_print_check (SafeguardPage *page, SafeguardTable *check);
-/* Prints up to @most open questions, each with the lines that would answer it. @heading may be
- * NULL. */
-void safeguard_cli_year_print_questions (SafeguardPage *page,
-                                         SafeguardResponse *response,
-                                         const char *heading,
-                                         guint most);
+/* Prints every open question, with the line that would give each answer. */
+void safeguard_cli_year_print_questions (SafeguardPage *page, SafeguardResponse *response);
+void safeguard_cli_year_print_first_question (SafeguardPage *page, SafeguardResponse *response);
 
 /* Whether --output names a folder: one that is there, or a name without an ending. */
 gboolean safeguard_cli_year_is_folder (const char *path);

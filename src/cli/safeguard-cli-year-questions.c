@@ -202,10 +202,7 @@ safeguard_cli_year_ask_round (SafeguardResponse *response, GHashTable *asked, gb
 }
 
 void
-safeguard_cli_year_print_questions (SafeguardPage *page,
-                                    SafeguardResponse *response,
-                                    const char *heading,
-                                    guint most)
+safeguard_cli_year_print_questions (SafeguardPage *page, SafeguardResponse *response)
 {
   g_autoptr (SafeguardTable) questions
       = safeguard_response_make_table (response, "questions", NULL);
@@ -213,26 +210,44 @@ safeguard_cli_year_print_questions (SafeguardPage *page,
 
   if (n_rows == 0)
     return;
-  if (heading != NULL)
-    safeguard_page_heading (page, heading);
-  for (guint n = 0; n < most && row < n_rows; n++)
+  safeguard_page_heading (page, "Questions");
+  while (row < n_rows)
     {
       g_autofree char *said = say_question (questions, row);
 
       safeguard_page_paragraph (page, SAFEGUARD_TONE_PLAIN, "", said);
       for (guint end = find_end (questions, row); row < end; row++)
         {
+          g_autofree char *choice
+              = g_strconcat ("  ", safeguard_cli_get_cell (questions, row, "choice"), (char *)NULL);
           g_autofree char *line
-              = g_strconcat ("  ", safeguard_cli_get_cell (questions, row, "line"), NULL);
+              = g_strconcat ("    ", safeguard_cli_get_cell (questions, row, "line"), (char *)NULL);
 
-          safeguard_page_line (page, SAFEGUARD_TONE_PLAIN, line);
+          safeguard_page_line (page, SAFEGUARD_TONE_PLAIN, choice);
+          safeguard_page_line (page, SAFEGUARD_TONE_FAINT, line);
         }
     }
 
   g_autofree char *mapping = find_mapping (response);
   g_autofree char *how
-      = g_strdup_printf ("To answer, copy the correct line into %s%s.", mapping,
-                         row < n_rows ? ". Use --check to see all the questions" : "");
+      = g_strdup_printf ("To answer, copy the line under the correct choice into %s.", mapping);
 
   safeguard_page_paragraph (page, SAFEGUARD_TONE_PLAIN, "", how);
+}
+
+void
+safeguard_cli_year_print_first_question (SafeguardPage *page, SafeguardResponse *response)
+{
+  g_autoptr (SafeguardTable) questions
+      = safeguard_response_make_table (response, "questions", NULL);
+
+  if (safeguard_table_get_n_rows (questions) == 0)
+    return;
+
+  g_autofree char *said = say_question (questions, 0);
+
+  safeguard_page_paragraph (page, SAFEGUARD_TONE_PLAIN, "", said);
+  safeguard_page_paragraph (
+      page, SAFEGUARD_TONE_PLAIN, "",
+      "This answer is provisional. Use --check to see and answer all the questions.");
 }

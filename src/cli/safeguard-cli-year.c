@@ -236,7 +236,7 @@ print_summary (const SafeguardCommand *command, SafeguardResponse *response, Saf
   else if (safeguard_summary_is_provisional (summary))
     safeguard_page_paragraph (
         page, SAFEGUARD_TONE_FAINT, "",
-        "Run this at a terminal to answer. For more, use --check, --late or --help.");
+        "To answer, use --check or run this at a terminal. For more, use --help.");
   else
     safeguard_page_paragraph (
         page, SAFEGUARD_TONE_FAINT, "",
@@ -254,7 +254,7 @@ print_tables (const SafeguardCommand *command, SafeguardResponse *response, Safe
     if (asks_for (*id))
       print_table (command, response, *id, page);
   if (asks_for ("faults") || asks_for ("check"))
-    safeguard_cli_year_print_questions (page, response, "Questions", G_MAXUINT);
+    safeguard_cli_year_print_questions (page, response);
 }
 
 static int
@@ -285,7 +285,7 @@ print_aside (const SafeguardCommand *command, SafeguardResponse *response)
       || (!options.csv && (count_tables () == 0 || asks_for ("faults") || asks_for ("check"))))
     return;
   safeguard_page_open (&page, stderr);
-  safeguard_cli_year_print_questions (&page, response, NULL, 1);
+  safeguard_cli_year_print_first_question (&page, response);
   safeguard_page_close (&page, stderr);
 }
 
