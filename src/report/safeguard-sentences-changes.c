@@ -148,6 +148,18 @@ are_links (const SafeguardSentence *self, int from, int to, int word)
   return TRUE;
 }
 
+static gboolean
+is_one_phrase (const SafeguardSentence *self, int from, int to)
+{
+  for (int i = from; i < to; i++)
+    if (self->tokens[i].kind > SAFEGUARD_PROSE_YEAR || self->tokens[i].direction != 0
+        || safeguard_sentence_is (
+            self, i, CLAUSE_BREAKS "|,|led|meant|means|caused|took|brought|cut|helped|which|that"))
+      return FALSE;
+
+  return TRUE;
+}
+
 /* Whether the word such as "rose" or "increase" at @word describes @pair. */
 static gboolean
 describes (const SafeguardSentence *self, int word, const Pair *pair)
@@ -165,6 +177,11 @@ describes (const SafeguardSentence *self, int word, const Pair *pair)
       if (safeguard_sentence_is (self, next, "in") && next + 1 < pair->first
           && !is_link (self, next + 1))
         next = MIN (skip_noun (self, next), pair->first);
+      /* "a 12% increase in the number of referrals to the hub, from..." */
+      if (safeguard_sentence_is (self, word + 1, "in")
+          && safeguard_sentence_is (self, pair->first - 1, ",|(")
+          && is_one_phrase (self, next, pair->first - 1))
+        return TRUE;
       return are_links (self, next, pair->first, word);
     }
 
@@ -180,8 +197,20 @@ describes (const SafeguardSentence *self, int word, const Pair *pair)
                   && !safeguard_sentence_is (self, i, "from|since|than"))
       return FALSE;
 
+  /* "from 100 in 2020 to 150 in 2025, up 5% on last year" */
+  if (safeguard_sentence_find (self, word, end, "year") >= 0 && find_year (self, pair->from) != 0
+      && find_year (self, pair->to) != find_year (self, pair->from) + 1)
+    return FALSE;
+
+  int next = skip_noun (self, pair->last);
+
+  /* "from 267 to 457 over three years, an increase of 71%" */
+  if (safeguard_sentence_get_kind (self, next) == SAFEGUARD_PROSE_DURATION
+      && safeguard_sentence_find (self, word, end, "year") < 0)
+    next += 2;
+
   return word > pair->last && safeguard_sentence_find (self, word, end, "a") < 0 /* "5% a year" */
-         && are_links (self, skip_noun (self, pair->last), word, word);
+         && are_links (self, next, word, word);
 }
 
 /* Whether any two figures in the sentence explain the size at @i. */

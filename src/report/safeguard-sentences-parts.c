@@ -93,9 +93,16 @@ find_earlier_whole (const SafeguardSentence *self, int start)
 {
   int whole = read_whole (self, 0), next;
 
-  if (safeguard_sentence_is (self, start - 2, "of")
-      && safeguard_sentence_is (self, start - 1, "which|whom"))
-    return find_amount_before (self, start - 2 - safeguard_sentence_is (self, start - 3, ",|("), 8);
+  int pronoun = safeguard_sentence_find (self, start - 2, start + 3, "which|whom|these");
+
+  if (safeguard_sentence_is (self, pronoun - 1, "of"))
+    {
+      int end = MIN (start, pronoun - 1);
+
+      while (safeguard_sentence_is (self, end - 1, ",|(|and"))
+        end--;
+      return find_amount_before (self, end, 8);
+    }
   if (whole < 0)
     whole = read_whole (self, safeguard_sentence_find (self, 0, 4, ",") + 1);
   next = safeguard_sentence_find (self, whole, start, "these|those|them|whom|which|known");
@@ -137,10 +144,13 @@ check_share (SafeguardSentence *self, int i)
 
   if (a->kind != b->kind || b->value <= 0)
     return;
-  /* The whole may be any other amount in the sentence, or exclude it. */
+  /* The whole may be any other amount in the sentence, or include or exclude it. */
   for (int j = 0; j < self->n; j++)
     if (j != part && is_amount (self, j)
         && (is_share (share, a, self->tokens[j].low, self->tokens[j].high)
+            || (j != whole
+                && is_share (share, a, b->low + self->tokens[j].low,
+                             b->high + self->tokens[j].high))
             || (j != whole && b->low > self->tokens[j].high
                 && is_share (share, a, b->low - self->tokens[j].high,
                              b->high - self->tokens[j].low))))
@@ -152,9 +162,41 @@ check_share (SafeguardSentence *self, int i)
                                                         SAFEGUARD_PROSE_PERCENT, share->decimals));
 }
 
+/* In "18 (75%) were expected and 6 (35%) were not", the other shares show that the whole is 24. */
+static void
+check_shares_of_sum (SafeguardSentence *self)
+{
+  int shares[MAX_PARTS], parts[MAX_PARTS], n = 0, n_wrong = 0, wrong = 0, end;
+  double sum = 0;
+
+  for (int i = 0; i < self->n && n < MAX_PARTS; i++)
+    if (self->tokens[i].kind == SAFEGUARD_PROSE_PERCENT && self->tokens[i].change < 0
+        && (parts[n] = find_partner (self, i, &end)) >= 0)
+      {
+        sum += self->tokens[parts[n]].value;
+        shares[n++] = i;
+      }
+  for (int i = 0; i < n; i++)
+    if (!is_share (&self->tokens[shares[i]], &self->tokens[parts[i]], sum, sum))
+      {
+        n_wrong++;
+        wrong = i;
+      }
+  if (n >= 2 && n_wrong == 1
+      && safeguard_sentence_find (self, parts[0], self->n, "of|than|last|previous|compared|from")
+             < 0)
+    safeguard_sentence_report (
+        self, shares[wrong], "share", "%s of %s is %s",
+        safeguard_sentence_quote (self, parts[wrong]),
+        safeguard_sentence_format (self, sum, self->tokens[parts[wrong]].kind, 0),
+        safeguard_sentence_format (self, 100 * self->tokens[parts[wrong]].value / sum,
+                                   SAFEGUARD_PROSE_PERCENT, 0));
+}
+
 void
 safeguard_sentence_check_shares (SafeguardSentence *self)
 {
+  check_shares_of_sum (self);
   for (int i = 0; i < self->n; i++)
     if (self->tokens[i].kind == SAFEGUARD_PROSE_PERCENT && self->tokens[i].change < 0)
       check_share (self, i);
@@ -279,8 +321,35 @@ check_total (SafeguardSentence *self, int i)
                      || safeguard_sentence_is (self, first - 1, "(|-")
                      || repeats_noun (self, i, &parts);
 
+  gboolean is_breakdown = parts.n >= 3
+                          && (safeguard_sentence_find (self, i - 2, i, "of") >= 0
+                              || safeguard_sentence_find (self, i, first, "which|whom|these") >= 0);
+
   /* A plain list may leave out some parts, or count other things, so it must come close. */
-  if (is_complete ? fabs (excess) <= 0.5 : is_list && excess >= -0.05 && excess <= 0.1)
+  if (is_complete ? fabs (excess) <= 0.5
+                  : (is_list && excess >= -0.05 && excess <= 0.1)
+                        || (is_breakdown && fabs (excess) <= 0.02))
+    safeguard_sentence_report (
+        self, i, "total", "its parts add up to %s",
+        safeguard_sentence_format (self, parts.sum, total->kind, total->decimals));
+}
+
+/* "18 were expected and 6 were not, making 24 in total" */
+static void
+check_final_total (SafeguardSentence *self, int i)
+{
+  int cue = safeguard_sentence_find (self, i - 5, i, "making|giving|totalling|a");
+  const SafeguardProseToken *total = &self->tokens[i];
+  Parts parts;
+
+  if (!safeguard_sentence_is (self, cue - 1, ",|-|(")
+      || safeguard_sentence_find (self, cue, i + 4, "total|totalling|altogether") < 0
+      || safeguard_sentence_find (self, 0, self->n, "to|since|far") >= 0
+      || !collect_parts (self, 0, total->kind, &parts) || parts.n < 3)
+    return;
+  parts.n--;
+  parts.sum -= total->value;
+  if (!add_up (self, &parts, total) && fabs (parts.sum - total->value) <= total->value / 4)
     safeguard_sentence_report (
         self, i, "total", "its parts add up to %s",
         safeguard_sentence_format (self, parts.sum, total->kind, total->decimals));
@@ -304,7 +373,10 @@ check_percentages (SafeguardSentence *self)
     is_by_sex = safeguard_sentence_is (
         self, parts.tokens[i] + 1 + safeguard_sentence_is (self, parts.tokens[i] + 1, "were|are"),
         "boys|girls|male|female");
-  if (is_by_sex || has_complete_list (self, 0, parts.tokens[0])
+  if (is_by_sex
+      || (parts.sum > 100
+          && safeguard_sentence_find (self, 0, parts.tokens[0], "accounted|accounts") >= 0)
+      || has_complete_list (self, 0, parts.tokens[0])
       || (ends_with_remainder (self, &parts) && (parts.sum > 100 || !self->follows_percentage)))
     safeguard_sentence_report (
         self, parts.tokens[parts.n - 1], "percentages", "the percentages then add up to %s",
@@ -314,11 +386,16 @@ check_percentages (SafeguardSentence *self)
 void
 safeguard_sentence_check_totals (SafeguardSentence *self)
 {
-  int first = 0;
+  int first = 0, last = self->n - 1;
 
   while (first < self->n && !is_amount (self, first))
     first++;
-  if (first < self->n)
-    check_total (self, first);
+  while (last > first && !is_amount (self, last))
+    last--;
+  if (first < last)
+    {
+      check_total (self, first);
+      check_final_total (self, last);
+    }
   check_percentages (self);
 }

@@ -73,8 +73,8 @@ typedef struct
   SafeguardProseToken tokens[SAFEGUARD_SENTENCE_MAX_TOKENS];
 } SafeguardSentence;
 
-/* Reads the sentence at @text, and returns the rest. A following "This is..." is read as part of
- * it. A sentence that is too long has no tokens. */
+/* Reads the sentence at @text, and returns the rest. A following "This is..." or "Of these..." is
+ * read as part of it. A sentence that is too long has no tokens. */
 const char *safeguard_sentence_read (SafeguardSentence *self, const char *text);
 /* Whether token @i exists and is one of @words, which are separated by "|". */
 gboolean safeguard_sentence_is (const SafeguardSentence *self, int i, const char *words);
@@ -99,10 +99,13 @@ void safeguard_sentence_report (SafeguardSentence *self,
 
 /* Whether the figure can stand for a value between @low and @high. */
 gboolean safeguard_prose_token_allows (const SafeguardProseToken *self, double low, double high);
-/* Whether the figure can be the size of the change between @from and @to, in either direction. */
+/* Returns the figure as it is used in arithmetic. Readers take a count such as 1,200 to be exact.
+ */
+SafeguardProseToken safeguard_prose_token_as_operand (const SafeguardProseToken *self);
+/* Whether the figure can be the size of the change between @start and @end, in either direction. */
 gboolean safeguard_prose_token_is_change (const SafeguardProseToken *self,
-                                          const SafeguardProseToken *from,
-                                          const SafeguardProseToken *to);
+                                          const SafeguardProseToken *start,
+                                          const SafeguardProseToken *end);
 /* Returns "the change from 267 to 457 is up 71.2%", in the unit of token @i. */
 const char *safeguard_sentence_describe_change (const SafeguardSentence *self,
                                                 int i,

@@ -359,7 +359,7 @@ safeguard_sentence_read (SafeguardSentence *self, const char *at)
                && !g_str_has_prefix (at, "•"))
         at = read_token (self, at);
       else if (*at == '.' && self->n > 0
-               && take (&next, "this is|this was|this represents|that is"))
+               && take (&next, "this is|this was|this represents|that is|of these"))
         {
           self->tokens[self->n++]
               = (SafeguardProseToken){.word = ",", .start = at, .end = at + 1, .change = -1};

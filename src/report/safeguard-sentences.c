@@ -77,11 +77,26 @@ allows_size (const SafeguardProseToken *self, double low, double high)
          || safeguard_prose_token_allows (self, -high, -low);
 }
 
+SafeguardProseToken
+safeguard_prose_token_as_operand (const SafeguardProseToken *self)
+{
+  SafeguardProseToken operand = *self;
+
+  if (!self->is_approximate && self->decimals == 0 && self->value >= 1000 && self->value < 10000)
+    operand.low = operand.high = self->value;
+
+  return operand;
+}
+
 gboolean
 safeguard_prose_token_is_change (const SafeguardProseToken *self,
-                                 const SafeguardProseToken *from,
-                                 const SafeguardProseToken *to)
+                                 const SafeguardProseToken *start,
+                                 const SafeguardProseToken *end)
 {
+  const SafeguardProseToken ends[]
+      = {safeguard_prose_token_as_operand (start), safeguard_prose_token_as_operand (end)};
+  const SafeguardProseToken *from = &ends[0], *to = &ends[1];
+
   /* "Up 5%" is often written for 5 percentage points. */
   if ((self->kind != SAFEGUARD_PROSE_PERCENT || from->kind == SAFEGUARD_PROSE_PERCENT)
       && allows_size (self, to->low - from->high, to->high - from->low))

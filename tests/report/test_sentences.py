@@ -24,7 +24,8 @@ WRONG = [
     ('We trained 540 staff (2024-25: 500), an increase of 12%.', 'change', '12%', '8.0%'),
     ('Income rose from £120,000 to £150,000 (up 35%).', 'change', '35%', '25.0%'),
     ('Calls rose from 400 to 500 (+35%).', 'change', '35%', '25.0%'),
-    ('Attendance rose from 60% to 72%, an increase of 20 percentage points.', 'change', '20 percentage points', 'up 12'),
+    ('Attendance rose from 60% to 72%, an increase of 20 percentage points.', 'change', '20 percentage points',
+     'up 12'),
     ('Visits rose from 239 to 332, an increase of almost 38%.', 'change', 'almost 38%', '38.9%'),
     ('Calls fell from 1,200 to 900, a fall of more than 30%.', 'change', 'more than 30%', '25.0%'),
     ('Complaints rose from 80 to 72.', 'direction', 'rose', 'down 8'),
@@ -47,6 +48,17 @@ WRONG = [
     ('Of the 50 actions, 30 are complete and the remaining 15 are open.', 'total', '50', '45'),
     ('In all, 60% were accepted and the remaining 45% were closed.', 'percentages', '45%', '105.0%'),
     ('Of these children, 55% were boys and 52% were girls.', 'percentages', '52%', '107.0%'),
+    ('Neglect accounted for 53%, emotional abuse 43% and physical abuse 14%.', 'percentages', '14%', '110.0%'),
+    ('Placements rose from 267 to 457 over three years, which is a 171% increase.', 'change', '171%', '71.2%'),
+    ('There was a 171% rise in the number of children placed here, from 267 to 457.', 'change', '171%', '71.2%'),
+    ('We trained 1,200 people, compared with 1,000 in 2024-25, which is 25% more.', 'change', '25%', '20.0%'),
+    ('We had 200 calls, and 50 of these (35%) came from the police.', 'share', '35%', '25.0%'),
+    ('We had 200 calls. Of these, 50 (35%) came from the police.', 'share', '35%', '25.0%'),
+    ('In all, 18 (75%) were planned and 6 (35%) were not.', 'share', '35%', '25.0%'),
+    ('Of the 300 cases, 170 were neglect, 120 abuse and 9 exploitation.', 'total', '300', '299'),
+    ('The council gave £90,000, health £40,000 and the police £13,000, a total of £150,000.', 'total', '£150,000',
+     '£143,000'),
+    ('There were 18 planned visits and 6 others, making 26 in total.', 'total', '26', '24'),
 ]
 RIGHT = [
     'Placements rose from 200 to 342, an increase of 71%.',
@@ -64,6 +76,12 @@ RIGHT = [
     'Calls rose from 100 to 150 to 180, an increase of 80%.',
     'Calls rose from 100 in 2022 to 150 in 2023 and then to 180, up 20%.',
     'Calls fell by 269 (14.8%), from 1,817 to 1,548.',
+    'Calls rose from 100 in 2020 to 150 in 2025, up 5% on last year.',
+    'Calls rose from 100 to 150 over five years, up 5% on last year.',
+    'A 10% rise in calls took visits from 200 to 300.',
+    'Replies came from 18 (90%) schools and 6 (50%) nurseries.',
+    'We added 5 trainers and 3 assistants, bringing the total to 10.',
+    'We had 200 calls and 100 emails. Of these, 75 (25%) were urgent.',
     'An increase in staff cut caseloads from 25 to 18.',
     'Our ranking rose from 40 to 12.',
     'The wait fell from 2 months to 10 days.',
@@ -154,8 +172,10 @@ class SentenceTest(unittest.TestCase):
 
     def test_against_another_sentence(self):
         faults = self.faults(['In 2025-26 we received 5,908 contacts.', 'In 2024-25 there were 5,700 contacts.',
-                              'There were 5,809 contacts in 2025/2026.', 'Of the 5,908 contacts in 2025-26, few were late.'])
-        self.assertEqual([(one['paragraph'], one['check'], one['figure']) for one in faults], [(3, 'repeated', '5,809')])
+                              'There were 5,809 contacts in 2025/2026.',
+                              'Of the 5,908 contacts in 2025-26, few were late.'])
+        self.assertEqual([(one['paragraph'], one['check'], one['figure']) for one in faults],
+                         [(3, 'repeated', '5,809')])
         self.assertIn('5,908 in d.html, paragraph 1', faults[0]['says'])
 
     def test_every_format(self):
