@@ -34,6 +34,8 @@ look_at (SafeguardOffice *self,
       gsize length = strlen (text);
       int a, b;
 
+      /* A stroke is the school register's mark for present. */
+      text = strcmp (text, "/") == 0 ? "✓" : text;
       if (*safeguard_office_key (self, text) == '\0' || safeguard_office_says ("ditto", text))
         continue;
       look->count++;
@@ -52,7 +54,7 @@ look_at (SafeguardOffice *self,
                                                                                     : 0;
       look->number += is_number || (!is_day && g_ascii_isdigit (*text));
       look->code += !is_day && safeguard_office_measure_ref (text) == length;
-      look->mark += safeguard_office_read_mark (safeguard_office_explain (self, sheet, text))
+      look->mark += safeguard_office_read_meaning (safeguard_office_explain (self, sheet, text))
                         != SAFEGUARD_MARK_UNKNOWN
                     || safeguard_office_says ("cancelled", text);
       look->scale += !is_day && scale >= 1 && scale <= 5 && (count < 0 || g_ascii_isdigit (*text));

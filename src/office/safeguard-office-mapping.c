@@ -269,6 +269,14 @@ check_line (SafeguardOffice *self, const char *verb, const char *subject, const 
     return safeguard_office_says ("yes", value) || safeguard_office_says ("no", value)
                ? NULL
                : "a copy line must end with \"= yes\" or \"= no\"";
+  if (strcmp (verb, "mark") == 0)
+    return safeguard_office_read_meaning (value) != SAFEGUARD_MARK_UNKNOWN
+               ? NULL
+               : "a mark must mean present, deputy, apologies, absent or not expected";
+  if (strcmp (verb, "money") == 0)
+    return safeguard_office_says ("money-answer", value)
+               ? NULL
+               : "money must be contribution, income, spending, nothing, first, second or both";
   if (strcmp (verb, "limit") == 0)
     return safeguard_office_is_number (value) && safeguard_office_read_count (value) >= 0
                ? NULL
@@ -282,8 +290,8 @@ check_line (SafeguardOffice *self, const char *verb, const char *subject, const 
   if (strcmp (verb, "name") == 0 || (strcmp (verb, "first") == 0 && strcmp (subject, "group") == 0))
     return NULL;
 
-  return "each line must start with format, table, column, copy, name, limit, publish or first "
-         "group";
+  return "each line must start with format, table, column, copy, name, limit, mark, money, "
+         "publish or first group";
 }
 
 static const char *
@@ -299,7 +307,8 @@ read_line (SafeguardOffice *self, const char *line)
   g_autofree char *verb = g_ascii_strdown (line, (gssize)n_verb);
   g_autofree char *subject = g_strstrip (g_strndup (line + n_verb, (gsize)(sign - line) - n_verb));
   g_autofree char *typed = g_strstrip (g_strdup (sign + 1));
-  gboolean is_of_tables = strcmp (verb, "table") == 0 || strcmp (verb, "column") == 0;
+  gboolean is_of_tables
+      = strcmp (verb, "table") == 0 || strcmp (verb, "column") == 0 || strcmp (verb, "money") == 0;
   const char *value = is_of_tables ? safeguard_office_key (self, typed)
                                    : safeguard_office_print (self, "%s", typed);
   const char *wrong = check_line (self, verb, subject, value);

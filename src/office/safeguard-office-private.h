@@ -139,6 +139,8 @@ typedef enum
   SAFEGUARD_SHAPE_NAMES_ACROSS, /* of agencies or indicators */
 } SafeguardOfficeShape;
 
+typedef struct _SafeguardOfficeMarks SafeguardOfficeMarks;
+
 typedef struct
 {
   SafeguardOfficeSheet *sheet;
@@ -156,6 +158,8 @@ typedef struct
   GPtrArray *titles;         /* above it, the nearest first */
   const char *group;         /* that its title, sheet or file names */
   guint n_records;
+  gboolean is_budget;          /* see safeguard-office-budget-private.h */
+  SafeguardOfficeMarks *marks; /* of an attendance register, while it is read */
 } SafeguardOfficeTable;
 
 typedef struct _SafeguardOfficeMapping SafeguardOfficeMapping;
@@ -167,6 +171,7 @@ typedef struct
   GStringChunk *texts;
   GPtrArray *sheets, *tables;
   GPtrArray *widened; /* the cells of rows that were given more */
+  GPtrArray *budgets; /* tables that join @tables when the fund is read */
   gsize n_cells;
   guint n_headings;
   SafeguardOfficeMapping *mapping;
@@ -248,6 +253,14 @@ void safeguard_office_sheet_free (SafeguardOfficeSheet *sheet);
 void safeguard_office_survey_days (SafeguardOffice *self);
 
 /* safeguard-office-key.c */
+/* The text of a cell that has only a dash. It is empty, and is recognised by its address. */
+extern const char safeguard_office_dash[];
+/* Reads the keys that are in cells of their own. Call it before tables are found. */
+void safeguard_office_find_keys (SafeguardOffice *self);
+/* The same pointer for every way of typing a mark. Symbols and empty cells have names too. */
+const char *safeguard_office_name_mark (SafeguardOffice *self, const char *text);
+/* Call it after taking cells off a sheet. */
+void safeguard_office_remove_empty_rows (SafeguardOfficeSheet *sheet);
 void
 safeguard_office_add_note (SafeguardOffice *self, SafeguardOfficeSheet *sheet, const char *text);
 /* What the sheet's key says of a word; the word itself if it says nothing. */
@@ -430,6 +443,26 @@ const char *safeguard_office_name_agency (SafeguardOffice *self, const char *tex
 GPtrArray *safeguard_office_split_agencies (SafeguardOffice *self, const char *text);
 /* The same with their full names, each once; it ends in NULL. */
 const char **safeguard_office_name_agencies (SafeguardOffice *self, const char *text);
+
+/* safeguard-office-budget-tables.c */
+/* Moves the sheet's budget tables to self->budgets. Call it before other tables are found. */
+void safeguard_office_find_budgets (SafeguardOffice *self, SafeguardOfficeSheet *sheet);
+
+/* safeguard-office-marks.c */
+/* As safeguard_office_read_mark(), for what a key says that a mark means. */
+int safeguard_office_read_meaning (const char *text);
+SafeguardOfficeMarks *safeguard_office_survey_marks (SafeguardOffice *self,
+                                                     const SafeguardOfficeTable *table);
+void safeguard_office_marks_free (SafeguardOfficeMarks *marks);
+/* As safeguard_office_read_mark(), for a cell of a register. It asks about an ambiguous mark. */
+int safeguard_office_get_mark (const SafeguardOfficeLine *line,
+                               const SafeguardOfficeColumn *column);
+
+/* safeguard-office-people.c */
+/* Finds the column of a register that names people. Call it before agencies are learned. */
+void safeguard_office_find_people (SafeguardOffice *self, SafeguardOfficeTable *table);
+/* "Police" from "Jo Tarn (Police)", "" from "Jo Tarn", and @text itself if it names no person. */
+const char *safeguard_office_remove_person (SafeguardOffice *self, const char *text);
 
 /* safeguard-office-groups.c */
 void safeguard_office_read_groups (SafeguardOffice *self);

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 /* The pooled fund: a cash book with money in and out, or a ledger in which the sign tells. */
-#include "safeguard-office-private.h"
+#include "safeguard-office-budget-private.h"
 
 #include <string.h>
 
@@ -34,9 +34,8 @@ weigh_sign (SafeguardOfficeLine *line, gpointer signs)
   return FALSE;
 }
 
-/* "Contribution - CSC" */
-static const char *
-find_contributor (SafeguardOffice *self, const char *text)
+const char *
+safeguard_office_find_contributor (SafeguardOffice *self, const char *text)
 {
   g_auto (GStrv) parts = g_strsplit_set (text, "-:,", 4);
   const char *agency = safeguard_office_find_agency (self, text);
@@ -61,6 +60,51 @@ typedef struct
   GHashTable *spent_on; /* purposes for which money went out */
 } Reading;
 
+/* The side that the row's section, its table's title or its sheet's name gives. */
+static SafeguardBudgetSide
+find_side_above (const SafeguardOfficeLine *line)
+{
+  SafeguardBudgetSide side = safeguard_office_find_section_side (line->row->section);
+  const char *name;
+
+  for (guint i = 0; side == SAFEGUARD_SIDE_UNKNOWN
+                    && (name = safeguard_office_table_name (line->table, i)) != NULL;
+       i++)
+    if (i <= line->table->titles->len || line->table->sheet->is_alone)
+      side = safeguard_office_find_section_side (name);
+
+  return side;
+}
+
+/* With no signs and no column for the kind, nothing shows which rows are spending. */
+static void
+check_direction (SafeguardOffice *self, SafeguardOfficeTable *table)
+{
+  SafeguardOfficeColumn *amount = safeguard_office_find_column (table, "amount");
+  guint n_unexplained = 0;
+
+  if (!safeguard_office_table_is (table, "fund") || amount == NULL || amount->is_mapped
+      || safeguard_office_find_column (table, "kind") != NULL
+      || safeguard_office_find_column (table, "in") != NULL
+      || safeguard_office_find_column (table, "out") != NULL)
+    return;
+  SAFEGUARD_OFFICE_FOREACH (SafeguardOfficeRow, row, table->rows)
+    {
+      SafeguardOfficeLine line = {self, table, row};
+      double pounds;
+
+      if (!safeguard_office_parse_amount (safeguard_office_cell (row, amount->index), &pounds))
+        continue;
+      if (pounds < 0)
+        return;
+      n_unexplained += !mentions (&line, "contribution") && !mentions (&line, "brought-forward")
+                       && find_side_above (&line) == SAFEGUARD_SIDE_UNKNOWN;
+    }
+  if (n_unexplained > 0)
+    safeguard_office_doubt_column (self, amount,
+                                   "nothing says which rows are income and which are spending");
+}
+
 /* Whether money comes in; @pence is below nothing where it goes back. */
 static gboolean
 read_direction (const SafeguardOfficeLine *line, const Reading *reading, gint64 *pence)
@@ -77,6 +121,14 @@ read_direction (const SafeguardOfficeLine *line, const Reading *reading, gint64 
     }
   if (safeguard_office_mentions ("spending", kind))
     return FALSE;
+
+  SafeguardBudgetSide side = find_side_above (line);
+
+  if (side != SAFEGUARD_SIDE_UNKNOWN)
+    {
+      *pence = is_ledger && side == SAFEGUARD_SIDE_INCOME ? -*pence : *pence;
+      return side == SAFEGUARD_SIDE_INCOME;
+    }
 
   gint64 spent = is_ledger ? *pence : -*pence;
   /* Money that comes back where it was spent is a credit note. */
@@ -117,7 +169,7 @@ read_entry (SafeguardOfficeLine *line, gpointer data)
     g_hash_table_add (reading->spent_on,
                       (gpointer)safeguard_office_key (line->office, entry.purpose));
   if (entry.kind == SAFEGUARD_ENTRY_CONTRIBUTION && entry.party != NULL)
-    entry.party = find_contributor (line->office, entry.party);
+    entry.party = safeguard_office_find_contributor (line->office, entry.party);
   g_array_append_val (line->office->records->entries, entry);
 
   return TRUE;
@@ -128,7 +180,13 @@ safeguard_office_read_fund (SafeguardOffice *self)
 {
   g_autoptr (GHashTable) signs = g_hash_table_new (NULL, NULL);
   g_autoptr (GHashTable) spent_on = g_hash_table_new (NULL, NULL);
+  g_autoptr (GArray) sources = g_array_new (FALSE, FALSE, sizeof (SafeguardFundSource));
 
+  for (guint i = 0; i < self->tables->len; i++)
+    check_direction (self, self->tables->pdata[i]);
   safeguard_office_each (self, "fund", weigh_sign, signs);
   safeguard_office_each (self, "fund", read_entry, &(Reading){signs, spent_on});
+  g_array_append_vals (sources, &(SafeguardFundSource){NULL, 0, self->records->entries->len}, 1);
+  safeguard_office_read_budgets (self, sources);
+  safeguard_office_remove_overlaps (self, sources);
 }

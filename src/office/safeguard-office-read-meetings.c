@@ -126,11 +126,8 @@ static int
 read_mark (const SafeguardOfficeLine *line, const SafeguardOfficeColumn *column)
 {
   const char *text = safeguard_office_cell (line->row, column->index);
-  int mark = safeguard_office_read_mark (
-      safeguard_office_explain (line->office, line->table->sheet, text));
+  int mark = safeguard_office_get_mark (line, column);
 
-  if (mark == SAFEGUARD_MARK_UNKNOWN)
-    mark = safeguard_office_read_mark (text);
   if (mark == SAFEGUARD_MARK_UNKNOWN && !says_cancelled (text))
     safeguard_office_tell_unread (line, column, "attendance");
 
@@ -205,7 +202,8 @@ read_agency_row (SafeguardOfficeLine *line)
       if (!column->is_series)
         continue;
 
-      const char *cell = safeguard_office_cell (line->row, column->index);
+      const char *cell = safeguard_office_explain (
+          self, line->table->sheet, safeguard_office_cell (line->row, column->index));
       const char *dated = safeguard_office_is_day (line->days.held, column->heading)
                               ? column->heading
                               : column->top;
@@ -218,7 +216,10 @@ read_agency_row (SafeguardOfficeLine *line)
       const char *own = safeguard_office_find_group (self, column->top);
       SafeguardDayNumber day
           = known != NULL ? known->day : safeguard_office_read_day (dated, &line->days, NULL);
-      gboolean is_off = says_cancelled (column->heading) || says_cancelled (cell);
+      gboolean is_off = says_cancelled (column->heading) || says_cancelled (cell)
+                        || (says_cancelled (column->top)
+                            && (column == (gpointer)line->table->columns->data
+                                || column[-1].top != column->top));
       int mark = read_mark (line, column);
 
       if (own == NULL)
@@ -243,6 +244,15 @@ read_agency_row (SafeguardOfficeLine *line)
     }
 
   return agency != NULL;
+}
+
+/* A list may have people with their agencies, as in "Jo Tarn (Police)". */
+static const char *
+find_agency_of (SafeguardOffice *self, const char *name)
+{
+  const char *agency = safeguard_office_remove_person (self, name);
+
+  return agency != name && *agency != '\0' ? safeguard_office_name_agency (self, agency) : name;
 }
 
 /* Columns for those who came, sent a deputy, sent apologies or did not: each a list of names, or a
@@ -271,7 +281,7 @@ read_by_presence (SafeguardOfficeLine *line, SafeguardYearMeeting *meeting, cons
       else
         for (const char **name = safeguard_office_name_agencies (line->office, text); *name != NULL;
              name++)
-          add_seat (line->office, meeting, at, *name, mark);
+          add_seat (line->office, meeting, at, find_agency_of (line->office, *name), mark);
     }
 }
 
@@ -341,10 +351,19 @@ void
 safeguard_office_read_meetings (SafeguardOffice *self)
 {
   for (guint i = 0; i < self->tables->len; i++)
-    if (safeguard_office_table_is (self->tables->pdata[i], "attendance"))
-      mend_lists (self->tables->pdata[i]);
+    {
+      SafeguardOfficeTable *table = self->tables->pdata[i];
+
+      if (!safeguard_office_table_is (table, "attendance"))
+        continue;
+      mend_lists (table);
+      table->marks = safeguard_office_survey_marks (self, table);
+    }
   safeguard_office_each (self, "meetings", read_listed, NULL);
   safeguard_office_each (self, "attendance", read_attendance, NULL);
+  for (guint i = 0; i < self->tables->len; i++)
+    g_clear_pointer (&((SafeguardOfficeTable *)self->tables->pdata[i])->marks,
+                     safeguard_office_marks_free);
   SAFEGUARD_OFFICE_FOREACH (SafeguardYearMeeting, meeting, self->records->meetings)
     {
       add_day (self, "", meeting->day);

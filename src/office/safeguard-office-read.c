@@ -22,6 +22,9 @@ find_tables (SafeguardOffice *self)
 {
   safeguard_office_leave_out_examples (self);
   safeguard_office_survey_days (self);
+  safeguard_office_find_keys (self);
+  for (guint i = 0; i < self->sheets->len; i++)
+    safeguard_office_find_budgets (self, self->sheets->pdata[i]);
   for (guint i = 0; i < self->sheets->len && self->refusal == NULL; i++)
     safeguard_office_find_tables (self, self->sheets->pdata[i]);
   for (guint i = 0; i < self->tables->len; i++)
@@ -95,6 +98,7 @@ static void
 read_records (SafeguardOffice *self)
 {
   for_known_tables (self, safeguard_office_leave_out_scale);
+  for_known_tables (self, safeguard_office_find_people);
   for_known_tables (self, safeguard_office_place_names);
   safeguard_office_read_agencies (self);
   safeguard_office_read_groups (self);

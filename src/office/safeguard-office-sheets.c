@@ -66,6 +66,8 @@ read_cell (SafeguardOffice *self,
   if (cell.length == 0 && strchr (field, '#') == NULL
       && safeguard_office_says ("not-collected", field))
     return "n/a";
+  if (cell.length == 0 && *cell.text == '-')
+    return safeguard_office_dash;
 
   return cell.length > 0 ? g_string_chunk_insert_len (self->texts, cell.text, (gssize)cell.length)
                          : "";
@@ -140,7 +142,8 @@ add_sheet (SafeguardOffice *self,
       for (at.column = 1; at.column <= n_held; at.column++)
         {
           row.cells[at.column - 1] = read_cell (self, sheet, from, at.column - 1, at);
-          if (*row.cells[at.column - 1] != '\0')
+          if (*row.cells[at.column - 1] != '\0'
+              || (row.n_cells > 0 && row.cells[at.column - 1] == safeguard_office_dash))
             row.n_cells = at.column;
         }
       if (row.n_cells > 0)

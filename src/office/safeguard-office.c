@@ -15,6 +15,7 @@ safeguard_office_new (gsize n_bytes)
       .texts = g_string_chunk_new (CLAMP (n_bytes / 4, 16384, SAFEGUARD_OFFICE_MAX_BYTES / 4)),
       .sheets = g_ptr_array_new_with_free_func ((GDestroyNotify)safeguard_office_sheet_free),
       .tables = g_ptr_array_new_with_free_func ((GDestroyNotify)safeguard_office_table_free),
+      .budgets = g_ptr_array_new_with_free_func ((GDestroyNotify)safeguard_office_table_free),
       .widened = g_ptr_array_new_with_free_func (g_free),
       .mapping = safeguard_office_mapping_new (),
       .keys = g_hash_table_new (g_str_hash, g_str_equal),
@@ -43,6 +44,7 @@ safeguard_office_free (SafeguardOffice *self)
     g_hash_table_unref (tables[i]);
   safeguard_office_mapping_free (self->mapping);
   g_ptr_array_unref (self->tables);
+  g_ptr_array_unref (self->budgets);
   g_ptr_array_unref (self->sheets);
   g_ptr_array_unref (self->widened);
   g_string_chunk_free (self->texts);

@@ -223,7 +223,8 @@ typedef struct
   const char *party; /* the agency that contributes, or the supplier */
   const char *purpose;
   SafeguardDayNumber day;
-  gint64 pence; /* below nothing where it was paid back */
+  gint64 pence;            /* below nothing where it was paid back */
+  gboolean is_from_budget; /* it is the total of a budget line, rather than one payment */
 } SafeguardYearEntry;
 
 typedef enum

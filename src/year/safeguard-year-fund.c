@@ -37,6 +37,13 @@ safeguard_year_entry_get_year (const SafeguardYearRecords *records, const Safegu
              : records->year;
 }
 
+/* A budget sheet shows earlier years only for comparison, so they are not part of its balance. */
+static gboolean
+is_comparison (const SafeguardYearRecords *records, const SafeguardYearEntry *entry, guint year)
+{
+  return entry->is_from_budget && safeguard_year_entry_get_year (records, entry) < year;
+}
+
 /* The last balance that is written down, and what moved between its year and this one. */
 static gint64
 bring_forward (const SafeguardYearRecords *records, guint year)
@@ -49,7 +56,7 @@ bring_forward (const SafeguardYearRecords *records, guint year)
     {
       const SafeguardYearEntry *entry = &g_array_index (entries, SafeguardYearEntry, i);
 
-      if (entry->kind == SAFEGUARD_ENTRY_BROUGHT_FORWARD
+      if (entry->kind == SAFEGUARD_ENTRY_BROUGHT_FORWARD && !is_comparison (records, entry, year)
           && safeguard_year_entry_get_year (records, entry) <= year)
         since = MAX (since, safeguard_year_entry_get_year (records, entry));
     }
@@ -58,6 +65,8 @@ bring_forward (const SafeguardYearRecords *records, guint year)
       const SafeguardYearEntry *entry = &g_array_index (entries, SafeguardYearEntry, i);
       guint of = safeguard_year_entry_get_year (records, entry);
 
+      if (is_comparison (records, entry, year))
+        continue;
       if (entry->kind == SAFEGUARD_ENTRY_BROUGHT_FORWARD ? of == since : of >= since && of < year)
         pence += entry->kind == SAFEGUARD_ENTRY_SPENDING ? -entry->pence : entry->pence;
     }

@@ -17,3 +17,4 @@ test('year-mapping', python, args: files('test_mapping.py'), depends: safeguard_
 test('year-typed', executable('test-typed', 'test-typed.c', dependencies: internal_dep),
   env: fatal_env, suite: ['unit', 'year'], protocol: 'tap')
 test('year-nothing-lost', python, args: files('test_nothing_lost.py'), depends: safeguard_cli, env: cli_env, suite: 'year')
+test('year-money', python, args: files('test_money.py'), depends: safeguard_cli, env: cli_env, suite: 'year', timeout: 120)

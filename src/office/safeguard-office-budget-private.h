@@ -1,0 +1,59 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#pragma once
+
+#include "safeguard-office-private.h"
+
+/* A budget sheet has a row for each budget line, where a ledger has one for each payment. It is a
+ * table of the kind "fund", but is found and read separately because the order of its rows, its
+ * headings and its totals all carry meaning. */
+
+typedef enum
+{
+  SAFEGUARD_SIDE_UNKNOWN,
+  SAFEGUARD_SIDE_INCOME,
+  SAFEGUARD_SIDE_SPENDING,
+  SAFEGUARD_SIDE_MEMO, /* reserves, gifts in kind and other rows that are neither */
+} SafeguardBudgetSide;
+
+/* The entries that one budget table added to the records. */
+typedef struct
+{
+  const SafeguardOfficeTable *table; /* NULL for the ledgers, which count as one source */
+  guint first, end;
+} SafeguardFundSource;
+
+/* safeguard-office-budget-tables.c */
+/* Reads "1,200", "(£300)" or "12.5k" as pounds. Returns FALSE if @text is not an amount. */
+gboolean safeguard_office_parse_amount (const char *text, double *pounds);
+/* Whether @text names income or spending. It is unknown if it names both. */
+SafeguardBudgetSide safeguard_office_find_side (const char *text);
+/* The same, but only if @text says nothing more, as in "Income 2026/27" or "Less: expenditure". */
+SafeguardBudgetSide safeguard_office_find_section_side (const char *text);
+
+/* safeguard-office-budget-lines.c */
+typedef struct
+{
+  const SafeguardOfficeRow *row;
+  const char *label;
+  SafeguardBudgetSide side;
+  gboolean is_total, is_balance, is_brought_forward, is_from_reserves, is_contribution, is_in_kind;
+  gboolean is_guessed;   /* nothing says which side it is on */
+  gboolean starts_group; /* it follows a heading or a total */
+} SafeguardBudgetLine;
+
+/* What each row with an amount is. (transfer full): of SafeguardBudgetLine */
+GArray *safeguard_office_list_budget_lines (SafeguardOffice *self, SafeguardOfficeTable *table);
+/* Whether @text names an agency rather than a purpose. */
+gboolean safeguard_office_names_contributor (SafeguardOffice *self, const char *text);
+
+/* safeguard-office-read-budgets.c */
+/* Adds the entries of each budget table to the records, and a SafeguardFundSource to @sources. */
+void safeguard_office_read_budgets (SafeguardOffice *self, GArray *sources);
+
+/* safeguard-office-read-fund.c */
+/* The agency in "Contribution - CSC", or otherwise @text. It belongs to the records. */
+const char *safeguard_office_find_contributor (SafeguardOffice *self, const char *text);
+
+/* safeguard-office-fund-overlap.c */
+/* Removes the entries of a source that records the same money as another. */
+void safeguard_office_remove_overlaps (SafeguardOffice *self, const GArray *sources);

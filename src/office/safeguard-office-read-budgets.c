@@ -1,0 +1,689 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Turns the actuals of budget tables into entries, and checks them against the sheet's totals. */
+#include "safeguard-office-budget-private.h"
+
+#include "safeguard-funding-private.h"
+#include "safeguard-ledger-private.h"
+
+#include <string.h>
+
+/* A column of actual or budgeted amounts. */
+typedef struct
+{
+  SafeguardOfficeColumn *column;
+  guint year;               /* 0 if it is not known */
+  SafeguardDayNumber start; /* of its month or quarter; 0 if it covers the year so far */
+  gboolean is_cumulative;
+  gboolean is_used;
+  double scale;
+  SafeguardBudgetSide side; /* if the table has separate columns for income and spending */
+} Amounts;
+
+typedef struct
+{
+  SafeguardOffice *office;
+  SafeguardOfficeTable *table;
+  GArray *lines;
+  GArray *actuals; /* of Amounts */
+  guint year;
+  guint first_on_sheet; /* the first entry that came from this sheet */
+  gboolean has_undated;
+} Reader;
+
+/* --- columns */
+
+static gboolean
+says_thousands (const char *text)
+{
+  g_autoptr (GArray) tokens = safeguard_office_split (text);
+
+  SAFEGUARD_OFFICE_FOREACH (SafeguardToken, token, tokens)
+    if (safeguard_office_match ("thousands", token) > 0
+        && ((gpointer)token == tokens->data || token[-1].digits == 0
+            || (token->is_spaced && token->digits > 0)
+            || (token->start >= 2 && (guchar)text[token->start - 1] >= 0x80)))
+      return TRUE;
+
+  return FALSE;
+}
+
+static double
+find_scale (const SafeguardOfficeTable *table, const SafeguardOfficeColumn *column)
+{
+  gboolean is_thousands = says_thousands (column->heading);
+  const SafeguardOfficeColumn *labels = safeguard_office_find_column (table, "purpose");
+
+  for (guint i = 0; i < table->titles->len; i++)
+    is_thousands |= says_thousands (table->titles->pdata[i]);
+  is_thousands |= says_thousands (labels->heading);
+  SAFEGUARD_OFFICE_FOREACH (SafeguardOfficeRow, row, table->rows)
+    is_thousands |= *safeguard_office_cell (row, column->index) == '\0'
+                    && says_thousands (safeguard_office_cell (row, labels->index));
+
+  return is_thousands ? 1000 : 1;
+}
+
+static gboolean
+get_pence (const Amounts *amounts, const SafeguardBudgetLine *line, gint64 *pence)
+{
+  const char *text = safeguard_office_cell (line->row, amounts->column->index);
+  double pounds;
+
+  if (!safeguard_office_parse_amount (text, &pounds))
+    return FALSE;
+  pounds *= strpbrk (text, "kK") != NULL ? 1 : amounts->scale;
+  *pence = (gint64)(pounds * 100 + (pounds < 0 ? -0.5 : 0.5));
+
+  return TRUE;
+}
+
+/* The year that the table is about: the latest in its headings, or else the one in its title. */
+static guint
+find_table_year (SafeguardOffice *office, const SafeguardOfficeTable *table)
+{
+  SafeguardDayContext context = {table->sheet->month_first, .held = table->sheet->held};
+  guint budgeted = 0, latest = 0, year = 0;
+  const char *name;
+
+  for (guint i = 0; year == 0 && (name = safeguard_office_table_name (table, i)) != NULL; i++)
+    year = safeguard_office_find_year (name);
+  SAFEGUARD_OFFICE_FOREACH (SafeguardOfficeColumn, column, table->columns)
+    {
+      latest = MAX (latest, safeguard_office_find_year (column->heading));
+      if (budgeted == 0 && safeguard_office_column_is (column, "budget"))
+        budgeted = safeguard_office_find_year (column->heading);
+    }
+  if (year != 0 || latest != 0)
+    return year != 0 ? year : budgeted != 0 ? budgeted : latest;
+  context.year = office->records->year;
+  for (guint i = 0; context.year != 0 && i < table->titles->len; i++)
+    {
+      SafeguardDayNumber day = safeguard_office_find_day (table->titles->pdata[i], NULL, &context);
+
+      if (day != 0 && !safeguard_office_mentions ("saved", table->titles->pdata[i]))
+        return (guint)safeguard_day_number_get_financial_year (day);
+    }
+
+  return office->records->year;
+}
+
+/* Reads the month or the quarter in the heading, if it has one. */
+static void
+read_period (const Reader *self, Amounts *amounts)
+{
+  const char *heading = amounts->column->heading;
+  SafeguardDayNumber held = safeguard_office_get_held_day (self->table->sheet->held, heading);
+  g_autoptr (GArray) tokens = safeguard_office_split (heading);
+  SafeguardTypedDay typed = {0};
+  guint named = safeguard_office_find_year (heading);
+
+  amounts->year = named != 0 ? named
+                  : self->year != 0 && safeguard_office_mentions ("earlier", heading)
+                      ? self->year - 1
+                      : self->year;
+  amounts->is_cumulative = safeguard_office_mentions ("cumulative", heading);
+  if (held != 0)
+    safeguard_day_number_to_ymd (held, &typed.year, &typed.month, &typed.day);
+  for (guint i = 0; held == 0 && i < tokens->len; i++)
+    if (safeguard_office_spot_day (&g_array_index (tokens, SafeguardToken, 0), i,
+                                   self->table->sheet->month_first, &typed))
+      break;
+    else
+      typed = (SafeguardTypedDay){0};
+  if (typed.quarter != 0)
+    typed.month = typed.quarter * 3 % 12 + 1;
+  else if (named == 0 && typed.year != 0 && typed.month != 0)
+    amounts->year = typed.year - (typed.month < 4 ? 1 : 0);
+  if (typed.month != 0 && amounts->year != 0)
+    safeguard_day_number_from_ymd (amounts->year + (typed.month < 4 ? 1 : 0), typed.month, 1,
+                                   &amounts->start);
+  else if (typed.month != 0)
+    amounts->start = SAFEGUARD_SOME_DAY;
+}
+
+static Amounts
+describe (const Reader *self, SafeguardOfficeColumn *column)
+{
+  Amounts amounts = {column, .is_used = TRUE, .scale = find_scale (self->table, column),
+                     .side = safeguard_office_column_is (column, "in") ? SAFEGUARD_SIDE_INCOME
+                             : safeguard_office_column_is (column, "out")
+                                 ? SAFEGUARD_SIDE_SPENDING
+                                 : safeguard_office_find_side (column->heading)};
+
+  read_period (self, &amounts);
+
+  return amounts;
+}
+
+static gboolean
+is_titled (const SafeguardOfficeTable *table, const char *list)
+{
+  const char *name;
+
+  for (guint i = 0; (name = safeguard_office_table_name (table, i)) != NULL; i++)
+    if ((i <= table->titles->len || table->sheet->is_alone)
+        && safeguard_office_mentions (list, name))
+      return TRUE;
+
+  return FALSE;
+}
+
+/* A plain "Amount" under the title "Budget" could be what is planned or what has happened. */
+static void
+check_plain_amount (const Reader *self, SafeguardOfficeColumn *column)
+{
+  if (column->is_mapped || safeguard_office_mentions ("actual", column->heading)
+      || safeguard_office_mentions ("cumulative", column->heading)
+      || is_titled (self->table, "actual") || is_titled (self->table, "accounts-title"))
+    return;
+  if (is_titled (self->table, "plan-title"))
+    column->field = safeguard_office_find_field (self->table->kind, "budget");
+  else if (is_titled (self->table, "budget")
+           && safeguard_office_find_column (self->table, "budget") == NULL)
+    safeguard_office_doubt_column (self->office, column,
+                                   "the sheet does not say whether these are actual or budgeted "
+                                   "amounts");
+}
+
+static gboolean
+covers_same (const Amounts *a, const Amounts *b)
+{
+  return a != b && a->year == b->year && a->side == b->side && a->column->look.count > 0
+         && b->column->look.count > 0;
+}
+
+/* Leaves out each column of actuals whose money is also in others, such as a total of months. */
+static void
+choose_actuals (Reader *self)
+{
+  gboolean has_income = FALSE, has_spending = FALSE;
+
+  SAFEGUARD_OFFICE_FOREACH (Amounts, one, self->actuals)
+    {
+      has_income |= one->side == SAFEGUARD_SIDE_INCOME;
+      has_spending |= one->side == SAFEGUARD_SIDE_SPENDING;
+    }
+  SAFEGUARD_OFFICE_FOREACH (Amounts, one, self->actuals)
+    if (!has_income || !has_spending)
+      one->side = SAFEGUARD_SIDE_UNKNOWN;
+    else if (one->side == SAFEGUARD_SIDE_UNKNOWN)
+      one->is_used = FALSE;
+  SAFEGUARD_OFFICE_FOREACH (Amounts, one, self->actuals)
+    {
+      guint n_periods = 0;
+
+      SAFEGUARD_OFFICE_FOREACH (Amounts, other, self->actuals)
+        n_periods += covers_same (one, other) && other->start != 0 && !other->is_cumulative;
+      /* "Actual to 30 September" by itself is the year so far. */
+      if (one->is_cumulative && n_periods >= 2)
+        one->is_used = FALSE;
+      if (one->start == 0 && n_periods >= 2)
+        one->is_used = FALSE;
+    }
+  SAFEGUARD_OFFICE_FOREACH (Amounts, one, self->actuals)
+    SAFEGUARD_OFFICE_FOREACH (Amounts, other, self->actuals)
+      {
+        gboolean is_whole = one->start == 0 || one->is_cumulative;
+        gboolean is_series = one->is_cumulative && other->is_cumulative && one->start != 0
+                             && other->start != 0 && one->start != other->start;
+
+        if (!one->is_used || !other->is_used || !covers_same (one, other) || !is_whole || is_series
+            || (other->is_cumulative && !one->is_cumulative))
+          continue;
+        other->is_used = FALSE;
+        if (other->start == 0 && one->is_cumulative == other->is_cumulative
+            && !safeguard_office_says ("sum-of", other->column->heading))
+          safeguard_office_doubt_column (self->office, one->column,
+                                         "more than one column could have the actual amounts");
+      }
+}
+
+static void
+list_actuals (Reader *self)
+{
+  SAFEGUARD_OFFICE_FOREACH (SafeguardOfficeColumn, column, self->table->columns)
+    {
+      if (safeguard_office_column_is (column, "amount"))
+        check_plain_amount (self, column);
+      if (safeguard_office_column_is (column, "amount") || safeguard_office_column_is (column, "in")
+          || safeguard_office_column_is (column, "out"))
+        {
+          Amounts amounts = describe (self, column);
+
+          g_array_append_val (self->actuals, amounts);
+        }
+    }
+  choose_actuals (self);
+}
+
+/* --- entries */
+
+static gboolean
+is_payment (const SafeguardBudgetLine *line)
+{
+  return !line->is_total && !line->is_balance;
+}
+
+static SafeguardBudgetSide
+get_side (const Amounts *amounts, const SafeguardBudgetLine *line)
+{
+  return amounts->side != SAFEGUARD_SIDE_UNKNOWN && line->side != SAFEGUARD_SIDE_MEMO
+             ? amounts->side
+             : line->side;
+}
+
+/* -1 if the column shows the amounts of @side as negative, as council accounts do for income. */
+static int
+find_sign (const Reader *self, const Amounts *amounts, SafeguardBudgetSide side)
+{
+  gint64 sum = 0, pence;
+
+  /* One month may have only a refund, so all the columns decide together. */
+  SAFEGUARD_OFFICE_FOREACH (SafeguardOfficeColumn, column, self->table->columns)
+    SAFEGUARD_OFFICE_FOREACH (SafeguardBudgetLine, line, self->lines)
+      if (column->field == amounts->column->field && is_payment (line)
+          && get_side (amounts, line) == side
+          && get_pence (&(Amounts){column, .scale = amounts->scale}, line, &pence))
+        sum += pence;
+
+  return sum < 0 ? -1 : 1;
+}
+
+static SafeguardOfficeLine
+get_cells (const Reader *self, const SafeguardBudgetLine *line)
+{
+  const SafeguardOfficeSheet *sheet = self->table->sheet;
+
+  return (SafeguardOfficeLine){
+      self->office, self->table, line->row, {sheet->month_first, self->year, .held = sheet->held}};
+}
+
+static void
+add_entry (Reader *self,
+           const Amounts *amounts,
+           const SafeguardBudgetLine *line,
+           SafeguardYearEntryKind kind,
+           gint64 pence)
+{
+  SafeguardOfficeLine cells = get_cells (self, line);
+  SafeguardYearEntry entry = {safeguard_office_place_in (&cells, amounts->column), kind,
+                              .pence = pence, .is_from_budget = TRUE};
+
+  if (kind == SAFEGUARD_ENTRY_CONTRIBUTION)
+    entry.party = safeguard_office_find_contributor (self->office, line->label);
+  else
+    entry.purpose = safeguard_office_keep (self->office, line->label);
+  if (amounts->start == 0 && amounts->year == self->year)
+    entry.day = safeguard_office_get_day (&cells, "day", NULL);
+  self->has_undated |= entry.day == 0;
+  if (entry.day == 0 && amounts->year != 0)
+    entry.day = MAX (amounts->start, safeguard_financial_year_begin ((gint)amounts->year));
+  g_array_append_val (self->office->records->entries, entry);
+}
+
+/* The column that a cumulative column adds to, or NULL. */
+static const Amounts *
+find_previous (const Reader *self, const Amounts *amounts, const SafeguardBudgetLine *line)
+{
+  const Amounts *previous = NULL;
+  gint64 pence;
+
+  SAFEGUARD_OFFICE_FOREACH (Amounts, other, self->actuals)
+    if (amounts->is_cumulative && other->is_used && covers_same (amounts, other)
+        && other->start < amounts->start && (previous == NULL || other->start > previous->start)
+        && get_pence (other, line, &pence))
+      previous = other;
+
+  return previous;
+}
+
+static gboolean
+has_opening_balance (const Reader *self, guint year)
+{
+  const GArray *entries = self->office->records->entries;
+
+  for (guint i = self->first_on_sheet; i < entries->len; i++)
+    {
+      const SafeguardYearEntry *entry = &g_array_index (entries, SafeguardYearEntry, i);
+
+      if (entry->kind == SAFEGUARD_ENTRY_BROUGHT_FORWARD
+          && (entry->day == 0
+              || (guint)safeguard_day_number_get_financial_year (entry->day) == year))
+        return TRUE;
+    }
+
+  return FALSE;
+}
+
+/* The row's only amount, in whichever column it was typed. */
+static gboolean
+get_lone_pence (const Amounts *amounts, const SafeguardBudgetLine *line, gint64 *pence)
+{
+  guint n = 0;
+
+  for (guint c = 0; c < line->row->n_cells; c++)
+    n += get_pence (&(Amounts){&(SafeguardOfficeColumn){.index = c}, .scale = amounts->scale}, line,
+                    pence);
+
+  return n == 1;
+}
+
+/* A sheet often repeats its opening balance, for each month or under its reserves. Money that is
+ * taken from reserves is part of that balance, so it counts only if the balance is not given. */
+static void
+read_opening_balance (Reader *self, const Amounts *amounts, int income_sign)
+{
+  gint64 pence, last = 0;
+
+  if (has_opening_balance (self, amounts->year))
+    return;
+  for (int from_reserves = FALSE; from_reserves <= TRUE && last == 0; from_reserves++)
+    SAFEGUARD_OFFICE_FOREACH (SafeguardBudgetLine, line, self->lines)
+      if ((from_reserves ? line->is_from_reserves : line->is_brought_forward)
+          && (get_pence (amounts, line, &pence)
+              || (!from_reserves && amounts->year == self->year && self->actuals->len == 1
+                  && get_lone_pence (amounts, line, &pence))
+              || (line->row->number < self->table->row && amounts->year == self->year
+                  && get_lone_pence (amounts, line, &pence)))
+          && ABS (pence) != ABS (last))
+        {
+          add_entry (self, amounts, line, SAFEGUARD_ENTRY_BROUGHT_FORWARD,
+                     safeguard_office_mentions ("deficit", line->label)
+                             && !safeguard_office_mentions ("surplus", line->label)
+                         ? -ABS (pence)
+                         : pence * income_sign);
+          last = pence;
+        }
+}
+
+static void
+read_actuals (Reader *self, const Amounts *amounts)
+{
+  int signs[] = {[SAFEGUARD_SIDE_INCOME] = find_sign (self, amounts, SAFEGUARD_SIDE_INCOME),
+                 [SAFEGUARD_SIDE_SPENDING] = find_sign (self, amounts, SAFEGUARD_SIDE_SPENDING)};
+
+  read_opening_balance (self, amounts, signs[SAFEGUARD_SIDE_INCOME]);
+  SAFEGUARD_OFFICE_FOREACH (SafeguardBudgetLine, line, self->lines)
+    {
+      SafeguardBudgetSide side = get_side (amounts, line);
+      const Amounts *previous = find_previous (self, amounts, line);
+      SafeguardOfficeLine cells = get_cells (self, line);
+      gint64 pence, before = 0;
+
+      if (!is_payment (line) || side == SAFEGUARD_SIDE_MEMO)
+        continue;
+      if (!get_pence (amounts, line, &pence))
+        {
+          if (strpbrk (safeguard_office_cell (line->row, amounts->column->index), "0123456789"))
+            safeguard_office_warn (self->office,
+                                   safeguard_office_place_in (&cells, amounts->column),
+                                   "this amount cannot be read, so it is left out of the fund");
+          continue;
+        }
+      if (previous != NULL)
+        get_pence (previous, line, &before);
+      if (pence != before)
+        add_entry (self, amounts, line,
+                   side == SAFEGUARD_SIDE_SPENDING ? SAFEGUARD_ENTRY_SPENDING
+                   : line->is_contribution         ? SAFEGUARD_ENTRY_CONTRIBUTION
+                                                   : SAFEGUARD_ENTRY_OTHER_INCOME,
+                   (pence - before) * signs[side]);
+    }
+}
+
+/* The budget for a contribution is what the agency agreed to pay. */
+static void
+read_agreed (Reader *self, const Amounts *amounts)
+{
+  GArray *agencies = self->office->records->agencies;
+  gint64 pence;
+
+  SAFEGUARD_OFFICE_FOREACH (SafeguardBudgetLine, line, self->lines)
+    {
+      if (!is_payment (line) || line->side != SAFEGUARD_SIDE_INCOME || !line->is_contribution
+          || line->is_guessed || !get_pence (amounts, line, &pence))
+        continue;
+
+      SafeguardOfficeLine cells = get_cells (self, line);
+      const char *name = safeguard_office_find_contributor (self->office, line->label);
+      SafeguardYearAgency *found = NULL;
+
+      SAFEGUARD_OFFICE_FOREACH (SafeguardYearAgency, agency, agencies)
+        if (g_strcmp0 (agency->name, name) == 0)
+          found = agency;
+      if (found == NULL)
+        {
+          g_array_append_vals (
+              agencies, &(SafeguardYearAgency){safeguard_office_place (&cells, NULL), name}, 1);
+          found = &g_array_index (agencies, SafeguardYearAgency, agencies->len - 1);
+        }
+      if (!found->has_agreed)
+        found->agreed = ABS (pence);
+      found->has_agreed = TRUE;
+    }
+}
+
+/* --- the sheet's own totals */
+
+static void
+report_difference (Reader *self,
+                   const Amounts *amounts,
+                   const SafeguardBudgetLine *line,
+                   gint64 typed,
+                   gint64 counted)
+{
+  SafeguardOfficeLine cells = get_cells (self, line);
+  g_autofree char *typed_text = safeguard_pence_to_text (typed);
+  g_autofree char *counted_text = safeguard_pence_to_text (counted);
+  const char *problem
+      = safeguard_office_print (self->office, "the sheet's %s is %s, but its lines add up to %s",
+                                line->is_balance ? "balance" : "total", typed_text, counted_text);
+
+  safeguard_office_warn (self->office, safeguard_office_place_in (&cells, amounts->column),
+                         problem);
+  safeguard_office_doubt_column (self->office, amounts->column, problem);
+}
+
+/* Lines that were rounded to whole pounds, or thousands, need not add up exactly. */
+static gboolean
+agrees (const Amounts *amounts, gint64 typed, gint64 counted)
+{
+  return (double)ABS (ABS (typed) - ABS (counted)) <= 200 * amounts->scale;
+}
+
+/* The income less the spending that the sheet has given so far, and its opening balance. */
+static gint64
+add_up_sheet (const Reader *self, guint year, gint64 *opening, gint64 totals[2])
+{
+  const GArray *entries = self->office->records->entries;
+
+  *opening = totals[0] = totals[1] = 0;
+  for (guint i = self->first_on_sheet; i < entries->len; i++)
+    {
+      const SafeguardYearEntry *entry = &g_array_index (entries, SafeguardYearEntry, i);
+
+      if (entry->day != 0 && (guint)safeguard_day_number_get_financial_year (entry->day) != year)
+        continue;
+      *(entry->kind == SAFEGUARD_ENTRY_BROUGHT_FORWARD
+            ? opening
+            : &totals[entry->kind == SAFEGUARD_ENTRY_SPENDING])
+          += entry->pence;
+    }
+
+  return totals[0] - totals[1];
+}
+
+/* A total may cover its own group of lines or several, with or without reserves and gifts. @own
+ * gets the sum of its own group. */
+static gboolean
+is_sum_of_lines (const Reader *self,
+                 const Amounts *amounts,
+                 const SafeguardBudgetLine *total,
+                 gint64 typed,
+                 gint64 *own)
+{
+  SafeguardBudgetSide named = safeguard_office_find_side (total->label);
+  gint64 cash = 0, all = 0, net = 0, pence;
+  gboolean has_own = FALSE;
+
+  *own = 0;
+  for (const SafeguardBudgetLine *line = total; (gconstpointer)line != self->lines->data;)
+    {
+      SafeguardBudgetSide side = get_side (amounts, --line);
+
+      if (is_payment (line) && get_pence (amounts, line, &pence))
+        {
+          if (named != SAFEGUARD_SIDE_UNKNOWN && side != SAFEGUARD_SIDE_MEMO && side != named)
+            break;
+          all += pence;
+          cash += side != SAFEGUARD_SIDE_MEMO ? pence : 0;
+          net += side == SAFEGUARD_SIDE_SPENDING ? -pence : pence;
+        }
+      if (!has_own)
+        *own = cash;
+      if (!is_payment (line) || !(line->starts_group || line[-1].side != line->side))
+        continue;
+      has_own |= line->starts_group && !safeguard_office_mentions ("whole-side", total->label);
+      if (agrees (amounts, typed, cash) || agrees (amounts, typed, all)
+          || agrees (amounts, typed, net))
+        return TRUE;
+    }
+
+  return agrees (amounts, typed, cash) || agrees (amounts, typed, all);
+}
+
+static void
+check_totals (Reader *self, const Amounts *amounts)
+{
+  gint64 opening, totals[2], typed, own;
+  gint64 net = add_up_sheet (self, amounts->year, &opening, totals);
+  gboolean is_whole_year = amounts->start == 0 && amounts->side == SAFEGUARD_SIDE_UNKNOWN;
+  const SafeguardBudgetLine *balance = NULL;
+  gboolean is_balanced = FALSE;
+
+  SAFEGUARD_OFFICE_FOREACH (SafeguardBudgetLine, line, self->lines)
+    {
+      if (is_payment (line) || !get_pence (amounts, line, &typed))
+        continue;
+
+      gboolean is_of_sheet = agrees (amounts, typed, net) || agrees (amounts, typed, net + opening);
+
+      if (line->is_balance)
+        {
+          balance = balance != NULL ? balance : line;
+          is_balanced |= is_of_sheet;
+        }
+      else if (!is_sum_of_lines (self, amounts, line, typed, &own) && !is_of_sheet
+               && !agrees (amounts, typed, totals[0]) && !agrees (amounts, typed, totals[1])
+               && !agrees (amounts, typed, totals[0] + opening))
+        report_difference (self, amounts, line, typed, own);
+    }
+  if (balance != NULL && !is_balanced && is_whole_year && totals[0] != 0 && totals[1] != 0
+      && get_pence (amounts, balance, &typed))
+    report_difference (self, amounts, balance, typed, net + opening);
+}
+
+/* Months or quarters must add up to the column with their total. */
+static void
+check_row_totals (Reader *self, const Amounts *total)
+{
+  SAFEGUARD_OFFICE_FOREACH (SafeguardBudgetLine, line, self->lines)
+    {
+      gint64 typed, pence, sum = 0;
+      const Amounts *last = NULL;
+      guint n_periods = 0;
+
+      if (!is_payment (line) || line->side == SAFEGUARD_SIDE_MEMO
+          || !get_pence (total, line, &typed))
+        continue;
+      SAFEGUARD_OFFICE_FOREACH (Amounts, one, self->actuals)
+        if (one->is_used && covers_same (one, total) && one->start != 0 && !one->is_cumulative)
+          {
+            sum += get_pence (one, line, &pence) ? pence : 0;
+            last = one;
+            n_periods++;
+          }
+      if (n_periods > 1 && !agrees (total, typed, sum))
+        report_difference (self, last, line, typed, sum);
+    }
+}
+
+/* --- tables */
+
+static void
+describe_assumptions (const Reader *self)
+{
+  SafeguardCellPlace at = safeguard_office_table_place (self->table, NULL);
+
+  if (self->actuals->len == 0)
+    safeguard_office_remark (self->office, SAFEGUARD_YEAR_REMARK_MISSING, at,
+                             "this budget has no actual amounts, so none of it counts as paid or "
+                             "spent");
+  if (self->has_undated)
+    safeguard_office_remark (self->office, SAFEGUARD_YEAR_REMARK_READ_AS, at,
+                             "these actual amounts have no dates, so they count from the first day "
+                             "of their column's month or quarter, or otherwise from 1 April");
+  SAFEGUARD_OFFICE_FOREACH (SafeguardBudgetLine, line, self->lines)
+    if (is_payment (line) && line->side == SAFEGUARD_SIDE_MEMO && !line->is_brought_forward)
+      {
+        at.row = line->row->number;
+        safeguard_office_remark (self->office, SAFEGUARD_YEAR_REMARK_READ_AS, at, "%s",
+                                 line->is_in_kind
+                                     ? "this contribution is in kind, so it is not counted as money"
+                                     : "this row is not counted as income or spending");
+      }
+}
+
+static void
+read_table (Reader *self)
+{
+  SafeguardYearRecords *records = self->office->records;
+  guint first = records->entries->len;
+
+  list_actuals (self);
+  SAFEGUARD_OFFICE_FOREACH (Amounts, amounts, self->actuals)
+    if (amounts->is_used)
+      read_actuals (self, amounts);
+  SAFEGUARD_OFFICE_FOREACH (Amounts, amounts, self->actuals)
+    if (amounts->is_used)
+      check_totals (self, amounts);
+    else
+      check_row_totals (self, amounts);
+  /* A sheet that has only amounts may be all that says which year the files are about. */
+  if (records->year == 0 || self->office->tables->len == 0)
+    records->year = self->year;
+  SAFEGUARD_OFFICE_FOREACH (SafeguardOfficeColumn, column, self->table->columns)
+    if (safeguard_office_column_is (column, "budget"))
+      {
+        Amounts amounts = describe (self, column);
+
+        if (amounts.year == records->year && amounts.start == 0 && !amounts.is_cumulative)
+          read_agreed (self, &amounts);
+      }
+  describe_assumptions (self);
+  self->table->n_records = records->entries->len - first;
+}
+
+void
+safeguard_office_read_budgets (SafeguardOffice *self, GArray *sources)
+{
+  const SafeguardOfficeSheet *sheet = NULL;
+  guint first_on_sheet = 0;
+
+  while (self->budgets->len > 0)
+    {
+      SafeguardOfficeTable *table = g_ptr_array_steal_index (self->budgets, 0);
+      g_autoptr (GArray) lines = safeguard_office_list_budget_lines (self, table);
+      g_autoptr (GArray) actuals = g_array_new (FALSE, FALSE, sizeof (Amounts));
+      SafeguardFundSource source = {table, self->records->entries->len};
+
+      if (table->sheet != sheet)
+        first_on_sheet = source.first;
+      sheet = table->sheet;
+      read_table (
+          &(Reader){self, table, lines, actuals, find_table_year (self, table), first_on_sheet});
+      g_ptr_array_add (self->tables, table);
+      source.end = self->records->entries->len;
+      g_array_append_val (sources, source);
+    }
+}

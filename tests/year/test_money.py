@@ -1,0 +1,289 @@
+# SPDX-License-Identifier: LGPL-2.1-or-later
+"""Budget sheets and attendance registers, in the layouts that business units use."""
+import json
+import os
+import pathlib
+import subprocess
+import tempfile
+import unittest
+
+COMMAND = os.environ['SAFEGUARD']
+
+
+def run(files, *arguments):
+    with tempfile.TemporaryDirectory() as folder:
+        for name, text in files.items():
+            pathlib.Path(folder, name).write_text(text, encoding='utf-8')
+        done = subprocess.run([COMMAND, *arguments], cwd=folder, capture_output=True, text=True, stdin=subprocess.DEVNULL)
+    assert done.stdout, done.stderr
+    return json.loads(done.stdout)
+
+
+def year(files, *options, on='2026-12-21'):
+    return run(files, 'year', '.', '--on', on, '--json', *options)
+
+
+def rows(answer, name):
+    table = answer['tables'][name]
+    ids = [column['id'] for column in table['columns']]
+    return [row if isinstance(row, dict) else dict(zip(ids, row)) for row in table['rows']]
+
+
+def pounds(answer):
+    """The balance brought forward, income and spending."""
+    totals = {row['part']: row['pence'] for row in rows(answer, 'fund')}
+    return tuple((totals.get(part) or 0) / 100 for part in ('Brought forward', 'All income', 'All spending'))
+
+
+def lines(answer):
+    """The first answer to each question."""
+    return [question['lines'][0] for question in answer['questions']]
+
+
+def faults(answer):
+    return [remark for remark in answer['remarks'] if remark['kind'] == 'fault']
+
+
+SECTIONS = '''Budget line,Budget,Actual,Variance
+Income,,,
+Council,90000,90000,0
+Police,24000,12000,-12000
+Total income,114000,102000,-12000
+Expenditure,,,
+Staffing,80000,60000,-20000
+Reviews,20000,14750,-5250
+Total expenditure,100000,74750,-25250
+'''
+
+# Each has £102,000 of income and £74,750 of spending.
+BUDGETS = {
+    'sections': SECTIONS,
+    'an empty corner': SECTIONS.replace('Budget line', ''),
+    'totals but no sections': SECTIONS.replace('Income,,,\n', '').replace('Expenditure,,,\n', ''),
+    'headings repeated': '''Pooled budget 2026/27
+Income,Budget,Actual
+Council,90000,90000
+Police,24000,12000
+Total,114000,102000
+
+Expenditure,Budget,Actual
+Business unit,80000,60000
+Training,20000,14750
+Total,100000,74750
+Surplus,14000,27250
+''',
+    'side by side': '''Income,£,,Expenditure,£
+Council,90000,,Staffing,60000
+Police,12000,,Training,14000
+,,,Website,750
+Total,102000,,Total,74750
+''',
+    'side by side with no gap': '''Income,Budget,Actual,Expenditure,Budget,Actual
+Council,90000,90000,Staffing,80000,60000
+Police,24000,12000,Training,20000,14750
+''',
+    'council accounts': '''Budget monitoring 2026/27,,,,,,
+Code,Description,Annual budget,Actual to date,Committed,Forecast outturn,Notes
+,EXPENDITURE,,,,,
+,Staffing,,,,,
+R100,Business manager,50000,40000,10000,50000,On track
+R110,Administrator,30000,20000,0,28000,Vacancy
+,Sub-total,80000,60000,10000,78000,
+,Other costs,,,,,
+R400,Contribution to regional website,1000,750,0,1000,
+R410,Reviews,19000,14000,4000,22000,
+,Sub-total,20000,14750,4000,23000,
+,Total expenditure,100000,74750,14000,101000,
+,INCOME,,,,,
+R900,Council,"(90,000)","(90,000)",,"(90,000)",
+R910,Police,"(24,000)","(12,000)",,"(24,000)",Invoiced
+,Total income,"(114,000)","(102,000)",,"(114,000)",
+,Net position,"(14,000)","(27,250)",,"(13,000)",
+''',
+    'thousands': ''',Budget,Actual
+,£000,£000
+Income,,
+Council,90,90
+Police,24,12
+Spending,,
+Staffing,80,60
+Reviews,20,14.75
+''',
+    'quarters': '''2026-27,Budget,Q1,Q2,Q3,Q4,Total
+Income,,,,,,
+Council,90000,90000,,,,90000
+Police,24000,,12000,,,12000
+Expenditure,,,,,,
+Staffing,80000,20000,20000,20000,,60000
+Reviews,20000,-,15000,-250,,14750
+''',
+    'months': '''Line,Apr-26,May-26,Jun-26,YTD
+Income,,,,
+Council,90000,0,0,90000
+Police,0,12000,0,12000
+Expenditure,,,,
+Staffing,20000,20000,20000,60000
+Reviews,0,0,14750,14750
+''',
+    'budget and actual for each quarter': '''Finance 2026/27
+,Q1,,Q2,
+,Budget,Actual,Budget,Actual
+Income,,,,
+Council,45000,45000,45000,45000
+Police,12000,12000,12000,0
+Expenditure,,,,
+Staffing,40000,30000,40000,30000
+Reviews,10000,750,10000,14000
+''',
+    'years': ''',2025/26 actual,2026/27 budget,2026/27 actual,2027/28 forecast
+Income,,,,
+Council,80000,90000,90000,95000
+Police,20000,24000,12000,25000
+Expenditure,,,,
+Staffing,70000,80000,60000,85000
+Reviews,9000,20000,14750,20000
+''',
+    'totals in the headings': '''Item,Budget,Actual
+Income,114000,102000
+Council,90000,90000
+Police,24000,12000
+Expenditure,100000,74750
+Training,80000,60000
+Events,20000,14750
+''',
+    'a column for the kind': '''Type,Line,Budget,Actual
+Income,Council,90000,90000
+Income,Police,24000,12000
+Expenditure,Training,80000,60000
+Expenditure,Events,20000,14750
+''',
+    'no headings': 'Income\nCouncil,90000\nPolice,12000\nExpenditure\nTraining,60000\nEvents,14750\n',
+    'in kind': SECTIONS.replace('Total income', 'Health (in kind),5000,5000,0\nTotal income'),
+}
+
+
+class Budgets(unittest.TestCase):
+    def test_layouts(self):
+        for name, text in BUDGETS.items():
+            with self.subTest(name):
+                answer = year({'Sheet.csv': text})
+                self.assertEqual(pounds(answer), (0, 102000, 74750))
+                self.assertEqual((answer['questions'], faults(answer)), ([], []))
+
+    def test_balances_and_reserves_are_not_income_or_spending(self):
+        below = 'Balance carried forward,,35250,\nReserves,,,\nReview reserve,,20000,\n'
+        for text in ('Balance brought forward,8000\n\n' + SECTIONS + below,
+                     SECTIONS.replace('Income,,,\n', 'Reserves b/f,8000,8000,\nIncome,,,\n') + below,
+                     SECTIONS.replace('Income,,,\n', 'Income,,,\nCarried forward from 2025/26,8000,8000,\n')):
+            with self.subTest(text):
+                answer = year({'Budget 2026-27.csv': text})
+                self.assertEqual(pounds(answer), (8000, 102000, 74750))
+                self.assertEqual(faults(answer), [])
+
+    def test_a_budget_is_never_spent(self):
+        answer = year({'Sheet.csv': SECTIONS.replace('Actual', 'Forecast')})
+        self.assertEqual(pounds(answer), (0, 0, 0))
+
+    def test_a_total_that_disagrees(self):
+        answer = year({'Sheet.csv': SECTIONS.replace('74750', '84750')})
+        self.assertEqual(pounds(answer), (0, 102000, 74750))
+        self.assertEqual([(fault['row'], fault['column']) for fault in faults(answer)], [(9, 3)])
+
+    def test_a_quarter_counts_from_its_start(self):
+        self.assertEqual(pounds(year({'Sheet.csv': BUDGETS['quarters']}, on='2026-06-30')), (0, 90000, 20000))
+
+    def test_contribution_tracker(self):
+        files = {'Sheet.csv': 'Partner,Agreed,Invoiced,Received,Date received\nCouncil,90000,90000,90000,01/05/2026\n'
+                              'Police,24000,24000,12000,01/09/2026\nProbation,2000,2000,,\nTotal,116000,116000,102000,\n'}
+        unpaid = {row['name']: row['unpaid'] for row in rows(year(files), 'fund') if row['unpaid']}
+        self.assertEqual(unpaid, {'Police': 1200000, 'Probation': 200000})
+        self.assertEqual(pounds(year(files, on='2026-08-31')), (0, 90000, 0))
+
+    def test_a_line_that_nothing_explains_is_asked_about(self):
+        files = {'Sheet.csv': 'Line,Budget,Actual\nStaffing,900,800\nConference,500,400\n'}
+        self.assertEqual(lines(year(files)), ['money conference = spending'])
+        answer = year({**files, 'safeguard-year.txt': 'money conference = income\n'})
+        self.assertEqual((pounds(answer), lines(answer)), ((0, 400, 800), []))
+
+    def test_a_ledger_and_its_summary_count_once(self):
+        ledger = ('Date,Details,Income,Expenditure\n01/05/2026,Council contribution,90000,\n'
+                  '01/06/2026,Police contribution,12000,\n01/07/2026,Payroll,,60000\n01/08/2026,Author,,14750\n')
+        answer = year({'Summary.csv': SECTIONS, 'Ledger.csv': ledger})
+        self.assertEqual((pounds(answer), lines(answer)), ((0, 102000, 74750), []))
+        files = {'Summary.csv': SECTIONS, 'Ledger.csv': ledger + '01/09/2026,Hall,,250\n'}
+        answer = year(files)
+        self.assertEqual(pounds(answer), (0, 102000, 75000))
+        [question] = answer['questions']
+        for line, spent in zip(question['lines'], (75000, 74750, 149750)):
+            answer = year({**files, 'safeguard-year.txt': line})
+            self.assertEqual((pounds(answer), lines(answer)), ((0, 102000, spent), []))
+
+    def test_figures_are_not_money(self):
+        answer = year({'Sheet.csv': 'Indicator,Q1 2026/27,Q2 2026/27\nReferrals,300,320\nLow income families,40,42\n'})
+        self.assertEqual([source['kind'] for source in answer['sources']], ['figures'])
+
+
+DATES = '12/05/2026,08/09/2026,24/11/2026'
+
+
+def attendance(answer):
+    return {agency: (groups['all']['present'], groups['all']['expected'])
+            for agency, groups in answer['attendance'].items() if agency != 'all'}
+
+
+def register(present, absent):
+    return [f'Agency,{DATES}', f'Council,{present},{present},{present}', f'Police,{present},{absent},{absent}']
+
+
+class Registers(unittest.TestCase):
+    EXPECTED = {'Council': (3, 3), 'Police': (1, 3)}
+
+    def read(self, table, **others):
+        return year({'Board attendance.csv': '\n'.join(table) + '\n', **others})
+
+    def test_keys(self):
+        for present, absent in (('X', '-'), ('/', 'O'), ('A', ''), ('x', 'P')):
+            grid, named = register(present, absent), absent or 'Blank'
+            pairs = [f'{present},Present', f'{named},Absent']
+            layouts = [[f'Key: {present} {sign} present  {named} {sign} absent', *grid] for sign in '=-']
+            layouts += [[*grid, '', f'{present}: attended; {named}: did not attend'],
+                        [*grid, '', 'Key', *pairs], ['Code,Meaning', *pairs, '', *grid],
+                        [f'{row},,{key}' for row, key in zip(grid, ['Key', *pairs])],
+                        [*grid, f'Key,{present} = present,{named} = absent']]
+            for layout in layouts:
+                with self.subTest(layout):
+                    answer = self.read(layout)
+                    self.assertEqual((attendance(answer), lines(answer), faults(answer)), (self.EXPECTED, [], []))
+
+    def test_ambiguous_marks_are_asked_about(self):
+        for present, absent, asked in (('X', 'Apols', ['mark x = present']), ('A', 'N', ['mark a = present']),
+                                       ('/', 'N', ['mark slash = present']), ('✓', '', ['mark blank = absent']),
+                                       ('Y', '-', ['mark dash = absent']), ('✓', 'X', [])):
+            with self.subTest(present + absent):
+                answer = self.read(register(present, absent))
+                self.assertEqual((attendance(answer), lines(answer)), (self.EXPECTED, asked))
+                answer = self.read(register(present, absent), **{'safeguard-year.txt': '\n'.join(asked)})
+                self.assertEqual((attendance(answer), lines(answer)), (self.EXPECTED, []))
+
+    def test_people_are_not_groups_or_agencies(self):
+        people = (('Jo Tarn', 'Council', 'Y,Y,Apols'), ('Mo Vale', 'Council', 'Y,Apols,Y'), ('Al Reed', 'Police', 'Y,N,N'))
+        for headings, cells in (('Name,Role,Agency', '{0},Director,{1}'), ('Organisation,Member', '{1},{0}'),
+                                ('Name', '{0} ({1})'), ('Member', '{0} - {1}'), (',Agency', '{0},{1}')):
+            with self.subTest(headings):
+                answer = self.read([f'{headings},{DATES}', *(f'{cells.format(*one)},{one[2]}' for one in people)])
+                self.assertEqual((attendance(answer), len(rows(answer, 'meetings'))), (self.EXPECTED, 3))
+                self.assertNotIn('Tarn', json.dumps([answer['attendance'], rows(answer, 'meetings')]))
+
+    def test_people_with_no_agency_are_not_counted(self):
+        answer = self.read([f'Name,{DATES}', 'Jo Tarn,Y,Y,N', 'Al Reed,Y,N,Y'])
+        self.assertEqual((attendance(answer), len(rows(answer, 'meetings'))), ({}, 3))
+
+    def test_totals_and_cancelled_and_future_meetings(self):
+        answer = self.read([f'Agency,{DATES},01/12/2026,09/02/2027,Total,%', 'Council,Y,Y,Y,Cancelled,,3,100%',
+                            'Police,Y,N,Apols,,Apols,1,33%', 'Total present,2,1,1,,,,', 'Percentage,100%,50%,50%,,,,',
+                            'Quorate?,Y,N,N,,,,'])
+        self.assertEqual((attendance(answer), len(rows(answer, 'meetings')), lines(answer)), (self.EXPECTED, 3, []))
+
+
+if __name__ == '__main__':
+    unittest.main()
