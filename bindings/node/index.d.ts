@@ -519,6 +519,8 @@ export interface YearOptions {
   /** The name of a table to add as `csv`. */
   csv?: string;
   html?: boolean;
+  /** Adds the agenda for `group` as a Word file, as `docx`. */
+  docx?: boolean;
   workbook?: boolean;
 }
 
@@ -558,6 +560,8 @@ export interface Year {
   not_read: {place: string | null; reason: string; may_hide_actions: boolean}[];
   csv?: string;
   html?: string;
+  /** The agenda as a Word file in base64, if requested. */
+  docx?: string;
   /** The .xlsx file in base64, if requested. */
   workbook?: string;
   [member: string]: unknown;

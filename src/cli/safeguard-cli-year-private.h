@@ -40,6 +40,10 @@ gboolean safeguard_cli_year_save_file (const SafeguardCommand *command,
                                        const char *stem,
                                        const char *path,
                                        GError **error);
+gboolean safeguard_cli_year_save_agenda (const SafeguardCommand *command,
+                                         SafeguardResponse *response,
+                                         const char *path,
+                                         GError **error);
 /* Saves the page of each group in @folder. */
 gboolean safeguard_cli_year_save_pages (const SafeguardCommand *command,
                                         SafeguardResponse *response,

@@ -92,6 +92,20 @@ safeguard_cli_year_save_file (const SafeguardCommand *command,
 }
 
 gboolean
+safeguard_cli_year_save_agenda (const SafeguardCommand *command,
+                                SafeguardResponse *response,
+                                const char *path,
+                                GError **error)
+{
+  if (!safeguard_cli_year_check_apart (path, command->rest, error))
+    return FALSE;
+
+  g_autoptr (GBytes) file = safeguard_response_make_document (response, "agenda.docx", error);
+
+  return file != NULL && safeguard_cli_save (command, path, file, SAFEGUARD_CLI_PRIVATE, error);
+}
+
+gboolean
 safeguard_cli_year_save_pages (const SafeguardCommand *command,
                                SafeguardResponse *response,
                                const char *folder,

@@ -39,7 +39,8 @@ static const GOptionEntry option_entries[] = {
     {"csv", 0, 0, G_OPTION_ARG_NONE, &options.csv, "print one table as CSV (default: --late)",
      NULL},
     {"output", 'o', 0, G_OPTION_ARG_FILENAME, &options.output,
-     "write a web page (.html), a workbook (.xlsx), or a folder with a page for each group",
+     "write a web page (.html), a workbook (.xlsx), the agenda (.docx), or a folder with a page "
+     "for each group",
      "PATH"},
     {"new", 0, 0, G_OPTION_ARG_FILENAME, &options.new_workbook,
      "write an empty workbook for your records", "FILE.xlsx"},
@@ -308,6 +309,13 @@ print_csv (SafeguardResponse *response)
 
 /* --- the command */
 
+static gboolean
+wants_word_file (void)
+{
+  return options.output != NULL && !safeguard_cli_year_is_folder (options.output)
+         && safeguard_cli_has_ending (options.output, ".docx");
+}
+
 static const char *
 find_misuse (const SafeguardCommand *command)
 {
@@ -332,6 +340,10 @@ find_misuse (const SafeguardCommand *command)
   if (g_strcmp0 (options.output, "-") == 0)
     return "--output cannot write to standard output\n"
            "Give the name of a file or a folder.";
+  if (wants_word_file ())
+    return options.agenda != NULL ? NULL
+                                  : "only an agenda can be written as a Word file\n"
+                                    "Name the group with --agenda GROUP.";
   if (options.output != NULL && !safeguard_cli_year_is_output (options.output))
     return "--output cannot write this kind of file\n"
            "Give a web page (.html), a workbook (.xlsx) or a folder. To print a table as CSV, use "
@@ -416,6 +428,8 @@ answer (SafeguardCommand *command, SafeguardDayNumber on)
   if (options.output == NULL
       || (safeguard_cli_year_is_folder (options.output)
               ? safeguard_cli_year_save_pages (command, response, options.output, &error)
+          : wants_word_file ()
+              ? safeguard_cli_year_save_agenda (command, response, options.output, &error)
               : safeguard_cli_year_save_file (command, response, "year", options.output, &error)))
     return status;
   safeguard_cli_print_error (error);
@@ -474,7 +488,7 @@ const SafeguardCliVerb safeguard_cli_year = {
                "Examples:\n"
                "  safeguard year office --on 2025-12-31\n"
                "  safeguard year office --on 2025-12-31 --actions --owner police\n"
-               "  safeguard year office --on 2025-12-31 --agenda executive\n"
+               "  safeguard year office --on 2025-12-31 --agenda executive --output agenda.docx\n"
                "  safeguard year office --on 2025-12-31 --risks --csv > risks.csv\n"
                "  safeguard year office --on 2025-12-31 --output pages\n"
                "  safeguard year --new partnership.xlsx",

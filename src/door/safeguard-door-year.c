@@ -18,7 +18,7 @@ typedef struct
   const char *csv;               /* the name of a table */
   GPtrArray *sheets;             /* of SafeguardYearSubject; empty if none is named */
   GHashTable *pages;             /* the name of a document -> its group */
-  gboolean html, workbook;
+  gboolean html, docx, workbook;
   gboolean is_new; /* the empty workbook is wanted, and nothing is read */
 } Asked;
 
@@ -45,6 +45,7 @@ read_asked (Asked *self, const SafeguardNode *root, SafeguardIssueLog *log)
   self->year.group = safeguard_node_as_text (safeguard_node_get (root, "group"), log);
   self->csv = safeguard_node_as_text (safeguard_node_get (root, "csv"), log);
   safeguard_node_as_boolean (safeguard_node_get (root, "html"), log, &self->html);
+  safeguard_node_as_boolean (safeguard_node_get (root, "docx"), log, &self->docx);
   safeguard_node_as_boolean (safeguard_node_get (root, "workbook"), log, &self->workbook);
   safeguard_node_as_boolean (safeguard_node_get (root, "new"), log, &self->is_new);
 }
@@ -159,6 +160,21 @@ add_choices (const SafeguardYearRecords *records, SafeguardJson *builder)
 }
 
 static gboolean
+add_agenda (const Asked *asked, SafeguardJson *builder, GError **error)
+{
+  g_autoptr (GBytes) file = safeguard_year_write_agenda_docx (&asked->year, error);
+
+  if (file == NULL)
+    return FALSE;
+
+  g_autofree char *text = g_base64_encode (g_bytes_get_data (file, NULL), g_bytes_get_size (file));
+
+  safeguard_json_add_text (builder, "docx", text);
+
+  return TRUE;
+}
+
+static gboolean
 write_year (const Asked *asked, SafeguardJson *builder, GError **error)
 {
   safeguard_year_write (&asked->year, builder);
@@ -169,6 +185,8 @@ write_year (const Asked *asked, SafeguardJson *builder, GError **error)
 
       safeguard_json_add_text (builder, "html", page);
     }
+  if (asked->docx && !add_agenda (asked, builder, error))
+    return FALSE;
 
   return asked->csv == NULL || add_csv (asked, builder, error);
 }
@@ -238,6 +256,7 @@ list_parts (gpointer content, SafeguardResponse *response)
   if (asked->is_new)
     return;
   safeguard_response_add_document (response, "year.html", SAFEGUARD_DOCUMENT_PRIVATE);
+  safeguard_response_add_document (response, "agenda.docx", SAFEGUARD_DOCUMENT_PRIVATE);
   list_pages (asked, response);
   for (const char *const *name = safeguard_year_get_table_names (); *name != NULL; name++)
     safeguard_response_add_table (response, *name);
@@ -278,6 +297,8 @@ make_document (gpointer content, const char *name, GError **error)
 
   if (g_str_equal (name, "year.xlsx"))
     return make_workbook (asked, FALSE, error);
+  if (g_str_equal (name, "agenda.docx"))
+    return safeguard_year_write_agenda_docx (&asked->year, error);
 
   SafeguardYearAsked page = asked->year;
 

@@ -107,6 +107,7 @@ static const char styles[] = SAFEGUARD_DOCX_DECLARATION
          "<w:numPr><w:numId w:val='1'/></w:numPr>" SPACING (0, 80), "")
   STYLE ("ListNumber", "List Number", "ListNumber", "<w:keepLines/>" SPACING (0, 80), "")
   STYLE ("NumberedTitle", "Numbered Title", "ListNumber", "<w:keepLines/>" SPACING (200, 80), "<w:b/>")
+  STYLE ("ListContinue", "List Continue", "ListContinue", SPACING (0, 100) "<w:ind w:left='510'/>", "")
   STYLE ("Subtitle", "Subtitle", "Normal",
          "<w:pBdr><w:top w:val='single' w:sz='12' w:space='20' w:color='1F3864'/></w:pBdr>"
          "<w:spacing w:line='360' w:lineRule='auto'/><w:jc w:val='center'/>", SIZE (28))

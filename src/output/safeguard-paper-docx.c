@@ -399,6 +399,21 @@ is_table (const SafeguardPaperBlock *block)
          || block->type == SAFEGUARD_PAPER_ANSWER_BOX;
 }
 
+/* A numbered item stays with the start of what is under it. */
+static Layout
+keep_item_together (const SafeguardPaper *paper, guint position)
+{
+  const SafeguardPaperBlock *block = &g_array_index (paper->blocks, SafeguardPaperBlock, position);
+
+  if (position + 1 == paper->blocks->len || block[1].starts_page)
+    return 0;
+
+  return is_table (block + 1) || block[1].type == SAFEGUARD_PAPER_ITEM_TEXT
+                 || block[1].sub_number == 1
+             ? KEEP_WITH_NEXT
+             : 0;
+}
+
 /* Adds the block at @position, and returns the position of the next one to add. */
 static guint
 add_block (GString *xml, const SafeguardPaper *paper, guint position)
@@ -444,11 +459,11 @@ add_block (GString *xml, const SafeguardPaper *paper, guint position)
       add_table (xml, block);
       break;
     case SAFEGUARD_PAPER_NUMBERED:
-      /* An item stays with what is listed under it. */
-      if (next < paper->blocks->len && !block[1].starts_page
-          && (is_table (block + 1) || (block->size == 1 && block[1].sub_number > 0)))
-        layout |= KEEP_WITH_NEXT;
-      add_numbered (xml, block, layout);
+      add_numbered (xml, block, layout | keep_item_together (paper, position));
+      break;
+    case SAFEGUARD_PAPER_ITEM_TEXT:
+      add_paragraph (xml, "ListContinue", layout | keep_item_together (paper, position),
+                     block->text);
       break;
     case SAFEGUARD_PAPER_CONTENTS:
       add_contents (xml, paper, block, start);

@@ -26,7 +26,7 @@ static const char style[]
       "nav ul{list-style:none;padding:0}nav .level2{margin-left:1.2em}nav "
       ".level3{margin-left:2.4em}\n"
       "ol{margin:.5em 0;padding-left:2em}ol.bold{font-weight:700;break-after:avoid}\n"
-      ".sub-item{margin:.3em 0 .3em 4.6em;text-indent:-2.6em}\n"
+      ".item-text{margin:.3em 0 .3em 2em}.sub-item{margin:.3em 0 .3em 4.6em;text-indent:-2.6em}\n"
       ".sub-item span{display:inline-block;min-width:2.6em;text-indent:0}\n"
       ".table caption,.chart caption{font-size:1.05em;margin:.6em 0 .3em}\n"
       ".chart{margin:0 0 1em;overflow-x:auto}.chart th,.chart td{vertical-align:middle}\n"
@@ -188,6 +188,9 @@ add_block (GString *page, const SafeguardPaper *paper, guint position)
       break;
     case SAFEGUARD_PAPER_NUMBERED:
       add_numbered (page, block);
+      break;
+    case SAFEGUARD_PAPER_ITEM_TEXT:
+      add_element (page, "p", " class=\"item-text\"", block->text);
       break;
     case SAFEGUARD_PAPER_CONTENTS:
       add_contents (page, paper, block);

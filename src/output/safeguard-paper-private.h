@@ -45,6 +45,8 @@ void safeguard_paper_add_bullet (SafeguardPaper *self, const char *text);
 void safeguard_paper_add_numbered (SafeguardPaper *self, guint level, const char *text);
 /* The same at level 1, in bold, as on an agenda. */
 void safeguard_paper_add_numbered_title (SafeguardPaper *self, const char *text);
+/* A paragraph that is indented below a numbered item. */
+void safeguard_paper_add_item_text (SafeguardPaper *self, const char *text);
 /* A table of contents with the title @text. It links to every later heading up to @max_level. In
  * Word it has page numbers once it is updated, because only Word knows where its pages end. */
 void safeguard_paper_add_contents (SafeguardPaper *self, const char *text, guint max_level);

@@ -148,6 +148,12 @@ safeguard_paper_add_numbered_title (SafeguardPaper *self, const char *text)
 }
 
 void
+safeguard_paper_add_item_text (SafeguardPaper *self, const char *text)
+{
+  add (self, (SafeguardPaperBlock){.type = SAFEGUARD_PAPER_ITEM_TEXT, .text = text});
+}
+
+void
 safeguard_paper_add_contents (SafeguardPaper *self, const char *text, guint max_level)
 {
   g_return_if_fail (max_level >= 1 && max_level <= 3);

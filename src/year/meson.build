@@ -16,6 +16,7 @@ safeguard_sources += files(
 # What the records say of a day.
 safeguard_sources += files(
   'safeguard-year-actions.c',
+  'safeguard-year-agenda-paper.c',
   'safeguard-year-agenda.c',
   'safeguard-year-answers.c',
   'safeguard-year-asked.c',

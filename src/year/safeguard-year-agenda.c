@@ -1,27 +1,13 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
-#include "safeguard-year-subjects-private.h"
+#include "safeguard-year-agenda-private.h"
 
 /* What waits for the next meeting of a group. It is found once, and shown as a table or written
  * for programs. An agenda is whole, whichever owner is asked for. */
 
-typedef enum
-{
-  PART_PLAN,
-  PART_REVIEWS,
-  PART_RISKS,
-  PART_DISPUTES,
-  PART_ACTIONS_DUE,
-  PART_ACTIONS_WITHOUT_DAY,
-  PART_AUDITS,
-  PART_DECISIONS,
-  PART_POLICIES,
-  PART_N,
-} Part;
-
 static const struct
 {
   const char *member, *heading;
-} parts[PART_N] = {
+} parts[SAFEGUARD_AGENDA_N_PARTS] = {
     {"forward_plan", "Forward plan"},
     {"local_reviews_not_published", "Review to publish"},
     {"risks_above_the_limit_of_their_group", "Risk above limit"},
@@ -31,66 +17,46 @@ static const struct
     {"audits_to_report", "Audit to report"},
     {"decisions_to_look_at_again", "Decision to review"},
     {"its_policies_due_for_review", "Policy to review"},
+    {"figures", "Figure missing"},
 };
 
-typedef struct
+void
+safeguard_agenda_clear (SafeguardAgenda *self)
 {
-  const char *ref, *title, *who;
-  SafeguardDayNumber due;
-  const SafeguardCellPlace *at;
-  const char *purpose;
-} Item;
-
-typedef struct
-{
-  SafeguardYearAsked asked; /* of everybody */
-  const char *body;
-  gboolean is_first;
-  SafeguardDayNumber last, next; /* next is 0 where none is planned, ... */
-  SafeguardDayNumber until;      /* ... and this then four weeks on */
-  GArray *items[PART_N];
-  GPtrArray *texts;
-} Agenda;
-
-static void
-agenda_clear (Agenda *self)
-{
-  for (guint i = 0; i < PART_N; i++)
+  for (guint i = 0; i < SAFEGUARD_AGENDA_N_PARTS; i++)
     g_array_unref (self->items[i]);
-  g_ptr_array_unref (self->texts);
+  g_ptr_array_unref (self->owned);
 }
 
-G_DEFINE_AUTO_CLEANUP_CLEAR_FUNC (Agenda, agenda_clear)
-
 static void
-add (Agenda *self, Part part, Item item)
+add (SafeguardAgenda *self, SafeguardAgendaPart part, SafeguardAgendaItem item)
 {
   g_array_append_val (self->items[part], item);
 }
 
 static const char *
-keep (Agenda *self, char *text)
+keep (SafeguardAgenda *self, char *text)
 {
-  g_ptr_array_add (self->texts, text);
+  g_ptr_array_add (self->owned, text);
 
   return text;
 }
 
 /* What names no group is the first one's. */
 static gboolean
-is_its (const Agenda *self, const char *group)
+is_its (const SafeguardAgenda *self, const char *group)
 {
   return group != NULL ? g_strcmp0 (group, self->body) == 0 : self->is_first;
 }
 
 static gboolean
-has_come (const Agenda *self, SafeguardDayNumber day)
+has_come (const SafeguardAgenda *self, SafeguardDayNumber day)
 {
   return safeguard_year_has_come (day, self->asked.on);
 }
 
 static void
-find_meetings (Agenda *self)
+find_meetings (SafeguardAgenda *self)
 {
   const GArray *meetings = self->asked.records->meetings;
 
@@ -103,15 +69,22 @@ find_meetings (Agenda *self)
       if (meeting->day <= self->asked.on)
         self->last = MAX (self->last, meeting->day);
       else if (self->next == 0 || meeting->day < self->next)
-        self->next = meeting->day;
+        {
+          self->following = self->next;
+          self->next = meeting->day;
+        }
+      else if (meeting->day > self->next
+               && (self->following == 0 || meeting->day < self->following))
+        self->following = meeting->day;
     }
-  if (self->last <= SAFEGUARD_SOME_DAY)
+  self->has_met = self->last > SAFEGUARD_SOME_DAY;
+  if (!self->has_met)
     self->last = safeguard_year_find_start (self->asked.records, self->asked.on);
   self->until = self->next != 0 ? self->next : self->asked.on + SAFEGUARD_YEAR_SOON;
 }
 
 static void
-find_actions_and_risks (Agenda *self)
+find_actions_and_risks (SafeguardAgenda *self)
 {
   g_autoptr (GPtrArray) actions = safeguard_year_select_open_actions (&self->asked);
   g_autoptr (GArray) risks = safeguard_year_score_risks (&self->asked);
@@ -121,10 +94,11 @@ find_actions_and_risks (Agenda *self)
       const SafeguardYearAction *action = actions->pdata[i];
 
       if (is_its (self, action->group) && action->due <= self->until)
-        add (self, action->due != 0 ? PART_ACTIONS_DUE : PART_ACTIONS_WITHOUT_DAY,
-             (Item){action->ref, action->title,
-                    keep (self, safeguard_year_action_say_owners (action)), action->due,
-                    &action->at});
+        add (self,
+             action->due != 0 ? SAFEGUARD_AGENDA_ACTIONS_DUE : SAFEGUARD_AGENDA_ACTIONS_WITHOUT_DAY,
+             (SafeguardAgendaItem){action->ref, action->title,
+                                   keep (self, safeguard_year_action_say_owners (action)),
+                                   action->due, &action->at});
     }
   for (guint i = 0; i < risks->len; i++)
     {
@@ -132,14 +106,15 @@ find_actions_and_risks (Agenda *self)
       const SafeguardYearRisk *risk = scored->risk;
 
       if (scored->is_above)
-        add (self, PART_RISKS,
-             (Item){risk->ref, risk->title, risk->group, 0, &risk->at,
-                    keep (self, g_strdup_printf ("%d, limit %d", scored->score, scored->limit))});
+        add (self, SAFEGUARD_AGENDA_RISKS,
+             (SafeguardAgendaItem){
+                 risk->ref, risk->title, risk->group, 0, &risk->at,
+                 keep (self, g_strdup_printf ("%d, limit %d", scored->score, scored->limit))});
     }
 }
 
 static void
-find_its_business (Agenda *self)
+find_its_business (SafeguardAgenda *self)
 {
   const SafeguardYearRecords *records = self->asked.records;
 
@@ -148,8 +123,9 @@ find_its_business (Agenda *self)
       const SafeguardYearItem *item = &g_array_index (records->items, SafeguardYearItem, i);
 
       if (is_its (self, item->group) && self->next != 0 && item->day == self->next)
-        add (self, PART_PLAN,
-             (Item){NULL, item->title, item->brought_by, 0, &item->at, item->purpose});
+        add (self, SAFEGUARD_AGENDA_PLAN,
+             (SafeguardAgendaItem){NULL, item->title, item->brought_by, 0, &item->at,
+                                   item->purpose});
     }
   for (guint i = 0; i < records->audits->len; i++)
     {
@@ -157,8 +133,9 @@ find_its_business (Agenda *self)
 
       if (is_its (self, audit->group) && has_come (self, audit->done)
           && !has_come (self, audit->reported))
-        add (self, PART_AUDITS,
-             (Item){audit->ref, audit->theme, audit->lead, audit->report_due, &audit->at});
+        add (self, SAFEGUARD_AGENDA_AUDITS,
+             (SafeguardAgendaItem){audit->ref, audit->theme, audit->lead, audit->report_due,
+                                   &audit->at});
     }
   for (guint i = 0; i < records->decisions->len; i++)
     {
@@ -167,8 +144,9 @@ find_its_business (Agenda *self)
 
       if ((self->is_first || is_its (self, decision->group)) && decision->day <= self->asked.on
           && decision->again > self->last && decision->again <= self->until)
-        add (self, PART_DECISIONS,
-             (Item){decision->ref, decision->title, NULL, decision->again, &decision->at});
+        add (self, SAFEGUARD_AGENDA_DECISIONS,
+             (SafeguardAgendaItem){decision->ref, decision->title, NULL, decision->again,
+                                   &decision->at});
     }
   for (guint i = 0; i < records->policies->len; i++)
     {
@@ -177,13 +155,14 @@ find_its_business (Agenda *self)
 
       if (is_its (self, policy->group) && safeguard_year_has_come (policy->due, self->until)
           && !has_come (self, policy->reviewed))
-        add (self, PART_POLICIES, (Item){NULL, policy->title, NULL, policy->due, &policy->at});
+        add (self, SAFEGUARD_AGENDA_POLICIES,
+             (SafeguardAgendaItem){NULL, policy->title, NULL, policy->due, &policy->at});
     }
 }
 
 /* What a dispute or an incident was about is not repeated: an agenda is handed round. */
 static void
-find_disputes_and_reviews (Agenda *self)
+find_disputes_and_reviews (SafeguardAgenda *self)
 {
   const SafeguardYearRecords *records = self->asked.records;
 
@@ -193,11 +172,12 @@ find_disputes_and_reviews (Agenda *self)
           = &g_array_index (records->disputes, SafeguardYearDispute, i);
 
       if (dispute->raised <= self->asked.on && !has_come (self, dispute->settled))
-        add (self, PART_DISPUTES,
-             (Item){dispute->ref,
-                    dispute->with != NULL ? keep (self, g_strconcat ("With ", dispute->with, NULL))
-                                          : "Dispute",
-                    dispute->by, 0, &dispute->at});
+        add (self, SAFEGUARD_AGENDA_DISPUTES,
+             (SafeguardAgendaItem){dispute->ref,
+                                   dispute->with != NULL
+                                       ? keep (self, g_strconcat ("With ", dispute->with, NULL))
+                                       : "Dispute",
+                                   dispute->by, 0, &dispute->at});
     }
   for (guint i = 0; i < records->incidents->len; i++)
     {
@@ -206,25 +186,26 @@ find_disputes_and_reviews (Agenda *self)
 
       if (incident->has_local_review && incident->known <= self->asked.on
           && incident->rapid_review <= self->asked.on && !has_come (self, incident->published))
-        add (self, PART_REVIEWS,
-             (Item){incident->ref, "Local review", NULL, incident->review_due, &incident->at});
+        add (self, SAFEGUARD_AGENDA_REVIEWS,
+             (SafeguardAgendaItem){incident->ref, "Local review", NULL, incident->review_due,
+                                   &incident->at});
     }
 }
 
-static Agenda
-find_agenda (const SafeguardYearAsked *asked)
+SafeguardAgenda
+safeguard_agenda_find (const SafeguardYearAsked *asked)
 {
   g_autoptr (GPtrArray) groups = safeguard_year_find_groups (asked->records);
   const char *first = groups->len > 0 ? groups->pdata[0] : NULL;
-  Agenda self = {.asked = *asked,
-                 .body = asked->group != NULL ? asked->group : first,
-                 .texts = g_ptr_array_new_with_free_func (g_free)};
+  SafeguardAgenda self = {.asked = *asked,
+                          .body = asked->group != NULL ? asked->group : first,
+                          .owned = g_ptr_array_new_with_free_func (g_free)};
 
   self.is_first = g_strcmp0 (self.body, first) == 0;
   self.asked.owner = self.asked.group = NULL;
   self.asked.records = safeguard_year_get_cautious_records (asked->records);
-  for (guint i = 0; i < PART_N; i++)
-    self.items[i] = g_array_new (FALSE, FALSE, sizeof (Item));
+  for (guint i = 0; i < SAFEGUARD_AGENDA_N_PARTS; i++)
+    self.items[i] = g_array_new (FALSE, FALSE, sizeof (SafeguardAgendaItem));
   find_meetings (&self);
   find_actions_and_risks (&self);
   find_its_business (&self);
@@ -233,14 +214,42 @@ find_agenda (const SafeguardYearAsked *asked)
   return self;
 }
 
+void
+safeguard_agenda_find_missing_figures (SafeguardAgenda *self)
+{
+  const GArray *indicators = self->asked.records->indicators;
+  SafeguardQuarter quarter;
+
+  if (!safeguard_year_find_quarter (self->asked.records, self->asked.on, &quarter))
+    return;
+
+  const char *name = keep (self, safeguard_quarter_to_text (quarter));
+
+  for (guint i = 0; i < indicators->len; i++)
+    {
+      const SafeguardYearIndicator *indicator
+          = &g_array_index (indicators, SafeguardYearIndicator, i);
+      SafeguardYearFigure figure = safeguard_year_indicator_get_figure (indicator, quarter);
+
+      if (figure.state != SAFEGUARD_FIGURE_MISSING)
+        continue;
+
+      SafeguardCellPlace *at = g_memdup2 (&figure.at, sizeof figure.at);
+
+      g_ptr_array_add (self->owned, at);
+      add (self, SAFEGUARD_AGENDA_FIGURES,
+           (SafeguardAgendaItem){indicator->ref, indicator->title, indicator->agency, 0, at, name});
+    }
+}
+
 static gboolean
-is_late (const Agenda *self, const Item *item)
+is_late (const SafeguardAgenda *self, const SafeguardAgendaItem *item)
 {
   return safeguard_year_has_come (item->due, self->asked.on - 1);
 }
 
 static const char *
-describe_lateness (const Agenda *self, const Item *item)
+describe_lateness (const SafeguardAgenda *self, const SafeguardAgendaItem *item)
 {
   if (!is_late (self, item))
     return NULL;
@@ -251,7 +260,10 @@ describe_lateness (const Agenda *self, const Item *item)
 /* --- the table */
 
 static void
-put_item (SafeguardListing *listing, const char *heading, const Item *item, const char *status)
+put_item (SafeguardListing *listing,
+          const char *heading,
+          const SafeguardAgendaItem *item,
+          const char *status)
 {
   const char *note = status != NULL ? status : item->purpose;
   g_autofree char *what
@@ -266,29 +278,6 @@ put_item (SafeguardListing *listing, const char *heading, const Item *item, cons
   safeguard_year_put_place (listing, item->at);
 }
 
-static void
-put_missing_figures (SafeguardListing *listing, const SafeguardYearAsked *asked)
-{
-  const GArray *indicators = asked->records->indicators;
-  SafeguardQuarter quarter;
-
-  if (!safeguard_year_find_quarter (asked->records, asked->on, &quarter))
-    return;
-
-  g_autofree char *name = safeguard_quarter_to_text (quarter);
-
-  for (guint i = 0; i < indicators->len; i++)
-    {
-      const SafeguardYearIndicator *indicator
-          = &g_array_index (indicators, SafeguardYearIndicator, i);
-      SafeguardYearFigure figure = safeguard_year_indicator_get_figure (indicator, quarter);
-      Item item = {indicator->ref, indicator->title, indicator->agency, 0, &figure.at, name};
-
-      if (figure.state == SAFEGUARD_FIGURE_MISSING)
-        put_item (listing, "Figure missing", &item, NULL);
-    }
-}
-
 SafeguardListing *
 safeguard_year_list_agenda (const SafeguardYearAsked *asked)
 {
@@ -301,23 +290,24 @@ safeguard_year_list_agenda (const SafeguardYearAsked *asked)
       SAFEGUARD_YEAR_PLACE,
       {NULL},
   };
-  g_auto (Agenda) agenda = find_agenda (asked);
+  g_auto (SafeguardAgenda) agenda = safeguard_agenda_find (asked);
   g_autofree char *day = agenda.next != 0 ? safeguard_day_number_to_text (agenda.next)
                                           : g_strdup ("no meeting planned");
   g_autofree char *title = g_strdup_printf (
       "Agenda: %s, %s", safeguard_year_name (agenda.body, "the partnership"), day);
   SafeguardListing *listing = safeguard_listing_new ("agenda", title, columns);
 
-  for (Part part = 0; part < PART_N; part++)
+  safeguard_agenda_find_missing_figures (&agenda);
+  for (SafeguardAgendaPart part = 0; part < SAFEGUARD_AGENDA_N_PARTS; part++)
     for (guint i = 0; i < agenda.items[part]->len; i++)
       {
-        const Item *item = &g_array_index (agenda.items[part], Item, i);
+        const SafeguardAgendaItem *item
+            = &g_array_index (agenda.items[part], SafeguardAgendaItem, i);
 
         /* A decision whose day fell between two meetings is looked at in time. */
         put_item (listing, parts[part].heading, item,
-                  part != PART_DECISIONS ? describe_lateness (&agenda, item) : NULL);
+                  part != SAFEGUARD_AGENDA_DECISIONS ? describe_lateness (&agenda, item) : NULL);
       }
-  put_missing_figures (listing, &agenda.asked);
 
   return listing;
 }
@@ -325,10 +315,13 @@ safeguard_year_list_agenda (const SafeguardYearAsked *asked)
 /* --- for programs */
 
 static void
-write_item (const Agenda *self, Part part, const Item *item, SafeguardJson *builder)
+write_item (const SafeguardAgenda *self,
+            SafeguardAgendaPart part,
+            const SafeguardAgendaItem *item,
+            SafeguardJson *builder)
 {
   safeguard_json_begin_object (builder);
-  if (part == PART_PLAN)
+  if (part == SAFEGUARD_AGENDA_PLAN)
     {
       safeguard_json_add_text (builder, "item", item->title);
       safeguard_json_add_text (builder, "brought_by", item->who);
@@ -346,21 +339,21 @@ write_item (const Agenda *self, Part part, const Item *item, SafeguardJson *buil
 }
 
 static void
-write_part (const Agenda *self, Part part, SafeguardJson *builder)
+write_part (const SafeguardAgenda *self, SafeguardAgendaPart part, SafeguardJson *builder)
 {
   g_autoptr (GPtrArray) refs = g_ptr_array_new ();
 
   safeguard_json_begin_list (builder, parts[part].member);
   for (guint i = 0; i < self->items[part]->len; i++)
     {
-      const Item *item = &g_array_index (self->items[part], Item, i);
+      const SafeguardAgendaItem *item = &g_array_index (self->items[part], SafeguardAgendaItem, i);
 
-      if (part == PART_PLAN || part == PART_REVIEWS)
+      if (part == SAFEGUARD_AGENDA_PLAN || part == SAFEGUARD_AGENDA_REVIEWS)
         write_item (self, part, item, builder);
       else
         g_ptr_array_add (refs, (char *)safeguard_year_name (item->ref, item->title));
     }
-  if (part == PART_RISKS)
+  if (part == SAFEGUARD_AGENDA_RISKS)
     safeguard_year_sort_refs (refs);
   for (guint i = 0; i < refs->len; i++)
     safeguard_json_put_text (builder, refs->pdata[i]);
@@ -370,7 +363,7 @@ write_part (const Agenda *self, Part part, SafeguardJson *builder)
 void
 safeguard_year_write_agenda (const SafeguardYearAsked *asked, SafeguardJson *builder)
 {
-  g_auto (Agenda) agenda = find_agenda (asked);
+  g_auto (SafeguardAgenda) agenda = safeguard_agenda_find (asked);
 
   safeguard_json_set_name (builder, "agenda");
   if (agenda.next == 0)
@@ -384,9 +377,9 @@ safeguard_year_write_agenda (const SafeguardYearAsked *asked, SafeguardJson *bui
   safeguard_json_add_day (builder, "last_meeting", agenda.last);
   safeguard_json_set_name (builder, "items");
   safeguard_json_begin_object (builder);
-  for (Part part = 0; part < PART_N; part++)
+  for (SafeguardAgendaPart part = 0; part < SAFEGUARD_AGENDA_FIGURES; part++)
     write_part (&agenda, part, builder);
-  safeguard_json_set_name (builder, "figures");
+  safeguard_json_set_name (builder, parts[SAFEGUARD_AGENDA_FIGURES].member);
   safeguard_json_begin_object (builder);
   safeguard_year_write_missing_figures (&agenda.asked, builder);
   safeguard_json_end_object (builder);
@@ -398,7 +391,7 @@ safeguard_year_write_agenda (const SafeguardYearAsked *asked, SafeguardJson *bui
 void
 safeguard_year_tell_next_meeting (const SafeguardYearAsked *asked, GPtrArray *lines)
 {
-  g_auto (Agenda) agenda = find_agenda (asked);
+  g_auto (SafeguardAgenda) agenda = safeguard_agenda_find (asked);
   g_autoptr (GPtrArray) said = g_ptr_array_new_with_free_func (g_free);
   const GArray *meetings = asked->records->meetings;
   SafeguardYearMeeting next[] = {{.day = 0}, {.group = agenda.body, .day = agenda.next}};

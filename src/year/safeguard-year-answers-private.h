@@ -37,5 +37,7 @@ safeguard_year_list (const SafeguardYearAsked *asked, const char *name, GError *
 void safeguard_year_write (const SafeguardYearAsked *asked, SafeguardJson *builder);
 /* The page of a group, or of all, to print or mail. (transfer full) */
 char *safeguard_year_write_page (const SafeguardYearAsked *asked);
+/* The agenda of the group, or of the first group, as a Word file. (transfer full) */
+GBytes *safeguard_year_write_agenda_docx (const SafeguardYearAsked *asked, GError **error);
 /* The empty workbook, with two lines of example. (transfer full) */
 GBytes *safeguard_year_write_new_workbook (guint year, GError **error);

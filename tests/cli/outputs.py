@@ -32,6 +32,7 @@ KINDS = {
     'empty workbook': Kind(('year', '--new'), 'out/a.xlsx', *DAYS, 0o644),
     'year workbook': Kind(YEAR, 'out/a.xlsx', *DAYS, 0o600),
     'year page': Kind(YEAR, 'out/a.html', *DAYS, 0o600),
+    'agenda': Kind(('year', 'actions.csv', '--agenda', 'Executive', '--output'), 'out/a.docx', *DAYS, 0o600),
     'year pages': Kind(YEAR, 'out/executive.html', *DAYS, 0o600),
     'report page': Kind(REPORT, 'out/a.html', *AUTUMN, 0o644),
     'report workbook': Kind(('report', 'actions.csv', '--output'), 'out/a.xlsx', *YEARS, 0o600),

@@ -1,0 +1,49 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#pragma once
+
+#include "safeguard-year-subjects-private.h"
+
+/* The business of a group's next meeting. */
+
+typedef enum
+{
+  SAFEGUARD_AGENDA_PLAN,
+  SAFEGUARD_AGENDA_REVIEWS,
+  SAFEGUARD_AGENDA_RISKS,
+  SAFEGUARD_AGENDA_DISPUTES,
+  SAFEGUARD_AGENDA_ACTIONS_DUE,
+  SAFEGUARD_AGENDA_ACTIONS_WITHOUT_DAY,
+  SAFEGUARD_AGENDA_AUDITS,
+  SAFEGUARD_AGENDA_DECISIONS,
+  SAFEGUARD_AGENDA_POLICIES,
+  SAFEGUARD_AGENDA_FIGURES,
+  SAFEGUARD_AGENDA_N_PARTS,
+} SafeguardAgendaPart;
+
+typedef struct
+{
+  const char *ref, *title, *who;
+  SafeguardDayNumber due;
+  const SafeguardCellPlace *at;
+  const char *purpose;
+} SafeguardAgendaItem;
+
+typedef struct
+{
+  SafeguardYearAsked asked; /* of everybody */
+  const char *body;
+  gboolean is_first;
+  SafeguardDayNumber last, next; /* next is 0 where none is planned, ... */
+  SafeguardDayNumber until;      /* ... and this then four weeks on */
+  SafeguardDayNumber following;  /* the meeting after the next, or 0 */
+  gboolean has_met;              /* otherwise @last is only the start of the records */
+  GArray *items[SAFEGUARD_AGENDA_N_PARTS];
+  GPtrArray *owned;
+} SafeguardAgenda;
+
+SafeguardAgenda safeguard_agenda_find (const SafeguardYearAsked *asked);
+/* Fills the part that safeguard_agenda_find() leaves empty, because the summary does not need it.
+ */
+void safeguard_agenda_find_missing_figures (SafeguardAgenda *self);
+void safeguard_agenda_clear (SafeguardAgenda *self);
+G_DEFINE_AUTO_CLEANUP_CLEAR_FUNC (SafeguardAgenda, safeguard_agenda_clear)
