@@ -140,6 +140,7 @@ GIVES (lxw_error, worksheet_set_footer, (lxw_worksheet *a, const char *b), (a, b
 DOES (worksheet_set_landscape, (lxw_worksheet *a), (a))
 DOES (worksheet_set_margins, (lxw_worksheet *a, double b, double c, double d, double e), (a, b, c, d, e))
 DOES (worksheet_set_paper, (lxw_worksheet *a, uint8_t b), (a, b))
+GIVES (lxw_error, worksheet_set_row, (lxw_worksheet *a, lxw_row_t b, double c, lxw_format *d), (a, b, c, d))
 GIVES (lxw_error, worksheet_write_number, (lxw_worksheet *a, lxw_row_t b, lxw_col_t c, double d, lxw_format *e), (a, b, c, d, e))
 GIVES (lxw_error, worksheet_write_string, (lxw_worksheet *a, lxw_row_t b, lxw_col_t c, const char *d, lxw_format *e), (a, b, c, d, e))
 GIVES (lxw_error, worksheet_write_url_opt, (lxw_worksheet *a, lxw_row_t b, lxw_col_t c, const char *d, lxw_format *e, const char *f, const char *g), (a, b, c, d, e, f, g))

@@ -76,9 +76,9 @@ add_figure_cell (const Plot *plot, double value)
 }
 
 static void
-add_heading (GString *page, const char *scope, const char *text)
+add_heading (GString *page, const char *attributes, const char *text)
 {
-  g_string_append_printf (page, "<th scope=\"%s\">", scope);
+  g_string_append_printf (page, "<th %s>", attributes);
   safeguard_markup_add_text (page, text);
   g_string_append (page, "</th>");
 }
@@ -99,7 +99,7 @@ add_bar_rows (const Plot *plot)
                            chart->series[s].name, (char *)NULL);
 
         g_string_append (plot->page, "<tr>");
-        add_heading (plot->page, "row", label);
+        add_heading (plot->page, "scope=\"row\"", label);
         add_figure_cell (plot, value);
         g_string_append (plot->page, "<td class=\"bar\" aria-hidden=\"true\"><svg>");
         if (isfinite (value))
@@ -168,7 +168,7 @@ add_plot_rows (const Plot *plot)
         add_point (plot, s, i);
   g_string_append (plot->page, "</svg></td></tr>\n<tr><td></td>");
   for (guint i = 0; i < chart->n_categories; i++)
-    add_heading (plot->page, "col", chart->categories[i]);
+    add_heading (plot->page, "scope=\"col\" class=\"number\"", chart->categories[i]);
   g_string_append (plot->page, "</tr>\n");
   for (guint s = 0; s < chart->n_series; s++)
     add_series_row (plot, s);

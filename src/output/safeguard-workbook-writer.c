@@ -29,7 +29,10 @@
  * MAX_SHEET_WIDTH. No column is narrowed below MIN_WRAPPED_WIDTH. */
 #define PORTRAIT_WIDTH 95
 #define MAX_SHEET_WIDTH 165
-#define MIN_WRAPPED_WIDTH 22
+#define MIN_WRAPPED_WIDTH 18
+/* Heights in points. The second is Excel's limit. */
+#define LINE_HEIGHT 15
+#define MAX_ROW_HEIGHT 409
 #define PAPER_A4 9
 #define MARGIN_INCHES 0.5
 
@@ -50,6 +53,8 @@ struct _SafeguardWorkbookWriter
   lxw_row_t row;
   lxw_col_t column, n_columns;
   GPtrArray *column_names; /* of this sheet */
+  GArray *widths;          /* of guint: its columns */
+  guint n_lines;           /* in the tallest cell of this row */
   guint64 n_values;        /* cells that are not empty, on all sheets */
   lxw_error failure;       /* the first */
   char *long_cell;         /* where the text was too long, if that is the failure */
@@ -133,6 +138,25 @@ name_cell (const SafeguardWorkbookWriter *self)
   return g_strdup_printf ("cell %s on sheet '%s'", name->str, self->sheet->name);
 }
 
+/* Estimates the lines that @text takes when it wraps between words. */
+static guint
+count_lines (const char *text, guint width)
+{
+  guint n_lines = 1, line = 0, word = 0;
+
+  for (const char *at = text; *at != '\0'; at = g_utf8_next_char (at))
+    {
+      word = *at == ' ' || *at == '\n' ? 0 : word + 1;
+      if (*at == '\n' || (++line > width && word > 0))
+        {
+          n_lines++;
+          line = word = word > width ? 1 : word;
+        }
+    }
+
+  return n_lines;
+}
+
 static void
 put_string (SafeguardWorkbookWriter *self, const char *text, lxw_format *format)
 {
@@ -150,6 +174,12 @@ put_string (SafeguardWorkbookWriter *self, const char *text, lxw_format *format)
     {
       note (self, worksheet_write_string (self->sheet, self->row, self->column, stored, format));
       self->n_values += stored[0] != '\0';
+      if (self->column < self->widths->len)
+        {
+          guint n_lines = count_lines (stored, g_array_index (self->widths, guint, self->column));
+
+          self->n_lines = MAX (self->n_lines, n_lines);
+        }
     }
   self->column++;
 }
@@ -214,6 +244,11 @@ safeguard_workbook_put_day (SafeguardWorkbookWriter *self, SafeguardDayNumber da
 void
 safeguard_workbook_end_row (SafeguardWorkbookWriter *self)
 {
+  /* LibreOffice does not make these rows taller by itself. */
+  if (self->sheet != NULL && self->n_lines > 1)
+    note (self, worksheet_set_row (self->sheet, self->row,
+                                   MIN (self->n_lines * LINE_HEIGHT, MAX_ROW_HEIGHT), NULL));
+  self->n_lines = 0;
   self->row++;
   self->column = 0;
 }
@@ -231,6 +266,7 @@ add_sheet (SafeguardWorkbookWriter *self, const char *name)
     note (self, LXW_ERROR_CREATING_TMPFILE);
   self->row = self->column = 0;
   g_ptr_array_set_size (self->column_names, 0);
+  g_array_set_size (self->widths, 0);
 }
 
 static double
@@ -285,6 +321,7 @@ safeguard_workbook_begin_sheet (SafeguardWorkbookWriter *self,
     {
       note (self,
             worksheet_set_column (self->sheet, i, i, MIN (headings[i].width, limit), self->plain));
+      g_array_append_vals (self->widths, &(guint){(guint)CLAMP (headings[i].width, 1, limit)}, 1);
       if (headings[i].date != 0)
         put_double (self, headings[i].date - self->day_0, self->date_heading);
       else
@@ -347,6 +384,7 @@ writer_free (SafeguardWorkbookWriter *self)
   free ((char *)self->packed);
   g_free (self->long_cell);
   g_ptr_array_unref (self->column_names);
+  g_array_unref (self->widths);
   g_ptr_array_unref (self->choices);
   g_free (self);
 }
@@ -452,6 +490,7 @@ safeguard_workbook_writer_new (GError **error)
 #endif
   self->choices = g_ptr_array_new_with_free_func (g_free);
   self->column_names = g_ptr_array_new_with_free_func (g_free);
+  self->widths = g_array_new (FALSE, FALSE, sizeof (guint));
   if (open_file (self, &cause))
     self->book = workbook_new_opt (self->path, &options);
   if (self->book == NULL)

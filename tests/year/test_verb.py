@@ -8,6 +8,7 @@ import shutil
 import subprocess
 import tempfile
 import unittest
+import xml.etree.ElementTree
 import zipfile
 
 OFFICE = pathlib.Path(__file__).resolve().parents[2] / 'examples' / 'files' / 'office'
@@ -97,6 +98,40 @@ class VerbTest(unittest.TestCase):
             self.assertEqual((self.here / name).read_text(), 'ours')
         self.run_year('--new', 'tracker.xlsx', status=1)
         self.year('--output', 'office/answer.xlsx', status=1)
+
+    def read_agenda(self):
+        """The text of each paragraph, by its style."""
+        self.year('--agenda', 'executive', '--output', 'agenda.docx')
+        with zipfile.ZipFile(self.here / 'agenda.docx') as file:
+            body = xml.etree.ElementTree.fromstring(file.read('word/document.xml'))
+        found = {}
+        for paragraph in body.iterfind('.//{*}p'):
+            style, = paragraph.find('.//{*}pStyle').attrib.values()
+            found.setdefault(style, []).append(''.join(paragraph.itertext()))
+        return found
+
+    def test_an_agenda_in_word(self):
+        self.type_into_cells()
+        agenda = self.read_agenda()
+        items, cells = agenda['NumberedTitle'], agenda['TableText']
+        self.assertEqual([item.split()[0] for item in items[:3] + items[-2:]],
+                         ['Welcome,', 'Minutes', 'Actions', 'Any', 'Date'])
+        self.assertEqual(cells[0], 'Thursday 15 January 2026')
+        row = cells[cells.index('A2'):][:5]
+        self.assertEqual(row[2:], ['Police', '30 Sep 2025', 'Overdue'])
+        self.assertTrue(row[1].startswith('=SUM(1)<script>'))
+        self.assertEqual([entry.split(':')[0] for entry in agenda['ListNumber']], ['R2', 'AU1', 'F3'])
+        self.assertNotIn('Notice', agenda)
+        self.year('--output', 'other.docx', status=2)
+        self.year('--agenda', 'executive', '--output', 'office/agenda.docx', status=1)
+
+    def test_an_agenda_does_not_state_a_guess(self):
+        path = self.office / 'actions.csv'
+        path.write_text(path.read_text().replace(',Due,', ',Due back with chair,', 1))
+        agenda = self.read_agenda()
+        self.assertIn('Notice', agenda)
+        self.assertIn('May be overdue', agenda['TableText'])
+        self.assertNotIn('Overdue', agenda['TableText'])
 
     @needs_workbooks
     def test_workbook(self):
