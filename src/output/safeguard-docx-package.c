@@ -115,6 +115,7 @@ static const char styles[] = SAFEGUARD_DOCX_DECLARATION
   CONTENTS (1, 0, 120, "<w:b/>") CONTENTS (2, 284, 0, "") CONTENTS (3, 567, 0, "")
   STYLE ("Caption", "caption", "Normal", KEEP SPACING (180, 80), NAVY SIZE (20))
   STYLE ("Chart", "Chart", "Normal", "<w:spacing w:before='180' w:after='180' w:line='240' w:lineRule='auto'/>", "")
+  STYLE ("Note", "Note", "Normal", "", SIZE (18))
   STYLE ("Notice", "Notice", "Normal",
          "<w:keepLines/><w:pBdr><w:left w:val='single' w:sz='24' w:space='8' w:color='B00000'/></w:pBdr>"
          SPACING (140, 180) "<w:ind w:left='220'/>", "<w:b/>")

@@ -25,12 +25,12 @@ typedef struct
   SafeguardPaperBlockType type;
   gboolean starts_page;
   const char *text;
-  const char *label; /* of a field */
+  const char *label; /* of a field, or the anchor of a heading */
   guint size;        /* a level, or the lines in an answer box */
   SafeguardListing *table;
   gboolean has_total;
   SafeguardChart *chart;
-  gboolean is_bold;
+  gboolean is_bold, is_note;
   guint list;       /* of a numbered item, from 1 */
   guint number;     /* of a caption, a chart or an item at level 1; otherwise 0 */
   guint sub_number; /* of an item at level 2 */

@@ -218,6 +218,8 @@ measure_column (const SafeguardListing *table, guint column)
   Extent extent = {2, 2};
 
   measure (&extent, safeguard_paper_get_heading (table, column), TRUE);
+  extent.word++; /* a heading is bold, and so wider */
+  extent.line++;
   for (guint row = 0; row < safeguard_listing_get_n_rows (table); row++)
     {
       g_autofree char *text = safeguard_paper_format_cell (table, row, column);
@@ -347,6 +349,8 @@ add_table (GString *xml, const SafeguardPaperBlock *block)
       /* A total is never alone at the top of a page. */
       Layout keep = block->has_total && row + 2 == n_rows ? KEEP_WITH_NEXT : 0;
 
+      if (block->number > 0 && n_rows <= MAX_ROWS_TOGETHER && row + 1 < n_rows)
+        keep = KEEP_WITH_NEXT;
       begin_row (xml, is_long_row (table, row), 0, FALSE);
       for (guint i = 0; i < n_columns; i++)
         {
@@ -439,7 +443,7 @@ add_block (GString *xml, const SafeguardPaper *paper, guint position)
       if (next < paper->blocks->len && !block[1].starts_page
           && (is_table (block + 1) || block[1].type == SAFEGUARD_PAPER_BULLET))
         layout |= KEEP_WITH_NEXT;
-      add_paragraph (xml, "Normal", layout, block->text);
+      add_paragraph (xml, block->is_note ? "Note" : "Normal", layout, block->text);
       break;
     case SAFEGUARD_PAPER_NOTICE:
       add_paragraph (xml, "Notice", layout, block->text);

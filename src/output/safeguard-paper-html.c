@@ -20,6 +20,7 @@ static const char style[]
       ".total th,.total td{font-weight:700;border-top:2px solid #333}\n"
       "mark{background:#ff0;color:#111;print-color-adjust:exact}\n"
       ".notice{font-weight:700;border-left:4px solid #b00;padding-left:.6em}\n"
+      ".note{font-size:.85em}\n"
       ".question{font-weight:700;margin-bottom:.3em}\n"
       ".answer{border:1px solid #666;break-inside:avoid}\n"
       ".cover{margin:25vh 0;text-align:center}.cover h1{font-size:2.4em}.cover p{font-size:1.3em}\n"
@@ -143,6 +144,12 @@ add_heading (GString *page, const SafeguardPaper *paper, guint position)
   const SafeguardPaperBlock *block = &g_array_index (paper->blocks, SafeguardPaperBlock, position);
   g_autofree char *id = g_strdup_printf (" id=\"section-%u\"", position);
 
+  if (block->label[0] != '\0')
+    {
+      g_string_append (page, "<a id=\"");
+      safeguard_markup_add_text (page, block->label);
+      g_string_append (page, "\"></a>");
+    }
   add_element (page, tags[block->size - 1], paper->has_contents ? id : "", block->text);
 }
 
@@ -161,7 +168,7 @@ add_block (GString *page, const SafeguardPaper *paper, guint position)
       add_heading (page, paper, position);
       break;
     case SAFEGUARD_PAPER_PARAGRAPH:
-      add_element (page, "p", "", block->text);
+      add_element (page, "p", block->is_note ? " class=\"note\"" : "", block->text);
       break;
     case SAFEGUARD_PAPER_NOTICE:
       add_element (page, "p", " class=\"notice\"", block->text);

@@ -35,7 +35,11 @@ void safeguard_paper_set_footer (SafeguardPaper *self,
 
 /* @level is 1, 2 or 3. */
 void safeguard_paper_add_heading (SafeguardPaper *self, guint level, const char *text);
+/* Gives the heading that was just added an id, for links to the web page. */
+void safeguard_paper_set_anchor (SafeguardPaper *self, const char *id);
 void safeguard_paper_add_paragraph (SafeguardPaper *self, const char *text);
+/* A paragraph in small type, such as a note below a table. */
+void safeguard_paper_add_note (SafeguardPaper *self, const char *text);
 /* A bold paragraph with a border, for what the reader must not miss. */
 void safeguard_paper_add_notice (SafeguardPaper *self, const char *text);
 /* Consecutive bullets form one list. */

@@ -95,9 +95,24 @@ safeguard_paper_add_heading (SafeguardPaper *self, guint level, const char *text
 }
 
 void
+safeguard_paper_set_anchor (SafeguardPaper *self, const char *id)
+{
+  g_return_if_fail (self->blocks->len > 0);
+
+  g_array_index (self->blocks, SafeguardPaperBlock, self->blocks->len - 1).label = copy (self, id);
+}
+
+void
 safeguard_paper_add_paragraph (SafeguardPaper *self, const char *text)
 {
   add (self, (SafeguardPaperBlock){.type = SAFEGUARD_PAPER_PARAGRAPH, .text = text});
+}
+
+void
+safeguard_paper_add_note (SafeguardPaper *self, const char *text)
+{
+  add (self,
+       (SafeguardPaperBlock){.type = SAFEGUARD_PAPER_PARAGRAPH, .text = text, .is_note = TRUE});
 }
 
 void
