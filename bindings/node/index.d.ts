@@ -590,6 +590,8 @@ export interface ReportOptions {
   answers?: readonly string[];
   csv?: boolean;
   html?: boolean;
+  /** Adds the draft as a Word file, as `docx`. */
+  docx?: boolean;
   workbook?: boolean;
 }
 
@@ -603,7 +605,7 @@ export interface ReportPart {
   owed_by: string | null;
 }
 
-/** A partnership's yearly (annual) report. Only `html` and `csv` are suitable for publication. */
+/** A partnership's yearly (annual) report. Only `docx`, `html` and `csv` are suitable for publication. */
 export interface Report {
   year: string;
   due: string | null;
@@ -612,7 +614,7 @@ export interface Report {
   notices: string[];
   contents: (ReportPart & {written: string | null})[];
   missing: ReportPart[];
-  /** All the text that `html` and `csv` take from the files. Check it before you publish. */
+  /** All the text that `docx`, `html` and `csv` take from the files. Check it before you publish. */
   published: {text: string; part: string; file: string | null; basis: 'written' | 'approved' | 'recognised'}[];
   /** The labels that are not published until `approve_with` is added to safeguard-year.txt. */
   withheld: {text: string; part: string; file: string | null; approve_with: string}[];
@@ -621,6 +623,8 @@ export interface Report {
   tables: Record<string, YearTable>;
   csv?: {id: string; title: string; text: string}[];
   html?: string;
+  /** The Word draft in base64, if requested. */
+  docx?: string;
   /** The .xlsx file in base64, if requested. */
   workbook?: string;
   [member: string]: unknown;

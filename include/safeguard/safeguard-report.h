@@ -62,6 +62,9 @@ SAFEGUARD_AVAILABLE_IN_1_3
 char *safeguard_report_to_html (SafeguardReport *self, GError **error) G_GNUC_WARN_UNUSED_RESULT;
 
 SAFEGUARD_AVAILABLE_IN_1_3
+GBytes *safeguard_report_to_docx (SafeguardReport *self, GError **error) G_GNUC_WARN_UNUSED_RESULT;
+
+SAFEGUARD_AVAILABLE_IN_1_3
 GBytes *safeguard_report_to_workbook (SafeguardReport *self,
                                       GError **error) G_GNUC_WARN_UNUSED_RESULT;
 

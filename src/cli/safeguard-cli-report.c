@@ -9,7 +9,7 @@
 #include "safeguard-cli-response-private.h"
 #include "safeguard-cli-save-private.h"
 
-/* The yearly report: what it still lacks, and its page, workbook and tables. */
+/* The yearly report: what it still lacks, and its Word draft, page, workbook and tables. */
 
 /* What the id of a table for the public starts with. */
 #define PUBLIC "public/"
@@ -29,7 +29,8 @@ static const GOptionEntry option_entries[] = {
     {"missing", 0, 0, G_OPTION_ARG_NONE, &options.missing,
      "list the missing parts, who needs to provide them, and when the report is due", NULL},
     {"output", 'o', 0, G_OPTION_ARG_FILENAME, &options.output,
-     "write the public web page (.html), an internal workbook (.xlsx), or a folder of CSV files",
+     "write a Word draft (.docx), the public web page (.html), an internal workbook (.xlsx), or a "
+     "folder of CSV files",
      "PATH"},
     {NULL},
 };
@@ -198,7 +199,7 @@ print_text (SafeguardResponse *response)
   else if (options.output == NULL)
     safeguard_page_paragraph (
         &page, SAFEGUARD_TONE_FAINT, "",
-        "Use --missing to see what to add or approve, or --output report.html to write it.");
+        "Use --missing to see what to add or approve, or --output draft.docx to write it.");
 
   return safeguard_page_close (&page, stdout) ? SAFEGUARD_EXIT_ANSWERED : SAFEGUARD_EXIT_REFUSED;
 }
@@ -314,6 +315,24 @@ ask (SafeguardCommand *command, SafeguardDayNumber on, GError **error)
   return safeguard_command_ask_about (command, request, (char **)paths->pdata, error);
 }
 
+static gboolean
+is_word (const char *path)
+{
+  return !safeguard_cli_year_is_folder (path) && safeguard_cli_has_ending (path, ".docx");
+}
+
+static gboolean
+save_word (const SafeguardCommand *command, SafeguardResponse *response, GError **error)
+{
+  if (!safeguard_cli_year_check_apart (options.output, command->rest, error))
+    return FALSE;
+
+  g_autoptr (GBytes) file = safeguard_response_make_document (response, "report.docx", error);
+
+  return file != NULL
+         && safeguard_cli_save (command, options.output, file, SAFEGUARD_CLI_PUBLIC, error);
+}
+
 static int
 save (SafeguardCommand *command, SafeguardResponse *response)
 {
@@ -321,8 +340,9 @@ save (SafeguardCommand *command, SafeguardResponse *response)
   gboolean is_folder = safeguard_cli_year_is_folder (options.output);
   gboolean is_workbook = !is_folder && safeguard_cli_has_ending (options.output, ".xlsx");
 
-  if (is_folder
-          ? !save_tables (command, response, &error)
+  if (is_folder ? !save_tables (command, response, &error)
+      : is_word (options.output)
+          ? !save_word (command, response, &error)
           : !safeguard_cli_year_save_file (command, response, "report", options.output, &error))
     {
       safeguard_cli_print_error (error);
@@ -333,7 +353,9 @@ save (SafeguardCommand *command, SafeguardResponse *response)
   safeguard_cli_print_line (stdout, "Wrote %s%s.", options.output,
                             is_folder     ? ". Do not publish the report.json in it"
                             : is_workbook ? ". Do not publish it"
-                                          : "");
+                            : is_word (options.output)
+                                ? ". Replace its highlighted prompts before you publish it"
+                                : "");
 
   return is_workbook || print_proof (response) ? SAFEGUARD_EXIT_ANSWERED : SAFEGUARD_EXIT_REFUSED;
 }
@@ -343,10 +365,11 @@ run_report (SafeguardCommand *command)
 {
   SafeguardDayNumber on;
 
-  if (options.output != NULL && !safeguard_cli_year_is_output (options.output))
-    return safeguard_command_misuse (command,
-                                     "--output cannot write this kind of file\n"
-                                     "Give a web page (.html), a workbook (.xlsx) or a folder.");
+  if (options.output != NULL && !is_word (options.output)
+      && !safeguard_cli_year_is_output (options.output))
+    return safeguard_command_misuse (
+        command, "--output cannot write this kind of file\n"
+                 "Give a Word file (.docx), a web page (.html), a workbook (.xlsx) or a folder.");
   if (!safeguard_command_check_arguments (command, 1, G_MAXUINT))
     return SAFEGUARD_EXIT_MISUSED;
 
@@ -379,14 +402,15 @@ const SafeguardCliVerb safeguard_cli_report = {
     .details = "Give the same files as for safeguard year. Put the written sections in the same\n"
                "folder: foreword.txt, effect.txt, scrutineer.txt, and one for each agency, such\n"
                "as police.txt. They can also be Word (.docx) files.\n\n"
-               "The web page and the CSV files are for publication. The --json output,\n"
+               "The Word draft has highlighted prompts where people must write. The Word draft,\n"
+               "the web page and the CSV files are for publication. The --json output,\n"
                "report.json and the workbook are for the business unit only. A label that\n"
                "libsafeguard does not recognise is published only if you approve it. --missing\n"
                "shows you how.\n\n"
                "Examples:\n"
                "  safeguard report office --year 2025-26\n"
                "  safeguard report office --year 2025-26 --missing\n"
-               "  safeguard report office --year 2025-26 --output yearly-report.html",
+               "  safeguard report office --year 2025-26 --output draft.docx",
     .options
     = {safeguard_cli_policy_options, safeguard_cli_packs_options, safeguard_cli_json_options,
        safeguard_cli_year_options, option_entries, safeguard_cli_force_options},

@@ -29,7 +29,7 @@ typedef struct
   SafeguardYearlyReport *report;
   SafeguardCatalogue *catalogue;
   const char *area;
-  gboolean csv, html, workbook;
+  gboolean csv, html, docx, workbook;
   GPtrArray *public_tables; /* NULL until one is needed */
 } Content;
 
@@ -204,6 +204,21 @@ add_csv (const SafeguardYearlyReport *report, SafeguardJson *builder)
 }
 
 static gboolean
+add_docx (const SafeguardYearlyReport *report, SafeguardJson *builder, GError **error)
+{
+  g_autoptr (GBytes) file = safeguard_report_write_docx (report, error);
+
+  if (file == NULL)
+    return FALSE;
+
+  g_autofree char *text = g_base64_encode (g_bytes_get_data (file, NULL), g_bytes_get_size (file));
+
+  safeguard_json_add_text (builder, "docx", text);
+
+  return TRUE;
+}
+
+static gboolean
 write_json (gpointer content, SafeguardJson *builder, GError **error)
 {
   const Content *self = content;
@@ -216,6 +231,8 @@ write_json (gpointer content, SafeguardJson *builder, GError **error)
 
       safeguard_json_add_text (builder, "html", page);
     }
+  if (self->docx && !add_docx (self->report, builder, error))
+    return FALSE;
   if (self->csv)
     add_csv (self->report, builder);
   if (self->workbook
@@ -273,6 +290,7 @@ list_parts (gpointer content, SafeguardResponse *response)
   safeguard_response_add_document (response, "report.html", SAFEGUARD_DOCUMENT_PUBLIC);
   safeguard_response_add_document (response, "report.xlsx", SAFEGUARD_DOCUMENT_PRIVATE);
   safeguard_response_add_document (response, "report.json", SAFEGUARD_DOCUMENT_PRIVATE);
+  safeguard_response_add_document (response, "report.docx", SAFEGUARD_DOCUMENT_PUBLIC);
 }
 
 static SafeguardListing *
@@ -358,6 +376,8 @@ make_document (gpointer content, const char *name, GError **error)
 
   if (g_str_equal (name, "report.html"))
     return safeguard_response_take_text (safeguard_report_write_page (self->report));
+  if (g_str_equal (name, "report.docx"))
+    return safeguard_report_write_docx (self->report, error);
 
   return g_str_equal (name, "report.json") ? make_json_file (self, error)
                                            : safeguard_report_write_workbook (self->report, error);
@@ -385,6 +405,7 @@ safeguard_door_answer_report (const SafeguardFileRequest *request, GError **erro
   asked.area = safeguard_node_as_text (safeguard_node_get (root, "policy"), log);
   safeguard_node_as_boolean (safeguard_node_get (root, "csv"), log, &self->csv);
   safeguard_node_as_boolean (safeguard_node_get (root, "html"), log, &self->html);
+  safeguard_node_as_boolean (safeguard_node_get (root, "docx"), log, &self->docx);
   safeguard_node_as_boolean (safeguard_node_get (root, "workbook"), log, &self->workbook);
   read_role (safeguard_node_get (root, "returns"), request->names, ROLE_RETURNS, roles, log);
   read_role (safeguard_node_get (root, "beside"), request->names, ROLE_BESIDE, roles, log);

@@ -16,8 +16,8 @@
  * g_autofree char *page = report != NULL ? safeguard_report_to_html (report, &error) : NULL;
  * ```
  *
- * Only the page and the tables whose ids start with `public/` are for the public. A report may be
- * shared between threads.
+ * Only the Word file, the page and the tables whose ids start with `public/` are for the public. A
+ * report may be shared between threads.
  *
  * Since: 1.3
  */
@@ -317,6 +317,26 @@ safeguard_report_to_html (SafeguardReport *self, GError **error)
   g_autoptr (GBytes) page = safeguard_response_make_document (self->response, "report.html", error);
 
   return page != NULL ? g_strndup (g_bytes_get_data (page, NULL), g_bytes_get_size (page)) : NULL;
+}
+
+/**
+ * safeguard_report_to_docx:
+ * @self: a report
+ * @error: return location for an error
+ *
+ * Makes the draft as a Word file (.docx). It has the same content as [method@Report.to_html], and
+ * also highlighted prompts where people must write.
+ *
+ * Returns: (transfer full): the Word file, or %NULL with an error
+ *
+ * Since: 1.3
+ */
+GBytes *
+safeguard_report_to_docx (SafeguardReport *self, GError **error)
+{
+  g_return_val_if_fail (is_report (self), NULL);
+
+  return safeguard_response_make_document (self->response, "report.docx", error);
 }
 
 /**

@@ -222,7 +222,7 @@ safeguard_report_add_audits (const SafeguardReportMaking *self)
       safeguard_listing_put_text (both[0], safeguard_year_has_come (one->reported, self->last)
                                                ? "reported"
                                            : is_done ? "done"
-                                                     : "not done");
+                                                     : SAFEGUARD_REPORT_AUDIT_NOT_DONE);
       safeguard_listing_put_text (both[1], safeguard_year_name (one->ref, one->theme));
       safeguard_listing_put_text (both[1], one->theme);
       safeguard_report_put_yes (both[1], safeguard_report_is_in_year (self, one->done));
@@ -418,7 +418,8 @@ safeguard_report_add_feedback (const SafeguardReportMaking *self)
         continue;
       safeguard_listing_put_text (listing, one->said);
       safeguard_listing_put_text (listing, one->how);
-      safeguard_listing_put_text (listing, safeguard_year_name (one->changed, "Nothing recorded"));
+      safeguard_listing_put_text (listing,
+                                  safeguard_year_name (one->changed, SAFEGUARD_REPORT_NO_CHANGE));
       safeguard_listing_put_text (rows, safeguard_year_name (one->who, one->how));
       safeguard_listing_put_day (rows, one->day);
       safeguard_report_put_yes (rows, one->changed != NULL);

@@ -95,8 +95,10 @@ GPtrArray *safeguard_report_list_public (const SafeguardYearlyReport *self);
 gboolean safeguard_report_shows_row (const SafeguardYearlyReport *self,
                                      const SafeguardListing *listing,
                                      guint row);
-/* One HTML file of those tables. (transfer full) */
+/* The public report as one HTML file. (transfer full) */
 char *safeguard_report_write_page (const SafeguardYearlyReport *self);
+/* The same report as a Word draft, with prompts where people must write. (transfer full) */
+GBytes *safeguard_report_write_docx (const SafeguardYearlyReport *self, GError **error);
 
 /* Adds a SafeguardYearRemark for each figure of these SafeguardListing that disagrees with others:
  * parts and totals, percentages and changes, one figure with two values. @texts keeps what they

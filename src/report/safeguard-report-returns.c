@@ -44,7 +44,7 @@ list_activity (SafeguardYearlyReport *report,
         continue;
 
       g_autofree char *what
-          = g_strconcat (row->name, row->in_part ? " (part of the year only)" : "",
+          = g_strconcat (row->name, row->in_part ? SAFEGUARD_REPORT_PART_OF_YEAR : "",
                          row->by != NULL ? ", " : NULL, row->by, ": ", row->group, NULL);
 
       safeguard_listing_put_text (listing, what);

@@ -10,6 +10,7 @@
 #include "safeguard-office-beside-private.h"
 #include "safeguard-office-words-private.h"
 #include "safeguard-report-labels-private.h"
+#include "safeguard-report-outline-private.h"
 
 /* (transfer full) */
 static char *
@@ -264,6 +265,16 @@ check_year (SafeguardYearlyReport *report, const char *text, const char *found_i
   return NULL;
 }
 
+/* People may edit our draft, so it is recognised by its headings and not by its seal. */
+static gboolean
+is_whole_report (const char *text)
+{
+  g_auto (GStrv) lines = g_strsplit (text, "\n", -1);
+
+  return g_strv_contains ((const char *const *)lines, SAFEGUARD_REPORT_IN_BRIEF)
+         && g_strv_contains ((const char *const *)lines, SAFEGUARD_REPORT_ABOUT);
+}
+
 /* The text to publish; NULL if there is none, which is noted. */
 static const char *
 read_section (SafeguardYearlyReport *report,
@@ -279,8 +290,10 @@ read_section (SafeguardYearlyReport *report,
     return NULL;
 
   g_autofree char *text = safeguard_report_remove_prompts (typed, title, &had_prompts);
-  const char *why = text == NULL ? "it is a template that has not been filled in"
-                                 : check_year (report, text, found_in);
+  const char *why = is_whole_report (typed)
+                        ? "it is a draft of the whole report. Save the section in a file of its own"
+                    : text == NULL ? "it is a template that has not been filled in"
+                                   : check_year (report, text, found_in);
 
   if (why != NULL)
     {
@@ -294,6 +307,19 @@ read_section (SafeguardYearlyReport *report,
   return g_string_chunk_insert (report->texts, text);
 }
 
+/* NULL if the report has no such section, and cannot have one. */
+static SafeguardReportSection *
+find_or_add_section (SafeguardYearlyReport *report, const char *id)
+{
+  const SafeguardOutlineEntry *entry = safeguard_report_find_outline_entry (id);
+
+  if (entry != NULL && entry->kind == SAFEGUARD_OUTLINE_OPTIONAL
+      && safeguard_report_find_section (report, id) == NULL)
+    safeguard_report_add_written (report, entry->id, entry->title, entry->author);
+
+  return safeguard_report_find_section (report, id);
+}
+
 void
 safeguard_report_take_writing (const SafeguardReportMaking *self,
                                const char *name,
@@ -302,7 +328,7 @@ safeguard_report_take_writing (const SafeguardReportMaking *self,
 {
   SafeguardYearlyReport *report = self->report;
   g_autofree char *stem = to_file_stem (name);
-  SafeguardReportSection *section = safeguard_report_find_section (report, stem);
+  SafeguardReportSection *section = find_or_add_section (report, stem);
   const char *agency = section != NULL ? section->agency : find_agency (self, stem);
 
   if (section == NULL && agency == NULL)

@@ -35,6 +35,7 @@ KINDS = {
     'agenda': Kind(('year', 'actions.csv', '--agenda', 'Executive', '--output'), 'out/a.docx', *DAYS, 0o600),
     'year pages': Kind(YEAR, 'out/executive.html', *DAYS, 0o600),
     'report page': Kind(REPORT, 'out/a.html', *AUTUMN, 0o644),
+    'report in Word': Kind(REPORT, 'out/a.docx', *AUTUMN, 0o644),
     'report workbook': Kind(('report', 'actions.csv', '--output'), 'out/a.xlsx', *YEARS, 0o600),
     'report folder': Kind(REPORT, 'out/report.json', *AUTUMN, 0o600),
     'Word document': Kind(MINUTES, 'out/a.docx', *DECEMBER, 0o600),

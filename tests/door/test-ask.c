@@ -568,6 +568,8 @@ test_report (void)
   g_autofree char *html = safeguard_report_to_html (report, NULL);
   const char *id = safeguard_report_get_table_ids (report)[0];
   g_autoptr (SafeguardTable) table = safeguard_report_make_table (report, id, NULL);
+  g_autoptr (GBytes) draft = safeguard_report_to_docx (report, NULL);
+  g_autoptr (GBytes) document = safeguard_response_make_document (response, "report.docx", NULL);
   GBytes *book = safeguard_report_to_workbook (report, &error);
 
   g_assert_cmpstr (json, ==, expected);
@@ -577,6 +579,8 @@ test_report (void)
   g_assert_cmpstr (safeguard_table_get_id (table), ==, id);
   g_assert_false (safeguard_response_is_document_private (response, "report.html"));
   g_assert_true (safeguard_response_is_document_private (response, "report.xlsx"));
+  g_assert_false (safeguard_response_is_document_private (response, "report.docx"));
+  g_assert_true (g_bytes_equal (draft, document));
   assert_workbook (book, error);
 }
 

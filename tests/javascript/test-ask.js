@@ -97,6 +97,7 @@ await test('the yearly report', async () => {
     assertEqual(report.tableIds.filter(id => !id.startsWith('public/')),
         [...Object.keys(answer.tables), 'about', 'contents', 'published', 'withheld']);
     assert(report.to_html().includes('2025-26'));
+    assertEqual(decode(report.to_docx().slice(0, 2)), 'PK');
     assertEqual(decode(report.to_workbook().slice(0, 2)), 'PK');
     const later = await Safeguard.Report.read_async([office], null, '2025-26', null, '2026-06-01');
     assertEqual(later.to_json(), report.to_json());

@@ -91,6 +91,10 @@ class ReportTest(unittest.TestCase):
         self.assertNotIn('returns_in_full', report.to_csv())
         report.to_workbook(self.home / 'report.xlsx')
         self.assertTrue(zipfile.is_zipfile(self.home / 'report.xlsx'))
+        for _ in range(2):
+            report.to_docx(self.home / 'draft.docx')
+        with zipfile.ZipFile(self.home / 'draft.docx') as draft:
+            self.assertIn(b'The year in brief', draft.read('word/document.xml'))
 
     def test_refusals(self):
         for code, call in (('unknown-key', lambda: safeguard.Report(self.office, owner='Police')),

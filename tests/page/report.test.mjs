@@ -51,6 +51,7 @@ test('what is missing, and the page, a table and the numbers saved', async () =>
   assert.match(sheet.text, /^\uFEFF.+,.+\n/);
   await assertAccessible(page);
 
+  assert.match((await press(page, 'Save report.docx')).text, /^PK[^]*word\/document\.xml/);
   const {text} = await press(page, 'Save report.html');
   await page.goto('about:blank');
   await page.setContent(text);

@@ -138,6 +138,7 @@ class AskTest(unittest.TestCase):
         self.assertEqual([report.make_table(name).id for name in report.table_ids], list(report.table_ids))
         self.assertIn('2025-26', report.to_html())
         self.assertEqual(report.to_workbook()[:2], b'PK')
+        self.assertIn(b'word/document.xml', report.to_docx())
         result = wait(lambda callback: Safeguard.Report.read_async(
             [file(OFFICE)], year='2025-26', on='2026-06-01', callback=callback))
         self.assertEqual(json.loads(Safeguard.Report.read_finish(result).to_json()), answer)

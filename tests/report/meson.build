@@ -7,7 +7,7 @@ test('report-numbers', python, args: files('test_numbers.py'), depends: safeguar
 test('report-verb', python, args: files('test_verb.py'), depends: safeguard_cli, env: cli_env, suite: 'report', timeout: 120)
 test('report-page', python, args: files('test_page.py'), depends: safeguard_cli, env: cli_env, suite: 'report', timeout: 120)
 test('report-drafts', python, args: files('test_drafts.py'), depends: safeguard_cli, env: cli_env, suite: 'report', timeout: 120)
-foreach name : ['word', 'html', 'percent', 'sentences']
+foreach name : ['paper', 'word', 'html', 'percent', 'sentences']
   test('report-' + name, python, args: files('test_' + name + '.py'), depends: safeguard_cli, env: cli_env, suite: 'report', timeout: 120)
 endforeach
 test('report-apart', python, args: files('test_apart.py'), depends: safeguard_cli, env: cli_env, suite: 'report')

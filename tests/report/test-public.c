@@ -245,10 +245,9 @@ test_page (void)
   g_assert_null (strstr (page, "SI1"));
   g_assert_null (strstr (page, "717"));
   g_assert_nonnull (strstr (page, "1,620"));
-  g_assert_nonnull (strstr (page, "<p>&lt;b&gt;One&lt;/b&gt;</p>\n<p>Two &amp; three</p>"));
-  g_assert_nonnull (strstr (page, "<strong>missing</strong></td><td>The guidance"));
-  g_assert_nonnull (strstr (page, "<rect y=\"56\" width=\"0\""));
-  g_assert_nonnull (strstr (page, "<rect y=\"94\" width=\"480\""));
+  g_assert_nonnull (strstr (page, "<p>&#60;b&#62;One&#60;/b&#62;</p>\n<p>Two &#38; three</p>"));
+  g_assert_nonnull (strstr (page, "<a id=\"activity\">"));
+  g_assert_null (strstr (page, "police"));
 }
 
 int

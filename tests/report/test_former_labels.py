@@ -33,7 +33,7 @@ class FormerLabelsTest(unittest.TestCase):
         done = self.call('office', '--year', year, '--returns', CENSUS, '--output', 'draft.html')
         self.assertEqual(done.returncode, 0, done.stderr)
         page = (self.home / 'draft.html').read_text('utf-8').replace('2022-23', '2024-25').replace('2023-24', '2025-26')
-        tables = re.findall(r'<table>.*?</table>', page, re.S)
+        tables = re.findall(r'<table aria-label.*?</table>', page, re.S)
         return re.sub(r'<td[^>]*>.*?</td>', '<td>50</td>', ''.join(t for t in tables if '>2024-25<' in t))
 
     def count_faults(self, draft, last_year):

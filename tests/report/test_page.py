@@ -5,11 +5,14 @@ import csv
 import datetime
 import decimal
 import html.parser
+import io
 import os
 import pathlib
+import re
 import subprocess
 import tempfile
 import unittest
+import zipfile
 
 COMMAND = os.environ['SAFEGUARD']
 DATA = pathlib.Path(os.environ['SAFEGUARD_SOURCE_ROOT']).parent / 'shared' / 'office' / 'tidy' / 'csv'
@@ -17,11 +20,12 @@ FIRST, LAST = datetime.date(2025, 4, 1), datetime.date(2026, 3, 31)
 
 
 class Page(html.parser.HTMLParser):
-    """Its tables by their captions, each a list of rows by heading."""
+    """Its tables by their captions, each a list of rows by heading. Its charts, each with values by label."""
 
     def __init__(self, text):
         super().__init__()
         self.tables, self.tags, self.text, self.rows = {}, collections.Counter(), '', []
+        self.charts = {}
         self.feed(text)
 
     def handle_starttag(self, tag, attrs):
@@ -36,11 +40,27 @@ class Page(html.parser.HTMLParser):
 
     def handle_endtag(self, tag):
         if tag == 'caption':
-            self.caption, self.rows = self.text, []
+            self.caption, self.rows = re.sub(r'^Table \d+: ', '', self.text), []
         elif tag in ('th', 'td'):
             self.rows[-1].append(self.text)
+        elif tag == 'figure':
+            self.charts[self.caption] = {row[0]: row[1] for row in self.rows}
+            del self.tables[self.caption]
         elif tag == 'table':
             self.tables[self.caption] = [dict(zip(self.rows[0], row)) for row in self.rows[1:]]
+
+
+def read_parts(file):
+    """The text of every part of a Word file, including the parts of the workbooks inside it."""
+    with zipfile.ZipFile(file) as archive:
+        parts = {'comment': archive.comment.decode()}
+        for name in archive.namelist():
+            if name.endswith('.xlsx'):
+                parts |= {f'chart data/{name}/{inner}': text
+                          for inner, text in read_parts(io.BytesIO(archive.read(name))).items()}
+            else:
+                parts[name] = name + archive.read(name).decode()
+    return parts
 
 
 def sheet(name):
@@ -143,7 +163,7 @@ class PageTest(unittest.TestCase):
             self.assertFalse(cells & set('12345'), caption)
 
     def test_pictures_inside_and_nothing_loaded(self):
-        self.assertGreaterEqual(self.page.tags['svg'], 4)
+        self.assertGreaterEqual(len(self.page.charts), 4)
         self.assertNotRegex(self.text, r'<script|<link|\bsrc=|url\(|href="[^#]')
 
 

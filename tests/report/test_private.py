@@ -13,6 +13,7 @@ import zipfile
 import test_verb
 from test_drafts import WORD, run, word
 from test_edges import paragraphs
+from test_page import read_parts
 
 MARKER = 'Zyxquill'
 # A cell that starts with ~ is free text, which the marker may replace or join.
@@ -85,11 +86,12 @@ class PrivateTest(unittest.TestCase):
     def publish(self, *paths):
         """The text of every public file, and the rows of each table by their label."""
         shutil.rmtree(self.home / 'out', ignore_errors=True)
-        for output in ('out', 'out/page.html'):
+        for output in ('out', 'out/draft.docx', 'out/page.html'):
             done = self.call(*(paths or ['office']), '--year', '2025-26', '--output', output)
             self.assertEqual(done.returncode, 0, done.stderr)
         self.told = done.stdout
-        files = {path: path.read_text('utf-8-sig') for path in (self.home / 'out').iterdir() if path.suffix != '.json'}
+        files = {path: '\n'.join(read_parts(path).values()) if path.suffix == '.docx' else path.read_text('utf-8-sig')
+                 for path in (self.home / 'out').iterdir() if path.suffix != '.json'}
         tables = {path.stem: {row[0]: row[1:] for row in list(csv.reader(io.StringIO(text)))[1:]}
                   for path, text in files.items() if path.suffix == '.csv'}
         return '\n'.join(path.name + text for path, text in files.items()), tables
@@ -113,6 +115,18 @@ class PrivateTest(unittest.TestCase):
             self.assertIn('We worked well.', text)
             self.assertEqual(tables['spending']['Total'], ['90.00'], seed)
             self.assertEqual(sum(float(row[0]) for row in tables['spending'].values()), 180, seed)
+
+    def test_a_marker_reaches_no_chart(self):
+        names = ['Police', 'Health', 'Probation', MARKER, f'Police ({MARKER})']
+        self.write('about.csv', f'Item,Value\nPartnership,{MARKER}\n')
+        self.write('agencies.csv', 'Agency,Statutory partner\n' + ''.join(f'{name},Yes\n' for name in names))
+        self.write('attendance.csv', 'Body,Date,Agency,Present\n' + ''.join(
+            f'Executive,{10 + day}/05/2025,{name},{"Yes" if day <= i else "No"}\n'
+            for i, name in enumerate(names) for day in range(5)))
+        self.assertNotIn(MARKER.lower(), self.publish()[0].lower())
+        charts = [text for name, text in read_parts(self.home / 'out' / 'draft.docx').items()
+                  if 'chart' in name and 'Probation' in text and 'Other' in text]
+        self.assertEqual(len(charts), 2, 'the chart and its embedded sheet')
 
     def test_the_same_office_without_markers_has_its_labels(self):
         self.generate(0, 0)
@@ -188,7 +202,7 @@ class PrivateTest(unittest.TestCase):
                               ('See 25/4.', False), ('We met 7 times.', True), ('A review. 7 themes.', True),
                               ('See no. 7 now.', False), ('We saw 254 and 148213.', True)):
             self.write('foreword.txt', f'First line.\n{text}\nLast line.')
-            page = re.search('<p>First line.<br>\n(.*)<br>\nLast line.', self.page()[1], re.DOTALL)[1]
+            page = re.search('<p>First line.<br>(.*)<br>Last line.', self.page()[1], re.DOTALL)[1]
             self.assertEqual(page, text if is_kept else '[Text about an individual review has been removed.]')
 
     def test_only_the_top_folder_or_a_named_file(self):

@@ -15,7 +15,7 @@ import subprocess
 import tempfile
 import unittest
 
-from test_page import Page
+from test_page import Page, read_parts
 
 CENSUS = pathlib.Path(os.environ['SAFEGUARD_SOURCE_ROOT']) / 'examples' / 'files' / 'census.xml'
 YEARS = ('2024-25', '2025-26')
@@ -125,7 +125,7 @@ def others(groups):
 
 
 class SecretsTest(unittest.TestCase):
-    def publish(self, *words, **sheets):
+    def publish(self, *words, word=False, **sheets):
         """The cells of the CSV files, which the page has too; and the page."""
         with tempfile.TemporaryDirectory() as folder:
             here = pathlib.Path(folder)
@@ -135,9 +135,10 @@ class SecretsTest(unittest.TestCase):
                     csv.writer(file).writerows(rows)
             (here / 'office' / 'safeguard-year.txt').write_text(
                 ''.join(f'publish {row[0]} = yes\n' for row in sheets.get('Scorecard', [])))
-            for output in ('out', 'page.html'):
+            for output in ('out', 'page.html') + ('draft.docx',) * word:
                 subprocess.run([os.environ['SAFEGUARD'], 'report', 'office', *(words or ('--year', YEARS[1])),
                                 '--output', output], cwd=here, capture_output=True, check=True)
+            self.word = read_parts(here / 'draft.docx') if word else None
             text = (here / 'page.html').read_text(encoding='utf-8')
             tables = {path.stem: list(csv.reader(path.read_text(encoding='utf-8-sig').splitlines()))[1:]
                       for path in (here / 'out').glob('*.csv')}
@@ -149,7 +150,7 @@ class SecretsTest(unittest.TestCase):
                 for name, rows in tables.items() for row in rows for i, cell in enumerate(row)}, text
 
     def test_nothing_suppressed_follows(self):
-        n_proved = n_large = n_shown = n_shares = 0
+        n_proved = n_large = n_shown = n_shares = n_drawn = 0
         for seed in range(int(os.environ.get('SAFEGUARD_OFFICES', 60))):
             office = Office(seed)
             shown, text = self.publish(Scorecard=[HEAD] + sum(office.blocks, []), Audits=office.audits)
@@ -171,17 +172,35 @@ class SecretsTest(unittest.TestCase):
             marks = {shown['activity_by_quarter', 'Share', i] == '*' for i in range(1, 6)}
             self.assertIn(marks, [{True}] if office.few else [{True}, {False}], seed)
             n_shares += marks == {False}
-            drawn = re.findall(r'<text y="\d+">([^<]*)</text><rect[^>]*><text[^>]*>2024-25: ([\d,]+)</text>\n'
-                               r'<rect[^>]*><text[^>]*>2025-26: ([\d,]+)<', text)
             pairs = [(row[0], shown['activity', row[0], 1], shown['activity', row[0], 2])
                      for row in sum(office.blocks, []) if row[1] != 'Percent']
-            self.assertEqual([tuple(cell.replace(',', '') for cell in pair) for pair in drawn],
-                             [pair for pair in pairs if pair[1].isdigit() and pair[2].isdigit()])
-            self.assertEqual(text.count('>2025-26: '), len(drawn))
+            changes = {label: 100 * (int(after) / int(before) - 1)
+                       for label, before, after in pairs if before.isdigit() and after.isdigit() and int(before)}
+            for label, drawn in Page(text).charts.get('Change in activity since last year', {}).items():
+                self.assertAlmostEqual(float(re.sub('[,%]', '', drawn)), changes[label], delta=.051)
+                n_drawn += 1
         print(f'{n_proved} numbers proved; {n_shown} of {n_large} large counts and {n_shares} percentages shown')
         self.assertGreater(n_proved, 500)
         self.assertGreater(n_shown, n_large / 2)
         self.assertGreater(n_shares, 5)
+        self.assertGreater(n_drawn, 20)
+
+    def test_the_word_file_does_not_depend_on_a_suppressed_number(self):
+        """Offices whose public tables are the same must have the same sentences, charts and properties."""
+        results = []
+        for few, ref in ((1, 'SI'), (2, 'Case '), (4, 'SI')):
+            rows = [['Referrals', 'Number'] + [700] * 4 + [650] * 4, ['Contacts', 'Number'] + [3001] * 4 + [3333] * 4,
+                    ['Missing', 'Number'] + [111] * 4 + [130] * 4, ['Deaths', 'Number', 47, 0, 0, 0, 0, few, 0, 0]]
+            shown, text = self.publish(
+                word=True, Scorecard=[HEAD] + rows,
+                Audits=[['Theme', 'Done on', 'Cases or returns asked', 'Cases or returns received', 'Good or better'],
+                        ['Neglect', '14/05/2025', 19, 19, few]],
+                Incidents=[['Ref', 'What', 'Became known', 'Notified']]
+                + [[f'{ref}{i}', 'Serious harm', '06/08/2025', '07/08/2025'] for i in range(few)])
+            self.assertEqual(shown['activity', 'Deaths', 2], '*')
+            self.assertTrue(any(name.startswith('chart data/') for name in self.word))
+            results.append((shown, text, self.word))
+        self.assertEqual(results[1:], results[:-1])
 
     def test_a_percentage_dates_no_incident(self):
         rows = {'In time': ['', 100, '', 0], 'Deaths': [0, 0, 1.4, 0], 'Even': [100] * 4,
@@ -205,13 +224,13 @@ class SecretsTest(unittest.TestCase):
 
     def test_rows_do_not_count_the_incidents(self):
         shown, text = self.publish(
-            Incidents=[['Ref', 'What', 'Became known', 'Notified']]
+            word=True, Incidents=[['Ref', 'What', 'Became known', 'Notified']]
             + [[ref, 'Serious harm', '06/08/2025', '07/08/2025'] for ref in ('SI1', 'Child B')],
             Fund=[['Date', 'Kind', 'Agency or supplier', 'For', 'Amount']]
             + [['28/04/2025', 'Spending', 'Author', what, 500] for what in ('Review/si1', "Child B's review", 'Rooms')])
         self.assertEqual({at[1]: float(cell) for at, cell in shown.items() if at[0] == 'spending' and at[2] == 1},
                          {'Individual reviews': 1000, 'Rooms': 500, 'Total': 1500})
-        self.assertNotRegex(text, '(?i)si1|child b')
+        self.assertNotRegex(text + ''.join(self.word.values()), '(?i)si1|child b')
 
 
 if __name__ == '__main__':

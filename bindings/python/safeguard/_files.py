@@ -15,6 +15,21 @@ File = Union[Path, bytes, bytearray, memoryview, IO[bytes]]
 Self = TypeVar('Self', bound='Subject')
 
 
+def check_output(path: Path, force: bool, kind: str) -> bytes:
+    """Checks the arguments of a method that saves a file, and returns the path as bytes."""
+    if not isinstance(path, (str, os.PathLike)):
+        raise refusal('wrong-type', f'expected a path for the {kind}, but found {type(path).__name__}')
+    if not isinstance(force, bool):
+        raise refusal('wrong-type', f'expected True or False, but found {type(force).__name__}', 'force')
+    try:
+        target = os.fsencode(path)
+    except UnicodeEncodeError as error:
+        raise refusal('file-unwritable', 'the path contains an invalid character') from error
+    if b'\0' in target:
+        raise refusal('file-unwritable', 'the path contains a NUL character')
+    return target
+
+
 def _is_one(files: Any) -> bool:
     return (isinstance(files, (str, os.PathLike, bytes, bytearray, memoryview)) or hasattr(files, 'to_csv')
             or hasattr(files, 'read') or not isinstance(files, Iterable))
@@ -85,16 +100,7 @@ class Subject:
         replaced only if it is an earlier workbook that has not been edited. With force=True, any file is replaced
         except one of the input files.
         """
-        if not isinstance(path, (str, os.PathLike)):
-            raise refusal('wrong-type', f'expected a path for the workbook, but found {type(path).__name__}')
-        if not isinstance(force, bool):
-            raise refusal('wrong-type', f'expected True or False, but found {type(force).__name__}', 'force')
-        try:
-            target = os.fsencode(path)
-        except UnicodeEncodeError as error:
-            raise refusal('file-unwritable', 'the path contains an invalid character') from error
-        if b'\0' in target:
-            raise refusal('file-unwritable', 'the path contains a NUL character')
+        target = check_output(path, force, 'workbook')
         answer = self._ask(**{**keys, 'workbook': True})
         _library.write_private_file(target, base64.b64decode(answer['workbook']), self._inputs, force)
         if 'last_year_left_out' in answer:

@@ -1,11 +1,14 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
 """A partnership's yearly report."""
+import base64
 from typing import Any, Dict, Iterable, List, Mapping, Optional, Union
 
+from . import _library
 from ._door import SHARED, Answer, Door
 from ._error import refusal
-from ._files import File, _read
+from ._files import File, _read, check_output
 from ._office import OfficeSubject, find_files, name_each, name_files
+from ._request import Path
 from ._year import Listing
 
 Files = Union[File, Iterable[File], Mapping[str, File]]
@@ -19,7 +22,8 @@ class Report(OfficeSubject):
     the council's returns, in any form that `Caseload` reads. The keyword arguments are year, policy and on (today by
     default).
 
-    `answer` and the tables are for the business unit only. Publish only the output of `to_html()` and `to_csv()`.
+    `answer` and the tables are for the business unit only. Publish only the output of `to_docx()`, `to_html()` and
+    `to_csv()`.
     """
     __module__ = 'safeguard'
     _VERB = 'report'
@@ -44,7 +48,7 @@ class Report(OfficeSubject):
 
     @property
     def published(self) -> List[Dict[str, Any]]:
-        """All the text that `to_html()` and `to_csv()` take from the files. Check it before you publish."""
+        """All the text that the published report takes from the files. Check it before you publish."""
         return list(self.answer['published'])
 
     @property
@@ -66,6 +70,14 @@ class Report(OfficeSubject):
     def to_pandas(self, name: str) -> Any:
         """Returns `table()` as a DataFrame."""
         return self.table(name).to_pandas()
+
+    def to_docx(self, path: Path, *, force: bool = False) -> None:
+        """Saves the draft as a Word file, with highlighted prompts where people must write.
+
+        At first only its owner can read it. A draft that has been edited is replaced only with force=True.
+        """
+        target = check_output(path, force, 'Word file')
+        _library.write_private_file(target, base64.b64decode(self._ask(docx=True)['docx']), self._inputs, force)
 
     def to_html(self) -> str:
         """Returns the report as an HTML page for publication."""

@@ -39,9 +39,16 @@ export async function refusal(file, withXml = true) {
 
 /**
  * @param {string} name
+ * @param {string} text the file in base64
+ * @param {string} type
+ */
+export function saveBase64(name, text, type) {
+  const plain = atob(text);
+  saveFile(name, new Uint8Array(plain.length).map((_, at) => plain.charCodeAt(at)), type);
+}
+
+/**
+ * @param {string} name
  * @param {string} text the workbook in base64
  */
-export function saveWorkbook(name, text) {
-  const plain = atob(text);
-  saveFile(name, new Uint8Array(plain.length).map((_, at) => plain.charCodeAt(at)), XLSX);
-}
+export const saveWorkbook = (name, text) => saveBase64(name, text, XLSX);

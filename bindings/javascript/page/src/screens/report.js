@@ -1,10 +1,11 @@
 // SPDX-License-Identifier: LGPL-2.1-or-later
 /* eslint-env browser */
 import {button, details, element, paragraph} from '../elements.js';
-import {describeError, ending, refusal} from '../files.js';
+import {describeError, ending, refusal, saveBase64} from '../files.js';
 import {saveFile} from '../record.js';
 
 const TITLE = 'Prepare your yearly report';
+const DOCX = 'application/vnd.openxmlformats-officedocument.wordprocessingml.document';
 
 /** @param {string} text */
 const subheading = text => element('h2', {class: 'govuk-heading-m'}, text);
@@ -43,7 +44,7 @@ function upload(id, accept, take) {
 }
 
 /** @param {import('../../../../node/index').Report} answer */
-function result({html = '', csv = [], ...own}) {
+function result({html = '', docx = '', csv = [], ...own}) {
   return [...own.notices.map(line => paragraph(line)),
     ...listed('Missing content', own.missing.map(one => `${one.title}: ${one.missing}${one.owed_by ? ` (to be provided by ${one.owed_by})` : ''}`)),
     ...listed('Figures that do not match', own.faults.map(one => one.says)),
@@ -55,7 +56,9 @@ function result({html = '', csv = [], ...own}) {
       paragraph('These are counted under “Other” or left out. If a label is safe to publish, copy its line into a text file called ' +
         'safeguard-year.txt. Then open that file together with your records.')],
     subheading('Save the report'),
-    button('Save report.html', () => saveFile('report.html', html, 'text/html'), true),
+    paragraph('The Word draft has highlighted prompts where people must write. The web page has the same content without the prompts.'),
+    element('div', {class: 'govuk-button-group'}, button('Save report.docx', () => saveBase64('report.docx', docx, DOCX), true),
+      button('Save report.html', () => saveFile('report.html', html, 'text/html'))),
     details('Save a table as CSV', ...csv.map(table =>
       element('div', {}, button(table.title, () => saveFile(`${table.id}.csv`, `\uFEFF${table.text}`, 'text/csv'))))),
     subheading('For the business unit only'),
@@ -147,7 +150,7 @@ export function report(tools) {
     show([element('p', {class: 'govuk-body', role: 'status'}, 'Reading your files.'), button('Stop', close)]);
     node.setAttribute('aria-busy', 'true');
     const answer = await tools.report([...records, ...returns], {on: tools.now().slice(0, 10), year: year.value.trim() || null,
-      policy: area.value || null, returns: returns.map(file => file.name), html: true, csv: true}).catch(error => {
+      policy: area.value || null, returns: returns.map(file => file.name), html: true, docx: true, csv: true}).catch(error => {
       if (mine === asked)
         show([]);
       throw error;

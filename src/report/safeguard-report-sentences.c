@@ -1,0 +1,640 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* States what each public table shows. A sentence that needs an unknown figure is left out. */
+#include "safeguard-report-sentences-private.h"
+
+#include <math.h>
+#include <string.h>
+
+#include "safeguard-report-labels-private.h"
+#include "safeguard-report-making-private.h"
+
+/* --- reading a table */
+
+guint
+safeguard_public_table_count_rows (const SafeguardPublicTable *self)
+{
+  guint n_rows = safeguard_listing_get_n_rows (self->listing);
+
+  return self->has_total && n_rows > 0 ? n_rows - 1 : n_rows;
+}
+
+static SafeguardListingCell
+find_cell (const SafeguardPublicTable *self, guint row, const char *column)
+{
+  for (guint i = 0; i < self->listing->columns->len; i++)
+    if (g_str_equal (g_array_index (self->listing->columns, SafeguardListingColumn, i).id, column))
+      return safeguard_listing_read_cell (self->listing, row, i);
+
+  return (SafeguardListingCell){NULL};
+}
+
+double
+safeguard_public_table_get_figure (const SafeguardPublicTable *self, guint row, const char *column)
+{
+  SafeguardListingCell cell = find_cell (self, row, column);
+
+  return cell.has_number && cell.text == NULL ? cell.number : NAN;
+}
+
+const char *
+safeguard_public_table_get_label (const SafeguardPublicTable *self, guint row)
+{
+  const char *label = safeguard_listing_read_cell (self->listing, row, 0).text;
+
+  return label != NULL ? label : "";
+}
+
+gboolean
+safeguard_public_table_is_unnamed (const SafeguardPublicTable *self, guint row)
+{
+  static const char *const labels[]
+      = {"",         SAFEGUARD_REPORT_OTHER,        "Others", SAFEGUARD_REPORT_SOME_REVIEW,
+         "No group", SAFEGUARD_REPORT_NOT_RECORDED, NULL};
+
+  return g_strv_contains (labels, safeguard_public_table_get_label (self, row));
+}
+
+static double
+find_change (double before, double after)
+{
+  return before > 0 && after >= 0 ? 100 * (after - before) / before : NAN;
+}
+
+static gboolean
+covers_whole_year (const SafeguardPublicTable *self, guint row)
+{
+  return !g_str_has_suffix (safeguard_public_table_get_label (self, row),
+                            SAFEGUARD_REPORT_PART_OF_YEAR);
+}
+
+double
+safeguard_public_table_get_change (const SafeguardPublicTable *self, guint row)
+{
+  return covers_whole_year (self, row)
+             ? find_change (safeguard_public_table_get_figure (self, row, "last_year"),
+                            safeguard_public_table_get_figure (self, row, "this_year"))
+             : NAN;
+}
+
+typedef struct
+{
+  const SafeguardPublicTable *table;
+  guint n_rows;
+  GPtrArray *sentences;
+} Writer;
+
+static double
+figure (const Writer *self, guint row, const char *column)
+{
+  return safeguard_public_table_get_figure (self->table, row, column);
+}
+
+static const char *
+label (const Writer *self, guint row)
+{
+  return safeguard_public_table_get_label (self->table, row);
+}
+
+/* The total as it is printed, which leaves out blank cells. */
+static double
+recorded_total (const Writer *self, const char *column)
+{
+  return self->table->has_total ? figure (self, self->n_rows, column) : NAN;
+}
+
+/* NAN if a blank cell makes the total incomplete. */
+static double
+total (const Writer *self, const char *column)
+{
+  for (guint row = 0; row < self->n_rows; row++)
+    if (isnan (figure (self, row, column)) && find_cell (self->table, row, column).text == NULL)
+      return NAN;
+
+  return recorded_total (self, column);
+}
+
+static double
+figure_of (const Writer *self, const char *row_label, const char *column)
+{
+  for (guint row = 0; row < self->n_rows; row++)
+    if (g_str_equal (label (self, row), row_label))
+      return figure (self, row, column);
+
+  return NAN;
+}
+
+/* The number of items, if each has a row of its own. The count is never given beside an unnamed
+ * row, because that would show how many records the row combines. */
+static double
+count_items (const Writer *self)
+{
+  for (guint row = 0; row < self->n_rows; row++)
+    if (safeguard_public_table_is_unnamed (self->table, row))
+      return NAN;
+
+  return self->table->has_every_row ? (double)self->n_rows : NAN;
+}
+
+/* FALSE unless one named row is certainly larger than all the others. */
+static gboolean
+find_largest (const Writer *self, const char *column, guint *largest)
+{
+  guint n_tied = 0;
+
+  *largest = 0;
+  for (guint row = 0; row < self->n_rows; row++)
+    {
+      if (!(figure (self, row, column) >= 0))
+        return FALSE;
+      if (figure (self, row, column) > figure (self, *largest, column))
+        *largest = row;
+    }
+  for (guint row = 0; row < self->n_rows; row++)
+    n_tied += figure (self, row, column) == figure (self, *largest, column);
+
+  return self->n_rows > 1 && n_tied == 1
+         && !safeguard_public_table_is_unnamed (self->table, *largest);
+}
+
+static double
+share (double part, double whole)
+{
+  return whole > 0 && part >= 0 && part <= whole ? floor (100 * part / whole + 0.5) : NAN;
+}
+
+/* --- writing a sentence */
+
+static void
+append_figure (GString *text, char mark, double value)
+{
+  g_autofree char *number
+      = safeguard_listing_say_number (value, mark == '$'   ? SAFEGUARD_COLUMN_PENCE
+                                             : mark == '%' ? SAFEGUARD_COLUMN_PERCENT
+                                                           : SAFEGUARD_COLUMN_NUMBER);
+
+  if (mark == '$' && g_str_has_suffix (number, ".00"))
+    number[strlen (number) - strlen (".00")] = '\0';
+  g_string_append (text, value == 0 && mark == '#'   ? "no"
+                         : value == 0 && mark == '^' ? "none"
+                                                     : number);
+}
+
+/* Adds a sentence, and returns TRUE, unless one of @figures is NAN. In @pattern:
+ *
+ *   @      is @name
+ *   =      is the next figure. So are # ("no" for 0), ^ ("none" for 0), $ (pence) and %
+ *   {a|b}  is a if the last figure was 1, and otherwise b */
+static gboolean
+add_sentence (Writer *self, const char *name, const char *pattern, const double *figures, gsize n)
+{
+  for (gsize i = 0; i < n; i++)
+    if (isnan (figures[i]))
+      return FALSE;
+
+  GString *text = g_string_new (NULL);
+  gsize n_used = 0;
+
+  for (const char *at = pattern; *at != '\0'; at++)
+    if (*at == '@')
+      g_string_append (text, name);
+    else if (strchr ("=#^$%", *at) != NULL && n_used < n)
+      append_figure (text, *at, figures[n_used++]);
+    else if (*at == '{')
+      {
+        const char *bar = strchr (at, '|'), *end = strchr (at, '}');
+
+        if (n_used > 0 && figures[n_used - 1] == 1)
+          g_string_append_len (text, at + 1, bar - at - 1);
+        else
+          g_string_append_len (text, bar + 1, end - bar - 1);
+        at = end;
+      }
+    else
+      g_string_append_c (text, *at);
+  text->str[0] = g_ascii_toupper (text->str[0]);
+  g_ptr_array_add (self->sentences, g_string_free (text, FALSE));
+
+  return TRUE;
+}
+
+#define SAY_OF(self, name, pattern, ...)                                                           \
+  add_sentence (self, name, pattern, (const double[]){__VA_ARGS__},                                \
+                sizeof ((const double[]){__VA_ARGS__}) / sizeof (double))
+#define SAY(self, pattern, ...) SAY_OF (self, "", pattern, __VA_ARGS__)
+
+/* "@subject rose from 80 to 100 (up 25%)." @mark is that of the two figures. */
+static void
+say_change (
+    Writer *self, const char *name, const char *subject, char mark, double before, double after)
+{
+  double percent = round (10 * fabs (find_change (before, after))) / 10;
+  gboolean is_rise = after > before;
+  g_autofree char *pattern
+      = before == after ? g_strdup_printf ("%s stayed at %c, the same as last year.", subject, mark)
+                        : g_strdup_printf ("%s %s from %c to %c%s.", subject,
+                                           is_rise ? "rose" : "fell", mark, mark,
+                                           !(percent > 0) ? ""
+                                           : is_rise      ? " (up %)"
+                                                          : " (down %)");
+
+  SAY_OF (self, name, pattern, before, after, percent > 0 ? percent : 0);
+}
+
+/* --- actions */
+
+static void
+describe_priorities (Writer *self)
+{
+  double open = total (self, "open_at_the_end"), overdue = total (self, "late_at_the_end");
+  double dated = total (self, "done_with_a_due_day"), on_time = total (self, "done_in_time");
+
+  if (!SAY (self,
+            "The partnership completed # {action|actions} during the year, and ^ {was|were} "
+            "still open at year end.",
+            total (self, "done"), open))
+    SAY (self, "At year end, # {action was|actions were} recorded as open.", open);
+  if (open > 0)
+    SAY (self, "At that point, # {action was|actions were} overdue.", overdue);
+  SAY (self,
+       "The year began with # open {action|actions}, and # new {action was|actions were} "
+       "raised.",
+       total (self, "open_at_the_start"), total (self, "raised"));
+  if (dated > 1)
+    SAY (self, "Of the = completed actions that had a due date, ^ {was|were} on time (%).", dated,
+         on_time, share (on_time, dated));
+}
+
+static void
+describe_little_progress (Writer *self)
+{
+  for (guint row = 0; row < self->n_rows; row++)
+    SAY_OF (self, label (self, row),
+            "Under “@”, # {action was|actions were} completed and ^ {was|were} open at year end.",
+            figure (self, row, "done"), figure (self, row, "open_at_the_end"));
+}
+
+static void
+describe_sources (Writer *self)
+{
+  static const char *const sources[][2]
+      = {{"Review", "reviews"}, {"Audit", "audits"}, {"Inspection", "inspections"}};
+
+  for (guint i = 0; i < G_N_ELEMENTS (sources); i++)
+    SAY_OF (self, sources[i][1],
+            "From @, # {action was|actions were} completed during the year and ^ {was|were} "
+            "still open at year end.",
+            figure_of (self, sources[i][0], "done"),
+            figure_of (self, sources[i][0], "open_at_the_end"));
+  if (self->sentences->len == 0)
+    SAY (self, "From all sources, # {action was|actions were} recorded as open at year end.",
+         total (self, "open_at_the_end"));
+}
+
+/* --- lists of counts */
+
+static void
+describe_counts (Writer *self)
+{
+  /* A row that starts "Of these" is described together with the row above it. */
+  static const struct
+  {
+    const char *label, *pattern, *part;
+  } rows[] = {
+      {"Serious incidents identified",
+       "During the year, # serious {incident was|incidents were} identified.",
+       "Of these, ^ {was|were} notified within 5 working days."},
+      {"Rapid reviews completed", "The partnership completed # rapid {review|reviews}.",
+       "Of these, ^ {was|were} completed within 15 working days."},
+      {"Local reviews published", "The partnership published # local {review|reviews}."},
+      {"Local reviews in progress at year end",
+       "At year end, # local {review was|reviews were} in progress."},
+      {"Decisions taken", "The partnership recorded # {decision|decisions}."},
+      {"Risks opened", "During the year, # {risk was|risks were} added to the risk register."},
+      {"Risks closed", "In the same period, # {risk was|risks were} closed."},
+      {"Risks open at year end", "At year end, # {risk was|risks were} open."},
+      {"Policies reviewed", "The partnership reviewed # {policy|policies}."},
+      {"Policies overdue for review at year end",
+       "At year end, # {policy was|policies were} overdue for review."},
+      {"Disputes raised", "Agencies raised # {dispute|disputes} with each other.",
+       "Of these, ^ had ended by year end."},
+  };
+
+  for (guint row = 0; row < self->n_rows; row++)
+    for (guint i = 0; i < G_N_ELEMENTS (rows); i++)
+      if (g_str_equal (label (self, row), rows[i].label)
+          && SAY (self, rows[i].pattern, figure (self, row, "number")) && rows[i].part != NULL
+          && figure (self, row, "number") > 0 && row + 1 < self->n_rows)
+        SAY (self, rows[i].part, figure (self, row + 1, "number"));
+}
+
+static void
+describe_ended_disputes (Writer *self)
+{
+  guint row;
+
+  if (!find_largest (self, "number", &row)
+      || !SAY_OF (self, label (self, row),
+                  "Of the = disputes that ended, the largest group was “@”, with =.",
+                  total (self, "number"), figure (self, row, "number")))
+    SAY (self, "In total, # {dispute|disputes} ended during the year.", total (self, "number"));
+}
+
+/* --- learning */
+
+static void
+describe_audits (Writer *self)
+{
+  double n_named = 0, n_done = 0;
+
+  for (guint row = 0; row < self->n_rows; row++)
+    {
+      const char *state = find_cell (self->table, row, "state").text;
+
+      if (state == NULL || safeguard_public_table_is_unnamed (self->table, row))
+        continue;
+      n_named++;
+      n_done += !g_str_equal (state, SAFEGUARD_REPORT_AUDIT_NOT_DONE);
+    }
+  if (n_named > 0)
+    SAY (self, "Of the = {audit|audits} named in this report, ^ had been completed by year end.",
+         n_named, n_done);
+}
+
+static void
+describe_training (Writer *self)
+{
+  double attended = total (self, "came"), booked = total (self, "booked");
+
+  if (!SAY (self,
+            "The partnership held = training {course|courses}, with # "
+            "{attendance|attendances} in total.",
+            count_items (self), attended)
+      && !SAY (self, "The partnership held = training {course|courses}.", count_items (self)))
+    SAY (self, "Training courses had # recorded {attendance|attendances}.",
+         recorded_total (self, "came"));
+  if (booked > 1)
+    SAY (self, "Of the = places available, = were booked (%).", total (self, "places"), booked,
+         share (booked, total (self, "places")));
+}
+
+static void
+describe_learners (Writer *self)
+{
+  double all = total (self, "came");
+  guint row;
+
+  if (!find_largest (self, "came", &row)
+      || !SAY_OF (self, label (self, row),
+                  "The largest group of learners came from @, with = of the = attendances (%).",
+                  figure (self, row, "came"), all, share (figure (self, row, "came"), all)))
+    SAY (self, "The learner's agency was recorded for # {attendance|attendances}.", all);
+}
+
+static void
+describe_training_impact (Writer *self)
+{
+  double answered = total (self, "answered"), changed = total (self, "changed_how_they_work");
+
+  if (!SAY (self,
+            "Three months after their training, # {learner was|learners were} surveyed and "
+            "^ responded.",
+            total (self, "asked"), answered))
+    SAY (self, "Three months after their training, # {learner was|learners were} surveyed.",
+         total (self, "asked"));
+  if (answered > 1)
+    SAY (self, "Of the = who responded, ^ said that they had changed their practice (%).", answered,
+         changed, share (changed, answered));
+}
+
+static void
+describe_feedback (Writer *self)
+{
+  double n_changes = 0;
+
+  for (guint row = 0; row < self->n_rows; row++)
+    n_changes
+        += g_strcmp0 (find_cell (self->table, row, "changed").text, SAFEGUARD_REPORT_NO_CHANGE)
+           != 0;
+  SAY (self,
+       "This report includes = {item|items} of feedback from children and families, and ^ "
+       "led to a recorded change.",
+       self->n_rows, n_changes);
+}
+
+/* --- activity */
+
+typedef struct
+{
+  double n_rose, n_fell, n_same;
+  guint last_row;
+} Comparison;
+
+static Comparison
+compare_columns (const Writer *self, const char *before, const char *after)
+{
+  Comparison result = {0};
+
+  for (guint row = 0; row < self->n_rows; row++)
+    {
+      double difference = figure (self, row, after) - figure (self, row, before);
+
+      if (isnan (difference) || !covers_whole_year (self->table, row))
+        continue;
+      result.n_rose += difference > 0;
+      result.n_fell += difference < 0;
+      result.n_same += difference == 0;
+      result.last_row = row;
+    }
+
+  return result;
+}
+
+/* Returns the number of rows that were compared. It says nothing if there are fewer than two. */
+static double
+say_comparison (Writer *self, const char *items, Comparison found)
+{
+  double n = found.n_rose + found.n_fell + found.n_same;
+
+  if (n > 1)
+    SAY_OF (self, items,
+            found.n_same > 0 ? "Of the = @, ^ rose, ^ fell and ^ stayed the same."
+                             : "Of the = @, ^ rose and ^ fell.",
+            n, found.n_rose, found.n_fell, found.n_same);
+
+  return n;
+}
+
+/* @sign is 1 for rises and -1 for falls. */
+static void
+say_largest_change (Writer *self, int sign, const char *subject)
+{
+  double most = 0;
+  guint largest = 0, n_tied = 0;
+
+  for (guint row = 0; row < self->n_rows; row++)
+    {
+      double change = sign * safeguard_public_table_get_change (self->table, row);
+
+      /* A rise from nothing has no percentage, so no other rise is the largest. */
+      if (sign > 0 && figure (self, row, "last_year") == 0 && figure (self, row, "this_year") > 0)
+        return;
+      n_tied = change > most ? 1 : n_tied + (change == most);
+      if (change > most)
+        {
+          most = change;
+          largest = row;
+        }
+    }
+  if (most > 0 && n_tied == 1)
+    say_change (self, label (self, largest), subject, '=', figure (self, largest, "last_year"),
+                figure (self, largest, "this_year"));
+}
+
+static void
+describe_activity (Writer *self)
+{
+  Comparison found = compare_columns (self, "last_year", "this_year");
+  double n = say_comparison (
+      self, "published measures of activity that can be compared with last year", found);
+
+  if (n > 1)
+    {
+      say_largest_change (self, 1, "The largest percentage rise was in “@”, which");
+      say_largest_change (self, -1, "The largest percentage fall was in “@”, which");
+    }
+  else if (n == 1)
+    say_change (self, label (self, found.last_row), "The figure for “@”", '=',
+                figure (self, found.last_row, "last_year"),
+                figure (self, found.last_row, "this_year"));
+  for (guint row = 0; row < self->n_rows && self->sentences->len == 0; row++)
+    SAY_OF (self, label (self, row), "This year's figure for “@” was =.",
+            figure (self, row, "this_year"));
+}
+
+static void
+describe_quarters (Writer *self)
+{
+  static const char *const quarters[][2] = {{"q4", "In January to March, “@” was %."},
+                                            {"q3", "In October to December, “@” was %."},
+                                            {"q2", "In July to September, “@” was %."},
+                                            {"q1", "In April to June, “@” was %."}};
+
+  say_comparison (self,
+                  "published percentages that have a figure for January to March in both years",
+                  compare_columns (self, "last_q4", "q4"));
+  for (guint i = 0; i < G_N_ELEMENTS (quarters); i++)
+    for (guint row = 0; row < self->n_rows && self->sentences->len == 0; row++)
+      SAY_OF (self, label (self, row), quarters[i][1], figure (self, row, quarters[i][0]));
+}
+
+/* --- the partnership */
+
+static void
+describe_meetings (Writer *self)
+{
+  double cancelled = recorded_total (self, "cancelled");
+
+  SAY (self,
+       cancelled > 0
+           ? "The records show that # {meeting was|meetings were} held and = {was|were} cancelled."
+           : "The records show that # {meeting was|meetings were} held.",
+       recorded_total (self, "held"), cancelled > 0 ? cancelled : 0);
+}
+
+static void
+describe_attendance (Writer *self)
+{
+  double lowest = INFINITY, highest = -INFINITY;
+
+  SAY (self, "Attendance at meetings was % (= of = possible {attendance|attendances}).",
+       recorded_total (self, "percent"), total (self, "present"), total (self, "expected"));
+  for (guint row = 0; row < self->n_rows; row++)
+    if (!safeguard_public_table_is_unnamed (self->table, row))
+      {
+        lowest = fmin (lowest, figure (self, row, "percent"));
+        highest = fmax (highest, figure (self, row, "percent"));
+      }
+  if (lowest < highest)
+    SAY (self, "Among the agencies named, the lowest attendance was % and the highest was %.",
+         lowest, highest);
+}
+
+static void
+describe_contributions (Writer *self)
+{
+  double paid = total (self, "paid");
+  guint row;
+
+  if (!SAY (self, "Partners paid $ into the partnership's fund.", paid))
+    SAY (self, "The recorded payments by partners came to $.", recorded_total (self, "paid"));
+  SAY (self, "The contributions agreed for the year came to $.", total (self, "agreed"));
+  say_change (self, "", "Total contributions", '$', total (self, "last_year"), paid);
+  if (find_largest (self, "paid", &row))
+    SAY_OF (self, label (self, row), "The largest contribution was $, from @.",
+            figure (self, row, "paid"));
+}
+
+static void
+describe_spending (Writer *self)
+{
+  double spent = total (self, "spent");
+  guint row;
+
+  SAY (self, "The partnership spent $ during the year.", spent);
+  if (find_largest (self, "spent", &row))
+    SAY_OF (self, label (self, row), "The largest area of spending was “@”, at $ (% of the total).",
+            figure (self, row, "spent"), share (figure (self, row, "spent"), spent));
+}
+
+static void
+describe_statement (Writer *self)
+{
+  double opening = figure_of (self, "Brought forward", "amount");
+
+  if (!SAY (self, "The fund's balance was $ at the start of the year and $ at the end.", opening,
+            figure_of (self, "Carried forward", "amount")))
+    SAY (self, "The fund's balance was $ at the start of the year.", opening);
+  SAY (self, "Income for the year was $.",
+       figure_of (self, "Contributions paid", "amount")
+           + figure_of (self, "Other income", "amount"));
+}
+
+GStrv
+safeguard_public_table_describe (const SafeguardPublicTable *table)
+{
+  static const struct
+  {
+    const char *id;
+    void (*describe) (Writer *self);
+  } kinds[] = {
+      {"actions_by_priority", describe_priorities},
+      {"little_progress", describe_little_progress},
+      {"actions_by_source", describe_sources},
+      {"reviews", describe_counts},
+      {"oversight", describe_counts},
+      {"disputes", describe_counts},
+      {"disputes_by_stage", describe_ended_disputes},
+      {"disputes_by_length", describe_ended_disputes},
+      {"audits", describe_audits},
+      {"training", describe_training},
+      {"training_by_agency", describe_learners},
+      {"training_later", describe_training_impact},
+      {"feedback", describe_feedback},
+      {"activity", describe_activity},
+      {"returns", describe_activity},
+      {"activity_by_quarter", describe_quarters},
+      {"meetings", describe_meetings},
+      {"attendance", describe_attendance},
+      {"contributions", describe_contributions},
+      {"spending", describe_spending},
+      {"statement", describe_statement},
+  };
+  Writer writer = {table, safeguard_public_table_count_rows (table), g_ptr_array_new ()};
+
+  for (guint i = 0; i < G_N_ELEMENTS (kinds) && writer.n_rows > 0; i++)
+    if (g_str_equal (kinds[i].id, table->listing->id))
+      kinds[i].describe (&writer);
+  g_ptr_array_add (writer.sentences, NULL);
+
+  return (GStrv)g_ptr_array_free (writer.sentences, FALSE);
+}
