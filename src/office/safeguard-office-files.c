@@ -168,7 +168,7 @@ safeguard_office_files_read_records (const GPtrArray *files,
         add_unread (unread, file->name);
       else if (file->role == SAFEGUARD_OFFICE_FILE_RECORDS
                && !(for_report && safeguard_office_is_json (file->name)
-                    && safeguard_office_find_stored_kind (file->bytes) != SAFEGUARD_STORED_DISPUTE))
+                    && safeguard_office_find_stored_kind (file->bytes) != SAFEGUARD_STORED_COUNTED))
         {
           g_ptr_array_add (tables, file->bytes);
           g_ptr_array_add (names, file->name);

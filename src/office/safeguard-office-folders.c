@@ -69,7 +69,7 @@ static gboolean
 may_be_dispute (const char *path)
 {
   return !is_readable (path)
-         || safeguard_office_find_stored_kind_at (path) == SAFEGUARD_STORED_DISPUTE;
+         || safeguard_office_find_stored_kind_at (path) == SAFEGUARD_STORED_COUNTED;
 }
 
 /* One that cannot be opened has no path, and so is empty. */

@@ -483,15 +483,27 @@ const SafeguardYearMeeting *safeguard_office_find_meeting (SafeguardOffice *self
 const SafeguardYearMeeting *safeguard_office_find_meeting_on (SafeguardOffice *self,
                                                               SafeguardDayNumber day);
 void safeguard_office_read_logs (SafeguardOffice *self);
+void safeguard_office_read_incidents (SafeguardOffice *self);
+/* If @sheet is a review tracker with one case per column, gives it one case per row. */
+void safeguard_office_transpose_tracker (SafeguardOffice *self, SafeguardOfficeSheet *sheet);
 typedef struct
 {
   const char *name; /* it belongs to the records */
   GBytes *bytes;
 } SafeguardStoredFile;
 /* @files are SafeguardStoredFile. Call it after the logs are read. */
-void safeguard_office_read_stored_disputes (SafeguardOffice *self,
-                                            const GArray *files,
-                                            SafeguardCatalogue *catalogue);
+void safeguard_office_read_stored_records (SafeguardOffice *self,
+                                           const GArray *files,
+                                           SafeguardCatalogue *catalogue);
+/* Adds a stored incident, in place of any row or older copy with its reference. @positions is from
+ * safeguard_office_index_incidents(). */
+gboolean safeguard_office_add_stored_incident (SafeguardOffice *self,
+                                               const char *file,
+                                               SafeguardAreaRecord *record,
+                                               GHashTable *positions,
+                                               GError **error);
+/* From each folded reference to its position in the incidents, from 1. (transfer full) */
+GHashTable *safeguard_office_index_incidents (SafeguardOffice *self);
 void safeguard_office_read_actions (SafeguardOffice *self);
 /* What explains likelihood and impact point by point is no register. */
 void safeguard_office_leave_out_scale (SafeguardOffice *self, SafeguardOfficeTable *table);

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
-/* Adds stored dispute records to the disputes from a business unit's tables. */
+/* Loads stored records, and adds the disputes to those from a business unit's tables. */
 #include "safeguard-office-private.h"
 
 #include "safeguard-dispute-log-private.h"
@@ -13,6 +13,9 @@ typedef struct
   SafeguardOffice *office;
   GHashTable *stored; /* from an area and an id to a position in the disputes, from 1 */
   GHashTable *rows;   /* from a folded reference and a date to the same */
+  GHashTable *incidents;
+  const char *incident_file; /* the first */
+  guint n_incidents;
 } Reader;
 
 /* The log once every event has happened. (transfer full) */
@@ -150,6 +153,17 @@ read_file (Reader *self,
   g_autoptr (GError) error = NULL;
   g_autoptr (SafeguardAreaRecord) record
       = safeguard_office_load_stored (file->bytes, packs, areas, &error);
+
+  if (record != NULL && g_str_equal (safeguard_area_record_get_kind (record), "incident"))
+    {
+      if (!safeguard_office_add_stored_incident (office, file->name, record, self->incidents,
+                                                 &error))
+        warn (office, file->name, error);
+      else if (self->n_incidents++ == 0)
+        self->incident_file = file->name;
+      return;
+    }
+
   g_autoptr (SafeguardDisputeLog) log = record != NULL ? read_whole (record, &error) : NULL;
 
   if (log == NULL)
@@ -172,36 +186,45 @@ read_file (Reader *self,
   add_dispute (self, &dispute, log->area);
 }
 
-/* The year in which the most disputes were raised, and the later one if two are equal. */
+/* The year in which the most disputes and incidents began, and the later one if two are equal. */
 static guint
-find_year (const GArray *disputes)
+find_year (const SafeguardYearRecords *records)
 {
   g_autoptr (GHashTable) counts = g_hash_table_new (NULL, NULL);
-  guint found = 0, most = 0;
+  guint found = 0, most = 0, n_disputes = records->disputes->len;
 
-  SAFEGUARD_OFFICE_FOREACH (SafeguardYearDispute, dispute, disputes)
-    if (dispute->raised > SAFEGUARD_SOME_DAY)
-      {
-        guint year = (guint)safeguard_day_number_get_financial_year (dispute->raised);
-        guint n = GPOINTER_TO_UINT (g_hash_table_lookup (counts, GUINT_TO_POINTER (year))) + 1;
+  for (guint i = 0; i < n_disputes + records->incidents->len; i++)
+    {
+      SafeguardDayNumber began
+          = i < n_disputes ? g_array_index (records->disputes, SafeguardYearDispute, i).raised
+                           : safeguard_year_incident_get_first_date (&g_array_index (
+                               records->incidents, SafeguardYearIncident, i - n_disputes));
 
-        g_hash_table_insert (counts, GUINT_TO_POINTER (year), GUINT_TO_POINTER (n));
-        if (n > most || (n == most && year > found))
-          {
-            most = n;
-            found = year;
-          }
-      }
+      if (began <= SAFEGUARD_SOME_DAY)
+        continue;
+
+      guint year = (guint)safeguard_day_number_get_financial_year (began);
+      guint n = GPOINTER_TO_UINT (g_hash_table_lookup (counts, GUINT_TO_POINTER (year))) + 1;
+
+      g_hash_table_insert (counts, GUINT_TO_POINTER (year), GUINT_TO_POINTER (n));
+      if (n > most || (n == most && year > found))
+        {
+          most = n;
+          found = year;
+        }
+    }
 
   return found;
 }
 
 void
-safeguard_office_read_stored_disputes (SafeguardOffice *self,
-                                       const GArray *files,
-                                       SafeguardCatalogue *catalogue)
+safeguard_office_read_stored_records (SafeguardOffice *self,
+                                      const GArray *files,
+                                      SafeguardCatalogue *catalogue)
 {
   static const char *fields[] = {"ref", "raised", "by", "with", "step", "settled", NULL};
+  static const char *incident_fields[]
+      = {"ref", "known", "notified", "rapid", "decision", "published", NULL};
 
   if (files->len == 0)
     return;
@@ -213,7 +236,8 @@ safeguard_office_read_stored_disputes (SafeguardOffice *self,
       = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, g_object_unref);
   g_autoptr (GHashTable) stored = g_hash_table_new (g_str_hash, g_str_equal);
   g_autoptr (GHashTable) rows = g_hash_table_new (g_str_hash, g_str_equal);
-  Reader reader = {self, stored, rows};
+  g_autoptr (GHashTable) incidents = safeguard_office_index_incidents (self);
+  Reader reader = {self, stored, rows, incidents};
   GArray *disputes = self->records->disputes;
 
   if (packs == NULL)
@@ -234,7 +258,14 @@ safeguard_office_read_stored_disputes (SafeguardOffice *self,
                                 g_hash_table_size (stored),
                                 fields};
 
-  g_array_append_val (self->records->sources, source);
+  if (reader.n_incidents < files->len)
+    g_array_append_val (self->records->sources, source);
+  if (reader.n_incidents > 0)
+    g_array_append_vals (
+        self->records->sources,
+        &(SafeguardYearSource){
+            {reader.incident_file}, "incidents", reader.n_incidents, incident_fields},
+        1);
   if (self->records->year == 0)
-    self->records->year = find_year (disputes);
+    self->records->year = find_year (self->records);
 }

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
-/* Logs with a row for each record: audits, disputes, incidents, policies, feedback, decisions and
+/* Logs with a row for each record: audits, disputes, policies, feedback, decisions and
  * the forward plan. */
 #include "safeguard-office-private.h"
 
@@ -97,40 +97,6 @@ read_dispute (SafeguardOfficeLine *line, gpointer data)
   dispute.is_withdrawn = dispute.settled != 0
                          && (ending == SAFEGUARD_ENDING_DROPPED || is_dropped (line, "outcome"));
   g_array_append_val (line->office->records->disputes, dispute);
-
-  return TRUE;
-}
-
-static gboolean
-read_incident (SafeguardOfficeLine *line, gpointer data)
-{
-  SafeguardYearIncident incident
-      = {safeguard_office_place (line, NULL), safeguard_office_get_ref (line),
-         safeguard_office_get_title (line), safeguard_office_get_text (line, "decision"),
-         .known = safeguard_office_get_day (line, "known", NULL)};
-  const char *decision = safeguard_office_get (line, "decision");
-
-  line->days.after = incident.known;
-  incident.notified = safeguard_office_get_end (line, "notified");
-  incident.rapid_review = safeguard_office_get_end (line, "rapid");
-  incident.review_due = safeguard_office_get_day (line, "due", NULL);
-  incident.published = safeguard_office_get_end (line, "published");
-  if (incident.ref == NULL && incident.known == 0 && incident.notified == 0)
-    return safeguard_office_lacks (line, "known", "date on which the incident became known");
-  /* Two children may be harmed alike on one day. */
-  if (incident.ref != NULL && !safeguard_office_is_new (line, incident.ref, incident.what))
-    return FALSE;
-  if (safeguard_office_begins ("no-review", decision)
-      && !safeguard_office_mentions ("undecided", decision))
-    incident.decision = "No further review";
-  else if (safeguard_office_mentions ("local-review", decision))
-    {
-      incident.decision = "Local review";
-      incident.has_local_review = TRUE;
-      if (incident.review_due == 0)
-        incident.review_due = safeguard_office_find_day (decision, NULL, &line->days);
-    }
-  g_array_append_val (line->office->records->incidents, incident);
 
   return TRUE;
 }
@@ -264,10 +230,11 @@ safeguard_office_read_logs (SafeguardOffice *self)
   {
     const char *kind;
     SafeguardOfficeRead read;
-  } logs[] = {{"about", read_about},        {"audits", read_audit},    {"disputes", read_dispute},
-              {"incidents", read_incident}, {"policies", read_policy}, {"feedback", read_feedback},
-              {"decisions", read_decision}, {"forward", read_item}};
+  } logs[] = {{"about", read_about},     {"audits", read_audit},      {"disputes", read_dispute},
+              {"policies", read_policy}, {"feedback", read_feedback}, {"decisions", read_decision},
+              {"forward", read_item}};
 
   for (guint i = 0; i < G_N_ELEMENTS (logs); i++)
     safeguard_office_each (self, logs[i].kind, logs[i].read, NULL);
+  safeguard_office_read_incidents (self);
 }

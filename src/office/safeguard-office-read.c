@@ -166,7 +166,7 @@ safeguard_office_read_files (GBytes *const *files,
                              GError **error)
 {
   g_autoptr (SafeguardOffice) self = safeguard_office_new (add_up_sizes (files));
-  g_autoptr (GArray) disputes = g_array_new (FALSE, FALSE, sizeof (SafeguardStoredFile));
+  g_autoptr (GArray) stored_files = g_array_new (FALSE, FALSE, sizeof (SafeguardStoredFile));
   gsize n_bytes = 0;
   guint n_tables = 0;
 
@@ -181,15 +181,16 @@ safeguard_office_read_files (GBytes *const *files,
       SafeguardStoredKind stored = safeguard_office_find_stored_kind (files[i]);
 
       n_bytes += g_bytes_get_size (files[i]);
-      if (stored != SAFEGUARD_STORED_DISPUTE && n_tables++ == SAFEGUARD_OFFICE_MAX_FILES)
+      if (stored != SAFEGUARD_STORED_COUNTED && n_tables++ == SAFEGUARD_OFFICE_MAX_FILES)
         safeguard_office_refuse (self, name, "files", SAFEGUARD_OFFICE_MAX_FILES);
       else if (n_bytes > SAFEGUARD_OFFICE_MAX_BYTES)
         safeguard_office_refuse (self, name, "bytes", SAFEGUARD_OFFICE_MAX_BYTES);
-      else if (stored == SAFEGUARD_STORED_DISPUTE)
-        g_array_append_vals (disputes, &(SafeguardStoredFile){name, files[i]}, 1);
+      else if (stored == SAFEGUARD_STORED_COUNTED)
+        g_array_append_vals (stored_files, &(SafeguardStoredFile){name, files[i]}, 1);
       else if (stored == SAFEGUARD_STORED_OTHER)
-        safeguard_office_omit (self, (SafeguardCellPlace){name}, TRUE,
-                               "this stored record is not a dispute, so it is left out");
+        safeguard_office_omit (
+            self, (SafeguardCellPlace){name}, TRUE,
+            "this stored record is not a dispute or an incident, so it is left out");
       /* Of an action log in Word it has to be said that it was not read. */
       else if (!safeguard_office_is_beside (name, files[i])
                || (safeguard_office_is_document (name)
@@ -205,7 +206,7 @@ safeguard_office_read_files (GBytes *const *files,
   if (self->refusal == NULL)
     read_records (self);
   if (self->refusal == NULL)
-    safeguard_office_read_stored_disputes (self, disputes, catalogue);
+    safeguard_office_read_stored_records (self, stored_files, catalogue);
   safeguard_office_sort_questions (self);
   if (self->refusal != NULL)
     g_propagate_error (error, g_steal_pointer (&self->refusal));

@@ -22,7 +22,9 @@ classify (const SafeguardOfficeLine *line, const char *text)
     return STATUS_OPEN;
   if (strpbrk (text, "?") == NULL && *safeguard_office_key (line->office, text) == '\0')
     return STATUS_EMPTY;
-  if (safeguard_office_says ("yes", text)
+  if (safeguard_office_says ("not-applicable", text))
+    return STATUS_UNKNOWN;
+  if (safeguard_office_says ("yes", text) || safeguard_office_says ("closed-status", text)
       || safeguard_office_read_ending (text, NULL, &line->days, &day) != SAFEGUARD_ENDING_NONE)
     return STATUS_ENDED;
   if (strchr (text, '%') != NULL && safeguard_office_read_numbers (text, &percent, 1) == 1)
@@ -46,6 +48,8 @@ explain (const SafeguardOfficeLine *line, const SafeguardOfficeColumn *column)
   const char *text = safeguard_office_cell (line->row, column->index);
   const char *meaning = safeguard_office_explain (line->office, line->table->sheet, text);
 
+  if (meaning != text && safeguard_office_says ("done", text))
+    return safeguard_office_mentions ("going-on", meaning) ? meaning : text;
   if (meaning != text)
     return classify (line, meaning) >= STATUS_OPEN ? meaning : text;
   /* 100 under "% complete" */

@@ -1,14 +1,14 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #pragma once
 
-#include <safeguard/safeguard.h>
+#include "safeguard-year-records-private.h"
 
 /* Files in the format `safeguard-record` among a business unit's files. */
 
 typedef enum
 {
   SAFEGUARD_STORED_NONE,    /* the file is not a stored record */
-  SAFEGUARD_STORED_DISPUTE, /* or a stored record that is too damaged to show its kind */
+  SAFEGUARD_STORED_COUNTED, /* a dispute, an incident, or one too damaged to show its kind */
   SAFEGUARD_STORED_OTHER,
 } SafeguardStoredKind;
 
@@ -23,3 +23,5 @@ SafeguardAreaRecord *safeguard_office_load_stored (GBytes *bytes,
                                                    SafeguardCatalogue *catalogue,
                                                    GHashTable *areas,
                                                    GError **error);
+/* Fills in @incident from its record. */
+gboolean safeguard_office_describe_incident (SafeguardYearIncident *incident, GError **error);

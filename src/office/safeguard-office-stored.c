@@ -44,8 +44,9 @@ safeguard_office_find_stored_kind (GBytes *bytes)
                          ? safeguard_node_say (safeguard_document_get_root (text.head), "kind")
                          : NULL;
 
-  return kind == NULL || strcmp (kind, "dispute") == 0 ? SAFEGUARD_STORED_DISPUTE
-                                                       : SAFEGUARD_STORED_OTHER;
+  return kind == NULL || strcmp (kind, "dispute") == 0 || strcmp (kind, "incident") == 0
+             ? SAFEGUARD_STORED_COUNTED
+             : SAFEGUARD_STORED_OTHER;
 }
 
 SafeguardStoredKind

@@ -467,6 +467,8 @@ has_wide_rows (const Area *area)
 void
 safeguard_office_find_tables (SafeguardOffice *self, SafeguardOfficeSheet *sheet)
 {
+  safeguard_office_transpose_tracker (self, sheet);
+
   Area area = {self, sheet, sheet->rows->len, 0, SAFEGUARD_OFFICE_MAX_COLUMNS};
   guint before = self->tables->len;
 

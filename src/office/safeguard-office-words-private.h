@@ -109,6 +109,18 @@ SafeguardEnding safeguard_office_read_ending (const char *text,
                                               const SafeguardDayContext *context,
                                               SafeguardDayNumber *day);
 
+typedef enum
+{
+  SAFEGUARD_DECISION_UNKNOWN,
+  SAFEGUARD_DECISION_AWAITED,
+  SAFEGUARD_DECISION_NO_REVIEW,
+  SAFEGUARD_DECISION_OTHER_REVIEW, /* such as a learning review or a national review */
+  SAFEGUARD_DECISION_LOCAL_REVIEW,
+} SafeguardReviewDecision;
+
+/* What a text says will follow a rapid review. */
+SafeguardReviewDecision safeguard_office_read_review_decision (const char *text);
+
 /* The first numbers of a text, @most at most: 12 of "RED 12"; 20, 6 and 4 of "20 / 6 / 4". */
 guint safeguard_office_read_numbers (const char *text, double *numbers, guint most);
 /* Whether it is a number with at most a sign, a currency, "<" or "%". */

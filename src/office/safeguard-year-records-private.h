@@ -165,14 +165,41 @@ typedef struct
   gboolean is_withdrawn;       /* a row says so */
 } SafeguardYearDispute;
 
+/* The steps of an incident that have a timescale. */
+typedef enum
+{
+  SAFEGUARD_INCIDENT_NOTIFICATION,
+  SAFEGUARD_INCIDENT_RAPID_REVIEW,
+  SAFEGUARD_INCIDENT_LOCAL_REVIEW,
+  SAFEGUARD_INCIDENT_N_STEPS,
+} SafeguardIncidentStep;
+
+/* What a row says about a step that has no date. */
+typedef enum
+{
+  SAFEGUARD_STEP_NOT_DONE,
+  SAFEGUARD_STEP_NOT_RECORDED, /* it has no column, or its cell cannot be read */
+  SAFEGUARD_STEP_PASSED,       /* the row shows that the case has moved on */
+  SAFEGUARD_STEP_NOT_REQUIRED,
+} SafeguardStepState;
+
 typedef struct
 {
   SafeguardCellPlace at;
   const char *ref, *what;
   const char *decision; /* "Local review", "No further review", or as typed */
   gboolean has_local_review;
-  SafeguardDayNumber known, notified, rapid_review, review_due, published;
+  SafeguardDayNumber known, notified;
+  SafeguardDayNumber rapid_review; /* when it was sent */
+  SafeguardDayNumber review_due, published;
+  SafeguardDayNumber occurred, meeting, decided, commissioned;
+  SafeguardDayNumber rapid_review_due, rapid_review_extended; /* as the sheet has them */
+  SafeguardStepState states[SAFEGUARD_INCIDENT_N_STEPS];
+  SafeguardAreaRecord *record; /* NULL for a row of a table */
 } SafeguardYearIncident;
+
+/* The date under which it is counted: when it became known, or the nearest date to that. */
+SafeguardDayNumber safeguard_year_incident_get_first_date (const SafeguardYearIncident *self);
 
 typedef struct
 {
@@ -316,6 +343,7 @@ typedef struct
   GArray *groups, *agencies, *meetings, *actions, *risks, *indicators, *audits, *courses;
   GArray *disputes, *incidents, *policies, *feedback, *decisions, *items, *entries;
   GArray *remarks, *sources, *questions, *columns, *omissions;
+  GData **cache;         /* the rows that have been evaluated so far */
   GHashTable *approvals; /* a folded text -> SafeguardYearApproval */
   /* safeguard-year-guesses.c builds this index when it is first needed. */
   gpointer index;

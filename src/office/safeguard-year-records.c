@@ -50,6 +50,7 @@ safeguard_year_records_new (void)
       .questions = LIST_OF (SafeguardYearQuestion),
       .columns = LIST_OF (SafeguardYearColumn),
       .omissions = LIST_OF (SafeguardYearOmission),
+      .cache = g_new0 (GData *, 1),
       .approvals = g_hash_table_new_full (g_str_hash, g_str_equal, NULL, g_free),
   };
   g_array_set_clear_func (self->meetings, clear_meeting);
@@ -72,11 +73,25 @@ safeguard_year_records_free (SafeguardYearRecords *self)
     self->free_index (self->index);
   for (guint i = 0; i < G_N_ELEMENTS (lists); i++)
     g_array_unref (lists[i]);
+  g_datalist_clear (self->cache);
+  g_free (self->cache);
   g_hash_table_unref (self->approvals);
   g_ptr_array_unref (self->owned);
   g_ptr_array_unref (self->stored);
   g_string_chunk_free (self->texts);
   g_free (self);
+}
+
+SafeguardDayNumber
+safeguard_year_incident_get_first_date (const SafeguardYearIncident *self)
+{
+  const SafeguardDayNumber dates[] = {self->known, self->notified, self->occurred, self->meeting};
+
+  for (guint i = 0; i < G_N_ELEMENTS (dates); i++)
+    if (dates[i] > SAFEGUARD_SOME_DAY)
+      return dates[i];
+
+  return self->rapid_review;
 }
 
 gboolean

@@ -16,14 +16,6 @@ put_days (SafeguardListing *listing, int days, int most)
     safeguard_report_put_yes (listing, days <= most);
 }
 
-static SafeguardDayNumber
-get_first_day (const SafeguardYearIncident *incident)
-{
-  return incident->known > SAFEGUARD_SOME_DAY      ? incident->known
-         : incident->notified > SAFEGUARD_SOME_DAY ? incident->notified
-                                                   : incident->rapid_review;
-}
-
 enum
 {
   BECAME_KNOWN,
@@ -42,7 +34,7 @@ find_gaps (const SafeguardReportMaking *self,
            const SafeguardYearIncidentJudged *judged,
            gboolean *has_gaps)
 {
-  SafeguardDayNumber first = get_first_day (one);
+  SafeguardDayNumber first = safeguard_year_incident_get_first_date (one);
   gboolean is_undated = first <= SAFEGUARD_SOME_DAY;
   gboolean lacks_notified = one->notified != 0
                             || judged->notification.timing == SAFEGUARD_YEAR_TIMING_NOT_KNOWN
@@ -110,7 +102,7 @@ safeguard_report_add_reviews (const SafeguardReportMaking *self)
     {
       const SafeguardYearIncident *one
           = &g_array_index (self->records->incidents, SafeguardYearIncident, i);
-      SafeguardDayNumber first = get_first_day (one);
+      SafeguardDayNumber first = safeguard_year_incident_get_first_date (one);
       SafeguardDayNumber ended = one->has_local_review ? one->published : one->rapid_review;
       gboolean is_new = safeguard_report_is_in_year (self, first);
       gboolean is_reviewed = safeguard_report_is_in_year (self, one->rapid_review);
@@ -119,7 +111,9 @@ safeguard_report_add_reviews (const SafeguardReportMaking *self)
           = !is_new && !is_reviewed && safeguard_year_has_come (ended, self->first - 1);
 
       /* An incident that ended on an unrecorded date may have ended in this year. */
-      if (first > self->last || (is_over && ended != SAFEGUARD_SOME_DAY)
+      if (first > self->last
+          || one->states[SAFEGUARD_INCIDENT_NOTIFICATION] == SAFEGUARD_STEP_NOT_REQUIRED
+          || (is_over && ended != SAFEGUARD_SOME_DAY)
           || !safeguard_year_judge_incident (&later, one, &judged))
         continue;
       g_free (judged.note);
@@ -133,7 +127,8 @@ safeguard_report_add_reviews (const SafeguardReportMaking *self)
       n[REVIEWED_IN_TIME]
           += is_reviewed && judged.days_to_review >= 0 && judged.days_to_review <= DAYS_TO_REVIEW;
       n[PUBLISHED] += safeguard_report_is_in_year (self, one->published);
-      n[UNDER_WAY] += one->has_local_review && one->rapid_review <= self->last
+      n[UNDER_WAY] += one->has_local_review && MAX (one->rapid_review, one->decided) <= self->last
+                      && one->states[SAFEGUARD_INCIDENT_LOCAL_REVIEW] != SAFEGUARD_STEP_NOT_REQUIRED
                       && !safeguard_year_has_come (one->published, self->last);
       safeguard_listing_put_text (listing, safeguard_year_name (one->ref, one->what));
       safeguard_listing_put_text (listing, one->what);

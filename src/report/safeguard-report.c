@@ -105,7 +105,7 @@ static gboolean
 is_dispute (const SafeguardOfficeFile *file)
 {
   return file->role == SAFEGUARD_OFFICE_FILE_RECORDS
-         && safeguard_office_find_stored_kind (file->bytes) == SAFEGUARD_STORED_DISPUTE;
+         && safeguard_office_find_stored_kind (file->bytes) == SAFEGUARD_STORED_COUNTED;
 }
 
 static void

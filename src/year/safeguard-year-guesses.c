@@ -224,8 +224,13 @@ make_cautious (Index *self, const SafeguardYearRecords *records)
         clear_if_guessed (self, &incident->at, "rapid", &incident->rapid_review);
         clear_if_guessed (self, &incident->at, "due", &incident->review_due);
         clear_if_guessed (self, &incident->at, "published", &incident->published);
-        if (is_guessed (find_table (self, &incident->at), "decision"))
-          incident->decision = NULL;
+        clear_if_guessed (self, &incident->at, "commissioned", &incident->commissioned);
+        clear_if_guessed (self, &incident->at, "extension", &incident->rapid_review_extended);
+        if (is_guessed (find_table (self, &incident->at), "decision")
+            || is_guessed (find_table (self, &incident->at), "response"))
+          for (guint step = 0; step < SAFEGUARD_INCIDENT_N_STEPS; step++)
+            if (incident->states[step] == SAFEGUARD_STEP_PASSED)
+              incident->states[step] = SAFEGUARD_STEP_NOT_DONE;
       }
   if (copy_if_guessed (self, "disputes", &cautious->disputes))
     SAFEGUARD_OFFICE_FOREACH (SafeguardYearDispute, dispute, cautious->disputes)

@@ -1,11 +1,9 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
-#include "safeguard-year-rules-private.h"
+#include "safeguard-year-area-records-private.h"
 
-#include "safeguard-clock-private.h"
-#include "safeguard-list-private.h"
 #include "safeguard-proceeding-private.h"
 
-/* Disputes, on the ladders of the escalation room. */
+/* Disputes. A row is evaluated as a dispute record with two events, "raised" and "resolved". */
 
 /* An office logs disagreements about children, unless it says that one is about the partnership. */
 static const char *
@@ -21,91 +19,65 @@ find_kind (const SafeguardYearDispute *dispute)
   return "between-practitioners";
 }
 
-static SafeguardProceedingRuling *
-assess (const SafeguardYearAsked *asked,
-        SafeguardPolicy *policy,
-        const SafeguardYearDispute *dispute,
-        SafeguardDayNumber settled,
-        GError **error)
+/* The fields of the event "raised". The parties are left out unless the rules know both. */
+static char *
+describe (SafeguardPolicy *policy, const SafeguardYearDispute *dispute)
 {
-  SafeguardEscalation *escalation = safeguard_policy_get_escalation (policy, error);
   SafeguardGovernance *governance
-      = escalation != NULL ? safeguard_policy_get_governance (policy, error) : NULL;
+      = policy != NULL ? safeguard_policy_get_governance (policy, NULL) : NULL;
+  const char *by = governance != NULL ? safeguard_year_find_actor (governance, dispute->by) : NULL;
+  const char *with = by != NULL ? safeguard_year_find_actor (governance, dispute->with) : NULL;
 
-  if (governance == NULL)
-    return NULL;
+  if (with == NULL || strcmp (by, with) == 0)
+    return g_strdup_printf ("{\"kind\": \"%s\"}", find_kind (dispute));
 
-  const char *parties[] = {safeguard_year_find_actor (governance, dispute->by),
-                           safeguard_year_find_actor (governance, dispute->with), NULL};
-  gboolean are_two
-      = parties[0] != NULL && parties[1] != NULL && strcmp (parties[0], parties[1]) != 0;
-  g_autoptr (SafeguardDispute) record = safeguard_dispute_new (
-      escalation, "dispute", find_kind (dispute), are_two ? parties : NULL, error);
-  g_autoptr (GDateTime) at = safeguard_year_get_moment (asked);
-
-  if (record == NULL
-      || (dispute->raised > SAFEGUARD_SOME_DAY
-          && !safeguard_year_append_event (record, "raised", dispute->raised, NULL, NULL, error))
-      || (settled != 0
-          && !safeguard_year_append_event (record, "resolved", settled, NULL, NULL, error)))
-    return NULL;
-
-  return (SafeguardProceedingRuling *)safeguard_escalation_assess_at (escalation, record, at,
-                                                                      error);
-}
-
-/* The soonest limit that settling meets; of what else is to be done, a sheet says nothing. */
-static SafeguardYearStep
-find_limit (SafeguardProceedingRuling *ruling)
-{
-  g_autoptr (GListModel) clocks = safeguard_ruling_get_clocks (SAFEGUARD_RULING (ruling));
-  SafeguardYearStep soonest = {SAFEGUARD_YEAR_TIMING_NONE};
-
-  for (guint i = 0; i < g_list_model_get_n_items (clocks); i++)
-    {
-      SafeguardClock *clock = safeguard_list_peek (clocks, i);
-      SafeguardYearStep step = safeguard_year_step_of_clock (clock);
-      const char *const *met_by = (const char *const *)clock->rule->met_by;
-
-      if (step.due != 0 && (soonest.due == 0 || step.due < soonest.due) && met_by != NULL
-          && g_strv_contains (met_by, "resolved") && !g_strv_contains (met_by, "responded")
-          && !g_strv_contains (met_by, "acknowledged"))
-        soonest = step;
-    }
-
-  return soonest;
+  return g_strdup_printf ("{\"kind\": \"%s\", \"parties\": [\"%s\", \"%s\"]}", find_kind (dispute),
+                          by, with);
 }
 
 static void
-read_ruling (SafeguardProceedingRuling *ruling,
-             const SafeguardYearDispute *dispute,
-             SafeguardYearDisputeJudged *out)
+read_result (SafeguardResult *result, gconstpointer item, SafeguardYearEvaluation *out)
 {
-  const char *reference = safeguard_proceeding_ruling_get_reference (ruling);
-  guint n_stages = safeguard_procedure_get_n_stages (ruling->procedure);
+  const SafeguardYearDispute *dispute = item;
+  g_autoptr (SafeguardDisputeLog) log = safeguard_dispute_log_new (result);
+  const SafeguardDisputeStage *stage = safeguard_dispute_log_get_last (log);
+  SafeguardProceedingRuling *ruling
+      = safeguard_result_find_part (result, SAFEGUARD_TYPE_DISPUTE_RULING);
+  SafeguardYearStep *settling = &out->steps[0];
 
-  if (n_stages == 0)
+  if (ruling == NULL || result->warnings != NULL)
     {
-      out->note = g_strdup_printf (
-          "the stages and timescales are set by %s, which is not included in libsafeguard",
-          reference != NULL ? reference : "the area's own procedure");
+      settling->timing = SAFEGUARD_YEAR_TIMING_NOT_KNOWN;
+      out->note = g_strdup (ruling == NULL ? "the date on which it was raised is not recorded"
+                                           : result->warnings->pdata[0]);
       return;
     }
-  if (dispute->step >= 1 && (guint)dispute->step <= n_stages)
+  /* The sheet's stage numbers are those of the area's own process, not of the model. */
+  if (stage == NULL || stage->number == 0 || stage->is_suggested)
+    {
+      const char *reference = safeguard_proceeding_ruling_get_reference (ruling);
+
+      out->note = g_strdup_printf (
+          "the stages and timescales are set by %s, which is not included in libsafeguard",
+          reference != NULL ? reference : "the area's own escalation policy");
+      return;
+    }
+  if (dispute->step >= 1
+      && (guint)dispute->step <= safeguard_procedure_get_n_stages (ruling->procedure))
     out->stage = g_strdup (
         safeguard_procedure_get_stage (ruling->procedure, (guint)dispute->step - 1)->name);
   if (dispute->step > 1)
     {
-      out->settling.timing = SAFEGUARD_YEAR_TIMING_NOT_KNOWN;
+      settling->timing = SAFEGUARD_YEAR_TIMING_NOT_KNOWN;
       out->note = g_strdup ("the dates on which it was escalated are not recorded");
       return;
     }
-  out->settling = find_limit (ruling);
+  *settling = safeguard_year_step_of_stage (stage);
   if (dispute->step < 1
-      && (out->settling.timing == SAFEGUARD_YEAR_TIMING_LATE
-          || out->settling.timing == SAFEGUARD_YEAR_TIMING_DONE_LATE))
+      && (settling->timing == SAFEGUARD_YEAR_TIMING_LATE
+          || settling->timing == SAFEGUARD_YEAR_TIMING_DONE_LATE))
     {
-      out->settling.timing = SAFEGUARD_YEAR_TIMING_NOT_KNOWN;
+      settling->timing = SAFEGUARD_YEAR_TIMING_NOT_KNOWN;
       out->note = g_strdup ("the records do not show whether it was escalated on time");
     }
 }
@@ -124,23 +96,29 @@ safeguard_year_judge_dispute (const SafeguardYearAsked *asked,
     }
 
   SafeguardDayNumber settled = dispute->settled <= asked->on ? dispute->settled : 0;
-  SafeguardDayNumber dated = settled > SAFEGUARD_SOME_DAY ? settled : 0;
-  g_autoptr (GError) error = NULL;
-  g_autoptr (SafeguardPolicy) policy = safeguard_year_get_policy (asked, dispute->raised, &error);
-  g_autoptr (SafeguardProceedingRuling) ruling
-      = policy != NULL ? assess (asked, policy, dispute, dated, &error) : NULL;
+  g_autoptr (SafeguardPolicy) policy = safeguard_year_get_policy (asked, dispute->raised, NULL);
+  g_autofree char *fields = describe (policy, dispute);
+  const SafeguardYearEvent events[]
+      = {{"raised", dispute->raised, fields},
+         {"resolved", dispute->raised > SAFEGUARD_SOME_DAY ? settled : 0}};
+  SafeguardYearEvaluation evaluation;
 
+  safeguard_year_evaluate_row (asked,
+                               &(SafeguardYearRow){"dispute", dispute->raised, events,
+                                                   G_N_ELEMENTS (events), dispute->step,
+                                                   read_result, dispute},
+                               &evaluation);
   *out = (SafeguardYearDisputeJudged){
-      .step = dispute->step,
+      .settling = evaluation.steps[0],
       .working_days = safeguard_year_count_working_days (policy, dispute->raised,
-                                                         settled != 0 ? settled : asked->on)};
-  if (ruling != NULL)
-    read_ruling (ruling, dispute, out);
-  else
-    out->note = g_strdup (safeguard_year_say_why (error));
+                                                         settled != 0 ? settled : asked->on),
+      .stage = evaluation.stage,
+      .note = evaluation.note,
+      .step = dispute->step,
+      .is_withdrawn = settled != 0 && dispute->is_withdrawn};
   if (settled == SAFEGUARD_SOME_DAY && out->settling.due != 0)
     out->settling.timing = SAFEGUARD_YEAR_TIMING_NOT_KNOWN;
-  out->settling.done = dated;
+  out->settling.done = settled > SAFEGUARD_SOME_DAY ? settled : 0;
 
   return TRUE;
 }
@@ -219,6 +197,7 @@ safeguard_year_owe_disputes (const SafeguardYearAsked *asked, GArray *owed)
       SafeguardYearDisputeJudged judged;
 
       if (!safeguard_year_asks_for_dispute (asked, dispute)
+          || safeguard_year_has_come (dispute->settled, asked->on)
           || !safeguard_year_judge_dispute (asked, dispute, &judged))
         continue;
       safeguard_year_owe (

@@ -53,6 +53,7 @@ typedef struct
 {
   SafeguardYearTiming timing;
   SafeguardDayNumber due, done;
+  gboolean may_be_overdue; /* it is not known, and nothing shows that it was done */
 } SafeguardYearStep;
 
 /* "in time"; NULL where nothing is owed. */
@@ -65,6 +66,7 @@ typedef struct
   SafeguardYearStep notification, rapid_review, local_review;
   int days_to_notify, days_to_review; /* working days, or NOT_COUNTED */
   char *note;
+  gboolean is_danger; /* only a stored record can say so */
 } SafeguardYearIncidentJudged;
 
 /* FALSE if it was not known yet on the day. The note is the caller's. */
@@ -93,6 +95,10 @@ gboolean safeguard_year_asks_for_dispute (const SafeguardYearAsked *asked,
 /* Adds a sentence for the stored disputes in which a child is in danger, and one for those in which
  * a child is at risk. It ignores the owner and the group. */
 void safeguard_year_tell_disputed_risks (const SafeguardYearAsked *asked, GPtrArray *lines);
+/* The same for the stored incidents in which a child is in danger. */
+void safeguard_year_tell_incident_dangers (const SafeguardYearAsked *asked, GPtrArray *lines);
+/* Adds a sentence for the steps that are not listed as overdue only because of a gap in a sheet. */
+void safeguard_year_tell_incident_gaps (const SafeguardYearAsked *asked, GPtrArray *lines);
 /* How many are open, and how many were raised since 1 April. (transfer full) */
 char *safeguard_year_count_disputes (const SafeguardYearAsked *asked);
 

@@ -1,9 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 /* The position of stored dispute records on a date. Unlike a row of a sheet, a record has the date
  * of every stage. */
-#include "safeguard-year-rules-private.h"
-
-#include "safeguard-dispute-log-private.h"
+#include "safeguard-year-area-records-private.h"
 
 #define DANGER "A child is at immediate risk"
 #define AT_RISK "A child is at risk"
@@ -17,16 +15,22 @@ make_note (const SafeguardDisputeLog *log)
   return log->who != NULL ? g_strdup_printf ("waiting for %s to %s", log->who, log->action) : NULL;
 }
 
-static void
-read_stage (const SafeguardDisputeStage *stage, SafeguardYearDisputeJudged *out)
+SafeguardYearStep
+safeguard_year_step_of_stage (const SafeguardDisputeStage *stage)
 {
   gboolean is_suggested;
 
   safeguard_dispute_stage_get_due (stage, &is_suggested);
+
+  return safeguard_year_step_of_clock (is_suggested ? NULL : stage->clock);
+}
+
+static void
+read_stage (const SafeguardDisputeStage *stage, SafeguardYearDisputeJudged *out)
+{
   out->step = stage->number > 0 ? (int)stage->number : SAFEGUARD_NOT_COUNTED;
   out->stage = g_strdup (stage->name);
-  if (!is_suggested)
-    out->settling = safeguard_year_step_of_clock (stage->clock);
+  out->settling = safeguard_year_step_of_stage (stage);
 }
 
 void

@@ -424,6 +424,7 @@ safeguard_year_summarise (const SafeguardYearAsked *asked)
   GPtrArray *lines = g_ptr_array_new_with_free_func (g_free);
 
   g_ptr_array_add (lines, safeguard_year_say_scope (asked));
+  safeguard_year_tell_incident_dangers (asked, lines);
   safeguard_year_tell_disputed_risks (asked, lines);
   for (guint i = 0; i < owners->len; i++)
     g_ptr_array_add (of_owners, say_owner (owners->pdata[i], counts.is_soon_uncertain));
@@ -434,6 +435,7 @@ safeguard_year_summarise (const SafeguardYearAsked *asked)
 
   g_ptr_array_insert (
       lines, 0, lead != NULL ? g_strconcat (lead, " ", actions, (char *)NULL) : g_strdup (actions));
+  safeguard_year_tell_incident_gaps (asked, lines);
   tell_subjects (asked, others);
   add_fitting (lines, asked->records, of_owners, others);
 

@@ -18,3 +18,4 @@ test('year-typed', executable('test-typed', 'test-typed.c', dependencies: intern
   env: fatal_env, suite: ['unit', 'year'], protocol: 'tap')
 test('year-nothing-lost', python, args: files('test_nothing_lost.py'), depends: safeguard_cli, env: cli_env, suite: 'year')
 test('year-money', python, args: files('test_money.py'), depends: safeguard_cli, env: cli_env, suite: 'year', timeout: 120)
+test('year-trackers', python, args: files('test_trackers.py'), depends: safeguard_cli, env: cli_env, suite: 'year')

@@ -1,0 +1,67 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* The dates in a stored incident record, as a tracker would have them. */
+#include "safeguard-office-stored-private.h"
+
+#include "safeguard-area-record-private.h"
+#include "safeguard-event-private.h"
+#include "safeguard-rapid-review-private.h"
+
+/* The result once every event has happened. (transfer full) */
+static SafeguardResult *
+evaluate_whole (SafeguardAreaRecord *record, GError **error)
+{
+  SafeguardDayNumber last = 0;
+
+  for (guint i = 0; i < safeguard_record_get_n_events (SAFEGUARD_RECORD (record)); i++)
+    {
+      SafeguardEvent *event = safeguard_record_peek_event (SAFEGUARD_RECORD (record), i);
+
+      last = MAX (last, safeguard_event_peek_moment (event)->day);
+    }
+
+  SafeguardMoment day
+      = safeguard_moment_from_day (last != 0 ? last : safeguard_area_get_now (record->area).day);
+
+  return safeguard_area_record_evaluate_at (
+      record, safeguard_moment_from_instant (safeguard_moment_end (&day)), G_MAXINT64, error);
+}
+
+static SafeguardDayNumber
+find_date (const SafeguardRapidReview *review, const char *type)
+{
+  SafeguardEvent *event = safeguard_rapid_review_find (review, type);
+
+  return event != NULL ? safeguard_event_peek_moment (event)->day : 0;
+}
+
+gboolean
+safeguard_office_describe_incident (SafeguardYearIncident *incident, GError **error)
+{
+  g_autoptr (SafeguardResult) result = evaluate_whole (incident->record, error);
+
+  if (result == NULL)
+    return FALSE;
+
+  g_autoptr (SafeguardRapidReview) review = safeguard_rapid_review_new (result);
+
+  incident->known = find_date (review, "authority-aware");
+  incident->notified = find_date (review, "notification-sent");
+  incident->meeting = find_date (review, SAFEGUARD_EVENT_PANEL_CONVENED);
+  incident->rapid_review = find_date (review, "rapid-review-sent");
+  incident->decided = find_date (review, "local-review-decided");
+  incident->commissioned = find_date (review, "local-review-commissioned");
+  incident->published = find_date (review, "local-review-published");
+  incident->has_local_review = incident->decided != 0;
+  if (incident->has_local_review)
+    incident->decision = "Local review";
+  else if (find_date (review, "no-review-decided") != 0)
+    incident->decision = "No further review";
+  if (incident->notified == 0
+      && (find_date (review, "criteria-not-met") != 0
+          || safeguard_rapid_review_get_phase (review) == SAFEGUARD_ITEM_STATE_NOT_NEEDED))
+    incident->states[SAFEGUARD_INCIDENT_NOTIFICATION] = SAFEGUARD_STEP_NOT_REQUIRED;
+  if (find_date (review, "publication-withheld") != 0)
+    incident->states[SAFEGUARD_INCIDENT_LOCAL_REVIEW] = SAFEGUARD_STEP_NOT_REQUIRED;
+
+  return TRUE;
+}
