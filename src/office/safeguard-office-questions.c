@@ -223,6 +223,24 @@ ask_about_guess (SafeguardOffice *self,
                 importance != SAFEGUARD_FIELD_DECIDES || n_open == 0);
 }
 
+/* Whether every value is like "2" or "Stage 2". */
+static gboolean
+has_stages (const SafeguardOfficeTable *table, const SafeguardOfficeColumn *column)
+{
+  SAFEGUARD_OFFICE_FOREACH (SafeguardOfficeRow, row, table->rows)
+    {
+      const char *text = safeguard_office_cell (row, column->index);
+      gsize n_letters = strcspn (text, "0123456789");
+
+      if (*text != '\0'
+          && (n_letters > strlen ("Stage ") || text[n_letters] == '\0'
+              || g_ascii_isdigit (text[n_letters + 1])))
+        return FALSE;
+    }
+
+  return column->look.day < 0.5;
+}
+
 /* The most important field without a column that an unused column could fill; or NULL. */
 static const SafeguardOfficeField *
 find_wanted_field (SafeguardOffice *self,
@@ -233,6 +251,9 @@ find_wanted_field (SafeguardOffice *self,
                        && safeguard_office_find_column (table, "agency") == NULL;
   gboolean has_dates = column->look.day > 0.6 && column->look.code < 0.5;
 
+  if (safeguard_office_table_is (table, "disputes")
+      && safeguard_office_find_column (table, "step") == NULL && has_stages (table, column))
+    return safeguard_office_find_field (table->kind, "step");
   for (guint i = 0; i < table->kind->fields->len; i++)
     {
       const SafeguardOfficeField *field = table->kind->fields->pdata[i];

@@ -117,12 +117,12 @@ safeguard_sentence_describe_change (const SafeguardSentence *self,
   double size = fabs (to->value - from->value);
   int decimals = MAX (from->decimals, to->decimals);
   gboolean is_points = from->kind == SAFEGUARD_PROSE_PERCENT;
+  SafeguardProseTokenKind unit = is_points ? SAFEGUARD_PROSE_POINTS : from->kind;
   const char *amount
       = self->tokens[i].kind == SAFEGUARD_PROSE_PERCENT && !is_points && from->value > 0
             ? safeguard_sentence_format (self, 100 * size / from->value, SAFEGUARD_PROSE_PERCENT,
                                          self->tokens[i].decimals)
-            : safeguard_sentence_format (self, size,
-                                         is_points ? SAFEGUARD_PROSE_POINTS : from->kind, decimals);
+            : safeguard_sentence_format (self, size, unit, decimals);
   g_autofree char *text
       = g_strdup_printf ("the change from %s to %s is %s%s%s",
                          safeguard_sentence_format (self, from->value, from->kind, from->decimals),
