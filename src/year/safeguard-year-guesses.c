@@ -188,27 +188,56 @@ add_questions (Index *self, const SafeguardYearRecords *records)
       }
 }
 
-/* Replaces @list with a copy if any table of @kind has a guess, and returns whether it did. */
-static gboolean
+/* Replaces @list with a copy if any table of @kind has a guess. Returns the length of the copy,
+ * or 0. */
+static guint
 copy_if_guessed (Index *self, const char *kind, GArray **list)
 {
   if (!g_hash_table_contains (self->kinds, kind))
-    return FALSE;
+    return 0;
   *list = g_array_copy (*list);
   g_ptr_array_add (self->copies, *list);
 
-  return TRUE;
+  return (*list)->len;
 }
 
 static void
-clear_if_guessed (Index *self,
-                  const SafeguardCellPlace *at,
-                  const char *field,
-                  SafeguardDayNumber *date)
+clear_if_guessed (const Table *table, const char *field, SafeguardDayNumber *date)
 {
-  if (is_guessed (find_table (self, at), field))
+  if (is_guessed (table, field))
     *date = 0;
 }
+
+static void
+reopen_incident (const Table *table, SafeguardYearIncident *incident)
+{
+  static const char *const own_fields[SAFEGUARD_INCIDENT_N_STEPS]
+      = {"notified", "rapid", "published"};
+  gboolean is_progress_guessed = is_guessed (table, "decision") || is_guessed (table, "response")
+                                 || is_guessed (table, "criteria") || is_guessed (table, "status");
+
+  clear_if_guessed (table, "notified", &incident->notified);
+  clear_if_guessed (table, "rapid", &incident->rapid_review);
+  clear_if_guessed (table, "due", &incident->review_due);
+  clear_if_guessed (table, "published", &incident->published);
+  clear_if_guessed (table, "commissioned", &incident->commissioned);
+  clear_if_guessed (table, "extension", &incident->rapid_review_extended);
+  for (guint step = 0; step < SAFEGUARD_INCIDENT_N_STEPS; step++)
+    {
+      SafeguardStepState *state = &incident->states[step];
+
+      if (is_progress_guessed
+              ? *state != SAFEGUARD_STEP_NOT_RECORDED
+              : *state == SAFEGUARD_STEP_NOT_REQUIRED && is_guessed (table, own_fields[step]))
+        *state = SAFEGUARD_STEP_NOT_DONE;
+    }
+}
+
+/* Clears @member of each record in @list whose table has only a guess for @field. */
+#define REOPEN(self, kind, list, Type, field, member)                                              \
+  for (guint i = 0, n = copy_if_guessed (self, kind, &(list)); i < n; i++)                         \
+  clear_if_guessed (find_table (self, &g_array_index (list, Type, i).at), field,                   \
+                    &g_array_index (list, Type, i).member)
 
 static void
 make_cautious (Index *self, const SafeguardYearRecords *records)
@@ -217,33 +246,17 @@ make_cautious (Index *self, const SafeguardYearRecords *records)
 
   *cautious = *records;
   cautious->index = self;
-  if (copy_if_guessed (self, "incidents", &cautious->incidents))
-    SAFEGUARD_OFFICE_FOREACH (SafeguardYearIncident, incident, cautious->incidents)
-      {
-        clear_if_guessed (self, &incident->at, "notified", &incident->notified);
-        clear_if_guessed (self, &incident->at, "rapid", &incident->rapid_review);
-        clear_if_guessed (self, &incident->at, "due", &incident->review_due);
-        clear_if_guessed (self, &incident->at, "published", &incident->published);
-        clear_if_guessed (self, &incident->at, "commissioned", &incident->commissioned);
-        clear_if_guessed (self, &incident->at, "extension", &incident->rapid_review_extended);
-        if (is_guessed (find_table (self, &incident->at), "decision")
-            || is_guessed (find_table (self, &incident->at), "response"))
-          for (guint step = 0; step < SAFEGUARD_INCIDENT_N_STEPS; step++)
-            if (incident->states[step] == SAFEGUARD_STEP_PASSED)
-              incident->states[step] = SAFEGUARD_STEP_NOT_DONE;
-      }
-  if (copy_if_guessed (self, "disputes", &cautious->disputes))
-    SAFEGUARD_OFFICE_FOREACH (SafeguardYearDispute, dispute, cautious->disputes)
-      clear_if_guessed (self, &dispute->at, "settled", &dispute->settled);
-  if (copy_if_guessed (self, "audits", &cautious->audits))
-    SAFEGUARD_OFFICE_FOREACH (SafeguardYearAudit, audit, cautious->audits)
-      clear_if_guessed (self, &audit->at, "reported", &audit->reported);
-  if (copy_if_guessed (self, "policies", &cautious->policies))
-    SAFEGUARD_OFFICE_FOREACH (SafeguardYearPolicy, policy, cautious->policies)
-      clear_if_guessed (self, &policy->at, "reviewed", &policy->reviewed);
-  if (copy_if_guessed (self, "risks", &cautious->risks))
-    SAFEGUARD_OFFICE_FOREACH (SafeguardYearRisk, risk, cautious->risks)
-      clear_if_guessed (self, &risk->at, "closed", &risk->closed);
+  for (guint i = 0, n = copy_if_guessed (self, "incidents", &cautious->incidents); i < n; i++)
+    {
+      SafeguardYearIncident *incident
+          = &g_array_index (cautious->incidents, SafeguardYearIncident, i);
+
+      reopen_incident (find_table (self, &incident->at), incident);
+    }
+  REOPEN (self, "disputes", cautious->disputes, SafeguardYearDispute, "settled", settled);
+  REOPEN (self, "audits", cautious->audits, SafeguardYearAudit, "reported", reported);
+  REOPEN (self, "policies", cautious->policies, SafeguardYearPolicy, "reviewed", reviewed);
+  REOPEN (self, "risks", cautious->risks, SafeguardYearRisk, "closed", closed);
 }
 
 static const Index *

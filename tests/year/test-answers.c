@@ -396,6 +396,24 @@ test_guess_hides_nothing (void)
 }
 
 static void
+test_guess_excuses_no_review (void)
+{
+  for (guint is_guessed = 0; is_guessed < 2; is_guessed++)
+    {
+      g_autoptr (SafeguardYearRecords) records = new_records ();
+
+      add_column (records, "reviews.csv", "incidents", "rapid",
+                  is_guessed ? SAFEGUARD_YEAR_GUESSED : SAFEGUARD_YEAR_CERTAIN);
+      ADD (records->incidents, SafeguardYearIncident, AT ("reviews.csv", 2), "SI1",
+           .known = day ("2025-09-01"), .notified = day ("2025-09-03"),
+           .states[SAFEGUARD_INCIDENT_RAPID_REVIEW] = SAFEGUARD_STEP_NOT_REQUIRED);
+      assert_column (ask (records, "2025-12-31"), "late", "provisional",
+                     is_guessed ? "may be overdue" : "");
+      assert_column (ask (records, "2025-12-31"), "late", "ref", is_guessed ? "SI1" : "");
+    }
+}
+
+static void
 test_actions_understood (void)
 {
   static const char *choices[] = {"Yes", NULL};
@@ -477,6 +495,7 @@ main (int argc, char **argv)
   g_test_add_func ("/year/answers/listing", test_listing);
   g_test_add_func ("/year/answers/guessed-actions", test_guessed_actions);
   g_test_add_func ("/year/answers/guess-hides-nothing", test_guess_hides_nothing);
+  g_test_add_func ("/year/answers/guess-excuses-no-review", test_guess_excuses_no_review);
   g_test_add_func ("/year/answers/actions-understood", test_actions_understood);
   g_test_add_func ("/year/answers/many-questions-and-omissions", test_many_questions_and_omissions);
 
