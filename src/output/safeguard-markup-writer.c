@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "safeguard-markup-writer-private.h"
 
+#include <string.h>
+
 #include "safeguard-shown-private.h"
 
 void
@@ -8,8 +10,12 @@ safeguard_markup_add_text (GString *markup, const char *text)
 {
   g_autofree char *shown = safeguard_shown_text (text != NULL ? text : "");
   g_autofree char *escaped = g_markup_escape_text (shown, -1);
+  const char *rest = escaped;
 
-  g_string_append (markup, escaped);
+  /* LibreOffice does not know &apos; in HTML. */
+  for (const char *at; (at = strstr (rest, "&apos;")) != NULL; rest = at + strlen ("&apos;"))
+    g_string_append (g_string_append_len (markup, rest, at - rest), "&#39;");
+  g_string_append (markup, rest);
 }
 
 void

@@ -39,9 +39,9 @@ safeguard_public_table_get_figure (const SafeguardPublicTable *self, guint row, 
 const char *
 safeguard_public_table_get_label (const SafeguardPublicTable *self, guint row)
 {
-  const char *label = safeguard_listing_read_cell (self->listing, row, 0).text;
+  const char *text = safeguard_listing_read_cell (self->listing, row, 0).text;
 
-  return label != NULL ? label : "";
+  return text != NULL ? text : "";
 }
 
 gboolean
@@ -570,7 +570,7 @@ describe_contributions (Writer *self)
   SAY (self, "The contributions agreed for the year came to $.", total (self, "agreed"));
   say_change (self, "", "Total contributions", '$', total (self, "last_year"), paid);
   if (find_largest (self, "paid", &row))
-    SAY_OF (self, label (self, row), "The largest contribution was $, from @.",
+    SAY_OF (self, label (self, row), "The largest contribution was $ (@).",
             figure (self, row, "paid"));
 }
 

@@ -123,6 +123,7 @@ class PaperTest(unittest.TestCase):
         page = Page((self.home / 'page.html').read_text('utf-8'))
         self.assertEqual([[[cell.text for cell in row.cells] for row in table.rows[1:]] for table in draft.tables],
                          [[list(row.values()) for row in rows] for rows in page.tables.values()])
+        self.assertNotIn('&apos;', (self.home / 'page.html').read_text('utf-8'))
         self.assertEqual(len(draft.tables), len(list((self.home / 'tables').glob('*.csv'))))
         for before, caption in zip(draft.paragraphs, draft.paragraphs[1:]):
             if caption.style.name == 'Caption':
