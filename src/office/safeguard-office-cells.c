@@ -18,7 +18,8 @@ safeguard_office_table_is (const SafeguardOfficeTable *table, const char *kind)
 gboolean
 safeguard_office_column_is (const SafeguardOfficeColumn *column, const char *field)
 {
-  return column->field != NULL && strcmp (column->field->name, field) == 0;
+  return column->field != NULL && column->field->name[0] == field[0]
+         && strcmp (column->field->name, field) == 0;
 }
 
 SafeguardOfficeColumn *
@@ -127,7 +128,7 @@ safeguard_office_get (const SafeguardOfficeLine *line, const char *field)
 static gboolean
 is_nothing (const SafeguardOfficeLine *line, const char *text)
 {
-  return *safeguard_office_key (line->office, text) == '\0';
+  return !g_ascii_isalnum (*text) && *safeguard_office_key (line->office, text) == '\0';
 }
 
 const char *

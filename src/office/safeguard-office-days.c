@@ -33,7 +33,7 @@ safeguard_office_get_held_day (GHashTable *held, const char *text)
 static gboolean
 is (const SafeguardToken *token, const char *word)
 {
-  return strcmp (token->word, word) == 0;
+  return token->word[0] == word[0] && strcmp (token->word, word) == 0;
 }
 
 static gboolean
@@ -48,10 +48,10 @@ read_month (const SafeguardToken *token)
   static const char *const months[]
       = {"january", "february", "march",     "april",   "may",      "june",
          "july",    "august",   "september", "october", "november", "december"};
-  gsize length = strlen (token->word);
+  const char *word = token->word;
 
-  for (guint i = 0; length >= 3 && i < G_N_ELEMENTS (months); i++)
-    if (strncmp (months[i], token->word, length) == 0)
+  for (guint i = 0; token->digits == 0 && word[1] != '\0' && i < G_N_ELEMENTS (months); i++)
+    if (months[i][0] == word[0] && months[i][2] == word[2] && g_str_has_prefix (months[i], word))
       return i + 1;
 
   return 0;
@@ -453,13 +453,16 @@ safeguard_office_read_day (const char *text,
   if (held != 0)
     return held;
 
-  g_autoptr (GArray) split = safeguard_office_split (text);
-  const SafeguardToken *tokens = &g_array_index (split, SafeguardToken, 0);
+  g_auto (SafeguardTokens) split;
+
+  safeguard_office_split_into (text, &split);
+
+  const SafeguardToken *tokens = split.data;
   SafeguardTypedDay best = {0}, typed;
   int best_rank = 0;
 
   /* A deadline that is moved becomes later, whether the new date is typed first or last. */
-  for (guint i = 0; i < split->len; i++)
+  for (guint i = 0; i < split.len; i++)
     if (safeguard_office_spot_day (tokens, i, context->month_first, &typed))
       {
         int rank = rank_date (tokens, i, &typed);
@@ -482,7 +485,7 @@ safeguard_office_read_day (const char *text,
   gboolean is_month = best.day == 0 && best.quarter == 0 && (best.two_digits == 0 || *other != 0);
 
   /* An export may give midnight in London as 23:00 of the day before, in UTC. */
-  if (split->len > 5 && tokens->digits == 4 && is (tokens + 3, "t"))
+  if (split.len > 5 && tokens->digits == 4 && is (tokens + 3, "t"))
     {
       SafeguardDayNumber in_london;
 
@@ -501,12 +504,15 @@ safeguard_office_find_day (const char *text, const char *list, const SafeguardDa
   if (held != 0)
     return list == NULL ? held : 0;
 
-  g_autoptr (GArray) split = safeguard_office_split (text);
-  const SafeguardToken *tokens = &g_array_index (split, SafeguardToken, 0);
+  g_auto (SafeguardTokens) split;
+
+  safeguard_office_split_into (text, &split);
+
+  const SafeguardToken *tokens = split.data;
   guint until = list == NULL ? G_MAXUINT : 0;
   SafeguardTypedDay typed;
 
-  for (guint i = 0; i < split->len; i++)
+  for (guint i = 0; i < split.len; i++)
     {
       guint n = list != NULL ? safeguard_office_match (list, tokens + i) : 0;
 
@@ -528,26 +534,30 @@ safeguard_office_is_day (GHashTable *held, const char *text)
   if (*text == '\0' || strlen (text) > LONGEST_DAY)
     return FALSE;
 
-  g_autoptr (GArray) split = safeguard_office_split (text);
+  g_auto (SafeguardTokens) split;
+
+  safeguard_office_split_into (text, &split);
+
   SafeguardTypedDay typed;
 
-  for (guint i = 0; i < split->len; i++)
-    if (safeguard_office_spot_day (&g_array_index (split, SafeguardToken, 0), i, FALSE, &typed))
-      return split->len - typed.n_tokens <= (typed.day == 0 ? 3 : i == 0 ? 8 : 4);
+  for (guint i = 0; i < split.len; i++)
+    if (safeguard_office_spot_day (split.data, i, FALSE, &typed))
+      return split.len - typed.n_tokens <= (typed.day == 0 ? 3 : i == 0 ? 8 : 4);
 
   /* "Summer" alone may be a name, and "Winter pressures" is a title. */
-  return split->len > 1 && spot_season (&g_array_index (split, SafeguardToken, 0), &typed)
-         && typed.n_tokens == split->len;
+  return split.len > 1 && spot_season (split.data, &typed) && typed.n_tokens == split.len;
 }
 
 guint
 safeguard_office_find_year (const char *text)
 {
-  g_autoptr (GArray) split = safeguard_office_split (text);
+  g_auto (SafeguardTokens) split;
 
-  for (guint i = 0; i < split->len; i++)
+  safeguard_office_split_into (text, &split);
+
+  for (guint i = 0; i < split.len; i++)
     {
-      const SafeguardToken *t = &g_array_index (split, SafeguardToken, i);
+      const SafeguardToken *t = split.data + i;
 
       if (read_two_years (t) != 0 && !(i > 0 && goes_on (t) && t[-1].digits > 1))
         return read_two_years (t);
@@ -580,13 +590,15 @@ safeguard_office_read_quarter (const char *text,
   if (strlen (text) > LONGEST_DAY)
     return FALSE;
 
-  g_autoptr (GArray) split = safeguard_office_split (text);
+  g_auto (SafeguardTokens) split;
+
+  safeguard_office_split_into (text, &split);
+
   guint year = safeguard_office_find_year (text);
   SafeguardTypedDay typed, last = {0};
 
-  for (guint i = 0; i < split->len; i++)
-    if (safeguard_office_spot_day (&g_array_index (split, SafeguardToken, 0), i,
-                                   context->month_first, &typed))
+  for (guint i = 0; i < split.len; i++)
+    if (safeguard_office_spot_day (split.data, i, context->month_first, &typed))
       {
         if (typed.quarter != 0)
           {

@@ -135,13 +135,16 @@ safeguard_office_read_ending (const char *text,
   if (safeguard_office_get_held_day (context->held, text) != 0)
     return SAFEGUARD_ENDING_NONE;
 
-  g_autoptr (GArray) split = safeguard_office_split (text);
-  SafeguardToken *tokens = &g_array_index (split, SafeguardToken, 0);
+  g_auto (SafeguardTokens) split;
+
+  safeguard_office_split_into (text, &split);
+
+  SafeguardToken *tokens = split.data;
   SafeguardEnding ending = SAFEGUARD_ENDING_NONE;
   SafeguardDayNumber ended = 0;
 
   separate_updates (tokens);
-  for (guint i = 0; i < split->len; i++)
+  for (guint i = 0; i < split.len; i++)
     {
       guint n_done = MAX (safeguard_office_match ("done", tokens + i),
                           also != NULL ? safeguard_office_match (also, tokens + i) : 0);

@@ -170,9 +170,13 @@ safeguard_office_find_field (const SafeguardOfficeKind *kind, const char *name)
 gboolean
 safeguard_office_is_usual_heading (const char *text)
 {
-  g_autofree char *folded = strlen (text) <= LONGEST_HEADING ? safeguard_office_fold (text) : NULL;
+  char folded[SAFEGUARD_FOLDED_SIZE (LONGEST_HEADING)];
 
-  return folded != NULL && g_hash_table_contains (get_headings ()->of_fields, folded);
+  if (strlen (text) > LONGEST_HEADING)
+    return FALSE;
+  safeguard_office_fold_into (text, folded);
+
+  return g_hash_table_contains (get_headings ()->of_fields, folded);
 }
 
 /* Of a heading with @n_words, of which the name has @shared. */

@@ -273,11 +273,14 @@ survey_cell (const SafeguardOfficeSheet *sheet, const char *text, guint *proofs,
   if (strpbrk (text, "0123456789") == NULL)
     return;
 
-  g_autoptr (GArray) tokens = safeguard_office_split (text);
+  g_auto (SafeguardTokens) tokens;
+
+  safeguard_office_split_into (text, &tokens);
+
   SafeguardTypedDay typed;
 
-  for (guint i = 0; i < tokens->len; i++)
-    if (safeguard_office_spot_day (&g_array_index (tokens, SafeguardToken, 0), i, FALSE, &typed))
+  for (guint i = 0; i < tokens.len; i++)
+    if (safeguard_office_spot_day (tokens.data, i, FALSE, &typed))
       {
         proofs[typed.proves]++;
         if (typed.year != 0 && typed.two_digits == 0)

@@ -89,18 +89,20 @@ goes_on_with_marks (const Area *area, guint r)
 static gboolean
 is_clearly_headings (const Area *area, guint r)
 {
-  guint n = 0, n_usual = 0, n_days = 0, n_above_marks = 0, n_numbers = 0;
+  guint n = 0, n_usual = 0, n_days = 0, n_above_marks = 0, n_others = 0;
 
+  for (guint c = area->left; c < get_end (area, r); c++)
+    if (safeguard_office_is_number (get_cell (area, r, c)))
+      return FALSE;
+    else if (*get_cell (area, r, c) != '\0')
+      n++;
   for (guint c = area->left; c < get_end (area, r); c++)
     {
       const char *text = get_cell (area, r, c), *below = get_cell (area, r + 1, c);
 
       if (*text == '\0')
         continue;
-      n++;
-      if (safeguard_office_is_number (text))
-        n_numbers++;
-      else if (safeguard_office_is_day (area->sheet->held, text))
+      if (safeguard_office_is_day (area->sheet->held, text))
         {
           n_days++;
           n_above_marks += *below != '\0'
@@ -111,11 +113,15 @@ is_clearly_headings (const Area *area, guint r)
         }
       else if (strlen (text) > 1 && safeguard_office_is_usual_heading (text))
         n_usual++;
+      else
+        n_others++;
+      /* Every row of a table is tested, so stop as soon as the answer is known. */
+      if (n_others > 1 && (n_days > 0 || n_others * 2 >= n))
+        return FALSE;
     }
 
-  return n_numbers == 0
-         && ((n_usual >= 2 && n_usual * 2 > n && n_days == 0 && !goes_on_with_marks (area, r))
-             || (n_above_marks * 2 >= n_days && n_days > 0 && n_days + n_usual + 1 >= n));
+  return (n_usual >= 2 && n_usual * 2 > n && n_days == 0 && !goes_on_with_marks (area, r))
+         || (n_above_marks * 2 >= n_days && n_days > 0 && n_days + n_usual + 1 >= n);
 }
 
 /* Headings are short, and seldom numbers, references or days. */

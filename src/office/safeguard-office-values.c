@@ -121,11 +121,13 @@ safeguard_office_read_scale (const char *scale, const char *text)
 gboolean
 safeguard_office_read_product (const char *text, int *first, int *second)
 {
-  g_autoptr (GArray) split = safeguard_office_split (text);
+  g_auto (SafeguardTokens) split;
 
-  for (guint i = 0; i + 1 < split->len; i++)
+  safeguard_office_split_into (text, &split);
+
+  for (guint i = 0; i + 1 < split.len; i++)
     {
-      const SafeguardToken *t = &g_array_index (split, SafeguardToken, i);
+      const SafeguardToken *t = split.data + i;
       const SafeguardToken *next = t + 1;
 
       if (t->digits != 1)
@@ -155,25 +157,28 @@ safeguard_office_read_mark (const char *text)
       {"absent", SAFEGUARD_YEAR_PRESENCE_ABSENT}, {"apologies", SAFEGUARD_YEAR_PRESENCE_APOLOGIES},
       {"came", SAFEGUARD_YEAR_PRESENCE_CAME},
   };
-  g_autoptr (GArray) split = safeguard_office_split (text);
-  const SafeguardToken *tokens = &g_array_index (split, SafeguardToken, 0);
+  g_auto (SafeguardTokens) split;
 
-  if (split->len == 0)
+  safeguard_office_split_into (text, &split);
+
+  const SafeguardToken *tokens = split.data;
+
+  if (split.len == 0)
     return strchr (text, '?') != NULL ? SAFEGUARD_MARK_UNKNOWN : SAFEGUARD_MARK_NO_MEMBER;
   for (guint k = 0; k < G_N_ELEMENTS (marks); k++)
-    if (safeguard_office_match (marks[k].list, tokens) == split->len)
+    if (safeguard_office_match (marks[k].list, tokens) == split.len)
       return marks[k].mark;
-  for (guint k = 0; k < G_N_ELEMENTS (marks) && split->len <= 6; k++)
-    for (guint i = 0; i < split->len; i++)
+  for (guint k = 0; k < G_N_ELEMENTS (marks) && split.len <= 6; k++)
+    for (guint i = 0; i < split.len; i++)
       {
         guint n = tokens[i].digits == 0 ? safeguard_office_match (marks[k].list, tokens + i) : 0;
         gboolean stands_apart
             = (i == 0 || tokens[i].mark == '(')
-              && (i + n == split->len || (tokens[i + n].mark == '(' && tokens[i + n].digits == 0));
+              && (i + n == split.len || (tokens[i + n].mark == '(' && tokens[i + n].digits == 0));
 
         if (n > 0
             && (stands_apart
-                || (tokens[i + n - 1].end - tokens[i].start > 4 && split->len - n <= 3)))
+                || (tokens[i + n - 1].end - tokens[i].start > 4 && split.len - n <= 3)))
           return marks[k].mark;
       }
 

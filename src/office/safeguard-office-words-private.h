@@ -16,6 +16,9 @@ extern const char *const safeguard_office_meanings_list[];
 
 /* Small letters, one blank between words, "and" for "&", no punctuation. (transfer full) */
 char *safeguard_office_fold (const char *text);
+/* The same into @folded, which needs SAFEGUARD_FOLDED_SIZE() bytes for a text of that length. */
+#define SAFEGUARD_FOLDED_SIZE(length) (4 * (length) + 1)
+void safeguard_office_fold_into (const char *text, char *folded);
 
 /* A run of letters or of digits. */
 typedef struct
@@ -30,6 +33,19 @@ typedef struct
 
 /* Of SafeguardToken, with one that is cleared behind the last. (transfer full) */
 GArray *safeguard_office_split (const char *text);
+
+/* The same tokens, for code that runs for every cell. A short text needs no allocation. */
+typedef struct
+{
+  SafeguardToken *data;
+  guint len;
+  SafeguardToken few[16];
+} SafeguardTokens;
+
+void safeguard_office_split_into (const char *text, SafeguardTokens *tokens);
+void safeguard_tokens_clear (SafeguardTokens *tokens);
+G_DEFINE_AUTO_CLEANUP_CLEAR_FUNC (SafeguardTokens, safeguard_tokens_clear)
+
 /* Of how many tokens the longest phrase of the list is that begins at @at; 0: none does. */
 guint safeguard_office_match (const char *list, const SafeguardToken *at);
 /* Whether the whole text is a phrase of the list, ... */

@@ -18,6 +18,12 @@ get_char (const char *at)
   return (guchar)*at < 0x80 ? (gunichar)*at : g_utf8_get_char (at);
 }
 
+static const char *
+next_char (const char *at)
+{
+  return (guchar)*at < 0x80 ? at + 1 : g_utf8_next_char (at);
+}
+
 static gboolean
 is_apostrophe (gunichar c)
 {
@@ -35,38 +41,52 @@ is_sign (gunichar c)
 static gboolean
 is_letter (gunichar c)
 {
-  return c < 0x80 ? g_ascii_isalpha ((char)c) : g_unichar_isalpha (c);
+  return c < 0x80 ? (c | 0x20) - 'a' < 26 : g_unichar_isalpha (c);
+}
+
+static char
+to_lower (gunichar c)
+{
+  return (char)(c >= 'A' && c <= 'Z' ? c - 'A' + 'a' : c);
+}
+
+void
+safeguard_office_fold_into (const char *text, char *folded)
+{
+  char *end = folded;
+  gboolean is_apart = FALSE;
+
+  for (const char *at = text; *at != '\0'; at = next_char (at))
+    {
+      gunichar c = get_char (at);
+      gboolean is_in_word = is_letter (c) || (c >= '0' && c <= '9'), is_alone = is_sign (c);
+
+      if (!is_in_word && !is_alone)
+        {
+          is_apart |= !is_apostrophe (c);
+          continue;
+        }
+      if ((is_apart || is_alone) && end > folded)
+        *end++ = ' ';
+      if (c == '&')
+        end = g_stpcpy (end, "and");
+      else if (c < 0x80)
+        *end++ = to_lower (c);
+      else
+        end += g_unichar_to_utf8 (g_unichar_tolower (c), end);
+      is_apart = is_alone;
+    }
+  *end = '\0';
 }
 
 char *
 safeguard_office_fold (const char *text)
 {
-  GString *folded = g_string_sized_new (strlen (text));
-  gboolean is_apart = FALSE;
+  char *folded = g_malloc (SAFEGUARD_FOLDED_SIZE (strlen (text)));
 
-  for (const char *at = text; *at != '\0'; at = g_utf8_next_char (at))
-    {
-      gunichar c = get_char (at);
+  safeguard_office_fold_into (text, folded);
 
-      if (is_apostrophe (c))
-        continue;
-      if (!is_sign (c) && !is_letter (c) && !(c >= '0' && c <= '9'))
-        {
-          is_apart = TRUE;
-          continue;
-        }
-      if ((is_apart || is_sign (c)) && folded->len > 0)
-        g_string_append_c (folded, ' ');
-      if (c == '&')
-        g_string_append (folded, "and");
-      else if (c < 0x80)
-        g_string_append_c (folded, g_ascii_tolower ((char)c));
-      else
-        g_string_append_unichar (folded, g_unichar_tolower (c));
-      is_apart = is_sign (c);
-    }
-
-  return g_string_free (folded, FALSE);
+  return g_realloc (folded, strlen (folded) + 1);
 }
 
 /* Returns where it ends. */
@@ -82,7 +102,7 @@ read_token (const char *at, SafeguardToken *token)
               *at == '&' ? 3 : (gsize)g_utf8_skip[(guchar)*at]);
       return g_utf8_next_char (at);
     }
-  for (; *at != '\0'; at = g_utf8_next_char (at))
+  for (; *at != '\0'; at = next_char (at))
     {
       gunichar c = get_char (at);
 
@@ -91,7 +111,7 @@ read_token (const char *at, SafeguardToken *token)
       if (is_number ? !g_ascii_isdigit (*at) : !is_letter (c))
         break;
       if (n < sizeof token->word - 1)
-        token->word[n++] = c < 0x80 ? g_ascii_tolower ((char)c) : '?';
+        token->word[n++] = c < 0x80 ? to_lower (c) : '?';
       if (is_number && ++token->digits <= 9)
         token->number = token->number * 10 + (guint)(*at - '0');
     }
@@ -99,39 +119,78 @@ read_token (const char *at, SafeguardToken *token)
   return at;
 }
 
-GArray *
-safeguard_office_split (const char *text)
+/* Doubles the room for tokens when there is none left for the one that ends them. */
+static void
+make_room (SafeguardTokens *tokens, gsize *size)
 {
-  GArray *tokens = g_array_sized_new (TRUE, TRUE, sizeof (SafeguardToken), 4);
-  SafeguardToken token = {0};
+  if (tokens->len < *size)
+    return;
+  if (tokens->data == tokens->few)
+    tokens->data = g_memdup2 (tokens->few, sizeof tokens->few);
+  *size *= 2;
+  tokens->data = g_renew (SafeguardToken, tokens->data, *size);
+}
 
+void
+safeguard_office_split_into (const char *text, SafeguardTokens *tokens)
+{
+  SafeguardToken *token = tokens->data = tokens->few;
+  gsize size = G_N_ELEMENTS (tokens->few);
+
+  tokens->len = 0;
+  *token = (SafeguardToken){0};
   for (const char *at = text; *at != '\0';)
     {
       gunichar c = get_char (at);
 
-      if (is_sign (c) || is_letter (c) || g_ascii_isdigit (*at))
+      if (is_letter (c) || g_ascii_isdigit (*at) || is_sign (c))
         {
-          token.start = (guint)(at - text);
-          at = read_token (at, &token);
-          token.end = (guint)(at - text);
-          g_array_append_val (tokens, token);
-          token = (SafeguardToken){.sentence = token.sentence};
+          token->start = (guint)(at - text);
+          at = read_token (at, token);
+          token->end = (guint)(at - text);
+          tokens->len++;
+          make_room (tokens, &size);
+          token = tokens->data + tokens->len;
+          *token = (SafeguardToken){.sentence = token[-1].sentence};
           continue;
         }
       if (c == '\n' || c == ';' || (c == '.' && at[1] == ' ' && !g_ascii_isdigit (at[2])))
-        token.sentence++;
-      if (g_unichar_isspace (c))
-        token.is_spaced = TRUE;
+        token->sentence++;
+      if (c == ' ' || ((c < ' ' || c >= 0x80) && g_unichar_isspace (c)))
+        token->is_spaced = TRUE;
       else
-        token.mark = is_apostrophe (c) ? '\'' : c < 0x80 ? (char)c : '-';
-      at = g_utf8_next_char (at);
+        token->mark = is_apostrophe (c) ? '\'' : c < 0x80 ? (char)c : '-';
+      at = next_char (at);
     }
-
-  return tokens;
+  *token = (SafeguardToken){0};
 }
 
+void
+safeguard_tokens_clear (SafeguardTokens *tokens)
+{
+  if (tokens->data != tokens->few)
+    g_free (tokens->data);
+}
+
+GArray *
+safeguard_office_split (const char *text)
+{
+  g_auto (SafeguardTokens) tokens;
+
+  safeguard_office_split_into (text, &tokens);
+
+  return g_array_append_vals (g_array_sized_new (TRUE, TRUE, sizeof (SafeguardToken), tokens.len),
+                              tokens.data, tokens.len);
+}
+
+typedef struct
+{
+  GHashTable *phrases;
+  guint8 is_initial[256]; /* the first bytes of its phrases, which rule out most cells */
+} List;
+
 static void
-add_phrase (GHashTable *list, const char *typed)
+add_phrase (List *list, const char *typed)
 {
   char *phrase = safeguard_office_fold (typed);
 
@@ -139,13 +198,25 @@ add_phrase (GHashTable *list, const char *typed)
     {
       g_autofree char *start = g_strndup (phrase, (gsize)(blank - phrase));
 
-      if (!g_hash_table_contains (list, start))
-        g_hash_table_insert (list, g_steal_pointer (&start), GINT_TO_POINTER (BEGINS_A_PHRASE));
+      if (!g_hash_table_contains (list->phrases, start))
+        g_hash_table_insert (list->phrases, g_steal_pointer (&start),
+                             GINT_TO_POINTER (BEGINS_A_PHRASE));
     }
-  g_hash_table_insert (list, phrase, GINT_TO_POINTER (IS_A_PHRASE));
+  list->is_initial[(guchar)*phrase] = TRUE;
+  g_hash_table_insert (list->phrases, phrase, GINT_TO_POINTER (IS_A_PHRASE));
 }
 
-static GHashTable *
+static List *
+list_new (void)
+{
+  List *list = g_new0 (List, 1);
+
+  list->phrases = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, NULL);
+
+  return list;
+}
+
+static const List *
 get_list (const char *name)
 {
   static GHashTable *lists;
@@ -160,8 +231,7 @@ get_list (const char *name)
           g_auto (GStrv) phrases = g_strsplit (sides[1], "|", -1);
 
           if (!g_hash_table_contains (made, sides[0]))
-            g_hash_table_insert (made, g_strdup (sides[0]),
-                                 g_hash_table_new_full (g_str_hash, g_str_equal, g_free, NULL));
+            g_hash_table_insert (made, g_strdup (sides[0]), list_new ());
           for (char **phrase = phrases; *phrase != NULL; phrase++)
             add_phrase (g_hash_table_lookup (made, sides[0]), *phrase);
         }
@@ -171,10 +241,12 @@ get_list (const char *name)
   return g_hash_table_lookup (lists, name);
 }
 
-guint
-safeguard_office_match (const char *list, const SafeguardToken *at)
+static guint
+match (const List *list, const SafeguardToken *at)
 {
-  GHashTable *phrases = get_list (list);
+  if (!list->is_initial[(guchar)at->word[0]])
+    return 0;
+
   char phrase[PHRASE_SIZE + sizeof at->word + 1];
   char *end = phrase;
   guint longest = 0;
@@ -185,7 +257,7 @@ safeguard_office_match (const char *list, const SafeguardToken *at)
         *end++ = ' ';
       end = g_stpcpy (end, at[n].word);
 
-      int found = GPOINTER_TO_INT (g_hash_table_lookup (phrases, phrase));
+      int found = GPOINTER_TO_INT (g_hash_table_lookup (list->phrases, phrase));
 
       if (found == 0)
         break;
@@ -196,23 +268,45 @@ safeguard_office_match (const char *list, const SafeguardToken *at)
   return longest;
 }
 
+guint
+safeguard_office_match (const char *list, const SafeguardToken *at)
+{
+  return match (get_list (list), at);
+}
+
+/* FALSE if the first character of @text shows that it cannot start with a phrase of @list. */
+static gboolean
+may_begin (const List *list, const char *text)
+{
+  return !g_ascii_isalnum (*text) || list->is_initial[(guchar)to_lower ((gunichar)*text)];
+}
+
 gboolean
 safeguard_office_says (const char *list, const char *text)
 {
-  if (*text == '\0' || strlen (text) > PHRASE_SIZE)
+  const List *found = *text != '\0' ? get_list (list) : NULL;
+  char folded[SAFEGUARD_FOLDED_SIZE (PHRASE_SIZE)];
+
+  if (found == NULL || !may_begin (found, text) || strlen (text) > PHRASE_SIZE)
     return FALSE;
+  safeguard_office_fold_into (text, folded);
 
-  g_autofree char *folded = safeguard_office_fold (text);
-
-  return GPOINTER_TO_INT (g_hash_table_lookup (get_list (list), folded)) == IS_A_PHRASE;
+  return GPOINTER_TO_INT (g_hash_table_lookup (found->phrases, folded)) == IS_A_PHRASE;
 }
 
 gboolean
 safeguard_office_begins (const char *list, const char *text)
 {
-  g_autoptr (GArray) tokens = safeguard_office_split (text);
+  const List *found = get_list (list);
 
-  return safeguard_office_match (list, &g_array_index (tokens, SafeguardToken, 0)) > 0;
+  if (!may_begin (found, text))
+    return FALSE;
+
+  g_auto (SafeguardTokens) tokens;
+
+  safeguard_office_split_into (text, &tokens);
+
+  return match (found, tokens.data) > 0;
 }
 
 gboolean
@@ -221,10 +315,12 @@ safeguard_office_mentions (const char *list, const char *text)
   if (*text == '\0')
     return FALSE;
 
-  g_autoptr (GArray) tokens = safeguard_office_split (text);
+  const List *found = get_list (list);
+  g_auto (SafeguardTokens) tokens;
 
-  for (guint i = 0; i < tokens->len; i++)
-    if (safeguard_office_match (list, &g_array_index (tokens, SafeguardToken, i)) > 0)
+  safeguard_office_split_into (text, &tokens);
+  for (guint i = 0; i < tokens.len; i++)
+    if (match (found, tokens.data + i) > 0)
       return TRUE;
 
   return FALSE;

@@ -63,7 +63,7 @@ safeguard_office_key (SafeguardOffice *self, const char *text)
       g_autofree char *folded = safeguard_office_fold (text);
 
       key = g_string_chunk_insert_const (self->texts, folded);
-      g_hash_table_insert (self->keys, g_string_chunk_insert_const (self->texts, text), key);
+      g_hash_table_insert (self->keys, g_string_chunk_insert (self->texts, text), key);
     }
 
   return key;
