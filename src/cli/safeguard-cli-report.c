@@ -79,6 +79,33 @@ print_missing (SafeguardPage *page, SafeguardResponse *response)
   print_missing_group (page, contents, NULL);
 }
 
+static void
+print_questions (SafeguardPage *page, SafeguardResponse *response)
+{
+  g_autoptr (SafeguardTable) questions
+      = safeguard_response_make_table (response, "questions", NULL);
+  const guint n = safeguard_table_get_n_rows (questions), max_shown = 5;
+
+  if (n > 0)
+    safeguard_page_paragraph (page, SAFEGUARD_TONE_STRONG, "",
+                              "Guessed columns are left out of the report. Run 'safeguard year "
+                              "--check' on the same files, and answer these questions:");
+  for (guint row = 0; row < MIN (n, max_shown); row++)
+    {
+      g_autofree char *item
+          = g_strdup_printf ("%s: %s", safeguard_cli_get_cell (questions, row, "place"),
+                             safeguard_cli_get_cell (questions, row, "asks"));
+
+      safeguard_page_paragraph (page, SAFEGUARD_TONE_PLAIN, "- ", item);
+    }
+  if (n > max_shown)
+    {
+      g_autofree char *more = g_strdup_printf ("and %u more", n - max_shown);
+
+      safeguard_page_paragraph (page, SAFEGUARD_TONE_PLAIN, "- ", more);
+    }
+}
+
 /* Each on a line of its own, however long, so that it can be copied. */
 static void
 print_approvals (SafeguardPage *page, SafeguardResponse *response)
@@ -194,6 +221,7 @@ print_text (SafeguardResponse *response)
   if (options.missing)
     {
       print_missing (&page, response);
+      print_questions (&page, response);
       print_approvals (&page, response);
     }
   else if (options.output == NULL)

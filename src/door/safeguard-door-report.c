@@ -286,6 +286,7 @@ list_parts (gpointer content, SafeguardResponse *response)
   safeguard_response_add_table (response, "contents");
   safeguard_response_add_table (response, "published");
   safeguard_response_add_table (response, "withheld");
+  safeguard_response_add_table (response, "questions");
   list_public_tables (self->report, response);
   safeguard_response_add_document (response, "report.html", SAFEGUARD_DOCUMENT_PUBLIC);
   safeguard_response_add_document (response, "report.xlsx", SAFEGUARD_DOCUMENT_PRIVATE);
@@ -330,6 +331,8 @@ make_table (gpointer content, const char *id, GError **error)
     return safeguard_report_list_contents (self->report);
   if (g_str_equal (id, "published"))
     return safeguard_report_proof_list_published (self->report->proof);
+  if (g_str_equal (id, "questions"))
+    return safeguard_report_list_questions (self->report);
   if (g_str_equal (id, "withheld"))
     return safeguard_report_proof_list_withheld (self->report->proof);
   if (g_str_has_prefix (id, PUBLIC))

@@ -46,6 +46,7 @@ safeguard_sources += files(
   'safeguard-office-transposed.c',
   'safeguard-office-values.c',
   'safeguard-office-vocabulary.c',
+  'safeguard-office-without-guesses.c',
   'safeguard-office-words.c',
   'safeguard-office.c',
   'safeguard-year-named.c',

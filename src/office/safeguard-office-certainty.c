@@ -30,7 +30,13 @@ get_row (const SafeguardOfficeTable *table, guint i)
 gboolean
 safeguard_office_values_fit (const SafeguardOfficeColumn *column, const SafeguardOfficeField *field)
 {
-  return safeguard_office_suits (&column->look, field->type) >= 0.6;
+  const SafeguardOfficeLook *look = &column->look;
+
+  /* Short titles may start with a number, as in "0-5 visits". */
+  if (field->type == SAFEGUARD_FIELD_TEXT && look->length > 8 && look->day <= 0.6)
+    return TRUE;
+
+  return safeguard_office_suits (look, field->type) >= 0.6;
 }
 
 SafeguardHeadingMatch
@@ -315,7 +321,9 @@ safeguard_office_record_columns (SafeguardOffice *self, SafeguardOfficeTable *ta
           .samples = list_samples (self, table, column),
           .is_harmless = doubt != NULL && !column->is_asked && !table->is_guessed,
           .is_series = column->is_series,
-          .is_deciding = field != NULL && field->importance == SAFEGUARD_FIELD_DECIDES,
+          .is_deciding = field != NULL
+                         && (field->importance == SAFEGUARD_FIELD_DECIDES
+                             || (column->is_asked && field->has_many)),
       };
 
       if (doubt != NULL && field != NULL)

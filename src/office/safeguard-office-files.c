@@ -176,8 +176,8 @@ safeguard_office_files_read_records (const GPtrArray *files,
     }
   g_ptr_array_add (tables, NULL);
 
-  return safeguard_office_read_files ((GBytes *const *)tables->pdata,
-                                      (const char *const *)names->pdata, unread, catalogue, error);
+  return (for_report ? safeguard_office_read_certain : safeguard_office_read_files) (
+      (GBytes *const *)tables->pdata, (const char *const *)names->pdata, unread, catalogue, error);
 }
 
 SafeguardYearRecords *

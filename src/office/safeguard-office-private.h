@@ -246,6 +246,19 @@ SafeguardYearRecords *safeguard_office_read_files (GBytes *const *files,
                                                    SafeguardCatalogue *catalogue,
                                                    GError **error);
 
+/* The same for the public report, which must not use guessed columns. If there are any, the result
+ * has the full reading in with_guesses. */
+SafeguardYearRecords *safeguard_office_read_certain (GBytes *const *files,
+                                                     const char *const *names,
+                                                     const GPtrArray *unread,
+                                                     SafeguardCatalogue *catalogue,
+                                                     GError **error);
+
+/* safeguard-office-without-guesses.c. The last two do nothing in a first reading. */
+gboolean safeguard_office_has_guesses (const SafeguardYearRecords *records);
+void safeguard_office_leave_out_guessed_tables (SafeguardOffice *self);
+void safeguard_office_leave_out_guessed_columns (SafeguardOffice *self);
+
 /* safeguard-office-sheets.c */
 void safeguard_office_add_file (SafeguardOffice *self, const char *name, GBytes *bytes);
 void safeguard_office_sheet_free (SafeguardOfficeSheet *sheet);

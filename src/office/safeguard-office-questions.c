@@ -134,14 +134,17 @@ describe_column (SafeguardOffice *self, const SafeguardOfficeColumn *column)
 }
 
 static gboolean
-could_mean (const SafeguardOfficeTable *table,
+could_mean (SafeguardOffice *self,
+            const SafeguardOfficeTable *table,
             const SafeguardOfficeColumn *column,
             const SafeguardOfficeField *field)
 {
   const SafeguardOfficeColumn *holder = safeguard_office_find_column (table, field->name);
 
   if (field == column->field || strcmp (field->name, "other") == 0
-      || (holder != NULL && holder->doubt == NULL && !field->has_many))
+      || (holder != NULL && holder->doubt == NULL && !field->has_many
+          && safeguard_office_match_column (self, table, column, field, NULL)
+                 == SAFEGUARD_HEADING_UNKNOWN))
     return FALSE;
   if (column->look.day > 0.5)
     return field->type == SAFEGUARD_FIELD_DAY;
@@ -176,7 +179,7 @@ ask_column (SafeguardOffice *self,
         const SafeguardOfficeField *field = table->kind->fields->pdata[i];
 
         if ((int)field->importance == importance && field != first
-            && could_mean (table, column, field))
+            && could_mean (self, table, column, field))
           add_answer (self, answers, safeguard_office_print (self, "no, it is %s", field->meaning),
                       subject, field->name);
       }
@@ -254,6 +257,15 @@ find_wanted_field (SafeguardOffice *self,
   if (safeguard_office_table_is (table, "disputes")
       && safeguard_office_find_column (table, "step") == NULL && has_stages (table, column))
     return safeguard_office_find_field (table->kind, "step");
+  /* A cash book with only one of its two columns of money. */
+  if (safeguard_office_table_is (table, "fund") && column->look.number > 0.6
+      && safeguard_office_find_column (table, "amount") == NULL)
+    {
+      gboolean has_in = safeguard_office_find_column (table, "in") != NULL;
+
+      if (has_in != (safeguard_office_find_column (table, "out") != NULL))
+        return safeguard_office_find_field (table->kind, has_in ? "out" : "in");
+    }
   for (guint i = 0; i < table->kind->fields->len; i++)
     {
       const SafeguardOfficeField *field = table->kind->fields->pdata[i];

@@ -97,6 +97,7 @@ tell_tables (SafeguardOffice *self)
 static void
 read_records (SafeguardOffice *self)
 {
+  safeguard_office_leave_out_guessed_tables (self);
   for_known_tables (self, safeguard_office_leave_out_scale);
   for_known_tables (self, safeguard_office_find_people);
   for_known_tables (self, safeguard_office_place_names);
@@ -108,6 +109,7 @@ read_records (SafeguardOffice *self)
   for_known_tables (self, safeguard_office_check_columns);
   for_known_tables (self, safeguard_office_find_group_of);
   safeguard_office_leave_out_copies (self);
+  safeguard_office_leave_out_guessed_columns (self);
   /* Actions come from meetings, audits and reviews, and are dated by them. */
   safeguard_office_read_meetings (self);
   safeguard_office_read_logs (self);
@@ -117,7 +119,8 @@ read_records (SafeguardOffice *self)
   safeguard_office_read_training (self);
   safeguard_office_read_fund (self);
   safeguard_office_finish_groups (self);
-  for_known_tables (self, safeguard_office_ask_columns);
+  if (self->records->with_guesses == NULL)
+    for_known_tables (self, safeguard_office_ask_columns);
   tell_tables (self);
   for_known_tables (self, safeguard_office_record_columns);
 }
@@ -158,18 +161,31 @@ add_up_sizes (GBytes *const *files)
   return n_bytes;
 }
 
-SafeguardYearRecords *
-safeguard_office_read_files (GBytes *const *files,
-                             const char *const *names,
-                             const GPtrArray *unread,
-                             SafeguardCatalogue *catalogue,
-                             GError **error)
+/* Such a file belongs in the folder, so it is named but is not among the faults. */
+static void
+omit_report_text (SafeguardOffice *self, const char *name)
+{
+  SafeguardYearOmission omission
+      = {{name}, "this file has no table, so only the yearly report can use it"};
+
+  g_array_append_val (self->records->omissions, omission);
+}
+
+/* Takes @with_guesses, which is NULL in a first reading. */
+static SafeguardYearRecords *
+read_files (GBytes *const *files,
+            const char *const *names,
+            const GPtrArray *unread,
+            SafeguardCatalogue *catalogue,
+            SafeguardYearRecords *with_guesses,
+            GError **error)
 {
   g_autoptr (SafeguardOffice) self = safeguard_office_new (add_up_sizes (files));
   g_autoptr (GArray) stored_files = g_array_new (FALSE, FALSE, sizeof (SafeguardStoredFile));
   gsize n_bytes = 0;
   guint n_tables = 0;
 
+  self->records->with_guesses = with_guesses;
   for (guint i = 0; unread != NULL && i < unread->len; i += 2)
     safeguard_office_omit (self,
                            (SafeguardCellPlace){safeguard_office_keep (self, unread->pdata[i])},
@@ -198,8 +214,7 @@ safeguard_office_read_files (GBytes *const *files,
         (safeguard_office_is_mapping (name) ? safeguard_office_read_mapping
                                             : safeguard_office_add_file) (self, name, files[i]);
       else
-        safeguard_office_omit (self, (SafeguardCellPlace){name}, FALSE,
-                               "this file has no table, so only the yearly report can use it");
+        omit_report_text (self, name);
     }
   if (self->refusal == NULL)
     find_tables (self);
@@ -210,12 +225,38 @@ safeguard_office_read_files (GBytes *const *files,
   safeguard_office_sort_questions (self);
   if (self->refusal != NULL)
     g_propagate_error (error, g_steal_pointer (&self->refusal));
-  else if (self->records->sources->len == 0 && self->records->questions->len == 0)
+  else if (with_guesses == NULL && self->records->sources->len == 0
+           && self->records->questions->len == 0)
     refuse_nothing (self->records, error);
   else
     return g_steal_pointer (&self->records);
 
   return NULL;
+}
+
+SafeguardYearRecords *
+safeguard_office_read_files (GBytes *const *files,
+                             const char *const *names,
+                             const GPtrArray *unread,
+                             SafeguardCatalogue *catalogue,
+                             GError **error)
+{
+  return read_files (files, names, unread, catalogue, NULL, error);
+}
+
+/* Some guesses only show after the records have been read, so the files are read twice. */
+SafeguardYearRecords *
+safeguard_office_read_certain (GBytes *const *files,
+                               const char *const *names,
+                               const GPtrArray *unread,
+                               SafeguardCatalogue *catalogue,
+                               GError **error)
+{
+  SafeguardYearRecords *records = read_files (files, names, unread, catalogue, NULL, error);
+
+  return records != NULL && safeguard_office_has_guesses (records)
+             ? read_files (files, names, unread, catalogue, records, error)
+             : records;
 }
 
 SafeguardYearRecords *

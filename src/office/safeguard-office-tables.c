@@ -198,6 +198,18 @@ take_sample (const Area *area, guint from)
   return sample;
 }
 
+/* The last columns of a table may have no heading. A stray note beside one row is not a column. */
+static gboolean
+is_often_filled (const GPtrArray *sample, guint column)
+{
+  guint n = 0;
+
+  for (guint i = 0; i < sample->len; i++)
+    n += *safeguard_office_cell (sample->pdata[i], column) != '\0' ? 1 : 0;
+
+  return n > 0 && n * 4 >= sample->len;
+}
+
 /* The table that would begin at @r, without its rows. @n_rows gets how many its headings take. */
 static SafeguardOfficeTable *
 try_table (const Area *area, guint r, const GPtrArray *titles, guint *n_rows)
@@ -222,6 +234,8 @@ try_table (const Area *area, guint r, const GPtrArray *titles, guint *n_rows)
     g_ptr_array_add (table->titles, titles->pdata[i - 1]);
   if (has_two)
     end = MAX (end, get_end (area, r + 1));
+  while (end < area->right && is_often_filled (sample, end))
+    end++;
   for (guint c = area->left; c < end; c++)
     {
       const char *upper = has_two    ? get_cell (area, r, c)

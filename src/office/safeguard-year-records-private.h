@@ -333,7 +333,7 @@ typedef struct
 
 /* Each list holds the struct of its name, in the order of the files; the first group is the one
  * that the others report to. Immutable once it is read. */
-typedef struct
+typedef struct _SafeguardYearRecords
 {
   GStringChunk *texts;
   GPtrArray *owned;  /* the lists of texts */
@@ -345,6 +345,8 @@ typedef struct
   GArray *remarks, *sources, *questions, *columns, *omissions;
   GData **cache;         /* the rows that have been evaluated so far */
   GHashTable *approvals; /* a folded text -> SafeguardYearApproval */
+  /* If guessed columns were left out, the records that include them; otherwise NULL. Owned. */
+  struct _SafeguardYearRecords *with_guesses;
   /* safeguard-year-guesses.c builds this index when it is first needed. */
   gpointer index;
   GDestroyNotify free_index;
@@ -357,6 +359,12 @@ G_DEFINE_AUTOPTR_CLEANUP_FUNC (SafeguardYearRecords, safeguard_year_records_free
 gboolean safeguard_year_records_lack_columns (const SafeguardYearRecords *self,
                                               const char *kind,
                                               const char *const *fields);
+
+/* Whether a column for @field was left out because it is a guess. "" means an unused column that
+ * has a question. With NULL, whether all the tables of @kind were left out for that reason. */
+gboolean safeguard_year_records_withholds (const SafeguardYearRecords *self,
+                                           const char *kind,
+                                           const char *field);
 
 /* The file beside the others that says what columns mean. */
 #define SAFEGUARD_YEAR_MAPPING "safeguard-year.txt"

@@ -75,6 +75,7 @@ safeguard_year_records_free (SafeguardYearRecords *self)
     g_array_unref (lists[i]);
   g_datalist_clear (self->cache);
   g_free (self->cache);
+  g_clear_pointer (&self->with_guesses, safeguard_year_records_free);
   g_hash_table_unref (self->approvals);
   g_ptr_array_unref (self->owned);
   g_ptr_array_unref (self->stored);

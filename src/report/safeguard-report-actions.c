@@ -2,6 +2,8 @@
 /* What became of the year's actions: by priority, and by where they came from. */
 #include "safeguard-report-making-private.h"
 
+#include <string.h>
+
 enum
 {
   OPEN_AT_THE_START,
@@ -30,7 +32,8 @@ enum
 typedef struct
 {
   guint n[N_COUNTS];
-  gboolean has_gaps[N_COUNTS]; /* the records lack dates that could add to the count */
+  gboolean has_gaps[N_COUNTS];   /* the records lack dates that could add to the count */
+  gboolean is_unknown[N_COUNTS]; /* the count depends on a column that is only a guess */
 } Flow;
 
 /* FALSE if the action is none of this year. One that ended on a day that nobody wrote down is of no
@@ -52,6 +55,12 @@ count_action (const SafeguardReportMaking *self, const SafeguardYearAction *acti
   return TRUE;
 }
 
+static gboolean
+withholds (const SafeguardReportMaking *self, const char *field)
+{
+  return safeguard_year_records_withholds (self->records, "actions", field);
+}
+
 /* Which counts of actions the tables have no columns for. */
 static Flow
 begin_flow (const SafeguardReportMaking *self)
@@ -59,8 +68,22 @@ begin_flow (const SafeguardReportMaking *self)
   gboolean lacks_end
       = safeguard_report_lacks_columns (self, "actions", "finished", "status", "notes");
   gboolean lacks_due = safeguard_report_lacks_columns (self, "actions", "due", "revised");
+  /* An unused column of dates may be the due date or the completion date. */
+  gboolean no_end = withholds (self, "finished") || withholds (self, "status")
+                    || withholds (self, "notes") || withholds (self, "labels")
+                    || withholds (self, "");
+  gboolean no_due = withholds (self, "due") || withholds (self, "revised");
+  gboolean no_start = withholds (self, "raised");
 
-  return (Flow){.has_gaps = {[DONE] = lacks_end,
+  return (Flow){.is_unknown = {[OPEN_AT_THE_START] = no_start || no_end,
+                               [RAISED] = no_start,
+                               [DONE] = no_end,
+                               [NO_LONGER_NEEDED] = no_end,
+                               [OPEN_AT_THE_END] = no_start || no_end,
+                               [LATE_AT_THE_END] = no_due || no_end,
+                               [DONE_IN_TIME] = no_due || no_end,
+                               [DONE_WITH_A_DUE_DAY] = no_due || no_end},
+                .has_gaps = {[DONE] = lacks_end,
                              [NO_LONGER_NEEDED] = lacks_end,
                              [LATE_AT_THE_END] = lacks_due,
                              [DONE_IN_TIME] = lacks_end || lacks_due,
@@ -84,7 +107,10 @@ static gboolean
 add_gaps (gpointer name, gpointer flow, gpointer more)
 {
   for (guint i = 0; i < N_COUNTS; i++)
-    ((Flow *)flow)->has_gaps[i] |= ((const Flow *)more)->has_gaps[i];
+    {
+      ((Flow *)flow)->has_gaps[i] |= ((const Flow *)more)->has_gaps[i];
+      ((Flow *)flow)->is_unknown[i] |= ((const Flow *)more)->is_unknown[i];
+    }
 
   return FALSE;
 }
@@ -142,7 +168,8 @@ count_flows (const SafeguardReportMaking *self, const char *(*name) (const Safeg
 static void
 put_count (SafeguardListing *listing, const Flow *flow, guint i)
 {
-  safeguard_report_put_found (listing, flow->n[i], flow->has_gaps[i]);
+  safeguard_report_put_found (listing, flow->is_unknown[i] ? 0 : flow->n[i],
+                              flow->has_gaps[i] || flow->is_unknown[i]);
 }
 
 static gboolean
@@ -160,8 +187,8 @@ put_little (gpointer name, gpointer counted, gpointer listing)
 {
   const Flow *flow = counted;
 
-  if (g_strcmp0 (name, SAFEGUARD_REPORT_NO_PRIORITY) == 0
-      || (flow->n[DONE] == 0 && flow->has_gaps[DONE])
+  if (g_strcmp0 (name, SAFEGUARD_REPORT_NO_PRIORITY) == 0 || flow->is_unknown[OPEN_AT_THE_END]
+      || flow->is_unknown[LATE_AT_THE_END] || (flow->n[DONE] == 0 && flow->has_gaps[DONE])
       || (flow->n[DONE] > flow->n[LATE_AT_THE_END] && flow->n[DONE] >= flow->n[OPEN_AT_THE_END]))
     return FALSE;
   safeguard_listing_put_text (listing, name);
@@ -180,6 +207,7 @@ list_actions (const SafeguardReportMaking *self)
          FLOW_COLUMNS,   SAFEGUARD_YEAR_PLACE,     {NULL}};
   SafeguardListing *listing = safeguard_report_begin_table (
       self->report, "action_rows", "List of actions", columns, SAFEGUARD_REPORT_INTERNAL);
+  const Flow everywhere = begin_flow (self);
 
   for (guint i = 0; i < self->records->actions->len; i++)
     {
@@ -187,6 +215,7 @@ list_actions (const SafeguardReportMaking *self)
           = &g_array_index (self->records->actions, SafeguardYearAction, i);
       Flow flow = {{0}};
 
+      memcpy (flow.is_unknown, everywhere.is_unknown, sizeof flow.is_unknown);
       if (!count_action (self, action, &flow))
         continue;
       safeguard_listing_put_text (listing, safeguard_year_name (action->ref, action->title));

@@ -109,6 +109,12 @@ void safeguard_report_add_agencies (const SafeguardReportMaking *self);
  * the due day. */
 void safeguard_report_add_asked (const SafeguardReportMaking *self);
 
+/* Marks the sections that lack a guessed column, and lists the questions. Call it after all the
+ * sections have been added. */
+void safeguard_report_add_guesses (SafeguardYearlyReport *self);
+/* Whether the list of records called @table is empty only because of a guessed column. */
+gboolean safeguard_report_lacks_rows (const SafeguardYearlyReport *self, const char *table);
+
 /* Reads JSON records, which end in NULL. Call it before any section is added. */
 void safeguard_report_take_records (const SafeguardReportMaking *making,
                                     GBytes *const *files,

@@ -186,8 +186,11 @@ static void
 add_count (Writer *self, const char *name, const char *table, const char *column)
 {
   use (self, table);
-  safeguard_json_add_integer (self->json, name,
-                              safeguard_report_count_rows (self->report, table, column));
+  if (safeguard_report_lacks_rows (self->report, table))
+    safeguard_json_add_text (self->json, name, NULL);
+  else
+    safeguard_json_add_integer (self->json, name,
+                                safeguard_report_count_rows (self->report, table, column));
 }
 
 /* What somebody has called "all" is not the total. */
@@ -286,9 +289,12 @@ write_training (Writer *self)
 {
   begin (self, "training");
   add_count (self, "courses_held", "training", NULL);
-  safeguard_json_add_integer (self->json, "cancelled",
-                              safeguard_report_count_rows (self->report, "course_rows", NULL)
-                                  - self->n_rows);
+  if (safeguard_report_lacks_rows (self->report, "training"))
+    safeguard_json_add_text (self->json, "cancelled", NULL);
+  else
+    safeguard_json_add_integer (self->json, "cancelled",
+                                safeguard_report_count_rows (self->report, "course_rows", NULL)
+                                    - self->n_rows);
   add_cells (self, self->n_rows, "places booked came stayed_away");
   add_column (self, "by_agency", "training_by_agency", "came");
   begin (self, "three_months_later");

@@ -79,6 +79,8 @@ void safeguard_report_write (const SafeguardYearlyReport *self, SafeguardJson *b
 GPtrArray *safeguard_report_summarise (const SafeguardYearlyReport *self);
 /* One row for each section, with what it lacks. (transfer full) */
 SafeguardListing *safeguard_report_list_contents (const SafeguardYearlyReport *self);
+/* The unanswered questions about the files, the most important first. (transfer full) */
+SafeguardListing *safeguard_report_list_questions (const SafeguardYearlyReport *self);
 /* For the office too. (transfer full) */
 GBytes *safeguard_report_write_workbook (const SafeguardYearlyReport *self, GError **error);
 

@@ -253,6 +253,7 @@ safeguard_yearly_report_read (const GPtrArray *files,
   note_unread_disputes (self);
   learn_names (&making);
   add_sections (&making);
+  safeguard_report_add_guesses (self);
   take_beside (&making, files);
 
   g_autoptr (GPtrArray) listings = safeguard_report_select_tables (self, FALSE);

@@ -1,0 +1,147 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Tells the business unit which answers the report needs before it can use a guessed column. */
+#include "safeguard-report-making-private.h"
+
+#include "safeguard-office-private.h"
+
+#define MAX_NOTES 3
+
+/* The sections that are made from each kind of table. */
+static const struct
+{
+  const char *kind;
+  const char *sections[3];
+} uses[] = {
+    {"actions", {"priorities", "recommendations"}},
+    {"incidents", {"reviews"}},
+    {"audits", {"audits"}},
+    {"training", {"training"}},
+    {"bookings", {"training"}},
+    {"figures", {"activity"}},
+    {"meetings", {"meetings", "attendance"}},
+    {"attendance", {"attendance", "meetings"}},
+    {"decisions", {"meetings"}},
+    {"risks", {"oversight"}},
+    {"groups", {"oversight"}},
+    {"policies", {"oversight"}},
+    {"disputes", {"oversight"}},
+    {"fund", {"money"}},
+    {"agencies", {"money"}},
+    {"feedback", {"feedback"}},
+};
+
+gboolean
+safeguard_report_lacks_rows (const SafeguardYearlyReport *self, const char *table)
+{
+  static const char *const lists[][2] = {
+      {"decision_rows", "decisions"}, {"risk_rows", "risks"},         {"audit_rows", "audits"},
+      {"training", "training"},       {"training_later", "training"}, {"dispute_rows", "disputes"},
+      {"feedback_rows", "feedback"}};
+
+  for (guint i = 0; i < G_N_ELEMENTS (lists); i++)
+    if (g_str_equal (lists[i][0], table))
+      return safeguard_report_count_rows (self, table, NULL) == 0
+             && safeguard_year_records_withholds (self->records, lists[i][1], NULL);
+
+  return FALSE;
+}
+
+static gboolean
+has_guess (const SafeguardYearRecords *records, const char *kind)
+{
+  SAFEGUARD_OFFICE_FOREACH (SafeguardYearColumn, column, records->columns)
+    if (column->certainty == SAFEGUARD_YEAR_GUESSED && !column->is_harmless
+        && g_str_equal (column->kind, kind))
+      return TRUE;
+
+  return FALSE;
+}
+
+static void
+mark_sections (SafeguardYearlyReport *self, const SafeguardYearRecords *records)
+{
+  for (guint i = 0; i < G_N_ELEMENTS (uses); i++)
+    for (guint k = 0; uses[i].sections[k] != NULL && has_guess (records, uses[i].kind); k++)
+      {
+        SafeguardReportSection *section = safeguard_report_find_section (self, uses[i].sections[k]);
+
+        if (section == NULL)
+          continue;
+        section->missing
+            = safeguard_report_print (self, "answers to the questions about %s",
+                                      safeguard_office_find_kind (uses[i].kind)->meaning);
+        section->owed_by = SAFEGUARD_REPORT_OFFICE;
+        g_clear_pointer (&section->owing, g_ptr_array_unref);
+      }
+}
+
+/* A guess that changes no result has no question, but the report would show this column. */
+static void
+note_unasked (SafeguardYearlyReport *self, const SafeguardYearRecords *records)
+{
+  guint n = 0;
+
+  SAFEGUARD_OFFICE_FOREACH (SafeguardYearColumn, column, records->columns)
+    if (column->is_harmless && column->line != NULL && g_str_equal (column->kind, "actions")
+        && (g_str_equal (column->field, "priority") || g_str_equal (column->field, "source"))
+        && n++ < MAX_NOTES)
+      {
+        g_autofree char *place = safeguard_cell_place_to_text (&column->at);
+
+        g_ptr_array_add (self->notes, (char *)safeguard_report_print (
+                                          self,
+                                          "The column at %s is not used. If it is %s, add this "
+                                          "line to " SAFEGUARD_YEAR_MAPPING ": %s",
+                                          place, column->meaning, column->line));
+      }
+}
+
+static const SafeguardYearRecords *
+get_full_records (const SafeguardYearlyReport *self)
+{
+  return self->records->with_guesses != NULL ? self->records->with_guesses : self->records;
+}
+
+SafeguardListing *
+safeguard_report_list_questions (const SafeguardYearlyReport *self)
+{
+  static const SafeguardListingColumn columns[]
+      = {{"place", "Where"}, {"asks", "Question"}, {NULL}};
+  SafeguardListing *listing
+      = safeguard_listing_new ("questions", "Questions about the files", columns);
+
+  SAFEGUARD_OFFICE_FOREACH (SafeguardYearQuestion, question, get_full_records (self)->questions)
+    {
+      g_autofree char *place = safeguard_cell_place_to_text (&question->at);
+
+      safeguard_listing_put_text (listing, place);
+      safeguard_listing_put_text (listing, question->asks);
+    }
+
+  return listing;
+}
+
+void
+safeguard_report_add_guesses (SafeguardYearlyReport *self)
+{
+  const SafeguardYearRecords *records = get_full_records (self);
+  guint n = records->questions->len;
+
+  mark_sections (self, records);
+  if (n > 0)
+    {
+      const SafeguardYearQuestion *first
+          = &g_array_index (records->questions, SafeguardYearQuestion, 0);
+      g_autofree char *place = safeguard_cell_place_to_text (&first->at);
+
+      g_ptr_array_add (
+          self->notes,
+          (char *)safeguard_report_print (
+              self,
+              "Guessed columns are left out of the report. Answer %u %s about your files "
+              "(safeguard year --check). %s about %s: %s",
+              n, n == 1 ? "question" : "questions", n == 1 ? "It is" : "The first is", place,
+              first->asks));
+    }
+  note_unasked (self, records);
+}
