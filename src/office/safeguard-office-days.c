@@ -226,7 +226,13 @@ safeguard_office_spot_day (const SafeguardToken *tokens,
   if (i > 0 && (is_glued (t) || (goes_on (t) && t[-1].digits > 0 && t->mark != '-')))
     return FALSE;
 
-  return spot_numbers (t, month_first, out) || spot_day_of_month (t, out);
+  if (!spot_numbers (t, month_first, out))
+    return spot_day_of_month (t, out);
+
+  /* "RR/26/1" and "SIN 25/03" are references. */
+  return i == 0 || t[-1].digits > 0
+         || !((goes_on (t) && t->mark == '/')
+              || (out->year == 0 && safeguard_office_match ("case-word", t - 1) > 0));
 }
 
 /* Without a @day the last of the month. */

@@ -277,6 +277,9 @@ explain_gaps (const SafeguardOfficeLine *line,
   if (states[SAFEGUARD_INCIDENT_NOTIFICATION] == SAFEGUARD_STEP_NOT_REQUIRED
       && incident->meeting == 0)
     states[SAFEGUARD_INCIDENT_RAPID_REVIEW] = SAFEGUARD_STEP_NOT_REQUIRED;
+  if (states[SAFEGUARD_INCIDENT_NOTIFICATION] == SAFEGUARD_STEP_NOT_RECORDED
+      && (incident->meeting != 0 || incident->rapid_review_due != 0))
+    pass_steps (incident, SAFEGUARD_INCIDENT_NOTIFICATION);
   /* The decision is made at the meeting, before the review is sent. */
   if (decision >= SAFEGUARD_DECISION_NO_REVIEW)
     pass_steps (incident, incident->meeting != 0 ? SAFEGUARD_INCIDENT_NOTIFICATION

@@ -145,6 +145,17 @@ finish_notification (const SafeguardYearIncident *incident,
     add_note (out, "the sheet says that no notification is required", 0, "");
 }
 
+/* Whether it was notified, or may have been, on a date that is not recorded. */
+static gboolean
+is_notified_undated (const SafeguardYearIncident *incident)
+{
+  SafeguardStepState state = get_state (incident, SAFEGUARD_INCIDENT_NOTIFICATION);
+
+  return incident->notified == SAFEGUARD_SOME_DAY
+         || (incident->notified == 0
+             && (state == SAFEGUARD_STEP_PASSED || state == SAFEGUARD_STEP_NOT_RECORDED));
+}
+
 /* The rules outrank the sheet's own deadline, unless the panel has extended it. */
 static void
 finish_rapid_review (const SafeguardYearIncident *incident,
@@ -166,7 +177,7 @@ finish_rapid_review (const SafeguardYearIncident *incident,
   else if (own != 0 && step->due != 0 && own != step->due)
     add_note (out, "the sheet says that the rapid review is due on ", own,
               ", which differs from the rules");
-  else if (step->due == 0 && incident->notified == SAFEGUARD_SOME_DAY)
+  else if (step->due == 0 && is_notified_undated (incident))
     *step = (SafeguardYearStep){SAFEGUARD_YEAR_TIMING_NOT_KNOWN, 0, step->done,
                                 incident->rapid_review == 0};
   allow_for_gap (step, incident->rapid_review, state);

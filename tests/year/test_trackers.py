@@ -121,6 +121,18 @@ class ReviewsTest(unittest.TestCase):
         self.assertEqual(statuses(answer), [('in time', 'not known', None)])
         self.assertIn('rapid review of RR1', ' '.join(answer['summary']['lines']))
 
+    def test_references_that_look_like_dates(self):
+        for refs in (['RR/26/1', 'RR/26/2'], ['SIN 26/01', 'SIN 26/02'], ['26/01', '26/02']):
+            with self.subTest(refs=refs):
+                answer = run({'reviews.csv': tracker([{**JUNE, 'ref': ref} for ref in refs], without=['known'])})
+                self.assertEqual([(row['ref'], row['known']) for row in rows(answer)], [(ref, None) for ref in refs])
+
+    def test_a_tracker_without_notifications(self):
+        answer = run({'reviews.csv': tracker([{'known': '09/11/2026', 'deadline': '02/12/2026'},
+                                              {'known': '09/11/2026', 'meeting': '25/11/2026'}], without=['notified'])})
+        self.assertEqual(statuses(answer), [('not known', 'late', None), ('not known', 'not known', None)])
+        self.assertIn('rapid review of RR2', ' '.join(answer['summary']['lines']))
+
     def test_dates_in_the_wrong_order(self):
         swapped = {**JUNE, 'known': JUNE['notified'], 'notified': JUNE['known']}
         typo = run({'reviews.csv': tracker([JUNE, JUNE, swapped])})
