@@ -75,6 +75,8 @@ place (SafeguardOffice *self,
        const SafeguardOfficeField *field)
 {
   column->field = field;
+  /* Any earlier doubt was about another field. */
+  column->doubt = NULL;
   if (table->shape == SAFEGUARD_SHAPE_LIST)
     safeguard_office_remark (
         self, SAFEGUARD_YEAR_REMARK_READ_AS, safeguard_office_table_place (table, column),

@@ -186,9 +186,16 @@ ask_column (SafeguardOffice *self,
   if (column->field != NULL)
     add_answer (self, answers, "none of these", subject, "nothing");
 
+  /* If the heading is a known name, the question makes no sense without the reason. */
+  const char *but
+      = column->field != NULL
+                && safeguard_office_match_column (self, table, column, column->field, NULL)
+                       == SAFEGUARD_HEADING_KNOWN
+            ? safeguard_office_print (self, ", but %s", column->doubt)
+            : "";
   const char *asks = column->field != NULL
-                         ? safeguard_office_print (self, "I read %s as %s. Is that right?", name,
-                                                   column->field->meaning)
+                         ? safeguard_office_print (self, "I read %s as %s%s. Is that right?", name,
+                                                   column->field->meaning, but)
                          : safeguard_office_print (self, "I did not use %s in %s. Is that right?",
                                                    name, table->kind->meaning);
 

@@ -56,6 +56,10 @@ class OfficesTest(unittest.TestCase):
     def test_folder_of_exports(self):
         self.check(DATA / 'messy' / 'office-2')
 
+    def test_no_office_needs_a_question(self):
+        for path in ('tidy/csv', 'tidy', 'messy/office-1', 'messy/office-2'):
+            self.assertEqual(self.answer(DATA / path, '2025-12-31')['questions'], [], path)
+
     def copy(self, change):
         """The tidy CSV files, with the rows that change(name, rows) gives."""
         folder = pathlib.Path(self.enterContext(tempfile.TemporaryDirectory()))
