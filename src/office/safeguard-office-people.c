@@ -193,8 +193,10 @@ safeguard_office_find_people (SafeguardOffice *self, SafeguardOfficeTable *table
       set_field (table, person, "agency");
       return;
     }
+  /* Beside a person, "Representing" is their agency, and not a list of deputies. */
   SAFEGUARD_OFFICE_FOREACH (SafeguardOfficeColumn, column, table->columns)
-    if (column->field == NULL && !column->is_series && !column->is_mapped)
+    if ((column->field == NULL || strcmp (column->field->name, "deputy") == 0) && !column->is_series
+        && !column->is_mapped)
       SAFEGUARD_OFFICE_FOREACH (SafeguardOfficeRow, row, table->rows)
         if (safeguard_office_mentions ("partner-word", safeguard_office_cell (row, column->index)))
           {

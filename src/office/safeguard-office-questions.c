@@ -264,7 +264,7 @@ find_wanted_field (SafeguardOffice *self,
   if (safeguard_office_table_is (table, "disputes")
       && safeguard_office_find_column (table, "step") == NULL && has_stages (table, column))
     return safeguard_office_find_field (table->kind, "step");
-  /* A cash book with only one of its two columns of money. */
+  /* A cash book that lacks one or both of its two columns of money. */
   if (safeguard_office_table_is (table, "fund") && column->look.number > 0.6
       && safeguard_office_find_column (table, "amount") == NULL)
     {
@@ -272,6 +272,8 @@ find_wanted_field (SafeguardOffice *self,
 
       if (has_in != (safeguard_office_find_column (table, "out") != NULL))
         return safeguard_office_find_field (table->kind, has_in ? "out" : "in");
+      if (!has_in && safeguard_office_find_column (table, "day") != NULL)
+        return safeguard_office_find_field (table->kind, "in");
     }
   for (guint i = 0; i < table->kind->fields->len; i++)
     {
