@@ -337,9 +337,15 @@ leave_out_table (SafeguardOffice *self, const Copy *copy, const Copy *kept, guin
 {
   SafeguardOfficeTable *table = copy->table;
   const char *where = describe_table (self, kept->table);
-  guint n_own = copy->facts->len - n_shared;
   const char *unit = copy->is_log ? "rows" : "values";
-  gboolean is_same = n_own == 0 && count_shared (copy, kept, TRUE, NULL) == n_shared;
+  guint n_changed = copy->facts->len - count_shared (copy, kept, TRUE, NULL);
+  gboolean is_same = n_changed == 0;
+  /* If nothing shows which table is newer, the changes could be the latest updates. A payment is
+   * identified by its amount, so other changes to it do not matter. */
+  gboolean could_be_newer = copy->is_called_old == kept->is_called_old
+                            && copy->latest == kept->latest
+                            && !safeguard_office_table_is (table, "fund");
+  guint n_own = MAX (could_be_newer ? n_changed : 0, copy->facts->len - n_shared);
   /* With no dates, sheets called April and May could have the same payments. */
   gboolean could_recur = safeguard_office_table_is (table, "fund") && copy->latest == 0
                          && !copy->is_called_old && table->sheet->file == kept->table->sheet->file;

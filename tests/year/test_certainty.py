@@ -119,6 +119,15 @@ class ColumnsTest(Folder):
         self.assertIn(('Completion date', 'finished', 'certain'), self.columns())
         self.assertEqual(self.year()['actions']['late_refs'], ['A1', 'A2'])
 
+    def test_a_guessed_table_is_asked_before_its_columns(self):
+        self.write('Action,Agreed outcome owner,Police deadline\nWrite the guide,Police,30/06/2025\n', 'a.csv')
+        question, = self.year()['questions']
+        self.assertRegex(question['lines'][0], '^table .* = actions$')
+        self.assertEqual(len(self.guessed()), 3)
+        self.save(question['lines'][0])
+        self.assertIn(('Action', 'title', 'certain'), self.columns())
+        self.assertEqual(self.year()['questions'][0]['lines'][0], 'column actions: police deadline = due')
+
     def test_what_is_not_read_is_named(self):
         self.write(ACTIONS)
         self.write('Ant,Bee,Cat\n1,2,3\n4,5,6\n', 'odd.csv')
@@ -164,6 +173,11 @@ class CopiesTest(Folder):
         self.write(LEDGER + PAYMENTS[0] * 2, 'may.csv')
         self.write(LEDGER + PAYMENTS[0].replace('/05/', '/06/') * 2, 'june.csv')
         self.check(4002, 0)
+
+    def test_either_could_be_newer(self):
+        self.write(ACTIONS)
+        self.write(ACTIONS.replace('Open', 'Closed', 1), 'tracker.csv')
+        self.assertEqual([question['affects'] for question in self.year()['questions']], [1])
 
     def test_attendance(self):
         grid = 'Agency,01/05/2025,01/08/2025\nPolice,Y,A\nProbation,N,Y\n'
