@@ -74,15 +74,15 @@ labels_rows (const SafeguardOfficeTable *table, const SafeguardOfficeColumn *col
   return TRUE;
 }
 
-static double
-measure_filled (const SafeguardOfficeTable *table, const SafeguardOfficeColumn *column)
+static gboolean
+is_mostly_filled (const SafeguardOfficeTable *table, const SafeguardOfficeColumn *column)
 {
-  guint n = MIN (table->rows->len, SAMPLE_ROWS), n_filled = 0;
+  guint n_filled = 0;
 
-  for (guint i = 0; i < n; i++)
-    n_filled += *safeguard_office_cell (get_row (table, i), column->index) != '\0' ? 1 : 0;
+  SAFEGUARD_OFFICE_FOREACH (SafeguardOfficeRow, row, table->rows)
+    n_filled += *safeguard_office_cell (row, column->index) != '\0' ? 1 : 0;
 
-  return n > 0 ? (double)n_filled / n : 0;
+  return n_filled * 10 >= table->rows->len * 7;
 }
 
 /* An ambiguous heading is clear if the field that it could mean @instead has its own column. A
@@ -93,7 +93,7 @@ is_resolved (const SafeguardOfficeTable *table,
              const char *instead)
 {
   return safeguard_office_find_column (table, instead) != NULL
-         && (!column->field->runs_down || measure_filled (table, column) >= 0.7
+         && (!column->field->runs_down || is_mostly_filled (table, column)
              || safeguard_office_find_column (table, "finished") != NULL);
 }
 
