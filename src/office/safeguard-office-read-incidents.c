@@ -22,6 +22,13 @@ is_empty (const SafeguardOfficeLine *line, const char *text)
   return *safeguard_office_key (line->office, text) == '\0';
 }
 
+/* Most cells are plain dates, which need not be searched for phrases. */
+static gboolean
+has_words (const char *text)
+{
+  return text[strspn (text, "0123456789/.- ")] != '\0';
+}
+
 /* A date that only adds detail. "Yes" and "Not needed" are not errors here. */
 static SafeguardDayNumber
 get_optional_date (const SafeguardOfficeLine *line, const char *field)
@@ -52,7 +59,8 @@ read_step (const SafeguardOfficeLine *line, const char *field, SafeguardStepStat
       *state = SAFEGUARD_STEP_NOT_REQUIRED;
       return 0;
     }
-  if (safeguard_office_says ("sent", text) || safeguard_office_says ("published", text))
+  if (has_words (text)
+      && (safeguard_office_says ("sent", text) || safeguard_office_says ("published", text)))
     return SAFEGUARD_SOME_DAY;
   day = safeguard_office_get_end (line, field);
   if (day == 0 && line->office->records->remarks->len > n_remarks)
@@ -91,7 +99,8 @@ read_rapid_review (const SafeguardOfficeLine *line, SafeguardYearIncident *incid
   incident->meeting = get_optional_date (line, "meeting");
   incident->rapid_review = read_step (line, "rapid", state);
   /* "Held 3/3/26" */
-  if (incident->rapid_review != 0 && safeguard_office_mentions ("meeting-held", text)
+  if (incident->rapid_review != 0 && has_words (text)
+      && safeguard_office_mentions ("meeting-held", text)
       && !safeguard_office_mentions ("sent", text))
     {
       incident->meeting = safeguard_office_find_day (text, NULL, &line->days);
@@ -123,7 +132,7 @@ read_extensions (const SafeguardOfficeLine *line, SafeguardYearIncident *inciden
 
       if (safeguard_office_column_is (column, "extension"))
         day = read_extension (line, text);
-      else if (safeguard_office_mentions ("extension", text))
+      else if (has_words (text) && safeguard_office_mentions ("extension", text))
         {
           if (safeguard_office_column_is (column, "deadline"))
             day = read_extension (line, text);
@@ -432,12 +441,13 @@ check_due_column (SafeguardOffice *self, SafeguardOfficeTable *table)
   if (due == NULL || due->is_mapped)
     return;
   SAFEGUARD_OFFICE_FOREACH (SafeguardOfficeRow, row, table->rows)
-    count_early_dates (&(SafeguardOfficeLine){self,
-                                              table,
-                                              row,
-                                              {table->sheet->month_first, self->records->year,
-                                               .held = table->sheet->held}},
-                       &n_dates, &n_early);
+    if (*safeguard_office_cell (row, due->index) != '\0')
+      count_early_dates (&(SafeguardOfficeLine){self,
+                                                table,
+                                                row,
+                                                {table->sheet->month_first, self->records->year,
+                                                 .held = table->sheet->held}},
+                         &n_dates, &n_early);
   if (n_early * 2 <= n_dates)
     return;
   if (safeguard_office_find_column (table, "deadline") == NULL)

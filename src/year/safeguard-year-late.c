@@ -233,12 +233,14 @@ tell_incidents (const GArray *all, SafeguardDayNumber on, GPtrArray *lines)
           && (lead == NULL || (lead->is_uncertain && !owed->is_uncertain)))
         lead = owed;
     }
-  for (int is_urgent = 1; is_urgent >= 0; is_urgent--)
+  /* Overdue steps come first, and then those that are urgent. */
+  for (int rank = 3; rank >= 0; rank--)
     for (guint i = 0; i < all->len; i++)
       {
         const Owed *owed = &g_array_index (all, Owed, i);
 
-        if (owed != lead && is_incident (owed) && owed->is_urgent == is_urgent)
+        if (owed != lead && is_incident (owed)
+            && rank == (owed->due < on ? 2 : 0) + owed->is_urgent)
           g_ptr_array_add (texts, describe_incident (owed, on));
       }
   safeguard_year_tell_some (

@@ -98,9 +98,10 @@ safeguard_year_judge_dispute (const SafeguardYearAsked *asked,
   SafeguardDayNumber settled = dispute->settled <= asked->on ? dispute->settled : 0;
   g_autoptr (SafeguardPolicy) policy = safeguard_year_get_policy (asked, dispute->raised, NULL);
   g_autofree char *fields = describe (policy, dispute);
+  /* A row does not say when a later stage began, so only the first stage can be timed. */
+  gboolean is_timed = dispute->raised > SAFEGUARD_SOME_DAY && dispute->step <= 1;
   const SafeguardYearEvent events[]
-      = {{"raised", dispute->raised, fields},
-         {"resolved", dispute->raised > SAFEGUARD_SOME_DAY ? settled : 0}};
+      = {{"raised", dispute->raised, fields}, {"resolved", is_timed ? settled : 0}};
   SafeguardYearEvaluation evaluation;
 
   safeguard_year_evaluate_row (asked,

@@ -169,7 +169,8 @@ class StoredRecordsTest(unittest.TestCase):
     def test_a_row_and_its_dispute_record_agree(self):
         cases = (('2025-10-20', ''), ('2025-05-19', '2025-05-27'), ('2025-05-19', '2025-09-01'))
         sheet = {'disputes.csv': [['Ref', 'Raised', 'Raised by', 'Raised with', 'Stage', 'Date resolved'],
-                                  *([f'D{i}', case[0], 'Police', 'Health', 1, case[1]] for i, case in enumerate(cases))]}
+                                  *([f'D{i}', raised, 'Police', 'Health', 1, resolved]
+                                    for i, (raised, resolved) in enumerate(cases))]}
         head = {'kind': 'between-practitioners', 'parties': ['police', 'health']}
         stored = {f'{i}.json': record('dispute', f'D{i}', ('raised', raised, head),
                                       *[('resolved', resolved)] * bool(resolved), area='islington')
@@ -217,14 +218,15 @@ class ActionsTest(unittest.TestCase):
         self.assertEqual(faults(self.check('Status', ('Green',), ('Blue', 'Closed'), key)), [])
 
     def test_closing_dates(self):
-        self.check('Date completed', ('Expected 03/07/2026', 'In part 03/07/2026', '03/07/2026 (planned)', '03/07/2027'),
+        self.check('Date completed',
+                   ('Expected 03/07/2026', 'In part 03/07/2026', '03/07/2026 (planned)', '03/07/2027'),
                    ('03/07/2026', '04/07/2026', '05/07/2026', 'Yes', '03/07/2026 (due 01/06/2027)'))
 
     def test_running_updates(self):
         self.check('Updates', ('05/08/26 Reopened\n03/07/26 Complete', '03/07/26 Survey completed. 05/08/26 Delayed',
                                'Police input is not required', '03/07/26 Done. 05/08/26 Reopened'),
                    ('05/08/26 Complete\n03/07/26 Still waiting', '03/07/26 Chased. 05/08/26 Done',
-                    '05/09/26 Done\n05/08/26 Reopened\n03/07/26 Done', '03/07/26 Done. 05/01/27 Reported to the board'))
+                    '05/09/26 Done\n05/08/26 Reopened\n03/07/26 Done', '03/07/26 Done. 05/01/27 Reported'))
 
     def test_months_and_seasons(self):
         dates = {'Autumn 2026': '2026-11-30', 'Spring term': '2027-03-31', 'Summer 26': '2026-08-31',
@@ -243,13 +245,14 @@ class ActionsTest(unittest.TestCase):
                 self.assertEqual(set(self.read('Owner', [text])[1]['actions']['late_by_owner']), owners)
 
     def test_audits_and_disputes(self):
+        states = ('Partly resolved', 'Unresolved', 'Withdrawn', 'Resolved')
         answer = run({
             'audits.csv': [['Ref', 'Audit theme', 'Planned for', 'Date completed', 'Status'],
                            *([f'AU{i}', f'Theme number {i}', '01/06/2026', '', status]
                              for i, status in enumerate(('Completed in part', 'Cancelled', 'Complete')))],
             'disputes.csv': [['Ref', 'Raised', 'Raised by', 'Raised with', 'Status'],
                              *([f'D{i}', '01/06/2026', 'Police', 'Health', status]
-                               for i, status in enumerate(('Partly resolved', 'Unresolved', 'Withdrawn', 'Resolved')))]})
+                               for i, status in enumerate(states))]})
         self.assertEqual([row['ref'] for row in rows(answer, 'late') if row['kind'] == 'audit'], ['AU0'])
         self.assertEqual([row['state'] for row in rows(answer, 'disputes')], ['open', 'open', 'withdrawn', 'settled'])
 
