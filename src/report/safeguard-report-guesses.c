@@ -79,12 +79,12 @@ mark_sections (SafeguardYearlyReport *self, const SafeguardYearRecords *records)
 static void
 note_unasked (SafeguardYearlyReport *self, const SafeguardYearRecords *records)
 {
-  guint n = 0;
+  const guint limit = self->notes->len + MAX_NOTES;
 
   SAFEGUARD_OFFICE_FOREACH (SafeguardYearColumn, column, records->columns)
     if (column->is_harmless && column->line != NULL && g_str_equal (column->kind, "actions")
         && (g_str_equal (column->field, "priority") || g_str_equal (column->field, "source"))
-        && n++ < MAX_NOTES)
+        && self->notes->len < limit)
       {
         g_autofree char *place = safeguard_cell_place_to_text (&column->at);
 
