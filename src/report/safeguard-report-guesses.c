@@ -79,21 +79,22 @@ mark_sections (SafeguardYearlyReport *self, const SafeguardYearRecords *records)
 static void
 note_unasked (SafeguardYearlyReport *self, const SafeguardYearRecords *records)
 {
-  const guint limit = self->notes->len + MAX_NOTES;
+  for (guint i = 0, n = 0; i < records->columns->len && n < MAX_NOTES; i++)
+    {
+      const SafeguardYearColumn *column = &g_array_index (records->columns, SafeguardYearColumn, i);
 
-  SAFEGUARD_OFFICE_FOREACH (SafeguardYearColumn, column, records->columns)
-    if (column->is_harmless && column->line != NULL && g_str_equal (column->kind, "actions")
-        && (g_str_equal (column->field, "priority") || g_str_equal (column->field, "source"))
-        && self->notes->len < limit)
-      {
-        g_autofree char *place = safeguard_cell_place_to_text (&column->at);
+      if (!column->is_harmless || column->line == NULL || !g_str_equal (column->kind, "actions")
+          || !(g_str_equal (column->field, "priority") || g_str_equal (column->field, "source")))
+        continue;
 
-        g_ptr_array_add (self->notes, (char *)safeguard_report_print (
-                                          self,
-                                          "The column at %s is not used. If it is %s, add this "
-                                          "line to " SAFEGUARD_YEAR_MAPPING ": %s",
-                                          place, column->meaning, column->line));
-      }
+      g_autofree char *place = safeguard_cell_place_to_text (&column->at);
+      const char *note = safeguard_report_print (
+          self, "The column at %s is not used. If it is %s, add this line to %s: %s", place,
+          column->meaning, SAFEGUARD_YEAR_MAPPING, column->line);
+
+      g_ptr_array_add (self->notes, (char *)note);
+      n++;
+    }
 }
 
 static const SafeguardYearRecords *
