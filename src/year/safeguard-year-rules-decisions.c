@@ -1,21 +1,12 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
-#include "safeguard-year-rules-private.h"
+#include "safeguard-year-area-private.h"
 
 #include "safeguard-assurance-rules-private.h"
+#include "safeguard-list-private.h"
 #include "safeguard-rights-private.h"
 #include "safeguard-vote-private.h"
 
 /* Decisions: whether a vote was carried, and whose decision it was. */
-
-static gboolean
-cast_all (SafeguardVote *vote, const char *const *agencies, SafeguardBallot ballot, GError **error)
-{
-  for (guint i = 0; agencies != NULL && agencies[i] != NULL; i++)
-    if (!safeguard_vote_cast (vote, agencies[i], ballot, error))
-      return FALSE;
-
-  return TRUE;
-}
 
 static gboolean
 is_agreed_by_all_three (const SafeguardYearDecision *decision)
@@ -27,29 +18,71 @@ is_agreed_by_all_three (const SafeguardYearDecision *decision)
          || strcmp (said, "all partners") == 0;
 }
 
-/* NULL without an error if the area's rules have no vote on it. */
-static const char *
-judge_vote (SafeguardGovernance *governance, const SafeguardYearDecision *decision, GError **error)
+typedef struct
+{
+  const SafeguardYearDecision *decision;
+  const char *rule, *date;
+} Vote;
+
+static void
+write_ballots (SafeguardJson *json, const char *const *agencies, const char *ballot)
+{
+  for (guint i = 0; agencies != NULL && agencies[i] != NULL; i++)
+    safeguard_json_add_text (json, agencies[i], ballot);
+}
+
+static void
+write_vote (gpointer item, SafeguardJson *json)
 {
   static const char *const partners[] = {"local-authority", "health", "police", NULL};
-  static const char *const outcomes[]
-      = {NULL, "carried", "not carried", "not known", "undecided", "referred"};
-  g_autoptr (SafeguardVote) vote = safeguard_vote_new (governance, decision->title, NULL);
+  const Vote *vote = item;
+  const SafeguardYearDecision *decision = vote->decision;
   gboolean is_counted
       = decision->in_favour != NULL || decision->against != NULL || decision->abstained != NULL;
 
-  if (vote == NULL || vote->naming != SAFEGUARD_NAMING_LISTED
-      || !cast_all (
-          vote, !is_counted && is_agreed_by_all_three (decision) ? partners : decision->in_favour,
-          SAFEGUARD_BALLOT_YES, error)
-      || !cast_all (vote, decision->against, SAFEGUARD_BALLOT_NO, error)
-      || !cast_all (vote, decision->abstained, SAFEGUARD_BALLOT_ABSTAIN, error))
+  safeguard_json_begin_object (json);
+  safeguard_json_add_text (json, "type", "vote");
+  safeguard_json_add_text (json, "at", vote->date);
+  safeguard_json_add_text (json, "decision", vote->rule);
+  write_ballots (json,
+                 !is_counted && is_agreed_by_all_three (decision) ? partners : decision->in_favour,
+                 "yes");
+  write_ballots (json, decision->against, "no");
+  write_ballots (json, decision->abstained, "abstain");
+  safeguard_json_end_object (json);
+}
+
+/* NULL without an error if the area's rules have no vote on it. */
+static const char *
+judge_vote (const SafeguardYearAsked *asked,
+            SafeguardGovernance *governance,
+            const SafeguardYearDecision *decision,
+            GError **error)
+{
+  static const char *const outcomes[]
+      = {NULL, "carried", "not carried", "not known", "undecided", "referred"};
+  g_autoptr (SafeguardVote) known = safeguard_vote_new (governance, decision->title, NULL);
+
+  if (known == NULL || known->naming != SAFEGUARD_NAMING_LISTED)
     return NULL;
 
-  g_autoptr (SafeguardVoteRuling) ruling
-      = safeguard_governance_assess_vote (governance, vote, error);
+  g_autoptr (SafeguardArea) area = safeguard_year_open_local_area (asked, decision->day, error);
+  g_autoptr (SafeguardAreaRecord) record
+      = area != NULL ? safeguard_area_create (area, "meeting", "vote", error) : NULL;
 
-  return ruling != NULL ? outcomes[safeguard_vote_ruling_get_outcome (ruling)] : NULL;
+  if (record == NULL)
+    return NULL;
+
+  g_autofree char *date = safeguard_day_number_to_iso (safeguard_area_get_now (area).day);
+  g_autoptr (SafeguardResult) result
+      = safeguard_area_record_import_written (record, write_vote,
+                                              &(Vote){decision, known->rule->id, date}, error)
+            ? safeguard_year_evaluate_now (record, error)
+            : NULL;
+
+  return result != NULL ? outcomes[safeguard_vote_ruling_get_outcome (
+             safeguard_list_peek (safeguard_result_get_votes (result), 0))]
+                        : NULL;
 }
 
 /* A decision is minuted as an act and its matter: "Approve the budget". (transfer full): NULL if no
@@ -91,7 +124,8 @@ put_judgement (SafeguardListing *listing,
   SafeguardGovernance *governance = policy != NULL && decision->title != NULL
                                         ? safeguard_policy_get_governance (policy, &error)
                                         : NULL;
-  const char *outcome = governance != NULL ? judge_vote (governance, decision, &error) : NULL;
+  const char *outcome
+      = governance != NULL ? judge_vote (asked, governance, decision, &error) : NULL;
   g_autoptr (SafeguardRuling) right
       = governance != NULL && error == NULL
             ? (SafeguardRuling *)judge_right (governance, decision, &error)

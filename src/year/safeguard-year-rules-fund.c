@@ -1,12 +1,12 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
-#include "safeguard-year-rules-private.h"
+#include "safeguard-year-area-private.h"
 
 #include "safeguard-funding-private.h"
 #include "safeguard-ledger-private.h"
 #include "safeguard-list-private.h"
 #include "safeguard-names-private.h"
 
-/* The statement of the funding room, under the headings of the area's documents. A ledger does not
+/* The statement of a fund record, under the headings of the area's documents. A ledger does not
  * say who decided or signed, so the exceptions of an auditor are not drawn from it. */
 
 /* The heading that is called so; or the only one there is for spending; or @purpose. Borrowed. */
@@ -66,7 +66,7 @@ write_payment (gpointer item, SafeguardJson *builder)
 static void
 enter (SafeguardListing *listing,
        SafeguardFunding *funding,
-       SafeguardFund *record,
+       SafeguardAreaRecord *record,
        const GArray *sums,
        SafeguardYearEntryKind kind,
        SafeguardDayNumber day)
@@ -111,29 +111,37 @@ static gboolean
 put_statement (SafeguardListing *listing, const SafeguardYearAsked *asked, GError **error)
 {
   guint year = safeguard_year_find_fund_year (asked);
-  SafeguardDayNumber first = 0;
 
-  safeguard_day_number_from_ymd (year, 4, 1, &first);
+  /* The files may have no date at all. */
+  if (year == 0)
+    year = (guint)safeguard_day_number_get_financial_year (asked->on);
 
-  g_autoptr (SafeguardPolicy) policy = safeguard_year_get_policy (asked, first, error);
+  SafeguardDayNumber first = safeguard_financial_year_begin ((gint)year);
+  SafeguardDayNumber last = CLAMP (asked->on, first, safeguard_financial_year_end ((gint)year));
+  g_autoptr (SafeguardArea) area = safeguard_year_open_local_area (asked, last, error);
+  g_autoptr (SafeguardPolicy) policy
+      = area != NULL ? safeguard_area_get_policy (area, last, error) : NULL;
   SafeguardFunding *funding = policy != NULL ? safeguard_policy_get_funding (policy, error) : NULL;
-  g_autoptr (SafeguardFund) record
-      = funding != NULL ? safeguard_fund_new (funding, "fund", error) : NULL;
+  g_autoptr (SafeguardAreaRecord) record
+      = funding != NULL ? safeguard_area_create (area, "fund", "fund", error) : NULL;
 
   if (record == NULL)
     return FALSE;
 
-  g_autoptr (SafeguardYearFund) fund = safeguard_year_fund_new (asked->records, year, asked->on);
+  g_autoptr (SafeguardYearFund) fund
+      = safeguard_year_fund_new (asked->records, safeguard_year_find_fund_year (asked), asked->on);
 
   enter (listing, funding, record, fund->contributions, SAFEGUARD_ENTRY_CONTRIBUTION, first);
   enter (listing, funding, record, fund->income, SAFEGUARD_ENTRY_OTHER_INCOME, first);
   enter (listing, funding, record, fund->spending, SAFEGUARD_ENTRY_SPENDING, first);
 
-  g_autoptr (SafeguardFundRuling) ruling
-      = safeguard_funding_assess_year (funding, record, (gint)year, NULL, error);
+  g_autoptr (SafeguardResult) result = safeguard_year_evaluate_now (record, error);
 
-  if (ruling == NULL)
+  if (result == NULL)
     return FALSE;
+
+  SafeguardFundRuling *ruling = safeguard_result_get_fund (result);
+
   put_lines (listing, "Income", safeguard_fund_ruling_get_income (ruling));
   put_lines (listing, "Expenditure", safeguard_fund_ruling_get_expenditure (ruling));
 

@@ -1,37 +1,75 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
-#include "safeguard-year-rules-private.h"
+#include "safeguard-year-area-private.h"
 
 #include "safeguard-meeting-private.h"
 
-/* Whether meetings were quorate, as the governance room has it. */
+/* Whether meetings were quorate, from evaluating each as a record of the area. */
 
 /* More people than any quorum asks of one agency. */
 #define CROWD 12
 
-static gboolean
-add_person (SafeguardMeeting *record,
-            guint *n_people,
-            SafeguardPresence as,
-            const char *agency,
-            const char *role,
-            GError **error)
+/* A record that is being built from the marks in a register. */
+typedef struct
 {
-  g_autofree char *person = g_strdup_printf ("person-%u", ++*n_people);
+  SafeguardAreaRecord *record;
+  const char *body, *date;
+  guint n_people;
+  SafeguardPresence as; /* of the person who is being added */
+  const char *agency, *role;
+} Draft;
 
-  return safeguard_meeting_add_attendee (record, person, as, agency, role, error);
+static void
+write_opening (gpointer item, SafeguardJson *json)
+{
+  const Draft *draft = item;
+
+  safeguard_json_begin_object (json);
+  safeguard_json_add_text (json, "type", "opened");
+  safeguard_json_add_text (json, "at", draft->date);
+  safeguard_json_add_text (json, "body", draft->body);
+  safeguard_json_end_object (json);
+}
+
+static void
+write_attendance (gpointer item, SafeguardJson *json)
+{
+  const Draft *draft = item;
+  g_autofree char *person = g_strdup_printf ("person-%u", draft->n_people);
+
+  safeguard_json_begin_object (json);
+  safeguard_json_add_text (json, "type", "attended");
+  safeguard_json_add_text (json, "at", draft->date);
+  safeguard_json_add_text (json, "person", person);
+  safeguard_json_add_text (json, "as",
+                           draft->as == SAFEGUARD_PRESENCE_MEMBER ? "member" : "substitute");
+  if (draft->agency != NULL)
+    safeguard_json_add_text (json, "agency", draft->agency);
+  if (draft->role != NULL)
+    safeguard_json_add_text (json, "role", draft->role);
+  safeguard_json_end_object (json);
+}
+
+static gboolean
+add_person (
+    Draft *draft, SafeguardPresence as, const char *agency, const char *role, GError **error)
+{
+  draft->n_people++;
+  draft->as = as;
+  draft->agency = agency;
+  draft->role = role;
+
+  return safeguard_area_record_import_written (draft->record, write_attendance, draft, error);
 }
 
 /* A sheet names agencies: not how many came of each, nor in which seats. This adds everybody who
  * may have been there for all that it says. */
 static gboolean
-add_who_may_have_come (SafeguardMeeting *record,
-                       guint *n_people,
+add_who_may_have_come (Draft *draft,
                        SafeguardGovernance *governance,
                        const SafeguardYearMeeting *meeting,
                        GError **error)
 {
   g_autoptr (GHashTable) away = g_hash_table_new (g_str_hash, g_str_equal);
-  const char *body = safeguard_meeting_get_body (record);
   g_autofree const char **actors = safeguard_actors_list_ids (governance->actors);
   gboolean has_stranger = FALSE;
 
@@ -49,62 +87,61 @@ add_who_may_have_come (SafeguardMeeting *record,
         else
           g_hash_table_add (away, (gpointer)actor);
         for (guint k = 0; came && k < CROWD; k++)
-          if (!add_person (record, n_people, SAFEGUARD_PRESENCE_MEMBER, actor, NULL, error))
+          if (!add_person (draft, SAFEGUARD_PRESENCE_MEMBER, actor, NULL, error))
             return FALSE;
       }
   /* One whose name the rules do not know may be any but a safeguarding partner. */
   for (guint i = 0; has_stranger && actors[i] != NULL; i++)
     if (!safeguard_actors_is_partner (governance->actors, actors[i])
         && !g_hash_table_contains (away, actors[i])
-        && !add_person (record, n_people, SAFEGUARD_PRESENCE_MEMBER, actors[i], NULL, error))
+        && !add_person (draft, SAFEGUARD_PRESENCE_MEMBER, actors[i], NULL, error))
       return FALSE;
   for (guint i = 0; i < governance->seats->len; i++)
     {
       const SafeguardSeat *seat = g_ptr_array_index (governance->seats, i);
 
-      if (safeguard_seat_is_of (seat, body)
+      if (safeguard_seat_is_of (seat, draft->body)
           && (seat->agency == NULL || !g_hash_table_contains (away, seat->agency))
-          && !add_person (record, n_people, SAFEGUARD_PRESENCE_MEMBER, seat->agency, seat->id,
-                          error))
+          && !add_person (draft, SAFEGUARD_PRESENCE_MEMBER, seat->agency, seat->id, error))
         return FALSE;
     }
 
   return TRUE;
 }
 
-/* 0 with an error. */
-static SafeguardQuorate
-assess (SafeguardGovernance *governance,
-        const char *body,
-        const SafeguardYearMeeting *meeting,
-        gboolean at_best,
-        GError **error)
+static gboolean
+add_who_came (Draft *draft,
+              SafeguardGovernance *governance,
+              const SafeguardYearMeeting *meeting,
+              GError **error)
 {
-  g_autoptr (SafeguardMeeting) record
-      = safeguard_meeting_make (governance, body, safeguard_moment_from_day (meeting->day), error);
-  guint n_people = 0;
-
-  if (record == NULL)
-    return 0;
   for (guint i = 0; i < meeting->seats->len; i++)
     {
       const SafeguardYearSeat *seat = &g_array_index (meeting->seats, SafeguardYearSeat, i);
 
       if (seat->presence >= SAFEGUARD_YEAR_PRESENCE_DEPUTY
-          && !add_person (record, &n_people,
+          && !add_person (draft,
                           seat->presence == SAFEGUARD_YEAR_PRESENCE_CAME
                               ? SAFEGUARD_PRESENCE_MEMBER
                               : SAFEGUARD_PRESENCE_SUBSTITUTE,
                           safeguard_year_find_actor (governance, seat->agency), NULL, error))
-        return 0;
+        return FALSE;
     }
-  if (at_best && !add_who_may_have_come (record, &n_people, governance, meeting, error))
+
+  return TRUE;
+}
+
+/* Returns 0 with an error. @is_suggested is set if the quorum is from the model arrangements. */
+static SafeguardQuorate
+find_quorum (SafeguardAreaRecord *record, gboolean *is_suggested, GError **error)
+{
+  g_autoptr (SafeguardResult) result = safeguard_year_evaluate_now (record, error);
+
+  if (result == NULL)
     return 0;
+  *is_suggested = safeguard_meeting_is_suggested (safeguard_result_get_meeting (result)->meeting);
 
-  g_autoptr (SafeguardMeetingRuling) ruling
-      = safeguard_governance_assess_meeting (governance, record, error);
-
-  return ruling != NULL ? safeguard_meeting_ruling_get_quorate (ruling) : 0;
+  return safeguard_meeting_ruling_get_quorate (safeguard_result_get_meeting (result));
 }
 
 static gboolean
@@ -125,11 +162,16 @@ has_unknown_partner (const SafeguardYearRecords *records,
   return FALSE;
 }
 
-/* 0 with an error. */
+/* Returns 0 with an error. */
 static SafeguardQuorate
-judge (const SafeguardYearAsked *asked, const SafeguardYearMeeting *meeting, GError **error)
+judge (const SafeguardYearAsked *asked,
+       const SafeguardYearMeeting *meeting,
+       gboolean *is_suggested,
+       GError **error)
 {
-  g_autoptr (SafeguardPolicy) policy = safeguard_year_get_local_policy (asked, meeting->day, error);
+  g_autoptr (SafeguardArea) area = safeguard_year_open_local_area (asked, meeting->day, error);
+  g_autoptr (SafeguardPolicy) policy
+      = area != NULL ? safeguard_area_get_policy (area, meeting->day, error) : NULL;
   SafeguardGovernance *governance
       = policy != NULL ? safeguard_policy_get_governance (policy, error) : NULL;
   g_autofree char *body
@@ -140,14 +182,25 @@ judge (const SafeguardYearAsked *asked, const SafeguardYearMeeting *meeting, GEr
   if (meeting->seats->len == 0)
     return SAFEGUARD_QUORATE_UNDETERMINED;
 
-  SafeguardQuorate quorate = assess (governance, body, meeting, FALSE, error);
+  g_autoptr (SafeguardAreaRecord) record
+      = safeguard_area_create (area, "meeting", "meeting", error);
+  g_autofree char *date = safeguard_day_number_to_iso (meeting->day);
+  Draft draft = {record, body, date};
+
+  if (record == NULL || !safeguard_area_record_import_written (record, write_opening, &draft, error)
+      || !add_who_came (&draft, governance, meeting, error))
+    return 0;
+
+  SafeguardQuorate quorate = find_quorum (record, is_suggested, error);
 
   if (quorate != SAFEGUARD_QUORATE_NO && quorate != SAFEGUARD_QUORATE_CHAIR_DECIDES)
     return quorate;
   if (has_unknown_partner (asked->records, governance, meeting))
     return SAFEGUARD_QUORATE_UNDETERMINED;
 
-  SafeguardQuorate at_best = assess (governance, body, meeting, TRUE, error);
+  SafeguardQuorate at_best = add_who_may_have_come (&draft, governance, meeting, error)
+                                 ? find_quorum (record, is_suggested, error)
+                                 : 0;
 
   return at_best == quorate || at_best == 0 ? at_best : SAFEGUARD_QUORATE_UNDETERMINED;
 }
@@ -170,7 +223,8 @@ put_meeting (SafeguardListing *listing,
   };
   g_autoptr (GError) error = NULL;
   g_autoptr (GString) away = g_string_new (NULL);
-  SafeguardQuorate quorate = judge (asked, meeting, &error);
+  gboolean is_suggested = FALSE;
+  SafeguardQuorate quorate = judge (asked, meeting, &is_suggested, &error);
   gint64 expected = meeting->seats->len, present = 0;
 
   for (guint i = 0; i < meeting->seats->len; i++)
@@ -189,8 +243,11 @@ put_meeting (SafeguardListing *listing,
   safeguard_listing_put_count (listing, expected > 0 ? expected : SAFEGUARD_NOT_COUNTED);
   safeguard_listing_put_text (listing, away->len > 0 ? away->str : NULL);
   safeguard_listing_put_text (listing, says[quorate].word);
-  safeguard_listing_put_text (listing,
-                              error != NULL ? safeguard_year_say_why (error) : says[quorate].note);
+  safeguard_listing_put_text (listing, error != NULL ? safeguard_year_say_why (error)
+                                       : is_suggested && says[quorate].note == NULL
+                                           ? "this uses the model arrangements, because "
+                                             "libsafeguard does not have the area's own quorum"
+                                           : says[quorate].note);
   safeguard_year_put_place (listing, &meeting->at);
 }
 
