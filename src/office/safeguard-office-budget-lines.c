@@ -291,8 +291,11 @@ find_own_side (Reader *self, const SafeguardBudgetLine *line, gboolean follows_i
   if (follows_income || safeguard_office_mentions ("cost-line", line->label))
     return SAFEGUARD_SIDE_SPENDING;
 
-  return safeguard_office_names_contributor (self->office, line->label) ? SAFEGUARD_SIDE_UNKNOWN
-                                                                        : by_column;
+  /* "Spend to date" may head the actuals of income too. */
+  return by_column == SAFEGUARD_SIDE_SPENDING
+                 && safeguard_office_names_contributor (self->office, line->label)
+             ? SAFEGUARD_SIDE_UNKNOWN
+             : by_column;
 }
 
 static void

@@ -29,6 +29,12 @@ gboolean safeguard_office_parse_amount (const char *text, double *pounds);
 SafeguardBudgetSide safeguard_office_find_side (const char *text);
 /* The same, but only if @text says nothing more, as in "Income 2026/27" or "Less: expenditure". */
 SafeguardBudgetSide safeguard_office_find_section_side (const char *text);
+/* Whether the table's title, its sheet's name or its file's name has a phrase of @list. */
+gboolean safeguard_office_is_called (const SafeguardOfficeTable *table, const char *list);
+/* In a tracker with no column for the amount received, the column that says whether or when the
+ * agreed amount was paid. Otherwise NULL. */
+const SafeguardOfficeColumn *
+safeguard_office_find_payment_column (const SafeguardOfficeTable *table);
 
 /* safeguard-office-budget-lines.c */
 typedef struct

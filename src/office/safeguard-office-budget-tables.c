@@ -8,7 +8,8 @@
 
 /* A budget starts within this many rows of the top of its sheet. */
 #define MAX_ROWS_ABOVE 200
-#define MAX_ROWS 2000
+/* A longer table is a ledger, or is not about money. */
+#define MAX_ROWS 500
 #define MAX_COLUMNS 100
 #define MAX_HEADING_ROWS 3
 #define MAX_HEADING_LENGTH 60
@@ -338,40 +339,85 @@ starts_table_beside (const Block *block, const GArray *columns, guint left, guin
                      || safeguard_office_find_side (all[c].heading) != SAFEGUARD_SIDE_UNKNOWN)));
 }
 
-static void
-set_field (const Block *block, const SafeguardOfficeTable *table, SafeguardOfficeColumn *column)
+/* "Paid? | Yes", or "Status | Received" */
+static gboolean
+says_whether_paid (const Block *block, const SafeguardOfficeColumn *column)
 {
-  const char *name = NULL;
-  const char *mapped = safeguard_office_get_mapped_column (block->office, table, table->kind, column);
-
-  if (mapped != NULL)
-    name = mapped;
-  else if (has_amounts (block, column))
+  for (guint r = block->body; column->index > block->first_amount && r < block->end; r++)
     {
-      name = find_field_name (column->heading);
-      if (name == NULL && (*column->heading == '\0' || heads_amounts (block, column->heading)))
-        name = "amount";
+      const char *text = safeguard_office_cell (get_row (block, r), column->index);
+
+      if (safeguard_office_mentions ("actual", column->heading)
+              ? safeguard_office_says ("yes", text) || safeguard_office_says ("no", text)
+              : safeguard_office_says ("paid", text))
+        return TRUE;
     }
-  else if (column->look.day > 0.5)
-    name = safeguard_office_mentions ("invoiced", column->heading)
-                   || safeguard_office_mentions ("budget", column->heading)
-               ? NULL
+
+  return FALSE;
+}
+
+/* Returns NULL for amounts that have an unknown heading. */
+static const char *
+choose_field (const Block *block,
+              const SafeguardOfficeTable *table,
+              const SafeguardOfficeColumn *column)
+{
+  const char *heading = column->heading;
+
+  if (has_amounts (block, column))
+    {
+      const char *name = find_field_name (heading);
+
+      return name == NULL && (*heading == '\0' || heads_amounts (block, heading)) ? "amount" : name;
+    }
+  if (column->look.day > 0.5)
+    return safeguard_office_mentions ("invoiced", heading)
+                   || safeguard_office_mentions ("budget", heading)
+               ? "other"
                : "day";
-  else if (has_labels (column))
-    name = column->look.mark > 0.9 && column->look.count > 1 ? "kind"
-           : column->index < block->first_amount
-                   || safeguard_office_find_column (table, "purpose") == NULL
-               ? "purpose"
-               : NULL;
-  column->field = name != NULL ? safeguard_office_find_field (table->kind, name) : NULL;
-  column->is_mapped = mapped != NULL;
-  column->fit = 1;
+  if (!has_labels (column))
+    return "other";
+  if (says_whether_paid (block, column))
+    return "paid";
+  if (column->look.mark > 0.9 && column->look.count > 1)
+    return "kind";
+
+  return column->index < block->first_amount
+                 || safeguard_office_find_column (table, "purpose") == NULL
+             ? "purpose"
+             : "other";
+}
+
+static void
+set_fields (const Block *block, SafeguardOfficeTable *table)
+{
+  SAFEGUARD_OFFICE_FOREACH (SafeguardOfficeColumn, column, table->columns)
+    {
+      const char *mapped
+          = safeguard_office_get_mapped_column (block->office, table, table->kind, column);
+      const char *name = mapped != NULL ? mapped : choose_field (block, table, column);
+
+      column->field = name != NULL ? safeguard_office_find_field (table->kind, name) : NULL;
+      column->is_mapped = mapped != NULL;
+      column->fit = 1;
+    }
+  /* Beside a budget, amounts with an unknown heading are most likely the actuals. */
+  SAFEGUARD_OFFICE_FOREACH (SafeguardOfficeColumn, column, table->columns)
+    if (column->field == NULL && !column->is_mapped)
+      {
+        gboolean is_actual = safeguard_office_find_column (table, "amount") == NULL
+                             && safeguard_office_find_column (table, "budget") != NULL;
+
+        column->field = safeguard_office_find_field (table->kind, is_actual ? "amount" : "other");
+        if (is_actual)
+          safeguard_office_doubt_column (block->office, column, "its heading is not a known name");
+      }
 }
 
 /* --- tables */
 
-static gboolean
-is_called (const SafeguardOfficeTable *table, const char *list)
+gboolean
+safeguard_office_is_called (const SafeguardOfficeTable *table, const char *list)
 {
   const char *name;
 
@@ -383,12 +429,43 @@ is_called (const SafeguardOfficeTable *table, const char *list)
   return FALSE;
 }
 
+const SafeguardOfficeColumn *
+safeguard_office_find_payment_column (const SafeguardOfficeTable *table)
+{
+  const SafeguardOfficeColumn *paid = safeguard_office_find_column (table, "paid");
+  const SafeguardOfficeColumn *date = safeguard_office_find_column (table, "day");
+
+  SAFEGUARD_OFFICE_FOREACH (SafeguardOfficeColumn, column, table->columns)
+    if (safeguard_office_column_is (column, "amount")
+        && safeguard_office_mentions ("actual", column->heading))
+      return NULL;
+  if (paid != NULL)
+    return paid;
+
+  return date != NULL && safeguard_office_mentions ("actual", date->heading)
+                 && safeguard_office_find_column (table, "amount") == NULL
+             ? date
+             : NULL;
+}
+
+/* An action plan or a list of courses may have columns for its costs. */
+static gboolean
+lists_other_records (const Block *block, const SafeguardOfficeTable *table)
+{
+  SAFEGUARD_OFFICE_FOREACH (SafeguardOfficeColumn, column, table->columns)
+    if (column->index < block->first_amount
+        && safeguard_office_mentions ("other-record", column->heading))
+      return TRUE;
+
+  return FALSE;
+}
+
 static gboolean
 is_budget (const Block *block, const SafeguardOfficeTable *table)
 {
   guint n_plans = 0, n_actuals = 0, n_named = 0, n_periods = 0, n_years = 0, n_sections = 0;
   guint n_signs = 0, n_amounts = 0;
-  gboolean is_money = is_called (table, "money-title");
+  gboolean is_money = safeguard_office_is_called (table, "money-title");
 
   SAFEGUARD_OFFICE_FOREACH (SafeguardOfficeColumn, column, table->columns)
     {
@@ -426,7 +503,8 @@ is_budget (const Block *block, const SafeguardOfficeTable *table)
         n_plans += !safeguard_office_column_is (column, "variance");
     }
   if (!(is_money || n_sections > 0 || n_signs * 2 > n_amounts)
-      || safeguard_office_find_column (table, "purpose") == NULL)
+      || safeguard_office_find_column (table, "purpose") == NULL
+      || (n_sections == 0 && lists_other_records (block, table)))
     return FALSE;
 
   /* Without actuals or sections, agencies and their amounts are the agreed contributions. */
@@ -434,12 +512,16 @@ is_budget (const Block *block, const SafeguardOfficeTable *table)
       = n_sections == 0
         && (safeguard_office_mentions ("contributor-heading",
                                        safeguard_office_find_column (table, "purpose")->heading)
-            || is_called (table, "contribution"));
+            || safeguard_office_is_called (table, "contribution"));
 
+  if (lists_agencies && n_plans + n_actuals > 0
+      && safeguard_office_find_payment_column (table) != NULL)
+    return TRUE;
   if (n_plans > 0)
     return n_named > 0
            || (!lists_agencies
-               && (n_actuals > 0 || n_sections > 0 || is_called (table, "money-title")));
+               && (n_actuals > 0 || n_sections > 0
+                   || safeguard_office_is_called (table, "money-title")));
   if (safeguard_office_find_column (table, "day") != NULL || n_actuals == 0)
     return FALSE;
 
@@ -469,7 +551,6 @@ make_table (
       .row = get_row (block, MAX (block->body, block->headings + 1) - 1)->number,
       .kind = safeguard_office_find_kind ("fund"),
       .score = 10,
-      .is_budget = TRUE,
       .columns = g_array_new (FALSE, FALSE, sizeof (SafeguardOfficeColumn)),
       .rows = g_array_new (FALSE, FALSE, sizeof (SafeguardOfficeRow)),
       .titles = g_ptr_array_new (),
@@ -483,8 +564,7 @@ make_table (
       if (column.look.count > 0 || *column.heading != '\0')
         g_array_append_val (table->columns, column);
     }
-  SAFEGUARD_OFFICE_FOREACH (SafeguardOfficeColumn, column, table->columns)
-    set_field (block, table, column);
+  set_fields (block, table);
   for (guint r = block->body; r < block->end; r++)
     copy_row (block->office, table, get_row (block, r));
 
@@ -509,6 +589,18 @@ clear_cells (const Block *block, guint from, guint to, guint left, guint right)
   for (guint r = from; r < to; r++)
     for (guint c = left; c < MIN (right, get_row (block, r)->n_cells); c++)
       get_row (block, r)->cells[c] = "";
+}
+
+/* A quick check, which rules out most other tables. */
+static gboolean
+may_have_amounts (const Block *block)
+{
+  for (guint r = block->headings; r < block->body; r++)
+    for (guint c = 0; c < MIN (get_row (block, r)->n_cells, MAX_COLUMNS); c++)
+      if (heads_amounts (block, get_row (block, r)->cells[c]))
+        return TRUE;
+
+  return block->headings == block->body;
 }
 
 /* Returns the first budget table of the block, or NULL if it has none. */
@@ -585,8 +677,8 @@ take_rows_above (const Block *block, guint from, SafeguardOfficeTable *table)
     }
 }
 
-/* The first row from @from that has an amount, or NONE. @body gets the first that is not an opening
- * balance above the headings. */
+/* The first row from @from that has an amount, or NONE. It passes over an opening balance above the
+ * headings, and @headings_from gets the row after that. */
 static guint
 find_first_row (const Block *block, guint from, guint *headings_from)
 {
@@ -635,7 +727,7 @@ safeguard_office_find_budgets (SafeguardOffice *self, SafeguardOfficeSheet *shee
         if (get_lone_text (get_row (&block, r)) != NULL)
           g_ptr_array_add (titles, (gpointer)get_lone_text (get_row (&block, r)));
 
-      SafeguardOfficeTable *table = take_tables (&block, titles);
+      SafeguardOfficeTable *table = may_have_amounts (&block) ? take_tables (&block, titles) : NULL;
 
       if (table != NULL && !describes_agencies (table))
         take_rows_above (&block, top, table);

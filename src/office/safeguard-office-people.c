@@ -29,8 +29,9 @@ looks_like_person (const char *text)
   return tokens->len <= 4;
 }
 
-const char *
-safeguard_office_remove_person (SafeguardOffice *self, const char *text)
+/* "Police" from "Jo Tarn (Police)", "" from "Jo Tarn", and @text itself if it names no person. */
+static const char *
+remove_person (SafeguardOffice *self, const char *text)
 {
   if (strlen (text) > MAX_NAME_LENGTH)
     return text;
@@ -66,7 +67,7 @@ lists_people (SafeguardOffice *self,
                                                 column->index);
 
       n += *text != '\0' ? 1 : 0;
-      n_people += safeguard_office_remove_person (self, text) != text ? 1 : 0;
+      n_people += remove_person (self, text) != text ? 1 : 0;
     }
 
   return n_people * 3 > n * 2;
@@ -76,6 +77,28 @@ static void
 set_field (const SafeguardOfficeTable *table, SafeguardOfficeColumn *column, const char *field)
 {
   column->field = safeguard_office_find_field (table->kind, field);
+}
+
+/* "Police" from "Superintendent, Police"; otherwise "". */
+static const char *
+find_agency_in_role (SafeguardOffice *self, const char *role)
+{
+  const char *comma = strrchr (role, ',');
+
+  return comma != NULL && safeguard_office_mentions ("partner-word", comma)
+             ? safeguard_office_print (self, "%s", comma + 1 + strspn (comma + 1, " "))
+             : "";
+}
+
+/* Initials, or a first name alone, are a person's if a role is beside them. */
+static gboolean
+has_roles_but_no_agencies (const SafeguardOfficeTable *table, const SafeguardOfficeColumn *column)
+{
+  SAFEGUARD_OFFICE_FOREACH (SafeguardOfficeRow, row, table->rows)
+    if (safeguard_office_mentions ("partner-word", safeguard_office_cell (row, column->index)))
+      return FALSE;
+
+  return safeguard_office_find_column (table, "role") != NULL;
 }
 
 /* With no column for the agency, it is beside the person's name or above it. */
@@ -88,12 +111,15 @@ replace_people (SafeguardOffice *self, SafeguardOfficeTable *table, SafeguardOff
   SAFEGUARD_OFFICE_FOREACH (SafeguardOfficeRow, row, table->rows)
     {
       const char *text = safeguard_office_cell (row, column->index);
-      const char *agency = safeguard_office_remove_person (self, text);
+      const char *agency = remove_person (self, text);
 
       /* A name that does not look like the others is still a person's, unless it says otherwise. */
       if (agency == text && !safeguard_office_mentions ("organisation-word", text)
           && !safeguard_office_mentions ("partner-word", text))
         agency = "";
+      if (*agency == '\0')
+        agency = find_agency_in_role (
+            self, safeguard_office_get (&(SafeguardOfficeLine){self, table, row}, "role"));
       if (*agency == '\0' && safeguard_office_mentions ("partner-word", row->section)
           && !safeguard_office_mentions ("group-word", row->section))
         agency = row->section;
@@ -145,13 +171,12 @@ replace_people_across (SafeguardOffice *self, SafeguardOfficeTable *table)
   SAFEGUARD_OFFICE_FOREACH (SafeguardOfficeColumn, column, table->columns)
     {
       n += column->is_series ? 1 : 0;
-      n_people += column->is_series
-                  && safeguard_office_remove_person (self, column->heading) != column->heading;
+      n_people += column->is_series && remove_person (self, column->heading) != column->heading;
     }
   SAFEGUARD_OFFICE_FOREACH (SafeguardOfficeColumn, column, table->columns)
     if (column->is_series && n_people * 3 > n * 2)
       {
-        column->heading = safeguard_office_remove_person (self, column->heading);
+        column->heading = remove_person (self, column->heading);
         if (*column->heading == '\0' && !looks_like_person (column->top))
           column->heading = column->top;
         n_unknown += *column->heading == '\0' ? 1 : 0;
@@ -160,6 +185,56 @@ replace_people_across (SafeguardOffice *self, SafeguardOfficeTable *table)
     safeguard_office_omit (self, safeguard_office_table_place (table, NULL), FALSE,
                            "some columns name a person but no agency, so their attendance is not "
                            "counted");
+}
+
+/* The agencies in "Jo Tarn (Council); Al Reed, Police". It adds to both counts. */
+static const char *
+list_agencies (SafeguardOffice *self, const char *text, guint *n_people, guint *n_agencies)
+{
+  g_auto (GStrv) names = g_strsplit_set (text, ";,\n", -1);
+  g_autoptr (GString) agencies = g_string_new (NULL);
+
+  for (char **name = names; *name != NULL; name++)
+    {
+      const char *agency = remove_person (self, g_strstrip (*name));
+
+      *n_people += agency != *name ? 1 : 0;
+      *n_agencies += *agency != '\0' ? 1 : 0;
+      if (*agency != '\0')
+        g_string_append_printf (agencies, "%s%s", agencies->len > 0 ? "; " : "", agency);
+    }
+
+  return safeguard_office_print (self, "%s", agencies->str);
+}
+
+static void
+replace_people_in_lists (SafeguardOffice *self, SafeguardOfficeTable *table)
+{
+  static const char *const fields[] = {"came", "deputy", "apologies", "absent", NULL};
+  guint n_people = 0, n_agencies = 0;
+
+  /* The first pass only counts, because an agency such as "Turning Point" looks like a person. */
+  for (int replaces = FALSE; replaces <= TRUE; replaces++)
+    {
+      if (replaces && n_people * 3 <= n_agencies * 2)
+        return;
+      SAFEGUARD_OFFICE_FOREACH (SafeguardOfficeColumn, column, table->columns)
+        for (guint r = 0; column->field != NULL && g_strv_contains (fields, column->field->name)
+                          && r < (replaces ? table->rows->len : MIN (table->rows->len, 200));
+             r++)
+          {
+            SafeguardOfficeRow *row = &g_array_index (table->rows, SafeguardOfficeRow, r);
+            const char *text = safeguard_office_cell (row, column->index);
+            const char *agencies = list_agencies (self, text, &n_people, &n_agencies);
+
+            if (replaces && *text != '\0')
+              row->cells[column->index] = agencies;
+          }
+    }
+  if (n_people > n_agencies)
+    safeguard_office_omit (
+        self, safeguard_office_table_place (table, NULL), FALSE,
+        "some people are listed without their agency, so their attendance is not counted");
 }
 
 void
@@ -186,9 +261,12 @@ safeguard_office_find_people (SafeguardOffice *self, SafeguardOfficeTable *table
       && !safeguard_office_mentions ("agency-heading", agency->heading)
       && lists_people (self, table, agency))
     set_field (table, person = g_steal_pointer (&agency), "person");
+  if (agency == NULL && person == NULL && table->shape == SAFEGUARD_SHAPE_LIST)
+    replace_people_in_lists (self, table);
   if (agency != NULL || person == NULL)
     return;
-  if (!person->is_mapped && !lists_people (self, table, person))
+  if (!person->is_mapped && !lists_people (self, table, person)
+      && !has_roles_but_no_agencies (table, person))
     {
       set_field (table, person, "agency");
       return;

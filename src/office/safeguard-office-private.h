@@ -158,7 +158,6 @@ typedef struct
   GPtrArray *titles;         /* above it, the nearest first */
   const char *group;         /* that its title, sheet or file names */
   guint n_records;
-  gboolean is_budget;          /* see safeguard-office-budget-private.h */
   SafeguardOfficeMarks *marks; /* of an attendance register, while it is read */
 } SafeguardOfficeTable;
 
@@ -474,8 +473,6 @@ int safeguard_office_get_mark (const SafeguardOfficeLine *line,
 /* safeguard-office-people.c */
 /* Finds the column of a register that names people. Call it before agencies are learned. */
 void safeguard_office_find_people (SafeguardOffice *self, SafeguardOfficeTable *table);
-/* "Police" from "Jo Tarn (Police)", "" from "Jo Tarn", and @text itself if it names no person. */
-const char *safeguard_office_remove_person (SafeguardOffice *self, const char *text);
 
 /* safeguard-office-groups.c */
 void safeguard_office_read_groups (SafeguardOffice *self);

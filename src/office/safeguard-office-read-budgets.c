@@ -26,7 +26,8 @@ typedef struct
   GArray *lines;
   GArray *actuals; /* of Amounts */
   guint year;
-  guint first_on_sheet; /* the first entry that came from this sheet */
+  guint first_on_sheet;                  /* the first entry that came from this sheet */
+  const SafeguardOfficeColumn *payments; /* see safeguard_office_find_payment_column() */
   gboolean has_undated;
 } Reader;
 
@@ -155,30 +156,18 @@ describe (const Reader *self, SafeguardOfficeColumn *column)
   return amounts;
 }
 
-static gboolean
-is_titled (const SafeguardOfficeTable *table, const char *list)
-{
-  const char *name;
-
-  for (guint i = 0; (name = safeguard_office_table_name (table, i)) != NULL; i++)
-    if ((i <= table->titles->len || table->sheet->is_alone)
-        && safeguard_office_mentions (list, name))
-      return TRUE;
-
-  return FALSE;
-}
-
 /* A plain "Amount" under the title "Budget" could be what is planned or what has happened. */
 static void
 check_plain_amount (const Reader *self, SafeguardOfficeColumn *column)
 {
   if (column->is_mapped || safeguard_office_mentions ("actual", column->heading)
       || safeguard_office_mentions ("cumulative", column->heading)
-      || is_titled (self->table, "actual") || is_titled (self->table, "accounts-title"))
+      || safeguard_office_is_called (self->table, "actual")
+      || safeguard_office_is_called (self->table, "accounts-title"))
     return;
-  if (is_titled (self->table, "plan-title"))
+  if (safeguard_office_is_called (self->table, "plan-title"))
     column->field = safeguard_office_find_field (self->table->kind, "budget");
-  else if (is_titled (self->table, "budget")
+  else if (safeguard_office_is_called (self->table, "budget")
            && safeguard_office_find_column (self->table, "budget") == NULL)
     safeguard_office_doubt_column (self->office, column,
                                    "the sheet does not say whether these are actual or budgeted "
@@ -238,9 +227,32 @@ choose_actuals (Reader *self)
       }
 }
 
+/* The amount that a row's "Paid" refers to: what was invoiced, or otherwise what was agreed. */
+static void
+list_amount_due (Reader *self)
+{
+  static const char *const fields[] = {"invoiced", "budget", "amount"};
+
+  for (guint i = 0; i < G_N_ELEMENTS (fields); i++)
+    SAFEGUARD_OFFICE_FOREACH (SafeguardOfficeColumn, column, self->table->columns)
+      if (self->actuals->len == 0 && safeguard_office_column_is (column, fields[i]))
+        {
+          Amounts amounts = describe (self, column);
+
+          amounts.side = SAFEGUARD_SIDE_UNKNOWN;
+          if (amounts.year == self->year)
+            g_array_append_val (self->actuals, amounts);
+        }
+}
+
 static void
 list_actuals (Reader *self)
 {
+  if (self->payments != NULL)
+    {
+      list_amount_due (self);
+      return;
+    }
   SAFEGUARD_OFFICE_FOREACH (SafeguardOfficeColumn, column, self->table->columns)
     {
       if (safeguard_office_column_is (column, "amount"))
@@ -396,6 +408,26 @@ read_opening_balance (Reader *self, const Amounts *amounts, int income_sign)
         }
 }
 
+static gboolean
+is_paid (const Reader *self, const SafeguardOfficeLine *cells)
+{
+  if (self->payments == NULL)
+    return TRUE;
+
+  const char *text = safeguard_office_cell (cells->row, self->payments->index);
+
+  if (safeguard_office_says ("yes", text) || safeguard_office_says ("paid", text)
+      || (g_ascii_isdigit (*text) && safeguard_office_is_day (cells->days.held, text)))
+    return TRUE;
+  if (*text != '\0' && !safeguard_office_begins ("open", text)
+      && !safeguard_office_begins ("no", text) && !safeguard_office_begins ("unpaid", text))
+    safeguard_office_warn (
+        self->office, safeguard_office_place_in (cells, self->payments),
+        "this cell does not say that the whole amount was paid, so none of it is counted");
+
+  return FALSE;
+}
+
 static void
 read_actuals (Reader *self, const Amounts *amounts)
 {
@@ -410,7 +442,7 @@ read_actuals (Reader *self, const Amounts *amounts)
       SafeguardOfficeLine cells = get_cells (self, line);
       gint64 pence, before = 0;
 
-      if (!is_payment (line) || side == SAFEGUARD_SIDE_MEMO)
+      if (!is_payment (line) || side == SAFEGUARD_SIDE_MEMO || !is_paid (self, &cells))
         continue;
       if (!get_pence (amounts, line, &pence))
         {
@@ -640,6 +672,7 @@ read_table (Reader *self)
   SafeguardYearRecords *records = self->office->records;
   guint first = records->entries->len;
 
+  self->payments = safeguard_office_find_payment_column (self->table);
   list_actuals (self);
   SAFEGUARD_OFFICE_FOREACH (Amounts, amounts, self->actuals)
     if (amounts->is_used)
@@ -653,7 +686,8 @@ read_table (Reader *self)
   if (records->year == 0 || self->office->tables->len == 0)
     records->year = self->year;
   SAFEGUARD_OFFICE_FOREACH (SafeguardOfficeColumn, column, self->table->columns)
-    if (safeguard_office_column_is (column, "budget"))
+    if (safeguard_office_column_is (column, "budget")
+        || (self->payments != NULL && safeguard_office_column_is (column, "amount")))
       {
         Amounts amounts = describe (self, column);
 

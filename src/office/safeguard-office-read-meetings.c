@@ -246,15 +246,6 @@ read_agency_row (SafeguardOfficeLine *line)
   return agency != NULL;
 }
 
-/* A list may have people with their agencies, as in "Jo Tarn (Police)". */
-static const char *
-find_agency_of (SafeguardOffice *self, const char *name)
-{
-  const char *agency = safeguard_office_remove_person (self, name);
-
-  return agency != name && *agency != '\0' ? safeguard_office_name_agency (self, agency) : name;
-}
-
 /* Columns for those who came, sent a deputy, sent apologies or did not: each a list of names, or a
  * tick beside the agency of the row. */
 static void
@@ -281,7 +272,7 @@ read_by_presence (SafeguardOfficeLine *line, SafeguardYearMeeting *meeting, cons
       else
         for (const char **name = safeguard_office_name_agencies (line->office, text); *name != NULL;
              name++)
-          add_seat (line->office, meeting, at, find_agency_of (line->office, *name), mark);
+          add_seat (line->office, meeting, at, *name, mark);
     }
 }
 

@@ -29,6 +29,14 @@ def rows(answer, name):
     return [row if isinstance(row, dict) else dict(zip(ids, row)) for row in table['rows']]
 
 
+def find(value, name):
+    """The first member with this name, at any depth."""
+    if isinstance(value, dict) and name in value:
+        return value[name]
+    inside = value.values() if isinstance(value, dict) else value if isinstance(value, list) else []
+    return next((found for found in (find(one, name) for one in inside) if found is not None), None)
+
+
 def pounds(answer):
     """The balance brought forward, income and spending."""
     totals = {row['part']: row['pence'] for row in rows(answer, 'fund')}
@@ -199,6 +207,16 @@ class Budgets(unittest.TestCase):
         self.assertEqual(unpaid, {'Police': 1200000, 'Probation': 200000})
         self.assertEqual(pounds(year(files, on='2026-08-31')), (0, 90000, 0))
 
+    def test_a_tracker_that_only_says_whether_each_was_paid(self):
+        for heading, paid, unpaid in (('Paid?', 'Y', 'N'), ('Status', 'Received', 'Invoiced'), ('Date paid', '01/05/2026', '')):
+            with self.subTest(heading):
+                answer = year({'Contributions.csv': f'Agency,Agreed,{heading}\nCouncil,900,{paid}\nPolice,240,{unpaid}\n'})
+                self.assertEqual((pounds(answer), lines(answer), faults(answer)), ((0, 900, 0), [], []))
+
+    def test_actions_with_costs_are_not_a_budget(self):
+        answer = year({'Plan.csv': 'Ref,Action,Owner,Due,Budget,Spent\nA1,Run an event,Police,01/05/2026,£500,£300\n'})
+        self.assertEqual((answer['actions']['late'], pounds(answer)), (1, (0, 0, 0)))
+
     def test_a_line_that_nothing_explains_is_asked_about(self):
         files = {'Sheet.csv': 'Line,Budget,Actual\nStaffing,900,800\nConference,500,400\n'}
         self.assertEqual(lines(year(files)), ['money conference = spending'])
@@ -278,11 +296,50 @@ class Registers(unittest.TestCase):
         answer = self.read([f'Name,{DATES}', 'Jo Tarn,Y,Y,N', 'Al Reed,Y,N,Y'])
         self.assertEqual((attendance(answer), len(rows(answer, 'meetings'))), ({}, 3))
 
+    def test_lists_of_people(self):
+        answer = self.read(['Date,Present,Apologies', '12/05/2026,Jo Tarn (Council); Mo Vale (Council),Al Reed (Police)',
+                            '08/09/2026,"Jo Tarn, Council; Di Fox",'])
+        self.assertEqual(attendance(answer), {'Council': (2, 2), 'Police': (0, 1)})
+
     def test_totals_and_cancelled_and_future_meetings(self):
         answer = self.read([f'Agency,{DATES},01/12/2026,09/02/2027,Total,%', 'Council,Y,Y,Y,Cancelled,,3,100%',
                             'Police,Y,N,Apols,,Apols,1,33%', 'Total present,2,1,1,,,,', 'Percentage,100%,50%,50%,,,,',
                             'Quorate?,Y,N,N,,,,'])
         self.assertEqual((attendance(answer), len(rows(answer, 'meetings')), lines(answer)), (self.EXPECTED, 3, []))
+
+
+class StoredRecords(unittest.TestCase):
+    """A sheet gets the same result as a stored record of the same facts."""
+
+    def evaluate(self, kind, area, events, at):
+        record = {'safeguard-record': 1, 'kind': kind, 'area': area, 'id': 'r-1',
+                  'events': [{'id': f'e{i}', **event} for i, event in enumerate(events)]}
+        return run({'record.json': json.dumps(record)}, {'fund': 'fund-statement'}.get(kind, kind), 'record.json', '--at', at, '--json')
+
+    def test_quorum(self):
+        for area in ('salford', 'leeds'):
+            for marks in ('YYY', 'YNN'):
+                agencies = dict(zip(('local-authority', 'health', 'police'), marks))
+                sheet = 'Agency,09/01/2023\n' + ''.join(f'{name},{mark}\n' for name, mark in agencies.items())
+                [row] = rows(year({'Executive attendance.csv': sheet}, '--policy', area, on='2023-03-31'), 'meetings')
+                result = self.evaluate('meeting', area, [
+                    {'type': 'opened', 'at': '2023-01-09', 'body': 'executive'},
+                    *({'type': 'attended', 'at': '2023-01-09', 'person': name, 'agency': name}
+                      for name, mark in agencies.items() if mark == 'Y')], '2023-03-31')
+                print(area, marks, row, json.dumps(result)[:10], find(result, 'quorate'))
+
+    def test_fund(self):
+        sheet = '2017-18,Budget,Actual\nIncome,,\nPolice,5000,4000\nExpenditure,,\nSundries,100,90\n'
+        answer = year({'Sheet.csv': sheet}, '--policy', 'stockport', on='2017-12-31')
+        result = self.evaluate('fund', 'stockport', [
+            {'type': 'received', 'at': '2017-04-01', 'from': 'police', 'pence': 400000},
+            {'type': 'spent', 'at': '2017-04-01', 'heading': 'sundries', 'pence': 9000}], '2017-12-31')
+        totals = [sum(row['pence'] for row in rows(answer, 'statement') if row['part'] == part)
+                  for part in ('Income', 'Expenditure')]
+        [balance] = [row['pence'] for row in rows(answer, 'fund') if row['part'] == 'Balance']
+        self.assertEqual([*totals, balance], [400000, 9000, 391000])
+        self.assertEqual([find(result, name) for name in ('income_total', 'expenditure_total', 'carried_forward')],
+                         [*totals, balance])
 
 
 if __name__ == '__main__':
