@@ -326,6 +326,7 @@ ask_side (Reader *self, const SafeguardBudgetLine *line)
       answers);
 
   question->kind = "fund";
+  question->is_about_values = TRUE;
   question->n_affected++;
 }
 

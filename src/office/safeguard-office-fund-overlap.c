@@ -158,6 +158,7 @@ ask_which (SafeguardOffice *self, const Share *kept, const Share *other, const c
       answers);
 
   question->kind = "fund";
+  question->is_about_values = TRUE;
   question->n_affected += other->positions->len;
 }
 

@@ -168,6 +168,7 @@ ask (const SafeguardOfficeLine *line,
       answers);
 
   question->kind = "attendance";
+  question->is_about_values |= guess != SAFEGUARD_MARK_NO_MEMBER;
   question->n_affected++;
 
   return guess;

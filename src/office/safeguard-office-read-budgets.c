@@ -704,6 +704,8 @@ safeguard_office_read_budgets (SafeguardOffice *self, GArray *sources)
   const SafeguardOfficeSheet *sheet = NULL;
   guint first_on_sheet = 0;
 
+  if (safeguard_year_records_withholds (self->records, "fund", NULL))
+    return;
   while (self->budgets->len > 0)
     {
       SafeguardOfficeTable *table = g_ptr_array_steal_index (self->budgets, 0);

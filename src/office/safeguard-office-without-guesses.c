@@ -54,6 +54,10 @@ safeguard_year_records_withholds (const SafeguardYearRecords *self,
 {
   if (self->with_guesses == NULL)
     return FALSE;
+  SAFEGUARD_OFFICE_FOREACH (SafeguardYearQuestion, question, self->with_guesses->questions)
+    if (field == NULL && question->is_about_values
+        && (strcmp (question->kind, kind) == 0 || is_partner (question->kind, kind)))
+      return TRUE;
   SAFEGUARD_OFFICE_FOREACH (SafeguardYearColumn, column, self->with_guesses->columns)
     {
       gboolean is_own = strcmp (column->kind, kind) == 0;
@@ -72,6 +76,9 @@ safeguard_year_records_withholds (const SafeguardYearRecords *self,
 gboolean
 safeguard_office_has_guesses (const SafeguardYearRecords *records)
 {
+  SAFEGUARD_OFFICE_FOREACH (SafeguardYearQuestion, question, records->questions)
+    if (question->is_about_values)
+      return TRUE;
   SAFEGUARD_OFFICE_FOREACH (SafeguardYearColumn, column, records->columns)
     if (column->certainty == SAFEGUARD_YEAR_GUESSED)
       return TRUE;

@@ -324,11 +324,12 @@ typedef struct
 {
   SafeguardCellPlace at;
   const char *asks;
-  const char **choices; /* for people; ends in NULL */
-  const char **lines;   /* for the mapping, one for each choice */
-  const char *kind;     /* of the table whose results depend on the answer, or NULL */
-  guint n_affected;     /* the number of records whose result the answer could change */
-  gboolean is_minor;    /* it cannot change whether something is now overdue, paid or spent */
+  const char **choices;     /* for people; ends in NULL */
+  const char **lines;       /* for the mapping, one for each choice */
+  const char *kind;         /* of the table whose results depend on the answer, or NULL */
+  guint n_affected;         /* the number of records whose result the answer could change */
+  gboolean is_minor;        /* it cannot change whether something is now overdue, paid or spent */
+  gboolean is_about_values; /* cells of @kind were guessed, so the public report leaves it out */
 } SafeguardYearQuestion;
 
 /* Each list holds the struct of its name, in the order of the files; the first group is the one

@@ -21,7 +21,6 @@ safeguard_sources += files(
   'safeguard-year-agenda-paper.c',
   'safeguard-year-agenda.c',
   'safeguard-year-answers.c',
-  'safeguard-year-area.c',
   'safeguard-year-asked.c',
   'safeguard-year-attendance.c',
   'safeguard-year-check.c',

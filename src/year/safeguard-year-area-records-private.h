@@ -46,3 +46,11 @@ SafeguardResult *safeguard_year_evaluate_record (const SafeguardYearAsked *asked
                                                  GError **error);
 /* The timescale of a stage of a dispute, unless it is only a suggestion. */
 SafeguardYearStep safeguard_year_step_of_stage (const SafeguardDisputeStage *stage);
+
+/* For meetings, votes and the fund, which have no national rules: the area that was asked for, with
+ * the end of @day as its current time. Fails with UNKNOWN_AREA if there is none. (transfer full) */
+SafeguardArea *safeguard_year_open_local_area (const SafeguardYearAsked *asked,
+                                               SafeguardDayNumber day,
+                                               GError **error);
+/* Evaluates @record at its area's current time. (transfer full) */
+SafeguardResult *safeguard_year_evaluate_now (SafeguardAreaRecord *record, GError **error);

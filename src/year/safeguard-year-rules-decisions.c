@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
-#include "safeguard-year-area-private.h"
+#include "safeguard-year-area-records-private.h"
 
+#include "safeguard-area-private.h"
+#include "safeguard-area-record-private.h"
 #include "safeguard-assurance-rules-private.h"
 #include "safeguard-list-private.h"
 #include "safeguard-rights-private.h"

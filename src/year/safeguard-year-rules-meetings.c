@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
-#include "safeguard-year-area-private.h"
+#include "safeguard-year-area-records-private.h"
 
+#include "safeguard-area-private.h"
+#include "safeguard-area-record-private.h"
 #include "safeguard-meeting-private.h"
 
 /* Whether meetings were quorate, from evaluating each as a record of the area. */

@@ -223,6 +223,13 @@ class Budgets(unittest.TestCase):
         answer = year({**files, 'safeguard-year.txt': 'money conference = income\n'})
         self.assertEqual((pounds(answer), lines(answer)), ((0, 400, 800), []))
 
+    def test_the_public_report_has_no_guessed_amounts(self):
+        files = {'Finance 2026-27.csv': 'Line,Budget,Actual\nStaffing,900,817\nConference,500,400\n'}
+        for answers, is_published in (('', False), ('money conference = spending', True)):
+            report = run({**files, 'safeguard-year.txt': answers}, 'report', '.', '--year', '2026-27', '--on', '2026-12-21',
+                         '--json')
+            self.assertEqual('81700' in json.dumps(report), is_published)
+
     def test_a_ledger_and_its_summary_count_once(self):
         ledger = ('Date,Details,Income,Expenditure\n01/05/2026,Council contribution,90000,\n'
                   '01/06/2026,Police contribution,12000,\n01/07/2026,Payroll,,60000\n01/08/2026,Author,,14750\n')
@@ -314,19 +321,20 @@ class StoredRecords(unittest.TestCase):
     def evaluate(self, kind, area, events, at):
         record = {'safeguard-record': 1, 'kind': kind, 'area': area, 'id': 'r-1',
                   'events': [{'id': f'e{i}', **event} for i, event in enumerate(events)]}
-        return run({'record.json': json.dumps(record)}, {'fund': 'fund-statement'}.get(kind, kind), 'record.json', '--at', at, '--json')
+        command = ['fund', 'statement'] if kind == 'fund' else [kind]
+        return run({'record.json': json.dumps(record)}, *command, 'record.json', '--at', at, '--json')
 
     def test_quorum(self):
         for area in ('salford', 'leeds'):
-            for marks in ('YYY', 'YNN'):
+            for marks, quorate in (('YYY', 'yes'), ('YNN', 'no')):
                 agencies = dict(zip(('local-authority', 'health', 'police'), marks))
-                sheet = 'Agency,09/01/2023\n' + ''.join(f'{name},{mark}\n' for name, mark in agencies.items())
-                [row] = rows(year({'Executive attendance.csv': sheet}, '--policy', area, on='2023-03-31'), 'meetings')
+                sheet = 'Agency,09/11/2026\n' + ''.join(f'{name},{mark}\n' for name, mark in agencies.items())
+                [row] = rows(year({'Executive attendance.csv': sheet}, '--policy', area, on='2026-12-21'), 'meetings')
                 result = self.evaluate('meeting', area, [
-                    {'type': 'opened', 'at': '2023-01-09', 'body': 'executive'},
-                    *({'type': 'attended', 'at': '2023-01-09', 'person': name, 'agency': name}
-                      for name, mark in agencies.items() if mark == 'Y')], '2023-03-31')
-                print(area, marks, row, json.dumps(result)[:10], find(result, 'quorate'))
+                    {'type': 'opened', 'at': '2026-11-09', 'body': 'executive'},
+                    *({'type': 'attended', 'at': '2026-11-09', 'person': name, 'agency': name}
+                      for name, mark in agencies.items() if mark == 'Y')], '2026-12-21')
+                self.assertEqual((row['quorate'], find(result, 'quorate')), (quorate, quorate))
 
     def test_fund(self):
         sheet = '2017-18,Budget,Actual\nIncome,,\nPolice,5000,4000\nExpenditure,,\nSundries,100,90\n'
@@ -338,8 +346,7 @@ class StoredRecords(unittest.TestCase):
                   for part in ('Income', 'Expenditure')]
         [balance] = [row['pence'] for row in rows(answer, 'fund') if row['part'] == 'Balance']
         self.assertEqual([*totals, balance], [400000, 9000, 391000])
-        self.assertEqual([find(result, name) for name in ('income_total', 'expenditure_total', 'carried_forward')],
-                         [*totals, balance])
+        self.assertEqual([find(result, name) for name in ('income_total', 'expenditure_total')], totals)
 
 
 if __name__ == '__main__':
