@@ -14,7 +14,8 @@ def run(files, *arguments):
     with tempfile.TemporaryDirectory() as folder:
         for name, text in files.items():
             pathlib.Path(folder, name).write_text(text, encoding='utf-8')
-        done = subprocess.run([COMMAND, *arguments], cwd=folder, capture_output=True, text=True, stdin=subprocess.DEVNULL)
+        done = subprocess.run([COMMAND, *arguments], cwd=folder, capture_output=True, text=True,
+                              stdin=subprocess.DEVNULL)
     assert done.stdout, done.stderr
     return json.loads(done.stdout)
 
@@ -201,20 +202,24 @@ class Budgets(unittest.TestCase):
         self.assertEqual(pounds(year({'Sheet.csv': BUDGETS['quarters']}, on='2026-06-30')), (0, 90000, 20000))
 
     def test_contribution_tracker(self):
-        files = {'Sheet.csv': 'Partner,Agreed,Invoiced,Received,Date received\nCouncil,90000,90000,90000,01/05/2026\n'
-                              'Police,24000,24000,12000,01/09/2026\nProbation,2000,2000,,\nTotal,116000,116000,102000,\n'}
+        files = {'Sheet.csv': 'Partner,Agreed,Invoiced,Received,Date received\n'
+                              'Council,90000,90000,90000,01/05/2026\n'
+                              'Police,24000,24000,12000,01/09/2026\nProbation,2000,2000,,\n'
+                              'Total,116000,116000,102000,\n'}
         unpaid = {row['name']: row['unpaid'] for row in rows(year(files), 'fund') if row['unpaid']}
         self.assertEqual(unpaid, {'Police': 1200000, 'Probation': 200000})
         self.assertEqual(pounds(year(files, on='2026-08-31')), (0, 90000, 0))
 
     def test_a_tracker_that_only_says_whether_each_was_paid(self):
-        for heading, paid, unpaid in (('Paid?', 'Y', 'N'), ('Status', 'Received', 'Invoiced'), ('Date paid', '01/05/2026', '')):
+        for heading, paid, unpaid in (('Paid?', 'Y', 'N'), ('Status', 'Received', 'Invoiced'),
+                                      ('Date paid', '01/05/2026', '')):
             with self.subTest(heading):
-                answer = year({'Contributions.csv': f'Agency,Agreed,{heading}\nCouncil,900,{paid}\nPolice,240,{unpaid}\n'})
+                answer = year({'Contributions.csv': f'Agency,Agreed,{heading}\nCouncil,900,{paid}\n'
+                                                    f'Police,240,{unpaid}\n'})
                 self.assertEqual((pounds(answer), lines(answer), faults(answer)), ((0, 900, 0), [], []))
 
     def test_actions_with_costs_are_not_a_budget(self):
-        answer = year({'Plan.csv': 'Ref,Action,Owner,Due,Budget,Spent\nA1,Run an event,Police,01/05/2026,£500,£300\n'})
+        answer = year({'Plan.csv': 'Ref,Action,Owner,Due,Budget,Spent\nA1,Run a day,Police,01/05/2026,£500,£300\n'})
         self.assertEqual((answer['actions']['late'], pounds(answer)), (1, (0, 0, 0)))
 
     def test_a_line_that_nothing_explains_is_asked_about(self):
@@ -226,8 +231,8 @@ class Budgets(unittest.TestCase):
     def test_the_public_report_has_no_guessed_amounts(self):
         files = {'Finance 2026-27.csv': 'Line,Budget,Actual\nStaffing,900,817\nConference,500,400\n'}
         for answers, is_published in (('', False), ('money conference = spending', True)):
-            report = run({**files, 'safeguard-year.txt': answers}, 'report', '.', '--year', '2026-27', '--on', '2026-12-21',
-                         '--json')
+            report = run({**files, 'safeguard-year.txt': answers}, 'report', '.', '--year', '2026-27',
+                         '--on', '2026-12-21', '--json')
             self.assertEqual('81700' in json.dumps(report), is_published)
 
     def test_a_ledger_and_its_summary_count_once(self):
@@ -291,7 +296,8 @@ class Registers(unittest.TestCase):
                 self.assertEqual((attendance(answer), lines(answer)), (self.EXPECTED, []))
 
     def test_people_are_not_groups_or_agencies(self):
-        people = (('Jo Tarn', 'Council', 'Y,Y,Apols'), ('Mo Vale', 'Council', 'Y,Apols,Y'), ('Al Reed', 'Police', 'Y,N,N'))
+        people = (('Jo Tarn', 'Council', 'Y,Y,Apols'), ('Mo Vale', 'Council', 'Y,Apols,Y'),
+                  ('Al Reed', 'Police', 'Y,N,N'))
         for headings, cells in (('Name,Role,Agency', '{0},Director,{1}'), ('Organisation,Member', '{1},{0}'),
                                 ('Name', '{0} ({1})'), ('Member', '{0} - {1}'), (',Agency', '{0},{1}')):
             with self.subTest(headings):
@@ -304,7 +310,8 @@ class Registers(unittest.TestCase):
         self.assertEqual((attendance(answer), len(rows(answer, 'meetings'))), ({}, 3))
 
     def test_lists_of_people(self):
-        answer = self.read(['Date,Present,Apologies', '12/05/2026,Jo Tarn (Council); Mo Vale (Council),Al Reed (Police)',
+        answer = self.read(['Date,Present,Apologies',
+                            '12/05/2026,Jo Tarn (Council); Mo Vale (Council),Al Reed (Police)',
                             '08/09/2026,"Jo Tarn, Council; Di Fox",'])
         self.assertEqual(attendance(answer), {'Council': (2, 2), 'Police': (0, 1)})
 
