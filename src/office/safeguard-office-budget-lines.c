@@ -174,6 +174,33 @@ mentions_in_kind (const SafeguardOfficeTable *table, const SafeguardOfficeRow *r
   return FALSE;
 }
 
+/* Whether the last row follows a total, and is the difference between that and an earlier one. */
+static gboolean
+is_difference_of_totals (const Reader *self, const SafeguardOfficeRow *row)
+{
+  const SafeguardBudgetLine *last
+      = self->lines->len > 0
+            ? &g_array_index (self->lines, SafeguardBudgetLine, self->lines->len - 1)
+            : NULL;
+
+  if (last == NULL || !last->is_total || *self->section != '\0'
+      || row != &g_array_index (self->table->rows, SafeguardOfficeRow, self->table->rows->len - 1))
+    return FALSE;
+  SAFEGUARD_OFFICE_FOREACH (SafeguardBudgetLine, line, self->lines)
+    SAFEGUARD_OFFICE_FOREACH (SafeguardOfficeColumn, column, self->table->columns)
+      {
+        double own, one, other;
+
+        if (line->is_total && safeguard_office_column_is (column, "amount")
+            && get_amount (column, row, &own) && get_amount (column, last->row, &one)
+            && get_amount (column, line->row, &other) && ABS (own) >= 0.005
+            && ABS (ABS (own) - ABS (ABS (one) - ABS (other))) < 0.005)
+          return TRUE;
+      }
+
+  return FALSE;
+}
+
 static void
 read_total (Reader *self, SafeguardBudgetLine *line)
 {
@@ -216,7 +243,8 @@ read_row (Reader *self, guint r)
   self->starts_group = FALSE;
   if (line.is_brought_forward)
     line.side = SAFEGUARD_SIDE_MEMO;
-  else if (safeguard_office_mentions ("balance", label) || safeguard_office_says ("net", label))
+  else if (safeguard_office_mentions ("balance", label) || safeguard_office_says ("net", label)
+           || (!safeguard_office_mentions ("sum-of", label) && is_difference_of_totals (self, row)))
     {
       line.is_balance = TRUE;
       self->side = SAFEGUARD_SIDE_UNKNOWN;

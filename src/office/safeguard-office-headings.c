@@ -225,9 +225,17 @@ fit_spelling (const char *spelling, double trust, guint8 *fits)
     }
 }
 
-guint8 *
-safeguard_office_fit_heading (const char *text)
+/* A pound sign is lost when a heading is folded, but it can be the whole heading. */
+static const char *
+spell_out (const char *heading)
 {
+  return strcmp (heading, "£") == 0 || strcmp (heading, "(£)") == 0 ? "gbp" : heading;
+}
+
+guint8 *
+safeguard_office_fit_heading (const char *heading)
+{
+  const char *text = spell_out (heading);
   guint8 *fits = g_new0 (guint8, get_headings ()->n_fits);
 
   if (strlen (text) > LONGEST_HEADING)
@@ -295,9 +303,10 @@ find_other_meaning (const SafeguardOfficeField *field, const Name *name)
 SafeguardHeadingMatch
 safeguard_office_match_heading (const SafeguardOfficeKind *kind,
                                 const SafeguardOfficeField *field,
-                                const char *text,
+                                const char *heading,
                                 const char **instead)
 {
+  const char *text = spell_out (heading);
   /* Brackets matter in "Due (rapid review)" and "Score (target)", but not in "Owner (job title)".
    */
   gboolean is_value = field->type == SAFEGUARD_FIELD_DAY || field->type == SAFEGUARD_FIELD_NUMBER;

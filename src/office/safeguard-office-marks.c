@@ -225,6 +225,9 @@ read_gap (const SafeguardOfficeLine *line, const SafeguardOfficeColumn *column, 
   const SafeguardOfficeMarks *marks = line->table->marks;
   guint counts[2];
 
+  if (line->table->shape == SAFEGUARD_SHAPE_LIST && (*text != '\0' || text == safeguard_office_dash)
+      && find_given (line->office, line->table->sheet, text) != SAFEGUARD_MARK_UNKNOWN)
+    return find_given (line->office, line->table->sheet, text);
   if (line->table->shape == SAFEGUARD_SHAPE_LIST || !was_held (line, column))
     return SAFEGUARD_MARK_NO_MEMBER;
 

@@ -71,7 +71,7 @@ const SafeguardOfficeField *safeguard_office_find_field (const SafeguardOfficeKi
 /* Whether a field of any kind is called just so. */
 gboolean safeguard_office_is_usual_heading (const char *text);
 /* How well a text fits each field and kind, from 0 to 100, by their index. (transfer full) */
-guint8 *safeguard_office_fit_heading (const char *text);
+guint8 *safeguard_office_fit_heading (const char *heading);
 
 typedef enum
 {

@@ -217,7 +217,12 @@ ask_about_guess (SafeguardOffice *self,
     {
       guint n_closed = count_closed (self, table, column);
 
-      if (n_closed > 0)
+      /* Few reviews are published, so that column has more words than dates. */
+      if (safeguard_office_table_is (table, "incidents") && column->look.day > 0
+          && safeguard_office_find_column (table, "published") == NULL)
+        ask_column (self, table, column, safeguard_office_find_field (table->kind, "published"),
+                    count_filled (self, table, column, FALSE), FALSE);
+      else if (n_closed > 0)
         ask_column (self, table, column, NULL, n_closed, FALSE);
       return;
     }

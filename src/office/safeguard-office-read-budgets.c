@@ -78,6 +78,17 @@ get_pence (const Amounts *amounts, const SafeguardBudgetLine *line, gint64 *penc
   return TRUE;
 }
 
+static gboolean
+has_actuals_for (const SafeguardOfficeTable *table, guint year)
+{
+  SAFEGUARD_OFFICE_FOREACH (SafeguardOfficeColumn, column, table->columns)
+    if (safeguard_office_find_year (column->heading) == year
+        && safeguard_office_mentions ("actual", column->heading))
+      return TRUE;
+
+  return FALSE;
+}
+
 /* The year that the table is about: the latest in its headings, or else the one in its title. */
 static guint
 find_table_year (SafeguardOffice *office, const SafeguardOfficeTable *table)
@@ -94,6 +105,13 @@ find_table_year (SafeguardOffice *office, const SafeguardOfficeTable *table)
       if (budgeted == 0 && safeguard_office_column_is (column, "budget"))
         budgeted = safeguard_office_find_year (column->heading);
     }
+  /* Beside a plain "Actual", "2024/25 actual" is last year's. */
+  SAFEGUARD_OFFICE_FOREACH (SafeguardOfficeColumn, column, table->columns)
+    if (year == 0 && budgeted == 0 && latest != 0 && safeguard_office_column_is (column, "amount")
+        && safeguard_office_mentions ("actual", column->heading)
+        && !safeguard_office_mentions ("earlier", column->heading)
+        && safeguard_office_find_year (column->heading) == 0 && has_actuals_for (table, latest))
+      year = latest + 1;
   if (year != 0 || latest != 0)
     return year != 0 ? year : budgeted != 0 ? budgeted : latest;
   context.year = office->records->year;

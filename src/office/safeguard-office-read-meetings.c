@@ -261,7 +261,9 @@ read_by_presence (SafeguardOfficeLine *line, SafeguardYearMeeting *meeting, cons
       const char *text = safeguard_office_get (line, fields[mark]);
       SafeguardCellPlace at = safeguard_office_place (line, fields[mark]);
 
-      if (*text == '\0')
+      /* The sheet's key may give a dash a meaning. */
+      if (*text == '\0'
+          && (mark != SAFEGUARD_YEAR_PRESENCE_CAME || !safeguard_office_has (line, "came")))
         continue;
       if (agency != NULL && mark == SAFEGUARD_YEAR_PRESENCE_CAME)
         add_seat (line->office, meeting, at, agency,

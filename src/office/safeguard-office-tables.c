@@ -81,7 +81,7 @@ goes_on_with_marks (const Area *area, guint r)
                && (safeguard_office_read_mark (get_cell (area, r - 1, c)) >= 0
                    || safeguard_office_is_day (area->sheet->held, get_cell (area, r - 1, c)));
 
-  return n_marks > 0 && n_marks + 1 >= count_cells (area, r, NULL) - 1
+  return n_marks > 0 && (n_marks + 2 >= count_cells (area, r, NULL) || n_marks >= 3)
          && count_cells (area, r, NULL) > 2;
 }
 
