@@ -50,12 +50,14 @@ crypto_dep = dependency('libcrypto', version: '>= 3.0', required: get_option('si
 zip_dep = dependency('libzip', version: '>= 1.7')
 # Without it the library reads workbooks, and refuses to write one.
 xlsx_dep = dependency('xlsxwriter', required: get_option('workbooks'))
+# FreeXL only opens paths, and only Linux gives a path to a file in memory.
+freexl_dep = dependency('freexl', required: get_option('xls').require(host_machine.system() == 'linux'))
 # libcsv brings no pkg-config file.
 csv_dep = cc.find_library('csv', has_headers: 'csv.h')
 # Windows has it in its C library.
 math_dep = cc.find_library('m', required: false)
 public_deps = [glib_dep, gobject_dep, gio_dep]
-private_deps = [yaml_dep, csv_dep, crypto_dep, zip_dep, xlsx_dep, math_dep]
+private_deps = [yaml_dep, csv_dep, crypto_dep, zip_dep, xlsx_dep, freexl_dep, math_dep]
 
 add_project_arguments(cc.get_supported_arguments([
     '-Wshadow', '-Wstrict-prototypes', '-Wmissing-prototypes', '-Wpointer-arith', '-Wcast-align',
@@ -100,6 +102,7 @@ endif
 summary({
   'command': get_option('cli'),
   'workbooks': xlsx_dep.found(),
+  'xls': freexl_dep.found(),
   'signatures': get_option('signatures'),
   'introspection': get_option('introspection'),
   'docs': with_docs,

@@ -31,7 +31,8 @@ name_of_library = '''
     return puts (strrchr (library.dli_fname, '/') + 1) < 0;
   }'''
 if host_machine.system() == 'linux' and not meson.is_cross_build() and get_option('b_asneeded')
-  foreach name, library : {'CRYPTO': [crypto_dep, 'EVP_sha256'], 'ZIP': [zip_dep, 'zip_open'], 'XLSXWRITER': [xlsx_dep, 'lxw_strerror']}
+  foreach name, library : {'CRYPTO': [crypto_dep, 'EVP_sha256'], 'ZIP': [zip_dep, 'zip_open'], 'XLSXWRITER': [xlsx_dep, 'lxw_strerror'],
+      'FREEXL': [freexl_dep, 'freexl_open']}
     if not library[0].found() or library[0].type_name() == 'internal' or (name == 'CRYPTO' and not get_option('signatures'))
       continue
     endif

@@ -113,6 +113,19 @@ GIVES (int, zip_stat_index, (zip_t *a, zip_uint64_t b, zip_flags_t c, zip_stat_t
 #undef LIBRARY
 #endif
 
+#ifdef DELAYED_FREEXL
+#include <freexl.h>
+#define LIBRARY DELAYED_FREEXL
+GIVES (int, freexl_close, (const void *a), (a))
+GIVES (int, freexl_get_cell_value, (const void *a, unsigned int b, unsigned short c, FreeXL_CellValue *d), (a, b, c, d))
+GIVES (int, freexl_get_info, (const void *a, unsigned short b, unsigned int *c), (a, b, c))
+GIVES (int, freexl_get_worksheet_name, (const void *a, unsigned short b, const char **c), (a, b, c))
+GIVES (int, freexl_open, (const char *a, const void **b), (a, b))
+GIVES (int, freexl_select_active_worksheet, (const void *a, unsigned short b), (a, b))
+GIVES (int, freexl_worksheet_dimensions, (const void *a, unsigned int *b, unsigned short *c), (a, b, c))
+#undef LIBRARY
+#endif
+
 #ifdef DELAYED_XLSXWRITER
 #include <xlsxwriter.h>
 #define LIBRARY DELAYED_XLSXWRITER

@@ -12,7 +12,8 @@ typedef enum
   /* It was found beside the records. It may be a written part or last year's report, but no table
    * is read from it. */
   SAFEGUARD_OFFICE_FILE_BESIDE,
-  /* It was found but cannot be opened. The name of a folder ends in a slash. */
+  /* It was found, but cannot be opened or is of a type that is not read. The name of a folder ends
+     in a slash. */
   SAFEGUARD_OFFICE_FILE_UNREAD,
 } SafeguardOfficeFileRole;
 

@@ -4,7 +4,7 @@
 
 #include "safeguard-file-private.h"
 #include "safeguard-office-beside-private.h"
-#include "safeguard-office-private.h"
+#include "safeguard-office-formats-private.h"
 #include "safeguard-office-stored-private.h"
 
 #include <string.h>
@@ -78,7 +78,7 @@ safeguard_office_files_new_for_inputs (SafeguardInput *const *inputs, GError **e
   return files;
 }
 
-/* Most files beside the records are minutes and the like, which are never looked into. So they are
+/* Most files beside the records are never looked into. So they are
  * mapped, and count towards no limit. One that cannot be opened is empty. */
 static GBytes *
 map_file (const char *path)
@@ -147,8 +147,7 @@ add_unread (GPtrArray *unread, const char *name)
   g_autofree char *stem = g_strndup (name, strlen (name) - (is_folder ? 1 : 0));
 
   g_ptr_array_add (unread, g_filename_display_name (stem));
-  g_ptr_array_add (unread, g_strdup (is_folder ? "the folder cannot be opened"
-                                               : "the file cannot be opened, so it is left out"));
+  g_ptr_array_add (unread, g_strdup (safeguard_office_explain_unread (name)));
 }
 
 SafeguardYearRecords *

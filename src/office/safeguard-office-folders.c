@@ -3,8 +3,9 @@
 #include "safeguard-office-files-private.h"
 
 #include "safeguard-office-beside-private.h"
-#include "safeguard-office-private.h"
+#include "safeguard-office-formats-private.h"
 #include "safeguard-office-stored-private.h"
+#include "safeguard-seal-private.h"
 
 #include <glib/gstdio.h>
 #include <string.h>
@@ -13,24 +14,23 @@
 #define DEEPEST 4
 /* R_OK, which Windows does not define. */
 #define MAY_READ 4
+/* Further Word documents are named as not read, so that they never stop the trackers being read. */
+#define MAX_WORD_FILES 500
+#define MAX_WORD_BYTES (128 * 1024 * 1024)
 
 typedef struct
 {
   GPtrArray *files;
   gboolean for_report;
   const char *top; /* the folder whose texts may be published; may be NULL */
-  guint n_tables;
+  guint n_tables, n_word_files;
+  gint64 n_word_bytes;
 } Search;
 
 static gboolean
 has_tables (const char *name)
 {
-  static const char *const endings[]
-      = {".xlsx", ".xlsm", ".xls", ".ods", ".csv", ".tsv", ".txt", NULL};
-  g_autofree char *small = g_ascii_strdown (name, -1);
-  const char *ending = strrchr (small, '.');
-
-  return ending != NULL && g_strv_contains (endings, ending) && !safeguard_office_is_mapping (name);
+  return safeguard_office_is_table_file (name) && !safeguard_office_is_mapping (name);
 }
 
 static int
@@ -52,7 +52,7 @@ list_folder (const char *folder)
 
   /* A spreadsheet keeps "~$Book.xlsx" while it has the book open. */
   for (const char *name; (name = g_dir_read_name (dir)) != NULL;)
-    if (*name != '.' && *name != '~')
+    if (*name != '.' && *name != '~' && !safeguard_office_is_system_file (name))
       g_ptr_array_add (names, g_strdup (name));
   g_ptr_array_sort (names, compare_names);
 
@@ -92,6 +92,52 @@ add_found (Search *self, const char *path, const char *name, const char *found_i
 }
 
 static void
+add_unread (Search *self, const char *path, const char *name, const char *found_in)
+{
+  g_autofree char *shown
+      = g_strconcat (name, g_file_test (path, G_FILE_TEST_IS_DIR) ? "/" : "", (char *)NULL);
+
+  safeguard_office_files_add (self->files, SAFEGUARD_OFFICE_FILE_UNREAD, path, NULL, shown,
+                              found_in);
+}
+
+static void
+add_word_file (Search *self, const char *path, const char *name, const char *found_in)
+{
+  GStatBuf about;
+
+  if (self->n_word_files == MAX_WORD_FILES || g_stat (path, &about) != 0
+      || about.st_size > MAX_WORD_BYTES - self->n_word_bytes)
+    {
+      add_unread (self, path, name, found_in);
+      return;
+    }
+  self->n_word_files++;
+  self->n_word_bytes += about.st_size;
+  add_found (self, path, name, found_in);
+}
+
+static gboolean
+is_own_page (const char *path)
+{
+  g_autoptr (GMappedFile) file
+      = (g_str_has_suffix (path, ".html") || g_str_has_suffix (path, ".svg")) && is_readable (path)
+            ? g_mapped_file_new (path, FALSE, NULL)
+            : NULL;
+  g_autoptr (GBytes) bytes = file != NULL ? g_mapped_file_get_bytes (file) : NULL;
+
+  return bytes != NULL && safeguard_seal_verify (bytes) != SAFEGUARD_SEAL_NONE;
+}
+
+/* These belong to libsafeguard or to the yearly report, so nobody expects them to be records. */
+static gboolean
+has_other_use (const char *path, const char *name)
+{
+  return safeguard_office_is_mapping (name) || safeguard_office_is_json (name)
+         || safeguard_office_is_always_written (name) || is_own_page (path);
+}
+
+static void
 add_folder (Search *self, const char *folder, const char *found_in, guint depth)
 {
   g_autoptr (GPtrArray) names = list_folder (folder);
@@ -117,6 +163,8 @@ add_folder (Search *self, const char *folder, const char *found_in, guint depth)
 
           add_folder (self, path, below, depth + 1);
         }
+      else if (safeguard_office_is_word_file (name) && !safeguard_office_is_always_written (name))
+        add_word_file (self, path, name, found_in);
       /* No document in a subfolder is published, but the report says so of a foreword. */
       else if (self->for_report && safeguard_office_is_document (name)
                && (depth == 1 || safeguard_office_is_always_written (name)))
@@ -124,6 +172,8 @@ add_folder (Search *self, const char *folder, const char *found_in, guint depth)
       else if (has_tables (name)
                || (safeguard_office_is_json (name) && (self->for_report || may_be_dispute (path))))
         add_found (self, path, name, found_in);
+      else if (!self->for_report && !has_other_use (path, name))
+        add_unread (self, path, name, found_in);
     }
 }
 

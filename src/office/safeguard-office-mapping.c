@@ -277,6 +277,10 @@ check_line (SafeguardOffice *self, const char *verb, const char *subject, const 
     return safeguard_office_says ("money-answer", value)
                ? NULL
                : "money must be contribution, income, spending, nothing, first, second or both";
+  if (strcmp (verb, "colour") == 0)
+    return g_ascii_strcasecmp (value, "closed") == 0 || g_ascii_strcasecmp (value, "open") == 0
+               ? NULL
+               : "a colour line must end with \"= closed\" or \"= open\"";
   if (strcmp (verb, "limit") == 0)
     return safeguard_office_is_number (value) && safeguard_office_read_count (value) >= 0
                ? NULL
@@ -290,7 +294,7 @@ check_line (SafeguardOffice *self, const char *verb, const char *subject, const 
   if (strcmp (verb, "name") == 0 || (strcmp (verb, "first") == 0 && strcmp (subject, "group") == 0))
     return NULL;
 
-  return "each line must start with format, table, column, copy, name, limit, mark, money, "
+  return "each line must start with format, table, column, colour, copy, name, limit, mark, money, "
          "publish or first group";
 }
 

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #pragma once
 
+#include "safeguard-formatting-private.h"
 #include "safeguard-office-words-private.h"
 #include "safeguard-texts-private.h"
 
@@ -98,16 +99,21 @@ typedef struct
   guint n_removed_above; /* rows that were left out, and so are not a gap between tables */
 } SafeguardOfficeRow;
 
+typedef struct _SafeguardOfficeMinutes SafeguardOfficeMinutes;
+typedef struct _SafeguardOfficeColours SafeguardOfficeColours;
+
 typedef struct
 {
   const char *file, *sheet; /* they belong to the records */
   const char *stem;         /* the name of the file without folder and ending */
   gboolean is_alone;        /* in its file */
   gboolean month_first;
-  GArray *rows;       /* of SafeguardOfficeRow; none is empty */
-  GPtrArray *notes;   /* the texts that stand beside its tables */
-  GHashTable *legend; /* "Y = attended": what they say of a folded word */
-  GHashTable *held;   /* the days that a workbook has as such, by their texts */
+  GArray *rows;                    /* of SafeguardOfficeRow; none is empty */
+  GPtrArray *notes;                /* the texts that stand beside its tables */
+  GHashTable *legend;              /* "Y = attended": what they say of a folded word */
+  GHashTable *held;                /* the days that a workbook has as such, by their texts */
+  SafeguardFormatting *formatting; /* NULL for a CSV or .xls file */
+  SafeguardOfficeMinutes *minutes; /* NULL unless it is from a Word document */
 } SafeguardOfficeSheet;
 
 /* The shares of a column's first cells that look like something. */
@@ -158,7 +164,8 @@ typedef struct
   GPtrArray *titles;         /* above it, the nearest first */
   const char *group;         /* that its title, sheet or file names */
   guint n_records;
-  SafeguardOfficeMarks *marks; /* of an attendance register, while it is read */
+  SafeguardOfficeMarks *marks;     /* of an attendance register, while it is read */
+  SafeguardOfficeColours *colours; /* NULL until they are needed */
 } SafeguardOfficeTable;
 
 typedef struct _SafeguardOfficeMapping SafeguardOfficeMapping;
@@ -169,7 +176,7 @@ typedef struct
   GError *refusal; /* a limit was passed */
   GStringChunk *texts;
   GPtrArray *sheets, *tables;
-  GPtrArray *widened; /* the cells of rows that were given more */
+  GPtrArray *widened; /* the cells of rows that were given more, and other blocks to free */
   GPtrArray *budgets; /* tables that join @tables when the fund is read */
   gsize n_cells;
   guint n_headings;

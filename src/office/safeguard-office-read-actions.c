@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 /* Actions: where each comes from, when it was raised, is due, and has ended. */
-#include "safeguard-office-private.h"
+#include "safeguard-office-formats-private.h"
 
 #include <string.h>
 
@@ -194,6 +194,7 @@ read_action (SafeguardOfficeLine *line, gpointer origins)
   action.has_end_status = action.ended != 0
                           && safeguard_office_says (action.is_dropped ? "dropped" : "done",
                                                     safeguard_office_get (line, "status"));
+  action.ended = safeguard_office_close_by_colour (line, action.ended);
   check_days (line, &action);
   g_array_append_val (line->office->records->actions, action);
 

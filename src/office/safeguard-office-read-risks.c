@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 /* The register of risks. */
-#include "safeguard-office-private.h"
+#include "safeguard-office-formats-private.h"
 
 static int
 read_scale (const SafeguardOfficeLine *line, const char *field)
@@ -81,6 +81,7 @@ read_risk (SafeguardOfficeLine *line, gpointer data)
   if (risk.opened == 0 && safeguard_office_says ("begun", safeguard_office_get (line, "before")))
     risk.opened = risk.reviewed;
   risk.closed = safeguard_office_settle_end (line, "closed", "removed", NULL);
+  risk.closed = safeguard_office_close_by_colour (line, risk.closed);
   if (risk.likelihood > 0 && risk.impact > 0 && risk.typed_score > risk.likelihood * risk.impact
       && risk.closed == 0)
     safeguard_office_warn (

@@ -3,6 +3,7 @@
 #include "safeguard-office-private.h"
 
 #include "safeguard-office-beside-private.h"
+#include "safeguard-office-formats-private.h"
 #include "safeguard-office-stored-private.h"
 
 static void
@@ -27,6 +28,9 @@ find_tables (SafeguardOffice *self)
     safeguard_office_find_budgets (self, self->sheets->pdata[i]);
   for (guint i = 0; i < self->sheets->len && self->refusal == NULL; i++)
     safeguard_office_find_tables (self, self->sheets->pdata[i]);
+  safeguard_office_select_minutes (self);
+  for_known_tables (self, safeguard_office_remove_key_titles);
+  for_known_tables (self, safeguard_office_apply_formatting);
   for (guint i = 0; i < self->tables->len; i++)
     safeguard_office_tidy_rows (self, self->tables->pdata[i]);
 }
@@ -100,6 +104,7 @@ read_records (SafeguardOffice *self)
   safeguard_office_leave_out_guessed_tables (self);
   for_known_tables (self, safeguard_office_leave_out_scale);
   for_known_tables (self, safeguard_office_find_people);
+  for_known_tables (self, safeguard_office_check_ticks);
   for_known_tables (self, safeguard_office_place_names);
   safeguard_office_read_agencies (self);
   safeguard_office_read_groups (self);
@@ -108,6 +113,7 @@ read_records (SafeguardOffice *self)
   for_known_tables (self, safeguard_office_fill_rows);
   for_known_tables (self, safeguard_office_check_columns);
   for_known_tables (self, safeguard_office_find_group_of);
+  safeguard_office_finish_minutes (self);
   safeguard_office_leave_out_copies (self);
   safeguard_office_leave_out_guessed_columns (self);
   /* Actions come from meetings, audits and reviews, and are dated by them. */
@@ -187,9 +193,9 @@ read_files (GBytes *const *files,
 
   self->records->with_guesses = with_guesses;
   for (guint i = 0; unread != NULL && i < unread->len; i += 2)
-    safeguard_office_omit (self,
-                           (SafeguardCellPlace){safeguard_office_keep (self, unread->pdata[i])},
-                           TRUE, unread->pdata[i + 1]);
+    safeguard_office_omit (
+        self, (SafeguardCellPlace){safeguard_office_keep (self, unread->pdata[i])},
+        safeguard_office_may_have_actions (unread->pdata[i]), unread->pdata[i + 1]);
   for (guint i = 0; files[i] != NULL && self->refusal == NULL; i++)
     {
       g_autofree char *valid = g_utf8_make_valid (*names[i] != '\0' ? names[i] : "file", -1);

@@ -1,10 +1,12 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 /* Files to sheets of texts, and what stands on a sheet beside its tables. */
-#include "safeguard-office-private.h"
+#include "safeguard-office-formats-private.h"
 
 #include "safeguard-cell-private.h"
 #include "safeguard-heading-private.h"
-#include "safeguard-workbook-private.h"
+#include "safeguard-office-beside-private.h"
+#include "safeguard-seal-private.h"
+#include "safeguard-xls-private.h"
 
 #include <string.h>
 
@@ -21,6 +23,7 @@ safeguard_office_sheet_free (SafeguardOfficeSheet *sheet)
   g_ptr_array_unref (sheet->notes);
   g_hash_table_unref (sheet->legend);
   g_hash_table_unref (sheet->held);
+  g_clear_pointer (&sheet->formatting, safeguard_formatting_unref);
   g_free (sheet);
 }
 
@@ -91,17 +94,12 @@ next_row (SafeguardOffice *self, SafeguardExtract *extract, guint *position)
   return safeguard_extract_get_row (extract, (*position)++);
 }
 
-static void
-add_sheet (SafeguardOffice *self,
-           SafeguardCellPlace at,
-           SafeguardExtract *extract,
-           gboolean is_alone)
+SafeguardOfficeSheet *
+safeguard_office_new_sheet (SafeguardOffice *self, SafeguardCellPlace at, gboolean is_alone)
 {
   SafeguardOfficeSheet *sheet = g_new (SafeguardOfficeSheet, 1);
   g_autofree char *stem = g_path_get_basename (at.file);
   char *ending = strrchr (stem, '.');
-  guint next_line = 1, position = 0;
-  const SafeguardExtractRow *from;
 
   if (ending != NULL)
     *ending = '\0';
@@ -115,6 +113,20 @@ add_sheet (SafeguardOffice *self,
                                   g_hash_table_new (NULL, NULL),
                                   g_hash_table_new (NULL, NULL)};
   g_ptr_array_add (self->sheets, sheet);
+
+  return sheet;
+}
+
+static SafeguardOfficeSheet *
+add_sheet (SafeguardOffice *self,
+           SafeguardCellPlace at,
+           SafeguardExtract *extract,
+           gboolean is_alone)
+{
+  SafeguardOfficeSheet *sheet = safeguard_office_new_sheet (self, at, is_alone);
+  guint next_line = 1, position = 0;
+  const SafeguardExtractRow *from;
+
   while ((from = next_row (self, extract, &position)) != NULL)
     {
       guint n_held = MIN (from->n_held, SAFEGUARD_OFFICE_MAX_COLUMNS);
@@ -151,6 +163,9 @@ add_sheet (SafeguardOffice *self,
       else
         g_free (row.cells);
     }
+  safeguard_office_unify_ticks (self, sheet);
+
+  return sheet;
 }
 
 static void
@@ -160,36 +175,151 @@ tell_failure (SafeguardOffice *self, SafeguardCellPlace at, const GError *error)
 
   if (g_error_matches (error, SAFEGUARD_ERROR, SAFEGUARD_ERROR_TOO_LARGE) && self->refusal == NULL)
     self->refusal = g_error_copy (error);
-  safeguard_office_warn (self, at,
+  safeguard_office_omit (self, at, TRUE,
                          safeguard_office_print (self, "the file cannot be read: %s",
                                                  issue != NULL ? safeguard_issue_get_message (issue)
                                                                : error->message));
 }
 
+static int
+compare_ranges (gconstpointer one, gconstpointer other)
+{
+  const SafeguardCellRange *a = one, *b = other;
+
+  return (a->top > b->top) - (a->top < b->top);
+}
+
+SafeguardOfficeSheet *
+safeguard_office_add_packed_sheet (SafeguardOffice *self,
+                                   const char *file,
+                                   const SafeguardSheet *from,
+                                   GBytes *cells,
+                                   gboolean is_alone)
+{
+  SafeguardCellPlace at = {file, safeguard_office_keep (self, from->name)};
+  g_autoptr (GError) error = NULL;
+  g_autoptr (SafeguardExtract) extract = safeguard_extract_read_sheet (file, cells, TRUE, &error);
+
+  if (extract == NULL)
+    {
+      tell_failure (self, at, error);
+      return NULL;
+    }
+
+  SafeguardOfficeSheet *sheet = add_sheet (self, at, extract, is_alone);
+
+  if (from->formatting != NULL)
+    {
+      sheet->formatting = safeguard_formatting_ref (from->formatting);
+      g_array_sort (sheet->formatting->merged, compare_ranges);
+      safeguard_office_leave_out_struck_rows (self, sheet);
+    }
+
+  return sheet;
+}
+
 static gboolean
 add_workbook (SafeguardOffice *self, const char *name, GBytes *bytes, GError **error)
 {
-  g_autoptr (SafeguardWorkbook) workbook = safeguard_workbook_open (name, bytes, NULL, NULL, error);
+  g_autoptr (SafeguardWorkbook) workbook = safeguard_workbook_open_formatted (name, bytes, error);
 
   if (workbook == NULL)
     return FALSE;
 
   const GPtrArray *sheets = safeguard_workbook_get_sheets (workbook);
+  guint n_visible = 0;
 
+  for (guint i = 0; i < sheets->len; i++)
+    n_visible += !((const SafeguardSheet *)sheets->pdata[i])->is_hidden;
   for (guint i = 0; i < sheets->len && self->refusal == NULL; i++)
     {
       const SafeguardSheet *sheet = sheets->pdata[i];
       SafeguardCellPlace at = {name, safeguard_office_keep (self, sheet->name)};
+
+      if (sheet->is_hidden)
+        {
+          /* The blank workbook keeps its drop-down lists on a hidden sheet of this name. */
+          if (strcmp (sheet->name, "Choices") != 0)
+            safeguard_office_omit (self, at, FALSE, "this sheet is hidden, so it is left out");
+          continue;
+        }
+
       g_autoptr (GError) cause = NULL;
       g_autoptr (GBytes) cells = safeguard_workbook_read_sheet (workbook, sheet, &cause);
-      g_autoptr (SafeguardExtract) extract
-          = cells != NULL ? safeguard_extract_read_sheet (name, cells, TRUE, &cause) : NULL;
 
-      if (extract != NULL)
-        add_sheet (self, at, extract, sheets->len == 1);
+      if (cells != NULL)
+        safeguard_office_add_packed_sheet (self, name, sheet, cells, n_visible == 1);
       else
         tell_failure (self, at, cause);
     }
+
+  return TRUE;
+}
+
+static void
+add_packed_sheets (SafeguardOffice *self, const char *name, const GPtrArray *sheets)
+{
+  for (guint i = 0; i < sheets->len && self->refusal == NULL; i++)
+    {
+      const SafeguardSheet *sheet = sheets->pdata[i];
+
+      safeguard_office_add_packed_sheet (self, name, sheet, sheet->cells, sheets->len == 1);
+    }
+}
+
+static gboolean
+add_old_workbook (SafeguardOffice *self, const char *name, GBytes *bytes, GError **error)
+{
+  g_autoptr (GPtrArray) sheets = safeguard_xls_read (bytes, error);
+
+  if (sheets == NULL)
+    return FALSE;
+  add_packed_sheets (self, name, sheets);
+  safeguard_office_omit (self, (SafeguardCellPlace){name}, FALSE,
+                         "formulas, colours and merged, hidden or struck-out cells cannot be seen "
+                         "in an .xls file. If it has any, save it as .xlsx");
+
+  return TRUE;
+}
+
+/* Some systems export a web page and call it .xls. */
+static gboolean
+add_web_page (SafeguardOffice *self, const char *name, const char *html, GError **error)
+{
+  g_autoptr (SafeguardTextTables) tables = safeguard_text_tables_read_html (name, html, error);
+  gboolean has_cells = FALSE;
+
+  if (tables == NULL)
+    return FALSE;
+  for (guint i = 0; i < tables->sheets->len; i++)
+    has_cells |= g_bytes_get_size (((const SafeguardSheet *)tables->sheets->pdata[i])->cells) > 0;
+  if (has_cells)
+    add_packed_sheets (self, name, tables->sheets);
+  else
+    safeguard_office_omit (self, (SafeguardCellPlace){name}, TRUE,
+                           "this is XML or a web page without a table, so save this file as .xlsx");
+
+  return TRUE;
+}
+
+/* An agenda or a report that libsafeguard wrote only repeats the records. */
+static gboolean
+add_word_document (SafeguardOffice *self, const char *name, GBytes *bytes, GError **error)
+{
+  if (safeguard_seal_verify (bytes) != SAFEGUARD_SEAL_NONE)
+    return TRUE;
+
+  g_autoptr (GError) cause = NULL;
+  g_autoptr (SafeguardTextTables) tables = safeguard_text_tables_read_word (name, bytes, &cause);
+
+  if (cause != NULL)
+    {
+      g_propagate_error (error, g_steal_pointer (&cause));
+      return FALSE;
+    }
+  if (tables == NULL)
+    return add_workbook (self, name, bytes, error);
+  safeguard_office_add_minutes (self, name, tables);
 
   return TRUE;
 }
@@ -240,12 +370,56 @@ add_text (SafeguardOffice *self, const char *name, GBytes *bytes, GError **error
   return extract != NULL;
 }
 
+/* Returns the file in UTF-8, or NULL if it does not start with a tag. (transfer full) */
+static char *
+decode_web_page (const char *data, gsize length)
+{
+  gboolean is_wide = length > 2 && memcmp (data, "\xff\xfe", 2) == 0;
+  gsize start = 0;
+
+  while (start < length && strchr (" \t\r\n\xef\xbb\xbf\xff\xfe", data[start]) != NULL)
+    start++;
+  if (start == length || data[start] != '<')
+    return NULL;
+
+  return is_wide ? g_convert (data, (gssize)length, "UTF-8", "UTF-16", NULL, NULL, NULL)
+                 : safeguard_extract_mend (data + start, length - start);
+}
+
+static gboolean
+add_any (SafeguardOffice *self, const char *name, GBytes *bytes, GError **error)
+{
+  gsize length;
+  const char *data = g_bytes_get_data (bytes, &length), *ending = strrchr (name, '.');
+  gboolean is_called_xls = ending != NULL && g_ascii_strcasecmp (ending, ".xls") == 0;
+  gboolean is_word = safeguard_office_is_word_file (name);
+
+  if (safeguard_workbook_may_be (bytes))
+    return (is_word ? add_word_document : add_workbook) (self, name, bytes, error);
+  if (safeguard_office_is_document (name))
+    {
+      safeguard_office_omit (
+          self, (SafeguardCellPlace){name}, safeguard_office_may_have_actions (name),
+          is_word ? "this document is damaged or has a password, so it is not read"
+                  : safeguard_office_explain_unread (name));
+      return TRUE;
+    }
+  if (length >= 4 && memcmp (data, "\xd0\xcf\x11\xe0", 4) == 0
+      && !safeguard_extract_is_encrypted (data, length))
+    return add_old_workbook (self, name, bytes, error);
+
+  g_autofree char *html = is_called_xls ? decode_web_page (data, length) : NULL;
+
+  return html != NULL ? add_web_page (self, name, html, error)
+                      : add_text (self, name, bytes, error);
+}
+
 void
 safeguard_office_add_file (SafeguardOffice *self, const char *name, GBytes *bytes)
 {
   g_autoptr (GError) error = NULL;
 
-  if (!(safeguard_workbook_may_be (bytes) ? add_workbook : add_text) (self, name, bytes, &error))
+  if (!add_any (self, name, bytes, &error))
     tell_failure (self, (SafeguardCellPlace){name}, error);
 }
 

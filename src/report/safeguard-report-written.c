@@ -191,8 +191,18 @@ note_stray (SafeguardYearlyReport *report, const char *name, const char *stem)
 
 /* The records complain of a document that is named among their files. */
 static void
-withdraw_remarks (GArray *remarks, const char *name)
+withdraw_remarks (const SafeguardYearRecords *records, const char *name)
 {
+  GArray *remarks = records->remarks, *omissions = records->omissions;
+
+  for (guint i = omissions->len; i-- > 0;)
+    {
+      const char *file = g_array_index (omissions, SafeguardYearOmission, i).at.file;
+      g_autofree char *base = file != NULL ? g_path_get_basename (file) : NULL;
+
+      if (g_strcmp0 (base, name) == 0)
+        g_array_remove_index (omissions, i);
+    }
   for (guint i = remarks->len; i-- > 0;)
     {
       const char *file = g_array_index (remarks, SafeguardYearRemark, i).at.file;
@@ -348,7 +358,7 @@ safeguard_report_take_writing (const SafeguardReportMaking *self,
       return;
     }
   if (safeguard_office_is_document (name))
-    withdraw_remarks (report->records->remarks, name);
+    withdraw_remarks (report->records, name);
   if (section == NULL)
     section = add_agency (report, agency);
   if (section->written != NULL)

@@ -27,6 +27,8 @@ typedef struct
 
 void safeguard_sheet_add_empty (GString *cells);
 void safeguard_sheet_add_text (GString *cells, const char *text);
+/* The same, but keeps its line breaks. */
+void safeguard_sheet_add_lines (GString *cells, const char *text);
 /* With the figures that the file has: an id may have more of them than a double. */
 void safeguard_sheet_add_number (GString *cells, const char *text);
 /* A day or a moment. */

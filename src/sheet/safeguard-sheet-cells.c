@@ -36,7 +36,7 @@ measure_when (int type)
 /* --- packing */
 
 static void
-add (GString *cells, const SafeguardCellValue *value, const char *text)
+add_cell (GString *cells, const SafeguardCellValue *value, const char *text, gboolean keeps_lines)
 {
   When when = {value->day, value->seconds};
   gsize start;
@@ -46,8 +46,20 @@ add (GString *cells, const SafeguardCellValue *value, const char *text)
   start = cells->len;
   g_string_append_len (cells, text, (gssize)strlen (text) + 1);
   for (char *c = cells->str + start; *c != '\0'; c++)
-    if (g_ascii_iscntrl (*c))
+    if (g_ascii_iscntrl (*c) && !(keeps_lines && *c == '\n'))
       *c = ' ';
+}
+
+static void
+add (GString *cells, const SafeguardCellValue *value, const char *text)
+{
+  add_cell (cells, value, text, FALSE);
+}
+
+void
+safeguard_sheet_add_lines (GString *cells, const char *text)
+{
+  add_cell (cells, &(SafeguardCellValue){.type = SAFEGUARD_CELL_TYPE_TEXT}, text, TRUE);
 }
 
 void

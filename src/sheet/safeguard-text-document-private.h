@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #pragma once
 
-#include <glib.h>
+#include "safeguard-formatting-private.h"
 
 /* Reads the paragraphs and tables of a Word document or a web page, and passes them on in order. */
 
@@ -35,9 +35,8 @@ typedef struct
   void (*end_table) (gpointer data);
 
   /* These may be NULL. Only a Word document calls them. */
-  void (*merge_with_above) (gpointer data);
-  void (*shade) (gpointer data, const char *hex_colour);
-  void (*skip_struck_text) (gpointer data);
+  void (*describe_cell) (gpointer data, gboolean continues_above, SafeguardColour fill);
+  void (*add_struck_text) (gpointer data, const char *text, gsize length);
 } SafeguardTextDocumentReader;
 
 typedef struct

@@ -9,8 +9,8 @@
 #include "safeguard-error-private.h"
 
 #define HIDDEN (SAFEGUARD_WORD_VANISH | SAFEGUARD_WORD_SPEC_VANISH | SAFEGUARD_WORD_WEB_HIDDEN)
-#define LEFT_OUT                                                                                   \
-  (HIDDEN | SAFEGUARD_WORD_STRIKE | SAFEGUARD_WORD_DOUBLE_STRIKE | SAFEGUARD_WORD_PLACEHOLDER)
+#define STRUCK (SAFEGUARD_WORD_STRIKE | SAFEGUARD_WORD_DOUBLE_STRIKE)
+#define LEFT_OUT (HIDDEN | STRUCK | SAFEGUARD_WORD_PLACEHOLDER)
 /* Never published. A check reads it, because the headings of tables are often white on a colour. */
 #define CONCEALED (SAFEGUARD_WORD_WHITE | SAFEGUARD_WORD_BLACKED_OUT)
 
@@ -61,6 +61,10 @@ struct _Element
   guint n_children;                     /* rows or cells that have begun */
   guint64 columns;                      /* that a cell spans, or that a row leaves out first */
   guint enabled_regions;                /* of a table */
+
+  gboolean continues_above;   /* of a cell that is merged downwards */
+  SafeguardColour fill;       /* of a cell */
+  SafeguardTypeface typeface; /* of a run */
 
   SafeguardWordLine own_line; /* of the root and of a text box */
 };
@@ -142,6 +146,20 @@ add_text (Word *self, const Element *element, const char *text, gsize length)
   self->has_placeholder |= (properties & SAFEGUARD_WORD_PLACEHOLDER) != 0;
   if (element->row != NULL && (properties & HIDDEN) == 0)
     element->row->is_visible = TRUE;
+  if ((properties & LEFT_OUT) != 0 && (properties & LEFT_OUT & ~STRUCK) == 0
+      && self->document->reader->add_struck_text != NULL)
+    self->document->reader->add_struck_text (self->document->data, text, length);
+
+  g_autoptr (GString) converted = self->document->reads_symbols ? g_string_new (NULL) : NULL;
+
+  if (converted != NULL)
+    {
+      safeguard_typeface_append (element->run != NULL ? element->run->typeface
+                                                      : SAFEGUARD_TYPEFACE_ORDINARY,
+                                 converted, text, length);
+      text = converted->str;
+      length = converted->len;
+    }
   if ((properties & LEFT_OUT) == 0 && (!self->document->is_prose || (properties & CONCEALED) == 0))
     safeguard_word_line_add (element->line, text, length, properties);
 }
@@ -198,6 +216,18 @@ read_field_character (Word *self, const char *type)
 }
 
 static void
+read_symbol (Word *self, const Element *run, SafeguardAttributes attributes)
+{
+  const char *code = safeguard_word_get_attribute (attributes, ":char");
+  const char *symbol = safeguard_typeface_get_symbol (
+      safeguard_typeface_from_name (safeguard_word_get_attribute (attributes, ":font")),
+      code != NULL ? (gunichar)g_ascii_strtoull (code, NULL, 16) : 0);
+
+  if (symbol != NULL)
+    add_text (self, run, symbol, strlen (symbol));
+}
+
+static void
 read_run_content (Word *self, Element *run, const char *name, SafeguardAttributes attributes)
 {
   if (strcmp (name, "br") == 0 || strcmp (name, "cr") == 0)
@@ -206,6 +236,8 @@ read_run_content (Word *self, Element *run, const char *name, SafeguardAttribute
     add_text (self, run, " ", 1);
   else if (strcmp (name, "noBreakHyphen") == 0)
     add_text (self, run, "-", 1);
+  else if (strcmp (name, "sym") == 0 && self->document->reads_symbols)
+    read_symbol (self, run, attributes);
   else if (strcmp (name, "fldChar") == 0)
     read_field_character (self, safeguard_word_get_attribute (attributes, ":fldCharType"));
   /* Any text that follows in this run is the note's custom mark. */
@@ -238,6 +270,8 @@ begin_cell (Word *self, Element *element)
     }
   self->document->reader->begin_cell (self->document->data);
   self->document->reader->span (self->document->data, cell->columns, 1);
+  if (self->document->reader->describe_cell != NULL)
+    self->document->reader->describe_cell (self->document->data, cell->continues_above, cell->fill);
   row->n_children++;
   table->has_begun = row->has_begun = cell->has_begun = TRUE;
 }
@@ -281,6 +315,11 @@ read_table_property (const Word *self,
         = safeguard_word_styles_find (self->styles, value);
   else if (owner->kind == TABLE && strcmp (name, "tblLook") == 0)
     owner->enabled_regions = read_enabled_regions (attributes, value);
+  else if (owner->kind == CELL && strcmp (name, "vMerge") == 0)
+    owner->continues_above = g_strcmp0 (value, "restart") != 0;
+  else if (owner->kind == CELL && strcmp (name, "shd") == 0)
+    owner->fill = safeguard_colour_from_rgb (
+        safeguard_colour_parse (safeguard_word_get_attribute (attributes, ":fill")), 0);
   else if (owner->kind == ROW && strcmp (name, "hidden") == 0)
     owner->is_skipped |= safeguard_word_is_on (value);
   else if (value != NULL && strcmp (name, owner->kind == ROW ? "gridBefore" : "gridSpan") == 0)
@@ -315,6 +354,9 @@ read_property (
   else if (owner->kind == RUN && strcmp (name, "rStyle") == 0)
     formatting->styles[SAFEGUARD_WORD_STYLE_CHARACTER]
         = safeguard_word_styles_find (self->styles, value);
+  else if (owner->kind == RUN && strcmp (name, "rFonts") == 0)
+    owner->typeface
+        = safeguard_typeface_from_name (safeguard_word_get_attribute (attributes, ":ascii"));
   else if (owner->kind == RUN || owner->kind == PARAGRAPH)
     safeguard_word_format_read (&formatting->direct, name, value);
 }

@@ -15,6 +15,9 @@
 gboolean
 safeguard_workbook_read_opendocument (SafeguardWorkbook *self, GPtrArray *sheets, GError **error);
 
+gboolean safeguard_workbook_is_formatted (const SafeguardWorkbook *self);
+gboolean safeguard_workbook_has_part (const SafeguardWorkbook *self, const char *part);
+
 /* Reads a part. @markup has its reader. MALFORMED_TEXT if it is missing or damaged. */
 gboolean safeguard_workbook_read_part (SafeguardWorkbook *self,
                                        const char *part,
@@ -27,9 +30,14 @@ typedef struct
   SafeguardMarkup markup;
   GString *text;
   gboolean reads, is_spoken;
+  gboolean marks_runs; /* for safeguard_rich_text_resolve() */
+  gboolean in_run_format;
+  SafeguardCellFormat run;
 } SafeguardCellText;
 
-void safeguard_cell_text_begin (SafeguardCellText *self, const char *name);
+void safeguard_cell_text_begin (SafeguardCellText *self,
+                                const char *name,
+                                SafeguardAttributes attributes);
 /* The `text` of a SafeguardMarkupReader. */
 void safeguard_cell_text_add (SafeguardMarkup *markup, const char *text, gsize length);
 void safeguard_cell_text_end (SafeguardCellText *self, const char *name);
@@ -45,6 +53,7 @@ typedef struct
 {
   gboolean shows_day;
   const SafeguardPercentFormat *percent; /* NULL if it shows no percentage */
+  SafeguardCellFormat format;            /* only in a workbook that is read with its formatting */
 } SafeguardCellStyle;
 
 /* A style that does not exist shows a plain number. */
@@ -53,3 +62,10 @@ SafeguardCellStyle safeguard_workbook_get_style (const SafeguardWorkbook *self, 
  * of their percentage formats. */
 gboolean safeguard_workbook_read_styles (
     SafeguardWorkbook *self, const char *part, GArray *styles, GPtrArray *percents, GError **error);
+/* Sets the format of each of those @styles. @theme is the name of a part, or NULL. */
+gboolean safeguard_workbook_read_formats (
+    SafeguardWorkbook *self, const char *part, const char *theme, GArray *styles, GError **error);
+/* Applies a child element of a font, or of a run's properties. */
+void safeguard_workbook_read_font (SafeguardCellFormat *format,
+                                   const char *name,
+                                   SafeguardAttributes attributes);

@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "safeguard-error-private.h"
+#include "safeguard-opendocument-styles-private.h"
 
 /* The sheets of an OpenDocument spreadsheet (.ods), which stand in one part. */
 
@@ -24,6 +25,13 @@ typedef struct
   guint64 n_cells;
   guint aside; /* elements that are open within a comment on the cell */
   gboolean in_cell, is_formula, is_percentage;
+
+  /* The rest is used only if @styles is not NULL. */
+  SafeguardOpenStyles *styles;
+  SafeguardFormatting *formatting; /* of the open table */
+  gboolean is_hidden, has_row_format;
+  guint64 row_number, column_number, n_formatted_columns;
+  SafeguardCellFormat format, row_format, column_formats[SAFEGUARD_FORMATTING_MAX_COLUMNS];
 } Reading;
 
 static void
@@ -66,6 +74,81 @@ read_times (SafeguardAttributes attributes, const char *name)
                                                                                              : 1;
 }
 
+static SafeguardCellFormat
+read_format (const Reading *self, SafeguardAttributes attributes, const char *name)
+{
+  return safeguard_open_styles_apply (self->styles, safeguard_attributes_get (attributes, name),
+                                      (SafeguardCellFormat){0});
+}
+
+/* A cell without a style has that of its row, or otherwise that of its column. */
+static void
+read_cell_format (Reading *self, SafeguardAttributes attributes)
+{
+  if (safeguard_attributes_get (attributes, ":style-name") != NULL)
+    self->format = read_format (self, attributes, ":style-name");
+  else if (self->has_row_format)
+    self->format = self->row_format;
+  else if (self->column_number <= self->n_formatted_columns)
+    self->format = self->column_formats[self->column_number - 1];
+  else
+    self->format = (SafeguardCellFormat){0};
+  safeguard_formatting_merge (self->formatting, (guint)MIN (self->row_number, G_MAXINT),
+                              self->column_number, read_times (attributes, ":number-rows-spanned"),
+                              read_times (attributes, ":number-columns-spanned"));
+}
+
+static void
+read_formatting (Reading *self, const char *name, SafeguardAttributes attributes)
+{
+  if (self->name == NULL)
+    safeguard_open_styles_read (self->styles, name, attributes);
+  else if (self->formatting == NULL)
+    {
+      self->formatting = safeguard_formatting_new ();
+      self->is_hidden = safeguard_open_styles_hides_table (
+          self->styles, safeguard_attributes_get (attributes, ":style-name"));
+      self->row_number = self->column_number = 1;
+      self->n_formatted_columns = 0;
+    }
+  else if (strcmp (name, "table-column") == 0)
+    {
+      SafeguardCellFormat format = read_format (self, attributes, ":default-cell-style-name");
+
+      for (guint64 n = read_times (attributes, ":number-columns-repeated");
+           n > 0 && self->n_formatted_columns < SAFEGUARD_FORMATTING_MAX_COLUMNS; n--)
+        self->column_formats[self->n_formatted_columns++] = format;
+    }
+  else if (strcmp (name, "table-row") == 0)
+    {
+      self->has_row_format
+          = safeguard_attributes_get (attributes, ":default-cell-style-name") != NULL;
+      self->row_format = read_format (self, attributes, ":default-cell-style-name");
+    }
+  else if (g_str_has_suffix (name, "table-cell"))
+    read_cell_format (self, attributes);
+  else if (self->in_cell && strcmp (name, "span") == 0)
+    {
+      SafeguardCellFormat run = safeguard_open_styles_apply (
+          self->styles, safeguard_attributes_get (attributes, ":style-name"), self->format);
+
+      safeguard_rich_text_begin_run (self->text, &run);
+    }
+}
+
+static void
+apply_cell_format (Reading *self)
+{
+  g_autofree char *shown = safeguard_rich_text_resolve (self->text->str, &self->format);
+
+  g_string_assign (self->text, shown);
+  if (self->add == safeguard_sheet_add_text)
+    self->add = safeguard_sheet_add_lines;
+  safeguard_formatting_add (self->formatting, (guint)MIN (self->row_number, G_MAXINT),
+                            self->column_number, self->cell_is, self->format);
+  self->column_number += self->cell_is;
+}
+
 static void
 begin_cell (Reading *self, SafeguardAttributes attributes)
 {
@@ -98,6 +181,9 @@ begin_cell (Reading *self, SafeguardAttributes attributes)
 static void
 end_cell (Reading *self)
 {
+  if (self->formatting != NULL)
+    apply_cell_format (self);
+
   const char *text = self->value != NULL ? self->value : self->text->str;
   g_autofree char *percent
       = self->add == safeguard_sheet_add_number
@@ -130,6 +216,8 @@ static void
 end_row (Reading *self)
 {
   self->columns = 0;
+  self->column_number = 1;
+  self->row_number += self->row_is;
   if (self->row->len == 0)
     {
       self->rows += self->row_is;
@@ -154,6 +242,8 @@ end_table (Reading *self)
 
   sheet->name = g_steal_pointer (&self->name);
   sheet->cells = g_bytes_new (self->cells->str, self->cells->len);
+  sheet->is_hidden = self->is_hidden;
+  sheet->formatting = g_steal_pointer (&self->formatting);
   g_ptr_array_add (self->sheets, sheet);
   g_string_truncate (self->cells, 0);
   self->rows = 0;
@@ -181,7 +271,10 @@ on_begin (SafeguardMarkup *markup, const char *name, SafeguardAttributes attribu
            && (strcmp (name, "s") == 0 || strcmp (name, "tab") == 0
                || strcmp (name, "line-break") == 0
                || (strcmp (name, "p") == 0 && self->text->len > 0)))
-    g_string_append_c (self->text, ' ');
+    g_string_append_c (self->text,
+                       self->styles != NULL && (*name == 'p' || *name == 'l') ? '\n' : ' ');
+  if (self->styles != NULL && self->aside == 0)
+    read_formatting (self, name, attributes);
 }
 
 static void
@@ -208,6 +301,25 @@ on_end (SafeguardMarkup *markup, const char *name)
     end_row (self);
   else if (strcmp (name, "table") == 0 && self->name != NULL)
     end_table (self);
+  else if (self->formatting != NULL && self->in_cell && strcmp (name, "span") == 0)
+    safeguard_rich_text_begin_run (self->text, NULL);
+}
+
+static void
+on_named_style (SafeguardMarkup *markup, const char *name, SafeguardAttributes attributes)
+{
+  safeguard_open_styles_read (((Reading *)markup)->styles, name, attributes);
+}
+
+/* Cells can inherit from named styles, such as "Good", which have a part of their own. */
+static gboolean
+read_named_styles (SafeguardWorkbook *workbook, SafeguardOpenStyles *styles, GError **error)
+{
+  static const SafeguardMarkupReader reader = {on_named_style, NULL, NULL, NULL};
+  Reading self = {{.reader = &reader}, .styles = styles};
+
+  return styles == NULL || !safeguard_workbook_has_part (workbook, "styles.xml")
+         || safeguard_workbook_read_part (workbook, "styles.xml", &self.markup, error);
 }
 
 gboolean
@@ -218,15 +330,15 @@ safeguard_workbook_read_opendocument (SafeguardWorkbook *workbook,
   static const SafeguardMarkupReader reader = {on_begin, on_text, on_end, NULL};
   g_autoptr (GString) cells = g_string_new (NULL), row = g_string_new (NULL);
   g_autoptr (GString) text = g_string_new (NULL);
-  Reading self = {{.reader = &reader},
-                  .workbook = workbook,
-                  .sheets = sheets,
-                  .cells = cells,
-                  .row = row,
-                  .text = text,
-                  .add = safeguard_sheet_add_text};
-  gboolean good = safeguard_workbook_read_part (workbook, "content.xml", &self.markup, error);
+  g_autoptr (SafeguardOpenStyles) styles
+      = safeguard_workbook_is_formatted (workbook) ? safeguard_open_styles_new () : NULL;
+  Reading self = {
+      {.reader = &reader}, .styles = styles, .workbook = workbook, .sheets = sheets,
+      .cells = cells,      .row = row,       .text = text,         .add = safeguard_sheet_add_text};
+  gboolean good = read_named_styles (workbook, styles, error)
+                  && safeguard_workbook_read_part (workbook, "content.xml", &self.markup, error);
 
+  g_clear_pointer (&self.formatting, safeguard_formatting_unref);
   g_free (self.name);
   g_free (self.value);
 

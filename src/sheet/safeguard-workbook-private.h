@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #pragma once
 
+#include "safeguard-formatting-private.h"
 #include "safeguard-moment-private.h"
 
 /* A workbook, of Excel (.xlsx) or OpenDocument (.ods), is a zip of parts in XML. */
@@ -9,6 +10,8 @@
 #define SAFEGUARD_WORKBOOK_MAX_BYTES (256 * 1024 * 1024)
 /* A cell far to the right takes a place for each that is left empty before it. */
 #define SAFEGUARD_WORKBOOK_MAX_CELLS 20000000
+/* Fonts, fills or OpenDocument styles. Later ones are ignored. Excel allows 65,490. */
+#define SAFEGUARD_WORKBOOK_MAX_STYLES 100000
 
 typedef struct _SafeguardWorkbook SafeguardWorkbook;
 
@@ -17,7 +20,13 @@ typedef struct
   char *name; /* as on its tab */
   char *part;
   GBytes *cells; /* NULL: it has not been read */
+  gboolean is_hidden;
+  SafeguardFormatting
+      *formatting; /* NULL unless it was asked for. Filled when the cells are read */
+  char *heading;   /* the paragraph above a table in a document, or NULL */
 } SafeguardSheet;
+
+void safeguard_sheet_free (gpointer sheet);
 
 /* Is told how many bytes more of the file have been read. FALSE, with STOPPED, ends the reading. */
 typedef gboolean (*SafeguardWorkbookWatch) (gsize read, gpointer data, GError **error);
@@ -28,6 +37,10 @@ gboolean safeguard_workbook_may_be (GBytes *bytes);
  * zip of something else. @name and @bytes have to outlive it; @watch may be NULL. */
 SafeguardWorkbook *safeguard_workbook_open (
     const char *name, GBytes *bytes, SafeguardWorkbookWatch watch, gpointer data, GError **error);
+/* The same, but also reads each sheet's formatting. Its cells keep their line breaks, lose text
+ * that is struck out beside other text, and have ticks and crosses in Unicode. */
+SafeguardWorkbook *
+safeguard_workbook_open_formatted (const char *name, GBytes *bytes, GError **error);
 void safeguard_workbook_free (SafeguardWorkbook *self);
 G_DEFINE_AUTOPTR_CLEANUP_FUNC (SafeguardWorkbook, safeguard_workbook_free)
 /* SafeguardSheet, in the order of the tabs. */

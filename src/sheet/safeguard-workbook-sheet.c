@@ -24,6 +24,8 @@ typedef struct
   char type; /* of that cell: 'n' a number, 's' that of a shared text, 'd' a day, 't' a text */
   gboolean is_formula;
   SafeguardCellStyle style;
+  SafeguardFormatting *formatting; /* NULL if it is not wanted */
+  SafeguardCellFormat row_format;
 } Sheet;
 
 /* The column of "AB12"; 0 if it names none. */
@@ -82,6 +84,43 @@ begin_row (Sheet *self, const char *number)
 }
 
 static void
+read_row_format (Sheet *self, SafeguardAttributes attributes)
+{
+  const char *style = safeguard_attributes_get (attributes, "s");
+  const char *is_custom = safeguard_attributes_get (attributes, "customFormat");
+  gboolean applies
+      = style != NULL && (g_strcmp0 (is_custom, "1") == 0 || g_strcmp0 (is_custom, "true") == 0);
+
+  self->row_format = safeguard_workbook_get_style (self->workbook,
+                                                   applies ? g_ascii_strtoull (style, NULL, 10) : 0)
+                         .format;
+}
+
+static guint
+read_row (const char *place)
+{
+  guint64 row = g_ascii_strtoull (place + strcspn (place, "0123456789"), NULL, 10);
+
+  return (guint)MIN (row, MAX_ROWS);
+}
+
+/* @range is such as "C2:C3". */
+static void
+read_merge (Sheet *self, const char *range)
+{
+  const char *colon = range != NULL ? strchr (range, ':') : NULL;
+
+  if (colon == NULL)
+    return;
+
+  guint top = read_row (range), left = read_column (range);
+  guint bottom = read_row (colon + 1), right = read_column (colon + 1);
+
+  if (bottom >= top && right >= left)
+    safeguard_formatting_merge (self->formatting, top, left, bottom - top + 1, right - left + 1);
+}
+
+static void
 begin_cell (Sheet *self, SafeguardAttributes attributes)
 {
   const char *place = safeguard_attributes_get (attributes, "r");
@@ -96,6 +135,8 @@ begin_cell (Sheet *self, SafeguardAttributes attributes)
   self->is_formula = FALSE;
   self->style = safeguard_workbook_get_style (
       self->workbook, style != NULL ? g_ascii_strtoull (style, NULL, 10) : 0);
+  if (style == NULL)
+    self->style.format = self->row_format;
   g_string_truncate (self->cell.text, 0);
 }
 
@@ -234,6 +275,15 @@ end_cell (Sheet *self)
 
   g_autofree char *text = say (self);
 
+  /* These bytes start a private-use character and a run. */
+  if (text != NULL && self->formatting != NULL
+      && (self->style.format.typeface != SAFEGUARD_TYPEFACE_ORDINARY
+          || strpbrk (text, "\xef\xff") != NULL))
+    {
+      g_autofree char *runs = text;
+
+      text = safeguard_rich_text_resolve (runs, &self->style.format);
+    }
   if (text != NULL)
     unescape (text);
   else if (self->cell.text->len > 0)
@@ -244,6 +294,8 @@ end_cell (Sheet *self)
     safeguard_sheet_add_number (self->cells, text);
   else if (self->type == 'd')
     safeguard_sheet_add_iso_day (self->cells, text);
+  else if (self->formatting != NULL)
+    safeguard_sheet_add_lines (self->cells, text);
   else
     safeguard_sheet_add_text (self->cells, text);
 }
@@ -254,13 +306,19 @@ on_begin (SafeguardMarkup *markup, const char *name, SafeguardAttributes attribu
   Sheet *self = (Sheet *)markup;
 
   if (strcmp (name, "row") == 0)
-    begin_row (self, safeguard_attributes_get (attributes, "r"));
+    {
+      begin_row (self, safeguard_attributes_get (attributes, "r"));
+      if (self->formatting != NULL)
+        read_row_format (self, attributes);
+    }
   else if (strcmp (name, "c") == 0)
     begin_cell (self, attributes);
+  else if (self->formatting != NULL && name[0] == 'm' && strcmp (name, "mergeCell") == 0)
+    read_merge (self, safeguard_attributes_get (attributes, "ref"));
   else
     {
       self->is_formula = self->is_formula || strcmp (name, "f") == 0;
-      safeguard_cell_text_begin (&self->cell, name);
+      safeguard_cell_text_begin (&self->cell, name, attributes);
     }
 }
 
@@ -270,8 +328,11 @@ on_end (SafeguardMarkup *markup, const char *name)
   Sheet *self = (Sheet *)markup;
 
   safeguard_cell_text_end (&self->cell, name);
-  if (strcmp (name, "c") == 0)
-    end_cell (self);
+  if (strcmp (name, "c") != 0)
+    return;
+  end_cell (self);
+  if (self->formatting != NULL)
+    safeguard_formatting_add (self->formatting, self->row, self->at, 1, self->style.format);
 }
 
 GBytes *
@@ -282,7 +343,10 @@ safeguard_workbook_read_sheet (SafeguardWorkbook *workbook,
   static const SafeguardMarkupReader reader = {on_begin, safeguard_cell_text_add, on_end, NULL};
   g_autoptr (GString) value = g_string_new (NULL);
   g_autoptr (GString) cells = g_string_new (NULL);
-  Sheet self = {{{.reader = &reader}, .text = value}, workbook, cells};
+  Sheet self = {{{.reader = &reader}, .text = value, .marks_runs = sheet->formatting != NULL},
+                workbook,
+                cells,
+                .formatting = sheet->formatting};
 
   if (sheet->cells != NULL)
     return g_bytes_ref (sheet->cells);

@@ -15,7 +15,7 @@ struct _SafeguardWorkbook
   GHashTable *places; /* of the parts in the zip, from 1, by their names as make_name() has them */
   SafeguardUnpacking unpacking;
   gsize n_said; /* bytes that the cells came to so far */
-  gboolean from_1904;
+  gboolean from_1904, is_formatted;
   GArray *styles;      /* of SafeguardCellStyle */
   GPtrArray *percents; /* the formats that those styles borrow */
   GPtrArray *sheets;
@@ -23,13 +23,15 @@ struct _SafeguardWorkbook
   GPtrArray *texts; /* which the cells of all sheets share; borrowed from the chunk */
 };
 
-static void
-sheet_free (gpointer data)
+void
+safeguard_sheet_free (gpointer sheet)
 {
-  SafeguardSheet *self = data;
+  SafeguardSheet *self = sheet;
 
   g_free (self->name);
   g_free (self->part);
+  g_free (self->heading);
+  g_clear_pointer (&self->formatting, safeguard_formatting_unref);
   g_clear_pointer (&self->cells, g_bytes_unref);
   g_free (self);
 }
@@ -60,6 +62,12 @@ SafeguardDayNumber
 safeguard_workbook_get_day_0 (const SafeguardWorkbook *self)
 {
   return safeguard_cell_find_day_0 (self->from_1904);
+}
+
+gboolean
+safeguard_workbook_is_formatted (const SafeguardWorkbook *self)
+{
+  return self->is_formatted;
 }
 
 SafeguardCellStyle
@@ -100,6 +108,12 @@ find_part (const SafeguardWorkbook *self, const char *part)
   g_autofree char *name = make_name (part);
 
   return (zip_int64_t)GPOINTER_TO_SIZE (g_hash_table_lookup (self->places, name)) - 1;
+}
+
+gboolean
+safeguard_workbook_has_part (const SafeguardWorkbook *self, const char *part)
+{
+  return part != NULL && find_part (self, part) >= 0;
 }
 
 static void
@@ -157,6 +171,7 @@ safeguard_workbook_read_part (SafeguardWorkbook *self,
 
 /* Among the parts; no id has a blank. */
 #define STYLES " styles"
+#define THEME " theme"
 
 typedef struct
 {
@@ -199,6 +214,8 @@ on_relation (SafeguardMarkup *markup, const char *name, SafeguardAttributes attr
     g_hash_table_replace (parts, g_strdup (""), resolve (self->folder, target));
   if (g_str_has_suffix (type, "/styles"))
     g_hash_table_replace (parts, g_strdup (STYLES), resolve (self->folder, target));
+  if (g_str_has_suffix (type, "/theme"))
+    g_hash_table_replace (parts, g_strdup (THEME), resolve (self->folder, target));
   g_hash_table_replace (parts, g_strdup (id), resolve (self->folder, target));
 }
 
@@ -208,6 +225,7 @@ add_sheet (const Contents *self, SafeguardAttributes attributes)
   const char *name = safeguard_attributes_get (attributes, "name");
   const char *id = safeguard_attributes_get (attributes, ":id");
   const char *part = id != NULL ? g_hash_table_lookup (self->parts, id) : NULL;
+  const char *state = safeguard_attributes_get (attributes, "state");
   SafeguardSheet *sheet;
 
   if (name == NULL || part == NULL || !g_hash_table_add (self->taken, (gpointer)part))
@@ -215,6 +233,8 @@ add_sheet (const Contents *self, SafeguardAttributes attributes)
   sheet = g_new0 (SafeguardSheet, 1);
   sheet->name = g_strdup (name);
   sheet->part = g_strdup (part);
+  sheet->is_hidden = g_strcmp0 (state, "hidden") == 0 || g_strcmp0 (state, "veryHidden") == 0;
+  sheet->formatting = self->workbook->is_formatted ? safeguard_formatting_new () : NULL;
   g_ptr_array_add (self->workbook->sheets, sheet);
 }
 
@@ -237,9 +257,28 @@ on_content (SafeguardMarkup *markup, const char *name, SafeguardAttributes attri
 
 /* --- texts */
 
-void
-safeguard_cell_text_begin (SafeguardCellText *self, const char *name)
+/* A run without properties has the font of its cell. */
+static void
+mark_run (SafeguardCellText *self, const char *name, SafeguardAttributes attributes)
 {
+  if (self->in_run_format)
+    safeguard_workbook_read_font (&self->run, name, attributes);
+  else if (strcmp (name, "r") == 0)
+    safeguard_rich_text_begin_run (self->text, NULL);
+  else if (strcmp (name, "rPr") == 0)
+    {
+      self->in_run_format = TRUE;
+      self->run = (SafeguardCellFormat){0};
+    }
+}
+
+void
+safeguard_cell_text_begin (SafeguardCellText *self,
+                           const char *name,
+                           SafeguardAttributes attributes)
+{
+  if (self->marks_runs && (self->in_run_format || name[0] == 'r'))
+    mark_run (self, name, attributes);
   self->is_spoken = self->is_spoken || strcmp (name, "rPh") == 0;
   self->reads = !self->is_spoken && (strcmp (name, "v") == 0 || strcmp (name, "t") == 0);
 }
@@ -257,6 +296,11 @@ void
 safeguard_cell_text_end (SafeguardCellText *self, const char *name)
 {
   self->reads = FALSE;
+  if (self->in_run_format && strcmp (name, "rPr") == 0)
+    {
+      self->in_run_format = FALSE;
+      safeguard_rich_text_begin_run (self->text, &self->run);
+    }
   if (strcmp (name, "rPh") == 0)
     self->is_spoken = FALSE;
 }
@@ -271,7 +315,7 @@ typedef struct
 static void
 on_text_begin (SafeguardMarkup *markup, const char *name, SafeguardAttributes attributes)
 {
-  safeguard_cell_text_begin ((SafeguardCellText *)markup, name);
+  safeguard_cell_text_begin ((SafeguardCellText *)markup, name, attributes);
 }
 
 static void
@@ -324,7 +368,7 @@ read_excel (SafeguardWorkbook *self, const char *first, GError **error)
   g_autofree char *other = NULL;
   Contents in_relations = {{.reader = &relations}, self, parts, &other, folder, taken};
   Contents in_contents = {{.reader = &contents}, self, parts, &other, folder, taken};
-  Texts in_texts = {{{.reader = &shared}, .text = text}, self};
+  Texts in_texts = {{{.reader = &shared}, .text = text, .marks_runs = self->is_formatted}, self};
 
   if (!safeguard_workbook_read_part (self, beside, &in_relations.markup, error)
       || !safeguard_workbook_read_part (self, first, &in_contents.markup, error))
@@ -334,6 +378,14 @@ read_excel (SafeguardWorkbook *self, const char *first, GError **error)
 
   if (styles != NULL && find_part (self, styles) >= 0
       && !safeguard_workbook_read_styles (self, styles, self->styles, self->percents, error))
+    return FALSE;
+
+  const char *theme = g_hash_table_lookup (parts, THEME);
+
+  if (self->is_formatted && self->styles->len > 0
+      && !safeguard_workbook_read_formats (self, styles,
+                                           safeguard_workbook_has_part (self, theme) ? theme : NULL,
+                                           self->styles, error))
     return FALSE;
 
   /* Some programs name it and write none, where no cell has a text. */
@@ -459,19 +511,24 @@ safeguard_workbook_may_be (GBytes *bytes)
   return length >= 4 && memcmp (text, "PK\3\4", 4) == 0;
 }
 
-SafeguardWorkbook *
-safeguard_workbook_open (
-    const char *name, GBytes *bytes, SafeguardWorkbookWatch watch, gpointer data, GError **error)
+static SafeguardWorkbook *
+open_workbook (const char *name,
+               GBytes *bytes,
+               gboolean is_formatted,
+               SafeguardWorkbookWatch watch,
+               gpointer data,
+               GError **error)
 {
   g_autoptr (SafeguardWorkbook) self = g_new0 (SafeguardWorkbook, 1);
 
   self->name = name;
+  self->is_formatted = is_formatted;
   self->places = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, NULL);
   self->unpacking = (SafeguardUnpacking){.left = SAFEGUARD_WORKBOOK_MAX_BYTES,
                                          .packed = g_bytes_get_size (bytes),
                                          .watch = watch,
                                          .data = data};
-  self->sheets = g_ptr_array_new_with_free_func (sheet_free);
+  self->sheets = g_ptr_array_new_with_free_func (safeguard_sheet_free);
   self->chunk = g_string_chunk_new (64 * 1024);
   self->texts = g_ptr_array_new ();
   self->styles = g_array_new (FALSE, FALSE, sizeof (SafeguardCellStyle));
@@ -492,4 +549,17 @@ safeguard_workbook_open (
     }
 
   return g_steal_pointer (&self);
+}
+
+SafeguardWorkbook *
+safeguard_workbook_open (
+    const char *name, GBytes *bytes, SafeguardWorkbookWatch watch, gpointer data, GError **error)
+{
+  return open_workbook (name, bytes, FALSE, watch, data, error);
+}
+
+SafeguardWorkbook *
+safeguard_workbook_open_formatted (const char *name, GBytes *bytes, GError **error)
+{
+  return open_workbook (name, bytes, TRUE, NULL, NULL, error);
 }

@@ -2,6 +2,8 @@
 /* Any bytes at all, as a file of an office and as the mapping beside one. */
 #include "fuzz.h"
 
+#include <zip.h>
+
 #include "safeguard-year-answers-private.h"
 
 static void
@@ -37,6 +39,54 @@ read_and_write (GBytes *const *files, const char *const *names)
   g_assert_true (g_utf8_validate (page, -1, NULL));
 }
 
+/* A change to a zip breaks its checksum, so XML is fuzzed unpacked. The input becomes every one of
+ * @parts. (transfer full) */
+static GBytes *
+pack (GBytes *given, const char *const *parts)
+{
+  gsize size;
+  const char *data = g_bytes_get_data (given, &size);
+  zip_source_t *packed = zip_source_buffer_create (NULL, 0, 0, NULL);
+  zip_t *zip = zip_open_from_source (packed, ZIP_TRUNCATE, NULL);
+  zip_stat_t about;
+
+  zip_source_keep (packed);
+  for (guint i = 0; parts[i] != NULL; i++)
+    {
+      zip_file_add (zip, parts[i], zip_source_buffer (zip, data, size, 0), 0);
+      zip_set_file_compression (zip, i, ZIP_CM_STORE, 0);
+    }
+  g_assert_cmpint (zip_close (zip), ==, 0);
+  g_assert_cmpint (zip_source_stat (packed, &about), ==, 0);
+
+  char *bytes = g_malloc (about.size);
+
+  zip_source_open (packed);
+  g_assert_cmpint (zip_source_read (packed, bytes, about.size), ==, (zip_int64_t)about.size);
+  zip_source_close (packed);
+  zip_source_free (packed);
+
+  return g_bytes_new_take (bytes, about.size);
+}
+
+/* The letter after the first "<" chooses the format. */
+static void
+read_markup (GBytes *given, char format)
+{
+  static const char *const word[] = {"word/document.xml", "word/styles.xml", NULL};
+  static const char *const open[] = {"content.xml", "styles.xml", NULL};
+  static const char *const excel[]
+      = {"xl/workbook.xml", "xl/_rels/workbook.xml.rels", "xl/a", NULL};
+  const char *const *parts = format == 'w'   ? word
+                             : format == 'o' ? open
+                             : format == 'x' ? excel
+                                             : NULL;
+  g_autoptr (GBytes) file = parts != NULL ? pack (given, parts) : g_bytes_ref (given);
+
+  read_and_write ((GBytes *[]){file, NULL},
+                  (const char *[]){format == 'w' ? "minutes.docx" : "records.xls", NULL});
+}
+
 int
 LLVMFuzzerTestOneInput (const uint8_t *data, size_t size)
 {
@@ -44,6 +94,11 @@ LLVMFuzzerTestOneInput (const uint8_t *data, size_t size)
   g_autoptr (GBytes) given = g_bytes_new (data, size);
   g_autoptr (GBytes) known = g_bytes_new_static (actions, sizeof actions - 1);
 
+  /* FreeXL would read this, and it is not our parser. */
+  if (size > 0 && data[0] == 0xd0)
+    return 0;
+  if (size > 1 && data[0] == '<')
+    read_markup (given, (char)data[1]);
   read_and_write ((GBytes *[]){given, NULL}, (const char *[]){"records.csv", NULL});
   read_and_write ((GBytes *[]){known, given, NULL},
                   (const char *[]){"actions.csv", SAFEGUARD_YEAR_MAPPING, NULL});

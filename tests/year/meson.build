@@ -17,6 +17,9 @@ test('year-mapping', python, args: files('test_mapping.py'), depends: safeguard_
 test('year-certainty', python, args: files('test_certainty.py'), depends: safeguard_cli, env: cli_env, suite: 'year', timeout: 120)
 test('year-typed', executable('test-typed', 'test-typed.c', dependencies: internal_dep),
   env: fatal_env, suite: ['unit', 'year'], protocol: 'tap')
+formats_env = cli_env
+formats_env.set('READS_XLS', freexl_dep.found().to_string())
+test('year-formats', python, args: files('test_formats.py'), depends: safeguard_cli, env: formats_env, suite: 'year', timeout: 120)
 test('year-nothing-lost', python, args: files('test_nothing_lost.py'), depends: safeguard_cli, env: cli_env, suite: 'year')
 test('year-money', python, args: files('test_money.py'), depends: safeguard_cli, env: cli_env, suite: 'year', timeout: 120)
 test('year-trackers', python, args: files('test_trackers.py'), depends: safeguard_cli, env: cli_env, suite: 'year')

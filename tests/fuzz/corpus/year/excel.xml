@@ -1,0 +1,6 @@
+<x><Relationship Id="1" Type="/styles" Target="a"/><Relationship Id="2" Type="/theme" Target="a"/><sheet name="Actions" r:id="1"/>
+<fonts><font/><font><strike/><name val="Wingdings"/><color indexed="23"/></font></fonts><fills><fill/><fill><patternFill patternType="solid"><fgColor theme="9" tint="0.6"/></patternFill></fill></fills><cellXfs><xf/><xf fillId="1"/><xf/><xf fontId="1"/></cellXfs>
+<row s="0" customFormat="1"><c t="inlineStr"><r><t>Ref</t></r></c><c t="inlineStr"><r><t>Action</t></r></c><c t="inlineStr"><r><t>Owner</t></r></c><c t="inlineStr"><r><t>Due</t></r></c></row>
+<row s="1" customFormat="1"><c t="inlineStr"><r><t>A1</t></r></c><c t="inlineStr"><r><t>Write the guide</t></r></c><c t="inlineStr"><r><t>Police</t></r></c><c t="inlineStr"><r><t>30/06/2025</t></r></c></row>
+<row s="2" customFormat="1"><c t="inlineStr"><r><rPr><b/></rPr><t>A2</t></r></c><c t="inlineStr"><r><rPr><b/></rPr><t>Book a room</t></r></c><c t="inlineStr"><r><rPr><b/></rPr><t>Health</t></r></c><c t="inlineStr"><r><rPr><b/></rPr><t></t></r></c></row>
+<row s="3" customFormat="1"><c t="inlineStr"><r><t>A3</t></r></c><c t="inlineStr"><r><t>Train staff</t></r></c><c t="inlineStr"><r><t>Police</t></r></c><c t="inlineStr"><r><t>30/07/2025</t></r></c></row><mergeCell ref="D2:D3"/></x>
