@@ -237,6 +237,20 @@ replace_people_in_lists (SafeguardOffice *self, SafeguardOfficeTable *table)
         "some people are listed without their agency, so their attendance is not counted");
 }
 
+/* An independent member has no agency, and must not be given the one in the row above. */
+static void
+name_independent_members (SafeguardOffice *self,
+                          SafeguardOfficeTable *table,
+                          const SafeguardOfficeColumn *agency)
+{
+  SAFEGUARD_OFFICE_FOREACH (SafeguardOfficeRow, row, table->rows)
+    if (agency->index < row->n_cells && *row->cells[agency->index] == '\0'
+        && safeguard_office_begins (
+            "independent-role",
+            safeguard_office_get (&(SafeguardOfficeLine){self, table, row}, "role")))
+      row->cells[agency->index] = "Independent members";
+}
+
 void
 safeguard_office_find_people (SafeguardOffice *self, SafeguardOfficeTable *table)
 {
@@ -263,6 +277,8 @@ safeguard_office_find_people (SafeguardOffice *self, SafeguardOfficeTable *table
     set_field (table, person = g_steal_pointer (&agency), "person");
   if (agency == NULL && person == NULL && table->shape == SAFEGUARD_SHAPE_LIST)
     replace_people_in_lists (self, table);
+  if (agency != NULL)
+    name_independent_members (self, table, agency);
   if (agency != NULL || person == NULL)
     return;
   if (!person->is_mapped && !lists_people (self, table, person)

@@ -309,6 +309,11 @@ class Registers(unittest.TestCase):
         answer = self.read([f'Name,{DATES}', 'Jo Tarn,Y,Y,N', 'Al Reed,Y,N,Y'])
         self.assertEqual((attendance(answer), len(rows(answer, 'meetings'))), ({}, 3))
 
+    def test_an_independent_member_is_not_from_the_agency_above(self):
+        answer = self.read([f'Agency,Name,Role,{DATES}', 'Council,Jo Tarn,Director,Y,Y,N', ',Mo Vale,Manager,N,N,Y',
+                            ',Ed Hay,Manager,N,N,N', 'Police,Al Reed,Inspector,Y,N,N', ',Di Fox,Lay member,Y,Y,Y'])
+        self.assertEqual(attendance(answer), {**self.EXPECTED, 'Independent members': (3, 3)})
+
     def test_lists_of_people(self):
         answer = self.read(['Date,Present,Apologies',
                             '12/05/2026,Jo Tarn (Council); Mo Vale (Council),Al Reed (Police)',
