@@ -481,11 +481,24 @@ read_actuals (Reader *self, const Amounts *amounts)
     }
 }
 
+/* Adds the agency if the records do not have it. */
+static SafeguardYearAgency *
+get_agency (SafeguardOffice *office, const char *name, SafeguardCellPlace at)
+{
+  GArray *agencies = office->records->agencies;
+
+  SAFEGUARD_OFFICE_FOREACH (SafeguardYearAgency, agency, agencies)
+    if (g_strcmp0 (agency->name, name) == 0)
+      return agency;
+  g_array_append_vals (agencies, &(SafeguardYearAgency){at, name}, 1);
+
+  return &g_array_index (agencies, SafeguardYearAgency, agencies->len - 1);
+}
+
 /* The budget for a contribution is what the agency agreed to pay. */
 static void
 read_agreed (Reader *self, const Amounts *amounts)
 {
-  GArray *agencies = self->office->records->agencies;
   gint64 pence;
 
   SAFEGUARD_OFFICE_FOREACH (SafeguardBudgetLine, line, self->lines)
@@ -495,18 +508,10 @@ read_agreed (Reader *self, const Amounts *amounts)
         continue;
 
       SafeguardOfficeLine cells = get_cells (self, line);
-      const char *name = safeguard_office_find_contributor (self->office, line->label);
-      SafeguardYearAgency *found = NULL;
+      SafeguardYearAgency *found
+          = get_agency (self->office, safeguard_office_find_contributor (self->office, line->label),
+                        safeguard_office_place (&cells, NULL));
 
-      SAFEGUARD_OFFICE_FOREACH (SafeguardYearAgency, agency, agencies)
-        if (g_strcmp0 (agency->name, name) == 0)
-          found = agency;
-      if (found == NULL)
-        {
-          g_array_append_vals (
-              agencies, &(SafeguardYearAgency){safeguard_office_place (&cells, NULL), name}, 1);
-          found = &g_array_index (agencies, SafeguardYearAgency, agencies->len - 1);
-        }
       if (!found->has_agreed)
         found->agreed = ABS (pence);
       found->has_agreed = TRUE;
