@@ -275,9 +275,10 @@ add_old_workbook (SafeguardOffice *self, const char *name, GBytes *bytes, GError
   if (sheets == NULL)
     return FALSE;
   add_packed_sheets (self, name, sheets);
-  safeguard_office_omit (self, (SafeguardCellPlace){name}, FALSE,
-                         "formulas, colours and merged, hidden or struck-out cells cannot be seen "
-                         "in an .xls file. If it has any, save it as .xlsx");
+  safeguard_office_omit (
+      self, (SafeguardCellPlace){name}, FALSE,
+      "only its values are read. Formulas, colours and merged, hidden or struck-out cells "
+      "cannot be seen in an .xls file. If it has any, save it as .xlsx");
 
   return TRUE;
 }

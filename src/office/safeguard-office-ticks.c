@@ -27,6 +27,34 @@ find_symbol (const char *text, gboolean *was_wingdings)
   return safeguard_typeface_get_symbol (SAFEGUARD_TYPEFACE_WINGDINGS, character);
 }
 
+/* In Wingdings 2, "P" is a tick and "O" is a cross. "P" already means present. This applies to a
+ * sheet without fonts that has no other single letters but those for apologies and deputy, and no
+ * key for "O". */
+static void
+read_lost_crosses (SafeguardOffice *self, SafeguardOfficeSheet *sheet)
+{
+  g_autoptr (GPtrArray) crosses = g_ptr_array_new ();
+  guint n_ticks = 0;
+
+  SAFEGUARD_OFFICE_FOREACH (SafeguardOfficeRow, row, sheet->rows)
+    for (const char **cell = row->cells; cell < row->cells + row->n_cells; cell++)
+      if (strcmp (*cell, "O") == 0)
+        g_ptr_array_add (crosses, cell);
+      else if (strcmp (*cell, "P") == 0)
+        n_ticks++;
+      else if (g_ascii_isalpha (**cell) && (*cell)[1] == '\0'
+                   ? **cell != 'A' && **cell != 'D'
+                   : strstr (*cell, "O =") != NULL || strstr (*cell, "O=") != NULL)
+        return;
+  if (crosses->len == 0 || n_ticks <= crosses->len)
+    return;
+  for (guint i = 0; i < crosses->len; i++)
+    *(const char **)crosses->pdata[i] = SAFEGUARD_CROSS;
+  safeguard_office_warn (self, (SafeguardCellPlace){sheet->file, sheet->sheet},
+                         "\"O\" is read as a cross that has lost its font. If it means something "
+                         "else, add a key such as \"O = online\"");
+}
+
 void
 safeguard_office_unify_ticks (SafeguardOffice *self, SafeguardOfficeSheet *sheet)
 {
@@ -51,6 +79,8 @@ safeguard_office_unify_ticks (SafeguardOffice *self, SafeguardOfficeSheet *sheet
   /* Word's check box shows a cross when it is selected. Beside ticks, a cross means no. */
   for (guint i = 0; i < crossed_boxes->len && (has_ticks || has_empty_boxes); i++)
     *(const char **)crossed_boxes->pdata[i] = has_ticks ? SAFEGUARD_CROSS : SAFEGUARD_TICK;
+  if (sheet->formatting == NULL)
+    read_lost_crosses (self, sheet);
   if (was_wingdings)
     safeguard_office_remark (self, SAFEGUARD_YEAR_REMARK_READ_AS,
                              (SafeguardCellPlace){sheet->file, sheet->sheet},
@@ -77,6 +107,7 @@ has_only (const SafeguardOfficeTable *table,
           continue;
         has_tick |= strcmp (text, tick) == 0;
         if (*text != '\0' && strcmp (text, tick) != 0 && strcmp (text, cross) != 0
+            && strcmp (text, SAFEGUARD_CROSS) != 0
             && (only != NULL || safeguard_office_read_mark (text) == SAFEGUARD_YEAR_PRESENCE_CAME))
           return FALSE;
       }

@@ -5,7 +5,7 @@
 #include <string.h>
 
 /* A run starts with this byte, which is never in UTF-8, and then a byte for its format. */
-#define RUN '\xff'
+#define RUN 0xff
 #define INHERITED 0x20
 #define OWN_FORMAT 0x40
 #define STRUCK 0x08
@@ -73,7 +73,7 @@ safeguard_typeface_append (SafeguardTypeface self, GString *to, const char *text
   /* A word that was typed into a column of ticks is still that word. */
   gboolean is_alone = self != SAFEGUARD_TYPEFACE_ORDINARY && count_visible (text, length) == 1;
 
-  if (!is_alone && memchr (text, '\xef', length) == NULL)
+  if (!is_alone && memchr (text, 0xef, length) == NULL)
     {
       g_string_append_len (to, text, (gssize)length);
       return;
@@ -97,7 +97,7 @@ safeguard_rich_text_begin_run (GString *text, const SafeguardCellFormat *format)
   int code = format != NULL ? OWN_FORMAT | format->typeface | (format->is_struck ? STRUCK : 0)
                             : INHERITED;
 
-  g_string_append_c (text, RUN);
+  g_string_append_c (text, (char)RUN);
   g_string_append_c (text, (char)code);
 }
 

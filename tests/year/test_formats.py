@@ -89,7 +89,8 @@ def open_actions(answer):
 
 class MergedTest(unittest.TestCase):
     def test_an_owner_and_a_date_apply_to_every_row_they_cover(self):
-        rows = [['Action log'], HEADINGS, ['Neglect'], ['A1', TASKS[0], 'Health', PAST], ['A2', TASKS[1]], ['A3', TASKS[2]]]
+        rows = [['Action log'], HEADINGS, ['Neglect'], ['A1', TASKS[0], 'Health', PAST], ['A2', TASKS[1]],
+                ['A3', TASKS[2]]]
         answer = year({'a.xlsx': workbook(rows, ['A1:E1', 'A3:E3', 'C4:C5', 'D4:D5'])})
         self.assertEqual(answer['actions']['late_by_owner'], {'Health': ['A1', 'A2']})
         self.assertEqual(answer['actions']['open'], 3)
@@ -100,14 +101,17 @@ class MergedTest(unittest.TestCase):
             rows = [HEADINGS[:4] + ['Update', 'Status'], ['A1', TASKS[0], 'Police', PAST, *first], [None] * 4 + second,
                     ['A2', TASKS[1], 'Police', PAST, 'Chased', 'Open'], [None] * 4 + ['Chased again', 'Open']]
             answer = year({'a.xlsx': workbook(rows, [f'{c}{r}:{c}{r + 1}' for c in 'ABCD' for r in (2, 4)])})
-            self.assertEqual((answer['actions']['open'], answer['actions']['late_refs'], errors(answer)), (1, ['A2'], []))
+            self.assertEqual((answer['actions']['open'], answer['actions']['late_refs'], errors(answer)),
+                             (1, ['A2'], []))
 
     def test_one_owner_finishing_does_not_hide_the_other(self):
         rows = [HEADINGS, ['A1', TASKS[0], 'Health', PAST, 'Open'], [None, None, 'Police', PAST, 'Done']]
-        self.assertEqual(year({'a.xlsx': workbook(rows, ['A2:A3', 'B2:B3'])})['actions']['late_by_owner'], {'Health': ['A1']})
+        self.assertEqual(year({'a.xlsx': workbook(rows, ['A2:A3', 'B2:B3'])})['actions']['late_by_owner'],
+                         {'Health': ['A1']})
 
     def test_an_amount_counts_once(self):
-        rows = [['Date', 'Supplier', 'Description', 'Income', 'Expenditure'], ['01/05/2026', 'Police', 'Contribution', 900],
+        rows = [['Date', 'Supplier', 'Description', 'Income', 'Expenditure'],
+                ['01/05/2026', 'Police', 'Contribution', 900],
                 ['01/06/2026', 'Hall', 'Room hire', None, 200], [None, None, 'Catering']]
         merged, plain = (year({'fund.xlsx': book})['tables']['fund']['rows']
                          for book in (workbook(rows, ['A3:A4', 'B3:B4', 'E3:E4']), workbook(rows[:3])))
@@ -167,7 +171,8 @@ class LeftOutTest(unittest.TestCase):
         tick = '<table:table-cell><text:p>P</text:p></table:table-cell>'
         saved = io.BytesIO()
         with zipfile.ZipFile(saved, 'w') as archive:
-            archive.writestr('styles.xml', '<s>' + style('Good', '<style:table-cell-properties fo:background-color="#ccffcc"/>') + '</s>')
+            good = style('Good', '<style:table-cell-properties fo:background-color="#ccffcc"/>')
+            archive.writestr('styles.xml', f'<s>{good}</s>')
             archive.writestr('content.xml', ''.join([
                 '<d><style:font-face style:name="F1" svg:font-family="&apos;Wingdings 2&apos;"/>',
                 style('x', '<style:text-properties style:text-line-through-style="solid"/>'), style('g', '', 'Good'),
@@ -178,7 +183,8 @@ class LeftOutTest(unittest.TestCase):
                 row('A1', TASKS[0], 'Police', merged), row('A2', TASKS[1], 'Police', '<table:covered-table-cell/>'),
                 row('A3', TASKS[2], 'Police', PAST, style='x'), row('A4', TASKS[3], 'Police', PAST, style='g'),
                 row('A5', TASKS[4], 'Police', f'{PAST} <text:span text:style-name="x">{FUTURE}</text:span>'),
-                row('A6', TASKS[5], 'Police', PAST, tick), '</table:table><table:table table:name="Spare" table:style-name="h">',
+                row('A6', TASKS[5], 'Police', PAST, tick),
+                '</table:table><table:table table:name="Spare" table:style-name="h">',
                 row(*HEADINGS), row('B1', 'Ask the chair', 'Health', PAST), '</table:table></d>']))
         answer = year({'a.ods': saved.getvalue()})
         self.assertEqual(answer['actions']['late_refs'], ['A1', 'A2', 'A4', 'A5'])
@@ -241,10 +247,13 @@ class TickTest(unittest.TestCase):
     def test_ticks_count_in_every_font(self):
         for font, tick, cross in self.SYMBOLS:
             with self.subTest(font=font, tick=tick):
-                log = workbook([HEADINGS[:4] + ['Done'], ['A1', TASKS[0], 'Police', PAST, tick], ['A2', TASKS[1], 'Police', PAST, cross]])
-                register = workbook([['Executive attendance'], ['Agency', '05/05/2026', '07/07/2026'], ['Police', tick, cross],
+                log = workbook([HEADINGS[:4] + ['Done'], ['A1', TASKS[0], 'Police', PAST, tick],
+                                ['A2', TASKS[1], 'Police', PAST, cross]])
+                register = workbook([['Executive attendance'], ['Agency', '05/05/2026', '07/07/2026'],
+                                     ['Police', tick, cross],
                                      ['Health', tick, tick]])
-                for cell in (log.active['E2'], log.active['E3'], *(register.active[c] for c in ('B3', 'B4', 'C3', 'C4'))):
+                for cell in (log.active['E2'], log.active['E3'],
+                             *(register.active[c] for c in ('B3', 'B4', 'C3', 'C4'))):
                     cell.font = Font(name=font)
                 answer = year({'a.xlsx': log, 'attendance.xlsx': register})
                 self.assertEqual(answer['actions']['late_refs'], ['A2'])
@@ -257,6 +266,9 @@ class TickTest(unittest.TestCase):
         self.assertIn('may be a tick', summary(year({'a.csv': rows % 'P'})))
         register = 'Executive attendance\nAgency,05/05/2026,07/07/2026\nPolice,a,r\nHealth,a,a\n'
         self.assertIn('may be a tick', summary(year({'attendance.csv': register})))
+        answer = year({'attendance.csv': register.replace(',a', ',P').replace(',r', ',O')})
+        self.assertEqual(answer['attendance']['all']['Executive']['present'], 3)
+        self.assertIn('read as a cross', summary(answer))
 
 
 def minutes(date, *tables, lines=()):
@@ -274,24 +286,28 @@ def minutes(date, *tables, lines=()):
 
 class MinutesTest(unittest.TestCase):
     PRESENT = [['Name', 'Organisation', 'Present'], ['Chair', 'Council', 'Yes'], ['Inspector', 'Police', 'Apologies']]
-    AGENDA = [['Item', 'Subject', 'Lead', 'Action required'], ['1', 'Budget', 'Council', 'To agree'], ['2', 'Data', 'Police', 'To note']]
+    AGENDA = [['Item', 'Subject', 'Lead', 'Action required'], ['1', 'Budget', 'Council', 'To agree'],
+              ['2', 'Data', 'Police', 'To note']]
     LOG = [['No', 'Action', 'Who', 'By when'], ['M1', 'Write to Cafcass about attendance', 'Health', '4 Dec']]
 
     def test_only_actions_are_read(self):
         answer = year({'m.docx': minutes('24 November 2026', self.PRESENT, self.AGENDA, self.LOG)})
         action = open_actions(answer)['M1']
-        self.assertEqual((action['raised'], action['due'], action['group']), ('2026-11-24', '2026-12-04', 'Neglect Subgroup'))
+        self.assertEqual((action['raised'], action['due'], action['group']),
+                         ('2026-11-24', '2026-12-04', 'Neglect Subgroup'))
         self.assertEqual((answer['actions']['open'], answer['questions'], errors(answer)), (1, [], []))
 
     def test_discussion_is_not_an_action(self):
         rows = [['Item', 'Discussion', 'Action', 'Owner', 'Due'], ['1', 'The chair welcomed members.', '', '', ''],
-                ['2', 'The budget was noted.', 'None', '', ''], ['3', 'Referrals have risen.', TASKS[2], 'Police', PAST]]
+                ['2', 'The budget was noted.', 'None', '', ''],
+                ['3', 'Referrals have risen.', TASKS[2], 'Police', PAST]]
         answer = year({'m.docx': minutes('1 October 2026', rows)})
         self.assertEqual((answer['actions']['open'], answer['actions']['late'], errors(answer)), (1, 1, []))
 
     def test_merged_and_struck_cells(self):
-        document = minutes('1 October 2026', [HEADINGS[:4], ['A1', TASKS[0], 'Police', PAST], ['A2', TASKS[1], 'Police', ''],
-                                              ['A3', TASKS[2], 'Police', PAST]])
+        document = minutes('1 October 2026',
+                           [HEADINGS[:4], ['A1', TASKS[0], 'Police', PAST], ['A2', TASKS[1], 'Police', ''],
+                            ['A3', TASKS[2], 'Police', PAST]])
         table = document.tables[0]
         table.cell(1, 3).merge(table.cell(2, 3))
         for cell in table.rows[3].cells[1:]:
@@ -304,20 +320,24 @@ class MinutesTest(unittest.TestCase):
                               ('A7,Write to Cafcass about attendance,Health,04/05/2026,Done', ['M1']),
                               ('M1,Book a room,Police,04/12/2026,Done', ['M1'])):
             with self.subTest(row):
-                self.assertEqual(overdue({'a.docx': minutes('24 November 2026', self.LOG), 'z.csv': TRACKER + row}), expected)
+                self.assertEqual(overdue({'a.docx': minutes('24 November 2026', self.LOG), 'z.csv': TRACKER + row}),
+                                 expected)
 
     def test_later_minutes_outrank_earlier_ones(self):
         later = [self.LOG[0] + ['Status'], self.LOG[1][:3] + ['04/12/2026', 'Complete']]
-        self.assertEqual(overdue({'a.docx': minutes('24 November 2026', self.LOG), 'b.docx': minutes('15 December 2026', later)}), [])
+        self.assertEqual(overdue({'a.docx': minutes('24 November 2026', self.LOG),
+                                  'b.docx': minutes('15 December 2026', later)}), [])
 
     def test_files_that_are_not_read_are_named(self):
         prose = minutes('1 October 2026', lines=['ACTION: Police to write the guide by 2 November.'])
-        for name, content in (('notes.docx', prose), ('broken.docx', b'PK\3\4'), ('old.doc', 'x'), ('scan.pdf', '%PDF'), ('mail.msg', 'x')):
+        for name, content in (('notes.docx', prose), ('broken.docx', b'PK\3\4'), ('old.doc', 'x'),
+                              ('scan.pdf', '%PDF'), ('mail.msg', 'x')):
             with self.subTest(name):
                 answer = year({'a.csv': TRACKER, name: content})
                 self.assertIn(name, summary(answer))
                 self.assertNotIn('No action', answer['summary']['headline'])
-        quiet = {'a.csv': TRACKER, 'foreword.docx': prose, '~$a.xlsx': 'x', '.~lock.a.ods#': 'x', 'Thumbs.db': 'x', 'desktop.ini': 'x'}
+        quiet = {'a.csv': TRACKER, 'foreword.docx': prose, '~$a.xlsx': 'x', '.~lock.a.ods#': 'x', 'Thumbs.db': 'x',
+                 'desktop.ini': 'x'}
         self.assertEqual(year(quiet)['summary'], year({'a.csv': TRACKER})['summary'])
 
 
