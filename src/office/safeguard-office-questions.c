@@ -205,6 +205,14 @@ ask_column (SafeguardOffice *self,
       table, n_affected, is_minor);
 }
 
+/* Few reviews are published, so that column has more words than dates. */
+static gboolean
+may_be_publication_dates (const SafeguardOfficeTable *table, const SafeguardOfficeColumn *column)
+{
+  return safeguard_office_table_is (table, "incidents") && column->look.day > 0
+         && column->look.code < 0.5 && safeguard_office_find_column (table, "published") == NULL;
+}
+
 static void
 ask_about_guess (SafeguardOffice *self,
                  const SafeguardOfficeTable *table,
@@ -217,9 +225,7 @@ ask_about_guess (SafeguardOffice *self,
     {
       guint n_closed = count_closed (self, table, column);
 
-      /* Few reviews are published, so that column has more words than dates. */
-      if (safeguard_office_table_is (table, "incidents") && column->look.day > 0
-          && safeguard_office_find_column (table, "published") == NULL)
+      if (may_be_publication_dates (table, column))
         ask_column (self, table, column, safeguard_office_find_field (table->kind, "published"),
                     count_filled (self, table, column, FALSE), FALSE);
       else if (n_closed > 0)
@@ -269,6 +275,8 @@ find_wanted_field (SafeguardOffice *self,
   if (safeguard_office_table_is (table, "disputes")
       && safeguard_office_find_column (table, "step") == NULL && has_stages (table, column))
     return safeguard_office_find_field (table->kind, "step");
+  if (!has_dates && may_be_publication_dates (table, column))
+    return safeguard_office_find_field (table->kind, "published");
   /* A cash book that lacks one or both of its two columns of money. */
   if (safeguard_office_table_is (table, "fund") && column->look.number > 0.6
       && safeguard_office_find_column (table, "amount") == NULL)

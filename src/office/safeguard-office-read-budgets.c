@@ -107,8 +107,10 @@ find_table_year (SafeguardOffice *office, const SafeguardOfficeTable *table)
     }
   /* Beside a plain "Actual", "2024/25 actual" is last year's. */
   SAFEGUARD_OFFICE_FOREACH (SafeguardOfficeColumn, column, table->columns)
-    if (year == 0 && budgeted == 0 && latest != 0 && safeguard_office_column_is (column, "amount")
-        && safeguard_office_mentions ("actual", column->heading)
+    if (year == 0 && budgeted == 0 && latest != 0 && latest != office->records->year
+        && safeguard_office_column_is (column, "amount")
+        && (safeguard_office_mentions ("actual", column->heading)
+            || safeguard_office_mentions ("cumulative", column->heading))
         && !safeguard_office_mentions ("earlier", column->heading)
         && safeguard_office_find_year (column->heading) == 0 && has_actuals_for (table, latest))
       year = latest + 1;
