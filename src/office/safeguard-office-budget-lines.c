@@ -358,6 +358,17 @@ ask_side (Reader *self, const SafeguardBudgetLine *line)
   question->n_affected++;
 }
 
+/* A last line below a total, with a label that names no income or cost, may be the balance. */
+static gboolean
+may_be_balance (const Reader *self, const SafeguardBudgetLine *line)
+{
+  return self->lines->len > 1
+         && line == &g_array_index (self->lines, SafeguardBudgetLine, self->lines->len - 1)
+         && line[-1].is_total && *self->section == '\0'
+         && !safeguard_office_mentions ("cost-line", line->label)
+         && safeguard_office_find_section_side (line->label) == SAFEGUARD_SIDE_UNKNOWN;
+}
+
 static void
 settle_line (Reader *self, SafeguardBudgetLine *line, gboolean follows_income)
 {
@@ -375,7 +386,7 @@ settle_line (Reader *self, SafeguardBudgetLine *line, gboolean follows_income)
   gboolean names_contributor = safeguard_office_names_contributor (self->office, line->label);
 
   line->is_contribution |= names_contributor;
-  if (line->side == SAFEGUARD_SIDE_UNKNOWN)
+  if (line->side == SAFEGUARD_SIDE_UNKNOWN && !may_be_balance (self, line))
     line->side = find_own_side (self, line, follows_income);
   if (line->side != SAFEGUARD_SIDE_UNKNOWN)
     return;

@@ -308,6 +308,7 @@ def lay_out_budget(style, sheet, money):
     if has_totals and income_sign > 0 and style.has('net', 0.5):
         sheet.rows.append([style.pick('Surplus / (deficit)', 'Balance', 'Net position', 'Left to spend')] + [
             Pounds(a - b) for a, b in zip(amounts(money.income, 1), amounts(money.spending, 1))])
+        sheet.meanings[len(sheet.rows)] = ('nothing',)
 
 
 def lay_out_money(style, money):
