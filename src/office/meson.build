@@ -12,6 +12,7 @@ safeguard_sources += files(
   'safeguard-office-copies.c',
   'safeguard-office-days.c',
   'safeguard-office-endings.c',
+  'safeguard-office-entries.c',
   'safeguard-office-examples.c',
   'safeguard-office-file-types.c',
   'safeguard-office-files.c',

@@ -362,44 +362,47 @@ is_same_title (const char *one, const char *other)
 }
 
 /* What decides whose it is, and whether it is late or high. */
-static const char *
-describe_record (const SafeguardOfficeLine *line)
+static gconstpointer
+identify_record (const SafeguardOfficeLine *line)
 {
   static const char *const fields[]
       = {"owner", "group", "due", "day", "planned", "likelihood", "impact", "score"};
-  g_autoptr (GString) text = g_string_new (line->table->group);
+  gconstpointer parts[1 + 2 * G_N_ELEMENTS (fields)] = {line->table->group};
 
   for (guint i = 0; i < G_N_ELEMENTS (fields); i++)
     {
       const char *cell = safeguard_office_get (line, fields[i]);
+
+      if (*cell == '\0')
+        continue;
+
       SafeguardDayNumber day = safeguard_office_is_day (line->days.held, cell)
                                    ? safeguard_office_read_day (cell, &line->days, NULL)
                                    : 0;
+      const char *key = day == 0 ? safeguard_office_key (line->office, cell) : "";
 
-      g_string_append_printf (text, "|%u%s", day,
-                              day != 0 ? "" : safeguard_office_key (line->office, cell));
+      parts[2 * i + 1] = GUINT_TO_POINTER (day);
+      parts[2 * i + 2] = *key != '\0' ? key : NULL;
     }
 
-  return safeguard_office_print (line->office, "%s", text->str);
+  return safeguard_office_find_entry (line->office, parts, G_N_ELEMENTS (parts));
 }
 
 gboolean
 safeguard_office_is_new (const SafeguardOfficeLine *line, const char *ref, const char *title)
 {
   SafeguardOffice *self = line->office;
-  const char *kind = line->table->kind->name, *record = describe_record (line);
-  g_autofree char *folded = safeguard_office_fold (title != NULL ? title : "");
-  /* Equal strings in self->texts have the same address, so a key need not repeat a long title. */
-  const char *words = g_string_chunk_insert_const (self->texts, folded);
-  const char *by_words
-      = safeguard_office_print (self, "%s|%p|%s|%p", kind, (gconstpointer)words,
-                                safeguard_office_get (line, "raised"), (gconstpointer)record);
-  const char *by_ref = safeguard_office_print (self, "%s %s", kind,
-                                               safeguard_office_key (self, ref != NULL ? ref : ""));
-  const char *by_both = ref != NULL
-                            ? safeguard_office_print (self, "%s %p", by_ref, (gconstpointer)record)
-                            : by_words;
-  const char *before = g_hash_table_lookup (self->entered, by_both);
+  gconstpointer kind = line->table->kind, record = identify_record (line);
+  const char *words = safeguard_office_fold_once (self, title != NULL ? title : "");
+  const char *raised
+      = g_string_chunk_insert_const (self->texts, safeguard_office_get (line, "raised"));
+  const gconstpointer key[]
+      = {kind, safeguard_office_fold_once (self, ref != NULL ? ref : ""), record};
+  gconstpointer *by_words
+      = safeguard_office_find_entry (self, (gconstpointer[]){kind, words, raised, record}, 4);
+  gconstpointer *by_ref = safeguard_office_find_entry (self, key, 2);
+  gconstpointer *by_both = ref != NULL ? safeguard_office_find_entry (self, key, 3) : by_words;
+  const char *before = *by_both;
 
   if (before != NULL && is_same_title (before, words) && (ref != NULL || *words != '\0'))
     {
@@ -409,13 +412,11 @@ safeguard_office_is_new (const SafeguardOfficeLine *line, const char *ref, const
       return FALSE;
     }
   /* Each group's list may begin with 1. */
-  if (!g_hash_table_add (self->entered, (gpointer)by_ref) && ref != NULL
-      && !safeguard_office_is_number (ref))
+  if (*by_ref != NULL && ref != NULL && !safeguard_office_is_number (ref))
     safeguard_office_remark (self, SAFEGUARD_YEAR_REMARK_FAULT,
                              safeguard_office_place (line, "ref"),
                              "%s appears in two different rows. Both are counted", ref);
-  g_hash_table_insert (self->entered, (gpointer)by_both, (gpointer)words);
-  g_hash_table_insert (self->entered, (gpointer)by_words, (gpointer)words);
+  *by_ref = *by_both = *by_words = words;
 
   return TRUE;
 }

@@ -188,7 +188,7 @@ typedef struct
   GHashTable *meetings;     /* group and day: place among the meetings, from 1 */
   GHashTable *meeting_refs; /* key of a reference: the same */
   GHashTable *meeting_days; /* group, or "" for all: GArray of days in order */
-  GHashTable *entered;      /* by which a record that comes twice is known */
+  GHashTable *entries;      /* by which a record that comes twice is known */
   gboolean has_list_of_groups;
 } SafeguardOffice;
 
@@ -209,6 +209,8 @@ void safeguard_office_free (SafeguardOffice *self);
 G_DEFINE_AUTOPTR_CLEANUP_FUNC (SafeguardOffice, safeguard_office_free)
 /* Folded, and the same pointer for the same words. */
 const char *safeguard_office_key (SafeguardOffice *self, const char *text);
+/* The same pointer, for a text that is unlikely to come again and so is not worth remembering. */
+const char *safeguard_office_fold_once (SafeguardOffice *self, const char *text);
 const guint8 *safeguard_office_fits (SafeguardOffice *self, const char *text);
 /* A text that lasts while the files are read; the same pointer for the same text. */
 #define safeguard_office_print(self, ...) safeguard_texts_print ((self)->texts, __VA_ARGS__)
@@ -330,6 +332,13 @@ double safeguard_office_suits (const SafeguardOfficeLook *look, SafeguardOfficeF
 void safeguard_office_tidy_rows (SafeguardOffice *self, SafeguardOfficeTable *table);
 /* Fills what was merged downwards, and finds references in titles. */
 void safeguard_office_fill_rows (SafeguardOffice *self, SafeguardOfficeTable *table);
+
+/* safeguard-office-entries.c */
+GHashTable *safeguard_office_entries_new (void);
+/* Returns where the value for this key is kept, which is NULL at first. The parts are compared as
+ * pointers. The same key always gives the same address. */
+gconstpointer *
+safeguard_office_find_entry (SafeguardOffice *self, const gconstpointer *parts, guint n_parts);
 
 /* safeguard-office-examples.c */
 void safeguard_office_leave_out_examples (SafeguardOffice *self);

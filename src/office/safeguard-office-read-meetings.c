@@ -18,8 +18,13 @@ safeguard_office_find_meeting (SafeguardOffice *self, const char *ref)
   if (g_hash_table_size (self->meeting_refs) == 0 || safeguard_office_is_number (ref))
     return NULL;
 
-  g_auto (GStrv) words = g_strsplit (safeguard_office_key (self, ref), " ", 5);
-  gpointer place = g_hash_table_lookup (self->meeting_refs, safeguard_office_key (self, ref));
+  const char *key = safeguard_office_key (self, ref);
+  gpointer place = g_hash_table_lookup (self->meeting_refs, key);
+
+  if (place != NULL || key[strspn (key, "0123456789 ")] == '\0')
+    return get_meeting (self, place);
+
+  g_auto (GStrv) words = g_strsplit (key, " ", 5);
 
   /* "Source: M02" */
   for (char **word = words; place == NULL && *word != NULL; word++)
@@ -81,15 +86,15 @@ add_seat (SafeguardOffice *self,
   if (agency == NULL || mark < 0)
     return;
 
-  gpointer key = (gpointer)safeguard_office_print (
-      self, "seat %u %p %p", meeting->day, (gconstpointer)meeting->group, (gconstpointer)agency);
-  guint place = GPOINTER_TO_UINT (g_hash_table_lookup (self->entered, key));
+  gconstpointer *entry
+      = safeguard_office_find_entry (self, (gconstpointer[]){meeting->seats, agency}, 2);
+  guint place = GPOINTER_TO_UINT (*entry);
   SafeguardYearSeat seat = {at, agency, (SafeguardYearPresence)mark};
 
   if (place == 0)
     {
       g_array_append_val (meeting->seats, seat);
-      g_hash_table_insert (self->entered, key, GUINT_TO_POINTER (meeting->seats->len));
+      *entry = GUINT_TO_POINTER (meeting->seats->len);
     }
   else if (g_array_index (meeting->seats, SafeguardYearSeat, place - 1).presence < seat.presence)
     g_array_index (meeting->seats, SafeguardYearSeat, place - 1) = seat;

@@ -50,17 +50,16 @@ add_course (SafeguardOfficeLine *line, GHashTable *places)
 static SafeguardYearLearners *
 add_learners (SafeguardOffice *self, SafeguardYearCourse *course, const char *agency)
 {
-  gpointer key = (gpointer)safeguard_office_print (
-      self, "learners %p %p", (gpointer)course->learners, (gconstpointer)agency);
+  gconstpointer *entry
+      = safeguard_office_find_entry (self, (gconstpointer[]){course->learners, agency}, 2);
 
-  if (!g_hash_table_contains (self->entered, key))
+  if (*entry == NULL)
     {
-      g_hash_table_insert (self->entered, key, GUINT_TO_POINTER (course->learners->len));
       g_array_append_vals (course->learners, &(SafeguardYearLearners){agency, 0}, 1);
+      *entry = GUINT_TO_POINTER (course->learners->len);
     }
 
-  return &g_array_index (course->learners, SafeguardYearLearners,
-                         GPOINTER_TO_UINT (g_hash_table_lookup (self->entered, key)));
+  return &g_array_index (course->learners, SafeguardYearLearners, GPOINTER_TO_UINT (*entry) - 1);
 }
 
 static gboolean

@@ -25,7 +25,7 @@ safeguard_office_new (gsize n_bytes)
       .groups = g_hash_table_new (NULL, NULL),
       .meetings = g_hash_table_new (NULL, NULL),
       .meeting_refs = g_hash_table_new (NULL, NULL),
-      .entered = g_hash_table_new (NULL, NULL),
+      .entries = safeguard_office_entries_new (),
       .meeting_days
       = g_hash_table_new_full (g_str_hash, g_str_equal, NULL, (GDestroyNotify)g_array_unref),
   };
@@ -38,7 +38,7 @@ safeguard_office_free (SafeguardOffice *self)
 {
   GHashTable *tables[]
       = {self->keys,     self->fits,         self->told,         self->agencies, self->groups,
-         self->meetings, self->meeting_refs, self->meeting_days, self->entered};
+         self->meetings, self->meeting_refs, self->meeting_days, self->entries};
 
   for (guint i = 0; i < G_N_ELEMENTS (tables); i++)
     g_hash_table_unref (tables[i]);
@@ -54,15 +54,26 @@ safeguard_office_free (SafeguardOffice *self)
 }
 
 const char *
+safeguard_office_fold_once (SafeguardOffice *self, const char *text)
+{
+  char buffer[SAFEGUARD_FOLDED_SIZE (128)];
+  gsize size = SAFEGUARD_FOLDED_SIZE (strlen (text));
+  g_autofree char *large = size > sizeof buffer ? g_malloc (size) : NULL;
+  char *folded = large != NULL ? large : buffer;
+
+  safeguard_office_fold_into (text, folded);
+
+  return g_string_chunk_insert_const (self->texts, folded);
+}
+
+const char *
 safeguard_office_key (SafeguardOffice *self, const char *text)
 {
   char *key = g_hash_table_lookup (self->keys, text);
 
   if (key == NULL)
     {
-      g_autofree char *folded = safeguard_office_fold (text);
-
-      key = g_string_chunk_insert_const (self->texts, folded);
+      key = (char *)safeguard_office_fold_once (self, text);
       g_hash_table_insert (self->keys, g_string_chunk_insert (self->texts, text), key);
     }
 

@@ -14,6 +14,8 @@ measure_blank (const char *text, gsize length)
 {
   if (length > 0 && g_ascii_isspace (*text))
     return 1;
+  if (length == 0 || (guchar)*text < 0x80)
+    return 0;
   for (guint i = 0; i < G_N_ELEMENTS (blanks); i++)
     if (length >= strlen (blanks[i]) && memcmp (text, blanks[i], strlen (blanks[i])) == 0)
       return strlen (blanks[i]);

@@ -100,6 +100,13 @@ class YearTest(unittest.TestCase):
         self.assertIn(b'=1+1', written)
         self.assertNotIn(b'<f>', written)
 
+    def test_an_agenda_in_word(self):
+        with tempfile.TemporaryDirectory() as folder:
+            path = pathlib.Path(folder, 'agenda.docx')
+            safeguard.Year(OFFICE, on=DAY).to_docx(path, group='Practice Group')
+            with zipfile.ZipFile(path) as file:
+                self.assertIn(b'>Agenda: Practice Group<', file.read('word/document.xml'))
+
     def test_a_workbook_never_replaces_an_input(self):
         with tempfile.TemporaryDirectory() as folder:
             path, link = pathlib.Path(folder, 'records.xlsx'), pathlib.Path(folder, 'link.xlsx')

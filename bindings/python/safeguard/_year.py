@@ -1,13 +1,16 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
 """A partnership's year, read from its business unit's records."""
+import base64
 import copy
 import datetime
 from typing import Any, Dict, Iterable, List, Mapping, NamedTuple, Optional, Union
 
+from . import _library
 from ._door import Answer, Door
 from ._error import refusal
-from ._files import File
+from ._files import File, check_output
 from ._office import OfficeSubject, find_files, name_files
+from ._request import Path
 from ._table import DAY, NUMBER, TEXT, WHOLE, Table
 
 _KINDS = {'text': TEXT, 'day': DAY, 'count': WHOLE, 'number': NUMBER, 'percent': NUMBER, 'pence': 'Int64',
@@ -109,6 +112,15 @@ class Year(OfficeSubject):
     def to_pandas(self, name: str, **keys: Any) -> Any:
         """Returns `table()` as a DataFrame."""
         return self.table(name, **keys).to_pandas()
+
+    def to_docx(self, path: Path, *, force: bool = False, **keys: Any) -> None:
+        """Saves the agenda for the next meeting of `group` as a Word file.
+
+        Only its owner can read it. An agenda that has been edited is replaced only with force=True.
+        """
+        target = check_output(path, force, 'Word file')
+        answer = self._ask(**{**keys, 'docx': True})
+        _library.write_private_file(target, base64.b64decode(answer['docx']), self._inputs, force)
 
     def to_html(self, **keys: Any) -> str:
         """Returns an HTML page to print or email. It covers every group, unless `group` is given."""
