@@ -7,6 +7,8 @@
  * table of the kind "fund", but is found and read separately because the order of its rows, its
  * headings and its totals all carry meaning. */
 
+#define SAFEGUARD_BUDGET_MAX_POUNDS 1e10
+
 typedef enum
 {
   SAFEGUARD_SIDE_UNKNOWN,

@@ -37,7 +37,7 @@ safeguard_office_parse_amount (const char *text, double *pounds)
     *pounds = -*pounds;
   *pounds *= is_thousands ? 1000 : 1;
 
-  return ABS (*pounds) < 1e10;
+  return ABS (*pounds) < SAFEGUARD_BUDGET_MAX_POUNDS;
 }
 
 SafeguardBudgetSide

@@ -33,6 +33,24 @@ typedef struct
 
 /* --- columns */
 
+/* Whether @token of @text is a unit, unlike the "K" in "K Smith" or the "000" in "£250 000". */
+static gboolean
+is_unit (const char *text, const SafeguardToken *token, const SafeguardToken *before)
+{
+  guint from = before != NULL ? before->end : 0;
+
+  if (g_strstr_len (text + from, token->start - from, "£") != NULL)
+    return TRUE;
+  if (strcmp (token->word, "k") != 0)
+    return before == NULL || before->digits == 0 || token->mark == '(' || token->mark == '\''
+           || (token->is_spaced && token->digits > 0 && strcmp (token[1].word, "s") == 0);
+  if (before != NULL && (before->digits > 0 || safeguard_office_match ("pounds", before) > 0))
+    return before->digits == 0 || (token->mark == '(' && text[token->end] == ')');
+
+  return text[token->end] == ')' ? token->mark == '('
+                                 : text[token->end] == '\0' && text[token->start] == 'k';
+}
+
 static gboolean
 says_thousands (const char *text)
 {
@@ -40,9 +58,7 @@ says_thousands (const char *text)
 
   SAFEGUARD_OFFICE_FOREACH (SafeguardToken, token, tokens)
     if (safeguard_office_match ("thousands", token) > 0
-        && ((gpointer)token == tokens->data || token[-1].digits == 0
-            || (token->is_spaced && token->digits > 0)
-            || (token->start >= 2 && (guchar)text[token->start - 1] >= 0x80)))
+        && is_unit (text, token, (gpointer)token != tokens->data ? token - 1 : NULL))
       return TRUE;
 
   return FALSE;
@@ -73,6 +89,9 @@ get_pence (const Amounts *amounts, const SafeguardBudgetLine *line, gint64 *penc
   if (!safeguard_office_parse_amount (text, &pounds))
     return FALSE;
   pounds *= strpbrk (text, "kK") != NULL ? 1 : amounts->scale;
+  /* A larger amount could overflow a total. */
+  if (ABS (pounds) >= SAFEGUARD_BUDGET_MAX_POUNDS)
+    return FALSE;
   *pence = (gint64)(pounds * 100 + (pounds < 0 ? -0.5 : 0.5));
 
   return TRUE;

@@ -189,6 +189,15 @@ class Budgets(unittest.TestCase):
                 self.assertEqual(pounds(answer), (8000, 102000, 74750))
                 self.assertEqual(faults(answer), [])
 
+    def test_only_a_unit_means_thousands(self):
+        for title, scale in (('Prepared by K Smith', 1), ('Budget holder: Jo K', 1), ('Budget (K Smith)', 1),
+                             ('Budget of £250 000', 1), ('Budget of 250k', 1), ("Budget in £'000", 1000),
+                             ('Budget (£k)', 1000), ('Budget 2026/27 £000s', 1000), ('Budget 2026/27 (000s)', 1000),
+                             ('Budget in thousands', 1000), ('Budget, GBP k', 1000)):
+            with self.subTest(title):
+                answer = year({'budget.csv': f'"{title}"\n{SECTIONS}'})
+                self.assertEqual(pounds(answer), (0, 102000 * scale, 74750 * scale))
+
     def test_a_budget_is_never_spent(self):
         answer = year({'Sheet.csv': SECTIONS.replace('Actual', 'Forecast')})
         self.assertEqual(pounds(answer), (0, 0, 0))
