@@ -173,10 +173,8 @@ find_ended (const SafeguardLayers *layers, GListModel *citations)
   return NULL;
 }
 
-/* The document that has the area's process, if we do not include it; or NULL. The model's stages
- * do not replace a named local document. */
-static const char *
-find_reference (SafeguardDisputeRuling *self)
+const char *
+safeguard_dispute_ruling_find_reference (SafeguardDisputeRuling *self)
 {
   if (!safeguard_procedure_is_suggested (self->ladder->procedure))
     return safeguard_procedure_get_reference (self->ladder->procedure)->name;
@@ -202,7 +200,7 @@ add_doubts (SafeguardDisputeRuling *self, SafeguardSummaryParts *out)
   const SafeguardProcedure *procedure = self->ladder->procedure;
   SafeguardPack *ended
       = find_ended (self->escalation->layers, safeguard_procedure_get_citations (procedure));
-  const char *reference = find_reference (self);
+  const char *reference = safeguard_dispute_ruling_find_reference (self);
   guint year;
   guint month;
   guint day;

@@ -139,6 +139,9 @@ SafeguardDisputeRuling *safeguard_dispute_ruling_new (SafeguardEscalation *escal
                                                       SafeguardMoment at);
 /* Its first screen, in the words of the packs. */
 void safeguard_dispute_ruling_summarise (SafeguardRuling *ruling, SafeguardSummaryParts *out);
+/* The document that has the area's process, if we do not include it; or NULL. The model's stages
+ * do not replace a named local document. */
+const char *safeguard_dispute_ruling_find_reference (SafeguardDisputeRuling *self);
 /* Whether the summary leads with the stage and its date, which is suggested or overdue. */
 gboolean safeguard_dispute_has_position (SafeguardProceedingRuling *self);
 /* Whether the stage depends on the words of a note. */

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "safeguard-year-area-records-private.h"
 
+#include "safeguard-escalation-private.h"
 #include "safeguard-proceeding-private.h"
 
 /* Disputes. A row is evaluated as a dispute record with two events, "raised" and "resolved". */
@@ -55,7 +56,8 @@ read_result (SafeguardResult *result, gconstpointer item, SafeguardYearEvaluatio
   /* The sheet's stage numbers are those of the area's own process, not of the model. */
   if (stage == NULL || stage->number == 0 || stage->is_suggested)
     {
-      const char *reference = safeguard_proceeding_ruling_get_reference (ruling);
+      const char *reference
+          = safeguard_dispute_ruling_find_reference (SAFEGUARD_DISPUTE_RULING (ruling));
 
       out->note = g_strdup_printf (
           "the stages and timescales are set by %s, which is not included in libsafeguard",

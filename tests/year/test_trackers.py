@@ -181,6 +181,11 @@ class StoredRecordsTest(unittest.TestCase):
         self.assertEqual([row[0] for row in tables[0]], ['late', 'in time', 'done late'])
         self.assertEqual(tables[1], tables[0])
 
+    def test_a_dispute_names_the_policy_that_is_not_included(self):
+        sheet = {'disputes.csv': [['Ref', 'Raised', 'Raised by', 'Raised with'], ['D1', '2025-10-20', 'Police', 'Health']]}
+        (row,) = rows(run(sheet, '--policy', 'stockport', on='2025-12-31'), 'disputes')
+        self.assertIn('Greater Manchester Escalation Policy', row['note'])
+
     def test_danger_in_a_stored_incident_is_shown(self):
         answer = run({'a.json': record('incident', 'RR1', ('authority-aware', ON), ('immediate-risk', ON))})
         self.assertRegex(' '.join(answer['summary']['lines']), 'Call 999.*RR1')
