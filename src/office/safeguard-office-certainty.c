@@ -271,14 +271,28 @@ safeguard_office_check_columns (SafeguardOffice *self, SafeguardOfficeTable *tab
 
 /* --- the result */
 
+/* Samples are saved with the results, so they must not add personal data that no result has. A
+ * question cannot be answered without them. */
+static gboolean
+may_show_samples (const SafeguardOfficeTable *table, const SafeguardOfficeColumn *column)
+{
+  static const char *const about_people[]
+      = {"incidents", "disputes", "feedback", "bookings", "attendance", NULL};
+  static const char *const free_text[] = {"other", "person", "title", "notes", "outcome", NULL};
+
+  return column->is_asked || column->is_series || !g_strv_contains (about_people, table->kind->name)
+         || (column->field != NULL && !g_strv_contains (free_text, column->field->name));
+}
+
 static const char **
 list_samples (SafeguardOffice *self,
               const SafeguardOfficeTable *table,
               const SafeguardOfficeColumn *column)
 {
   g_autoptr (GPtrArray) samples = g_ptr_array_new ();
+  guint n_rows = may_show_samples (table, column) ? MIN (table->rows->len, SAMPLE_ROWS) : 0;
 
-  for (guint i = 0; i < MIN (table->rows->len, SAMPLE_ROWS) && samples->len < MAX_SAMPLES; i++)
+  for (guint i = 0; i < n_rows && samples->len < MAX_SAMPLES; i++)
     {
       const char *text = safeguard_office_cell (get_row (table, i), column->index);
       g_autofree char *start

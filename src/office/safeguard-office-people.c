@@ -295,7 +295,7 @@ safeguard_office_find_people (SafeguardOffice *self, SafeguardOfficeTable *table
         if (safeguard_office_mentions ("partner-word", safeguard_office_cell (row, column->index)))
           {
             set_field (table, column, "agency");
-            safeguard_office_doubt_column (self, column, "its heading is not one that I know");
+            safeguard_office_doubt_column (self, column, "its heading is not a known name");
             return;
           }
   replace_people (self, table, person);

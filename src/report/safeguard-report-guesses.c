@@ -49,6 +49,9 @@ safeguard_report_lacks_rows (const SafeguardYearlyReport *self, const char *tabl
 static gboolean
 has_guess (const SafeguardYearRecords *records, const char *kind)
 {
+  SAFEGUARD_OFFICE_FOREACH (SafeguardYearQuestion, question, records->questions)
+    if (question->is_about_values && g_str_equal (question->kind, kind))
+      return TRUE;
   SAFEGUARD_OFFICE_FOREACH (SafeguardYearColumn, column, records->columns)
     if (column->certainty == SAFEGUARD_YEAR_GUESSED && !column->is_harmless
         && g_str_equal (column->kind, kind))

@@ -138,6 +138,17 @@ class ColumnsTest(Folder):
         self.assertIn('odd.csv', json.dumps(answer['not_read']))
 
 
+class PrivacyTest(Folder):
+    def test_samples_add_no_personal_data(self):
+        self.write('Ref,Child name,DOB,Address,Date notified,Rapid review sent,Decision,Notes\n'
+                   'RR1,Alice Zed,01/02/2015,1 Zed Road,03/09/2025,20/09/2025,NFA,Mrs Zed was informed\n'
+                   'RR2,Bob Zed,01/03/2014,2 Zed Road,03/10/2025,20/10/2025,NFA,\n', 'reviews.csv')
+        answer = self.year()
+        self.assertNotRegex(json.dumps(answer), 'Zed|2015')
+        samples = {row['heading']: row['samples'] for row in answer['tables']['check']['rows']}
+        self.assertEqual(samples['Date notified'], '03/09/2025 | 03/10/2025')
+
+
 class CopiesTest(Folder):
     def check(self, pounds, n_questions):
         self.assertEqual((self.report()['fund']['spending'], len(self.year()['questions'])), (pounds, n_questions))
@@ -217,6 +228,11 @@ class ReportTest(Folder):
         self.write(LEDGER.replace('Amount', 'Amount claimed') + PAYMENTS[0], 'fund.csv')
         report = self.report()
         self.assertEqual((report['risks']['open_at_the_end'], report['fund']['spending']), (None, None))
+
+    def test_a_guessed_value_is_named_as_what_is_missing(self):
+        self.write('Line,Budget,Actual\nWidgets,900,900\nGadgets,800,600\n', 'budget 2025-26.csv')
+        missing = {section['id']: section['missing'] for section in self.report()['missing']}
+        self.assertIn('questions', missing['money'])
 
     def test_guessed_text_is_not_published(self):
         self.write('Ref,Action,Owner,Raised,Due,Status,Family theme\n' + ROWS.replace('\n', ',Neglect\n'))
