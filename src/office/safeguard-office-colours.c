@@ -191,6 +191,7 @@ ask (const SafeguardOfficeLine *line, guint look)
       answers);
 
   question->kind = kind;
+  question->is_about_values = TRUE;
   question->n_affected++;
 }
 

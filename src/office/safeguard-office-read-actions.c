@@ -161,6 +161,19 @@ check_days (const SafeguardOfficeLine *line, SafeguardYearAction *action)
                              "the action was closed before the date it was raised");
 }
 
+/* Only an .xls file has named sheets with no formatting. Its formulas are read as empty cells. */
+static void
+check_for_formula (const SafeguardOfficeLine *line, const SafeguardYearAction *action)
+{
+  const SafeguardOfficeSheet *sheet = line->table->sheet;
+
+  if (sheet->sheet != NULL && sheet->formatting == NULL && action->due == 0 && action->ended == 0
+      && safeguard_office_has (line, "due") && *safeguard_office_get (line, "due") == '\0')
+    safeguard_office_warn (line->office, safeguard_office_place (line, "due"),
+                           "this due date is empty, or is a formula that cannot be read. Save the "
+                           "file as .xlsx");
+}
+
 static gboolean
 read_action (SafeguardOfficeLine *line, gpointer origins)
 {
@@ -196,6 +209,7 @@ read_action (SafeguardOfficeLine *line, gpointer origins)
                                                     safeguard_office_get (line, "status"));
   action.ended = safeguard_office_close_by_colour (line, action.ended);
   check_days (line, &action);
+  check_for_formula (line, &action);
   g_array_append_val (line->office->records->actions, action);
 
   return TRUE;

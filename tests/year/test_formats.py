@@ -61,11 +61,11 @@ def edit(book, old, new):
     return result.getvalue()
 
 
-def year(files, *options):
+def year(files, *options, command='year'):
     with tempfile.TemporaryDirectory() as folder:
         for name, content in files.items():
             pathlib.Path(folder, name).write_bytes(to_bytes(content))
-        done = subprocess.run([os.environ['SAFEGUARD'], 'year', folder, '--on', '2026-12-21', '--json', *options],
+        done = subprocess.run([os.environ['SAFEGUARD'], command, folder, '--on', '2026-12-21', '--json', *options],
                               capture_output=True, text=True, check=False)
     assert done.returncode == 0, done.stderr + done.stdout
     return json.loads(done.stdout)
@@ -208,6 +208,15 @@ class ColourTest(unittest.TestCase):
                 for line, expected in zip(question['lines'], (2, 3)):
                     answer = year({'a.xlsx': book, 'safeguard-year.txt': line})
                     self.assertEqual((answer['actions']['late'], answer['questions']), (expected, []))
+
+    def test_the_report_waits_for_the_answer(self):
+        files = {'a.xlsx': paint(workbook([row + ['Neglect' if i else 'Priority'] for i, row in enumerate(actions(3))]), [2])}
+        (question,) = year(files)['questions']
+        before, after = (year({**files, 'safeguard-year.txt': line}, '--year', '2026-27', command='report')
+                         for line in ('format 1', question['lines'][0]))
+        self.assertNotIn('actions_by_priority', before['tables'])
+        self.assertIn('questions', {one['id']: one['missing'] for one in before['missing']}['priorities'])
+        self.assertEqual(after['tables']['actions_by_priority']['rows'][0]['open_at_the_end'], 2)
 
     def test_decoration_is_not_asked_about(self):
         rated = workbook(actions(3))
@@ -355,6 +364,16 @@ class OldWorkbookTest(unittest.TestCase):
         else:
             self.assertIn('save this file as .xlsx', summary(answer))
         self.assertIn('save this file as .xlsx', summary(year({'a.csv': TRACKER, 'old.xls': to_bytes(book)[:700]})))
+
+    @unittest.skipUnless(os.environ['READS_XLS'] == 'true', 'this build has no FreeXL')
+    def test_a_due_date_from_a_formula_in_xls_may_have_passed(self):
+        book = xlwt.Workbook()
+        sheet = book.add_sheet('Actions')
+        for r, row in enumerate([HEADINGS, ['A1', TASKS[0], 'Police', FUTURE, 'Open'],
+                                 ['A2', TASKS[1], 'Police', xlwt.Formula('46000+30'), 'Open']]):
+            for c, value in enumerate(row):
+                sheet.write(r, c, value)
+        self.assertFalse(year({'old.xls': book})['actions']['all_understood'])
 
     def test_other_files_that_are_called_xls(self):
         page = ('<html><table><tr><th>Ref<th>Action<th>Owner<th>Due<tr><td>A1<td>Write the guide<td>Police'
