@@ -210,7 +210,8 @@ class ColourTest(unittest.TestCase):
                     self.assertEqual((answer['actions']['late'], answer['questions']), (expected, []))
 
     def test_the_report_waits_for_the_answer(self):
-        files = {'a.xlsx': paint(workbook([row + ['Neglect' if i else 'Priority'] for i, row in enumerate(actions(3))]), [2])}
+        rows = [row + ['Neglect' if i else 'Priority'] for i, row in enumerate(actions(3))]
+        files = {'a.xlsx': paint(workbook(rows), [2])}
         (question,) = year(files)['questions']
         before, after = (year({**files, 'safeguard-year.txt': line}, '--year', '2026-27', command='report')
                          for line in ('format 1', question['lines'][0]))

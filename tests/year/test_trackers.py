@@ -182,7 +182,8 @@ class StoredRecordsTest(unittest.TestCase):
         self.assertEqual(tables[1], tables[0])
 
     def test_a_dispute_names_the_policy_that_is_not_included(self):
-        sheet = {'disputes.csv': [['Ref', 'Raised', 'Raised by', 'Raised with'], ['D1', '2025-10-20', 'Police', 'Health']]}
+        sheet = {'disputes.csv': [['Ref', 'Raised', 'Raised by', 'Raised with'],
+                                  ['D1', '2025-10-20', 'Police', 'Health']]}
         (row,) = rows(run(sheet, '--policy', 'stockport', on='2025-12-31'), 'disputes')
         self.assertIn('Greater Manchester Escalation Policy', row['note'])
 
