@@ -192,6 +192,7 @@ static const SafeguardTemplateSheet unmarked_sheets[] = {
      {{"Date", {"@10/4"}},
       {"Kind", {"Contribution"}},
       {"Agency or supplier", {"Police"}},
+      {"For"},
       {"Amount", {"£41000"}}}},
     {NULL},
 };

@@ -100,6 +100,7 @@ class NewWorkbook(unittest.TestCase):
         self.book['Fund']['C2'] = 'Police'
         rows = self.rows()
         self.assertEqual(rows['actions'], [])
+        self.assertNotIn('fund', [source['kind'] for source in self.answer()['sources']])
         self.assertEqual(self.answer()['choices']['owners'], ['Health'])
 
     def test_it_is_read_without_a_question_or_a_fault_when_filled_in(self):
