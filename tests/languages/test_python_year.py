@@ -103,9 +103,9 @@ class YearTest(unittest.TestCase):
     def test_an_agenda_in_word(self):
         with tempfile.TemporaryDirectory() as folder:
             path = pathlib.Path(folder, 'agenda.docx')
-            safeguard.Year(OFFICE, on=DAY).to_docx(path, group='Practice Group')
+            safeguard.Year(OFFICE, on=DAY).to_docx(path, group='Practice Review Group')
             with zipfile.ZipFile(path) as file:
-                self.assertIn(b'>Agenda: Practice Group<', file.read('word/document.xml'))
+                self.assertIn(b'>Agenda: Practice Review Group<', file.read('word/document.xml'))
 
     def test_a_workbook_never_replaces_an_input(self):
         with tempfile.TemporaryDirectory() as folder:
