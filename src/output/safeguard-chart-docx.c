@@ -8,9 +8,6 @@
 #include "safeguard-docx-package-private.h"
 #include "safeguard-markup-writer-private.h"
 
-/* Lines with more points than this have no labels, which would overlap. */
-#define MAX_LABELLED_POINTS 13
-
 /* clang-format off */
 #define FILL(colour) "<a:solidFill><a:srgbClr val='" colour "'/></a:solidFill>"
 #define OUTLINE(colour) "<a:ln w='9525'>" FILL (colour) "</a:ln>"
@@ -55,13 +52,6 @@ get_format_code (const SafeguardChart *chart, gboolean with_fractions)
   return with_fractions ? "#,##0.0" : "#,##0";
 }
 
-static gboolean
-has_labels (const SafeguardChart *chart)
-{
-  return chart->type != SAFEGUARD_CHART_LINE
-         || (chart->n_series == 1 && chart->n_categories <= MAX_LABELLED_POINTS);
-}
-
 /* --- series */
 
 static void
@@ -80,26 +70,14 @@ add_strings (GString *xml, char *const *strings, guint n)
 static void
 add_appearance (GString *xml, const SafeguardChart *chart, guint series)
 {
-  static const char *const dashes[] = {"solid", "dash", "sysDot", "dashDot"};
-  static const char *const markers[] = {"circle", "square", "triangle", "diamond"};
-  const char *colour = safeguard_chart_get_colour (chart, series);
-
   /* clang-format off */
-  if (chart->type == SAFEGUARD_CHART_LINE)
-    g_string_append_printf (xml,
-      "<c:spPr><a:ln w='25400'>" FILL ("%s") "<a:prstDash val='%s'/></a:ln></c:spPr>"
-      "<c:marker><c:symbol val='%s'/><c:size val='7'/><c:spPr>" FILL ("%s") OUTLINE ("%s") "</c:spPr></c:marker>",
-      colour, dashes[series], markers[series], colour, colour);
-  else
-    g_string_append_printf (xml,
-      "<c:spPr>" FILL ("%s") OUTLINE ("1F3864") "</c:spPr><c:invertIfNegative val='0'/>", colour);
-  if (has_labels (chart))
-    g_string_append_printf (xml,
-      "<c:dLbls><c:numFmt formatCode='%s' sourceLinked='0'/>"
-      "<c:spPr><a:noFill/><a:ln><a:noFill/></a:ln></c:spPr>" TEXT_STYLE "<c:dLblPos val='%s'/>"
-      "<c:showLegendKey val='0'/><c:showVal val='1'/><c:showCatName val='0'/>"
-      "<c:showSerName val='0'/><c:showPercent val='0'/><c:showBubbleSize val='0'/></c:dLbls>",
-      get_format_code (chart, has_fractions (chart)), chart->type == SAFEGUARD_CHART_LINE ? "t" : "outEnd");
+  g_string_append_printf (xml,
+    "<c:spPr>" FILL ("%s") OUTLINE ("1F3864") "</c:spPr><c:invertIfNegative val='0'/>"
+    "<c:dLbls><c:numFmt formatCode='%s' sourceLinked='0'/>"
+    "<c:spPr><a:noFill/><a:ln><a:noFill/></a:ln></c:spPr>" TEXT_STYLE "<c:dLblPos val='outEnd'/>"
+    "<c:showLegendKey val='0'/><c:showVal val='1'/><c:showCatName val='0'/>"
+    "<c:showSerName val='0'/><c:showPercent val='0'/><c:showBubbleSize val='0'/></c:dLbls>",
+    safeguard_chart_get_colour (series), get_format_code (chart, has_fractions (chart)));
   /* clang-format on */
 }
 
@@ -130,8 +108,7 @@ add_series (GString *xml, const SafeguardChart *chart, guint index)
         add_value (xml, chart, series->values[i]);
         g_string_append (xml, "</c:v></c:pt>");
       }
-  g_string_append_printf (xml, "</c:numCache></c:numRef></c:val>%s</c:ser>",
-                          chart->type == SAFEGUARD_CHART_LINE ? "<c:smooth val='0'/>" : "");
+  g_string_append (xml, "</c:numCache></c:numRef></c:val></c:ser>");
 }
 
 /* --- the plot */
@@ -139,50 +116,35 @@ add_series (GString *xml, const SafeguardChart *chart, guint index)
 static void
 add_plot (GString *xml, const SafeguardChart *chart)
 {
-  gboolean is_line = chart->type == SAFEGUARD_CHART_LINE;
-
-  if (is_line)
-    g_string_append (xml, "<c:lineChart><c:grouping val='standard'/>");
-  else
-    g_string_append_printf (xml, "<c:barChart><c:barDir val='%s'/><c:grouping val='clustered'/>",
-                            chart->type == SAFEGUARD_CHART_BAR ? "bar" : "col");
-  g_string_append (xml, "<c:varyColors val='0'/>");
+  g_string_append (xml, "<c:barChart><c:barDir val='bar'/><c:grouping val='clustered'/>"
+                        "<c:varyColors val='0'/>");
   for (guint i = 0; i < chart->n_series; i++)
     add_series (xml, chart, i);
-  g_string_append (xml, is_line ? "<c:marker val='1'/>" AXES "</c:lineChart>"
-                                : "<c:gapWidth val='60'/>" AXES "</c:barChart>");
+  g_string_append (xml, "<c:gapWidth val='60'/>" AXES "</c:barChart>");
 }
 
-/* The axis includes 0, so that differences are not exaggerated. It is hidden if every value has a
- * label. */
+/* The axis includes 0, so that differences are not exaggerated. It is hidden, because every
+ * value has a label. */
 static void
 add_axes (GString *xml, const SafeguardChart *chart)
 {
-  gboolean is_bar = chart->type == SAFEGUARD_CHART_BAR;
-  gboolean is_labelled = has_labels (chart);
   double low, high;
 
   safeguard_chart_get_range (chart, &low, &high);
 
-  /* Otherwise a count of up to 3 would have marks at 0.5, shown as 1. */
-  gboolean has_unit_steps = chart->format == SAFEGUARD_COLUMN_COUNT && high - low <= 8;
-
   /* clang-format off */
-  g_string_append_printf (xml,
-    "<c:catAx><c:axId val='1001'/><c:scaling><c:orientation val='%s'/></c:scaling><c:delete val='0'/>"
-    "<c:axPos val='%s'/><c:numFmt formatCode='General' sourceLinked='0'/><c:majorTickMark val='none'/>"
+  g_string_append (xml,
+    "<c:catAx><c:axId val='1001'/><c:scaling><c:orientation val='maxMin'/></c:scaling><c:delete val='0'/>"
+    "<c:axPos val='l'/><c:numFmt formatCode='General' sourceLinked='0'/><c:majorTickMark val='none'/>"
     "<c:minorTickMark val='none'/><c:tickLblPos val='low'/><c:spPr>" OUTLINE ("595959") "</c:spPr>" TEXT_STYLE
     "<c:crossAx val='1002'/><c:crosses val='autoZero'/><c:auto val='0'/><c:lblAlgn val='ctr'/>"
-    "<c:lblOffset val='100'/>%s<c:noMultiLvlLbl val='1'/></c:catAx>",
-    is_bar ? "maxMin" : "minMax", is_bar ? "l" : "b", is_bar ? "<c:tickLblSkip val='1'/>" : "");
+    "<c:lblOffset val='100'/><c:tickLblSkip val='1'/><c:noMultiLvlLbl val='1'/></c:catAx>");
   g_string_append_printf (xml,
-    "<c:valAx><c:axId val='1002'/><c:scaling><c:orientation val='minMax'/>%s</c:scaling><c:delete val='%d'/>"
-    "<c:axPos val='%s'/>%s<c:numFmt formatCode='%s' sourceLinked='0'/><c:majorTickMark val='none'/>"
+    "<c:valAx><c:axId val='1002'/><c:scaling><c:orientation val='minMax'/>%s</c:scaling><c:delete val='1'/>"
+    "<c:axPos val='t'/><c:numFmt formatCode='%s' sourceLinked='0'/><c:majorTickMark val='none'/>"
     "<c:minorTickMark val='none'/><c:tickLblPos val='nextTo'/><c:spPr><a:ln><a:noFill/></a:ln></c:spPr>" TEXT_STYLE
-    "<c:crossAx val='1001'/><c:crosses val='autoZero'/><c:crossBetween val='between'/>%s</c:valAx>",
-    low >= 0 ? "<c:min val='0'/>" : high <= 0 ? "<c:max val='0'/>" : "", is_labelled, is_bar ? "t" : "l",
-    is_labelled ? "" : "<c:majorGridlines><c:spPr>" OUTLINE ("D9D9D9") "</c:spPr></c:majorGridlines>",
-    get_format_code (chart, high - low <= 8 && !has_unit_steps), has_unit_steps ? "<c:majorUnit val='1'/>" : "");
+    "<c:crossAx val='1001'/><c:crosses val='autoZero'/><c:crossBetween val='between'/></c:valAx>",
+    low >= 0 ? "<c:min val='0'/>" : high <= 0 ? "<c:max val='0'/>" : "", get_format_code (chart, FALSE));
   /* clang-format on */
 }
 

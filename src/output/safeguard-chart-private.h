@@ -3,14 +3,7 @@
 
 #include <safeguard/safeguard.h>
 
-/* The data of a chart in a paper. Every string is copied. */
-
-typedef enum
-{
-  SAFEGUARD_CHART_BAR,    /* horizontal, for long category names such as agencies */
-  SAFEGUARD_CHART_COLUMN, /* vertical, for up to about 8 short categories such as years */
-  SAFEGUARD_CHART_LINE,
-} SafeguardChartType;
+/* The data of a horizontal bar chart in a paper. Every string is copied. */
 
 /* No more series than this can be distinguished in black and white. */
 #define SAFEGUARD_CHART_MAX_SERIES 4
@@ -23,7 +16,6 @@ typedef struct
 
 typedef struct
 {
-  SafeguardChartType type;
   SafeguardColumnType format;
   char *title, *alt_text;
   char **categories;
@@ -34,8 +26,7 @@ typedef struct
 /* @format is a type of number, and the values are in the same unit as in a table's column of that
  * type. @alt_text says what the chart shows, for people who cannot see it. @categories ends in
  * NULL. */
-SafeguardChart *safeguard_chart_new (SafeguardChartType type,
-                                     const char *title,
+SafeguardChart *safeguard_chart_new (const char *title,
                                      const char *alt_text,
                                      SafeguardColumnType format,
                                      const char *const *categories);
@@ -49,4 +40,4 @@ void safeguard_chart_add_series (SafeguardChart *self, const char *name, const d
 /* Gets the lowest and highest values, widened to include 0. Returns FALSE if all are missing. */
 gboolean safeguard_chart_get_range (const SafeguardChart *self, double *low, double *high);
 /* The colour of a series as RRGGBB. The colours differ in lightness. */
-const char *safeguard_chart_get_colour (const SafeguardChart *self, guint series);
+const char *safeguard_chart_get_colour (guint series);

@@ -4,15 +4,13 @@
 #include <math.h>
 
 SafeguardChart *
-safeguard_chart_new (SafeguardChartType type,
-                     const char *title,
+safeguard_chart_new (const char *title,
                      const char *alt_text,
                      SafeguardColumnType format,
                      const char *const *categories)
 {
   SafeguardChart *self = g_new0 (SafeguardChart, 1);
 
-  self->type = type;
   self->format = format;
   self->title = g_strdup (title);
   self->alt_text = g_strdup (alt_text != NULL ? alt_text : title);
@@ -64,11 +62,9 @@ safeguard_chart_get_range (const SafeguardChart *self, double *low, double *high
 }
 
 const char *
-safeguard_chart_get_colour (const SafeguardChart *self, guint series)
+safeguard_chart_get_colour (guint series)
 {
   static const char *const fills[] = {"1F3864", "B4C7E7", "C55A11", "FFFFFF"};
-  /* A pale line is hard to see, so lines also differ in their dashes and markers. */
-  static const char *const lines[] = {"1F3864", "C55A11", "595959", "2E75B6"};
 
-  return (self->type == SAFEGUARD_CHART_LINE ? lines : fills)[series];
+  return fills[series];
 }

@@ -11,7 +11,6 @@
 
 #define LABEL_WIDTH 2900
 #define LINE_HEIGHT 300
-#define CHART_HEIGHT 3900
 #define MAX_CHART_HEIGHT 13000
 /* Drawings are measured in English Metric Units. */
 #define EMU_PER_TWIP 635u
@@ -159,9 +158,6 @@ add_contents (GString *xml,
 static guint
 get_chart_height (const SafeguardChart *chart)
 {
-  if (chart->type != SAFEGUARD_CHART_BAR)
-    return CHART_HEIGHT;
-
   return MIN (MAX_CHART_HEIGHT, (chart->n_series > 1 ? 1300 : 900)
                                     + chart->n_categories * (140 + 240 * chart->n_series));
 }

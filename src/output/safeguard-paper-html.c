@@ -33,9 +33,6 @@ static const char style[]
       ".chart{margin:0 0 1em;overflow-x:auto}.chart th,.chart td{vertical-align:middle}\n"
       ".chart svg{display:block;width:100%;height:1.2em}.bar{width:50%}.bars th,.bars "
       "td{border:0}\n"
-      ".columns table{table-layout:fixed;min-width:30em}.corner{width:20%}.plot svg{height:12em}\n"
-      ".columns td,.columns th[scope=col]{text-align:center;padding:.3em 0}\n"
-      ".chart .key{display:inline-block;width:1.6em;height:.8em;margin-right:.4em}\n"
       "hr{margin:2em 0}@media print{hr{break-after:page;border:0;margin:0}}\n"
       "</style>\n";
 

@@ -97,8 +97,7 @@ draw (const SafeguardPublicTable *table, const Design *design)
 
   g_autofree char *alt_text = g_strdup_printf ("Bar chart. %s. It is drawn from the table “%s”.",
                                                design->title, table->listing->title);
-  SafeguardChart *chart
-      = safeguard_chart_new (SAFEGUARD_CHART_BAR, design->title, alt_text, design->format, labels);
+  SafeguardChart *chart = safeguard_chart_new (design->title, alt_text, design->format, labels);
 
   for (guint series = 0; series < n_series; series++)
     {

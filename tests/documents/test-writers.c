@@ -344,8 +344,7 @@ make_report (void)
   const SafeguardListingColumn columns[] = {{"a", "Agency", SAFEGUARD_COLUMN_TEXT, FALSE}, {0}};
   SafeguardListing *table = safeguard_listing_new ("table", "Table", columns);
   SafeguardPaper *paper = safeguard_paper_new ();
-  SafeguardChart *empty
-      = safeguard_chart_new (SAFEGUARD_CHART_BAR, "Empty", NULL, SAFEGUARD_COLUMN_COUNT, years);
+  SafeguardChart *empty = safeguard_chart_new ("Empty", NULL, SAFEGUARD_COLUMN_COUNT, years);
 
   safeguard_paper_set_title (paper, "Report");
   safeguard_paper_set_footer (paper, "Report", "Page", "of");
@@ -364,9 +363,9 @@ make_report (void)
   safeguard_paper_add_heading (paper, 1, "Second");
   safeguard_chart_add_series (empty, "None", (const double[]){NAN, NAN, NAN, NAN});
   safeguard_paper_take_chart (paper, empty);
-  for (SafeguardChartType type = SAFEGUARD_CHART_BAR; type <= SAFEGUARD_CHART_LINE; type++)
+  for (guint i = 0; i < G_N_ELEMENTS (formats); i++)
     {
-      SafeguardChart *chart = safeguard_chart_new (type, "Title", "\"Alt\"", formats[type], years);
+      SafeguardChart *chart = safeguard_chart_new ("Title", "\"Alt\"", formats[i], years);
 
       safeguard_chart_add_series (chart, "Here", (const double[]){50, NAN, 0, 75});
       safeguard_chart_add_series (chart, "England", (const double[]){20, 30, -10, 60});
@@ -399,9 +398,7 @@ test_charts (void)
     }
   g_assert_cmpuint (count (html, "<figure"), ==, 3);
   g_assert_cmpuint (count (html, ">Not shown<"), ==, 3);
-  g_assert_cmpuint (count (html, "<circle"), ==, 3 + 4);
-  /* One segment after the gap, three in the whole series, and two keys. */
-  g_assert_cmpuint (count (html, "<line"), ==, 1 + 3 + 2);
+  g_assert_cmpuint (count (html, "<rect"), ==, 3 * (3 + 4));
   g_assert_null (strstr (html, "<A & B>"));
 }
 
