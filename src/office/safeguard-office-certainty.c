@@ -153,6 +153,9 @@ find_doubt (SafeguardOffice *self,
   SafeguardHeadingMatch match
       = safeguard_office_match_column (self, table, column, column->field, &instead);
 
+  if (safeguard_office_column_is (column, "status")
+      && safeguard_office_says_whether_closed (self, table, column))
+    return NULL;
   if (match == SAFEGUARD_HEADING_UNKNOWN)
     return labels_rows (table, column) ? NULL
            : *column->heading == '\0'  ? "it has no heading"

@@ -191,8 +191,18 @@ ask (const SafeguardOfficeLine *line, guint look)
       answers);
 
   question->kind = kind;
-  question->is_about_values = TRUE;
   question->n_affected++;
+  question->is_about_values = TRUE;
+  question->is_about_rows = safeguard_office_table_is (line->table, "actions");
+}
+
+gboolean
+safeguard_office_is_colour_unclear (const SafeguardOfficeLine *line)
+{
+  const SafeguardOfficeColours *colours = line->table->colours;
+
+  return colours != NULL
+         && colours->meanings[find_look (line->table, line->row)] == SAFEGUARD_COLOUR_MEANS_EITHER;
 }
 
 SafeguardDayNumber

@@ -405,14 +405,39 @@ holds_statuses (const SafeguardOfficeTable *table, const SafeguardOfficeColumn *
   return n_statuses > n_filled * MOST;
 }
 
+gboolean
+safeguard_office_says_whether_closed (SafeguardOffice *self,
+                                      const SafeguardOfficeTable *table,
+                                      const SafeguardOfficeColumn *column)
+{
+  const SafeguardOfficeField *end = safeguard_office_find_field (
+      table->kind, safeguard_office_table_is (table, "disputes") ? "settled" : "finished");
+
+  if (end == NULL || column->look.count == 0
+      || safeguard_office_match_column (self, table, column, end, NULL)
+             == SAFEGUARD_HEADING_UNKNOWN)
+    return FALSE;
+  SAFEGUARD_OFFICE_FOREACH (SafeguardOfficeRow, row, table->rows)
+    if (safeguard_office_says ("yes", safeguard_office_cell (row, column->index)))
+      return TRUE;
+
+  return FALSE;
+}
+
 static void
 place_statuses (SafeguardOffice *self, SafeguardOfficeTable *table)
 {
   const SafeguardOfficeField *status = safeguard_office_find_field (table->kind, "status");
 
+  /* A risk's status is read from its notes. */
+  if (safeguard_office_table_is (table, "risks"))
+    status = safeguard_office_find_field (table->kind, "notes");
+
   SAFEGUARD_OFFICE_FOREACH (SafeguardOfficeColumn, column, table->columns)
-    if (status != NULL && safeguard_office_is_unexplained (self, table, column, status)
-        && holds_statuses (table, column))
+    if (status != NULL
+        && ((is_free (table, column) && safeguard_office_says_whether_closed (self, table, column))
+            || (safeguard_office_is_unexplained (self, table, column, status)
+                && holds_statuses (table, column))))
       place (self, table, column, status);
 }
 

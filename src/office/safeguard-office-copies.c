@@ -133,10 +133,10 @@ note_latest (Copy *copy, const SafeguardOfficeColumn *column, const char *text)
 }
 
 static void
-add_facts (Copy *copy, guint index, const guint64 *names)
+add_facts (Copy *copy, const GArray *rows, guint index, const guint64 *names)
 {
   const GArray *columns = copy->table->columns;
-  const SafeguardOfficeRow *row = &g_array_index (copy->table->rows, SafeguardOfficeRow, index);
+  const SafeguardOfficeRow *row = &g_array_index (rows, SafeguardOfficeRow, index);
   gboolean is_fund = safeguard_office_table_is (copy->table, "fund");
   Fact fact = {copy->is_log ? 0 : hash_text (row->section), 1, index};
   guint first = copy->facts->len;
@@ -191,8 +191,9 @@ count_up (GHashTable *counts, guint64 *hash)
   return n;
 }
 
+/* @rows have the columns of the copy's table. */
 static void
-describe_copy (SafeguardOffice *self, Copy *copy)
+describe_copy (SafeguardOffice *self, Copy *copy, const GArray *rows)
 {
   const SafeguardOfficeTable *table = copy->table;
   const SafeguardOfficeSheet *sheet = table->sheet;
@@ -208,8 +209,8 @@ describe_copy (SafeguardOffice *self, Copy *copy)
   copy->counts = g_hash_table_new (g_int64_hash, g_int64_equal);
   for (guint c = 0; c < table->columns->len; c++)
     names[c] = hash_column (copy, &g_array_index (table->columns, SafeguardOfficeColumn, c));
-  for (guint i = 0; i < table->rows->len; i++)
-    add_facts (copy, i, names);
+  for (guint i = 0; i < rows->len; i++)
+    add_facts (copy, rows, i, names);
   SAFEGUARD_OFFICE_FOREACH (Fact, fact, copy->facts)
     {
       count_up (copy->counts, &fact->id);
@@ -321,6 +322,7 @@ ask_about_copy (SafeguardOffice *self,
 
   question->kind = table->kind->name;
   question->n_affected = n_affected;
+  question->is_about_values = TRUE;
 }
 
 static const char *
@@ -361,8 +363,8 @@ leave_out_table (SafeguardOffice *self, const Copy *copy, const Copy *kept, guin
                                           : ""),
         n_own > 0 ? n_own : n_shared);
   table->is_left_out = TRUE;
-  safeguard_office_omit (
-      self, safeguard_office_table_place (table, NULL), FALSE,
+  safeguard_office_omit_briefly (
+      self, safeguard_office_table_place (table, NULL), "a copy",
       is_same ? safeguard_office_print (self, "this table is a copy of %s, so it is counted once",
                                         where)
               : safeguard_office_print (
@@ -392,9 +394,61 @@ leave_out_rows (SafeguardOffice *self, const Copy *copy, const Copy *kept, gbool
                       "I counted %s only once, because both %s and %s have %s. Is that right?",
                       rows, describe_table (self, copy->table), where, n == 1 ? "it" : "them"),
                   n);
-  safeguard_office_omit (self, safeguard_office_table_place (copy->table, NULL), FALSE,
-                         safeguard_office_print (self, "%s %s also in %s, and counted once", rows,
-                                                 n == 1 ? "is" : "are", where));
+  safeguard_office_omit_briefly (self, safeguard_office_table_place (copy->table, NULL),
+                                 safeguard_office_print (self, "%s entered twice", rows),
+                                 safeguard_office_print (self, "%s %s also in %s, and counted once",
+                                                         rows, n == 1 ? "is" : "are", where));
+}
+
+static void
+remove_rows (GArray *rows, const gboolean *is_removed)
+{
+  guint n_left = 0;
+
+  for (guint i = 0; i < rows->len; i++)
+    if (!is_removed[i])
+      g_array_index (rows, SafeguardOfficeRow, n_left++)
+          = g_array_index (rows, SafeguardOfficeRow, i);
+  g_array_set_size (rows, n_left);
+}
+
+/* An export cannot show that a row is struck out. A payment that was entered twice and struck out
+ * once still counts once. */
+static void
+remove_struck_rows (SafeguardOffice *self, Copy *export, const Copy *book, const Copy *struck)
+{
+  g_autoptr (GHashTable) seen = g_hash_table_new (g_int64_hash, g_int64_equal);
+  g_autofree gboolean *is_struck = g_new0 (gboolean, export->table->rows->len + 1);
+  guint n_struck = 0, n_shared = count_shared (export, book, FALSE, NULL);
+
+  SAFEGUARD_OFFICE_FOREACH (Fact, fact, export->facts)
+    {
+      guint n = count_up (seen, &fact->id), n_live = count (book->counts, &fact->id);
+
+      is_struck[fact->row] = n > n_live && n <= n_live + count (struck->counts, &fact->id);
+      n_struck += is_struck[fact->row] ? 1 : 0;
+    }
+  /* A row may be struck out because it has moved to another log. */
+  if (n_struck == 0 || n_shared == 0 || n_shared * 2 < book->facts->len)
+    return;
+  remove_rows (export->table->rows, is_struck);
+  clear_copy (export);
+  export->latest = 0;
+  describe_copy (self, export, export->table->rows);
+}
+
+static void
+apply_struck_rows (SafeguardOffice *self, const GArray *copies, const Copy *book)
+{
+  Copy struck = {book->table};
+
+  if (!book->is_log || book->table->sheet->struck_rows->len == 0)
+    return;
+  describe_copy (self, &struck, book->table->sheet->struck_rows);
+  SAFEGUARD_OFFICE_FOREACH (Copy, export, copies)
+    if (export->is_log && export->table->sheet->formatting == NULL)
+      remove_struck_rows (self, export, book, &struck);
+  clear_copy (&struck);
 }
 
 static void
@@ -404,7 +458,6 @@ compare_with_kept (SafeguardOffice *self, const GArray *copies, const Copy *copy
   const char *answer = safeguard_office_get_mapped (self, "copy", name_copy (self, copy->table));
   g_autofree gboolean *is_repeated = g_new0 (gboolean, rows->len + 1);
   const Copy *first = &g_array_index (copies, Copy, 0);
-  guint n_left = 0;
 
   if (answer != NULL && safeguard_office_says ("no", answer))
     return;
@@ -423,11 +476,7 @@ compare_with_kept (SafeguardOffice *self, const GArray *copies, const Copy *copy
       if (n_shared > 0 && copy->is_log && g_strv_contains (summed_kinds, copy->table->kind->name))
         leave_out_rows (self, copy, kept, is_repeated);
     }
-  for (guint i = 0; i < rows->len; i++)
-    if (!is_repeated[i])
-      g_array_index (rows, SafeguardOfficeRow, n_left++)
-          = g_array_index (rows, SafeguardOfficeRow, i);
-  g_array_set_size (rows, n_left);
+  remove_rows (rows, is_repeated);
 }
 
 void
@@ -447,7 +496,9 @@ safeguard_office_leave_out_copies (SafeguardOffice *self)
       if (copies->len < 2)
         continue;
       SAFEGUARD_OFFICE_FOREACH (Copy, copy, copies)
-        describe_copy (self, copy);
+        describe_copy (self, copy, copy->table->rows);
+      SAFEGUARD_OFFICE_FOREACH (Copy, copy, copies)
+        apply_struck_rows (self, copies, copy);
       g_array_sort (copies, compare_copies);
       SAFEGUARD_OFFICE_FOREACH (Copy, copy, copies)
         compare_with_kept (self, copies, copy);

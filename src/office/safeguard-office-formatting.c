@@ -145,12 +145,13 @@ report_struck_rows (SafeguardOffice *office, const SafeguardOfficeSheet *sheet, 
     g_string_append_printf (numbers, "%s%u", i > 0 ? ", " : "", g_array_index (rows, guint, i));
   if (rows->len > MAX_LISTED_ROWS)
     g_string_append_printf (numbers, " and %u more", rows->len - MAX_LISTED_ROWS);
-  safeguard_office_omit (office, (SafeguardCellPlace){sheet->file, sheet->sheet}, FALSE,
-                         safeguard_office_print (office,
-                                                 rows->len > 1
-                                                     ? "%u struck-out rows are left out (rows %s)"
-                                                     : "%u struck-out row is left out (row %s)",
-                                                 rows->len, numbers->str));
+  safeguard_office_omit_briefly (
+      office, (SafeguardCellPlace){sheet->file, sheet->sheet},
+      safeguard_office_print (office, "%u struck-out row%s", rows->len, rows->len > 1 ? "s" : ""),
+      safeguard_office_print (office,
+                              rows->len > 1 ? "%u struck-out rows are left out (rows %s)"
+                                            : "%u struck-out row is left out (row %s)",
+                              rows->len, numbers->str));
 }
 
 static gboolean
@@ -187,7 +188,8 @@ safeguard_office_leave_out_struck_rows (SafeguardOffice *self, SafeguardOfficeSh
       if (row->number > merged_to && is_all_struck (sheet, row))
         {
           g_array_append_val (struck, row->number);
-          g_free (row->cells);
+          g_array_append_val (sheet->struck_rows, *row);
+          g_ptr_array_add (self->widened, row->cells);
           n_removed++;
           continue;
         }
@@ -432,7 +434,10 @@ safeguard_office_apply_formatting (SafeguardOffice *self, SafeguardOfficeTable *
     {
       n_removed += get_row (&work, i)->n_removed_above;
       if (states[i].is_struck && !states[i].is_update)
-        g_array_append_val (struck, get_row (&work, i)->number);
+        {
+          g_array_append_val (struck, get_row (&work, i)->number);
+          g_array_append_vals (table->sheet->struck_rows, get_row (&work, i), 1);
+        }
       if (states[i].is_struck || states[i].is_update)
         n_removed++;
       else

@@ -446,6 +446,17 @@ rank_group (const SafeguardYearGroup *group)
          + (safeguard_office_mentions ("top-group", group->name) ? 1000 : 0);
 }
 
+/* The first group only decides whose agenda is shown, and a meeting with attendance is over. */
+static gboolean
+may_have_agenda (const SafeguardYearRecords *records)
+{
+  SAFEGUARD_OFFICE_FOREACH (SafeguardYearMeeting, meeting, records->meetings)
+    if (meeting->seats->len == 0)
+      return TRUE;
+
+  return records->items->len > 0;
+}
+
 static void
 ask_first (SafeguardOffice *self)
 {
@@ -491,6 +502,6 @@ safeguard_office_finish_groups (SafeguardOffice *self)
 
   g_array_remove_index (groups, (guint)(first - &g_array_index (groups, SafeguardYearGroup, 0)));
   g_array_prepend_val (groups, moved);
-  if (n_first > 1)
+  if (n_first > 1 && may_have_agenda (self->records))
     ask_first (self);
 }

@@ -295,7 +295,9 @@ safeguard_office_find_people (SafeguardOffice *self, SafeguardOfficeTable *table
         if (safeguard_office_mentions ("partner-word", safeguard_office_cell (row, column->index)))
           {
             set_field (table, column, "agency");
-            safeguard_office_doubt_column (self, column, "its heading is not a known name");
+            if (safeguard_office_match_column (self, table, column, column->field, NULL)
+                != SAFEGUARD_HEADING_KNOWN)
+              safeguard_office_doubt_column (self, column, "its heading is not a known name");
             return;
           }
   replace_people (self, table, person);

@@ -113,6 +113,7 @@ typedef struct
   GHashTable *legend;              /* "Y = attended": what they say of a folded word */
   GHashTable *held;                /* the days that a workbook has as such, by their texts */
   SafeguardFormatting *formatting; /* NULL for a CSV or .xls file */
+  GArray *struck_rows;             /* of SafeguardOfficeRow; they are not in any table */
   SafeguardOfficeMinutes *minutes; /* NULL unless it is from a Word document */
 } SafeguardOfficeSheet;
 
@@ -230,6 +231,12 @@ void safeguard_office_omit (SafeguardOffice *self,
                             SafeguardCellPlace at,
                             gboolean may_hide,
                             const char *reason);
+/* The same for something that hides no action. A summary that has no room for @reason shows
+ * @brief, so that a few rows or a copy are not taken for a whole sheet that was missed. */
+void safeguard_office_omit_briefly (SafeguardOffice *self,
+                                    SafeguardCellPlace at,
+                                    const char *brief,
+                                    const char *reason);
 /* For a sanity check that has failed: makes @column a guess, unless a person has confirmed it.
  * @reason is such as "3 incidents would have been notified before they were known". */
 void safeguard_office_doubt_column (SafeguardOffice *self,
@@ -368,6 +375,10 @@ void safeguard_office_record_columns (SafeguardOffice *self, SafeguardOfficeTabl
 void safeguard_office_place_names (SafeguardOffice *self, SafeguardOfficeTable *table);
 /* ... and, with those names, all. */
 void safeguard_office_place_columns (SafeguardOffice *self, SafeguardOfficeTable *table);
+/* Whether the column is like "Resolved?" beside "Date resolved". */
+gboolean safeguard_office_says_whether_closed (SafeguardOffice *self,
+                                               const SafeguardOfficeTable *table,
+                                               const SafeguardOfficeColumn *column);
 /* Whether the column has no field, and its heading names no field except perhaps @field, which may
  * be NULL. */
 gboolean safeguard_office_is_unexplained (SafeguardOffice *self,
@@ -379,6 +390,10 @@ gboolean safeguard_office_is_unexplained (SafeguardOffice *self,
 void safeguard_office_ask_kind (SafeguardOffice *self, const SafeguardOfficeTable *table);
 /* Call it after all readers have run. */
 void safeguard_office_ask_columns (SafeguardOffice *self, SafeguardOfficeTable *table);
+/* Whether a column that is not a guess closes the row. */
+gboolean safeguard_office_is_certainly_closed (SafeguardOffice *self,
+                                               const SafeguardOfficeTable *table,
+                                               const SafeguardOfficeRow *row);
 /* Puts the question that changes most first. No more can be asked afterwards. */
 void safeguard_office_sort_questions (SafeguardOffice *self);
 
@@ -447,6 +462,9 @@ SafeguardDayNumber safeguard_office_settle_end (const SafeguardOfficeLine *line,
 /* What its status alone says. @day is 0 if the status has no date. */
 SafeguardEnding safeguard_office_get_status (const SafeguardOfficeLine *line,
                                              SafeguardDayNumber *day);
+/* Whether @column is a status that closes the row, as "Yes" or "100%" can. */
+gboolean safeguard_office_status_closes (const SafeguardOfficeLine *line,
+                                         const SafeguardOfficeColumn *column);
 /* Whether its status is "Open", "Overdue" or the like. */
 gboolean safeguard_office_is_said_open (const SafeguardOfficeLine *line);
 gboolean safeguard_office_holds_notes (const SafeguardOfficeColumn *column);

@@ -71,6 +71,9 @@ closes (SafeguardOffice *self,
     return FALSE;
   if (is_closing_date (column) && safeguard_office_is_day (context.held, text))
     return TRUE;
+  if (safeguard_office_status_closes (
+          &(SafeguardOfficeLine){self, (SafeguardOfficeTable *)table, row, context}, column))
+    return TRUE;
 
   return safeguard_office_read_ending (safeguard_office_explain (self, table->sheet, text), NULL,
                                        &context, &date)
@@ -78,10 +81,10 @@ closes (SafeguardOffice *self,
          && (column->field != NULL || date != 0);
 }
 
-static gboolean
-is_certainly_closed (SafeguardOffice *self,
-                     const SafeguardOfficeTable *table,
-                     const SafeguardOfficeRow *row)
+gboolean
+safeguard_office_is_certainly_closed (SafeguardOffice *self,
+                                      const SafeguardOfficeTable *table,
+                                      const SafeguardOfficeRow *row)
 {
   SAFEGUARD_OFFICE_FOREACH (SafeguardOfficeColumn, column, table->columns)
     if (column->doubt == NULL && (is_notes (column) || is_closing_date (column))
@@ -100,7 +103,8 @@ count_closed (SafeguardOffice *self,
   guint n = 0;
 
   SAFEGUARD_OFFICE_FOREACH (SafeguardOfficeRow, row, table->rows)
-    n += closes (self, table, row, column) && !is_certainly_closed (self, table, row);
+    n += closes (self, table, row, column)
+         && !safeguard_office_is_certainly_closed (self, table, row);
 
   return n;
 }
@@ -115,7 +119,7 @@ count_filled (SafeguardOffice *self,
 
   SAFEGUARD_OFFICE_FOREACH (SafeguardOfficeRow, row, table->rows)
     n += *safeguard_office_cell (row, column->index) != '\0'
-         && !(only_open && is_certainly_closed (self, table, row));
+         && !(only_open && safeguard_office_is_certainly_closed (self, table, row));
 
   return n;
 }
@@ -234,9 +238,14 @@ ask_about_guess (SafeguardOffice *self,
     }
 
   guint n_filled = count_filled (self, table, column, FALSE);
-  /* A date that was taken for something harmless may really be a due date. */
-  gboolean could_decide = importance == SAFEGUARD_FIELD_DECIDES
-                          || (can_close && column->field->type == SAFEGUARD_FIELD_DAY);
+  /* A date that was taken for something harmless may really be a due date, unless its heading is a
+   * known name. */
+  gboolean could_decide
+      = importance == SAFEGUARD_FIELD_DECIDES
+        || (can_close && column->field->type == SAFEGUARD_FIELD_DAY
+            && (importance != SAFEGUARD_FIELD_HARMLESS
+                || safeguard_office_match_column (self, table, column, column->field, NULL)
+                       == SAFEGUARD_HEADING_UNKNOWN));
   guint n_open = can_close && could_decide ? count_filled (self, table, column, TRUE) : n_filled;
 
   if (n_filled > 0 && (could_decide || importance == SAFEGUARD_FIELD_MATTERS))

@@ -208,6 +208,7 @@ read_action (SafeguardOfficeLine *line, gpointer origins)
                           && safeguard_office_says (action.is_dropped ? "dropped" : "done",
                                                     safeguard_office_get (line, "status"));
   action.ended = safeguard_office_close_by_colour (line, action.ended);
+  action.may_be_closed = action.ended == 0 && safeguard_office_is_colour_unclear (line);
   check_days (line, &action);
   check_for_formula (line, &action);
   g_array_append_val (line->office->records->actions, action);

@@ -143,6 +143,24 @@ read_direction (const SafeguardOfficeLine *line, const Reading *reading, gint64 
   return is_income;
 }
 
+/* A council's ledger leaves the supplier empty for income, and names the partner in a description.
+ */
+static const char *
+find_payer (const SafeguardOfficeLine *line)
+{
+  const SafeguardOfficeField *party = safeguard_office_find_field (line->table->kind, "party");
+
+  SAFEGUARD_OFFICE_FOREACH (SafeguardOfficeColumn, column, line->table->columns)
+    if (*safeguard_office_cell (line->row, column->index) != '\0'
+        && (column->field == NULL ? !column->is_mapped
+                                  : safeguard_office_column_is (column, "purpose"))
+        && safeguard_office_match_column (line->office, line->table, column, party, NULL)
+               == SAFEGUARD_HEADING_KNOWN)
+      return safeguard_office_cell (line->row, column->index);
+
+  return NULL;
+}
+
 static gboolean
 read_entry (SafeguardOfficeLine *line, gpointer data)
 {
@@ -168,6 +186,8 @@ read_entry (SafeguardOfficeLine *line, gpointer data)
   else if (entry.purpose != NULL)
     g_hash_table_add (reading->spent_on,
                       (gpointer)safeguard_office_key (line->office, entry.purpose));
+  if (entry.kind == SAFEGUARD_ENTRY_CONTRIBUTION && entry.party == NULL)
+    entry.party = find_payer (line);
   if (entry.kind == SAFEGUARD_ENTRY_CONTRIBUTION && entry.party != NULL)
     entry.party = safeguard_office_find_contributor (line->office, entry.party);
   g_array_append_val (line->office->records->entries, entry);

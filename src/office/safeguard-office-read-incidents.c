@@ -250,6 +250,25 @@ read_response (const SafeguardOfficeLine *line, const char *text, SafeguardYearI
                            "decision does not. No local review is counted");
 }
 
+/* If the panel does not agree that there should be no local review, one may be due. */
+static void
+check_agreement (const SafeguardOfficeLine *line, const SafeguardYearIncident *incident)
+{
+  SAFEGUARD_OFFICE_FOREACH (SafeguardOfficeColumn, column, line->table->columns)
+    {
+      const char *text = safeguard_office_cell (line->row, column->index);
+
+      if (!incident->has_local_review && safeguard_office_column_is (column, "response")
+          && (safeguard_office_mentions ("disagreed", text)
+              || (safeguard_office_mentions ("agreed", column->heading)
+                  && safeguard_office_begins ("no", text)
+                  && !safeguard_office_begins ("undecided", text) && !is_empty (line, text))))
+        safeguard_office_warn (line->office, safeguard_office_place_in (line, column),
+                               "the national panel did not agree with the decision. No local "
+                               "review is counted until the decision is changed");
+    }
+}
+
 static void
 read_status (const SafeguardOfficeLine *line, const char *text, SafeguardYearIncident *incident)
 {
@@ -303,6 +322,7 @@ explain_gaps (const SafeguardOfficeLine *line,
         read_status (line, safeguard_office_explain (line->office, line->table->sheet, text),
                      incident);
     }
+  check_agreement (line, incident);
   if (safeguard_office_get_status (line, &closed) == SAFEGUARD_ENDING_NONE)
     return;
   pass_steps (incident, SAFEGUARD_INCIDENT_RAPID_REVIEW);

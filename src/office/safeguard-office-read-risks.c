@@ -82,6 +82,9 @@ read_risk (SafeguardOfficeLine *line, gpointer data)
     risk.opened = risk.reviewed;
   risk.closed = safeguard_office_settle_end (line, "closed", "removed", NULL);
   risk.closed = safeguard_office_close_by_colour (line, risk.closed);
+  risk.is_certainly_closed
+      = risk.closed != 0
+        && safeguard_office_is_certainly_closed (line->office, line->table, line->row);
   if (risk.likelihood > 0 && risk.impact > 0 && risk.typed_score > risk.likelihood * risk.impact
       && risk.closed == 0)
     safeguard_office_warn (

@@ -20,6 +20,7 @@ safeguard_office_sheet_free (SafeguardOfficeSheet *sheet)
   SAFEGUARD_OFFICE_FOREACH (SafeguardOfficeRow, row, sheet->rows)
     g_free (row->cells);
   g_array_unref (sheet->rows);
+  g_array_unref (sheet->struck_rows);
   g_ptr_array_unref (sheet->notes);
   g_hash_table_unref (sheet->legend);
   g_hash_table_unref (sheet->held);
@@ -112,6 +113,7 @@ safeguard_office_new_sheet (SafeguardOffice *self, SafeguardCellPlace at, gboole
                                   g_ptr_array_new (),
                                   g_hash_table_new (NULL, NULL),
                                   g_hash_table_new (NULL, NULL)};
+  sheet->struck_rows = g_array_new (FALSE, FALSE, sizeof (SafeguardOfficeRow));
   g_ptr_array_add (self->sheets, sheet);
 
   return sheet;

@@ -60,13 +60,14 @@ explain (const SafeguardOfficeLine *line, const SafeguardOfficeColumn *column)
   return text;
 }
 
-/* A bare tick or "Yes" under "On track?" does not close anything. */
+/* A bare tick or "Yes" under "On track?" does not close anything. Under "Done Y/N" it does. */
 static Status
 read_status (const SafeguardOfficeLine *line, const SafeguardOfficeColumn *column)
 {
   const char *text = explain (line, column);
 
   return safeguard_office_says ("yes", text) && safeguard_office_mentions ("open", column->heading)
+                 && !safeguard_office_begins ("done", column->heading)
              ? STATUS_UNKNOWN
              : classify (line, text);
 }
@@ -75,6 +76,13 @@ static gboolean
 is_status (const SafeguardOfficeColumn *column)
 {
   return safeguard_office_column_is (column, "status");
+}
+
+gboolean
+safeguard_office_status_closes (const SafeguardOfficeLine *line,
+                                const SafeguardOfficeColumn *column)
+{
+  return is_status (column) && read_status (line, column) == STATUS_ENDED;
 }
 
 /* Whether the cell has a date for something that is only planned, or only partly done. */

@@ -166,6 +166,20 @@ safeguard_office_omit (SafeguardOffice *self,
 }
 
 void
+safeguard_office_omit_briefly (SafeguardOffice *self,
+                               SafeguardCellPlace at,
+                               const char *brief,
+                               const char *reason)
+{
+  GArray *omissions = self->records->omissions;
+  guint n = omissions->len;
+
+  safeguard_office_omit (self, at, FALSE, reason);
+  if (omissions->len > n)
+    g_array_index (omissions, SafeguardYearOmission, n).brief = safeguard_office_keep (self, brief);
+}
+
+void
 safeguard_office_doubt_column (SafeguardOffice *self,
                                SafeguardOfficeColumn *column,
                                const char *reason)

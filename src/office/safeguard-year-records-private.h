@@ -78,6 +78,7 @@ typedef struct
   SafeguardYearDoubt due_doubt;
   /* Whether its completion date, and its status, would each be enough to close it. */
   gboolean has_end_date, has_end_status;
+  gboolean may_be_closed; /* there is a question about its colour */
 } SafeguardYearAction;
 
 typedef struct
@@ -86,6 +87,7 @@ typedef struct
   const char *ref, *title, *group, *owner, *mitigation;
   int likelihood, impact, typed_score, score_before;
   SafeguardDayNumber opened, reviewed, closed;
+  gboolean is_certainly_closed; /* by a column that is not a guess */
 } SafeguardYearRisk;
 
 /* Of the year from April: {2025, 4} is January to March 2026. */
@@ -300,6 +302,7 @@ typedef struct
   SafeguardCellPlace at;
   const char *reason; /* "the sheet is hidden" */
   gboolean may_hide;  /* it may contain an open action, so the actions are not all understood */
+  const char *brief;  /* "2 struck-out rows", if its place alone would mislead; or NULL */
 } SafeguardYearOmission;
 
 /* A table that was recognised. */
@@ -330,6 +333,7 @@ typedef struct
   guint n_affected;         /* the number of records whose result the answer could change */
   gboolean is_minor;        /* it cannot change whether something is now overdue, paid or spent */
   gboolean is_about_values; /* cells of @kind were guessed, so the public report leaves it out */
+  gboolean is_about_rows;   /* only the records that are marked depend on it */
 } SafeguardYearQuestion;
 
 /* Each list holds the struct of its name, in the order of the files; the first group is the one

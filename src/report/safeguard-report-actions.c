@@ -225,6 +225,29 @@ list_actions (const SafeguardReportMaking *self)
     }
 }
 
+static void
+note_undated (const SafeguardReportMaking *self)
+{
+  guint n = 0;
+
+  for (guint i = 0; i < self->records->actions->len; i++)
+    {
+      const SafeguardYearAction *action
+          = &g_array_index (self->records->actions, SafeguardYearAction, i);
+
+      n += action->ended == SAFEGUARD_SOME_DAY && action->raised <= self->last ? 1 : 0;
+    }
+  self->report->n_undated_actions = n;
+  if (n > 0)
+    g_ptr_array_add (
+        self->report->notes,
+        (char *)safeguard_report_print (
+            self->report,
+            "%u closed %s no closing date, so %s not counted. Add the %s to complete the figures.",
+            n, n == 1 ? "action has" : "actions have", n == 1 ? "it is" : "they are",
+            n == 1 ? "date" : "dates"));
+}
+
 void
 safeguard_report_add_priorities (const SafeguardReportMaking *self)
 {
@@ -250,6 +273,7 @@ safeguard_report_add_priorities (const SafeguardReportMaking *self)
                                                 "or at least as many overdue as completed",
                                                 little, SAFEGUARD_REPORT_PUBLIC));
   list_actions (self);
+  note_undated (self);
   if (g_tree_nnodes (flows) == (g_tree_lookup (flows, SAFEGUARD_REPORT_NO_PRIORITY) != NULL))
     safeguard_report_miss (self->report, "records of actions linked to a priority this year",
                            SAFEGUARD_REPORT_OFFICE);

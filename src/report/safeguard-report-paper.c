@@ -553,7 +553,8 @@ describe_tables (const SafeguardYearlyReport *report, const GPtrArray *listings)
           SafeguardListing *listing = listings->pdata[tables->len];
           Table table = {{listing, own->ends_in_total,
                           safeguard_listing_get_n_rows (listing)
-                              == safeguard_listing_get_n_rows (own->listing)},
+                              == safeguard_listing_get_n_rows (own->listing),
+                          report->n_undated_actions > 0},
                          section};
 
           reword (listing);

@@ -51,6 +51,7 @@ typedef struct
   GHashTable *pack_names; /* folded */
   SafeguardIncidentNames *incident_names;
   SafeguardReportProof *proof;
+  guint n_undated_actions; /* that may have been closed this year, but are not counted */
 } SafeguardYearlyReport;
 
 typedef struct

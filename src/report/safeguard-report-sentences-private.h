@@ -11,7 +11,8 @@ typedef struct
 {
   const SafeguardListing *listing; /* from safeguard_report_list_public() */
   gboolean has_total;
-  gboolean has_every_row; /* no rows were added together or left out */
+  gboolean has_every_row;       /* no rows were added together or left out */
+  gboolean has_undated_actions; /* so its counts of completed and raised actions may be too low */
 } SafeguardPublicTable;
 
 /* The number of rows, without any total. */

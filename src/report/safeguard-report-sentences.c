@@ -242,26 +242,37 @@ say_change (
 
 /* --- actions */
 
+/* The words before a count that leaves out the actions with no closing date. */
+static const char *
+hedge (const Writer *self, double count)
+{
+  return self->table->has_undated_actions && count > 0 ? "at least " : "";
+}
+
 static void
 describe_priorities (Writer *self)
 {
   double open = total (self, "open_at_the_end"), overdue = total (self, "late_at_the_end");
   double dated = total (self, "done_with_a_due_day"), on_time = total (self, "done_in_time");
 
-  if (!SAY (self,
-            "The partnership completed # {action|actions} during the year, and ^ {was|were} "
-            "still open at year end.",
-            total (self, "done"), open))
+  if (!SAY_OF (self, hedge (self, total (self, "done")),
+               "The partnership completed @# {action|actions} during the year, and ^ {was|were} "
+               "still open at year end.",
+               total (self, "done"), open))
     SAY (self, "At year end, # {action was|actions were} recorded as open.", open);
   if (open > 0)
     SAY (self, "At that point, # {action was|actions were} overdue.", overdue);
-  SAY (self,
-       "The year began with # open {action|actions}, and # new {action was|actions were} "
-       "raised.",
-       total (self, "open_at_the_start"), total (self, "raised"));
+  if (!self->table->has_undated_actions)
+    SAY (self,
+         "The year began with # open {action|actions}, and # new {action was|actions were} "
+         "raised.",
+         total (self, "open_at_the_start"), total (self, "raised"));
   if (dated > 1)
     SAY (self, "Of the = completed actions that had a due date, ^ {was|were} on time (%).", dated,
          on_time, share (on_time, dated));
+  if (self->table->has_undated_actions)
+    g_ptr_array_add (self->sentences,
+                     g_strdup ("Actions that were closed on an unknown date are not counted."));
 }
 
 static void
@@ -281,8 +292,11 @@ describe_sources (Writer *self)
 
   for (guint i = 0; i < G_N_ELEMENTS (sources); i++)
     SAY_OF (self, sources[i][1],
-            "From @, # {action was|actions were} completed during the year and ^ {was|were} "
-            "still open at year end.",
+            self->table->has_undated_actions && figure_of (self, sources[i][0], "done") > 0
+                ? "From @, at least # {action was|actions were} completed during the year and ^ "
+                  "{was|were} still open at year end."
+                : "From @, # {action was|actions were} completed during the year and ^ {was|were} "
+                  "still open at year end.",
             figure_of (self, sources[i][0], "done"),
             figure_of (self, sources[i][0], "open_at_the_end"));
   if (self->sentences->len == 0)

@@ -171,6 +171,7 @@ static void
 add_questions (Index *self, const SafeguardYearRecords *records)
 {
   g_autoptr (GHashTable) asked = g_hash_table_new (g_str_hash, g_str_equal);
+  g_autoptr (GHashTable) asked_of_all = g_hash_table_new (g_str_hash, g_str_equal);
   SafeguardYearGuess guess = {"a question about these records is unanswered", TRUE};
 
   SAFEGUARD_OFFICE_FOREACH (SafeguardYearQuestion, question, records->questions)
@@ -178,12 +179,14 @@ add_questions (Index *self, const SafeguardYearRecords *records)
       if (question->kind == NULL || is_at_guessed_heading (self, &question->at))
         continue;
       g_hash_table_add (asked, (gpointer)question->kind);
+      if (!question->is_about_rows)
+        g_hash_table_add (asked_of_all, (gpointer)question->kind);
       add_to_kind (self, question->kind, guess);
     }
   SAFEGUARD_OFFICE_FOREACH (Table, table, self->tables)
     if (g_hash_table_contains (asked, table->kind))
       {
-        table->has_question = TRUE;
+        table->has_question |= g_hash_table_contains (asked_of_all, table->kind);
         add_guess (&table->guess, guess);
       }
 }
@@ -256,7 +259,15 @@ make_cautious (Index *self, const SafeguardYearRecords *records)
   REOPEN (self, "disputes", cautious->disputes, SafeguardYearDispute, "settled", settled);
   REOPEN (self, "audits", cautious->audits, SafeguardYearAudit, "reported", reported);
   REOPEN (self, "policies", cautious->policies, SafeguardYearPolicy, "reviewed", reviewed);
-  REOPEN (self, "risks", cautious->risks, SafeguardYearRisk, "closed", closed);
+  for (guint i = 0, n = copy_if_guessed (self, "risks", &cautious->risks); i < n; i++)
+    {
+      SafeguardYearRisk *risk = &g_array_index (cautious->risks, SafeguardYearRisk, i);
+      const Table *table = find_table (self, &risk->at);
+
+      if (!risk->is_certainly_closed
+          && (is_guessed (table, "closed") || is_guessed (table, "notes")))
+        risk->closed = 0;
+    }
 }
 
 static const Index *
@@ -376,7 +387,8 @@ safeguard_year_action_is_uncertain (const SafeguardYearRecords *records,
   const Table *table = find_guessed_table (records, &action->at);
 
   return table != NULL
-         && (table->has_question || is_guessed (table, "due") || is_guessed (table, "revised")
+         && (table->has_question || action->may_be_closed || is_guessed (table, "due")
+             || is_guessed (table, "revised")
              || safeguard_year_action_may_be_open (records, action, on));
 }
 

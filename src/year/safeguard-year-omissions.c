@@ -53,11 +53,42 @@ get_first (const GPtrArray *omissions)
   return omissions->pdata[0];
 }
 
+typedef enum
+{
+  DETAIL_FILES,
+  DETAIL_SHEETS,
+  DETAIL_PARTS, /* sheets, and what is left out of each */
+} Detail;
+
+/* "2 struck-out rows, a copy"; NULL unless each omission has such a name. (transfer full) */
+static char *
+describe_parts (const GPtrArray *omissions)
+{
+  g_autoptr (GString) text = g_string_new (NULL);
+
+  for (guint i = 0; i < omissions->len; i++)
+    {
+      const SafeguardYearOmission *omission = omissions->pdata[i];
+
+      if (omission->brief == NULL)
+        return NULL;
+      g_string_append_printf (text, "%s%s", i > 0 ? ", " : "", omission->brief);
+    }
+
+  return g_strdup (text->str);
+}
+
 /* "sheet Old", "sheet Log, row 4" or "3 places"; "" for a whole file. (transfer full) */
 static char *
-describe_sheet (const GPtrArray *omissions)
+describe_sheet (const GPtrArray *omissions, Detail detail)
 {
   const SafeguardCellPlace *at = &get_first (omissions)->at;
+  g_autofree char *parts = detail == DETAIL_PARTS ? describe_parts (omissions) : NULL;
+
+  if (parts != NULL)
+    return at->sheet != NULL ? g_strdup_printf ("sheet %s: %s", at->sheet, parts)
+                             : g_steal_pointer (&parts);
+
   GString *text = g_string_new (NULL);
 
   if (at->sheet != NULL)
@@ -72,20 +103,21 @@ describe_sheet (const GPtrArray *omissions)
 
 /* "a.xlsx (sheet Old, sheet Log at row 4)", or only how many sheets. (transfer full) */
 static char *
-describe_file (const GPtrArray *omissions, gboolean names_sheets)
+describe_file (const GPtrArray *omissions, Detail detail)
 {
   g_autoptr (GPtrArray) sheets = group (omissions, key_by_sheet);
   GString *text = g_string_new (get_first (omissions)->at.file);
   guint n = 0;
 
-  if (!names_sheets && sheets->len > 1)
+  if (detail == DETAIL_FILES && sheets->len > 1)
     {
       g_string_append_printf (text, " (all or part of %u sheets)", sheets->len);
       return g_string_free (text, FALSE);
     }
   for (guint i = 0; i < sheets->len; i++)
     {
-      g_autofree char *sheet = describe_sheet (sheets->pdata[i]);
+      g_autofree char *sheet
+          = describe_sheet (sheets->pdata[i], detail == DETAIL_SHEETS ? detail : DETAIL_PARTS);
 
       if (sheet[0] != '\0')
         g_string_append_printf (text, "%s%s", n++ == 0 ? " (" : ", ", sheet);
@@ -96,13 +128,13 @@ describe_file (const GPtrArray *omissions, gboolean names_sheets)
 
 /* In about @room characters. (transfer full) */
 static char *
-list_files (const GPtrArray *omissions, gboolean names_sheets, gsize room)
+list_files (const GPtrArray *omissions, Detail detail, gsize room)
 {
   g_autoptr (GPtrArray) files = group (omissions, key_by_file);
   g_autoptr (GPtrArray) texts = g_ptr_array_new_with_free_func (g_free);
 
   for (guint i = 0; i < files->len; i++)
-    g_ptr_array_add (texts, describe_file (files->pdata[i], names_sheets));
+    g_ptr_array_add (texts, describe_file (files->pdata[i], detail));
 
   return safeguard_year_say_some (texts, room);
 }
@@ -115,7 +147,7 @@ list_with_reasons (const GPtrArray *omissions)
 
   for (guint i = 0; i < reasons->len; i++)
     {
-      g_autofree char *files = list_files (reasons->pdata[i], TRUE, G_MAXINT);
+      g_autofree char *files = list_files (reasons->pdata[i], DETAIL_SHEETS, G_MAXINT);
 
       g_ptr_array_add (lines, g_strdup_printf ("Not read: %s: %s.", files,
                                                get_first (reasons->pdata[i])->reason));
@@ -131,9 +163,10 @@ list_briefly (const GPtrArray *omissions, guint rows)
 {
   g_autoptr (GPtrArray) files = group (omissions, key_by_file);
 
-  for (int names_sheets = 1; names_sheets >= 0; names_sheets--)
+  for (guint i = 0; i < 2; i++)
     {
-      g_autofree char *names = list_files (omissions, names_sheets, G_MAXINT);
+      g_autofree char *names
+          = list_files (omissions, i == 0 ? DETAIL_PARTS : DETAIL_FILES, G_MAXINT);
       g_autofree char *line = g_strdup_printf ("Not read: %s.", names);
 
       if (safeguard_year_count_rows (line) <= rows)
@@ -141,7 +174,7 @@ list_briefly (const GPtrArray *omissions, guint rows)
     }
   for (gsize room = (gsize)rows * 70 + 20;; room -= 10)
     {
-      g_autofree char *names = list_files (omissions, FALSE, room);
+      g_autofree char *names = list_files (omissions, DETAIL_FILES, room);
       g_autofree char *line = g_strdup_printf ("Not read, from %u file%s: %s.", files->len,
                                                files->len > 1 ? "s" : "", names);
 

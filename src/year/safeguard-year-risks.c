@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+#include "safeguard-year-guesses-private.h"
 #include "safeguard-year-rules-private.h"
 
 #include <string.h>
@@ -75,6 +76,28 @@ safeguard_year_score_risks (const SafeguardYearAsked *asked)
   return all;
 }
 
+/* Includes the risks that only a guessed column closes. (transfer full) */
+static GArray *
+score_cautiously (const SafeguardYearAsked *asked)
+{
+  SafeguardYearAsked cautious = *asked;
+
+  cautious.records = safeguard_year_get_cautious_records (asked->records);
+
+  return safeguard_year_score_risks (&cautious);
+}
+
+/* @risk is from score_cautiously(). */
+static gboolean
+is_closed_by_guess (const SafeguardYearAsked *asked, const SafeguardYearRisk *risk)
+{
+  const GArray *cautious = safeguard_year_get_cautious_records (asked->records)->risks;
+  gsize position = (gsize)(risk - &g_array_index (cautious, SafeguardYearRisk, 0));
+
+  return !safeguard_year_risk_is_open (
+      &g_array_index (asked->records->risks, SafeguardYearRisk, position), asked->on);
+}
+
 static gboolean
 is_judged (const SafeguardYearScored *scored)
 {
@@ -122,7 +145,7 @@ safeguard_year_list_risks (const SafeguardYearAsked *asked)
       {NULL},
   };
   SafeguardListing *listing = safeguard_listing_new ("risks", "Open risks", columns);
-  g_autoptr (GArray) all = safeguard_year_score_risks (asked);
+  g_autoptr (GArray) all = score_cautiously (asked);
 
   for (guint i = 0; i < all->len; i++)
     {
@@ -143,6 +166,8 @@ safeguard_year_list_risks (const SafeguardYearAsked *asked)
       safeguard_listing_put_count (listing, risk->score_before);
       safeguard_listing_put_text (listing, risk->mitigation);
       safeguard_year_put_past_day (listing, risk->reviewed, asked->on);
+      if (is_closed_by_guess (asked, risk))
+        safeguard_year_set_row_doubt (listing, "may be open");
       safeguard_year_put_place (listing, &risk->at);
     }
 
@@ -243,7 +268,7 @@ safeguard_year_write_risks (const SafeguardYearAsked *asked, SafeguardJson *buil
 void
 safeguard_year_tell_risks (const SafeguardYearAsked *asked, GPtrArray *lines)
 {
-  g_autoptr (GArray) all = safeguard_year_score_risks (asked);
+  g_autoptr (GArray) all = score_cautiously (asked);
   g_autoptr (GPtrArray) above = g_ptr_array_new_with_free_func (g_free);
   g_autoptr (GPtrArray) unjudged = g_ptr_array_new ();
 

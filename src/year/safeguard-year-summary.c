@@ -326,6 +326,17 @@ tell_subjects (const SafeguardYearAsked *asked, GPtrArray *lines)
     }
 }
 
+/* A sheet called "Sheet1" does not help anyone to find the file. */
+static const char *
+name_source (const SafeguardCellPlace *at)
+{
+  gboolean is_unnamed = at->sheet == NULL
+                        || (g_ascii_strncasecmp (at->sheet, "sheet", strlen ("sheet")) == 0
+                            && g_ascii_isdigit (at->sheet[strlen ("sheet")]));
+
+  return is_unnamed ? at->file : at->sheet;
+}
+
 /* The first questions that fit in @rows, after a sentence that counts them all. (transfer full) */
 static GPtrArray *
 list_questions (const GArray *questions, guint rows)
@@ -338,9 +349,8 @@ list_questions (const GArray *questions, guint rows)
   for (guint i = 0; i < MIN (questions->len, MAX_QUESTIONS); i++)
     {
       const SafeguardYearQuestion *question = &g_array_index (questions, SafeguardYearQuestion, i);
-      g_autofree char *line = g_strdup_printf (
-          "%u. %s: %s", i + 1, safeguard_year_name (question->at.sheet, question->at.file),
-          question->asks);
+      g_autofree char *line
+          = g_strdup_printf ("%u. %s: %s", i + 1, name_source (&question->at), question->asks);
       g_autofree char *shown = safeguard_shown_text (line);
 
       used += safeguard_year_count_rows (shown);

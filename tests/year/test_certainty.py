@@ -149,9 +149,71 @@ class PrivacyTest(Folder):
         self.assertEqual(samples['Date notified'], '03/09/2025 | 03/10/2025')
 
 
+class OrdinaryHeadingsTest(Folder):
+    def rows(self, table, *columns):
+        answer = self.year('--' + table)
+        return [tuple(row.get(column) for column in columns) for row in answer['tables'][table]['rows']]
+
+    def test_a_risk_that_only_a_guess_closes_is_listed(self):
+        self.write('Ref,Risk,Likelihood,Impact,Status,Zed\nR1,Too few staff,3,4,,Open\n'
+                   'R2,No money is left,2,5,,Closed\nR3,The website fails,1,1,Closed,Closed\n', 'risks.csv')
+        self.assertEqual(self.rows('risks', 'ref', 'provisional'), [('R1', 'not confirmed'), ('R2', 'may be open')])
+        self.save(self.year()['questions'][0]['lines'][0])
+        self.assertEqual(self.rows('risks', 'ref'), [('R1',)])
+
+    def test_yes_closes_an_item_with_no_date(self):
+        for heading, n_questions in (('Resolved Y/N', 0), ('Sorted?', 0), ('Police status', 1)):
+            self.write(f'Ref,Date raised,Raised by,Agency escalated to,Stage,Date resolved,{heading}\n'
+                       'E1,01/05/2025,School,Police,1,05/05/2025,Y\nE2,01/06/2025,School,Police,1,,Y\n'
+                       'E3,01/07/2025,School,Police,2,,N\n', 'escalations.csv')
+            self.assertEqual([state.endswith('settled') for state, in self.rows('disputes', 'state')],
+                             [True, True, False])
+            self.assertEqual(len(self.year()['questions']), n_questions)
+
+    def test_yes_closes_an_action_with_no_date(self):
+        self.write('Ref,Action,Due,Completed (Y/N),Date completed\nA1,Write the guide,01/06/2025,Y,\n'
+                   'A2,Ask the schools,01/06/2025,N,\nA3,Book a room,01/06/2025,Y,02/06/2025\n')
+        answer = self.year()
+        self.assertEqual((answer['actions']['late_refs'], answer['questions']), (['A2'], []))
+
+    def test_a_ledger_with_names_and_descriptions(self):
+        self.write('Date,Payee / Payer,Description,Money in,Money out\n01/05/2025,Police,Contribution,900,\n'
+                   '02/05/2025,,Probation contribution,50,\n03/05/2025,Jo Tarn,Fee for Jo Tarn,,300\n', 'ledger.csv')
+        paid = {row['name']: row['pence'] for row in self.year()['tables']['fund']['rows']}
+        self.assertEqual((paid['Police'], paid['Fee for Jo Tarn'], self.year()['questions']), (90000, 30000, []))
+        self.assertEqual([pence for name, pence in paid.items() if name and name.startswith('Probation')], [5000])
+        with tempfile.TemporaryDirectory() as folder:
+            self.call('report', '--output', folder + '/draft.html')
+            self.assertNotIn('Tarn', pathlib.Path(folder, 'draft.html').read_text(encoding='utf-8'))
+
+    def test_no_needless_questions(self):
+        self.write('Ref,Risk,Group,Likelihood,Impact,Review date\nR1,Too few staff,Neglect,3,4,01/05/2025\n'
+                   'R2,No money is left,Training,2,5,01/06/2025\n', 'risks.csv')
+        self.write('Member,Representing,01/05/2025,01/08/2025\nJo Tarn,Police,Y,Y\nAl Fell,Probation,N,Y\n',
+                   'attendance.csv')
+        self.assertEqual(self.year()['questions'], [])
+
+    def test_the_panel_disagrees(self):
+        for cell, is_shown in (('Yes', False), ('Not yet', False), ('No', True), ('No - LCSPR required', True)):
+            self.write('Case,LA aware,Date notified,RR submitted,Decision,Did Panel agree?\n'
+                       f'RR1,02/03/2025,03/03/2025,20/03/2025,No LCSPR,{cell}\n', 'reviews.csv')
+            self.assertEqual('reviews.csv' in ' '.join(self.year()['summary']['notices']), is_shown, cell)
+
+    def test_a_count_without_undated_actions_is_a_minimum(self):
+        for status, sentence in (('Open', 'completed 1 action'), ('Complete', 'completed at least 1 action')):
+            self.write(ACTIONS.replace('Open', status, 1))
+            with tempfile.TemporaryDirectory() as folder:
+                said = self.call('report', '--year', '2025-26', '--output', folder + '/draft.html')
+                self.assertIn(sentence, pathlib.Path(folder, 'draft.html').read_text(encoding='utf-8'))
+            self.assertEqual('no closing date' in said, status == 'Complete')
+
+
 class CopiesTest(Folder):
     def check(self, pounds, n_questions):
-        self.assertEqual((self.report()['fund']['spending'], len(self.year()['questions'])), (pounds, n_questions))
+        answer = self.year()
+        spent, = (row['pence'] for row in answer['tables']['fund']['rows'] if 'All spending' in row.values())
+        self.assertEqual((spent, len(answer['questions'])), (pounds * 100, n_questions))
+        self.assertEqual(self.report()['fund']['spending'], None if n_questions else pounds)
 
     def test_other_formats_and_order(self):
         self.write(LEDGER + ''.join(PAYMENTS), 'fund.csv')

@@ -192,7 +192,47 @@ class LeftOutTest(unittest.TestCase):
         self.assertIn('Spare', summary(answer))
 
 
+class ExportTest(unittest.TestCase):
+    def test_struck_out_rows_do_not_come_back(self):
+        rows = [['Date', 'Supplier', 'Money in', 'Money out']] + [
+            [f'0{day}/05/2026', 'Trainer', '', f'{day}00'] for day in (1, 2, 2, 3)]
+        for struck, pounds in (((5,), 500), ((4,), 600), ((2, 4, 5), 200)):
+            book = workbook(rows)
+            for row in struck:
+                for cell in book.active[row]:
+                    cell.font = STRUCK
+            export = ''.join(','.join(row) + '\n' for row in rows)
+            for later in (0, 9):
+                newer = f'09/05/2026,Printer,,{later}\n' if later else ''
+                answer = year({'ledger.xlsx': book, 'ledger.csv': export + newer})
+                spent, = (row['pence'] for row in answer['tables']['fund']['rows'] if 'All spending' in row.values())
+                self.assertEqual((spent, answer['questions']), ((pounds + later) * 100, []))
+
+    def test_a_short_summary_does_not_say_that_a_whole_sheet_was_missed(self):
+        files = {}
+        for n in range(1, 9):
+            files[f'Action log of subgroup number {n}.xlsx'] = book = workbook(
+                [HEADINGS] + [[f'A{n}{i}', f'Task {n}{i}', f'Team {n}', PAST] for i in range(9)])
+            book.active.title = 'Log'
+            for cell in book.active[n + 1]:
+                cell.font = STRUCK
+        with tempfile.TemporaryDirectory() as folder:
+            for name, book in files.items():
+                book.save(f'{folder}/{name}')
+            shown = subprocess.check_output([os.environ['SAFEGUARD'], 'year', folder], stdin=subprocess.DEVNULL)
+        self.assertIn('6.xlsx (sheet Log: 1 struck-out row)', ' '.join(shown.decode().split()))
+
+
 class ColourTest(unittest.TestCase):
+    def test_only_the_coloured_row_is_in_doubt_and_nothing_is_published(self):
+        book = paint(workbook(actions(3)), [2])
+        answer = year({'a.xlsx': book})['actions']
+        self.assertEqual((answer['certainly_late_refs'], answer['may_be_late_refs']), (['A2', 'A3'], ['A1']))
+        with tempfile.TemporaryDirectory() as folder:
+            book.save(folder + '/a.xlsx')
+            report = subprocess.check_output([os.environ['SAFEGUARD'], 'report', folder, '--year', '2026-27', '--json'])
+        self.assertIsNone(json.loads(report)['actions_by_source']['all']['late_at_the_end'])
+
     def test_it_is_asked_once_and_then_applied(self):
         grey_text = workbook(actions(3))
         for cell in grey_text.active[2]:
