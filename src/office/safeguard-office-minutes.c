@@ -303,8 +303,9 @@ report_unread (SafeguardOffice *self, const SafeguardOfficeMinutes *minutes)
 {
   const SafeguardOfficeSheet *whole = minutes->whole;
   SafeguardCellPlace at = {whole->file};
-  gboolean may_hide
-      = minutes->n_action_lines > 0 || (minutes->mentions_action && looks_like_minutes (whole));
+  gboolean may_hide = minutes->n_action_lines > 0
+                      || (minutes->mentions_action && looks_like_minutes (whole))
+                      || safeguard_office_mentions ("record-name", whole->stem);
 
   if (minutes->n_tables > 0 && minutes->n_action_lines > minutes->n_rows)
     safeguard_office_omit (

@@ -167,10 +167,11 @@ safeguard_office_is_said_open (const SafeguardOfficeLine *line)
       {
         const char *text = explain (line, column);
 
-        /* A colour may only say how late a closed item was. */
+        /* A colour may only say how late a closed item was. A note such as "Booked" may be its
+         * result. */
         if (is_status (column)
                 ? classify (line, text) == STATUS_OPEN && !safeguard_office_says ("colour", text)
-                : safeguard_office_says ("open", text))
+                : safeguard_office_says ("open", text) && !safeguard_office_says ("arranged", text))
           return TRUE;
       }
 

@@ -34,7 +34,7 @@ class EdgesTest(unittest.TestCase):
             + '<w:del><w:r><w:delText>struck</w:delText></w:r></w:del>' + run(' step') + '</w:p>'
             + f'<w:tbl>{row("In a", "table")}</w:tbl>'))
         (self.office / 'Police.docx').write_bytes(paragraphs('We came.'))
-        (self.office / 'minutes.docx').write_bytes(b'no matter')
+        (self.office / 'minutes.docx').write_bytes(paragraphs('We met.'))
         for paths in (['office'], [f'office/{name}' for name in [*test_verb.FILES, 'Police.docx']]):
             told, parts = self.told(*paths)
             self.assertEqual(parts['foreword']['written'], long + '\n\nThank you.')

@@ -176,6 +176,10 @@ class OrdinaryHeadingsTest(Folder):
         answer = self.year()
         self.assertEqual((answer['actions']['late_refs'], answer['questions']), (['A2'], []))
 
+    def test_booked_does_not_contradict_complete(self):
+        self.write('Ref,Action,Due,Update,Status\nA1,Book a room,01/06/2025,Booked,Complete\n')
+        self.assertTrue(self.year()['actions']['all_understood'])
+
     def test_a_ledger_with_names_and_descriptions(self):
         self.write('Date,Payee / Payer,Description,Money in,Money out\n01/05/2025,Police,Contribution,900,\n'
                    '02/05/2025,,Probation contribution,50,\n03/05/2025,Jo Tarn,Fee for Jo Tarn,,300\n', 'ledger.csv')
