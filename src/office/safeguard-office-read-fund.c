@@ -19,19 +19,42 @@ get_pence (const SafeguardOfficeLine *line, const char *field, gint64 *pence)
                                      pence);
 }
 
-/* What a table shows of its signs: above 0 where income has a minus, as in a ledger. */
-static gboolean
-weigh_sign (SafeguardOfficeLine *line, gpointer signs)
+/* The totals of the rows of a table that are named as money coming in. */
+typedef struct
 {
+  double contributions, other_income, brought_forward;
+} Signs;
+
+static gboolean
+weigh_sign (SafeguardOfficeLine *line, gpointer tables)
+{
+  Signs *signs = g_hash_table_lookup (tables, line->table);
   gint64 pence;
 
-  if (get_pence (line, "amount", &pence)
-      && (mentions (line, "contribution") || mentions (line, "brought-forward")))
-    g_hash_table_insert (signs, line->table,
-                         GINT_TO_POINTER (GPOINTER_TO_INT (g_hash_table_lookup (signs, line->table))
-                                          + (pence < 0 ? 1 : -1)));
+  if (signs == NULL)
+    {
+      signs = g_new0 (Signs, 1);
+      g_hash_table_insert (tables, line->table, signs);
+    }
+  if (!get_pence (line, "amount", &pence))
+    return FALSE;
+  if (mentions (line, "brought-forward"))
+    signs->brought_forward += (double)pence;
+  else if (mentions (line, "contribution"))
+    signs->contributions += (double)pence;
+  else if (safeguard_office_mentions ("income", safeguard_office_get (line, "kind")))
+    signs->other_income += (double)pence;
 
   return FALSE;
+}
+
+/* Whether income has a minus, as in council accounts. A refund or an overspend that was brought
+ * forward has one too, so the opening balance decides only if the income does not. */
+static gboolean
+has_negative_income (const Signs *signs)
+{
+  return signs->contributions < 0
+         || (signs->contributions <= 0 && signs->other_income <= 0 && signs->brought_forward < 0);
 }
 
 const char *
@@ -110,7 +133,7 @@ static gboolean
 read_direction (const SafeguardOfficeLine *line, const Reading *reading, gint64 *pence)
 {
   const char *kind = safeguard_office_get (line, "kind");
-  gboolean is_ledger = GPOINTER_TO_INT (g_hash_table_lookup (reading->signs, line->table)) > 0;
+  gboolean is_ledger = has_negative_income (g_hash_table_lookup (reading->signs, line->table));
   gboolean is_named = mentions (line, "contribution") || mentions (line, "brought-forward")
                       || safeguard_office_mentions ("income", kind);
 
@@ -198,7 +221,7 @@ read_entry (SafeguardOfficeLine *line, gpointer data)
 void
 safeguard_office_read_fund (SafeguardOffice *self)
 {
-  g_autoptr (GHashTable) signs = g_hash_table_new (NULL, NULL);
+  g_autoptr (GHashTable) signs = g_hash_table_new_full (NULL, NULL, NULL, g_free);
   g_autoptr (GHashTable) spent_on = g_hash_table_new (NULL, NULL);
   g_autoptr (GArray) sources = g_array_new (FALSE, FALSE, sizeof (SafeguardFundSource));
 
