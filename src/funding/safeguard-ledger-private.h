@@ -135,6 +135,12 @@ gint64 safeguard_ledger_get_movement (const SafeguardLedger *self,
                                       guint32 account,
                                       guint first_quarter,
                                       guint n_quarters);
+/* An account's line in the statement for a financial year. Income and spending are both positive.
+ */
+gint64 safeguard_ledger_get_year_amount (const SafeguardLedger *self, guint32 account, gint year);
+/* The sum of those lines for all accounts of @kind. */
+gint64
+safeguard_ledger_get_year_total (const SafeguardLedger *self, SafeguardAccountKind kind, gint year);
 /* The balance once a quarter has ended. */
 gint64
 safeguard_ledger_get_balance_after (const SafeguardLedger *self, guint32 account, guint quarter);

@@ -308,6 +308,27 @@ safeguard_ledger_get_movement (const SafeguardLedger *self,
 }
 
 gint64
+safeguard_ledger_get_year_amount (const SafeguardLedger *self, guint32 account, gint year)
+{
+  gint64 sum
+      = safeguard_ledger_get_movement (self, account, safeguard_ledger_first_quarter (year), 4);
+
+  return self->kinds[account] == SAFEGUARD_ACCOUNT_INCOME ? -sum : sum;
+}
+
+gint64
+safeguard_ledger_get_year_total (const SafeguardLedger *self, SafeguardAccountKind kind, gint year)
+{
+  gint64 sum = 0;
+
+  for (guint32 account = 0; account < self->names->len; account++)
+    if (self->kinds[account] == kind)
+      sum += safeguard_ledger_get_year_amount (self, account, year);
+
+  return sum;
+}
+
+gint64
 safeguard_ledger_get_balance_after (const SafeguardLedger *self, guint32 account, guint quarter)
 {
   return safeguard_ledger_get_movement (self, account, 0, quarter + 1);

@@ -22,7 +22,10 @@ moved (const SafeguardBook *book, guint heading, guint first, guint n)
 gint64
 safeguard_statement_get_heading (const SafeguardBook *book, guint heading, gint year)
 {
-  return moved (book, heading, safeguard_ledger_first_quarter (year), 4);
+  return safeguard_funding_get_heading (book->funding, heading)->is_group
+             ? moved (book, heading, safeguard_ledger_first_quarter (year), 4)
+             : safeguard_ledger_get_year_amount (book->ledger, book->heading_accounts[heading],
+                                                 year);
 }
 
 gint64
@@ -34,17 +37,7 @@ safeguard_statement_get_quarter (const SafeguardBook *book, guint heading, gint 
 gint64
 safeguard_statement_get_total (const SafeguardBook *book, SafeguardAccountKind kind, gint year)
 {
-  gint64 sum = 0;
-
-  for (guint i = 0; i < book->funding->headings->len; i++)
-    {
-      const SafeguardHeading *heading = safeguard_funding_get_heading (book->funding, i);
-
-      if (heading->kind == kind && !heading->is_group)
-        sum += safeguard_statement_get_heading (book, i, year);
-    }
-
-  return sum;
+  return safeguard_ledger_get_year_total (book->ledger, kind, year);
 }
 
 /* The last that was set for a heading; of a sub-total without its own, what stands under it. */

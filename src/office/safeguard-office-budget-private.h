@@ -22,6 +22,7 @@ typedef struct
 {
   const SafeguardOfficeTable *table; /* NULL for the ledgers, which count as one source */
   guint first, end;
+  const char *name; /* for questions; NULL to use the name of the table */
 } SafeguardFundSource;
 
 /* safeguard-office-budget-tables.c */

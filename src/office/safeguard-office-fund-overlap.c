@@ -122,6 +122,9 @@ name_source (SafeguardOffice *self, const Share *share)
 {
   SafeguardCellPlace at = get_place (self, share);
 
+  if (share->source->name != NULL)
+    return share->source->name;
+
   return share->source->table == NULL
              ? "the ledger"
              : safeguard_office_print (self, "'%s'", at.sheet != NULL ? at.sheet : at.file);

@@ -5,7 +5,7 @@
 #include "safeguard-dispute-log-private.h"
 #include "safeguard-event-fields-private.h"
 #include "safeguard-ledger-private.h"
-#include "safeguard-office-stored-private.h"
+#include "safeguard-office-stored-readers-private.h"
 #include "safeguard-record-private.h"
 
 typedef struct
@@ -16,6 +16,7 @@ typedef struct
   GHashTable *incidents;
   const char *incident_file; /* the first */
   guint n_incidents;
+  GArray *meetings, *funds; /* of SafeguardLoadedRecord */
 } Reader;
 
 /* The log once every event has happened. (transfer full) */
@@ -38,14 +39,8 @@ read_whole (SafeguardAreaRecord *record, GError **error)
 static const char *
 name_agency (SafeguardOffice *self, const char *name)
 {
-  if (name == NULL)
-    return NULL;
-
-  g_autofree char *bare = g_strdup (g_str_has_prefix (name, "the ") ? name + 4 : name);
-
-  bare[0] = g_ascii_toupper (bare[0]);
-
-  return safeguard_office_name_agency (self, bare);
+  return name != NULL ? safeguard_office_name_agency (self, safeguard_office_tidy_name (self, name))
+                      : NULL;
 }
 
 static SafeguardYearDispute
@@ -132,17 +127,6 @@ add_dispute (Reader *self, const SafeguardYearDispute *dispute, const char *area
   g_hash_table_insert (self->stored, (gpointer)key, GUINT_TO_POINTER (position));
 }
 
-/* If the record reports danger, the whole message starts with the advice to call 999. */
-static void
-warn (SafeguardOffice *self, const char *file, const GError *error)
-{
-  g_autofree char *message = g_strdelimit (g_strdup (error->message), "\n", ' ');
-
-  safeguard_office_warn (
-      self, (SafeguardCellPlace){file},
-      safeguard_office_print (self, "the stored record cannot be read (%s)", message));
-}
-
 static void
 read_file (Reader *self,
            const SafeguardStoredFile *file,
@@ -153,12 +137,20 @@ read_file (Reader *self,
   g_autoptr (GError) error = NULL;
   g_autoptr (SafeguardAreaRecord) record
       = safeguard_office_load_stored (file->bytes, packs, areas, &error);
+  const char *kind = record != NULL ? safeguard_area_record_get_kind (record) : "";
 
-  if (record != NULL && g_str_equal (safeguard_area_record_get_kind (record), "incident"))
+  if (g_str_equal (kind, "meeting") || g_str_equal (kind, "fund"))
+    {
+      g_ptr_array_add (office->records->stored, g_object_ref (record));
+      g_array_append_vals (g_str_equal (kind, "fund") ? self->funds : self->meetings,
+                           &(SafeguardLoadedRecord){file->name, record}, 1);
+      return;
+    }
+  if (g_str_equal (kind, "incident"))
     {
       if (!safeguard_office_add_stored_incident (office, file->name, record, self->incidents,
                                                  &error))
-        warn (office, file->name, error);
+        safeguard_office_warn_stored (office, file->name, error);
       else if (self->n_incidents++ == 0)
         self->incident_file = file->name;
       return;
@@ -168,7 +160,7 @@ read_file (Reader *self,
 
   if (log == NULL)
     {
-      warn (office, file->name, error);
+      safeguard_office_warn_stored (office, file->name, error);
       return;
     }
   if (log->began == 0 && log->closed == 0 && !log->is_danger && !log->is_at_risk)
@@ -186,33 +178,35 @@ read_file (Reader *self,
   add_dispute (self, &dispute, log->area);
 }
 
-/* The year in which the most disputes and incidents began, and the later one if two are equal. */
+static void
+count_year (guint *counts, SafeguardDayNumber day)
+{
+  guint quarter;
+
+  if (day > SAFEGUARD_SOME_DAY && safeguard_ledger_quarter_of (day, &quarter))
+    counts[quarter / 4]++;
+}
+
+/* The year with the most records, and the later one if two are equal. */
 static guint
 find_year (const SafeguardYearRecords *records)
 {
-  g_autoptr (GHashTable) counts = g_hash_table_new (NULL, NULL);
-  guint found = 0, most = 0, n_disputes = records->disputes->len;
+  guint counts[SAFEGUARD_LEDGER_N_QUARTERS / 4] = {0}, found = 0, most = 1;
 
-  for (guint i = 0; i < n_disputes + records->incidents->len; i++)
-    {
-      SafeguardDayNumber began
-          = i < n_disputes ? g_array_index (records->disputes, SafeguardYearDispute, i).raised
-                           : safeguard_year_incident_get_first_date (&g_array_index (
-                               records->incidents, SafeguardYearIncident, i - n_disputes));
-
-      if (began <= SAFEGUARD_SOME_DAY)
-        continue;
-
-      guint year = (guint)safeguard_day_number_get_financial_year (began);
-      guint n = GPOINTER_TO_UINT (g_hash_table_lookup (counts, GUINT_TO_POINTER (year))) + 1;
-
-      g_hash_table_insert (counts, GUINT_TO_POINTER (year), GUINT_TO_POINTER (n));
-      if (n > most || (n == most && year > found))
-        {
-          most = n;
-          found = year;
-        }
-    }
+  SAFEGUARD_OFFICE_FOREACH (SafeguardYearDispute, dispute, records->disputes)
+    count_year (counts, dispute->raised);
+  SAFEGUARD_OFFICE_FOREACH (SafeguardYearIncident, incident, records->incidents)
+    count_year (counts, safeguard_year_incident_get_first_date (incident));
+  SAFEGUARD_OFFICE_FOREACH (SafeguardYearMeeting, meeting, records->meetings)
+    count_year (counts, meeting->day);
+  SAFEGUARD_OFFICE_FOREACH (SafeguardYearEntry, entry, records->entries)
+    count_year (counts, entry->day);
+  for (guint i = 0; i < G_N_ELEMENTS (counts); i++)
+    if (counts[i] >= most)
+      {
+        most = counts[i];
+        found = SAFEGUARD_LEDGER_FIRST_YEAR + i;
+      }
 
   return found;
 }
@@ -237,7 +231,9 @@ safeguard_office_read_stored_records (SafeguardOffice *self,
   g_autoptr (GHashTable) stored = g_hash_table_new (g_str_hash, g_str_equal);
   g_autoptr (GHashTable) rows = g_hash_table_new (g_str_hash, g_str_equal);
   g_autoptr (GHashTable) incidents = safeguard_office_index_incidents (self);
-  Reader reader = {self, stored, rows, incidents};
+  g_autoptr (GArray) meetings = g_array_new (FALSE, FALSE, sizeof (SafeguardLoadedRecord));
+  g_autoptr (GArray) funds = g_array_new (FALSE, FALSE, sizeof (SafeguardLoadedRecord));
+  Reader reader = {self, stored, rows, incidents, .meetings = meetings, .funds = funds};
   GArray *disputes = self->records->disputes;
 
   if (packs == NULL)
@@ -258,7 +254,7 @@ safeguard_office_read_stored_records (SafeguardOffice *self,
                                 g_hash_table_size (stored),
                                 fields};
 
-  if (reader.n_incidents < files->len)
+  if (reader.n_incidents + meetings->len + funds->len < files->len)
     g_array_append_val (self->records->sources, source);
   if (reader.n_incidents > 0)
     g_array_append_vals (
@@ -266,6 +262,8 @@ safeguard_office_read_stored_records (SafeguardOffice *self,
         &(SafeguardYearSource){
             {reader.incident_file}, "incidents", reader.n_incidents, incident_fields},
         1);
+  safeguard_office_add_stored_meetings (self, meetings);
+  safeguard_office_add_stored_funds (self, funds);
   if (self->records->year == 0)
     self->records->year = find_year (self->records);
 }

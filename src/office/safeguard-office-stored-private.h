@@ -8,7 +8,7 @@
 typedef enum
 {
   SAFEGUARD_STORED_NONE,    /* the file is not a stored record */
-  SAFEGUARD_STORED_COUNTED, /* a dispute, an incident, or one too damaged to show its kind */
+  SAFEGUARD_STORED_COUNTED, /* a dispute, incident, meeting or fund, or too damaged to tell */
   SAFEGUARD_STORED_OTHER,
 } SafeguardStoredKind;
 
@@ -25,3 +25,8 @@ SafeguardAreaRecord *safeguard_office_load_stored (GBytes *bytes,
                                                    GError **error);
 /* Fills in @incident from its record. */
 gboolean safeguard_office_describe_incident (SafeguardYearIncident *incident, GError **error);
+/* Evaluates @record at the end of the date of its last event. (transfer full) */
+SafeguardResult *safeguard_office_evaluate_stored (SafeguardAreaRecord *record, GError **error);
+/* Evaluates a fund record in the same way, and returns its fund with every entry. (transfer full)
+ */
+SafeguardFund *safeguard_office_post_stored (SafeguardAreaRecord *record, GError **error);

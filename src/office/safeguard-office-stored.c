@@ -3,9 +3,10 @@
 
 #include <string.h>
 
+#include "safeguard-actors-private.h"
 #include "safeguard-area-private.h"
 #include "safeguard-encoding-private.h"
-#include "safeguard-office-private.h"
+#include "safeguard-office-stored-readers-private.h"
 #include "safeguard-record-text-private.h"
 
 /* Enough to pass a byte order mark and blank lines, in UTF-16 too. */
@@ -44,9 +45,10 @@ safeguard_office_find_stored_kind (GBytes *bytes)
                          ? safeguard_node_say (safeguard_document_get_root (text.head), "kind")
                          : NULL;
 
-  return kind == NULL || strcmp (kind, "dispute") == 0 || strcmp (kind, "incident") == 0
-             ? SAFEGUARD_STORED_COUNTED
-             : SAFEGUARD_STORED_OTHER;
+  static const char *const counted[] = {"dispute", "incident", "meeting", "fund", NULL};
+
+  return kind == NULL || g_strv_contains (counted, kind) ? SAFEGUARD_STORED_COUNTED
+                                                         : SAFEGUARD_STORED_OTHER;
 }
 
 SafeguardStoredKind
@@ -88,4 +90,73 @@ safeguard_office_load_stored (GBytes *bytes,
     }
 
   return safeguard_area_load (area, json, NULL, error);
+}
+
+/* If the record reports danger, the whole message starts with the advice to call 999. */
+void
+safeguard_office_warn_stored (SafeguardOffice *self, const char *file, const GError *error)
+{
+  g_autofree char *message = g_strdelimit (g_strdup (error->message), "\n", ' ');
+
+  safeguard_office_warn (
+      self, (SafeguardCellPlace){file},
+      safeguard_office_print (self, "the stored record cannot be read (%s)", message));
+}
+
+const char *
+safeguard_office_tidy_name (SafeguardOffice *self, const char *name)
+{
+  g_autofree char *bare
+      = g_strdup (g_str_has_prefix (name, "the ") ? name + strlen ("the ") : name);
+
+  bare[0] = g_ascii_toupper (bare[0]);
+
+  return safeguard_office_print (self, "%s", bare);
+}
+
+/* The agency in the sheets that the rules take for @actor. NULL unless there is exactly one. */
+static const char *
+find_only_agency (SafeguardOffice *self, const SafeguardActors *actors, const char *actor)
+{
+  const char *found = NULL;
+  GHashTableIter each;
+  gpointer name;
+
+  g_hash_table_iter_init (&each, self->agencies);
+  while (g_hash_table_iter_next (&each, NULL, &name))
+    {
+      if (name == NULL || name == found
+          || g_strcmp0 (safeguard_actors_understand (actors, name, NULL), actor) != 0)
+        continue;
+      if (found != NULL)
+        return NULL;
+      found = name;
+    }
+
+  return found;
+}
+
+const char *
+safeguard_office_name_stored_agency (SafeguardOffice *self,
+                                     const SafeguardActors *actors,
+                                     const char *id,
+                                     const char *name)
+{
+  const gconstpointer key[] = {safeguard_office_print (self, "stored agency %s %s", id, name)};
+  gconstpointer *known = safeguard_office_find_entry (self, key, G_N_ELEMENTS (key));
+  const char *found = *known;
+
+  if (found != NULL)
+    return found;
+  name = safeguard_office_tidy_name (self, name);
+  found = safeguard_office_find_agency (self, name);
+  if (found == NULL)
+    found = find_only_agency (self, actors, id);
+  if (found == NULL)
+    found = safeguard_office_name_agency (self, name);
+  if (found == NULL)
+    found = safeguard_office_keep (self, name);
+  *known = found;
+
+  return found;
 }

@@ -55,6 +55,7 @@ typedef struct
   SafeguardDayNumber day;
   gboolean is_cancelled;
   GArray *seats; /* of SafeguardYearSeat, each agency once; empty where nobody wrote who came */
+  SafeguardAreaRecord *record; /* NULL unless it has a stored record */
 } SafeguardYearMeeting;
 
 /* A day as it was typed, where that can be read in two ways: "Dec 25". */

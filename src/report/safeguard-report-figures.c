@@ -274,6 +274,13 @@ safeguard_report_add_money (const SafeguardReportMaking *self)
   gboolean has_spending = has_entries (self, SAFEGUARD_ENTRY_SPENDING);
 
   safeguard_report_begin_section (self->report, "money", "Funding and spending");
+  if (fund->is_too_large)
+    {
+      safeguard_report_note (self->report, "Funding and spending", SAFEGUARD_YEAR_TOO_LARGE);
+      g_array_set_size (fund->contributions, 0);
+      g_array_set_size (fund->spending, 0);
+      has_balance = has_payments = has_income = has_spending = FALSE;
+    }
   list_contributions (self->report, fund, has_payments && is_complete);
 
   SafeguardListing *listing = safeguard_report_begin_table (

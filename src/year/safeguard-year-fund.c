@@ -3,24 +3,79 @@
 
 #include "safeguard-ledger-private.h"
 
-/* The money of a year, added up under the office's own names. */
+/* The money of a year, under the business unit's own names. The entries are posted to the ledger
+ * that a fund record uses, and every figure is read from that. No rule of an area changes a total,
+ * so this needs no area. */
 
-/* @places has, for each name, its position in @sums and one. */
-static void
-add_to (GArray *sums, GHashTable *places, const char *name, gint64 pence)
+/* The ledger has only two periods: the year that is asked for, and everything before it. The files
+ * may give no year at all, so the ledger's own years are fixed. */
+#define LEDGER_YEAR (SAFEGUARD_LEDGER_FIRST_YEAR + 1)
+
+typedef struct
+{
+  SafeguardLedger *ledger;
+  SafeguardEntryHead before, during;
+  guint32 bank, opening;
+} Accounts;
+
+/* The lines of one part of the statement. */
+typedef struct
+{
+  const char *root;
+  SafeguardAccountKind kind;
+  GArray *sums;
+  GHashTable *positions; /* from a name to its position in @sums, from 1 */
+} Section;
+
+/* Opens an account for @name if it has none. */
+static SafeguardYearSum *
+get_sum (Accounts *accounts, Section *section, const char *name)
 {
   const char *key = name != NULL ? name : SAFEGUARD_YEAR_NOT_SAID;
-  guint place = GPOINTER_TO_UINT (g_hash_table_lookup (places, key));
+  guint position = GPOINTER_TO_UINT (g_hash_table_lookup (section->positions, key));
 
-  if (place == 0)
+  if (position == 0)
     {
-      SafeguardYearSum sum = {key};
+      g_autofree char *account = g_strconcat (section->root, key, (char *)NULL);
+      SafeguardYearSum sum = {
+          key, .account = safeguard_ledger_add_account (accounts->ledger, account, section->kind)};
 
-      g_array_append_val (sums, sum);
-      place = sums->len;
-      g_hash_table_insert (places, (gpointer)key, GUINT_TO_POINTER (place));
+      g_array_append_val (section->sums, sum);
+      position = section->sums->len;
+      g_hash_table_insert (section->positions, (gpointer)key, GUINT_TO_POINTER (position));
     }
-  g_array_index (sums, SafeguardYearSum, place - 1).pence += pence;
+
+  return &g_array_index (section->sums, SafeguardYearSum, position - 1);
+}
+
+/* Fails only if the amounts are too large to add up. */
+static gboolean
+post (Accounts *accounts,
+      const SafeguardEntryHead *head,
+      guint32 account,
+      const SafeguardYearEntry *entry)
+{
+  gint64 received = entry->kind == SAFEGUARD_ENTRY_SPENDING ? -entry->pence : entry->pence;
+  const SafeguardPosting postings[] = {{accounts->bank, received}, {account, -received}};
+
+  return received == 0 || safeguard_ledger_post (accounts->ledger, head, postings, 2, NULL, NULL);
+}
+
+/* Fills in the amounts of @sums, and returns their total. */
+static gint64
+read_sums (const Accounts *accounts, GArray *sums)
+{
+  gint64 total = 0;
+
+  for (guint i = 0; i < sums->len; i++)
+    {
+      SafeguardYearSum *sum = &g_array_index (sums, SafeguardYearSum, i);
+
+      sum->pence = safeguard_ledger_get_year_amount (accounts->ledger, sum->account, LEDGER_YEAR);
+      total += sum->pence;
+    }
+
+  return total;
 }
 
 static int
@@ -44,13 +99,12 @@ is_comparison (const SafeguardYearRecords *records, const SafeguardYearEntry *en
   return entry->is_from_budget && safeguard_year_entry_get_year (records, entry) < year;
 }
 
-/* The last balance that is written down, and what moved between its year and this one. */
-static gint64
-bring_forward (const SafeguardYearRecords *records, guint year)
+/* Posts the last balance that is written down, and what moved between its year and this one. */
+static gboolean
+bring_forward (Accounts *accounts, const SafeguardYearRecords *records, guint year)
 {
   const GArray *entries = records->entries;
   guint since = 0;
-  gint64 pence = 0;
 
   for (guint i = 0; i < entries->len; i++)
     {
@@ -67,55 +121,82 @@ bring_forward (const SafeguardYearRecords *records, guint year)
 
       if (is_comparison (records, entry, year))
         continue;
-      if (entry->kind == SAFEGUARD_ENTRY_BROUGHT_FORWARD ? of == since : of >= since && of < year)
-        pence += entry->kind == SAFEGUARD_ENTRY_SPENDING ? -entry->pence : entry->pence;
+      if ((entry->kind == SAFEGUARD_ENTRY_BROUGHT_FORWARD ? of == since : of >= since && of < year)
+          && !post (accounts, &accounts->before, accounts->opening, entry))
+        return FALSE;
     }
 
-  return pence;
+  return TRUE;
+}
+
+static Accounts
+open_accounts (SafeguardLedger *ledger)
+{
+  SafeguardDayNumber first = safeguard_financial_year_begin (LEDGER_YEAR);
+  guint32 clause = safeguard_ledger_add_clause (ledger, "tracker");
+  Accounts accounts = {ledger, {first - 1, G_MININT64, clause}, {first, G_MININT64, clause}};
+
+  accounts.bank = safeguard_ledger_add_account (ledger, "Assets:Bank", SAFEGUARD_ACCOUNT_ASSET);
+  accounts.opening
+      = safeguard_ledger_add_account (ledger, "Equity:Opening", SAFEGUARD_ACCOUNT_EQUITY);
+
+  return accounts;
 }
 
 SafeguardYearFund *
 safeguard_year_fund_new (const SafeguardYearRecords *records, guint year, SafeguardDayNumber until)
 {
   SafeguardYearFund *self = g_new0 (SafeguardYearFund, 1);
+  g_autoptr (SafeguardLedger) ledger = safeguard_ledger_new ();
   g_autoptr (GHashTable) payers = g_hash_table_new (g_str_hash, g_str_equal);
   g_autoptr (GHashTable) sources = g_hash_table_new (g_str_hash, g_str_equal);
   g_autoptr (GHashTable) purposes = g_hash_table_new (g_str_hash, g_str_equal);
+  Accounts accounts = open_accounts (ledger);
 
   self->contributions = g_array_new (FALSE, FALSE, sizeof (SafeguardYearSum));
   self->income = g_array_new (FALSE, FALSE, sizeof (SafeguardYearSum));
   self->spending = g_array_new (FALSE, FALSE, sizeof (SafeguardYearSum));
+
+  Section sections[] = {
+      [SAFEGUARD_ENTRY_CONTRIBUTION]
+      = {"Income:Contributions:", SAFEGUARD_ACCOUNT_INCOME, self->contributions, payers},
+      [SAFEGUARD_ENTRY_OTHER_INCOME]
+      = {"Income:Other:", SAFEGUARD_ACCOUNT_INCOME, self->income, sources},
+      [SAFEGUARD_ENTRY_SPENDING]
+      = {"Expenses:", SAFEGUARD_ACCOUNT_EXPENDITURE, self->spending, purposes},
+  };
+
   for (guint i = 0; year == records->year && i < records->agencies->len; i++)
     {
       const SafeguardYearAgency *agency
           = &g_array_index (records->agencies, SafeguardYearAgency, i);
 
-      add_to (self->contributions, payers, agency->name, 0);
-      g_array_index (self->contributions, SafeguardYearSum, self->contributions->len - 1).agency
-          = agency;
+      get_sum (&accounts, &sections[SAFEGUARD_ENTRY_CONTRIBUTION], agency->name)->agency = agency;
     }
+  self->is_too_large = !bring_forward (&accounts, records, year);
   for (guint i = 0; i < records->entries->len; i++)
     {
       const SafeguardYearEntry *entry = &g_array_index (records->entries, SafeguardYearEntry, i);
 
-      if (entry->day > until || safeguard_year_entry_get_year (records, entry) != year)
+      if (entry->kind == SAFEGUARD_ENTRY_BROUGHT_FORWARD || entry->day > until
+          || safeguard_year_entry_get_year (records, entry) != year)
         continue;
-      if (entry->kind == SAFEGUARD_ENTRY_CONTRIBUTION)
-        {
-          add_to (self->contributions, payers, entry->party, entry->pence);
-          self->contributed += entry->pence;
-        }
-      else if (entry->kind == SAFEGUARD_ENTRY_OTHER_INCOME)
-        {
-          add_to (self->income, sources, entry->purpose, entry->pence);
-          self->other_income += entry->pence;
-        }
-      else if (entry->kind == SAFEGUARD_ENTRY_SPENDING)
-        {
-          add_to (self->spending, purposes, entry->purpose, entry->pence);
-          self->spent += entry->pence;
-        }
+
+      const SafeguardYearSum *sum
+          = get_sum (&accounts, &sections[entry->kind],
+                     entry->kind == SAFEGUARD_ENTRY_CONTRIBUTION ? entry->party : entry->purpose);
+
+      self->is_too_large |= !post (&accounts, &accounts.during, sum->account, entry);
     }
+  self->contributed = read_sums (&accounts, self->contributions);
+  self->other_income = read_sums (&accounts, self->income);
+  read_sums (&accounts, self->spending);
+  self->received = safeguard_ledger_get_year_total (ledger, SAFEGUARD_ACCOUNT_INCOME, LEDGER_YEAR);
+  self->spent
+      = safeguard_ledger_get_year_total (ledger, SAFEGUARD_ACCOUNT_EXPENDITURE, LEDGER_YEAR);
+  self->brought_forward = safeguard_ledger_get_balance_after (
+      ledger, accounts.bank, safeguard_ledger_first_quarter (LEDGER_YEAR) - 1);
+  self->balance = safeguard_ledger_get_balance (ledger, accounts.bank);
   for (guint i = self->contributions->len; i-- > 0;)
     {
       const SafeguardYearSum *sum = &g_array_index (self->contributions, SafeguardYearSum, i);
@@ -125,8 +206,6 @@ safeguard_year_fund_new (const SafeguardYearRecords *records, guint year, Safegu
     }
   g_array_sort (self->income, compare_sums);
   g_array_sort (self->spending, compare_sums);
-  self->brought_forward = bring_forward (records, year);
-  self->balance = self->brought_forward + self->contributed + self->other_income - self->spent;
 
   return self;
 }
@@ -197,6 +276,11 @@ safeguard_year_list_fund (const SafeguardYearAsked *asked)
 
   if (!safeguard_year_asks_for_partnership (asked))
     return listing;
+  if (fund->is_too_large)
+    {
+      put_line (listing, "No totals", &(SafeguardYearSum){SAFEGUARD_YEAR_TOO_LARGE}, FALSE);
+      return listing;
+    }
   if (is_whole)
     put_line (listing, "Brought forward", &(SafeguardYearSum){NULL, fund->brought_forward}, TRUE);
   for (guint i = 0; i < fund->contributions->len; i++)
@@ -212,8 +296,7 @@ safeguard_year_list_fund (const SafeguardYearAsked *asked)
     put_line (listing, "Other income", &g_array_index (fund->income, SafeguardYearSum, i), TRUE);
   for (guint i = 0; i < fund->spending->len; i++)
     put_line (listing, "Spending", &g_array_index (fund->spending, SafeguardYearSum, i), TRUE);
-  put_line (listing, "All income",
-            &(SafeguardYearSum){NULL, fund->contributed + fund->other_income}, TRUE);
+  put_line (listing, "All income", &(SafeguardYearSum){NULL, fund->received}, TRUE);
   put_line (listing, "All spending", &(SafeguardYearSum){NULL, fund->spent}, TRUE);
   put_line (listing, "Balance", &(SafeguardYearSum){NULL, fund->balance}, TRUE);
 

@@ -133,6 +133,12 @@ put_statement (SafeguardListing *listing, const SafeguardYearAsked *asked, GErro
   g_autoptr (SafeguardYearFund) fund
       = safeguard_year_fund_new (asked->records, safeguard_year_find_fund_year (asked), asked->on);
 
+  if (fund->is_too_large)
+    {
+      safeguard_error_set (error, SAFEGUARD_ERROR_OUT_OF_RANGE, NULL, NULL,
+                           SAFEGUARD_YEAR_TOO_LARGE);
+      return FALSE;
+    }
   enter (listing, funding, record, fund->contributions, SAFEGUARD_ENTRY_CONTRIBUTION, first);
   enter (listing, funding, record, fund->income, SAFEGUARD_ENTRY_OTHER_INCOME, first);
   enter (listing, funding, record, fund->spending, SAFEGUARD_ENTRY_SPENDING, first);

@@ -133,11 +133,12 @@ add_who_came (Draft *draft,
   return TRUE;
 }
 
-/* Returns 0 with an error. @is_suggested is set if the quorum is from the model arrangements. */
+/* Returns 0 if @taken is NULL. @is_suggested is set if the quorum is from the model arrangements.
+ */
 static SafeguardQuorate
-find_quorum (SafeguardAreaRecord *record, gboolean *is_suggested, GError **error)
+take_quorum (SafeguardResult *taken, gboolean *is_suggested)
 {
-  g_autoptr (SafeguardResult) result = safeguard_year_evaluate_now (record, error);
+  g_autoptr (SafeguardResult) result = taken;
 
   if (result == NULL)
     return 0;
@@ -171,6 +172,10 @@ judge (const SafeguardYearAsked *asked,
        gboolean *is_suggested,
        GError **error)
 {
+  if (meeting->record != NULL)
+    return take_quorum (safeguard_year_evaluate_record (asked, meeting->record, error),
+                        is_suggested);
+
   g_autoptr (SafeguardArea) area = safeguard_year_open_local_area (asked, meeting->day, error);
   g_autoptr (SafeguardPolicy) policy
       = area != NULL ? safeguard_area_get_policy (area, meeting->day, error) : NULL;
@@ -193,16 +198,18 @@ judge (const SafeguardYearAsked *asked,
       || !add_who_came (&draft, governance, meeting, error))
     return 0;
 
-  SafeguardQuorate quorate = find_quorum (record, is_suggested, error);
+  SafeguardQuorate quorate
+      = take_quorum (safeguard_year_evaluate_now (record, error), is_suggested);
 
   if (quorate != SAFEGUARD_QUORATE_NO && quorate != SAFEGUARD_QUORATE_CHAIR_DECIDES)
     return quorate;
   if (has_unknown_partner (asked->records, governance, meeting))
     return SAFEGUARD_QUORATE_UNDETERMINED;
 
-  SafeguardQuorate at_best = add_who_may_have_come (&draft, governance, meeting, error)
-                                 ? find_quorum (record, is_suggested, error)
-                                 : 0;
+  SafeguardQuorate at_best
+      = add_who_may_have_come (&draft, governance, meeting, error)
+            ? take_quorum (safeguard_year_evaluate_now (record, error), is_suggested)
+            : 0;
 
   return at_best == quorate || at_best == 0 ? at_best : SAFEGUARD_QUORATE_UNDETERMINED;
 }

@@ -125,11 +125,15 @@ typedef struct
   const char *name;
   gint64 pence;
   const SafeguardYearAgency *agency; /* of a contribution, where the list has it */
+  guint32 account;                   /* in the ledger that added it up */
 } SafeguardYearSum;
+
+#define SAFEGUARD_YEAR_TOO_LARGE "the amounts are too large to add up"
 
 typedef struct
 {
-  gint64 brought_forward, contributed, other_income, spent, balance;
+  gint64 brought_forward, contributed, other_income, received, spent, balance;
+  gboolean is_too_large; /* the amounts overflowed, so no figure can be used */
   /* Of SafeguardYearSum. Who agreed to pay or paid, in the order of the list of agencies; the
    * others by purpose, in the order of the alphabet. */
   GArray *contributions, *income, *spending;

@@ -3,6 +3,7 @@
 import json
 import os
 import pathlib
+import random
 import subprocess
 import tempfile
 import unittest
@@ -336,6 +337,43 @@ class Registers(unittest.TestCase):
         self.assertEqual((attendance(answer), len(rows(answer, 'meetings')), lines(answer)), (self.EXPECTED, 3, []))
 
 
+def stored(kind, events):
+    return json.dumps({'safeguard-record': 1, 'kind': kind, 'area': 'salford', 'id': 'r-1',
+                       'events': [{'id': f'e{i}', **event} for i, event in enumerate(events)]})
+
+
+def stored_meeting(date, *agencies):
+    return stored('meeting', [{'type': 'opened', 'at': date, 'body': 'executive'},
+                              *({'type': 'attended', 'at': date, 'person': f'Jo Tarn {i}', 'agency': agency}
+                                for i, agency in enumerate(agencies))])
+
+
+def make_money(chance):
+    """A ledger sheet, the same money as events, and the true totals on 21 December 2026."""
+    opening = chance.choice((-1, 1)) * chance.randint(1, 900000)
+    sheet = ['Date,Type,Payee,Purpose,Amount', f'2026-04-01,Brought forward,,,{opening / 100:.2f}']
+    events = [{'type': 'carried-forward', 'at': '2026-03-31', 'year': '2025-26', 'pence': opening}]
+    totals = {'received': 0, 'spent': 0}
+    dates = ['2025-11-03', '2026-03-31', '2026-04-01', '2026-08-14', '2026-12-21', '2026-12-22', '2027-04-01']
+    for date in sorted(dates * 2 + chance.choices(dates, k=10)):
+        pence = chance.randint(2, 5000000)
+        kind, cells, fields = chance.choice((
+            ('received', 'Contribution,Police,', {'from': 'police'}),
+            ('received', 'Income,,Course fees', {'heading': 'Course fees'}),
+            ('spent', 'Spending,,Training', {'heading': 'Training'}),
+            ('spent', 'Spending,,Room hire', {'heading': 'Room hire'})))
+        sheet.append(f'{date},{cells},{pence / 100:.2f}')
+        events.append({'type': kind, 'at': date, 'pence': pence, **fields})
+        if chance.random() < 0.3:
+            refund = chance.randint(1, pence - 1)
+            pence -= refund
+            sheet.append(f'{date},{cells},{-refund / 100:.2f}')
+            events.append({'type': 'corrected', 'at': date, 'entry': f'e{len(events) - 1}', 'pence': pence,
+                           'reason': 'Refund'})
+        totals[kind] += pence if '2026-04-01' <= date <= '2026-12-21' else 0
+    return '\n'.join(sheet) + '\n', events, [opening, totals['received'], totals['spent']]
+
+
 class StoredRecords(unittest.TestCase):
     """A sheet gets the same result as a stored record of the same facts."""
 
@@ -368,6 +406,63 @@ class StoredRecords(unittest.TestCase):
         [balance] = [row['pence'] for row in rows(answer, 'fund') if row['part'] == 'Balance']
         self.assertEqual([*totals, balance], [400000, 9000, 391000])
         self.assertEqual([find(result, name) for name in ('income_total', 'expenditure_total')], totals)
+
+    def test_a_ledger_and_a_record_agree(self):
+        for seed in range(12):
+            with self.subTest(seed=seed):
+                sheet, events, expected = make_money(random.Random(seed))
+                files = {'Ledger.csv': sheet, 'fund.json': stored('fund', events)}
+                for names in (['Ledger.csv'], ['fund.json'], list(files)):
+                    answer = year({name: files[name] for name in names})
+                    totals = {row['part']: row['pence'] for row in rows(answer, 'fund')}
+                    self.assertEqual([totals[part] for part in ('Brought forward', 'All income', 'All spending')],
+                                     expected, names)
+                    self.assertEqual(totals['Balance'], expected[0] + expected[1] - expected[2])
+                    self.assertEqual(lines(answer), [])
+                result = self.evaluate('fund', 'salford', events, '2026-12-21')
+                self.assertEqual([find(result, name) for name in
+                                  ('brought_forward', 'income_total', 'expenditure_total')], expected)
+
+    def test_money_that_differs_is_asked_about_and_not_published(self):
+        files = {'Ledger.csv': 'Date,Type,Payee,Purpose,Amount\n01/05/2026,Spending,,Training,100\n',
+                 'fund.json': stored('fund', [{'type': 'spent', 'at': '2026-05-01', 'heading': 'Training',
+                                               'pence': 12345}])}
+        answer = year(files)
+        self.assertEqual(pounds(answer)[2], 123.45)
+        self.assertNotIn('12345', json.dumps(run(files, 'report', '.', '--year', '2026-27', '--json')))
+        [question] = answer['questions']
+        files['safeguard-year.txt'] = question['lines'][1] + '\n'
+        self.assertEqual((pounds(year(files))[2], lines(year(files))), (100, []))
+
+    def test_an_older_copy_of_a_fund_is_not_counted(self):
+        events = [{'type': 'spent', 'at': '2026-05-01', 'heading': 'Training', 'pence': 100}] * 2
+        answer = year({'a.json': stored('fund', events[:1]), 'b.json': stored('fund', events)})
+        self.assertEqual((pounds(answer)[2], len(faults(answer)), lines(answer)), (2, 1, []))
+
+    def test_stored_meetings(self):
+        files = {'a.json': stored_meeting('2026-06-09', 'local-authority', 'health', 'police'),
+                 'b.json': stored_meeting('2026-11-09', 'local-authority')}
+        answer = year(files)
+        self.assertEqual([(row['present'], row['quorate']) for row in rows(answer, 'meetings')],
+                         [(3, 'yes'), (1, 'no')])
+        self.assertLessEqual({(2, 2), (1, 2)}, set(attendance(answer).values()))
+        report = run(files, 'report', '.', '--year', '2026-27', '--json')
+        self.assertEqual(find(report, 'held'), 2)
+        self.assertNotIn('Tarn', json.dumps([answer, report]))
+
+    def test_a_meeting_in_a_register_and_two_files_counts_once(self):
+        answer = year({'a.json': stored_meeting('2026-11-09', 'local-authority'),
+                       'b.json': stored_meeting('2026-11-09', 'local-authority', 'police'),
+                       'Executive attendance.csv': 'Agency,09/11/2026\nCouncil,Y\nPolice,N\nICB,Apologies\n'})
+        self.assertEqual(len(rows(answer, 'meetings')), 1)
+        self.assertEqual(attendance(answer), {'Council': (1, 1), 'Police': (1, 1), 'ICB': (0, 1)})
+        self.assertEqual(len(faults(answer)), 2)
+
+    def test_a_record_that_cannot_be_evaluated_is_a_fault(self):
+        for kind, events in (('fund', [{'type': 'spent', 'at': '2026-05-01'}]), ('fund', []), ('meeting', []),
+                             ('meeting', [{'type': 'opened', 'at': '2026-05-01'}])):
+            answer = year({'a.json': stored(kind, events), 'Budget 2026-27.csv': SECTIONS})
+            self.assertEqual((len(faults(answer)), pounds(answer)), (1, (0, 102000, 74750)))
 
 
 if __name__ == '__main__':

@@ -1,0 +1,190 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Adds the money in stored fund records to the entries from a business unit's tables. */
+#include "safeguard-office-stored-readers-private.h"
+
+#include "safeguard-event-fields-private.h"
+#include "safeguard-fund-ruling-private.h"
+#include "safeguard-office-budget-private.h"
+
+/* The contributor who paid in entry @number, or in the entry that it corrects; or -1. */
+static int
+find_payer (const SafeguardBook *book, guint32 number)
+{
+  for (guint32 earlier; (earlier = safeguard_ledger_get_head (book->ledger, number).corrects) != 0;)
+    number = earlier - 1;
+
+  const SafeguardFundAct *act = g_hash_table_lookup (book->entry_acts, GUINT_TO_POINTER (number));
+
+  return act != NULL ? act->contributor : -1;
+}
+
+static gboolean
+is_for_contributions (const SafeguardFunding *funding, guint heading)
+{
+  for (guint i = 0; i < funding->contributors->len; i++)
+    if (safeguard_funding_get_contributor (funding, i)->heading == (int)heading)
+      return TRUE;
+
+  return FALSE;
+}
+
+/* Only the names of headings and contributors are copied. Notes and reasons may name people. */
+static void
+add_posting (SafeguardOffice *self,
+             const char *file,
+             const SafeguardBook *book,
+             guint32 number,
+             guint position,
+             gint64 debit)
+{
+  const SafeguardHeading *heading = safeguard_funding_get_heading (book->funding, position);
+  gboolean is_income = heading->kind == SAFEGUARD_ACCOUNT_INCOME;
+  SafeguardYearEntry entry
+      = {.at = {file},
+         .kind = is_income ? SAFEGUARD_ENTRY_OTHER_INCOME : SAFEGUARD_ENTRY_SPENDING,
+         .purpose = safeguard_office_keep (self, safeguard_office_tidy_name (self, heading->name)),
+         .day = safeguard_ledger_get_head (book->ledger, number).effective,
+         .pence = is_income ? -debit : debit};
+
+  if (is_income && is_for_contributions (book->funding, position))
+    {
+      int payer = find_payer (book, number);
+      const SafeguardContributor *who
+          = payer >= 0 ? safeguard_funding_get_contributor (book->funding, (guint)payer) : NULL;
+
+      entry.kind = SAFEGUARD_ENTRY_CONTRIBUTION;
+      entry.party = who != NULL ? safeguard_office_name_stored_agency (self, book->funding->actors,
+                                                                       who->id, who->name)
+                                : entry.purpose;
+    }
+  g_array_append_val (self->records->entries, entry);
+}
+
+static void
+add_postings (SafeguardOffice *self, const char *file, const SafeguardBook *book)
+{
+  /* For each account, the position of its heading from 1; or 0. */
+  g_autofree guint *headings = g_new0 (guint, safeguard_ledger_get_n_accounts (book->ledger));
+
+  for (guint i = 0; i < book->funding->headings->len; i++)
+    if (!safeguard_funding_get_heading (book->funding, i)->is_group)
+      headings[book->heading_accounts[i]] = i + 1;
+  for (guint32 number = 0; number < safeguard_ledger_get_n_entries (book->ledger); number++)
+    for (guint i = 0; i < safeguard_ledger_get_n_postings (book->ledger, number); i++)
+      {
+        SafeguardPosting posting = safeguard_ledger_get_posting (book->ledger, number, i);
+
+        if (headings[posting.account] != 0)
+          add_posting (self, file, book, number, headings[posting.account] - 1, posting.pence);
+      }
+}
+
+/* A record brings forward only what it says was carried forward. So each year after its first gets
+ * an opening balance, even one of 0. @first is the position of its first entry. */
+static void
+add_opening_balances (SafeguardOffice *self,
+                      const char *file,
+                      const SafeguardBook *book,
+                      guint first)
+{
+  GArray *entries = self->records->entries;
+  gint from = G_MAXINT, to = 0;
+
+  for (guint i = first; i < entries->len; i++)
+    {
+      gint year = safeguard_day_number_get_financial_year (
+          g_array_index (entries, SafeguardYearEntry, i).day);
+
+      from = MIN (from, year + 1);
+      to = MAX (to, year);
+    }
+  SAFEGUARD_OFFICE_FOREACH (SafeguardYearValue, carried, book->carried)
+    {
+      from = MIN (from, carried->year + 1);
+      to = MAX (to, carried->year + 1);
+    }
+  for (gint year = from; year <= MIN (to, SAFEGUARD_LEDGER_LAST_YEAR); year++)
+    {
+      SafeguardYearEntry entry = {.at = {file},
+                                  .kind = SAFEGUARD_ENTRY_BROUGHT_FORWARD,
+                                  .day = safeguard_financial_year_begin (year),
+                                  .pence = safeguard_statement_get_brought (book, year)};
+
+      g_array_append_val (entries, entry);
+    }
+}
+
+static void
+add_fund (SafeguardOffice *self, const SafeguardLoadedRecord *loaded, GArray *sources)
+{
+  static const char *fields[] = {"day", "kind", "party", "purpose", "amount", NULL};
+  g_autoptr (GError) error = NULL;
+  g_autoptr (SafeguardFund) fund = safeguard_office_post_stored (loaded->record, &error);
+  SafeguardFundSource source = {.first = self->records->entries->len,
+                                .name = safeguard_office_print (self, "'%s'", loaded->file)};
+
+  if (fund == NULL)
+    safeguard_office_warn_stored (self, loaded->file, error);
+  else
+    {
+      add_postings (self, loaded->file, fund->book);
+      add_opening_balances (self, loaded->file, fund->book, source.first);
+    }
+  source.end = self->records->entries->len;
+  if (fund != NULL && source.end == source.first)
+    safeguard_office_remark (self, SAFEGUARD_YEAR_REMARK_FAULT, (SafeguardCellPlace){loaded->file},
+                             "the fund has no income or spending, so it is not counted");
+  g_array_append_val (sources, source);
+  g_array_append_vals (
+      self->records->sources,
+      &(SafeguardYearSource){{loaded->file}, "fund", source.end - source.first, fields}, 1);
+}
+
+/* A record only grows, so the longer of two copies is the newer. */
+static gboolean
+has_newer_copy (const GArray *loaded, const SafeguardLoadedRecord *one)
+{
+  guint n_events = safeguard_record_get_n_events (SAFEGUARD_RECORD (one->record));
+
+  SAFEGUARD_OFFICE_FOREACH (SafeguardLoadedRecord, other, loaded)
+    {
+      guint n_other = safeguard_record_get_n_events (SAFEGUARD_RECORD (other->record));
+
+      /* An id may be used again for another year's record, which starts on another date. */
+      if ((n_other > n_events || (n_other == n_events && other < one))
+          && safeguard_area_record_get_area (other->record)
+                 == safeguard_area_record_get_area (one->record)
+          && g_str_equal (safeguard_area_record_get_id (other->record),
+                          safeguard_area_record_get_id (one->record))
+          && (n_events == 0
+              || safeguard_event_peek_moment (
+                     safeguard_record_peek_event (SAFEGUARD_RECORD (one->record), 0))
+                         ->day
+                     == safeguard_event_peek_moment (
+                            safeguard_record_peek_event (SAFEGUARD_RECORD (other->record), 0))
+                            ->day))
+        return TRUE;
+    }
+
+  return FALSE;
+}
+
+void
+safeguard_office_add_stored_funds (SafeguardOffice *self, const GArray *loaded)
+{
+  if (loaded->len == 0 || safeguard_year_records_withholds (self->records, "fund", NULL))
+    return;
+
+  g_autoptr (GArray) sources = g_array_new (FALSE, FALSE, sizeof (SafeguardFundSource));
+  SafeguardFundSource sheets = {.end = self->records->entries->len, .name = "the sheets"};
+
+  SAFEGUARD_OFFICE_FOREACH (SafeguardLoadedRecord, one, loaded)
+    if (has_newer_copy (loaded, one))
+      safeguard_office_remark (self, SAFEGUARD_YEAR_REMARK_FAULT, (SafeguardCellPlace){one->file},
+                               "another file has the same fund, so this copy is not counted");
+    else
+      add_fund (self, one, sources);
+  /* Of two sources with the same total, the first is used. */
+  g_array_append_val (sources, sheets);
+  safeguard_office_remove_overlaps (self, sources);
+}

@@ -1,0 +1,327 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Adds stored meeting records to the meetings from a business unit's tables. Only agencies are
+ * copied, never people or their roles. */
+#include "safeguard-office-stored-readers-private.h"
+
+#include "safeguard-ledger-private.h"
+#include "safeguard-meeting-private.h"
+#include "safeguard-offices-private.h"
+#include "safeguard-record-private.h"
+
+typedef struct
+{
+  const SafeguardLoadedRecord *loaded;
+  SafeguardMeeting *meeting;
+  gboolean is_copy;
+  guint position;        /* among the business unit's meetings */
+  gboolean needs_absent; /* it has no register, and every attendee's agency is known */
+} Stored;
+
+static void
+clear_stored (gpointer data)
+{
+  g_object_unref (((Stored *)data)->meeting);
+}
+
+static SafeguardYearMeeting *
+get_meeting (SafeguardOffice *self, guint position)
+{
+  return &g_array_index (self->records->meetings, SafeguardYearMeeting, position);
+}
+
+static gpointer
+make_key (SafeguardOffice *self, SafeguardDayNumber day, const char *group)
+{
+  return (gpointer)safeguard_office_print (self, "%u %s", day, group != NULL ? group : "");
+}
+
+/* The business unit's own name for the group. If several of its groups are the same group to the
+ * rules, it is the one that met on that date. */
+static const char *
+name_group (SafeguardOffice *self, const Stored *stored)
+{
+  const SafeguardMeeting *meeting = stored->meeting;
+  const char *found = NULL;
+  guint n_found = 0;
+
+  SAFEGUARD_OFFICE_FOREACH (SafeguardYearGroup, group, self->records->groups)
+    {
+      g_autofree char *id = safeguard_offices_understand (meeting->governance, group->name);
+
+      if (g_strcmp0 (id, meeting->body->id) != 0)
+        continue;
+      if (g_hash_table_contains (self->meetings, make_key (self, meeting->moment.day, group->name)))
+        return group->name;
+      found = group->name;
+      n_found++;
+    }
+  if (n_found == 1)
+    return found;
+  found
+      = safeguard_office_name_group (self, safeguard_office_tidy_name (self, meeting->body->name));
+
+  SafeguardYearGroup *group = safeguard_office_get_group_record (self, found);
+
+  if (group != NULL && group->at.file == NULL)
+    group->at.file = stored->loaded->file;
+
+  return found;
+}
+
+/* The position of the meeting, which is added unless a sheet has it. */
+static guint
+find_position (SafeguardOffice *self, const Stored *stored)
+{
+  SafeguardDayNumber day = stored->meeting->moment.day;
+  const char *group = name_group (self, stored);
+  gpointer position = g_hash_table_lookup (self->meetings, make_key (self, day, group));
+
+  /* A register may not name its group. */
+  if (position == NULL)
+    g_hash_table_steal_extended (self->meetings, make_key (self, day, NULL), NULL, &position);
+  if (position == NULL)
+    {
+      SafeguardYearMeeting meeting
+          = {{stored->loaded->file},
+             .ref
+             = safeguard_office_keep (self, safeguard_area_record_get_id (stored->loaded->record)),
+             .group = group,
+             .day = day,
+             .seats = g_array_new (FALSE, FALSE, sizeof (SafeguardYearSeat))};
+
+      g_array_append_val (self->records->meetings, meeting);
+      position = GUINT_TO_POINTER (self->records->meetings->len);
+    }
+  g_hash_table_insert (self->meetings, make_key (self, day, group), position);
+
+  return GPOINTER_TO_UINT (position) - 1;
+}
+
+static const char *
+name_agency (SafeguardOffice *self, const Stored *stored, const char *id)
+{
+  const SafeguardActors *actors = stored->meeting->governance->actors;
+
+  return safeguard_office_name_stored_agency (self, actors, id, safeguard_actors_name (actors, id));
+}
+
+/* The best mark of any agency that is called @name, or that the rules take for @id; or NULL. */
+static SafeguardYearSeat *
+find_seat (const Stored *stored, const GArray *seats, const char *id, const char *name)
+{
+  SafeguardYearSeat *best = NULL;
+
+  SAFEGUARD_OFFICE_FOREACH (SafeguardYearSeat, seat, seats)
+    if ((g_strcmp0 (seat->agency, name) == 0
+         || (id != NULL
+             && g_strcmp0 (safeguard_actors_understand (stored->meeting->governance->actors,
+                                                        seat->agency, NULL),
+                           id)
+                    == 0))
+        && (best == NULL || seat->presence > best->presence))
+      best = seat;
+
+  return best;
+}
+
+static void
+report_difference (SafeguardOffice *self, const SafeguardYearSeat *seat, const char *only_in)
+{
+  safeguard_office_remark (
+      self, SAFEGUARD_YEAR_REMARK_FAULT, seat->at,
+      "only the %s says that %s attended this meeting. It is counted as present", only_in,
+      seat->agency);
+}
+
+/* Returns FALSE if the agency of a member or substitute is not known. */
+static gboolean
+add_attendees (SafeguardOffice *self, const Stored *stored, GArray *seats)
+{
+  const GPtrArray *attendees = stored->meeting->attendees;
+  guint n_marks = seats->len;
+  g_autofree gboolean *is_confirmed = g_new0 (gboolean, n_marks + 1);
+  gboolean knows_all = attendees->len > 0;
+
+  for (guint i = 0; i < attendees->len; i++)
+    {
+      const SafeguardAttendee *one = attendees->pdata[i];
+      const char *id = one->agency == NULL && one->seat != NULL ? one->seat->agency : one->agency;
+
+      if (one->as != SAFEGUARD_PRESENCE_MEMBER && one->as != SAFEGUARD_PRESENCE_SUBSTITUTE)
+        continue;
+      knows_all &= id != NULL || one->seat != NULL;
+      if (id == NULL)
+        continue;
+
+      SafeguardYearSeat fresh
+          = {{stored->loaded->file},
+             name_agency (self, stored, id),
+             one->as == SAFEGUARD_PRESENCE_MEMBER ? SAFEGUARD_YEAR_PRESENCE_CAME
+                                                  : SAFEGUARD_YEAR_PRESENCE_DEPUTY};
+      SafeguardYearSeat *seat = find_seat (stored, seats, id, fresh.agency);
+
+      if (seat == NULL)
+        {
+          g_array_append_val (seats, fresh);
+          continue;
+        }
+      if (seat->presence < SAFEGUARD_YEAR_PRESENCE_DEPUTY)
+        report_difference (self, seat, "stored record");
+      seat->presence = MAX (seat->presence, fresh.presence);
+      is_confirmed[MIN ((guint)(seat - &g_array_index (seats, SafeguardYearSeat, 0)), n_marks)]
+          = TRUE;
+    }
+  for (guint i = 0; knows_all && i < n_marks; i++)
+    if (!is_confirmed[i]
+        && g_array_index (seats, SafeguardYearSeat, i).presence >= SAFEGUARD_YEAR_PRESENCE_DEPUTY)
+      report_difference (self, &g_array_index (seats, SafeguardYearSeat, i), "register");
+
+  return knows_all;
+}
+
+static void
+add_meeting (SafeguardOffice *self, Stored *stored)
+{
+  stored->position = find_position (self, stored);
+
+  SafeguardYearMeeting *meeting = get_meeting (self, stored->position);
+  gboolean has_register = meeting->seats->len > 0;
+
+  if (meeting->at.file != stored->loaded->file)
+    safeguard_office_remark (
+        self, meeting->is_cancelled ? SAFEGUARD_YEAR_REMARK_FAULT : SAFEGUARD_YEAR_REMARK_READ_AS,
+        meeting->at, "this meeting also has a stored record, so it counts once, as held");
+  meeting->record = stored->loaded->record;
+  meeting->is_cancelled = FALSE;
+  stored->needs_absent = add_attendees (self, stored, meeting->seats) && !has_register;
+}
+
+static void
+expect (const Stored *stored, GArray *seats, const char *id, const char *name)
+{
+  if (find_seat (stored, seats, id, name) == NULL)
+    g_array_append_vals (
+        seats, &(SafeguardYearSeat){{stored->loaded->file}, name, SAFEGUARD_YEAR_PRESENCE_ABSENT},
+        1);
+}
+
+static gpointer
+name_group_year (SafeguardOffice *self, const SafeguardYearMeeting *meeting)
+{
+  return make_key (self, (SafeguardDayNumber)safeguard_day_number_get_financial_year (meeting->day),
+                   meeting->group);
+}
+
+/* A record lists only who attended, which would give every agency full attendance. */
+static void
+add_absent (SafeguardOffice *self, const GArray *all)
+{
+  g_autoptr (GHashTable) expected
+      = g_hash_table_new_full (NULL, NULL, NULL, (GDestroyNotify)g_ptr_array_unref);
+
+  SAFEGUARD_OFFICE_FOREACH (SafeguardYearMeeting, meeting, self->records->meetings)
+    {
+      gpointer key = name_group_year (self, meeting);
+
+      if (!g_hash_table_contains (expected, key))
+        g_hash_table_insert (expected, key, g_ptr_array_new ());
+      SAFEGUARD_OFFICE_FOREACH (SafeguardYearSeat, seat, meeting->seats)
+        if (!g_ptr_array_find (g_hash_table_lookup (expected, key), seat->agency, NULL))
+          g_ptr_array_add (g_hash_table_lookup (expected, key), (gpointer)seat->agency);
+    }
+  SAFEGUARD_OFFICE_FOREACH (Stored, stored, all)
+    {
+      if (!stored->needs_absent)
+        continue;
+
+      const SafeguardYearMeeting *meeting = get_meeting (self, stored->position);
+      const GPtrArray *names = g_hash_table_lookup (expected, name_group_year (self, meeting));
+      const SafeguardGovernance *governance = stored->meeting->governance;
+
+      for (guint i = 0; i < names->len; i++)
+        expect (stored, meeting->seats,
+                safeguard_actors_understand (governance->actors, names->pdata[i], NULL),
+                names->pdata[i]);
+      for (guint i = 0; i < governance->seats->len; i++)
+        {
+          const SafeguardSeat *seat = governance->seats->pdata[i];
+
+          if (seat->agency != NULL && safeguard_seat_is_of (seat, stored->meeting->body->id))
+            expect (stored, meeting->seats, seat->agency, name_agency (self, stored, seat->agency));
+        }
+    }
+}
+
+static guint
+count_events (const Stored *stored)
+{
+  return safeguard_record_get_n_events (SAFEGUARD_RECORD (stored->loaded->record));
+}
+
+/* A record only grows, so the longer of two copies is the newer. */
+static void
+mark_copies (SafeguardOffice *self, GArray *all)
+{
+  g_autoptr (GHashTable) kept = g_hash_table_new (NULL, NULL);
+
+  SAFEGUARD_OFFICE_FOREACH (Stored, stored, all)
+    {
+      gpointer key = make_key (self, stored->meeting->moment.day, stored->meeting->body->id);
+      Stored *other = g_hash_table_lookup (kept, key);
+      Stored *copy = other == NULL || count_events (stored) > count_events (other) ? other : stored;
+
+      if (copy != stored)
+        g_hash_table_insert (kept, key, stored);
+      if (copy == NULL)
+        continue;
+      copy->is_copy = TRUE;
+      safeguard_office_remark (self, SAFEGUARD_YEAR_REMARK_FAULT,
+                               (SafeguardCellPlace){copy->loaded->file},
+                               "another file has the same meeting, so this copy is not counted");
+    }
+}
+
+static void
+evaluate (SafeguardOffice *self, const SafeguardLoadedRecord *loaded, GArray *all)
+{
+  g_autoptr (GError) error = NULL;
+  g_autoptr (SafeguardResult) result = safeguard_office_evaluate_stored (loaded->record, &error);
+
+  if (result == NULL)
+    safeguard_office_warn_stored (self, loaded->file, error);
+  else if (safeguard_result_get_meeting (result) == NULL)
+    safeguard_office_remark (self, SAFEGUARD_YEAR_REMARK_FAULT, (SafeguardCellPlace){loaded->file},
+                             "the meeting has not been opened, so it is not counted");
+  else
+    g_array_append_vals (
+        all, &(Stored){loaded, g_object_ref (safeguard_result_get_meeting (result)->meeting)}, 1);
+}
+
+void
+safeguard_office_add_stored_meetings (SafeguardOffice *self, const GArray *loaded)
+{
+  static const char *fields[] = {"ref", "day", "group", NULL};
+
+  if (loaded->len == 0 || safeguard_year_records_withholds (self->records, "meetings", NULL))
+    return;
+
+  g_autoptr (GArray) all = g_array_new (FALSE, FALSE, sizeof (Stored));
+  SafeguardYearSource source
+      = {{g_array_index (loaded, SafeguardLoadedRecord, 0).file}, "meetings", 0, fields};
+  gboolean had_groups = self->records->groups->len > 0;
+
+  g_array_set_clear_func (all, clear_stored);
+  SAFEGUARD_OFFICE_FOREACH (SafeguardLoadedRecord, one, loaded)
+    evaluate (self, one, all);
+  mark_copies (self, all);
+  SAFEGUARD_OFFICE_FOREACH (Stored, stored, all)
+    if (!stored->is_copy)
+      {
+        add_meeting (self, stored);
+        source.n_records++;
+      }
+  add_absent (self, all);
+  if (!had_groups)
+    safeguard_office_finish_groups (self);
+  g_array_append_val (self->records->sources, source);
+}

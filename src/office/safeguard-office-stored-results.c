@@ -1,0 +1,42 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Evaluates a stored meeting or fund once all its events have happened. */
+#include "safeguard-office-stored-private.h"
+
+#include "safeguard-area-record-private.h"
+#include "safeguard-event-fields-private.h"
+#include "safeguard-kind-fund-private.h"
+
+SafeguardResult *
+safeguard_office_evaluate_stored (SafeguardAreaRecord *record, GError **error)
+{
+  const GPtrArray *events
+      = safeguard_history_get_events (safeguard_area_record_peek_history (record));
+  SafeguardDayNumber last = 0;
+
+  for (guint i = 0; i < events->len; i++)
+    if (g_strcmp0 (safeguard_event_get_event_type (events->pdata[i]), record->kind->planned_type)
+        != 0)
+      last = MAX (last, safeguard_event_peek_moment (events->pdata[i])->day);
+
+  SafeguardMoment end
+      = last != 0 ? safeguard_moment_from_day (last) : safeguard_area_get_now (record->area);
+
+  return safeguard_area_record_evaluate_at (
+      record, safeguard_moment_from_instant (safeguard_moment_end (&end)), G_MAXINT64, error);
+}
+
+SafeguardFund *
+safeguard_office_post_stored (SafeguardAreaRecord *record, GError **error)
+{
+  g_autoptr (SafeguardResult) result = safeguard_office_evaluate_stored (record, error);
+
+  if (result == NULL)
+    return NULL;
+
+  /* A result may keep only the totals, so the entries come from posting its events. */
+  const SafeguardContext *context = &result->context;
+  g_autoptr (SafeguardPosted) posted = safeguard_posted_new (
+      context, safeguard_history_get_events (context->history), NULL, &context->at, error);
+
+  return posted != NULL ? g_object_ref (posted->fund) : NULL;
+}
