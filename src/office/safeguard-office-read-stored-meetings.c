@@ -246,7 +246,8 @@ add_absent (SafeguardOffice *self, const GArray *all)
         {
           const SafeguardSeat *seat = governance->seats->pdata[i];
 
-          if (seat->agency != NULL && safeguard_seat_is_of (seat, stored->meeting->body->id))
+          if (seat->agency != NULL && seat->standing == SAFEGUARD_STANDING_MEMBER
+              && safeguard_seat_is_of (seat, stored->meeting->body->id))
             expect (stored, meeting->seats, seat->agency, name_agency (self, stored, seat->agency));
         }
     }

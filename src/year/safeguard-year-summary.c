@@ -156,7 +156,7 @@ say_actions (const SafeguardYearAsked *asked, const Counts *counts)
   gboolean has_overdue = counts->late + counts->may_be_late > 0;
 
   if (asked->records->actions->len == 0)
-    return asked->records->stored->len > 0
+    return asked->records->stored->len > 0 && asked->records->disputes->len > 0
                ? safeguard_year_count_disputes (asked)
                : g_strdup (is_understood ? "The files contain no actions."
                                          : "No actions were found in the data that could be read.");
