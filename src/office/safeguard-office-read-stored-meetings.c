@@ -246,7 +246,11 @@ add_absent (SafeguardOffice *self, const GArray *all)
         {
           const SafeguardSeat *seat = governance->seats->pdata[i];
 
-          if (seat->agency != NULL && seat->standing == SAFEGUARD_STANDING_MEMBER
+          /* The model arrangements only suggest members, apart from the safeguarding partners. */
+          if (seat->agency != NULL
+              && (!safeguard_meeting_is_suggested (stored->meeting)
+                  || safeguard_actors_is_partner (governance->actors, seat->agency))
+              && seat->standing == SAFEGUARD_STANDING_MEMBER
               && safeguard_seat_is_of (seat, stored->meeting->body->id))
             expect (stored, meeting->seats, seat->agency, name_agency (self, stored, seat->agency));
         }

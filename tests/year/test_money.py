@@ -450,6 +450,11 @@ class StoredRecords(unittest.TestCase):
         self.assertEqual(find(report, 'held'), 2)
         self.assertNotIn('Tarn', json.dumps([answer, report]))
 
+    def test_a_member_that_only_the_model_suggests_is_not_absent(self):
+        text = stored_meeting('2026-12-21', 'local-authority', 'police').replace('salford', 'leeds')
+        [row] = rows(year({'a.json': text}), 'meetings')
+        self.assertEqual((row['present'], row['expected']), (2, 3))
+
     def test_a_meeting_in_a_register_and_two_files_counts_once(self):
         answer = year({'a.json': stored_meeting('2026-11-09', 'local-authority'),
                        'b.json': stored_meeting('2026-11-09', 'local-authority', 'police'),
