@@ -90,7 +90,7 @@ export function report(tools) {
   const year = element('input', {class: 'govuk-input govuk-input--width-10', id: 'year', autocomplete: 'off', change: again});
   const area = element('select', {class: 'govuk-select', id: 'policy', change: again},
     ...[{value: '', label: 'National rules only'}, ...tools.areas].map(({value, label}) => element('option', {value}, label)));
-  const files = upload('files', '.xlsx,.ods,.csv,.tsv,.txt,.docx,.json,.xml', given => open(given).catch(tools.fail));
+  const files = upload('files', '.xlsx,.xls,.ods,.csv,.tsv,.txt,.docx,.json,.xml', given => open(given).catch(tools.fail));
   const filesField = field(files, 'Choose your files, or drop them here',
     'Select the year’s records, any written contributions (text or Word files) and last year’s report.json, if you have it.');
   const council = upload('returns', '.xlsx,.ods,.csv,.tsv,.txt,.xml', given => addReturns(given).catch(tools.fail));

@@ -23,7 +23,7 @@ const optionsOf = ({on, policy, owner, group}) => Object.fromEntries(Object.entr
  */
 function invitation(errors, acts) {
   /** @type {HTMLInputElement} */
-  const input = element('input', {class: 'govuk-file-upload', id: 'files', type: 'file', multiple: true, accept: '.xlsx,.ods,.csv,.tsv,.txt',
+  const input = element('input', {class: 'govuk-file-upload', id: 'files', type: 'file', multiple: true, accept: '.xlsx,.xls,.ods,.csv,.tsv,.txt,.docx,.json',
     'aria-describedby': 'files-hint files-error', change: () => acts.read([...input.files ?? []])});
   return element('div', {},
     element('h1', {class: 'govuk-heading-l', tabindex: -1}, TITLE),
