@@ -51,12 +51,13 @@ const SafeguardCliVerb safeguard_cli_report_check = {
     .ask = "report-check",
     .arguments = "DRAFT [LAST-YEAR]",
     .summary = "find figures that disagree in a draft report",
-    .details = "DRAFT and LAST-YEAR (last year's report) can be Word (.docx), workbook, CSV or\n"
-               "HTML files. The command checks totals, percentages, changes, and figures that\n"
-               "appear twice, in tables and in sentences. DRAFT can also be plain text (.txt).\n"
-               "LAST-YEAR can also be the report.json that safeguard report wrote for that year.\n\n"
-               "Examples:\n"
-               "  safeguard report check draft-report.html",
+    .details
+    = "DRAFT and LAST-YEAR (last year's report) can be Word (.docx), workbook, CSV or\n"
+      "HTML files. The command checks totals, percentages, changes, and figures that\n"
+      "appear twice, in tables and in sentences. DRAFT can also be plain text (.txt).\n"
+      "LAST-YEAR can also be the report.json that safeguard report wrote for that year.\n\n"
+      "Examples:\n"
+      "  safeguard report check draft-report.html",
     .options = {safeguard_cli_packs_options, safeguard_cli_json_options},
     .run = run_check,
 };

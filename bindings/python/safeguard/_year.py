@@ -94,7 +94,8 @@ class Year(OfficeSubject):
     def with_answers(self, *lines: str) -> 'Year':
         """Returns the same files, read again with these lines from `questions`. It does not save them."""
         year = copy.copy(self)
-        year._request = {**self._request, 'answers': [*(self._request.get('answers') or ()), *lines]}
+        earlier = self._request.get('answers')
+        year._request = {**self._request, 'answers': [*(earlier if isinstance(earlier, (list, tuple)) else []), *lines]}
         year.answer = year._ask()
         return year
 
