@@ -216,6 +216,65 @@ static const Field fields[] = {
                "abusecategory",
                "cpcategory",
                "cppcategory")},
+    [SAFEGUARD_CASE_FIELD_PLACEMENT_TYPE]
+    = {"the placement type", SAFEGUARD_CASE_SAYS_TEXT, CALLED ("placementtype", "place", "pl")},
+    [SAFEGUARD_CASE_FIELD_PLACEMENT_COUNT]
+    = {"the number of placements in the last 12 months", SAFEGUARD_CASE_SAYS_COUNT,
+       CALLED ("numberofplacementsinthelast12months",
+               "numberofplacementsinlast12months",
+               "placementslast12months")},
+    [SAFEGUARD_CASE_FIELD_HEALTH_ASSESSMENT]
+    = {"the health assessment date", SAFEGUARD_CASE_SAYS_DAY,
+       CALLED ("dateoflasthealthassessment",
+               "lasthealthassessmentdate",
+               "latesthealthassessment",
+               "lasthealthassessment",
+               "healthassessmentdate")},
+    [SAFEGUARD_CASE_FIELD_DENTAL_CHECK] = {"the dental check date", SAFEGUARD_CASE_SAYS_DAY,
+                                           CALLED ("dateoflastdentalcheck",
+                                                   "lastdentalcheckdate",
+                                                   "latestdentalcheck",
+                                                   "lastdentalcheck",
+                                                   "dentalcheckdate")},
+    [SAFEGUARD_CASE_FIELD_HAD_HEALTH_ASSESSMENT]
+    = {"the \"had an annual health assessment\" flag", SAFEGUARD_CASE_SAYS_YES_OR_NO,
+       CALLED ("healthassessment")},
+    [SAFEGUARD_CASE_FIELD_HAD_DENTAL_CHECK]
+    = {"the \"teeth checked\" flag", SAFEGUARD_CASE_SAYS_YES_OR_NO, CALLED ("teethcheck")},
+    [SAFEGUARD_CASE_FIELD_MISSING]
+    = {"the start date of a missing incident", SAFEGUARD_CASE_SAYS_DAY,
+       CALLED ("misstart", "missingstartdate", "missingepisodestartdate")},
+    [SAFEGUARD_CASE_FIELD_MISSING_ENDED]
+    = {"the end date of a missing incident", SAFEGUARD_CASE_SAYS_DAY,
+       CALLED ("misend", "missingenddate", "missingepisodeenddate")},
+    [SAFEGUARD_CASE_FIELD_MISSING_TYPE]
+    = {"the type of a missing incident", SAFEGUARD_CASE_SAYS_TEXT,
+       CALLED ("missing", "missingtype", "missingepisodetype")},
+    [SAFEGUARD_CASE_FIELD_MISSING_COUNT]
+    = {"the number of missing incidents in the last 12 months", SAFEGUARD_CASE_SAYS_COUNT,
+       CALLED ("numberofepisodesthechildhasbeenmissingfromtheirplacementinthelast12months",
+               "missingepisodeslast12months")},
+    [SAFEGUARD_CASE_FIELD_AWAY_COUNT]
+    = {"the number of absences without authorisation in the last 12 months",
+       SAFEGUARD_CASE_SAYS_COUNT,
+       CALLED ("numberofepisodesthechildhasbeenabsentfromtheirplacementinthelast12months",
+               "absentepisodeslast12months")},
+    [SAFEGUARD_CASE_FIELD_PLAN_VISIT]
+    = {"the date of a visit to a child on a protection plan", SAFEGUARD_CASE_SAYS_DAY,
+       CALLED ("dateofthelaststatutoryvisit",
+               "dateoflaststatutoryvisit",
+               "laststatutoryvisit",
+               "lastcpvisit",
+               "cpvisitdate")},
+    [SAFEGUARD_CASE_FIELD_NEED_VISIT]
+    = {"the date of a visit to a child in need", SAFEGUARD_CASE_SAYS_DAY,
+       CALLED ("datechildwaslastseen",
+               "datechildlastseen",
+               "datelastseen",
+               "lastcinvisit",
+               "cinvisitdate")},
+    [SAFEGUARD_CASE_FIELD_CASE_STATUS]
+    = {"the case status", SAFEGUARD_CASE_SAYS_TEXT, CALLED ("casestatus")},
 };
 
 G_STATIC_ASSERT (G_N_ELEMENTS (fields) == SAFEGUARD_CASE_N_FIELDS);
@@ -342,6 +401,8 @@ safeguard_case_field_is_event (SafeguardCaseField field)
          && field != SAFEGUARD_CASE_FIELD_BIRTH && field != SAFEGUARD_CASE_FIELD_DEATH
          && field != SAFEGUARD_CASE_FIELD_LEGAL_STATUS && field != SAFEGUARD_CASE_FIELD_ENDED_WITH
          && field != SAFEGUARD_CASE_FIELD_EXPECTED_BIRTH
+         && field != SAFEGUARD_CASE_FIELD_PLACEMENT_TYPE
+         && field != SAFEGUARD_CASE_FIELD_MISSING_TYPE && field != SAFEGUARD_CASE_FIELD_CASE_STATUS
          && field != SAFEGUARD_CASE_FIELD_INITIAL_CATEGORY
          && field != SAFEGUARD_CASE_FIELD_LATEST_CATEGORY && field != SAFEGUARD_CASE_FIELD_AUTHORITY
          && !safeguard_case_field_is_holder (field);

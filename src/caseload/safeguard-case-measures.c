@@ -51,6 +51,68 @@ const SafeguardMeasureEntry safeguard_measure_entries[SAFEGUARD_MEASURE_N] = {
     = {"looked-after-visits-not-overdue", "Looked-after children with no visit overdue",
        "children looked after at the end of the year", "in files that do not record visits", FALSE,
        FALSE},
+    [SAFEGUARD_MEASURE_THREE_PLACEMENTS]
+    = {"three-or-more-placements", "Three or more placements in 12 months",
+       "children looked after at the end of the period", "missing some placements in the files",
+       FALSE, TRUE},
+    [SAFEGUARD_MEASURE_STABLE_PLACEMENTS]
+    = {"long-term-placement-stability", "Same placement for two years or more",
+       "children under 16 who had been looked after for two and a half years or more",
+       "missing a date of birth or an earlier placement in the files", FALSE, TRUE},
+    [SAFEGUARD_MEASURE_HEALTH_ASSESSED]
+    = {"annual-health-checks", "Annual health assessment completed",
+       "children who had been looked after for 12 months or more",
+       "not shown in the files as assessed or not assessed", FALSE, TRUE},
+    [SAFEGUARD_MEASURE_TEETH_CHECKED]
+    = {"dental-checks", "Teeth checked by a dentist",
+       "children who had been looked after for 12 months or more",
+       "not shown in the files as checked or not checked", FALSE, TRUE},
+    [SAFEGUARD_MEASURE_WENT_MISSING]
+    = {"missing-from-care", "Looked-after children who went missing",
+       "children looked after at any time in the period",
+       "not shown in the files as having gone missing or not", FALSE, TRUE},
+    [SAFEGUARD_MEASURE_WENT_AWAY]
+    = {"away-without-authorisation", "Away from placement without authorisation",
+       "children looked after at any time in the period",
+       "not shown in the files as having been away or not", FALSE, TRUE},
+    [SAFEGUARD_MEASURE_PLAN_VISITS]
+    = {"protection-visits", "On a protection plan, seen in the last 4 weeks",
+       "children on a child protection plan at the end of the period",
+       "in files that do not show their last visit by that date", FALSE, FALSE},
+    [SAFEGUARD_MEASURE_PLAN_VISITS_0_TO_14]
+    = {"0-to-14-days", "last seen 0 to 14 days ago", NULL, NULL, TRUE, FALSE},
+    [SAFEGUARD_MEASURE_PLAN_VISITS_15_TO_28]
+    = {"15-to-28-days", "last seen 15 to 28 days ago", NULL, NULL, TRUE, FALSE},
+    [SAFEGUARD_MEASURE_PLAN_VISITS_29_TO_42]
+    = {"29-to-42-days", "last seen 29 to 42 days ago", NULL, NULL, TRUE, FALSE},
+    [SAFEGUARD_MEASURE_PLAN_VISITS_43_TO_84]
+    = {"43-to-84-days", "last seen 43 to 84 days ago", NULL, NULL, TRUE, FALSE},
+    [SAFEGUARD_MEASURE_PLAN_VISITS_OVER_84]
+    = {"85-days-or-more", "last seen 85 days ago or more", NULL, NULL, TRUE, FALSE},
+    [SAFEGUARD_MEASURE_PLAN_VISITS_NONE]
+    = {"no-visit-recorded", "no visit recorded", NULL, NULL, TRUE, FALSE},
+    [SAFEGUARD_MEASURE_NEED_VISITS]
+    = {"child-in-need-visits", "On a child in need plan, seen in the last 4 weeks",
+       "children on a child in need plan at the end of the period",
+       "in files that do not show their last visit by that date", FALSE, FALSE},
+    [SAFEGUARD_MEASURE_NEED_VISITS_0_TO_14]
+    = {"0-to-14-days", "last seen 0 to 14 days ago", NULL, NULL, TRUE, FALSE},
+    [SAFEGUARD_MEASURE_NEED_VISITS_15_TO_28]
+    = {"15-to-28-days", "last seen 15 to 28 days ago", NULL, NULL, TRUE, FALSE},
+    [SAFEGUARD_MEASURE_NEED_VISITS_29_TO_42]
+    = {"29-to-42-days", "last seen 29 to 42 days ago", NULL, NULL, TRUE, FALSE},
+    [SAFEGUARD_MEASURE_NEED_VISITS_43_TO_84]
+    = {"43-to-84-days", "last seen 43 to 84 days ago", NULL, NULL, TRUE, FALSE},
+    [SAFEGUARD_MEASURE_NEED_VISITS_OVER_84]
+    = {"85-days-or-more", "last seen 85 days ago or more", NULL, NULL, TRUE, FALSE},
+    [SAFEGUARD_MEASURE_NEED_VISITS_NONE]
+    = {"no-visit-recorded", "no visit recorded", NULL, NULL, TRUE, FALSE},
+    [SAFEGUARD_MEASURE_CARE_STARTED]
+    = {"care-started", "Children who started to be looked after",
+       "children who started to be looked after in the period", NULL, FALSE, FALSE},
+    [SAFEGUARD_MEASURE_CARE_ENDED]
+    = {"care-ended", "Children who ceased to be looked after",
+       "children who ceased to be looked after in the period", NULL, FALSE, FALSE},
 };
 
 SafeguardMeasureKind
