@@ -28,6 +28,7 @@ struct _SafeguardCaseload
   GArray *tallies; /* of SafeguardTally: of all, then of each group */
   GPtrArray
       *published;    /* of SafeguardPublished: of the authority, if it is known, and of England */
+  SafeguardPublished *region; /* the figures for the authority's region, or NULL */
   GPtrArray *groups; /* their names, borrowed; the first is NULL: of all */
   SafeguardKeptBack *kept_back; /* NULL: it is published by itself */
 };

@@ -64,6 +64,7 @@ safeguard_caseload_finalize (GObject *object)
   g_clear_pointer (&self->tallies, g_array_unref);
   g_clear_pointer (&self->groups, g_ptr_array_unref);
   g_clear_pointer (&self->published, g_ptr_array_unref);
+  g_clear_pointer (&self->region, safeguard_published_free);
 
   G_OBJECT_CLASS (safeguard_caseload_parent_class)->finalize (object);
 }
@@ -319,6 +320,7 @@ find_published (SafeguardCaseload *self, const char *area)
   for (guint i = 0; i < G_N_ELEMENTS (found); i++)
     if (found[i] != NULL)
       g_ptr_array_add (self->published, found[i]);
+  self->region = authority != NULL ? safeguard_published_find_region (authority, year) : NULL;
 }
 
 static gboolean

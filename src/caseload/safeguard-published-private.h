@@ -9,11 +9,12 @@
 
 #define SAFEGUARD_POPULATION_CREDIT "Office for National Statistics, Open Government Licence v3.0"
 
-/* What was published of an authority, or of England, for one year to 31 March. */
+/* What was published for an authority, a region or England, for one year to 31 March. */
 typedef struct
 {
   gint year;            /* a financial year */
   char *name;           /* "Stockport" */
+  char *region; /* the ONS code of an authority's region; otherwise "" */
   SafeguardTally tally; /* what was not published, or suppressed, has no denominator */
 } SafeguardPublished;
 
@@ -21,6 +22,8 @@ typedef struct
  * NULL for England. Of years without figures the latest before @year answers. (transfer full); NULL
  * if there is none. */
 SafeguardPublished *safeguard_published_find (const char *authority, gint year);
+/* The same for the region that contains @authority, which must not be NULL. */
+SafeguardPublished *safeguard_published_find_region (const char *authority, gint year);
 void safeguard_published_free (SafeguardPublished *self);
 /* "England 2023-24"; (transfer full) */
 char *safeguard_published_to_name (const SafeguardPublished *self);

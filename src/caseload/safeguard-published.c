@@ -12,11 +12,13 @@
 #define FIGURES "/org/safeguard/published/children-in-need.csv"
 #define POPULATION "/org/safeguard/published/population.csv"
 
-/* The columns: first the year and the number and area of the authority. */
+/* The first columns. A region has its ONS code as its number, and England has no number. Rows are
+ * sorted by number and then by year. */
 #define NUMBER 1
 #define AREA 2
 #define NAME 3
-#define N_NAMES 4
+#define REGION 4
+#define N_NAMES 5
 
 /* A line of the table as its cells; no cell holds a comma. */
 static char **
@@ -54,6 +56,13 @@ is_of (const char *line, const char *authority, gint year)
                            : holds (&cell, authority) || holds (&cell, authority);
 }
 
+/* Each line starts with its year. @other may be NULL. */
+static gboolean
+is_later (const char *line, const char *other)
+{
+  return other == NULL || strncmp (line, other, 4) > 0;
+}
+
 static SafeguardMeasureKind
 kind_of (const char *id)
 {
@@ -71,7 +80,8 @@ published_new (char **header, char **cells)
   SafeguardPublished *self = g_new0 (SafeguardPublished, 1);
 
   self->year = (gint)g_ascii_strtoll (cells[0], NULL, 10) - 1;
-  self->name = g_strdup (cells[NAME]);
+  self->name = g_strdelimit (g_strdup (cells[NAME]), ";", ',');
+  self->region = g_strdup (cells[REGION]);
   for (guint i = N_NAMES; header[i] != NULL && cells[i] != NULL; i++)
     {
       const char *of = strchr (cells[i], '/');
@@ -96,12 +106,11 @@ safeguard_published_find (const char *authority, gint year)
   const char *line = g_bytes_get_data (bytes, &length), *end = line + length, *feed;
   const char *latest = NULL;
 
-  /* The years follow one another. */
   for (; (feed = memchr (line, '\n', (gsize)(end - line))) != NULL; line = feed + 1)
     {
       if (header == NULL)
         header = split (line, feed);
-      else if (is_of (line, authority, year))
+      else if (is_of (line, authority, year) && is_later (line, latest))
         latest = line;
     }
   if (latest == NULL)
@@ -110,6 +119,20 @@ safeguard_published_find (const char *authority, gint year)
   g_auto (GStrv) cells = split (latest, memchr (latest, '\n', (gsize)(end - latest)));
 
   return published_new (header, cells);
+}
+
+SafeguardPublished *
+safeguard_published_find_region (const char *authority, gint year)
+{
+  /* A new authority has a region even in a year before its first figures. */
+  SafeguardPublished *latest = safeguard_published_find (authority, G_MAXINT);
+  SafeguardPublished *region = latest != NULL && *latest->region != '\0'
+                                   ? safeguard_published_find (latest->region, year)
+                                   : NULL;
+
+  safeguard_published_free (latest);
+
+  return region;
 }
 
 char *
@@ -121,6 +144,7 @@ safeguard_published_find_authority (const char *said)
   const SafeguardAuthority *wanted = NULL;
   gsize length;
   const char *line = g_bytes_get_data (bytes, &length), *end = line + length, *feed;
+  const char *latest = NULL;
   char *number = NULL;
 
   if (strlen (said) == 3 && strspn (said, "0123456789") == 3)
@@ -133,8 +157,9 @@ safeguard_published_find_authority (const char *said)
     {
       g_auto (GStrv) cells = split (line, feed);
 
-      if (strcmp (cells[AREA], wanted->id) != 0)
+      if (strcmp (cells[AREA], wanted->id) != 0 || !is_later (line, latest))
         continue;
+      latest = line;
       g_free (number);
       number = g_strdup (cells[NUMBER]);
     }
@@ -173,6 +198,7 @@ safeguard_published_free (SafeguardPublished *self)
   if (self == NULL)
     return;
   g_free (self->name);
+  g_free (self->region);
   g_free (self);
 }
 
