@@ -83,14 +83,6 @@ enum
   SAFEGUARD_ACTIVITY_N_CELLS = SAFEGUARD_ACTIVITY_CATEGORIES + SAFEGUARD_CASE_N_CATEGORIES,
 };
 
-typedef enum
-{
-  SAFEGUARD_COVERED_NOT,
-  SAFEGUARD_COVERED_IN_PART,
-  SAFEGUARD_COVERED_LIKELY, /* as far as few days can show */
-  SAFEGUARD_COVERED_SURELY,
-} SafeguardCovered;
-
 typedef struct
 {
   SafeguardCovered covered;
@@ -104,11 +96,9 @@ typedef struct
 } SafeguardActivity;
 
 void safeguard_activity_count (SafeguardActivity *self, const SafeguardCaseload *caseload);
-/* All that the files have in @period, whether they cover it or not. @covers: as they are found
- * below. */
+/* All that the files have in @period, whether they cover it or not. */
 void safeguard_activity_count_all (SafeguardActivityCount counts[SAFEGUARD_ACTIVITY_N],
                                    const SafeguardCaseload *caseload,
-                                   const GArray *covers,
                                    const SafeguardCaseYear *period);
 /* Suppresses what is from 1 to @threshold - 1, and as much more as it takes that none of it, nor of
  * what was suppressed before, can be worked out; nor a small number of plans that were open at
@@ -117,16 +107,5 @@ void safeguard_activity_suppress (SafeguardActivity *self, gboolean is_year, gui
 /* (transfer full), of SafeguardActivityRow */
 GArray *safeguard_activity_list (const SafeguardActivity *self, const SafeguardCaseload *caseload);
 
-/* --- which days the files cover */
-
-typedef struct
-{
-  SafeguardCaseYear likely, sure; /* up to day 0: none */
-} SafeguardCaseCover;
-
-/* Of SafeguardCaseCover, for each file one of each SafeguardActivityKind; (transfer full). */
-GArray *safeguard_caseload_find_covers (const SafeguardCaseload *self);
-/* How far the files together tell of a kind in @period. */
-SafeguardCovered safeguard_case_covers_tell (const GArray *covers,
-                                             SafeguardActivityKind kind,
-                                             const SafeguardCaseYear *period);
+/* The events that the files must cover for a count to be known. */
+SafeguardCaseEvent safeguard_activity_get_event (SafeguardActivityKind kind);

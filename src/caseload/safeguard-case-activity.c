@@ -41,7 +41,6 @@ G_STATIC_ASSERT (G_N_ELEMENTS (groups) == SAFEGUARD_ACTIVITY_N_CELLS);
 typedef struct
 {
   const SafeguardCaseRows *all;
-  const GArray *covers;
   SafeguardCaseYear period;
   SafeguardActivityCount *counts;
   const SafeguardCaseChild *child;
@@ -77,8 +76,8 @@ file_of (const Counter *self, guint i)
 static gboolean
 has_last_day (const Counter *self, guint file, SafeguardActivityKind kind)
 {
-  const SafeguardCaseCover *cover
-      = &g_array_index (self->covers, SafeguardCaseCover, file * SAFEGUARD_ACTIVITY_N + kind);
+  const SafeguardCaseFile *listed = self->all->files->pdata[file];
+  const SafeguardCaseCover *cover = &listed->covers[safeguard_activity_get_event (kind)];
 
   return safeguard_case_year_has (&cover->likely, self->period.to)
          || safeguard_case_year_has (&cover->sure, self->period.to);
@@ -272,7 +271,8 @@ count_period (Counter *self, SafeguardCovered least)
 
   for (guint i = 0; i < SAFEGUARD_ACTIVITY_N; i++)
     {
-      SafeguardCovered covered = safeguard_case_covers_tell (self->covers, i, &self->period);
+      SafeguardCovered covered
+          = safeguard_case_rows_cover (self->all, safeguard_activity_get_event (i), &self->period);
 
       self->counts[i].covered = covered >= least ? covered : SAFEGUARD_COVERED_NOT;
       any |= covered >= least;
@@ -284,11 +284,10 @@ count_period (Counter *self, SafeguardCovered least)
 void
 safeguard_activity_count_all (SafeguardActivityCount counts[SAFEGUARD_ACTIVITY_N],
                               const SafeguardCaseload *caseload,
-                              const GArray *covers,
                               const SafeguardCaseYear *period)
 {
   g_autoptr (GArray) rows = g_array_sized_new (FALSE, FALSE, sizeof (SafeguardCaseRow), 64);
-  Counter counter = {caseload->rows, covers, *period, counts, .rows = rows};
+  Counter counter = {caseload->rows, *period, counts, .rows = rows};
 
   for (guint i = 0; i < SAFEGUARD_ACTIVITY_N; i++)
     counts[i] = (SafeguardActivityCount){.covered = SAFEGUARD_COVERED_IN_PART};
@@ -298,9 +297,8 @@ safeguard_activity_count_all (SafeguardActivityCount counts[SAFEGUARD_ACTIVITY_N
 void
 safeguard_activity_count (SafeguardActivity *self, const SafeguardCaseload *caseload)
 {
-  g_autoptr (GArray) covers = safeguard_caseload_find_covers (caseload);
   g_autoptr (GArray) rows = g_array_sized_new (FALSE, FALSE, sizeof (SafeguardCaseRow), 64);
-  Counter counter = {caseload->rows, covers, caseload->year, self->now, .rows = rows};
+  Counter counter = {caseload->rows, caseload->year, self->now, .rows = rows};
 
   memset (self, 0, sizeof *self);
   count_period (&counter, SAFEGUARD_COVERED_IN_PART);

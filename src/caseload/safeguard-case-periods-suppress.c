@@ -224,12 +224,12 @@ find_cut (const Reader *self, SafeguardDayNumber day)
 }
 
 static void
-add_stretch (Reader *self, const GArray *covers, SafeguardCaseYear days)
+add_stretch (Reader *self, SafeguardCaseYear days)
 {
   SafeguardActivityCount counts[SAFEGUARD_ACTIVITY_N];
   Span span = {.days = days};
 
-  safeguard_activity_count_all (counts, self->periods->pdata[0], covers, &days);
+  safeguard_activity_count_all (counts, self->periods->pdata[0], &days);
   add_activity (self, &span, counts, FALSE);
   for (guint i = 0; i < self->periods->len && span.measures == NULL; i++)
     if (holds (&((const SafeguardCaseload *)self->periods->pdata[i])->year, &days))
@@ -244,12 +244,11 @@ add_stretch (Reader *self, const GArray *covers, SafeguardCaseYear days)
 static void
 add_stretches (Reader *self)
 {
-  g_autoptr (GArray) covers = safeguard_caseload_find_covers (self->periods->pdata[0]);
   SafeguardDayNumber first = find_cut (self, 0);
 
   for (SafeguardCaseYear days = {first, first}; days.to != 0;
        days = (SafeguardCaseYear){days.to + 1, find_cut (self, days.to)})
-    add_stretch (self, covers, days);
+    add_stretch (self, days);
 }
 
 /* --- over time */

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #pragma once
 
+#include "safeguard-case-coverage-private.h"
 #include "safeguard-case-fields-private.h"
 #include "safeguard-case-duties-private.h"
 #include "safeguard-case-returns-private.h"
@@ -47,7 +48,7 @@ typedef struct
   guint32 rank;
 } SafeguardCaseGroup;
 
-typedef struct
+struct _SafeguardCaseRows
 {
   GStringChunk *texts;
   GHashTable *places;           /* id -> place + 1 */
@@ -94,7 +95,7 @@ typedef struct
   guint told_line;        /* of the file that is read: the last of which something was told */
   GArray *groups;         /* of SafeguardCaseGroup, by child */
   GHashTable *categories; /* the place of a plan among the rows -> its two categories of abuse */
-} SafeguardCaseRows;
+};
 
 /* Tells whoever watches that so many bytes more of the file were read; of no more than it has.
  * FALSE with STOPPED if they want no more. */
@@ -112,6 +113,8 @@ typedef struct
   guint year;         /* the financial one of which it tells; 0: it has no day */
   gboolean says_year; /* else that is the year of its days */
   gboolean is_return; /* of a year, to the Department; else a list, as of the day it was drawn */
+  SafeguardCaseSource source;
+  SafeguardCaseCover covers[SAFEGUARD_CASE_EVENT_N];
 } SafeguardCaseFile;
 
 SafeguardCaseRows *safeguard_case_rows_new (const char *by);
@@ -188,6 +191,8 @@ safeguard_case_rows_add_file (SafeguardCaseRows *self, const char *name, const c
 /* Notes of which financial year the last file tells, and tells of what its children cannot have
  * twice at once. @year is 0 where the file does not say. */
 void safeguard_case_rows_end_file (SafeguardCaseRows *self, guint year, gboolean is_return);
+/* Sorts an array of SafeguardDayNumber. */
+void safeguard_case_sort_days (GArray *days);
 /* The last on which something happened, but for what was mistyped; 0: there is none. @slack: the
  * files were drawn within so many days of it; 0: they have too few days to show when. */
 SafeguardDayNumber safeguard_case_rows_find_last_day (const SafeguardCaseRows *self, guint *slack);

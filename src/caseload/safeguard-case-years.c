@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
-#include "safeguard-case-rows-private.h"
+#include "safeguard-case-sources-private.h"
 
 #include "safeguard-ledger-private.h"
 
@@ -77,6 +77,7 @@ safeguard_case_rows_end_file (SafeguardCaseRows *self, guint year, gboolean is_r
   file->end_mark = self->marks->len;
   file->fields = self->fields_of_file;
   self->fields_of_file = 0;
+  safeguard_case_file_identify (file);
   safeguard_case_rows_check_overlaps (self, file);
   self->told_line = 0;
   for (guint i = first; i < self->rows->len; i++)
@@ -96,12 +97,28 @@ safeguard_case_rows_end_file (SafeguardCaseRows *self, guint year, gboolean is_r
 
 /* --- the day on which a list was drawn */
 
-static int
-compare_days (gconstpointer a, gconstpointer b)
+/* A counting sort, because there are far fewer dates in the calendar than in a large list. */
+void
+safeguard_case_sort_days (GArray *days)
 {
-  SafeguardDayNumber one = *(const SafeguardDayNumber *)a, two = *(const SafeguardDayNumber *)b;
+  SafeguardDayNumber *day = (SafeguardDayNumber *)(void *)days->data;
+  SafeguardDayNumber first = G_MAXUINT32, last = 0;
 
-  return one < two ? -1 : one > two;
+  if (days->len == 0)
+    return;
+  for (guint i = 0; i < days->len; i++)
+    {
+      first = MIN (first, day[i]);
+      last = MAX (last, day[i]);
+    }
+
+  g_autofree guint *counts = g_new0 (guint, (gsize)(last - first) + 1);
+
+  for (guint i = 0; i < days->len; i++)
+    counts[day[i] - first]++;
+  for (guint i = 0, n = 0; i <= last - first; i++)
+    for (guint j = 0; j < counts[i]; j++)
+      day[n++] = first + i;
 }
 
 /* A list has something on most working days of the six weeks before it is drawn. */
@@ -176,7 +193,7 @@ find_last_day (const SafeguardCaseRows *self, gboolean of_lists, guint *slack)
   for (guint i = 0; i < self->files->len; i++)
     if (!of_lists || !((SafeguardCaseFile *)self->files->pdata[i])->is_return)
       add_days (self, self->files->pdata[i], days, &has_visits);
-  g_array_sort (days, compare_days);
+  safeguard_case_sort_days (days);
   end = days->len;
   for (guint i = days->len; i > 1 && (days->len - i) * 5 <= days->len; i--)
     if (stands_apart (days, i - 1))

@@ -584,6 +584,7 @@ finish (SafeguardCaseload *self, const SafeguardCaseSaid *said, GError **error)
   safeguard_case_rows_check_whole (self->rows, said->year == NULL ? self->year.to : 0);
   /* All faults are told, and the duties need the room. */
   g_clear_pointer (&self->rows->marks, g_array_unref);
+  safeguard_case_rows_find_coverage (self->rows, self->year.to);
   judge (self);
 
   return TRUE;
