@@ -22,6 +22,7 @@ safeguard_sources += files(
   'safeguard-case-periods-suppress.c',
   'safeguard-case-periods.c',
   'safeguard-case-rows.c',
+  'safeguard-case-scope.c',
   'safeguard-case-sources.c',
   'safeguard-case-table.c',
   'safeguard-case-whole-checks.c',

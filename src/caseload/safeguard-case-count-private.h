@@ -5,6 +5,7 @@
 #include "safeguard-case-measures-private.h"
 #include "safeguard-case-period-private.h"
 #include "safeguard-case-rows-private.h"
+#include "safeguard-case-scope-private.h"
 
 /* One that a measure counts. */
 typedef struct

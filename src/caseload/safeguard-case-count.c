@@ -16,6 +16,7 @@ typedef struct
   SafeguardDayNumber reach[SAFEGUARD_CASE_DUTY_N];
   guint *n_untold;
   gboolean reviews_are_untold; /* of the row that is counted */
+  SafeguardMeasureScope scopes[SAFEGUARD_MEASURE_N];
 } Counter;
 
 static const SafeguardCaseDuty *
@@ -24,10 +25,11 @@ duty_at (const Counter *self, guint i)
   return &g_array_index (self->judge.duties, SafeguardCaseDuty, i);
 }
 
+/* Whether a date is in the part of the period that the files cover for a measure. */
 static gboolean
-is_in_year (const Counter *self, SafeguardDayNumber day)
+is_in_scope (const Counter *self, SafeguardMeasureKind kind, SafeguardDayNumber day)
 {
-  return safeguard_case_year_has (self->judge.year, day);
+  return day != 0 && safeguard_case_year_has (&self->scopes[kind].dates, day);
 }
 
 /* Counts one for a measure. What was due is worked out from @limit, if a list is wanted and has it;
@@ -75,7 +77,11 @@ count_referral (Counter *self, const SafeguardCaseRow *referral)
   gboolean again = FALSE, within_less = FALSE;
   guint n_known = 0;
 
-  if (!is_in_year (self, referral->from))
+  if (is_in_scope (self, SAFEGUARD_MEASURE_NO_FURTHER_ACTION, referral->from))
+    count_one (self, SAFEGUARD_MEASURE_NO_FURTHER_ACTION,
+               (referral->says & SAFEGUARD_CASE_NO_FURTHER_ACTION) != 0, SAFEGUARD_CASE_LIMIT_N,
+               referral->from, 0);
+  if (!is_in_scope (self, SAFEGUARD_MEASURE_RE_REFERRALS, referral->from))
     return;
   SAFEGUARD_FOREACH_CASE_ROW (earlier, self->judge.rows, SAFEGUARD_CASE_REFERRAL)
   {
@@ -92,9 +98,6 @@ count_referral (Counter *self, const SafeguardCaseRow *referral)
                          within_less || referral->earlier > n_known);
   count_one (self, SAFEGUARD_MEASURE_RE_REFERRALS, again || referral->earlier > 0,
              SAFEGUARD_CASE_LIMIT_N, referral->from, 0);
-  count_one (self, SAFEGUARD_MEASURE_NO_FURTHER_ACTION,
-             (referral->says & SAFEGUARD_CASE_NO_FURTHER_ACTION) != 0, SAFEGUARD_CASE_LIMIT_N,
-             referral->from, 0);
 }
 
 static void
@@ -109,7 +112,7 @@ count_assessment (Counter *self, const SafeguardCaseRow *assessment, const Safeg
 
   if (duty->state == SAFEGUARD_CASE_STATE_OVERDUE)
     leave_out (self, SAFEGUARD_MEASURE_ASSESSMENTS_IN_TIME);
-  if (!is_in_year (self, assessment->to))
+  if (!is_in_scope (self, SAFEGUARD_MEASURE_ASSESSMENTS_IN_TIME, assessment->to))
     return;
   count_one (self, SAFEGUARD_MEASURE_ASSESSMENTS_IN_TIME, has_days && days <= limit,
              SAFEGUARD_CASE_LIMIT_ASSESSMENT, assessment->from, assessment->to);
@@ -126,7 +129,7 @@ count_conference (Counter *self, const SafeguardCaseRow *enquiry, const Safeguar
 
   if (duty->state == SAFEGUARD_CASE_STATE_OVERDUE)
     leave_out (self, SAFEGUARD_MEASURE_CONFERENCES_IN_TIME);
-  if (!is_in_year (self, enquiry->to))
+  if (!is_in_scope (self, SAFEGUARD_MEASURE_CONFERENCES_IN_TIME, enquiry->to))
     return;
   count_duty (self, SAFEGUARD_MEASURE_CONFERENCES_IN_TIME,
               duty->state == SAFEGUARD_CASE_STATE_MET && follows, duty);
@@ -168,6 +171,18 @@ count_reviews (Counter *self, SafeguardMeasureKind kind, guint first, guint end)
                             : &none);
 }
 
+/* Counts a plan or a period of care by its next review, which is the last duty before @end. */
+static void
+count_next_review (Counter *self, SafeguardMeasureKind kind, guint first, guint end)
+{
+  const SafeguardCaseDuty *next = end > first ? duty_at (self, end - 1) : NULL;
+
+  if (next == NULL || self->reviews_are_untold)
+    leave_out (self, kind);
+  else
+    count_duty (self, kind, next->state != SAFEGUARD_CASE_STATE_OVERDUE, next);
+}
+
 /* Whether the files have one that began before. */
 static gboolean
 follows_plan (const Counter *self, const SafeguardCaseRow *plan)
@@ -184,14 +199,15 @@ count_plan (Counter *self, const SafeguardCaseRow *plan, guint first)
 {
   SafeguardDayNumber end = self->judge.year->to;
 
-  if (is_in_year (self, plan->from) && (plan->says & SAFEGUARD_CASE_COUNTED) != 0)
+  if (is_in_scope (self, SAFEGUARD_MEASURE_SECOND_PLANS, plan->from)
+      && (plan->says & SAFEGUARD_CASE_COUNTED) != 0)
     count_one (self, SAFEGUARD_MEASURE_SECOND_PLANS, plan->earlier > 0 || follows_plan (self, plan),
                SAFEGUARD_CASE_LIMIT_N, plan->from, plan->to);
-  else if (is_in_year (self, plan->from))
+  else if (is_in_scope (self, SAFEGUARD_MEASURE_SECOND_PLANS, plan->from))
     leave_out (self, SAFEGUARD_MEASURE_SECOND_PLANS);
   if (plan->to != 0)
     {
-      if (is_in_year (self, plan->to))
+      if (is_in_scope (self, SAFEGUARD_MEASURE_ENDED_LONG_PLANS, plan->to))
         count_one (self, SAFEGUARD_MEASURE_ENDED_LONG_PLANS,
                    safeguard_case_add_months (plan->from, 24) <= plan->to, SAFEGUARD_CASE_LIMIT_N,
                    plan->from, plan->to);
@@ -200,6 +216,8 @@ count_plan (Counter *self, const SafeguardCaseRow *plan, guint first)
   count_one (self, SAFEGUARD_MEASURE_OPEN_LONG_PLANS,
              safeguard_case_add_months (plan->from, 24) <= end, SAFEGUARD_CASE_LIMIT_N, plan->from,
              0);
+  count_next_review (self, SAFEGUARD_MEASURE_PLAN_REVIEWS_NOT_OVERDUE, first,
+                     self->judge.duties->len);
   if (safeguard_case_add_months (plan->from, 3) > end || self->reviews_are_untold
       || (self->judge.knows & (1u << SAFEGUARD_CASE_KNOWS_PLAN_REVIEWS)) == 0)
     return;
@@ -221,6 +239,7 @@ count_care (Counter *self, const SafeguardCaseRow *care, guint first)
 
   guint end = n - (visits ? 1 : 0);
 
+  count_next_review (self, SAFEGUARD_MEASURE_CARE_REVIEWS_NOT_OVERDUE, first, end);
   if (end == first || self->reviews_are_untold)
     leave_out (self, SAFEGUARD_MEASURE_CARE_REVIEWED);
   else if (safeguard_case_rules_find_due (self->judge.rules, SAFEGUARD_CASE_LIMIT_FIRST_CARE_REVIEW,
@@ -393,6 +412,25 @@ find_known (const SafeguardCaseRows *self)
   return known;
 }
 
+/* A measure that is not known must have no figure and no children. */
+static void
+clear_unknown (const Counter *self, GArray *tallies)
+{
+  for (guint kind = 0; kind < SAFEGUARD_MEASURE_N; kind++)
+    {
+      if (self->scopes[kind].status != SAFEGUARD_SCOPE_NOT_KNOWN)
+        continue;
+      for (guint i = 0; i < tallies->len; i++)
+        {
+          SafeguardTally *tally = &g_array_index (tallies, SafeguardTally, i);
+
+          tally->numerators[kind] = tally->denominators[kind] = tally->left_out[kind] = 0;
+        }
+      if (self->counting != NULL && self->counting->found[kind] != NULL)
+        g_array_set_size (self->counting->found[kind], 0);
+    }
+}
+
 void
 safeguard_case_rows_judge (SafeguardCaseRows *self,
                            const SafeguardCaseRules *rules,
@@ -418,6 +456,8 @@ safeguard_case_rows_judge (SafeguardCaseRows *self,
   guint n_untold[SAFEGUARD_CASE_DUTY_N] = {0}, n_lost[SAFEGUARD_CASE_LOST_WHOLLY + 1] = {0};
 
   counter.n_untold = n_untold;
+  for (guint i = 0; i < SAFEGUARD_MEASURE_N; i++)
+    counter.scopes[i] = safeguard_case_rows_find_scope (self, (SafeguardMeasureKind)i, year);
   counter.judge.has_reviews_of_years
       = (self->fields & SAFEGUARD_CASE_BIT (SAFEGUARD_CASE_FIELD_CARE_REVIEW)) != 0;
   safeguard_case_rows_find_reach (self, year->to, reach);
@@ -437,6 +477,7 @@ safeguard_case_rows_judge (SafeguardCaseRows *self,
           = &g_array_index (tallies, SafeguardTally, group_of != NULL ? group_of[child] : 0);
       safeguard_case_judge (&counter.judge);
     }
+  clear_unknown (&counter, tallies);
   /* Who is behind a measure is asked of a caseload that threads may share. */
   if (counting != NULL)
     return;

@@ -23,6 +23,9 @@ const SafeguardMeasureEntry safeguard_measure_entries[SAFEGUARD_MEASURE_N] = {
     [SAFEGUARD_MEASURE_PLANS_REVIEWED_SINCE_THEY_BEGAN]
     = {"since-the-plan-began", "counting all reviews since the plan started", NULL, NULL, TRUE,
        FALSE},
+    [SAFEGUARD_MEASURE_PLAN_REVIEWS_NOT_OVERDUE]
+    = {"plan-reviews-not-overdue", "Child protection plans with no review overdue",
+       "plans open at the end of the period", "missing a review date in the files", FALSE, FALSE},
     [SAFEGUARD_MEASURE_SECOND_PLANS]
     = {"plans-second-or-later", "Second or later child protection plans",
        "plans that started in the year", "in files that do not give the number of previous plans",
@@ -47,6 +50,10 @@ const SafeguardMeasureEntry safeguard_measure_entries[SAFEGUARD_MEASURE_N] = {
     = {"looked-after-reviewed-in-time", "Looked-after children reviewed in time",
        "children looked after at the end of the year whose first review was due",
        "missing a review date in the files", FALSE, FALSE},
+    [SAFEGUARD_MEASURE_CARE_REVIEWS_NOT_OVERDUE]
+    = {"care-reviews-not-overdue", "Looked-after children with no review overdue",
+       "children looked after at the end of the period", "missing a review date in the files",
+       FALSE, FALSE},
     [SAFEGUARD_MEASURE_CARE_VISITED]
     = {"looked-after-visits-not-overdue", "Looked-after children with no visit overdue",
        "children looked after at the end of the year", "in files that do not record visits", FALSE,
