@@ -30,6 +30,7 @@ safeguard_sources += files(
   'safeguard-case-years.c',
   'safeguard-caseload-child-tables.c',
   'safeguard-caseload-columns.c',
+  'safeguard-caseload-comparisons.c',
   'safeguard-caseload-csv.c',
   'safeguard-caseload-icalendar.c',
   'safeguard-caseload-journey.c',

@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+#include "safeguard-caseload-comparisons-private.h"
 #include "safeguard-caseload-private.h"
 
 #include "safeguard-case-activity-private.h"
@@ -36,8 +37,9 @@ write_left_out (SafeguardMeasure *measure, SafeguardJson *builder)
 }
 
 static void
-write_measure (gpointer item, SafeguardJson *builder)
+write_measure (const SafeguardCaseload *self, SafeguardMeasure *item, SafeguardJson *builder)
 {
+  SafeguardMeasureKind kind = safeguard_measure_find (safeguard_measure_get_id (item));
   GListModel *readings = safeguard_measure_get_readings (item);
 
   safeguard_json_begin_object (builder);
@@ -63,6 +65,9 @@ write_measure (gpointer item, SafeguardJson *builder)
   safeguard_json_end_object (builder);
   safeguard_json_add_list (builder, "published_figures",
                            safeguard_measure_get_published_figures (item), write_published);
+  if (safeguard_measure_get_group (item) == NULL)
+    safeguard_published_add_region_figure (
+        safeguard_caseload_find_comparison (self, SAFEGUARD_COMPARED_REGION, kind), kind, builder);
   safeguard_json_end_object (builder);
 }
 
@@ -183,7 +188,10 @@ safeguard_caseload_write_totals (SafeguardCaseload *self, SafeguardJson *builder
   write_faults (self->rows, builder);
   write_unknown (self, builder);
   write_states (self, builder);
-  safeguard_json_add_list (builder, "measures", measures, write_measure);
+  safeguard_json_begin_list (builder, "measures");
+  for (guint i = 0; i < g_list_model_get_n_items (measures); i++)
+    write_measure (self, safeguard_list_peek (measures, i), builder);
+  safeguard_json_end_array (builder);
   if (self->published->len > 0)
     safeguard_json_add_text (builder, "published_by", SAFEGUARD_PUBLISHED_CREDIT);
   safeguard_caseload_write_activity (self, activity, builder);

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "safeguard-case-activity-private.h"
+#include "safeguard-caseload-comparisons-private.h"
 #include "safeguard-disclosure-private.h"
 
 /* Which measures look at the same children, the wider one second. */
@@ -49,6 +50,8 @@ typedef struct
   SafeguardMeasureKind kind;
   const char *group;             /* NULL: all children */
   gint64 numerator, denominator; /* or SAFEGUARD_ACTIVITY_SUPPRESSED */
+  /* The Department's figures; NULL if there is none, or it could reveal a suppressed number. */
+  const SafeguardPublished *comparisons[SAFEGUARD_COMPARED_N];
 } SafeguardPublishedMeasure;
 
 /* The measures of safeguard_caseload_publish(), as SafeguardPublishedMeasure; (transfer full). */

@@ -5,6 +5,7 @@
 #include "safeguard-office-vocabulary-private.h"
 #include "safeguard-office-words-private.h"
 #include "safeguard-json-private.h"
+#include "safeguard-ledger-private.h"
 
 /* Measures that may be published. Each is a table: a row for each group of children, and in it how
  * many hit, how many missed, and how many are counted by another measure of the same children
@@ -21,6 +22,7 @@ enum
 typedef struct
 {
   const SafeguardCaseload *caseload;
+  guint threshold;
   guint n_groups;                                   /* 1 where children are not put into groups */
   SafeguardCountTable *tables[SAFEGUARD_MEASURE_N]; /* NULL: not counted */
   SafeguardMeasureKind wider[SAFEGUARD_MEASURE_N];  /* which counts all of its children, and more */
@@ -183,7 +185,8 @@ publication_init (Publication *self, const SafeguardCaseload *caseload, guint th
 {
   const SafeguardTally *all = &g_array_index (caseload->tallies, SafeguardTally, 0);
 
-  *self = (Publication){.caseload = caseload, .n_groups = MAX (caseload->groups->len - 1, 1)};
+  *self = (Publication){
+      .caseload = caseload, .threshold = threshold, .n_groups = MAX (caseload->groups->len - 1, 1)};
   relate (self);
   for (guint i = 0; i < SAFEGUARD_MEASURE_N; i++)
     if (!safeguard_measure_entries[i].is_reading && all->denominators[i] > 0)
@@ -219,6 +222,89 @@ safeguard_caseload_list_activity (const SafeguardCaseload *self, guint threshold
   return safeguard_activity_list (&publication.activity, self);
 }
 
+/* --- the Department for Education's figures */
+
+static gboolean
+is_small (const Publication *self, gint64 number)
+{
+  return number > 0 && number < self->threshold;
+}
+
+/* Whether a number for all children is suppressed in this measure or a related one. */
+static gboolean
+has_suppressed_total (const Publication *self, SafeguardMeasureKind kind)
+{
+  for (guint i = 0; i < SAFEGUARD_MEASURE_N; i++)
+    {
+      const SafeguardCountTable *table = self->tables[i];
+
+      for (guint j = 0; table != NULL && self->wider[i] == self->wider[kind] && j <= N_COLUMNS; j++)
+        if (table->suppressed[safeguard_count_table_at (table, self->n_groups, j)])
+          return TRUE;
+    }
+
+  return FALSE;
+}
+
+/* Whether one of @counts that is close to the denominator of @kind is suppressed. */
+static gboolean
+has_suppressed_activity (const SafeguardActivityCount *counts, SafeguardMeasureKind kind)
+{
+  for (guint i = 0; i < G_N_ELEMENTS (safeguard_measures_alike); i++)
+    if (safeguard_measures_alike[i].measure == kind
+        && counts[safeguard_measures_alike[i].count].suppressed[SAFEGUARD_ACTIVITY_TOTAL])
+      return TRUE;
+
+  return FALSE;
+}
+
+/* The authority's figure counts the same children as the files. It is left out if a reader could
+ * get a small or suppressed number from it, directly or by subtraction. */
+static gboolean
+can_show_authority (const Publication *self,
+                    const SafeguardPublished *figures,
+                    SafeguardMeasureKind kind)
+{
+  const SafeguardCaseYear *period = &self->caseload->year;
+  gint first = safeguard_day_number_get_financial_year (period->from);
+  gint64 hit = figures->tally.numerators[kind];
+  gint64 missed = (gint64)figures->tally.denominators[kind] - hit;
+
+  if (self->threshold <= 1)
+    return TRUE;
+  /* With several periods, the figure beside one could reveal a number in another. */
+  if (is_small (self, hit) || is_small (self, missed) || self->caseload->kept_back != NULL)
+    return FALSE;
+  /* The activity also shows the year before the period, but nothing earlier. */
+  if (figures->year < first - 1)
+    return TRUE;
+  /* Subtracting part of a year from the whole year would give the rest. */
+  if (safeguard_day_number_get_financial_year (period->from - 1) == first
+      || period->from != safeguard_case_find_year_before (period->to + 1))
+    return FALSE;
+  if (figures->year < first)
+    return !has_suppressed_activity (self->activity.before, kind);
+
+  return !has_suppressed_total (self, kind) && !has_suppressed_activity (self->activity.now, kind);
+}
+
+static void
+add_comparisons (const Publication *self, SafeguardPublishedMeasure *measure)
+{
+  for (guint i = 0; i < SAFEGUARD_COMPARED_N; i++)
+    {
+      const SafeguardPublished *figures = safeguard_caseload_find_comparison (
+          self->caseload, (SafeguardComparedArea)i, measure->kind);
+
+      if (figures != NULL
+          && (i != SAFEGUARD_COMPARED_AUTHORITY
+              || can_show_authority (self, figures, measure->kind)))
+        measure->comparisons[i] = figures;
+    }
+}
+
+/* --- the rows */
+
 static void
 add_row (const Publication *self, SafeguardMeasureKind kind, guint row, GArray *rows)
 {
@@ -234,6 +320,8 @@ add_row (const Publication *self, SafeguardMeasureKind kind, guint row, GArray *
       .denominator = all ? counts[HIT] + counts[MISSED] : SAFEGUARD_ACTIVITY_SUPPRESSED,
   };
 
+  if (!of_group)
+    add_comparisons (self, &measure);
   if (counts[HIT] + counts[MISSED] != 0)
     g_array_append_val (rows, measure);
 }
@@ -343,6 +431,22 @@ write_number (SafeguardJson *builder, const char *name, gint64 number)
     safeguard_json_put_null (builder);
 }
 
+/* The same members, in the same order, as in a caseload that is not for publication. */
+static void
+write_comparisons (const SafeguardPublishedMeasure *row, SafeguardJson *builder)
+{
+  static const SafeguardComparedArea listed[]
+      = {SAFEGUARD_COMPARED_AUTHORITY, SAFEGUARD_COMPARED_ENGLAND};
+
+  safeguard_json_begin_list (builder, "published_figures");
+  for (guint i = 0; i < G_N_ELEMENTS (listed); i++)
+    if (row->comparisons[listed[i]] != NULL)
+      safeguard_published_write_figure (row->comparisons[listed[i]], row->kind, builder);
+  safeguard_json_end_array (builder);
+  safeguard_published_add_region_figure (row->comparisons[SAFEGUARD_COMPARED_REGION], row->kind,
+                                         builder);
+}
+
 static void
 write_measures (const Publication *self, GHashTable *named, SafeguardJson *builder)
 {
@@ -360,6 +464,7 @@ write_measures (const Publication *self, GHashTable *named, SafeguardJson *build
         safeguard_json_add_text (builder, "group", row->group);
       write_number (builder, "numerator", row->numerator);
       write_number (builder, "denominator", row->denominator);
+      write_comparisons (row, builder);
       safeguard_json_end_object (builder);
     }
   safeguard_json_end_array (builder);
@@ -387,6 +492,8 @@ safeguard_caseload_write_published (const SafeguardCaseload *self,
     safeguard_json_put_text (builder, g_ptr_array_index (uncovered, i));
   safeguard_json_end_array (builder);
   write_measures (&publication, named, builder);
+  if (self->published->len > 0)
+    safeguard_json_add_text (builder, "published_by", SAFEGUARD_PUBLISHED_CREDIT);
   if (unnamed != NULL)
     safeguard_json_add_text (builder, "unnamed_groups", unnamed);
   safeguard_caseload_write_activity (self, activity, builder);
@@ -406,6 +513,9 @@ safeguard_caseload_write_published (const SafeguardCaseload *self,
  *
  * Alternative readings are omitted, because the difference between two readings can reveal a small
  * number. Groups whose names could identify someone are also omitted.
+ *
+ * The Department's figures for England and the region are included. The authority's own figure is
+ * included only if it cannot reveal a suppressed number.
  *
  * Returns: (transfer full): the JSON
  *

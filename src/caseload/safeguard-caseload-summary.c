@@ -78,9 +78,6 @@ add_measure_notes (SafeguardListing *notes, const SafeguardCaseload *self)
                                                       entry->name, n, n == 1 ? "is" : "are",
                                                       entry->without));
     }
-  if (self->published->len > 0)
-    safeguard_caseload_add_note (notes, "source",
-                                 g_strdup ("Published figures: " SAFEGUARD_PUBLISHED_CREDIT "."));
 }
 
 SafeguardListing *
@@ -98,6 +95,9 @@ safeguard_caseload_make_notes_table (SafeguardCaseload *self,
     safeguard_caseload_add_note (
         notes, "suppressed",
         g_strdup_printf (SAFEGUARD_CASE_SUPPRESSED, (gint64)options->threshold - 1));
+  if (self->published->len > 0)
+    safeguard_caseload_add_note (notes, "source",
+                                 g_strdup ("Published figures: " SAFEGUARD_PUBLISHED_CREDIT "."));
   safeguard_caseload_add_note (notes, "unnamed-groups",
                                safeguard_caseload_tell_unnamed (self, options->threshold));
   safeguard_caseload_add_note (notes, "population", safeguard_caseload_tell_population (self));

@@ -117,20 +117,6 @@ put_measure (SafeguardListing *table, const SafeguardPublishedMeasure *measure)
   put_figure (table, (double)measure->denominator);
 }
 
-static SafeguardListing *
-make_published_measures (SafeguardCaseload *self, guint threshold)
-{
-  static const SafeguardListingColumn columns[] = {MEASURE_COLUMNS, {NULL}};
-  g_autoptr (GArray) rows = safeguard_caseload_list_published (self, threshold);
-  g_autofree char *title = safeguard_caseload_name_publication (self);
-  SafeguardListing *table = safeguard_listing_new ("measures", title, columns);
-
-  for (guint i = 0; i < rows->len; i++)
-    put_measure (table, &g_array_index (rows, SafeguardPublishedMeasure, i));
-
-  return table;
-}
-
 /* @tally may be NULL. */
 static void
 put_percent (SafeguardListing *table, const SafeguardTally *tally, SafeguardMeasureKind kind)
@@ -139,6 +125,63 @@ put_percent (SafeguardListing *table, const SafeguardTally *tally, SafeguardMeas
 
   safeguard_listing_put_number (
       table, is_known, is_known ? 100.0 * tally->numerators[kind] / tally->denominators[kind] : 0);
+}
+
+/* "England 2023-24", or a copy of @fallback if @figures is NULL. (transfer full) */
+static char *
+name_figures (const SafeguardPublished *figures, const char *fallback)
+{
+  return figures != NULL ? safeguard_published_to_name (figures) : g_strdup (fallback);
+}
+
+static void
+put_comparisons (SafeguardListing *table, const SafeguardPublishedMeasure *measure)
+{
+  gboolean is_shown = measure->numerator >= 0 && measure->denominator > 0;
+
+  safeguard_listing_put_number (
+      table, is_shown,
+      is_shown ? 100.0 * (double)measure->numerator / (double)measure->denominator : 0);
+  for (guint i = 0; i < SAFEGUARD_COMPARED_N; i++)
+    {
+      const SafeguardPublished *figures = measure->comparisons[i];
+      g_autofree char *name = name_figures (figures, NULL);
+
+      safeguard_listing_put_text (table, name);
+      put_percent (table, figures != NULL ? &figures->tally : NULL, measure->kind);
+    }
+}
+
+static SafeguardListing *
+make_published_measures (SafeguardCaseload *self, guint threshold)
+{
+  g_autofree char *england = name_figures (
+      safeguard_caseload_get_comparison (self, SAFEGUARD_COMPARED_ENGLAND), "England");
+  g_autofree char *region = name_figures (self->region, "Region");
+  g_autofree char *authority = name_figures (
+      safeguard_caseload_get_comparison (self, SAFEGUARD_COMPARED_AUTHORITY), "Authority");
+  const SafeguardListingColumn columns[] = {
+      MEASURE_COLUMNS,
+      {"percent", "Percentage", SAFEGUARD_COLUMN_PERCENT},
+      {"england", "Country and year", SAFEGUARD_COLUMN_TEXT, TRUE},
+      {"england_percent", england, SAFEGUARD_COLUMN_PERCENT},
+      {"region", "Region and year", SAFEGUARD_COLUMN_TEXT, TRUE},
+      {"region_percent", region, SAFEGUARD_COLUMN_PERCENT},
+      {"authority", "Authority and year", SAFEGUARD_COLUMN_TEXT, TRUE},
+      {"authority_percent", authority, SAFEGUARD_COLUMN_PERCENT},
+      {NULL},
+  };
+  g_autoptr (GArray) rows = safeguard_caseload_list_published (self, threshold);
+  g_autofree char *title = safeguard_caseload_name_publication (self);
+  SafeguardListing *table = safeguard_listing_new ("measures", title, columns);
+
+  for (guint i = 0; i < rows->len; i++)
+    {
+      put_measure (table, &g_array_index (rows, SafeguardPublishedMeasure, i));
+      put_comparisons (table, &g_array_index (rows, SafeguardPublishedMeasure, i));
+    }
+
+  return table;
 }
 
 static void
@@ -157,34 +200,46 @@ add_measure (SafeguardListing *table,
   safeguard_listing_put_count (table, tally->left_out[kind]);
   safeguard_listing_put_text (table, tally->left_out[kind] > 0 ? entry->without : NULL);
   safeguard_listing_put_number (table, TRUE, entry->is_reading ? 1 : 0);
-  for (guint i = 0; i < self->published->len; i++)
+  for (guint i = 0; safeguard_caseload_get_nth_comparison (self, i) != NULL; i++)
     {
-      const SafeguardPublished *published = self->published->pdata[i];
+      const SafeguardPublished *published = safeguard_caseload_get_nth_comparison (self, i);
 
       put_percent (table, group == 0 && !entry->is_reading ? &published->tally : NULL, kind);
     }
 }
 
-/* "England 2023-24", or NULL if there are no such figures. (transfer full) */
-static char *
-name_published (const SafeguardCaseload *self, guint place)
+/* The column of the @n-th published figures, or the end of the columns if there are none. */
+static SafeguardListingColumn
+make_comparison_column (const SafeguardCaseload *self, guint n, GPtrArray *headings)
 {
-  return place < self->published->len ? safeguard_published_to_name (self->published->pdata[place])
-                                      : NULL;
+  const SafeguardPublished *figures = safeguard_caseload_get_nth_comparison (self, n);
+
+  if (figures == NULL)
+    return (SafeguardListingColumn){NULL};
+
+  char *heading = safeguard_published_to_name (figures);
+  const char *id = figures == self->region ? "published_region"
+                   : n == 0                ? "published_1"
+                                           : "published_2";
+
+  g_ptr_array_add (headings, heading);
+
+  return (SafeguardListingColumn){id, heading, SAFEGUARD_COLUMN_PERCENT};
 }
 
 static SafeguardListing *
 make_measure_table (SafeguardCaseload *self, const char *id, const char *title, gboolean readings)
 {
-  g_autofree char *first = name_published (self, 0), *second = name_published (self, 1);
+  g_autoptr (GPtrArray) headings = g_ptr_array_new_with_free_func (g_free);
   const SafeguardListingColumn columns[] = {
       MEASURE_COLUMNS,
       {"percent", "Percentage", SAFEGUARD_COLUMN_PERCENT},
       {"left_out", "Not counted", SAFEGUARD_COLUMN_COUNT, TRUE},
       {"left_out_reason", "Reason not counted", SAFEGUARD_COLUMN_TEXT, TRUE},
       {"is_reading", "Alternative method", SAFEGUARD_COLUMN_BOOLEAN, TRUE},
-      {first != NULL ? "published_1" : NULL, first, SAFEGUARD_COLUMN_PERCENT},
-      {second != NULL ? "published_2" : NULL, second, SAFEGUARD_COLUMN_PERCENT},
+      make_comparison_column (self, 0, headings),
+      make_comparison_column (self, 1, headings),
+      make_comparison_column (self, 2, headings),
       {NULL},
   };
   SafeguardListing *table = safeguard_listing_new (id, title, columns);

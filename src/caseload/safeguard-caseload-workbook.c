@@ -110,7 +110,6 @@ static void
 write_measure (Writer *self, guint kind, guint group)
 {
   const SafeguardTally *tally = tally_at (self->caseload, group);
-  const GPtrArray *published = self->caseload->published;
   g_autofree char *sheet = name_sheet ((SafeguardMeasureKind)kind);
 
   begin_row (self);
@@ -121,9 +120,10 @@ write_measure (Writer *self, guint kind, guint group)
   put_number (self, TRUE, tally->denominators[kind]);
   put_share_of (self, tally, kind);
   put_share_of (self, self->before != NULL && group == 0 ? tally_at (self->before, 0) : NULL, kind);
-  for (guint i = 0; i < published->len && group == 0; i++)
+  for (guint i = 0; group == 0 && safeguard_caseload_get_nth_comparison (self->caseload, i) != NULL;
+       i++)
     {
-      const SafeguardPublished *figures = g_ptr_array_index (published, i);
+      const SafeguardPublished *figures = safeguard_caseload_get_nth_comparison (self->caseload, i);
       g_autofree char *name = safeguard_published_to_name (figures);
 
       if (self->periods->len > 1)
@@ -133,24 +133,37 @@ write_measure (Writer *self, guint kind, guint group)
   safeguard_workbook_end_row (self->book);
 }
 
+/* NULL if there are no such figures. (transfer full) */
+static char *
+name_comparison (const Writer *self, guint n)
+{
+  const SafeguardPublished *figures = safeguard_caseload_get_nth_comparison (self->caseload, n);
+
+  return figures != NULL ? safeguard_published_to_name (figures) : NULL;
+}
+
 static void
 write_measures (Writer *self)
 {
-  const GPtrArray *published = self->caseload->published;
-  g_autofree char *one
-      = published->len > 0 ? safeguard_published_to_name (published->pdata[0]) : NULL;
-  g_autofree char *two
-      = published->len > 1 ? safeguard_published_to_name (published->pdata[1]) : NULL;
-  const SafeguardWorkbookHeading headings[]
-      = {{"Measure", 52},     {"Group", 18},      {"Numerator", 13},
-         {"Denominator", 15}, {"Percentage", 14}, {"Last year", 12},
-         {one, 24},           {two, 20},          {NULL, 0}};
+  g_autofree char *one = name_comparison (self, 0), *two = name_comparison (self, 1);
+  g_autofree char *three = name_comparison (self, 2);
+  const SafeguardWorkbookHeading headings[] = {
+      {"Measure", 52},   {"Group", 18}, {"Numerator", 13}, {"Denominator", 15}, {"Percentage", 14},
+      {"Last year", 12}, {one, 24},     {two, 24},         {three, 34},         {NULL, 0}};
   /* Each period has the published figures of its own year. */
-  static const SafeguardWorkbookHeading of_several[]
-      = {{"Measure", 52},        {"Group", 18},      {"Numerator", 13},
-         {"Denominator", 15},    {"Percentage", 14}, {"Last year", 12},
-         {"Published for", 24},  {"Published", 12},  {"Also published for", 20},
-         {"Also published", 16}, {NULL, 0}};
+  static const SafeguardWorkbookHeading of_several[] = {{"Measure", 52},
+                                                        {"Group", 18},
+                                                        {"Numerator", 13},
+                                                        {"Denominator", 15},
+                                                        {"Percentage", 14},
+                                                        {"Last year", 12},
+                                                        {"Published for", 24},
+                                                        {"Published", 12},
+                                                        {"Also published for", 20},
+                                                        {"Also published", 16},
+                                                        {"Region and year", 34},
+                                                        {"Region", 12},
+                                                        {NULL, 0}};
 
   begin_sheet (self, "Measures", self->periods->len > 1 ? of_several : headings);
   for (guint period = 0; turn_to (self, period); period++)
@@ -212,6 +225,19 @@ write_activity (Writer *self, guint threshold)
 /* --- to be published */
 
 static void
+put_comparisons (Writer *self, const SafeguardPublishedMeasure *row)
+{
+  for (guint i = 0; i < SAFEGUARD_COMPARED_N; i++)
+    {
+      const SafeguardPublished *figures = row->comparisons[i];
+      g_autofree char *name = figures != NULL ? safeguard_published_to_name (figures) : NULL;
+
+      safeguard_workbook_put_text (self->book, name);
+      put_share_of (self, figures != NULL ? &figures->tally : NULL, row->kind);
+    }
+}
+
+static void
 write_published_rows (Writer *self, guint threshold)
 {
   g_autoptr (GArray) rows = safeguard_caseload_list_published (self->caseload, threshold);
@@ -227,6 +253,7 @@ write_published_rows (Writer *self, guint threshold)
       put_count (self, numerator, SAFEGUARD_SHOWN_PLAIN);
       put_count (self, denominator, SAFEGUARD_SHOWN_PLAIN);
       put_share (self, numerator, numerator >= 0 ? denominator : 0);
+      put_comparisons (self, row);
       safeguard_workbook_end_row (self->book);
     }
 }
@@ -235,8 +262,12 @@ static void
 write_published (Writer *self, guint threshold)
 {
   static const SafeguardWorkbookHeading headings[]
-      = {{"Measure", 52},     {"Group", 18},      {"Numerator", 13},
-         {"Denominator", 15}, {"Percentage", 14}, {NULL, 0}};
+      = {{"Measure", 52},    {"Group", 18},
+         {"Numerator", 13},  {"Denominator", 15},
+         {"Percentage", 14}, {"Country and year", 20},
+         {"England", 12},    {"Region and year", 34},
+         {"Region", 12},     {"Authority and year", 28},
+         {"Authority", 12},  {NULL, 0}};
 
   begin_sheet (self, "Measures", headings);
   for (guint period = 0; turn_to (self, period); period++)
@@ -463,6 +494,8 @@ write_notes (Writer *self, guint threshold)
 
   if (unnamed != NULL)
     write_line (self, "%s", unnamed);
+  if (has_published)
+    write_line (self, "Source of published figures: " SAFEGUARD_PUBLISHED_CREDIT ".");
   if (threshold > 0)
     return;
   write_line (self, "Do not publish this workbook. It identifies children by their IDs.");
@@ -472,8 +505,6 @@ write_notes (Writer *self, guint threshold)
   if (rows->n_told > rows->faults->len)
     write_line (self, "The first %u of %" G_GUINT64_FORMAT " data errors are listed.",
                 rows->faults->len, rows->n_told);
-  if (has_published)
-    write_line (self, "Source of published figures: " SAFEGUARD_PUBLISHED_CREDIT ".");
 }
 
 /* --- the whole */

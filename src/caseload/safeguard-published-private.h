@@ -5,7 +5,8 @@
 
 /* Who publishes the figures, and on which terms. */
 #define SAFEGUARD_PUBLISHED_CREDIT                                                                 \
-  "Department for Education, Children in need, Open Government Licence v3.0"
+  "Department for Education, Children in need and Children looked after in England, "              \
+  "Open Government Licence v3.0"
 
 #define SAFEGUARD_POPULATION_CREDIT "Office for National Statistics, Open Government Licence v3.0"
 
@@ -14,7 +15,7 @@ typedef struct
 {
   gint year;            /* a financial year */
   char *name;           /* "Stockport" */
-  char *region; /* the ONS code of an authority's region; otherwise "" */
+  char *region;         /* the ONS code of an authority's region; otherwise "" */
   SafeguardTally tally; /* what was not published, or suppressed, has no denominator */
 } SafeguardPublished;
 

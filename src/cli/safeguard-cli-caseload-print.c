@@ -281,9 +281,9 @@ print_overview (const Printer *self)
 static void
 print_measures (const Printer *self)
 {
-  static const Shown columns[]
-      = {{"name", format_measure}, {"group"},       {"percent"}, {"numerator", format_fraction},
-         {"published_1"},          {"published_2"}, {NULL}};
+  static const Shown columns[] = {{"name", format_measure},       {"group"},       {"percent"},
+                                  {"numerator", format_fraction}, {"published_1"}, {"published_2"},
+                                  {"published_region"},           {NULL}};
   g_autoptr (SafeguardTable) table
       = make_table (self, self->view->explain ? "readings" : "measures");
 
@@ -351,10 +351,14 @@ print_counted (const Printer *self)
 static void
 print_published (const Printer *self)
 {
-  static const Shown columns[] = {{"name"}, {"group"}, {"numerator"}, {"denominator"}, {NULL}};
+  static const Shown columns[]
+      = {{"name"},    {"group"},           {"numerator"},      {"denominator"},
+         {"percent"}, {"england_percent"}, {"region_percent"}, {"authority_percent"},
+         {NULL}};
   g_autoptr (SafeguardTable) table = make_table (self, "measures");
 
   print_table (self, safeguard_table_get_title (table), table, columns);
+  print_notes (self, "source", SAFEGUARD_TONE_FAINT);
   if (!self->view->grouped || self->view->activity)
     print_activity (self);
   print_notes (self, "unknown", SAFEGUARD_TONE_PLAIN);

@@ -5,8 +5,10 @@
 usage: from-tables.py FOLDER > children-in-need.csv
 
 FOLDER contains CSV files from explore-education-statistics.service.gov.uk: tables C1, C2, C4, D3, D5, D6 and D7 of
-"Children in need", each named by its number first. A table can be split across files, and a file whose name sorts later
-replaces the rows that it repeats. A figure is left empty if the Department gives a marker, such as "c" or "x".
+"Children in need", each named by its number first, and the tables la_cla_placement_stability and
+la_conviction_health_outcome_cla of "Children looked after in England". A table can be split across files, and a file
+whose name sorts later replaces the rows that it repeats.
+A figure is left empty if the Department gives a marker, such as "c" or "x".
 """
 import csv
 import pathlib
@@ -36,6 +38,20 @@ MEASURES: Dict[str, Tuple[str, List[str], str]] = {
     'plans-at-31-march-of-two-years': ('d5', ['2_years_or_more'], 'CPP_At31'),
     're-referrals': ('c1', ['rereferral_count'], 'referral_count'),
     'referrals-no-further-action': ('c1', ['no_further_action_count'], 'referral_count'),
+}
+
+# These tables have a row for each number. measure: table, the group's label, the numerator's, the denominator's
+CARE_MEASURES: Dict[str, Tuple[str, str, str, str]] = {
+    'three-or-more-placements': ('la_cla_placement_stability', 'CLA on 31 March',
+                                 'With 3 or more placements during the year', 'Total children'),
+    'long-term-placement-stability': (
+        'la_cla_placement_stability',
+        'Children looked after continuously for at least 2.5 years on 31 March aged under 16 years',
+        'Living with the same carer for at least 2 years', 'Total children'),
+    'annual-health-checks': ('la_conviction_health_outcome_cla', 'Health assessments: Children looked after all ages',
+                             'Had their annual health assessment', 'Total all ages'),
+    'dental-checks': ('la_conviction_health_outcome_cla', 'Health assessments: Children looked after all ages',
+                      'Had their teeth checked by a dentist', 'Total all ages'),
 }
 
 # The library's id for an authority, where it does not follow from the name.
@@ -78,10 +94,20 @@ def share_of(parts: List[str], whole: str) -> str:
     return f'{sum(map(int, parts))}/{whole}'
 
 
+def add_care_measures(folder: pathlib.Path, found: Dict[Place, Row]) -> None:
+    """These tables also have rows for years in which an authority did not exist, so they add no places."""
+    for measure, (table, group, part, whole) in CARE_MEASURES.items():
+        counts = {(place.year, place.code, row.get('placement_stability') or row['breakdown']): row['children_count']
+                  for place, row in rows_of(folder, table) if group in row.values()}
+        for place, shares in found.items():
+            shares[measure] = share_of([counts.get((place.year, place.code, part), '')],
+                                       counts.get((place.year, place.code, whole), ''))
+
+
 def check_latest_year(found: Dict[Place, Row]) -> None:
     """The library labels all of a row with one year, so no table may stop early."""
     england = max(place for place in found if not place.code)
-    missing = [measure for measure in MEASURES if not found[england].get(measure)]
+    missing = [measure for measure in [*MEASURES, *CARE_MEASURES] if not found[england].get(measure)]
     if missing:
         sys.exit(f'The tables have no {england.year} figures for: {", ".join(missing)}.')
 
@@ -92,15 +118,16 @@ def main() -> None:
     for measure, (table, parts, whole) in MEASURES.items():
         for place, row in rows_of(folder, table):
             found.setdefault(place, {})[measure] = share_of([row[part] for part in parts], row[whole])
+    add_care_measures(folder, found)
     check_latest_year(found)
     out = csv.writer(sys.stdout, lineterminator='\n')
-    out.writerow(['year to 31 March', 'authority', 'area', 'name', 'region', *MEASURES])
+    out.writerow(['year to 31 March', 'authority', 'area', 'name', 'region', *MEASURES, *CARE_MEASURES])
     # The file compresses better with each place's years together.
     for place in sorted(found, key=lambda place: (place.code, place.year)):
         area = area_of(place.name) if place.region else ''
         # The library splits a line at every comma, so a semicolon replaces the comma in a name.
         out.writerow([place.year, place.code, area, short_name(place.name).replace(',', ';'), place.region,
-                      *(found[place].get(measure, '') for measure in MEASURES)])
+                      *(found[place].get(measure, '') for measure in [*MEASURES, *CARE_MEASURES])])
 
 
 if __name__ == '__main__':
