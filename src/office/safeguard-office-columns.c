@@ -92,6 +92,8 @@ can_claim (SafeguardOffice *self,
            const SafeguardOfficeField *field)
 {
   const SafeguardOfficeColumn *holder = safeguard_office_find_column (table, field->name);
+  /* References such as Q1 look like dates. */
+  gboolean is_reference = field->type == SAFEGUARD_FIELD_CODE && column->look.length < 6;
 
   if (safeguard_office_fits (self, column->heading)[field->index] < 50
       || safeguard_office_match_column (self, table, column, field, NULL)
@@ -99,15 +101,14 @@ can_claim (SafeguardOffice *self,
     return FALSE;
   if (holder != NULL)
     return !field->has_many && !holder->is_mapped && column->look.count > 0
-           && safeguard_office_values_fit (column, field)
+           && (is_reference || safeguard_office_values_fit (column, field))
            && safeguard_office_match_column (self, table, holder, field, NULL)
                   == SAFEGUARD_HEADING_UNKNOWN;
 
-  /* References such as Q1 look like dates. Deadlines that cannot be read must not be ignored. */
-  return field->type == SAFEGUARD_FIELD_CODE
-             ? column->look.length < 6
-             : field->type == SAFEGUARD_FIELD_DAY && field->importance == SAFEGUARD_FIELD_DECIDES
-                   && strlen (column->heading) > 2;
+  /* Deadlines that cannot be read must not be ignored. */
+  return is_reference
+         || (field->type == SAFEGUARD_FIELD_DAY && field->importance == SAFEGUARD_FIELD_DECIDES
+             && strlen (column->heading) > 2);
 }
 
 /* A known heading outranks a similar heading, and any guess from values. */

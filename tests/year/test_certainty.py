@@ -73,6 +73,14 @@ class ColumnsTest(Folder):
         answer = self.year()
         self.assertEqual((answer['questions'], answer['actions']['late_refs']), ([], ['Q1', 'Q2']))
 
+    def test_a_known_heading_outranks_a_similar_one(self):
+        for heading, refs in (('Action No.', ['Q1', 'Q2']), ('Ref', ['Q3', 'Q4'])):
+            with self.subTest(heading):
+                self.write(f'{heading},Agenda Item,Action,Lead,Deadline\n'
+                           f'{refs[0]},3,Write the guide,Police,30/06/2025\n'
+                           f'{refs[1]},4,Ask the schools,Police,30/07/2025\n')
+                self.assertEqual(self.year()['actions']['late_refs'], refs)
+
     def test_values_that_do_not_fit(self):
         self.write('Ref,Action,Owner,Deadline\nA1,Write the guide,Police,when the funding arrives\n'
                    'A2,Ask the schools,Police,after the inspection\n')
