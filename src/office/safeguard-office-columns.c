@@ -111,12 +111,25 @@ can_claim (SafeguardOffice *self,
              && strlen (column->heading) > 2);
 }
 
+/* Whether @column has no field, or has one only because its heading is similar. */
+static gboolean
+can_move (SafeguardOffice *self,
+          const SafeguardOfficeTable *table,
+          const SafeguardOfficeColumn *column)
+{
+  if (column->field == NULL || column->is_mapped || column->is_series)
+    return is_free (table, column);
+
+  return safeguard_office_match_column (self, table, column, column->field, NULL)
+         == SAFEGUARD_HEADING_UNKNOWN;
+}
+
 /* A known heading outranks a similar heading, and any guess from values. */
 static void
 place_known (SafeguardOffice *self, SafeguardOfficeTable *table)
 {
   SAFEGUARD_OFFICE_FOREACH (SafeguardOfficeColumn, column, table->columns)
-    for (guint i = 0; i < table->kind->fields->len && is_free (table, column); i++)
+    for (guint i = 0; i < table->kind->fields->len && can_move (self, table, column); i++)
       {
         const SafeguardOfficeField *field = table->kind->fields->pdata[i];
         SafeguardOfficeColumn *holder = safeguard_office_find_column (table, field->name);
