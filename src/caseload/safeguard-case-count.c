@@ -392,7 +392,8 @@ safeguard_case_rows_find_hidden (const SafeguardCaseRows *self,
 
   for (guint i = 0; i < G_N_ELEMENTS (latest); i++)
     {
-      if ((self->fields & latest[i].all) != 0)
+      if ((self->fields & latest[i].all) != 0
+          || (latest[i].kind == SAFEGUARD_CASE_VISIT && self->has_every_visit))
         continue;
       SAFEGUARD_FOREACH_CASE_ROW (row, rows, latest[i].kind)
       if (row->from > until)

@@ -48,8 +48,14 @@ typedef struct
   guint32 rank;
 } SafeguardCaseGroup;
 
+typedef struct _SafeguardCaseDataset SafeguardCaseDataset;
+void safeguard_case_dataset_free (SafeguardCaseDataset *self);
+
 struct _SafeguardCaseRows
 {
+  SafeguardCaseDataset
+      *dataset;             /* tables of the Standard Safeguarding Dataset, until they are read */
+  gboolean has_every_visit; /* to looked-after children, not only the latest */
   GStringChunk *texts;
   GHashTable *places;           /* id -> place + 1 */
   GPtrArray *ids;               /* borrowed from the texts */
@@ -105,7 +111,9 @@ gboolean safeguard_case_rows_go_on (SafeguardCaseRows *self, gsize read, GError 
 typedef struct
 {
   char *name;
-  char *kind; /* "children in need census" */
+  char *kind;     /* "children in need census" */
+  char *not_read; /* why it was not read, as a clause such as "is not supported"; or NULL */
+  char **ignored; /* the XML blocks from which nothing was read; or NULL */
   guint n_children;
   GPtrArray *understood; /* pairs: a column, and what it was taken for */
   guint64 fields;        /* a bit for each that it has a place for */
@@ -311,6 +319,8 @@ gboolean safeguard_case_rows_read_xml (SafeguardCaseRows *self,
                                        const char *name,
                                        GInputStream *stream,
                                        GError **error);
+/* Reads the tables of the Standard Safeguarding Dataset. Call it after the last file. */
+gboolean safeguard_case_rows_read_dataset (SafeguardCaseRows *self, GError **error);
 /* The cells of a sheet of a workbook; it may have no list of children. */
 gboolean safeguard_case_rows_read_sheet (SafeguardCaseRows *self,
                                          const char *name,

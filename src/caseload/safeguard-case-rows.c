@@ -3,6 +3,7 @@
 
 #include <string.h>
 
+#include "safeguard-case-codes-private.h"
 #include "safeguard-case-overlaps-private.h"
 #include "safeguard-cell-private.h"
 #include "safeguard-error-private.h"
@@ -21,6 +22,8 @@ file_free (gpointer data)
 
   g_free (self->name);
   g_free (self->kind);
+  g_free (self->not_read);
+  g_strfreev (self->ignored);
   g_ptr_array_unref (self->understood);
   g_free (self);
 }
@@ -58,6 +61,7 @@ safeguard_case_rows_free (SafeguardCaseRows *self)
   if (self == NULL)
     return;
 
+  g_clear_pointer (&self->dataset, safeguard_case_dataset_free);
   g_hash_table_unref (self->places);
   g_ptr_array_unref (self->ids);
   g_array_unref (self->children);
@@ -117,33 +121,6 @@ safeguard_case_frame_clear (SafeguardCaseFrame *self)
   self->has = 0;
 }
 
-/* The codes of an agreed series of short breaks, which may stand in a longer text. */
-static gboolean
-is_of_short_breaks (const char *text)
-{
-  for (const char *c = text; *c != '\0'; c++)
-    if ((c == text || !g_ascii_isalnum (c[-1])) && (*c == 'V' || *c == 'v')
-        && (c[1] == '3' || c[1] == '4') && !g_ascii_isalnum (c[2]))
-      return TRUE;
-
-  return FALSE;
-}
-
-/* RC2 of the census and E2 of the looked-after return, or the word: "b) Died". */
-static gboolean
-is_of_death (const char *text)
-{
-  g_autofree char *small = g_ascii_strdown (text, -1);
-  g_auto (GStrv) words = g_strsplit_set (small, " )-:,.", -1);
-  const char *const *said = (const char *const *)words;
-  const char *last = words[0] != NULL ? words[g_strv_length (words) - 1] : "";
-
-  /* "Carer died" is another reason. */
-  return g_strv_contains (said, "rc2") || g_strv_contains (said, "e2")
-         || (strcmp (last, "died") == 0
-             && (strlen (small) <= strlen ("b) died") || strcmp (small, "child died") == 0));
-}
-
 gboolean
 safeguard_case_frame_set (SafeguardCaseFrame *self,
                           SafeguardCaseField field,
@@ -166,7 +143,7 @@ safeguard_case_frame_set (SafeguardCaseFrame *self,
     case SAFEGUARD_CASE_SAYS_DAY:
       return safeguard_cell_read_day (text, length, FALSE, value);
     case SAFEGUARD_CASE_SAYS_YES_OR_NO:
-      known = safeguard_cell_read_yes (text, &yes);
+      known = safeguard_case_code_read_yes (field, text, &yes);
       *value = yes ? 1 : 0;
       return known;
     case SAFEGUARD_CASE_SAYS_COUNT:
@@ -179,14 +156,17 @@ safeguard_case_frame_set (SafeguardCaseFrame *self,
           || field == SAFEGUARD_CASE_FIELD_LATEST_CATEGORY)
         *value = safeguard_case_category_read (text);
       if (field == SAFEGUARD_CASE_FIELD_LEGAL_STATUS)
-        *value = is_of_short_breaks (text) ? 1 : 0;
+        *value = safeguard_case_code_is_short_breaks (text) ? 1 : 0;
       if (field == SAFEGUARD_CASE_FIELD_ENDED_WITH
           || field == SAFEGUARD_CASE_FIELD_CARE_EPISODE_ENDED_WITH)
-        *value = is_of_death (text) ? 1 : 0;
-      if (field == SAFEGUARD_CASE_FIELD_CARE_EPISODE_BEGAN_WITH
-          || field == SAFEGUARD_CASE_FIELD_CARE_EPISODE_ENDED_WITH)
-        g_strlcpy (self->codes[field == SAFEGUARD_CASE_FIELD_CARE_EPISODE_ENDED_WITH], text,
-                   sizeof self->codes[0]);
+        *value = safeguard_case_code_is_death (text) ? 1 : 0;
+      if (field == SAFEGUARD_CASE_FIELD_CARE_EPISODE_ENDED_WITH)
+        g_strlcpy (self->codes[1], safeguard_case_code_is_next_episode (text) ? "X1" : text,
+                   sizeof self->codes[1]);
+      if (field == SAFEGUARD_CASE_FIELD_CARE_EPISODE_BEGAN_WITH)
+        return g_strlcpy (self->codes[0], safeguard_case_code_read_episode_start (text),
+                          sizeof self->codes[0])
+               > 0;
       return TRUE;
     }
 }
@@ -285,6 +265,8 @@ complete (SafeguardCaseRow *row, const SafeguardCaseFrame *frame)
       break;
     case SAFEGUARD_CASE_CARE_EPISODE:
       row->says |= read_codes (frame);
+      if (safeguard_case_frame_has (frame, SAFEGUARD_CASE_FIELD_LATEST_VISIT))
+        row->says |= SAFEGUARD_CASE_VISITS_KNOWN;
       if (safeguard_case_frame_get (frame, SAFEGUARD_CASE_FIELD_LEGAL_STATUS) != 0)
         row->says |= SAFEGUARD_CASE_SHORT_BREAKS;
       break;

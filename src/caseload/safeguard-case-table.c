@@ -3,10 +3,14 @@
 
 #include <string.h>
 
+#include "safeguard-case-dataset-private.h"
+#include "safeguard-case-stacked-private.h"
+#include "safeguard-case-unsupported-private.h"
 #include "safeguard-cell-private.h"
 #include "safeguard-error-private.h"
 #include "safeguard-heading-private.h"
 #include "safeguard-issue-private.h"
+#include "safeguard-ledger-private.h"
 #include "safeguard-month-first-private.h"
 #include "safeguard-published-private.h"
 
@@ -23,19 +27,43 @@ typedef struct
   GArray *fields;                   /* of SafeguardCaseField, by column */
   int group;                        /* the column of --by; -1: there is none */
   int child;
+  char *id_heading;            /* of that column */
   gboolean counts;             /* it tells what happened to the children */
   gboolean has_life;           /* or when they were born, or died */
   int team, worker, authority; /* -1: there is no such column */
   GHashTable *authorities;     /* their numbers, by what the column says */
   SafeguardMonthFirst month_first;
+  SafeguardDatasetTable
+      *dataset; /* NULL unless it is a table of the Standard Safeguarding Dataset */
+  SafeguardCaseStack stack;
+  guint year; /* the one that is being read from a stacked table, or 0 */
 } Columns;
 
 static void
 columns_clear (Columns *self)
 {
   g_clear_pointer (&self->fields, g_array_unref);
+  g_clear_pointer (&self->id_heading, g_free);
   g_clear_pointer (&self->authorities, g_hash_table_unref);
+  g_clear_pointer (&self->stack.years, g_array_unref);
   safeguard_month_first_clear (&self->month_first);
+}
+
+static SafeguardCaseField
+field_at (const Columns *self, guint column)
+{
+  return g_array_index (self->fields, SafeguardCaseField, column);
+}
+
+/* Returns the column that has @field, or -1. */
+static int
+find_column (const Columns *self, SafeguardCaseField field)
+{
+  for (guint i = 0; i < self->fields->len; i++)
+    if (field_at (self, i) == field)
+      return (int)i;
+
+  return -1;
 }
 
 /* How many columns of a row have a name that is known, if the id of a child is among them. Of two
@@ -104,10 +132,43 @@ forget_names (Columns *self)
       g_array_index (self->fields, SafeguardCaseField, i) = SAFEGUARD_CASE_N_FIELDS;
 }
 
+/* If the table has no person ID, the column that identifies a row is its link or its key. */
+static gboolean
+find_dataset_names (Columns *self, const SafeguardExtract *extract)
+{
+  const SafeguardDatasetTable *table = self->dataset;
+  SafeguardDatasetKind kind;
+  int place = safeguard_dataset_find_headings (extract, &kind);
+  int link = table->roles[SAFEGUARD_DATASET_ROLE_LINK];
+
+  if (place < 0)
+    return FALSE;
+  self->place = (guint)place;
+  self->names = safeguard_extract_get_row (extract, self->place);
+  self->group = -1;
+  self->child = table->person >= 0 ? table->person
+                : link >= 0        ? link
+                                   : table->roles[SAFEGUARD_DATASET_ROLE_KEY];
+  g_array_set_size (self->fields, 0);
+  for (guint i = 0; i < self->names->n_held; i++)
+    {
+      const SafeguardDatasetColumn *column
+          = safeguard_dataset_find_column (kind, self->names->held[i]);
+      SafeguardCaseField field = column != NULL ? column->field : SAFEGUARD_CASE_N_FIELDS;
+
+      g_array_append_val (self->fields, field);
+    }
+
+  return TRUE;
+}
+
 /* FALSE if no row names the id of a child. */
 static gboolean
 find_names (Columns *self, const SafeguardExtract *extract)
 {
+  if (self->dataset != NULL)
+    return find_dataset_names (self, extract);
+
   int place = safeguard_heading_find (extract, 0, read_names, self);
 
   if (place < 0)
@@ -125,10 +186,15 @@ count_columns (const SafeguardExtract *extract, gpointer data)
 {
   Columns columns = {.fields = g_array_new (FALSE, FALSE, sizeof (SafeguardCaseField))};
   guint n = find_names (&columns, extract) ? columns.names->n_fields : 0;
+  SafeguardDatasetKind table;
+  const char *kind;
+  int place = safeguard_dataset_find_headings (extract, &table);
 
   columns_clear (&columns);
+  if (place < 0 && n == 0)
+    place = safeguard_case_unsupported_find_headings (extract, &kind);
 
-  return n;
+  return place >= 0 ? safeguard_extract_get_row (extract, (guint)place)->n_fields : n;
 }
 
 static gboolean
@@ -288,20 +354,22 @@ is_footer (const SafeguardCell *id)
          || (g_str_has_prefix (said, "page ") && strstr (said, " of ") != NULL);
 }
 
+/* SQL Server ends its results with a line such as "(12 rows affected)". */
+static gboolean
+is_row_count (const char *text)
+{
+  return text[0] == '(' && strstr (text, " affected)") != NULL;
+}
+
 /* What reports have among and below their rows: sums, the names once more on each page, and a line
  * that stands alone, such as the day of the report. */
 static gboolean
-is_no_child (const SafeguardCaseRows *self,
-             const Columns *columns,
-             const SafeguardExtractRow *row,
-             const SafeguardCell *id)
+is_no_child (const Columns *columns, const SafeguardExtractRow *row, const SafeguardCell *id)
 {
   const char *first = find_first (row);
 
-  if (first == NULL || is_total (first) || is_footer (id)
-      || strcmp (safeguard_extract_field (row, (guint)columns->child),
-                 self->called[SAFEGUARD_CASE_FIELD_CHILD])
-             == 0)
+  if (first == NULL || is_total (first) || is_footer (id) || is_row_count (first)
+      || strcmp (safeguard_extract_field (row, (guint)columns->child), columns->id_heading) == 0)
     return TRUE;
   if (columns->fields->len < 2 || memchr (id->text, ' ', id->length) == NULL)
     return FALSE;
@@ -345,6 +413,13 @@ read_id (SafeguardCaseRows *self, const SafeguardCaseSpot *spot, const Safeguard
   return id;
 }
 
+/* Whether it is a table of the dataset that also has people who are not in the caseload. */
+static gboolean
+only_describes (const Columns *columns)
+{
+  return columns->dataset != NULL && columns->dataset->kind >= SAFEGUARD_DATASET_INVOLVEMENTS;
+}
+
 static gboolean
 has_holders (const Columns *columns)
 {
@@ -375,7 +450,50 @@ take_authority (SafeguardCaseRows *self, const Columns *columns, const Safeguard
     safeguard_case_rows_take_authority (self, number);
 }
 
-/* FALSE if the row has no child. */
+/* Returns NULL if the row has no child. (transfer full) */
+static char *
+find_id (SafeguardCaseRows *self,
+         const SafeguardCaseSpot *spot,
+         const Columns *columns,
+         const SafeguardExtractRow *row)
+{
+  SafeguardCell id = safeguard_cell_read (safeguard_extract_field (row, (guint)columns->child));
+
+  if (is_no_child (columns, row, &id))
+    return NULL;
+  if (columns->dataset != NULL)
+    {
+      const char *person = safeguard_dataset_table_find_person (columns->dataset, self, row, spot);
+
+      if (person == NULL)
+        return NULL;
+      id = safeguard_cell_read (person);
+    }
+  if (columns->year != 0 && safeguard_case_stack_read_year (&columns->stack, row) == 0)
+    safeguard_case_rows_tell (
+        self, spot, SAFEGUARD_CASE_N_FIELDS, SAFEGUARD_CASE_COSTS_VALUE,
+        SAFEGUARD_ERROR_WRONG_VALUE,
+        "the year of the return cannot be read, so the row is counted in the latest year");
+
+  return read_id (self, spot, &id);
+}
+
+/* The text in a column, or NULL if @column is -1. The dataset has IDs for teams and workers. */
+static const char *
+get_text (const Columns *columns, const SafeguardExtractRow *row, int column)
+{
+  if (column < 0)
+    return NULL;
+
+  const char *text = safeguard_extract_field (row, (guint)column);
+
+  return columns->dataset != NULL && (column == columns->team || column == columns->worker)
+             ? safeguard_dataset_table_find_name (columns->dataset,
+                                                  field_at (columns, (guint)column), text)
+             : text;
+}
+
+/* FALSE if the row has no child, or is not counted. */
 static gboolean
 read_row (SafeguardCaseRows *self,
           const SafeguardCaseSpot *spot,
@@ -383,7 +501,6 @@ read_row (SafeguardCaseRows *self,
           const SafeguardExtractRow *row)
 {
   SafeguardCaseFrame frame;
-  SafeguardCell id = safeguard_cell_read (safeguard_extract_field (row, (guint)columns->child));
   g_autofree char *bare = NULL;
   guint32 child = 0;
 
@@ -393,13 +510,13 @@ read_row (SafeguardCaseRows *self,
                                 SAFEGUARD_ERROR_MALFORMED_ROW, row->fault);
       return FALSE;
     }
-  bare = is_no_child (self, columns, row, &id) ? NULL : read_id (self, spot, &id);
+  bare = find_id (self, spot, columns, row);
   if (bare == NULL)
     return FALSE;
   self->reading = 0;
   if (columns->authority >= 0)
     take_authority (self, columns, row);
-  if (columns->counts)
+  if (columns->counts && !only_describes (columns))
     child = safeguard_case_rows_get_child (self, bare);
   self->reading = 0;
   self->spot = *spot;
@@ -412,18 +529,21 @@ read_row (SafeguardCaseRows *self,
         take_field (self, &frame, spot, field, row, i,
                     safeguard_month_first_has (&columns->month_first, i));
     }
+  if (columns->dataset != NULL
+      && !safeguard_dataset_table_take_row (columns->dataset, self, row, bare, &frame))
+    return FALSE;
+  if (columns->counts && only_describes (columns))
+    child = safeguard_case_rows_get_child (self, bare);
   if (has_holders (columns))
     safeguard_case_rows_take_holder (
         self, columns->counts ? g_ptr_array_index (self->ids, child) : bare, &frame,
-        columns->team >= 0 ? safeguard_extract_field (row, (guint)columns->team) : NULL,
-        columns->worker >= 0 ? safeguard_extract_field (row, (guint)columns->worker) : NULL);
+        get_text (columns, row, columns->team), get_text (columns, row, columns->worker));
   if (!columns->counts && columns->has_life)
     safeguard_case_rows_keep_life (self, bare, &frame);
   if (!columns->counts)
     return TRUE;
   if (columns->group >= 0 && (guint)columns->group < row->n_fields)
-    safeguard_case_rows_set_group (self, child,
-                                   safeguard_extract_field (row, (guint)columns->group),
+    safeguard_case_rows_set_group (self, child, get_text (columns, row, columns->group),
                                    safeguard_case_rows_rank (self, &frame));
   safeguard_case_rows_check_frame (self, &frame, NULL, spot);
   safeguard_case_rows_add_frame (self, &frame, child, 0);
@@ -433,13 +553,13 @@ read_row (SafeguardCaseRows *self,
 
 /* Whether a row can say more than that there is a child, and who works with it. */
 static gboolean
-has_use (const Columns *columns)
+has_events (const Columns *columns)
 {
   for (guint i = 0; i < columns->fields->len; i++)
     if (safeguard_case_field_is_event (g_array_index (columns->fields, SafeguardCaseField, i)))
       return TRUE;
 
-  return columns->group >= 0;
+  return FALSE;
 }
 
 /* What the lists are called, by a column that only they have. */
@@ -470,16 +590,34 @@ name_kind (const Columns *columns)
   return "list of children, with no data for any measure";
 }
 
+/* Whether children are grouped by a column. "Sex" is enough for the dataset's pers_sex. */
+static gboolean
+is_group (SafeguardCaseRows *self, const Columns *columns, guint column)
+{
+  const char *heading = safeguard_extract_field (columns->names, column);
+  const char *rest = strchr (heading, '_');
+
+  if (columns->dataset == NULL)
+    return safeguard_case_rows_have_name (self, heading);
+  if (columns->dataset->kind <= SAFEGUARD_DATASET_PROFESSIONALS)
+    return FALSE;
+  if (safeguard_case_field_is_holder (field_at (columns, column)))
+    rest = field_at (columns, column) == SAFEGUARD_CASE_FIELD_TEAM ? "_team" : "_worker";
+
+  return safeguard_case_rows_have_name (self, heading)
+         || (rest != NULL && safeguard_case_rows_have_name (self, rest + 1));
+}
+
 static void
 tell_columns (SafeguardCaseRows *self, SafeguardCaseFile *file, Columns *columns)
 {
   for (guint i = 0; i < columns->names->n_held; i++)
-    if (safeguard_case_rows_have_name (self, safeguard_extract_field (columns->names, i))
-        && columns->group < 0)
+    if (is_group (self, columns, i) && columns->group < 0)
       columns->group = (int)i;
-  columns->counts = has_use (columns);
+  columns->counts = has_events (columns) || columns->group >= 0;
   columns->team = columns->worker = columns->authority = -1;
-  columns->authorities = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, g_free);
+  if (columns->authorities == NULL)
+    columns->authorities = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, g_free);
   memset (self->called, 0, sizeof self->called);
   for (guint i = 0; i < columns->fields->len; i++)
     {
@@ -551,6 +689,17 @@ refuse_names (const char *name, const SafeguardExtract *extract, GError **error)
   safeguard_error_set_issue (error, issue);
 }
 
+/* A row whose year cannot be read goes with the latest year, so that its child is not lost. */
+static gboolean
+is_in_year (const Columns *columns, const SafeguardExtractRow *row)
+{
+  const GArray *years = columns->stack.years;
+  guint year = columns->year != 0 ? safeguard_case_stack_read_year (&columns->stack, row) : 0;
+
+  return year == columns->year
+         || (year == 0 && columns->year == g_array_index (years, guint, years->len - 1));
+}
+
 /* Takes the rows that @extract holds, from @first on. @more: lines of the rows so far, beyond one
  * for each. */
 static guint
@@ -568,7 +717,7 @@ read_rows (SafeguardCaseRows *self,
       const SafeguardExtractRow *row = safeguard_extract_get_row (extract, i);
       const SafeguardCaseSpot spot = {name, row->line, row->line - *more};
 
-      if (i >= first && (row->fault != NULL || !is_empty (row)))
+      if (i >= first && (row->fault != NULL || !is_empty (row)) && is_in_year (columns, row))
         n_children += read_row (self, &spot, columns, row) ? 1 : 0;
       *more += row->n_lines - 1;
     }
@@ -587,47 +736,170 @@ is_return (const SafeguardCaseRows *self)
              && g_ascii_strcasecmp (self->called[SAFEGUARD_CASE_FIELD_CHILD], "CHILD") == 0);
 }
 
-/* UNKNOWN_COLUMN if it is no list of children. @untold: its bytes are those of the file. */
+static SafeguardCaseFile *
+add_file (SafeguardCaseRows *self, const char *name, const Columns *columns)
+{
+  const char *unsupported = columns->dataset == NULL && !has_events (columns)
+                                ? safeguard_case_unsupported_find_table (columns->names)
+                                : NULL;
+  g_autofree char *year
+      = columns->year != 0 ? safeguard_financial_year_to_text ((gint)columns->year) : NULL;
+  g_autofree char *kind
+      = columns->dataset != NULL
+            ? g_strconcat (SAFEGUARD_DATASET_NAME ", ",
+                           safeguard_dataset_get_schema (columns->dataset->kind)->name,
+                           (char *)NULL)
+        : unsupported != NULL ? g_strdup (unsupported)
+                              : g_strjoin (", ", name_kind (columns), year, (char *)NULL);
+  SafeguardCaseFile *file = safeguard_case_rows_add_file (self, name, kind);
+
+  if (unsupported != NULL)
+    file->not_read = g_strdup (SAFEGUARD_CASE_NOT_SUPPORTED);
+
+  return file;
+}
+
+static void
+begin_dataset_file (SafeguardCaseRows *self, SafeguardCaseFile *file, const Columns *columns)
+{
+  SafeguardDatasetTable *table = columns->dataset;
+
+  file->source = SAFEGUARD_CASE_SOURCE_SSD;
+  for (guint i = 0; i < SAFEGUARD_DATASET_N_ROLES; i++)
+    table->month_first[i]
+        = table->roles[i] >= 0
+          && safeguard_month_first_has (&columns->month_first, (guint)table->roles[i]);
+  /* One column has the dates of both kinds of check. */
+  if (self->called[SAFEGUARD_CASE_FIELD_HEALTH_ASSESSMENT] != NULL)
+    {
+      safeguard_case_rows_have_field (self, SAFEGUARD_CASE_FIELD_DENTAL_CHECK);
+      self->called[SAFEGUARD_CASE_FIELD_DENTAL_CHECK]
+          = self->called[SAFEGUARD_CASE_FIELD_HEALTH_ASSESSMENT];
+    }
+}
+
+/* Reads a whole table, or one year of it, as one file. @untold: its bytes are those of the file. */
 static gboolean
-read_extract (SafeguardCaseRows *self,
-              const char *name,
-              SafeguardExtract *extract,
-              gboolean untold,
-              GError **error)
+read_file (SafeguardCaseRows *self,
+           const char *name,
+           Columns *columns,
+           SafeguardExtract *extract,
+           gboolean untold,
+           GError **error)
 {
   gsize before = 0;
   guint more = 0;
   gboolean good = TRUE;
-  Columns columns = {.fields = g_array_new (FALSE, FALSE, sizeof (SafeguardCaseField))};
-  SafeguardCaseFile *file;
+  SafeguardCaseFile *file = add_file (self, name, columns);
 
-  if (!find_names (&columns, extract))
-    {
-      columns_clear (&columns);
-      refuse_names (name, extract, error);
-      return FALSE;
-    }
-  if (!find_month_first (self, name, &columns, extract, error))
-    {
-      columns_clear (&columns);
-      return FALSE;
-    }
-  file = safeguard_case_rows_add_file (self, name, name_kind (&columns));
-  tell_columns (self, file, &columns);
-  for (guint first = columns.place + 1;
-       good && (columns.counts || columns.has_life || has_holders (&columns))
-       && safeguard_extract_get_n_rows (extract) > 0;
+  tell_columns (self, file, columns);
+  if (columns->dataset != NULL)
+    begin_dataset_file (self, file, columns);
+  for (guint first = columns->place + 1; good
+                                         && (columns->counts || columns->has_life
+                                             || has_holders (columns) || columns->dataset != NULL)
+                                         && safeguard_extract_get_n_rows (extract) > 0;
        first = 0)
     {
       gsize read = safeguard_extract_get_read (extract);
 
-      file->n_children += read_rows (self, name, &columns, extract, first, &more);
+      file->n_children += read_rows (self, name, columns, extract, first, &more);
       good = safeguard_case_rows_go_on (self, untold ? read - before : 0, error)
              && safeguard_extract_read_on (extract, error);
       before = read;
     }
+  safeguard_case_rows_end_file (self, has_events (columns) ? columns->year : 0, is_return (self));
+
+  return good;
+}
+
+/* Only the SSDA903 is stacked. In another list, "Year" may be a school year. */
+static gboolean
+find_stack (Columns *columns, SafeguardExtract *extract, GError **error)
+{
+  g_autofree char *id = safeguard_case_name_strip (columns->id_heading);
+  int episodes = find_column (columns, SAFEGUARD_CASE_FIELD_CARE_EPISODE);
+  int dates = episodes >= 0 ? episodes : find_column (columns, SAFEGUARD_CASE_FIELD_CARE_REVIEW);
+
+  columns->stack.column = safeguard_case_stack_find_column (columns->names);
+  if (columns->stack.column < 0 || columns->dataset != NULL
+      || (episodes < 0 && strcmp (id, "child") != 0)
+      || find_column (columns, SAFEGUARD_CASE_FIELD_REFERRAL) >= 0)
+    return TRUE;
+
+  return safeguard_case_stack_find_years (
+             &columns->stack, extract, dates,
+             dates >= 0 && safeguard_month_first_has (&columns->month_first, (guint)dates), error)
+         && find_names (columns, extract);
+}
+
+/* Each year of a stacked table is read as a separate file, the earliest first. */
+static gboolean
+read_years (SafeguardCaseRows *self,
+            const char *name,
+            Columns *columns,
+            SafeguardExtract *extract,
+            gboolean untold,
+            GError **error)
+{
+  columns->id_heading = g_strdup (safeguard_extract_field (columns->names, (guint)columns->child));
+  if (!find_month_first (self, name, columns, extract, error)
+      || !find_stack (columns, extract, error))
+    return FALSE;
+  if (columns->stack.years == NULL || columns->stack.years->len == 0)
+    return read_file (self, name, columns, extract, untold, error);
+  for (guint i = 0; i < columns->stack.years->len; i++)
+    {
+      columns->year = g_array_index (columns->stack.years, guint, i);
+      if (!safeguard_extract_start_again (extract, error) || !find_names (columns, extract)
+          || !read_file (self, name, columns, extract, untold, error))
+        return FALSE;
+    }
+
+  return TRUE;
+}
+
+gboolean
+safeguard_case_rows_read_dataset_table (SafeguardCaseRows *self,
+                                        SafeguardDatasetTable *table,
+                                        GError **error)
+{
+  Columns columns
+      = {.fields = g_array_new (FALSE, FALSE, sizeof (SafeguardCaseField)), .dataset = table};
+  gboolean good = find_names (&columns, table->extract)
+                  && read_years (self, table->name, &columns, table->extract, FALSE, error);
+
   columns_clear (&columns);
-  safeguard_case_rows_end_file (self, 0, is_return (self));
+
+  return good;
+}
+
+/* UNKNOWN_COLUMN if it is not a list of children. It may take @extract to read later. */
+static gboolean
+read_extract (SafeguardCaseRows *self,
+              const char *name,
+              SafeguardExtract **extract,
+              gboolean untold,
+              GError **error)
+{
+  if (safeguard_case_rows_keep_dataset_table (self, name, extract))
+    return TRUE;
+
+  Columns columns = {.fields = g_array_new (FALSE, FALSE, sizeof (SafeguardCaseField))};
+  const char *kind;
+  gboolean good = FALSE;
+
+  if (find_names (&columns, *extract))
+    good = read_years (self, name, &columns, *extract, untold, error);
+  else if (safeguard_case_unsupported_find_headings (*extract, &kind) >= 0)
+    {
+      safeguard_case_rows_add_file (self, name, kind)->not_read
+          = g_strdup (SAFEGUARD_CASE_NOT_SUPPORTED);
+      good = TRUE;
+    }
+  else
+    refuse_names (name, *extract, error);
+  columns_clear (&columns);
 
   return good;
 }
@@ -644,7 +916,7 @@ safeguard_case_rows_read_table (SafeguardCaseRows *self,
   g_autoptr (SafeguardExtract) extract = safeguard_extract_read_part (
       name, bytes, "UTF-8", delimiter != '\0' ? delimiter : ',', error);
 
-  return extract != NULL && read_extract (self, name, extract, TRUE, error);
+  return extract != NULL && read_extract (self, name, &extract, TRUE, error);
 }
 
 gboolean
@@ -658,7 +930,7 @@ safeguard_case_rows_read_sheet (SafeguardCaseRows *self,
 
   if (extract == NULL)
     return FALSE;
-  if (read_extract (self, name, extract, FALSE, &failure))
+  if (read_extract (self, name, &extract, FALSE, &failure))
     return TRUE;
   if (!g_error_matches (failure, SAFEGUARD_ERROR, SAFEGUARD_ERROR_UNKNOWN_COLUMN))
     {

@@ -3,6 +3,7 @@
 
 #include <string.h>
 
+#include "safeguard-case-unsupported-private.h"
 #include "safeguard-markup-private.h"
 #include "safeguard-error-private.h"
 #include "safeguard-ledger-private.h"
@@ -32,17 +33,22 @@ struct _Element
   Meaning meaning;
   SafeguardCaseField field;
   SafeguardCaseField
-      start;     /* from which what it holds is counted; N_FIELDS: it holds no such thing */
-  Element *next; /* which began after it the last time, and mostly does again */
+      start;         /* from which what it holds is counted; N_FIELDS: it holds no such thing */
+  gboolean is_block; /* it has other elements in it, within a child's record */
+  gboolean is_read;  /* it or an element in it is used */
+  Element *parent;   /* when it was first seen */
+  Element *next;     /* which began after it the last time, and mostly does again */
 };
 
 typedef struct
 {
   SafeguardMarkup markup;
   SafeguardCaseRows *rows;
-  GHashTable *elements; /* name -> Element */
-  Element *last;        /* that began */
-  const Element *open[SAFEGUARD_MARKUP_MAX_DEPTH + 1];
+  GHashTable *elements;    /* name -> Element */
+  Element *last;           /* that began */
+  GPtrArray *in_order;     /* the same elements, in the order of the file */
+  const char *unsupported; /* the type of return, if it is one that is not supported */
+  Element *open[SAFEGUARD_MARKUP_MAX_DEPTH + 1];
   SafeguardCaseFrame frames[MAX_DEPTH];
   guint64 filled[MAX_DEPTH]; /* a bit for each field with a text in that element, or within it */
   GString *text;             /* of the element that is open */
@@ -96,6 +102,66 @@ find_start (const char *name)
   return SAFEGUARD_CASE_N_FIELDS;
 }
 
+/* Notes which blocks an element is in. This runs once for each name, so it costs nothing per child.
+ */
+static void
+note_blocks (Reading *self, Element *element)
+{
+  gboolean in_child = FALSE;
+
+  g_ptr_array_add (self->in_order, element);
+  if (self->unsupported == NULL)
+    self->unsupported = safeguard_case_unsupported_find_return (element->name);
+  for (guint i = 1; i < self->markup.depth; i++)
+    {
+      element->parent = self->open[i];
+      if (element->parent == NULL)
+        continue;
+      element->parent->is_block |= in_child;
+      element->parent->is_read |= element->meaning != OTHER;
+      in_child |= element->parent->meaning == A_CHILD;
+    }
+}
+
+/* Blocks that only describe the child. They are used when children are grouped by them. */
+static gboolean
+is_description (const Element *element)
+{
+  static const char *const names[]
+      = {"childcharacteristics", "disabilities", "factorsidentifiedatassessment", "header", NULL};
+  g_autofree char *name = safeguard_case_name_strip (element->name);
+
+  return g_strv_contains (names, name);
+}
+
+static gboolean
+is_ignored (const Element *element)
+{
+  /* The blocks of the census that are read share some element names, and may be empty. */
+  return element != NULL && element->is_block && !element->is_read && element->meaning == OTHER
+         && element->start == SAFEGUARD_CASE_N_FIELDS && !is_description (element);
+}
+
+#define MAX_IGNORED 50
+
+/* Returns the outermost blocks from which nothing was read, or NULL. (transfer full) */
+static char **
+list_ignored (const Reading *self)
+{
+  g_autoptr (GPtrArray) names = g_ptr_array_new ();
+
+  for (guint i = 0; i < self->in_order->len && names->len < MAX_IGNORED; i++)
+    {
+      const Element *element = self->in_order->pdata[i];
+
+      if (is_ignored (element) && !is_ignored (element->parent))
+        g_ptr_array_add (names, element->name);
+    }
+  g_ptr_array_add (names, NULL);
+
+  return names->len > 1 ? g_strdupv ((char **)names->pdata) : NULL;
+}
+
 /* One whose name the file did not have before. */
 static Element *
 add_element (Reading *self, const char *name)
@@ -124,6 +190,7 @@ add_element (Reading *self, const char *name)
   else if (element->field != SAFEGUARD_CASE_N_FIELDS)
     element->meaning = FIELD;
   g_hash_table_insert (self->elements, element->name, element);
+  note_blocks (self, element);
   safeguard_case_rows_have_field (self->rows, element->field);
   if (element->field != SAFEGUARD_CASE_N_FIELDS)
     self->rows->called[element->field] = element->name;
@@ -137,7 +204,7 @@ add_element (Reading *self, const char *name)
   return element;
 }
 
-static const Element *
+static Element *
 find_element (Reading *self, const char *name)
 {
   Element *element = self->last != NULL ? self->last->next : NULL;
@@ -175,7 +242,7 @@ static void
 on_begin (SafeguardMarkup *markup, const char *name, SafeguardAttributes attributes)
 {
   Reading *self = (Reading *)markup;
-  const Element *element = find_element (self, name);
+  Element *element = find_element (self, name);
   guint depth = markup->depth;
 
   self->open[depth] = element;
@@ -406,6 +473,27 @@ kind_of (const Reading *self)
   return self->has_episodes_of_care ? "looked-after return (SSDA903)" : "XML return";
 }
 
+/* Other returns have a header like the census's, which must not set the year or the authority. */
+static void
+add_unsupported (SafeguardCaseRows *self,
+                 const char *name,
+                 const char *kind,
+                 const SafeguardCaseRows *before)
+{
+  safeguard_case_rows_add_file (self, name, kind)->not_read
+      = g_strdup (SAFEGUARD_CASE_NOT_SUPPORTED);
+  self->year_end = before->year_end;
+  self->since = before->since;
+  self->fields = before->fields;
+  self->fields_of_file = 0;
+  self->mixed = before->mixed;
+  self->has_by = before->has_by;
+  self->n_told = before->n_told;
+  g_array_set_size (self->faults, MIN (self->faults->len, (guint)before->n_told));
+  if (before->authority == NULL)
+    g_clear_pointer (&self->authority, g_free);
+}
+
 gboolean
 safeguard_case_rows_read_xml (SafeguardCaseRows *self,
                               const char *name,
@@ -413,6 +501,7 @@ safeguard_case_rows_read_xml (SafeguardCaseRows *self,
                               GError **error)
 {
   static const SafeguardMarkupReader reader = {on_begin, on_text, on_end, on_read};
+  const SafeguardCaseRows before = *self;
   Reading *reading;
   gboolean whole;
 
@@ -432,11 +521,14 @@ safeguard_case_rows_read_xml (SafeguardCaseRows *self,
   reading->markup.name = name;
   reading->rows = self;
   reading->text = g_string_new (NULL);
+  reading->in_order = g_ptr_array_new ();
   reading->elements = g_hash_table_new_full (g_str_hash, g_str_equal, NULL, element_free);
   memset (self->called, 0, sizeof self->called);
   self->reading = 0;
   whole = safeguard_markup_read (&reading->markup, stream, error);
-  if (whole && reading->n_children == 0)
+  if (whole && reading->n_children == 0 && reading->unsupported != NULL)
+    add_unsupported (self, name, reading->unsupported, &before);
+  else if (whole && reading->n_children == 0)
     {
       g_autofree char *message = g_strdup_printf (
           "%s has no child records, so it is not a children's social care return", name);
@@ -447,15 +539,17 @@ safeguard_case_rows_read_xml (SafeguardCaseRows *self,
       safeguard_error_set_issue (error, issue);
       whole = FALSE;
     }
-  if (whole)
+  else if (whole)
     {
       SafeguardCaseFile *file = safeguard_case_rows_add_file (self, name, kind_of (reading));
 
       file->n_children = reading->n_children;
+      file->ignored = list_ignored (reading);
       safeguard_case_rows_end_file (self, reading->year, TRUE);
       self->return_years[self->n_returns++] = file->year;
     }
   self->reading = 0;
+  g_ptr_array_unref (reading->in_order);
   g_hash_table_unref (reading->elements);
   g_string_free (reading->text, TRUE);
   g_free (reading->authority);

@@ -80,6 +80,10 @@ write_file (gpointer item, SafeguardJson *builder)
   safeguard_json_add_text (builder, "name", file->name);
   safeguard_json_add_text (builder, "kind", file->kind);
   safeguard_json_add_integer (builder, "children", file->n_children);
+  if (file->not_read != NULL)
+    safeguard_json_add_text (builder, "not-read", file->not_read);
+  if (file->ignored != NULL)
+    safeguard_json_add_texts (builder, "ignored", (const char *const *)file->ignored);
   safeguard_json_set_name (builder, "columns");
   safeguard_json_begin_object (builder);
   for (guint i = 0; i < file->understood->len; i += 2)

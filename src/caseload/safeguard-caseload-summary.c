@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+#include "safeguard-case-unsupported-private.h"
 #include "safeguard-caseload-tables-private.h"
 
 #include "safeguard-caseload-publish-private.h"
@@ -155,6 +156,7 @@ add_file_notices (SafeguardSummaryParts *parts, const SafeguardCaseload *self)
                                         "worked out from their dates. The latest date is %s.",
                                         last));
     }
+  safeguard_case_rows_describe_unread (self->rows, parts->notices);
   if (n > 0)
     g_ptr_array_add (parts->notices,
                      g_strdup_printf ("The files have %" G_GUINT64_FORMAT " data %s.", n,

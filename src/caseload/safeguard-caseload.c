@@ -3,6 +3,7 @@
 
 #include <string.h>
 
+#include "safeguard-case-unsupported-private.h"
 #include "safeguard-catalogue-private.h"
 #include "safeguard-error-private.h"
 #include "safeguard-extract-private.h"
@@ -576,6 +577,9 @@ settle (SafeguardCaseload *self, const SafeguardCaseSaid *said, GError **error)
 static gboolean
 finish (SafeguardCaseload *self, const SafeguardCaseSaid *said, GError **error)
 {
+  if (!safeguard_case_rows_read_dataset (self->rows, error)
+      || !safeguard_case_rows_check_supported (self->rows, error))
+    return FALSE;
   safeguard_case_rows_end_children (self->rows);
   if (!safeguard_case_rows_check_by (self->rows, error) || !settle (self, said, error))
     return FALSE;

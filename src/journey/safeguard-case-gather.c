@@ -45,9 +45,8 @@ leave_out_later (GArray *rows, SafeguardDayNumber until)
 static void
 append (GArray *rows, const SafeguardCaseRow *episode, SafeguardCaseKind kind, guint8 says)
 {
-  guint8 short_breaks = episode->says & SAFEGUARD_CASE_SHORT_BREAKS;
-  SafeguardCaseRow row
-      = {episode->child, 0, (guint8)kind, says | short_breaks, episode->from, 0, 0};
+  guint8 kept = episode->says & (SAFEGUARD_CASE_SHORT_BREAKS | SAFEGUARD_CASE_VISITS_KNOWN);
+  SafeguardCaseRow row = {episode->child, 0, (guint8)kind, says | kept, episode->from, 0, 0};
 
   g_array_append_val (rows, row);
 }

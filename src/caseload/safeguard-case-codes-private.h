@@ -1,0 +1,19 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#pragma once
+
+#include "safeguard-case-fields-private.h"
+
+/* Coded answers. A file may have the code, its description or both: "1", "Yes", "1 - Yes". */
+
+/* Reads the answer to a yes/no @field. Returns FALSE if the text is neither yes nor no. */
+gboolean safeguard_case_code_read_yes (SafeguardCaseField field, const char *text, gboolean *yes);
+/* Whether a legal status is an agreed series of short breaks. */
+gboolean safeguard_case_code_is_short_breaks (const char *text);
+/* Whether a case or care ended because the child died. */
+gboolean safeguard_case_code_is_death (const char *text);
+/* Returns the SSDA903 code for the reason for a new episode, or "" if it is not recognised. */
+const char *safeguard_case_code_read_episode_start (const char *text);
+/* Whether the reason an episode ended is that another one began (X1). */
+gboolean safeguard_case_code_is_next_episode (const char *text);
+/* Whether @text contains @part, which is in lower case. */
+gboolean safeguard_case_code_contains (const char *text, const char *part);

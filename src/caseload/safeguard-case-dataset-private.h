@@ -1,0 +1,113 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#pragma once
+
+#include "safeguard-case-rows-private.h"
+#include "safeguard-extract-private.h"
+
+/* The tables of the Standard Safeguarding Dataset. They refer to each other by ID and can be given
+ * in any order, so they are kept until every file has been opened. */
+
+#define SAFEGUARD_DATASET_NAME "Standard Safeguarding Dataset"
+
+/* In the order in which they are read: each comes after those that it needs. */
+typedef enum
+{
+  SAFEGUARD_DATASET_DEPARTMENT,
+  SAFEGUARD_DATASET_PROFESSIONALS,
+  SAFEGUARD_DATASET_LEGAL_STATUS,
+  SAFEGUARD_DATASET_CIN_EPISODES,
+  SAFEGUARD_DATASET_CIN_ASSESSMENTS,
+  SAFEGUARD_DATASET_CIN_PLANS,
+  SAFEGUARD_DATASET_CIN_VISITS,
+  SAFEGUARD_DATASET_CONFERENCES,
+  SAFEGUARD_DATASET_ENQUIRIES,
+  SAFEGUARD_DATASET_CP_PLANS,
+  SAFEGUARD_DATASET_CP_REVIEWS,
+  SAFEGUARD_DATASET_CP_VISITS,
+  SAFEGUARD_DATASET_CLA_EPISODES,
+  SAFEGUARD_DATASET_CLA_PLACEMENTS,
+  SAFEGUARD_DATASET_CLA_REVIEWS,
+  SAFEGUARD_DATASET_CLA_VISITS,
+  SAFEGUARD_DATASET_CLA_HEALTH,
+  SAFEGUARD_DATASET_MISSING,
+  SAFEGUARD_DATASET_INVOLVEMENTS,
+  SAFEGUARD_DATASET_PERSON,
+  SAFEGUARD_DATASET_N_TABLES,
+} SafeguardDatasetKind;
+
+/* The use of a column that is not simply a field. */
+typedef enum
+{
+  SAFEGUARD_DATASET_ROLE_NONE,
+  SAFEGUARD_DATASET_ROLE_KEY,   /* the ID by which other tables refer to the row */
+  SAFEGUARD_DATASET_ROLE_LINK,  /* the key of a row in the parent table */
+  SAFEGUARD_DATASET_ROLE_SKIP,  /* the row is not counted if this is yes */
+  SAFEGUARD_DATASET_ROLE_SEEN,  /* the row is not counted if this is no */
+  SAFEGUARD_DATASET_ROLE_START, /* a date */
+  SAFEGUARD_DATASET_ROLE_END,   /* a date */
+  SAFEGUARD_DATASET_ROLE_TYPE,
+  SAFEGUARD_DATASET_ROLE_DETAIL, /* a name, status or outcome */
+  SAFEGUARD_DATASET_N_ROLES,
+} SafeguardDatasetRole;
+
+typedef struct
+{
+  const char *name; /* without the table's prefix */
+  SafeguardCaseField field;
+  SafeguardDatasetRole role;
+} SafeguardDatasetColumn;
+
+typedef struct
+{
+  const char *name, *prefix;
+  SafeguardDatasetKind parent;           /* N_TABLES if it has no link */
+  const SafeguardDatasetColumn *columns; /* ends with a NULL name */
+} SafeguardDatasetSchema;
+
+const SafeguardDatasetSchema *safeguard_dataset_get_schema (SafeguardDatasetKind kind);
+/* Returns NULL if the table has no such column, or the column is not used. */
+const SafeguardDatasetColumn *safeguard_dataset_find_column (SafeguardDatasetKind kind,
+                                                             const char *heading);
+/* Returns N_TABLES if @row is not the headings of a supported table. */
+SafeguardDatasetKind safeguard_dataset_recognise (const SafeguardExtractRow *row);
+/* Returns the place of those headings and sets @kind, or returns -1. */
+int safeguard_dataset_find_headings (const SafeguardExtract *extract, SafeguardDatasetKind *kind);
+
+/* One file or sheet. */
+typedef struct
+{
+  SafeguardCaseDataset *dataset;
+  SafeguardDatasetKind kind;
+  char *name;
+  SafeguardExtract *extract;
+  SafeguardDayNumber day_0;
+  int roles[SAFEGUARD_DATASET_N_ROLES]; /* the column for each, or -1 */
+  int person;                           /* the column, or -1 */
+  gboolean month_first[SAFEGUARD_DATASET_N_ROLES];
+  gboolean has_rows;
+} SafeguardDatasetTable;
+
+/* If @extract is a table of the dataset, takes it to read later and returns TRUE. */
+gboolean safeguard_case_rows_keep_dataset_table (SafeguardCaseRows *self,
+                                                 const char *name,
+                                                 SafeguardExtract **extract);
+/* Returns the person ID for a row, from its own column or through its link. Returns NULL for a row
+ * about a team or worker, and for a broken link, which it reports. */
+const char *safeguard_dataset_table_find_person (SafeguardDatasetTable *self,
+                                                 SafeguardCaseRows *rows,
+                                                 const SafeguardExtractRow *row,
+                                                 const SafeguardCaseSpot *spot);
+/* Applies the table's rules to the fields of a row. Returns FALSE if the row is not counted. */
+gboolean safeguard_dataset_table_take_row (SafeguardDatasetTable *self,
+                                           SafeguardCaseRows *rows,
+                                           const SafeguardExtractRow *row,
+                                           const char *id,
+                                           SafeguardCaseFrame *frame);
+/* Returns the name of the team or worker whose ID is @text, or @text if no table has the name. */
+const char *safeguard_dataset_table_find_name (const SafeguardDatasetTable *self,
+                                               SafeguardCaseField field,
+                                               const char *text);
+/* Reads the rows of one table. This is in safeguard-case-table.c. */
+gboolean safeguard_case_rows_read_dataset_table (SafeguardCaseRows *self,
+                                                 SafeguardDatasetTable *table,
+                                                 GError **error);

@@ -1,0 +1,554 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#include "safeguard-case-dataset-private.h"
+
+#include <string.h>
+
+#include "safeguard-case-codes-private.h"
+#include "safeguard-cell-private.h"
+#include "safeguard-heading-private.h"
+
+/* Links the tables of the Standard Safeguarding Dataset, and decides which rows count. */
+
+#define FIELD(name) SAFEGUARD_CASE_FIELD_##name
+#define ROLE(name) SAFEGUARD_DATASET_ROLE_##name
+
+typedef struct
+{
+  SafeguardDayNumber from, to; /* to is 0 while it lasts */
+} Span;
+
+struct _SafeguardCaseDataset
+{
+  GPtrArray *tables; /* of SafeguardDatasetTable */
+  GStringChunk *texts;
+  /* For each table that another needs: key -> person ID, or the name of a team or worker. The
+   * value is "" if several children share the key. */
+  GHashTable *keys[SAFEGUARD_DATASET_N_TABLES];
+  GHashTable *conferences;  /* enquiry ID and person ID -> the date of the first conference */
+  GHashTable *short_breaks; /* person ID -> GArray of Span */
+};
+
+static void
+table_free (gpointer data)
+{
+  SafeguardDatasetTable *self = data;
+
+  g_free (self->name);
+  safeguard_extract_free (self->extract);
+  g_free (self);
+}
+
+static SafeguardCaseDataset *
+dataset_new (void)
+{
+  SafeguardCaseDataset *self = g_new0 (SafeguardCaseDataset, 1);
+
+  self->tables = g_ptr_array_new_with_free_func (table_free);
+  self->texts = g_string_chunk_new (64 * 1024);
+  self->conferences = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, NULL);
+  self->short_breaks
+      = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, (GDestroyNotify)g_array_unref);
+
+  return self;
+}
+
+void
+safeguard_case_dataset_free (SafeguardCaseDataset *self)
+{
+  for (guint i = 0; i < SAFEGUARD_DATASET_N_TABLES; i++)
+    g_clear_pointer (&self->keys[i], g_hash_table_unref);
+  g_ptr_array_unref (self->tables);
+  g_string_chunk_free (self->texts);
+  g_hash_table_unref (self->conferences);
+  g_hash_table_unref (self->short_breaks);
+  g_free (self);
+}
+
+/* --- cells */
+
+static const char *
+get_text (const SafeguardDatasetTable *self,
+          const SafeguardExtractRow *row,
+          SafeguardDatasetRole role)
+{
+  return self->roles[role] >= 0 ? safeguard_extract_field (row, (guint)self->roles[role]) : "";
+}
+
+static gboolean
+is_blank (const char *text)
+{
+  return safeguard_cell_read (text).length == 0;
+}
+
+/* Returns NULL if the cell is empty. (transfer full) */
+static char *
+read_key (const char *text)
+{
+  SafeguardCell cell = safeguard_cell_read (text);
+  gboolean is_shortened;
+
+  return cell.length > 0 ? safeguard_cell_to_id (&cell, &is_shortened) : NULL;
+}
+
+static void
+report (SafeguardCaseRows *rows, SafeguardCaseCost cost, const char *message)
+{
+  safeguard_case_rows_tell (rows, &rows->spot, SAFEGUARD_CASE_N_FIELDS, cost,
+                            SAFEGUARD_ERROR_WRONG_VALUE, message);
+}
+
+/* Returns 0 if the cell is empty or cannot be read. */
+static SafeguardDayNumber
+read_date (const SafeguardDatasetTable *self,
+           SafeguardCaseRows *rows,
+           const SafeguardExtractRow *row,
+           SafeguardDatasetRole role)
+{
+  SafeguardCell cell = safeguard_cell_read (get_text (self, row, role));
+
+  if (cell.length == 0)
+    return 0;
+
+  SafeguardDayNumber date = safeguard_extract_value (row, (guint)self->roles[role]).day;
+
+  if (date != 0 || safeguard_cell_read_number_of_day (cell.text, cell.length, self->day_0, &date)
+      || safeguard_cell_read_day (cell.text, cell.length, self->month_first[role], &date))
+    return date;
+  report (rows, SAFEGUARD_CASE_COSTS_VALUE,
+          role == ROLE (START)
+              ? "a start date is not a valid date, so it is treated as not recorded"
+              : "an end date is not a valid date, so it is treated as not recorded");
+
+  return 0;
+}
+
+/* Whether the flag in the column for @role has the value @wanted. */
+static gboolean
+flag_is (const SafeguardDatasetTable *self,
+         SafeguardCaseRows *rows,
+         const SafeguardExtractRow *row,
+         SafeguardDatasetRole role,
+         gboolean wanted)
+{
+  const char *text = get_text (self, row, role);
+  gboolean yes;
+
+  if (is_blank (text))
+    return FALSE;
+  if (safeguard_case_code_read_yes (SAFEGUARD_CASE_N_FIELDS, text, &yes))
+    return yes == wanted;
+  report (rows, SAFEGUARD_CASE_COSTS_VALUE,
+          role == ROLE (SEEN) ? "the \"child seen\" flag cannot be read, so the visit is counted"
+          : self->kind == SAFEGUARD_DATASET_CP_PLANS
+              ? "the \"other local authority\" flag cannot be read, so the plan is counted"
+              : "the \"cancelled\" flag cannot be read, so the review is counted");
+
+  return FALSE;
+}
+
+/* --- links */
+
+static void
+keep_key (const SafeguardDatasetTable *self, const SafeguardExtractRow *row, const char *value)
+{
+  GHashTable *keys = self->dataset->keys[self->kind];
+  g_autofree char *key = keys != NULL ? read_key (get_text (self, row, ROLE (KEY))) : NULL;
+  const char *before = key != NULL ? g_hash_table_lookup (keys, key) : NULL;
+
+  if (key != NULL && g_strcmp0 (before, value) != 0)
+    g_hash_table_insert (keys, g_string_chunk_insert (self->dataset->texts, key),
+                         g_string_chunk_insert (self->dataset->texts, before != NULL ? "" : value));
+}
+
+static const char *
+look_up (const SafeguardCaseDataset *self, SafeguardDatasetKind kind, const char *text)
+{
+  g_autofree char *key = self->keys[kind] != NULL ? read_key (text) : NULL;
+
+  return key != NULL ? g_hash_table_lookup (self->keys[kind], key) : NULL;
+}
+
+const char *
+safeguard_dataset_table_find_person (SafeguardDatasetTable *self,
+                                     SafeguardCaseRows *rows,
+                                     const SafeguardExtractRow *row,
+                                     const SafeguardCaseSpot *spot)
+{
+  const char *own = self->person >= 0 ? safeguard_extract_field (row, (guint)self->person) : "";
+  SafeguardDatasetKind parent = safeguard_dataset_get_schema (self->kind)->parent;
+
+  if (self->kind <= SAFEGUARD_DATASET_PROFESSIONALS)
+    {
+      if (!is_blank (get_text (self, row, ROLE (DETAIL))))
+        keep_key (self, row, get_text (self, row, ROLE (DETAIL)));
+      return NULL;
+    }
+  if (!is_blank (own) || self->roles[ROLE (LINK)] < 0)
+    return own;
+
+  const char *linked = look_up (self->dataset, parent, get_text (self, row, ROLE (LINK)));
+
+  if (linked != NULL && *linked != '\0')
+    return linked;
+
+  g_autofree char *message = g_strdup_printf (
+      "a row has no person ID, and %s in %s, so it is left out",
+      linked != NULL ? "it links to several children" : "it does not link to a child",
+      safeguard_dataset_get_schema (parent)->name);
+
+  safeguard_case_rows_tell (rows, spot, SAFEGUARD_CASE_N_FIELDS, SAFEGUARD_CASE_COSTS_ROW,
+                            SAFEGUARD_ERROR_MISSING_KEY, message);
+
+  return NULL;
+}
+
+/* --- the rules of each table */
+
+static void
+set_value (SafeguardCaseFrame *frame, SafeguardCaseField field, SafeguardDayNumber value)
+{
+  frame->has |= SAFEGUARD_CASE_BIT (field);
+  frame->days[field] = value;
+}
+
+/* Brothers and sisters can share an enquiry. Returns NULL if there is no ID. (transfer full) */
+static char *
+make_enquiry_key (const char *enquiry, const char *id)
+{
+  g_autofree char *key = read_key (enquiry);
+
+  return key != NULL ? g_strconcat (key, "\n", id, (char *)NULL) : NULL;
+}
+
+static void
+keep_conference (SafeguardCaseDataset *self, char *key, SafeguardDayNumber date)
+{
+  SafeguardDayNumber before = GPOINTER_TO_UINT (g_hash_table_lookup (self->conferences, key));
+
+  g_hash_table_insert (self->conferences, key,
+                       GUINT_TO_POINTER (before != 0 ? MIN (before, date) : date));
+}
+
+/* Returns 'Y' or 'N' for CP_CONFERENCE_FLAG in an enquiry's outcome, or another character if it is
+ * not set. Case systems build this text without escaping its comments, so it may not be valid JSON.
+ */
+static char
+read_conference_flag (const char *outcome)
+{
+  static const char key[] = "CP_CONFERENCE_FLAG";
+  const char *found = strstr (outcome, key);
+
+  if (found == NULL)
+    return '\0';
+  found += strlen (key);
+
+  return g_ascii_toupper (found[strspn (found, "\"': ")]);
+}
+
+static void
+take_enquiry (const SafeguardDatasetTable *self,
+              const SafeguardExtractRow *row,
+              const char *id,
+              SafeguardCaseFrame *frame)
+{
+  g_autofree char *key = make_enquiry_key (get_text (self, row, ROLE (KEY)), id);
+  gpointer conference = key != NULL ? g_hash_table_lookup (self->dataset->conferences, key) : NULL;
+  char flag = read_conference_flag (get_text (self, row, ROLE (DETAIL)));
+  /* An enquiry that is still open has no outcome, whatever its flags default to. */
+  gboolean is_open = self->roles[ROLE (END)] >= 0 && is_blank (get_text (self, row, ROLE (END)));
+
+  if (conference != NULL)
+    set_value (frame, FIELD (CONFERENCE), GPOINTER_TO_UINT (conference));
+  if (flag == 'Y' || (flag == 'N' && !is_open))
+    set_value (frame, FIELD (CONFERENCE_NOT_REQUIRED), flag == 'N' ? 1 : 0);
+}
+
+static void
+keep_short_breaks (const SafeguardDatasetTable *self,
+                   SafeguardCaseRows *rows,
+                   const SafeguardExtractRow *row,
+                   const char *id)
+{
+  Span span = {read_date (self, rows, row, ROLE (START)), read_date (self, rows, row, ROLE (END))};
+  GArray *spans = g_hash_table_lookup (self->dataset->short_breaks, id);
+
+  if (spans == NULL)
+    {
+      spans = g_array_new (FALSE, FALSE, sizeof (Span));
+      g_hash_table_insert (self->dataset->short_breaks, g_strdup (id), spans);
+    }
+  if (span.from != 0)
+    g_array_append_val (spans, span);
+}
+
+static void
+take_episode (const SafeguardDatasetTable *self,
+              SafeguardCaseRows *rows,
+              const SafeguardExtractRow *row,
+              const char *id,
+              SafeguardCaseFrame *frame)
+{
+  SafeguardDayNumber start = safeguard_case_frame_get (frame, FIELD (CARE_EPISODE));
+  const GArray *spans = g_hash_table_lookup (self->dataset->short_breaks, id);
+
+  if (start != 0 && read_date (self, rows, row, ROLE (START)) == start)
+    safeguard_case_frame_set (frame, FIELD (CARE_EPISODE_BEGAN_WITH), "S", 1);
+  for (guint i = 0; spans != NULL && i < spans->len; i++)
+    {
+      const Span *span = &g_array_index (spans, Span, i);
+
+      if (span->from == start || (span->from < start && (span->to == 0 || start < span->to)))
+        set_value (frame, FIELD (LEGAL_STATUS), 1);
+    }
+  if (rows->has_every_visit)
+    set_value (frame, FIELD (LATEST_VISIT), 0);
+}
+
+/* One table has every kind of check, including those that are planned, refused or cancelled. */
+static gboolean
+take_health_check (const SafeguardDatasetTable *self,
+                   SafeguardCaseRows *rows,
+                   const SafeguardExtractRow *row,
+                   SafeguardCaseFrame *frame)
+{
+  static const char *const not_done[]
+      = {"plan", "refus", "cancel", "declin", "not ", "incomplete", "outstanding", "due"};
+  const char *type = get_text (self, row, ROLE (TYPE));
+  const char *status = get_text (self, row, ROLE (DETAIL));
+
+  for (guint i = 0; i < G_N_ELEMENTS (not_done); i++)
+    if (safeguard_case_code_contains (status, not_done[i]))
+      return FALSE;
+  if (is_blank (type) || (!is_blank (status) && !safeguard_case_code_contains (status, "complet")))
+    {
+      report (rows, SAFEGUARD_CASE_COSTS_ROW,
+              "the type or status of a health check cannot be read, so it is left out");
+      return FALSE;
+    }
+  if (!safeguard_case_code_contains (type, "dent"))
+    return safeguard_case_code_contains (type, "assessment")
+           || safeguard_case_code_contains (type, "medical")
+           || g_ascii_strcasecmp (type, "IHA") == 0 || g_ascii_strcasecmp (type, "RHA") == 0;
+  set_value (frame, FIELD (DENTAL_CHECK),
+             safeguard_case_frame_get (frame, FIELD (HEALTH_ASSESSMENT)));
+  frame->has &= ~SAFEGUARD_CASE_BIT (FIELD (HEALTH_ASSESSMENT));
+
+  return TRUE;
+}
+
+/* The table also has reviewing officers, teachers and earlier social workers. */
+static gboolean
+is_allocation (const SafeguardDatasetTable *self, const SafeguardExtractRow *row)
+{
+  g_autofree char *role = safeguard_case_name_strip (get_text (self, row, ROLE (TYPE)));
+
+  return is_blank (get_text (self, row, ROLE (END)))
+         && (self->roles[ROLE (TYPE)] < 0 || strcmp (role, "cw") == 0
+             || strcmp (role, "socialworker") == 0 || strcmp (role, "caseworker") == 0
+             || g_str_has_prefix (role, "allocated"));
+}
+
+const char *
+safeguard_dataset_table_find_name (const SafeguardDatasetTable *self,
+                                   SafeguardCaseField field,
+                                   const char *text)
+{
+  const char *name = look_up (
+      self->dataset,
+      field == FIELD (TEAM) ? SAFEGUARD_DATASET_DEPARTMENT : SAFEGUARD_DATASET_PROFESSIONALS, text);
+
+  return name != NULL && *name != '\0' ? name : is_blank (text) ? "" : text;
+}
+
+/* A review or conference without a date is planned but has not happened. */
+static gboolean
+has_date (const SafeguardCaseFrame *frame)
+{
+  return safeguard_case_frame_get (frame, FIELD (PLAN_REVIEW)) != 0
+         || safeguard_case_frame_get (frame, FIELD (CARE_REVIEW)) != 0
+         || safeguard_case_frame_get (frame, FIELD (CONFERENCE)) != 0;
+}
+
+gboolean
+safeguard_dataset_table_take_row (SafeguardDatasetTable *self,
+                                  SafeguardCaseRows *rows,
+                                  const SafeguardExtractRow *row,
+                                  const char *id,
+                                  SafeguardCaseFrame *frame)
+{
+  char *key;
+
+  keep_key (self, row, id);
+  if (flag_is (self, rows, row, ROLE (SKIP), TRUE) || flag_is (self, rows, row, ROLE (SEEN), FALSE))
+    return FALSE;
+  switch (self->kind)
+    {
+    case SAFEGUARD_DATASET_LEGAL_STATUS:
+      if (safeguard_case_frame_get (frame, FIELD (LEGAL_STATUS)) != 0)
+        keep_short_breaks (self, rows, row, id);
+      return FALSE;
+    case SAFEGUARD_DATASET_CONFERENCES:
+      key = has_date (frame) ? make_enquiry_key (get_text (self, row, ROLE (DETAIL)), id) : NULL;
+      if (key != NULL)
+        keep_conference (self->dataset, key, frame->days[FIELD (CONFERENCE)]);
+      return has_date (frame);
+    case SAFEGUARD_DATASET_CP_REVIEWS:
+    case SAFEGUARD_DATASET_CLA_REVIEWS:
+      return has_date (frame);
+    case SAFEGUARD_DATASET_ENQUIRIES:
+      take_enquiry (self, row, id, frame);
+      return TRUE;
+    case SAFEGUARD_DATASET_CLA_EPISODES:
+      take_episode (self, rows, row, id, frame);
+      return TRUE;
+    case SAFEGUARD_DATASET_CLA_HEALTH:
+      return take_health_check (self, rows, row, frame);
+    case SAFEGUARD_DATASET_INVOLVEMENTS:
+      return is_allocation (self, row) && g_hash_table_contains (rows->places, id);
+    case SAFEGUARD_DATASET_PERSON:
+      /* It also has parents, and children who were never referred. */
+      return g_hash_table_contains (rows->places, id);
+    default:
+      return TRUE;
+    }
+}
+
+/* --- keeping and reading the tables */
+
+static guint
+fit_headings (const SafeguardExtractRow *row, gpointer data)
+{
+  SafeguardDatasetKind *kind = data;
+
+  *kind = safeguard_dataset_recognise (row);
+
+  return *kind != SAFEGUARD_DATASET_N_TABLES ? SAFEGUARD_HEADING_FITS_WHOLLY : 0;
+}
+
+int
+safeguard_dataset_find_headings (const SafeguardExtract *extract, SafeguardDatasetKind *kind)
+{
+  return safeguard_heading_find (extract, 0, fit_headings, kind);
+}
+
+static void
+find_roles (SafeguardDatasetTable *self, const SafeguardExtractRow *headings)
+{
+  self->person = -1;
+  for (guint i = 0; i < SAFEGUARD_DATASET_N_ROLES; i++)
+    self->roles[i] = -1;
+  for (guint i = 0; i < headings->n_held; i++)
+    {
+      const SafeguardDatasetColumn *column
+          = safeguard_dataset_find_column (self->kind, headings->held[i]);
+
+      if (column != NULL && column->field == FIELD (CHILD))
+        self->person = (int)i;
+      else if (column != NULL)
+        self->roles[column->role] = (int)i;
+    }
+}
+
+gboolean
+safeguard_case_rows_keep_dataset_table (SafeguardCaseRows *self,
+                                        const char *name,
+                                        SafeguardExtract **extract)
+{
+  SafeguardDatasetKind kind;
+  int place = safeguard_dataset_find_headings (*extract, &kind);
+
+  if (place < 0)
+    return FALSE;
+  if (self->dataset == NULL)
+    self->dataset = dataset_new ();
+
+  SafeguardDatasetTable *table = g_new0 (SafeguardDatasetTable, 1);
+
+  table->dataset = self->dataset;
+  table->kind = kind;
+  table->name = g_strdup (name);
+  table->extract = g_steal_pointer (extract);
+  table->day_0 = self->day_0;
+  table->has_rows = (guint)place + 1 < safeguard_extract_get_n_rows (table->extract);
+  find_roles (table, safeguard_extract_get_row (table->extract, (guint)place));
+  g_ptr_array_add (self->dataset->tables, table);
+
+  return TRUE;
+}
+
+/* Whether a table's rows can be linked to children. If they cannot, its events are not known. */
+static gboolean
+can_link (const SafeguardCaseDataset *self, const SafeguardDatasetTable *table)
+{
+  if (table->person >= 0 || table->kind <= SAFEGUARD_DATASET_PROFESSIONALS)
+    return TRUE;
+  for (guint i = 0; i < self->tables->len; i++)
+    {
+      const SafeguardDatasetTable *other = g_ptr_array_index (self->tables, i);
+
+      if (other->kind == safeguard_dataset_get_schema (table->kind)->parent
+          && other->roles[ROLE (KEY)] >= 0 && can_link (self, other))
+        return TRUE;
+    }
+
+  return FALSE;
+}
+
+static void
+prepare_links (SafeguardCaseDataset *self, const SafeguardDatasetTable *table)
+{
+  SafeguardDatasetKind kind = table->kind <= SAFEGUARD_DATASET_PROFESSIONALS
+                                  ? table->kind
+                                  : safeguard_dataset_get_schema (table->kind)->parent;
+
+  if (kind != SAFEGUARD_DATASET_N_TABLES && self->keys[kind] == NULL)
+    self->keys[kind] = g_hash_table_new (g_str_hash, g_str_equal);
+}
+
+static void
+add_unlinked_file (SafeguardCaseRows *self, const SafeguardDatasetTable *table)
+{
+  const SafeguardDatasetSchema *schema = safeguard_dataset_get_schema (table->kind);
+  g_autofree char *kind = g_strconcat (SAFEGUARD_DATASET_NAME ", ", schema->name, (char *)NULL);
+
+  safeguard_case_rows_add_file (self, table->name, kind)->not_read
+      = g_strdup_printf ("has no person ID, so it cannot be read without the IDs in %s",
+                         safeguard_dataset_get_schema (schema->parent)->name);
+}
+
+gboolean
+safeguard_case_rows_read_dataset (SafeguardCaseRows *self, GError **error)
+{
+  SafeguardCaseDataset *dataset = self->dataset;
+  SafeguardDayNumber day_0 = self->day_0;
+  gboolean good = TRUE;
+
+  if (dataset == NULL)
+    return TRUE;
+  for (guint i = 0; i < dataset->tables->len; i++)
+    {
+      const SafeguardDatasetTable *table = g_ptr_array_index (dataset->tables, i);
+
+      prepare_links (dataset, table);
+      self->has_every_visit |= table->kind == SAFEGUARD_DATASET_CLA_VISITS && table->has_rows
+                               && can_link (dataset, table);
+    }
+  for (SafeguardDatasetKind kind = 0; kind < SAFEGUARD_DATASET_N_TABLES; kind++)
+    for (guint i = 0; good && i < dataset->tables->len; i++)
+      {
+        SafeguardDatasetTable *table = g_ptr_array_index (dataset->tables, i);
+
+        if (table->kind != kind)
+          continue;
+        self->day_0 = table->day_0;
+        if (can_link (dataset, table))
+          good = safeguard_case_rows_read_dataset_table (self, table, error);
+        else
+          add_unlinked_file (self, table);
+        g_clear_pointer (&table->extract, safeguard_extract_free);
+      }
+  self->day_0 = day_0;
+  g_clear_pointer (&self->dataset, safeguard_case_dataset_free);
+
+  return good;
+}
