@@ -423,7 +423,9 @@ export interface Published {
   /** A notice that some groups are left out, because their names could identify someone. */
   unnamed_groups?: string;
   unknown: string[];
-  measures: {id: string; name: string; group?: string; numerator: number | null; denominator: number | null}[];
+  measures: (MeasureStatus
+    & {id: string; name: string; group?: string; numerator: number | null; denominator: number | null})[];
+  measures_not_known: MeasureNotKnown[];
   activity: Activity;
   summary: Summary;
   csv?: string;
@@ -489,7 +491,25 @@ export interface Counted {
   days_late?: number;
 }
 
-export interface Measure {
+/** How much of a measure the files can show. */
+export interface MeasureStatus {
+  status: 'known' | 'in-part' | 'too-low';
+  /** The reason and the dates that were counted, unless the status is "known". */
+  reason?: string;
+  from?: string;
+  to?: string;
+}
+
+/** A measure that the files cannot show. */
+export interface MeasureNotKnown {
+  id: string;
+  name: string;
+  reason: string;
+  /** Whether the files are about its subject, so that a reader would look for it. */
+  expected: boolean;
+}
+
+export interface Measure extends MeasureStatus {
   id: string;
   name: string;
   /** The group, if the `by` option was given. */
@@ -664,6 +684,7 @@ export interface Caseload {
   /** For each duty, the number that are overdue, running, late or met. */
   duties: Record<string, Record<string, number>>;
   measures: Measure[];
+  measures_not_known: MeasureNotKnown[];
   activity: Activity;
   overdue: Deadlines;
   /** The duties due within 10 working days. */

@@ -41,6 +41,7 @@ safeguard_sources += files(
   'safeguard-caseload-journey.c',
   'safeguard-caseload-json.c',
   'safeguard-caseload-publish.c',
+  'safeguard-caseload-scopes.c',
   'safeguard-caseload-summary.c',
   'safeguard-caseload-tables.c',
   'safeguard-caseload-workbook.c',

@@ -215,8 +215,15 @@ safeguard_caseload_make_counted_table (SafeguardCaseload *self,
       {NULL},
   };
   const SafeguardTally *all = &g_array_index (self->tallies, SafeguardTally, 0);
-  g_autofree char *title = g_strdup_printf ("%s: %u of %u", safeguard_measure_entries[kind].name,
-                                            all->numerators[kind], all->denominators[kind]);
+  SafeguardMeasureScope scope = safeguard_caseload_find_scope (self, kind);
+  const char *name = safeguard_measure_entries[kind].name;
+  g_autofree char *title
+      = scope.status == SAFEGUARD_SCOPE_NOT_KNOWN
+            ? g_strdup_printf ("%s: not known, because %s", name, scope.reason)
+            : g_strdup_printf ("%s: %u of %u%s%s", name, all->numerators[kind],
+                               all->denominators[kind],
+                               scope.status == SAFEGUARD_SCOPE_IN_PART ? ", but " : "",
+                               scope.status == SAFEGUARD_SCOPE_IN_PART ? scope.reason : "");
   GArray *counted = safeguard_caseload_find_counted (self, kind);
 
   return safeguard_listing_new_computed ("counted", title, columns, counted->len, get_counted_cell,

@@ -3,6 +3,7 @@
 #include "safeguard-caseload-private.h"
 
 #include "safeguard-case-activity-private.h"
+#include "safeguard-caseload-scopes-private.h"
 #include "safeguard-issue-private.h"
 #include "safeguard-json-private.h"
 #include "safeguard-list-private.h"
@@ -49,6 +50,7 @@ write_measure (const SafeguardCaseload *self, SafeguardMeasure *item, SafeguardJ
     safeguard_json_add_text (builder, "group", safeguard_measure_get_group (item));
   write_figures (item, builder);
   safeguard_json_add_text (builder, "counted", safeguard_measure_get_counted (item));
+  safeguard_scope_write (safeguard_measure_peek_scope (item), builder);
   write_left_out (item, builder);
   safeguard_json_add_boolean (builder, "published", safeguard_measure_is_published (item));
   safeguard_json_set_name (builder, "other_readings");
@@ -196,6 +198,7 @@ safeguard_caseload_write_totals (SafeguardCaseload *self, SafeguardJson *builder
   for (guint i = 0; i < g_list_model_get_n_items (measures); i++)
     write_measure (self, safeguard_list_peek (measures, i), builder);
   safeguard_json_end_array (builder);
+  safeguard_caseload_write_not_known (self, builder);
   if (self->published->len > 0)
     safeguard_json_add_text (builder, "published_by", SAFEGUARD_PUBLISHED_CREDIT);
   safeguard_caseload_write_activity (self, activity, builder);

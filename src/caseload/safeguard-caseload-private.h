@@ -27,9 +27,9 @@ struct _SafeguardCaseload
   GArray *duties;  /* of SafeguardCaseDuty, in the order of the children */
   GArray *tallies; /* of SafeguardTally: of all, then of each group */
   GPtrArray
-      *published;    /* of SafeguardPublished: of the authority, if it is known, and of England */
-  SafeguardPublished *region; /* the figures for the authority's region, or NULL */
-  GPtrArray *groups; /* their names, borrowed; the first is NULL: of all */
+      *published; /* of SafeguardPublished: of the authority, if it is known, and of England */
+  SafeguardPublished *region;   /* the figures for the authority's region, or NULL */
+  GPtrArray *groups;            /* their names, borrowed; the first is NULL: of all */
   SafeguardKeptBack *kept_back; /* NULL: it is published by itself */
 };
 
@@ -39,6 +39,10 @@ SafeguardMeasure *safeguard_measure_new (SafeguardMeasureKind kind,
                                          gint year,
                                          const SafeguardTally *tally,
                                          const GPtrArray *published);
+/* Gives new measures of @caseload their scopes, before they are shared. */
+void safeguard_measures_set_scopes (GPtrArray *measures, const SafeguardCaseload *caseload);
+/* Its dates are 0 if the measure is known. */
+const SafeguardMeasureScope *safeguard_measure_peek_scope (SafeguardMeasure *self);
 /* @holder may be NULL. */
 SafeguardDeadline *safeguard_deadline_new (const char *child,
                                            const SafeguardCaseHolder *holder,

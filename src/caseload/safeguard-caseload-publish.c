@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "safeguard-caseload-publish-private.h"
 
+#include "safeguard-caseload-scopes-private.h"
 #include "safeguard-count-table-private.h"
 #include "safeguard-office-vocabulary-private.h"
 #include "safeguard-office-words-private.h"
@@ -456,6 +457,7 @@ write_measures (const Publication *self, GHashTable *named, SafeguardJson *build
   for (guint i = 0; i < rows->len; i++)
     {
       const SafeguardPublishedMeasure *row = &g_array_index (rows, SafeguardPublishedMeasure, i);
+      SafeguardMeasureScope scope = safeguard_caseload_find_scope (self->caseload, row->kind);
 
       safeguard_json_begin_object (builder);
       safeguard_json_add_text (builder, "id", safeguard_measure_entries[row->kind].id);
@@ -464,10 +466,12 @@ write_measures (const Publication *self, GHashTable *named, SafeguardJson *build
         safeguard_json_add_text (builder, "group", row->group);
       write_number (builder, "numerator", row->numerator);
       write_number (builder, "denominator", row->denominator);
+      safeguard_scope_write (&scope, builder);
       write_comparisons (row, builder);
       safeguard_json_end_object (builder);
     }
   safeguard_json_end_array (builder);
+  safeguard_caseload_write_not_known (self->caseload, builder);
 }
 
 void

@@ -3,6 +3,7 @@
 #include "safeguard-caseload-tables-private.h"
 
 #include "safeguard-caseload-publish-private.h"
+#include "safeguard-caseload-scopes-private.h"
 #include "safeguard-caseload-workbook-private.h"
 #include "safeguard-list-private.h"
 #include "safeguard-summary-private.h"
@@ -86,10 +87,13 @@ safeguard_caseload_make_notes_table (SafeguardCaseload *self,
                                      const SafeguardCaseTableOptions *options)
 {
   g_autoptr (GPtrArray) unknown = describe_unknown (self, options->threshold);
+  g_autoptr (GPtrArray) scopes = safeguard_caseload_describe_scopes (self);
   SafeguardListing *notes = safeguard_caseload_begin_notes ("notes");
 
   for (guint i = 0; i < unknown->len; i++)
     safeguard_caseload_add_note (notes, "unknown", g_strdup (unknown->pdata[i]));
+  for (guint i = 0; i < scopes->len; i++)
+    safeguard_caseload_add_note (notes, "measure-status", g_strdup (scopes->pdata[i]));
   if (options->threshold == 0)
     add_measure_notes (notes, self);
   else

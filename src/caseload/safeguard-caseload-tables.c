@@ -2,6 +2,7 @@
 #include "safeguard-caseload-tables-private.h"
 
 #include "safeguard-caseload-publish-private.h"
+#include "safeguard-caseload-scopes-private.h"
 #include "safeguard-issue-private.h"
 
 /* The list of a caseload's tables, and the tables that name no child. */
@@ -188,7 +189,8 @@ static void
 add_measure (SafeguardListing *table,
              SafeguardCaseload *self,
              guint group,
-             SafeguardMeasureKind kind)
+             SafeguardMeasureKind kind,
+             SafeguardScopeStatus status)
 {
   const SafeguardTally *tally = &g_array_index (self->tallies, SafeguardTally, group);
   const SafeguardMeasureEntry *entry = &safeguard_measure_entries[kind];
@@ -200,6 +202,7 @@ add_measure (SafeguardListing *table,
   safeguard_listing_put_count (table, tally->left_out[kind]);
   safeguard_listing_put_text (table, tally->left_out[kind] > 0 ? entry->without : NULL);
   safeguard_listing_put_number (table, TRUE, entry->is_reading ? 1 : 0);
+  safeguard_listing_put_text (table, safeguard_scope_status_get_id (status));
   for (guint i = 0; safeguard_caseload_get_nth_comparison (self, i) != NULL; i++)
     {
       const SafeguardPublished *published = safeguard_caseload_get_nth_comparison (self, i);
@@ -237,13 +240,17 @@ make_measure_table (SafeguardCaseload *self, const char *id, const char *title, 
       {"left_out", "Not counted", SAFEGUARD_COLUMN_COUNT, TRUE},
       {"left_out_reason", "Reason not counted", SAFEGUARD_COLUMN_TEXT, TRUE},
       {"is_reading", "Alternative method", SAFEGUARD_COLUMN_BOOLEAN, TRUE},
+      {"status", "Status", SAFEGUARD_COLUMN_TEXT, TRUE},
       make_comparison_column (self, 0, headings),
       make_comparison_column (self, 1, headings),
       make_comparison_column (self, 2, headings),
       {NULL},
   };
   SafeguardListing *table = safeguard_listing_new (id, title, columns);
+  SafeguardScopeStatus statuses[SAFEGUARD_MEASURE_N];
 
+  for (guint kind = 0; kind < SAFEGUARD_MEASURE_N; kind++)
+    statuses[kind] = safeguard_caseload_find_scope (self, kind).status;
   for (guint group = 0; group < self->groups->len; group++)
     {
       const SafeguardTally *tally = &g_array_index (self->tallies, SafeguardTally, group);
@@ -256,7 +263,7 @@ make_measure_table (SafeguardCaseload *self, const char *id, const char *title, 
           if (!is_reading)
             is_counted = tally->denominators[kind] > 0;
           if (is_counted && (readings || !is_reading))
-            add_measure (table, self, group, (SafeguardMeasureKind)kind);
+            add_measure (table, self, group, (SafeguardMeasureKind)kind, statuses[kind]);
         }
     }
 
@@ -274,6 +281,12 @@ static SafeguardListing *
 make_readings (SafeguardCaseload *self, const SafeguardCaseTableOptions *options)
 {
   return make_measure_table (self, "readings", "Measures, with alternative counting methods", TRUE);
+}
+
+static SafeguardListing *
+make_measure_status (SafeguardCaseload *self, const SafeguardCaseTableOptions *options)
+{
+  return safeguard_caseload_list_scopes (self);
 }
 
 /* --- activity */
@@ -425,6 +438,7 @@ static const struct
     {"columns", make_columns},
     {"faults", make_faults},
     {"fault_rules", make_fault_rules},
+    {"measure_status", make_measure_status, .can_publish = TRUE},
 };
 
 static gboolean

@@ -8,6 +8,7 @@
 #include "safeguard-case-listed-private.h"
 #include "safeguard-case-periods-private.h"
 #include "safeguard-caseload-publish-private.h"
+#include "safeguard-caseload-scopes-private.h"
 #include "safeguard-issue-private.h"
 #include "safeguard-ledger-private.h"
 #include "safeguard-workbook-writer-private.h"
@@ -72,6 +73,9 @@ put_share (Writer *self, double numerator, double denominator)
 
 /* --- figures */
 
+/* The authority, England and the region. */
+#define MAX_COMPARISONS 3
+
 /* "Assessments in 45 days": the names of measures are too long for a sheet. (transfer full) */
 static char *
 name_sheet (SafeguardMeasureKind kind)
@@ -105,12 +109,44 @@ put_share_of (Writer *self, const SafeguardTally *tally, guint kind)
              tally != NULL ? tally->denominators[kind] : 0);
 }
 
+/* A figure that is too low or covers only some months would suggest a change that did not happen.
+ */
+static void
+put_last_year (Writer *self, guint kind, guint group)
+{
+  if (self->before == NULL || group > 0)
+    put_share_of (self, NULL, kind);
+  else if (safeguard_caseload_find_scope (self->before, kind).status != SAFEGUARD_SCOPE_KNOWN)
+    safeguard_workbook_put_text (self->book, "not known");
+  else
+    put_share_of (self, tally_at (self->before, 0), kind);
+}
+
+/* Ends a row of Measures with its note, after @n_empty empty cells. */
+static void
+end_measure_row (Writer *self, guint kind, guint n_empty)
+{
+  SafeguardMeasureScope scope = safeguard_caseload_find_scope (self->caseload, kind);
+  g_autofree char *note = safeguard_scope_to_note (&scope);
+
+  for (guint i = 0; i < n_empty; i++)
+    safeguard_workbook_put_text (self->book, NULL);
+  safeguard_workbook_put_text (self->book, note);
+  safeguard_workbook_end_row (self->book);
+}
+
 /* Last year's and the published figures are of all children. */
 static void
 write_measure (Writer *self, guint kind, guint group)
 {
   const SafeguardTally *tally = tally_at (self->caseload, group);
   g_autofree char *sheet = name_sheet ((SafeguardMeasureKind)kind);
+  guint n_figures = 0;
+
+  while (safeguard_caseload_get_nth_comparison (self->caseload, n_figures) != NULL)
+    n_figures++;
+
+  guint n_shown = group == 0 ? n_figures : 0;
 
   begin_row (self);
   safeguard_workbook_put_link (self->book, safeguard_measure_entries[kind].name, sheet);
@@ -119,9 +155,8 @@ write_measure (Writer *self, guint kind, guint group)
   put_number (self, TRUE, tally->numerators[kind]);
   put_number (self, TRUE, tally->denominators[kind]);
   put_share_of (self, tally, kind);
-  put_share_of (self, self->before != NULL && group == 0 ? tally_at (self->before, 0) : NULL, kind);
-  for (guint i = 0; group == 0 && safeguard_caseload_get_nth_comparison (self->caseload, i) != NULL;
-       i++)
+  put_last_year (self, kind, group);
+  for (guint i = 0; i < n_shown; i++)
     {
       const SafeguardPublished *figures = safeguard_caseload_get_nth_comparison (self->caseload, i);
       g_autofree char *name = safeguard_published_to_name (figures);
@@ -130,7 +165,8 @@ write_measure (Writer *self, guint kind, guint group)
         safeguard_workbook_put_text (self->book, name);
       put_share_of (self, &figures->tally, kind);
     }
-  safeguard_workbook_end_row (self->book);
+  end_measure_row (self, kind,
+                   self->periods->len > 1 ? 2 * (MAX_COMPARISONS - n_shown) : n_figures - n_shown);
 }
 
 /* NULL if there are no such figures. (transfer full) */
@@ -147,9 +183,10 @@ write_measures (Writer *self)
 {
   g_autofree char *one = name_comparison (self, 0), *two = name_comparison (self, 1);
   g_autofree char *three = name_comparison (self, 2);
-  const SafeguardWorkbookHeading headings[] = {
-      {"Measure", 52},   {"Group", 18}, {"Numerator", 13}, {"Denominator", 15}, {"Percentage", 14},
-      {"Last year", 12}, {one, 24},     {two, 24},         {three, 34},         {NULL, 0}};
+  SafeguardWorkbookHeading headings[]
+      = {{"Measure", 52},    {"Group", 18},     {"Numerator", 13}, {"Denominator", 15},
+         {"Percentage", 14}, {"Last year", 12}, {one, 24},         {two, 24},
+         {three, 34},        {NULL, 0},         {NULL, 0}};
   /* Each period has the published figures of its own year. */
   static const SafeguardWorkbookHeading of_several[] = {{"Measure", 52},
                                                         {"Group", 18},
@@ -163,8 +200,13 @@ write_measures (Writer *self)
                                                         {"Also published", 16},
                                                         {"Region and year", 34},
                                                         {"Region", 12},
+                                                        {"Note", 80},
                                                         {NULL, 0}};
+  guint end = 0;
 
+  while (headings[end].name != NULL)
+    end++;
+  headings[end] = (SafeguardWorkbookHeading){"Note", 80};
   begin_sheet (self, "Measures", self->periods->len > 1 ? of_several : headings);
   for (guint period = 0; turn_to (self, period); period++)
     for (guint group = 0; group < self->caseload->groups->len; group++)
@@ -254,7 +296,7 @@ write_published_rows (Writer *self, guint threshold)
       put_count (self, denominator, SAFEGUARD_SHOWN_PLAIN);
       put_share (self, numerator, numerator >= 0 ? denominator : 0);
       put_comparisons (self, row);
-      safeguard_workbook_end_row (self->book);
+      end_measure_row (self, row->kind, 0);
     }
 }
 
@@ -267,7 +309,8 @@ write_published (Writer *self, guint threshold)
          {"Percentage", 14}, {"Country and year", 20},
          {"England", 12},    {"Region and year", 34},
          {"Region", 12},     {"Authority and year", 28},
-         {"Authority", 12},  {NULL, 0}};
+         {"Authority", 12},  {"Note", 80},
+         {NULL, 0}};
 
   begin_sheet (self, "Measures", headings);
   for (guint period = 0; turn_to (self, period); period++)
@@ -455,6 +498,23 @@ write_line (Writer *self, const char *format, ...)
 }
 
 static void
+write_scope_notes (Writer *self)
+{
+  g_autoptr (GPtrArray) sentences = safeguard_caseload_describe_scopes (self->caseload);
+
+  for (guint i = 0; i < sentences->len; i++)
+    write_line (self, "%s", (const char *)sentences->pdata[i]);
+  for (guint kind = 0; self->before != NULL && kind < SAFEGUARD_MEASURE_N; kind++)
+    {
+      SafeguardMeasureScope scope = safeguard_caseload_find_scope (self->before, kind);
+
+      if (is_counted (tally_at (self->caseload, 0), kind) && scope.status != SAFEGUARD_SCOPE_KNOWN)
+        write_line (self, "%s: this cannot be compared with last year, because %s.",
+                    safeguard_measure_entries[kind].name, scope.reason);
+    }
+}
+
+static void
 write_period_notes (Writer *self, guint threshold)
 {
   const SafeguardCaseload *caseload = self->caseload;
@@ -469,6 +529,7 @@ write_period_notes (Writer *self, guint threshold)
   for (guint i = 0; i < unknown->len; i++)
     write_line (self, "Missing from the files, so not checked: %s.",
                 (const char *)unknown->pdata[i]);
+  write_scope_notes (self);
   if (population != NULL)
     write_line (self, "%s", population);
 }

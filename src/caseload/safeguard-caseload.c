@@ -443,27 +443,17 @@ safeguard_caseload_tally (const SafeguardCaseload *self, const SafeguardCaseYear
 
 /* --- what is not known */
 
-/* Whether a file tells of referrals of the year before, or how many there were. */
-static gboolean
-knows_earlier_referrals (const SafeguardCaseload *self)
+/* The referrals that are missing if re-referrals are too low. (transfer full) */
+static char *
+name_earlier_referrals (SafeguardDayNumber from)
 {
-  SafeguardDayNumber april
-      = safeguard_financial_year_begin (safeguard_day_number_get_financial_year (self->year.from));
+  gint year = safeguard_day_number_get_financial_year (from);
+  gboolean is_april = from == safeguard_financial_year_begin (year);
+  g_autofree char *when = is_april ? safeguard_financial_year_to_text (year - 1)
+                                   : safeguard_day_number_to_text (from);
 
-  if (self->rows->since != 0
-      && self->rows->since <= safeguard_case_find_year_before (self->year.from))
-    return TRUE;
-  for (guint i = 0; i < self->rows->rows->len; i++)
-    {
-      const SafeguardCaseRow *row = &g_array_index (self->rows->rows, SafeguardCaseRow, i);
-
-      if (row->kind == SAFEGUARD_CASE_REFERRAL
-          && ((row->says & SAFEGUARD_CASE_COUNTED) != 0
-              || (self->rows->since == 0 && row->from != 0 && row->from < april)))
-        return TRUE;
-    }
-
-  return FALSE;
+  return g_strdup_printf ("%s %s (so \"Referred again\" is too low)",
+                          is_april ? "referrals in" : "referrals from the 12 months before", when);
 }
 
 static gboolean
@@ -480,20 +470,17 @@ GPtrArray *
 safeguard_caseload_list_uncovered (const SafeguardCaseload *self)
 {
   const SafeguardTally *all = &g_array_index (self->tallies, SafeguardTally, 0);
+  SafeguardMeasureScope again
+      = safeguard_caseload_find_scope (self, SAFEGUARD_MEASURE_RE_REFERRALS);
   GPtrArray *unknown = g_ptr_array_new_with_free_func (g_free);
 
   for (guint i = 0; i < SAFEGUARD_CASE_KNOWS_N; i++)
     if (safeguard_case_rows_get_unknown (self->rows, (SafeguardCaseKnows)i) != NULL)
       g_ptr_array_add (
           unknown, g_strdup (safeguard_case_rows_get_unknown (self->rows, (SafeguardCaseKnows)i)));
-  if (all->denominators[SAFEGUARD_MEASURE_RE_REFERRALS] > 0 && !knows_earlier_referrals (self))
-    {
-      g_autofree char *year = safeguard_financial_year_to_text (
-          safeguard_day_number_get_financial_year (self->year.from) - 1);
-
-      g_ptr_array_add (
-          unknown, g_strdup_printf ("referrals in %s (so \"Referred again\" is too low)", year));
-    }
+  if (all->denominators[SAFEGUARD_MEASURE_RE_REFERRALS] > 0
+      && again.status == SAFEGUARD_SCOPE_TOO_LOW)
+    g_ptr_array_add (unknown, name_earlier_referrals (again.dates.from));
   if (self->rows->since > self->year.from)
     {
       g_autofree char *day = safeguard_day_number_to_text (self->rows->since);
@@ -934,7 +921,8 @@ safeguard_caseload_get_last_day (SafeguardCaseload *self)
  * @self: a caseload
  *
  * Gets the performance measures for all children. If the caseload was read with a column to group
- * by, the measures for each group follow. A measure is omitted if the files have no data for it.
+ * by, the measures for each group follow. A measure is omitted if it counts nothing, or if the
+ * files cannot show it. [method@Caseload.to_json] gives the reason in `measures_not_known`.
  *
  * Returns: (transfer full): a list of [class@Measure]
  *
@@ -959,6 +947,7 @@ safeguard_caseload_get_measures (SafeguardCaseload *self)
                                                   g_ptr_array_index (self->groups, i), year, tally,
                                                   i == 0 ? self->published : NULL));
       }
+  safeguard_measures_set_scopes (measures, self);
 
   return safeguard_list_new_take (SAFEGUARD_TYPE_MEASURE, measures);
 }

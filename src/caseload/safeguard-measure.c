@@ -3,6 +3,25 @@
 #include "safeguard-ledger-private.h"
 #include "safeguard-list-private.h"
 
+/* Every group's measure of one kind has a reference to the same scope. */
+typedef struct
+{
+  SafeguardMeasureScope scope;
+  char *counted;
+} SharedScope;
+
+static void
+shared_scope_clear (gpointer self)
+{
+  g_free (((SharedScope *)self)->counted);
+}
+
+static void
+shared_scope_release (SharedScope *self)
+{
+  g_atomic_rc_box_release_full (self, shared_scope_clear);
+}
+
 /**
  * SafeguardMeasure:
  *
@@ -24,6 +43,7 @@ struct _SafeguardMeasure
   guint numerator, denominator, left_out;
   GListModel *readings;
   GListModel *figures; /* as published */
+  SharedScope *scope;  /* NULL: it is known */
 };
 
 G_DEFINE_FINAL_TYPE (SafeguardMeasure, safeguard_measure, G_TYPE_OBJECT)
@@ -37,6 +57,7 @@ safeguard_measure_finalize (GObject *object)
   g_free (self->year);
   g_clear_object (&self->readings);
   g_clear_object (&self->figures);
+  g_clear_pointer (&self->scope, shared_scope_release);
 
   G_OBJECT_CLASS (safeguard_measure_parent_class)->finalize (object);
 }
@@ -98,6 +119,36 @@ safeguard_measure_new (SafeguardMeasureKind kind,
   return self;
 }
 
+void
+safeguard_measures_set_scopes (GPtrArray *measures, const SafeguardCaseload *caseload)
+{
+  for (guint kind = 0; kind < SAFEGUARD_MEASURE_N; kind++)
+    {
+      const SafeguardMeasureEntry *entry = &safeguard_measure_entries[kind];
+      SafeguardMeasureScope scope = safeguard_caseload_find_scope (caseload, kind);
+
+      if (entry->is_reading || scope.status == SAFEGUARD_SCOPE_KNOWN
+          || scope.status == SAFEGUARD_SCOPE_NOT_KNOWN)
+        continue;
+
+      SharedScope *shared = g_atomic_rc_box_new (SharedScope);
+
+      *shared = (SharedScope){scope, g_strdup_printf ("%s, but %s", entry->of, scope.reason)};
+      for (guint i = 0; i < measures->len; i++)
+        if (SAFEGUARD_MEASURE (measures->pdata[i])->entry == entry)
+          SAFEGUARD_MEASURE (measures->pdata[i])->scope = g_atomic_rc_box_acquire (shared);
+      shared_scope_release (shared);
+    }
+}
+
+const SafeguardMeasureScope *
+safeguard_measure_peek_scope (SafeguardMeasure *self)
+{
+  static const SafeguardMeasureScope known = {SAFEGUARD_SCOPE_KNOWN};
+
+  return self->scope != NULL ? &self->scope->scope : &known;
+}
+
 /**
  * safeguard_measure_get_id:
  * @self: a measure
@@ -139,7 +190,8 @@ safeguard_measure_get_name (SafeguardMeasure *self)
  * safeguard_measure_get_counted:
  * @self: a measure
  *
- * Gets a description of the denominator.
+ * Gets a description of the denominator. If the files cover only part of the period, or do not
+ * reach back far enough for the measure, the description says so and gives the dates.
  *
  * Returns: (transfer none) (nullable): the description, or %NULL for an alternative reading, which
  *   has the same denominator as its measure
@@ -151,7 +203,7 @@ safeguard_measure_get_counted (SafeguardMeasure *self)
 {
   g_return_val_if_fail (SAFEGUARD_IS_MEASURE (self), NULL);
 
-  return self->entry->of;
+  return self->scope != NULL ? self->scope->counted : self->entry->of;
 }
 
 /**

@@ -107,6 +107,15 @@ format_measure (SafeguardTable *table, guint row, const char *id)
 }
 
 static char *
+format_percent (SafeguardTable *table, guint row, const char *id)
+{
+  g_autofree char *percent = format_plain (table, row, id);
+  gboolean is_too_low = g_str_equal (get_text (table, row, "status"), "too-low");
+
+  return percent != NULL ? g_strconcat (percent, is_too_low ? " or more" : "", (char *)NULL) : NULL;
+}
+
+static char *
 format_fraction (SafeguardTable *table, guint row, const char *id)
 {
   return g_strdup_printf ("%.0f of %.0f", get_number (table, row, id),
@@ -281,13 +290,15 @@ print_overview (const Printer *self)
 static void
 print_measures (const Printer *self)
 {
-  static const Shown columns[] = {{"name", format_measure},       {"group"},       {"percent"},
-                                  {"numerator", format_fraction}, {"published_1"}, {"published_2"},
-                                  {"published_region"},           {NULL}};
+  static const Shown columns[]
+      = {{"name", format_measure},       {"group"},       {"percent", format_percent},
+         {"numerator", format_fraction}, {"published_1"}, {"published_2"},
+         {"published_region"},           {NULL}};
   g_autoptr (SafeguardTable) table
       = make_table (self, self->view->explain ? "readings" : "measures");
 
   print_table (self, NULL, table, columns);
+  print_notes (self, "measure-status", SAFEGUARD_TONE_PLAIN);
   print_notes (self, "left-out", SAFEGUARD_TONE_PLAIN);
   print_notes (self, "source", SAFEGUARD_TONE_FAINT);
 }
@@ -358,6 +369,7 @@ print_published (const Printer *self)
   g_autoptr (SafeguardTable) table = make_table (self, "measures");
 
   print_table (self, safeguard_table_get_title (table), table, columns);
+  print_notes (self, "measure-status", SAFEGUARD_TONE_PLAIN);
   print_notes (self, "source", SAFEGUARD_TONE_FAINT);
   if (!self->view->grouped || self->view->activity)
     print_activity (self);
@@ -493,8 +505,8 @@ safeguard_cli_caseload_print_warning (SafeguardResponse *response,
 {
   Printer self = {response};
   g_autoptr (SafeguardTable) notes = make_table (&self, id);
-  const char *text = find_note (notes, topic);
 
-  if (text != NULL)
-    safeguard_cli_print_line (stderr, "%s", text);
+  for (guint i = 0; i < safeguard_table_get_n_rows (notes); i++)
+    if (g_str_equal (get_text (notes, i, "topic"), topic))
+      safeguard_cli_print_line (stderr, "%s", get_text (notes, i, "text"));
 }

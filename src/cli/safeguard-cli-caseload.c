@@ -308,6 +308,15 @@ run_caseload (SafeguardCommand *command)
                                          .explain = command->explain};
   int status = print_response (command, response, &view);
 
+  /* The CSV file has no place for these notes. */
+  for (guint i = 0;
+       options.csv && g_str_equal (choose_csv (), "measures.csv") && i < view.n_periods; i++)
+    {
+      g_autofree char *numbered = g_strdup_printf ("notes_%u", i + 1);
+
+      safeguard_cli_caseload_print_warning (response, view.n_periods > 1 ? numbered : "notes",
+                                            "measure-status");
+    }
   if (options.publish && !command->json)
     safeguard_cli_caseload_print_warning (response, view.n_periods > 1 ? "notes_1" : "notes",
                                           "unnamed-groups");

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include <string.h>
 
-#include "safeguard-caseload-private.h"
+#include "safeguard-caseload-scopes-private.h"
 #include "safeguard-list-private.h"
 #include "safeguard-moment-private.h"
 #include "safeguard-svg-private.h"
@@ -48,7 +48,7 @@ index_measures (GListModel *measures)
 static gboolean
 holds (SafeguardMeasure *before, SafeguardMeasure *now)
 {
-  return before != NULL
+  return before != NULL && safeguard_measure_peek_scope (before)->status == SAFEGUARD_SCOPE_KNOWN
          && 3 * (guint64)safeguard_measure_get_denominator (before)
                 >= 2 * (guint64)safeguard_measure_get_denominator (now);
 }
@@ -76,10 +76,11 @@ say_measure (SafeguardMeasure *measure)
   guint64 hit = safeguard_measure_get_numerator (measure);
   guint64 all = safeguard_measure_get_denominator (measure);
   guint64 per_mille = all > 0 ? (hit * 2000 + all) / (2 * all) : 0;
+  gboolean is_too_low = safeguard_measure_peek_scope (measure)->status == SAFEGUARD_SCOPE_TOO_LOW;
 
-  return g_strdup_printf ("%" G_GUINT64_FORMAT ".%" G_GUINT64_FORMAT " %%, %" G_GUINT64_FORMAT
+  return g_strdup_printf ("%s%" G_GUINT64_FORMAT ".%" G_GUINT64_FORMAT " %%, %" G_GUINT64_FORMAT
                           " of %" G_GUINT64_FORMAT,
-                          per_mille / 10, per_mille % 10, hit, all);
+                          is_too_low ? "at least " : "", per_mille / 10, per_mille % 10, hit, all);
 }
 
 static void
@@ -104,7 +105,8 @@ add_measure (SafeguardSvg *svg,
   g_autofree char *says = say_measure (measure);
   g_autofree char *said = held ? say_measure (before) : NULL;
   g_autofree char *more = held       ? g_strdup_printf ("previous year: %s", said)
-                          : compared ? g_strdup ("no data for the previous year")
+                          : compared ? g_strdup (before != NULL ? "previous year: not known"
+                                                                : "no data for the previous year")
                                      : NULL;
   const char *group = safeguard_measure_get_group (measure);
   SafeguardSvgRow row = {group != NULL ? group : safeguard_measure_get_name (measure), says, more,
@@ -201,8 +203,9 @@ add_measures (SafeguardSvg *svg, GListModel *measures, GHashTable *earlier, gboo
  *
  * Draws a chart of the measures, compared with the previous year.
  *
- * If @before has fewer than two thirds as many children for a measure, its files are assumed not to
- * cover that year. The row then says that there is no comparison.
+ * A measure is compared only if the files of @before cover all of its year, and any earlier dates
+ * that the measure needs. If @before has fewer than two thirds as many children for a measure, its
+ * files are assumed not to cover that year. The row then says that there is no comparison.
  *
  * The chart shows totals only, but does not suppress small numbers. Use [method@Caseload.publish]
  * for figures that will be published.
@@ -229,6 +232,7 @@ safeguard_caseload_to_svg (SafeguardCaseload *self, SafeguardCaseload *before)
   g_autofree char *says = g_strdup_printf ("%u %s in the files", n, n == 1 ? "child" : "children");
   SafeguardSvg *svg = safeguard_svg_new (answer, says);
   g_autoptr (GPtrArray) unknown = safeguard_caseload_list_unknown (self);
+  g_autoptr (GPtrArray) scopes = safeguard_caseload_describe_scopes (self);
 
   safeguard_svg_add_text (svg, SAFEGUARD_LETTERS_PLAIN, says);
   for (guint i = 0; i < unknown->len; i++)
@@ -238,6 +242,8 @@ safeguard_caseload_to_svg (SafeguardCaseload *self, SafeguardCaseload *before)
 
       safeguard_svg_add_text (svg, SAFEGUARD_LETTERS_PLAIN, text);
     }
+  for (guint i = 0; i < scopes->len; i++)
+    safeguard_svg_add_text (svg, SAFEGUARD_LETTERS_PLAIN, scopes->pdata[i]);
   if (before != NULL && !holds_any (measures, earlier))
     safeguard_svg_add_text (svg, SAFEGUARD_LETTERS_PLAIN,
                             "The files do not include the previous year.");

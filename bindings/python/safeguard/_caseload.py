@@ -10,8 +10,11 @@ from ._files import Subject
 from ._table import CATEGORY, DAY, NUMBER, TEXT, WHOLE, YES_NO, Table, frame_of, table_of
 
 _FIGURES = {'numerator': WHOLE, 'denominator': WHOLE, 'percentage': NUMBER}
-_SUPPRESSED = {'id': TEXT, 'name': TEXT, 'group': TEXT, **_FIGURES}
-_MEASURES = {**_SUPPRESSED, 'counted': TEXT, 'left_out': WHOLE, 'left_out_reason': TEXT, 'published': YES_NO}
+_NAMED = {'id': TEXT, 'name': TEXT, 'group': TEXT, **_FIGURES}
+_STATUS = {'status': TEXT, 'reason': TEXT, 'from': DAY, 'to': DAY}
+_SUPPRESSED = {**_NAMED, **_STATUS}
+_MEASURES = {**_NAMED, 'counted': TEXT, 'left_out': WHOLE, 'left_out_reason': TEXT, 'published': YES_NO, **_STATUS}
+_NOT_KNOWN = {'id': TEXT, 'name': TEXT, 'reason': TEXT, 'expected': YES_NO}
 _PUBLISHED = {'id': TEXT, 'of': TEXT, 'year': TEXT, **_FIGURES}
 _ACTIVITY = {'id': TEXT, 'name': TEXT, 'by': TEXT, 'group': TEXT, 'number': WHOLE, 'last_year': WHOLE, 'change': WHOLE,
              'rate': NUMBER, 'in_part': YES_NO}
@@ -98,6 +101,11 @@ class Caseload(Subject):
         """One row for each measure, plus one for each group if `by` was given. Suppressed numbers are None."""
         return Table(_SUPPRESSED if 'threshold' in self.answer else _MEASURES,
                      map(_measure, _member(self.answer, 'measures')))
+
+    @property
+    def measures_not_known(self) -> Table:
+        """The measures that the files cannot show, each with the reason."""
+        return Table(_NOT_KNOWN, _member(self.answer, 'measures_not_known'))
 
     @property
     def published_figures(self) -> Table:

@@ -22,6 +22,17 @@ function counted(measure) {
 }
 
 /**
+ * A measure that the files cannot show has its reason, and no figures.
+ * @param {{name: string, reason: string}} measure
+ */
+function notKnownRow(measure) {
+  return element('tr', {class: 'govuk-table__row'},
+    element('th', {scope: 'row', class: 'govuk-table__header'}, measure.name,
+      element('span', {class: 'sg-of'}, `This is not known, because ${measure.reason}.`)),
+    ...['Not known', '–', '–'].map(text => element('td', {class: 'govuk-table__cell govuk-table__cell--numeric'}, text)));
+}
+
+/**
  * The children behind one measure.
  * @param {any} measure
  * @param {Counted[]} rows
@@ -100,9 +111,9 @@ export function measures(answer, ask) {
           const number = `${count(one.numerator)} of ${count(one.denominator)}`;
           return element('tr', {class: 'govuk-table__row'},
             element('th', {scope: 'row', class: 'govuk-table__header'}, one.name, element('span', {class: 'sg-of'}, counted(one))),
-            ...[share(one), element('button', {type: 'button', class: 'sg-link', 'aria-label': `${number}: show the children`,
+            ...[one.status === 'too-low' ? `${share(one)} or more` : share(one), element('button', {type: 'button', class: 'sg-link', 'aria-label': `${number}: show the children`,
               click: () => open(one)}, number), england ? share(england) : '–']
               .map(inside => element('td', {class: 'govuk-table__cell govuk-table__cell--numeric'}, inside)));
-        })))),
+        }), ...answer.measures_not_known.filter((/** @type {any} */ one) => one.expected).map(notKnownRow)))),
     said, place);
 }
