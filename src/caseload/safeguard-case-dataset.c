@@ -34,7 +34,7 @@ table_free (gpointer data)
   SafeguardDatasetTable *self = data;
 
   g_free (self->name);
-  safeguard_extract_free (self->extract);
+  g_clear_pointer (&self->extract, safeguard_extract_free);
   g_free (self);
 }
 
