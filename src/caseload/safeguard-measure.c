@@ -365,8 +365,8 @@ safeguard_measure_get_readings (SafeguardMeasure *self)
  * (if known) and for England.
  *
  * The figures are for the same year, or for the latest earlier year included in the library.
- * [method@Measure.get_group] gives the area that each figure covers. The source is "Children in
- * need", under the Open Government Licence v3.0.
+ * [method@Measure.get_group] gives the area that each figure covers. The sources are "Children in
+ * need" and "Children looked after in England", under the Open Government Licence v3.0.
  *
  * Returns: (transfer none): a list of [class@Measure], which is empty if the measure is for a group
  *   or has no published figures

@@ -52,7 +52,8 @@ class BehindTest(unittest.TestCase):
         book = self.workbook(CENSUS, '--policy', 'stockport')
         heading, *rows = book['Measures'].rows
         measures = json.loads(self.ask(CENSUS, '--json'))['measures']
-        self.assertEqual([cell.value for cell in heading[5:]], ['Last year', 'Stockport 2023-24', 'England 2023-24'])
+        self.assertEqual([cell.value for cell in heading[5:]],
+                         ['Last year', 'Stockport 2023-24', 'England 2023-24', 'North West 2023-24'])
         self.assertEqual(round(rows[0][7].value, 3), 0.845)
         self.assertGreater(len(rows), 4)
         for row, measure in zip(rows, (one for one in measures if one['denominator']), strict=True):
@@ -113,7 +114,7 @@ class BehindTest(unittest.TestCase):
         for more, north in (((), ('*', 40, None)), (('--threshold', '5'), (5, 40, 0.125))):
             book = self.workbook(name, '--by', 'Team', '--publish', *more)
             self.assertEqual(book.sheetnames, ['Measures', 'Activity', 'Notes'])
-            self.assertIn(north, [row[2:] for row in book['Measures'].values if row[1] == 'North'])
+            self.assertIn(north, [row[2:5] for row in book['Measures'].values if row[1] == 'North'])
             self.assertNotIn('K-', str([list(sheet.values) for sheet in book]))
         self.assertIn('from 1 to 5', self.ask(name, '--publish'))
         for form in ((), ('--csv',), ('--json',)):

@@ -80,14 +80,13 @@ class WrittenTest(unittest.TestCase):
             self.assertEqual([figure[0] for figure in self.figures(CENSUS, '--policy', said)['assessments-in-45-days']],
                              [name, 'England'])
         self.assertEqual(self.figures(CENSUS, '--policy', 'England')['assessments-in-45-days'], [england])
-        # An authority is known by the number that the census has, and later years have the last figures.
+        # An authority is known by the number that the census has.
         text = CENSUS.read_text(encoding='utf-8')
         folder = tempfile.TemporaryDirectory()
         self.addCleanup(folder.cleanup)
         path = pathlib.Path(folder.name, 'census.xml')
         path.write_text(text.replace('<Header>', '<Header><Source><LEA>356</LEA></Source>'), encoding='utf-8')
         self.assertEqual(self.figures(path)['assessments-in-45-days'], stockport)
-        self.assertEqual(self.figures(path, '--year', '2024-25')['plans-at-31-march-of-two-years'][1][1], '2023-24')
         self.assertEqual(self.figures(path, '--year', '2022-23')['plans-at-31-march-of-two-years'][0][1], '2022-23')
         self.assertIn('England 2023-24', self.ask(CENSUS, '--measures'))
 

@@ -115,6 +115,13 @@ class Caseload(Subject):
                                   for figures in measure.get('published_figures', ())))
 
     @property
+    def region_figures(self) -> Table:
+        """The published figures for the local authority's region, by measure id."""
+        return Table(_PUBLISHED, ({**figures, 'id': measure['id'], 'percentage': _percentage(figures)}
+                                  for measure in _member(self.answer, 'measures')
+                                  for figures in [measure.get('region_figure')] if figures))
+
+    @property
     def activity(self) -> Table:
         """Numbers of referrals, assessments, plans and children, in total and `by` age or category."""
         return Table(_ACTIVITY, _member(self.answer, 'activity')['rows'])

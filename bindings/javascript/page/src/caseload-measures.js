@@ -81,7 +81,9 @@ function childrenOf(measure, rows, number) {
 export function measures(answer, ask) {
   const years = new Set(answer.measures.flatMap((/** @type {any} */ one) =>
     (one.published_figures ?? []).filter((/** @type {any} */ figure) => figure.of === 'England').map((/** @type {any} */ figure) => figure.year)));
-  const heads = ['Measure', 'Percentage', 'Children', `England ${[...years].join(', ')}`.trim()];
+  const regional = answer.measures.find((/** @type {any} */ one) => one.region_figure)?.region_figure;
+  const heads = ['Measure', 'Percentage', 'Children', `England ${[...years].join(', ')}`.trim(),
+    ...regional ? [`${regional.of} ${regional.year}`] : []];
   const numeric = 'govuk-table__header--numeric';
   const place = element('div', {});
   const said = element('p', {class: 'govuk-body sg-screen', role: 'status'});
@@ -112,7 +114,8 @@ export function measures(answer, ask) {
           return element('tr', {class: 'govuk-table__row'},
             element('th', {scope: 'row', class: 'govuk-table__header'}, one.name, element('span', {class: 'sg-of'}, counted(one))),
             ...[one.status === 'too-low' ? `${share(one)} or more` : share(one), element('button', {type: 'button', class: 'sg-link', 'aria-label': `${number}: show the children`,
-              click: () => open(one)}, number), england ? share(england) : '–']
+              click: () => open(one)}, number), england ? share(england) : '–',
+            ...regional ? [one.region_figure ? share(one.region_figure) : '–'] : []]
               .map(inside => element('td', {class: 'govuk-table__cell govuk-table__cell--numeric'}, inside)));
         }), ...answer.measures_not_known.filter((/** @type {any} */ one) => one.expected).map(notKnownRow)))),
     said, place);

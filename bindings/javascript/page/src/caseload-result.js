@@ -113,7 +113,7 @@ export function result(answer, acts) {
     list?.node,
     element('h2', {class: 'govuk-heading-m', id: 'measures'}, 'Performance measures'),
     measures(answer, acts.children),
-    ...answer.published_by ? [paragraph(`Source of the figures for England: ${answer.published_by}.`)] : [],
+    ...answer.published_by ? [paragraph(`Source of the published figures: ${answer.published_by}.`)] : [],
     ...answer.faults > 0 ? [faultList(answer)] : [],
     files(answer),
     paragraph(`Files used: ${answer.files.map((/** @type {any} */ file) => file.name).join('; ')}. `
