@@ -362,10 +362,15 @@ print_counted (const Printer *self)
 static void
 print_published (const Printer *self)
 {
-  static const Shown columns[]
-      = {{"name"},    {"group"},           {"numerator"},      {"denominator"},
-         {"percent"}, {"england_percent"}, {"region_percent"}, {"authority_percent"},
-         {NULL}};
+  static const Shown columns[] = {{"name"},
+                                  {"group"},
+                                  {"numerator"},
+                                  {"denominator"},
+                                  {"percent"},
+                                  {"authority_percent"},
+                                  {"england_percent"},
+                                  {"region_percent"},
+                                  {NULL}};
   g_autoptr (SafeguardTable) table = make_table (self, "measures");
 
   print_table (self, safeguard_table_get_title (table), table, columns);
