@@ -5,8 +5,7 @@
 
 /* Who publishes the figures, and on which terms. */
 #define SAFEGUARD_PUBLISHED_CREDIT                                                                 \
-  "Department for Education, Children in need and Children looked after in England, "              \
-  "Open Government Licence v3.0"
+  "Department for Education, social care statistics, Open Government Licence v3.0"
 
 #define SAFEGUARD_POPULATION_CREDIT "Office for National Statistics, Open Government Licence v3.0"
 

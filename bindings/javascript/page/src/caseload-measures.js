@@ -24,12 +24,13 @@ function counted(measure) {
 /**
  * A measure that the files cannot show has its reason, and no figures.
  * @param {{name: string, reason: string}} measure
+ * @param {number} columns the number of columns in the table
  */
-function notKnownRow(measure) {
+function notKnownRow(measure, columns) {
   return element('tr', {class: 'govuk-table__row'},
     element('th', {scope: 'row', class: 'govuk-table__header'}, measure.name,
       element('span', {class: 'sg-of'}, `This is not known, because ${measure.reason}.`)),
-    ...['Not known', '–', '–'].map(text => element('td', {class: 'govuk-table__cell govuk-table__cell--numeric'}, text)));
+    ...['Not known', ...Array(columns - 2).fill('–')].map(text => element('td', {class: 'govuk-table__cell govuk-table__cell--numeric'}, text)));
 }
 
 /**
@@ -117,6 +118,7 @@ export function measures(answer, ask) {
               click: () => open(one)}, number), england ? share(england) : '–',
             ...regional ? [one.region_figure ? share(one.region_figure) : '–'] : []]
               .map(inside => element('td', {class: 'govuk-table__cell govuk-table__cell--numeric'}, inside)));
-        }), ...answer.measures_not_known.filter((/** @type {any} */ one) => one.expected).map(notKnownRow)))),
+        }), ...answer.measures_not_known.filter((/** @type {any} */ one) => one.expected)
+          .map((/** @type {any} */ one) => notKnownRow(one, heads.length))))),
     said, place);
 }
