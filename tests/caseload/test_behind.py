@@ -53,7 +53,7 @@ class BehindTest(unittest.TestCase):
         heading, *rows = book['Measures'].rows
         measures = json.loads(self.ask(CENSUS, '--json'))['measures']
         self.assertEqual([cell.value for cell in heading[5:]],
-                         ['Last year', 'Stockport 2023-24', 'England 2023-24', 'North West 2023-24'])
+                         ['Last year', 'Stockport 2023-24', 'England 2023-24', 'North West 2023-24', 'Note'])
         self.assertEqual(round(rows[0][7].value, 3), 0.845)
         self.assertGreater(len(rows), 4)
         for row, measure in zip(rows, (one for one in measures if one['denominator']), strict=True):

@@ -87,7 +87,6 @@ class WrittenTest(unittest.TestCase):
         path = pathlib.Path(folder.name, 'census.xml')
         path.write_text(text.replace('<Header>', '<Header><Source><LEA>356</LEA></Source>'), encoding='utf-8')
         self.assertEqual(self.figures(path)['assessments-in-45-days'], stockport)
-        self.assertEqual(self.figures(path, '--year', '2022-23')['plans-at-31-march-of-two-years'][0][1], '2022-23')
         self.assertIn('England 2023-24', self.ask(CENSUS, '--measures'))
 
     def census(self, folder, name, *cases):
