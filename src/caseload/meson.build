@@ -21,6 +21,7 @@ safeguard_sources += files(
   'safeguard-case-lost.c',
   'safeguard-case-measures.c',
   'safeguard-case-overlap-checks.c',
+  'safeguard-case-period-text.c',
   'safeguard-case-period.c',
   'safeguard-case-periods-suppress.c',
   'safeguard-case-periods.c',

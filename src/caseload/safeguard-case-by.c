@@ -21,6 +21,8 @@ static const char *const alike[][5] = {
 
 /* More than any file has; of others none is proposed. */
 #define MAX_NAMES 1000
+/* The most names that an error lists. */
+#define MAX_LISTED 40
 
 static gboolean
 is_alike (const char *one, const char *other)
@@ -52,13 +54,28 @@ safeguard_case_rows_have_name (SafeguardCaseRows *self, const char *name)
 {
   if (self->by == NULL || *name == '\0')
     return FALSE;
-  if (self->names->len < MAX_NAMES)
+  if (!self->has_by && self->names->len < MAX_NAMES
+      && !g_ptr_array_find_with_equal_func (self->names, name, g_str_equal, NULL))
     g_ptr_array_add (self->names, g_string_chunk_insert_const (self->texts, name));
   if (!is_by (self->by, name))
     return FALSE;
   self->has_by = TRUE;
 
   return TRUE;
+}
+
+/* (transfer full) */
+static char *
+suggest_columns (const GPtrArray *names)
+{
+  GString *text = g_string_new ("Use one of the columns in the files: ");
+
+  for (guint i = 0; i < MIN (names->len, MAX_LISTED); i++)
+    g_string_append_printf (text, "%s\"%s\"", i > 0 ? ", " : "", (const char *)names->pdata[i]);
+  if (names->len > MAX_LISTED)
+    g_string_append_printf (text, " and %u more", names->len - MAX_LISTED);
+
+  return g_string_free (g_string_append_c (text, '.'), FALSE);
 }
 
 gboolean
@@ -69,8 +86,14 @@ safeguard_case_rows_check_by (const SafeguardCaseRows *self, GError **error)
 
   g_autoptr (GPtrArray) names = g_ptr_array_new ();
 
-  for (guint i = 0; i < self->names->len; i++)
-    g_ptr_array_add (names, g_ptr_array_index (self->names, i));
+  /* Columns such as Team or Ethnicity are more useful than dates, so they come first. */
+  for (guint known = 0; known < 2; known++)
+    for (guint i = 0; i < self->names->len; i++)
+      if ((safeguard_case_field_find (self->names->pdata[i]) != SAFEGUARD_CASE_N_FIELDS) == known)
+        g_ptr_array_add (names, self->names->pdata[i]);
+
+  g_autofree char *remedy = names->len > 0 ? suggest_columns (names) : NULL;
+
   g_ptr_array_add (names, NULL);
 
   const char *nearest = safeguard_nearest (self->by, (const char *const *)names->pdata);
@@ -79,7 +102,7 @@ safeguard_case_rows_check_by (const SafeguardCaseRows *self, GError **error)
   g_autoptr (SafeguardIssue) issue = safeguard_issue_new (
       SAFEGUARD_ERROR_UNKNOWN_COLUMN, SAFEGUARD_ISSUE_SEVERITY_ERROR, NULL, nearest, message);
 
-  safeguard_issue_set_remedy (issue, "Use a column heading or XML element name from the files.");
+  safeguard_issue_set_remedy (issue, remedy != NULL ? remedy : "Add a file that has this column.");
   safeguard_error_set_issue (error, issue);
 
   return FALSE;

@@ -52,16 +52,35 @@ safeguard_case_year_find_april (const SafeguardCaseYear *period)
 }
 
 SafeguardDayNumber
-safeguard_case_find_year_before (SafeguardDayNumber day)
+safeguard_case_find_months_before (SafeguardDayNumber day, guint months)
 {
   SafeguardDayNumber before = day;
   guint year, month, of_month;
 
   safeguard_day_number_to_ymd (day, &year, &month, &of_month);
-  if (!safeguard_day_number_from_ymd (year - 1, month, of_month, &before))
-    safeguard_day_number_from_ymd (year - 1, 3, 1, &before);
+
+  guint index = year * 12 + month - 1 - months;
+
+  if (!safeguard_day_number_from_ymd (index / 12, index % 12 + 1, of_month, &before))
+    safeguard_day_number_from_ymd (index / 12, index % 12 + 2, 1, &before);
 
   return before;
+}
+
+SafeguardDayNumber
+safeguard_case_find_year_before (SafeguardDayNumber day)
+{
+  return safeguard_case_find_months_before (day, 12);
+}
+
+const char *
+safeguard_case_get_month_name (guint month)
+{
+  static const char *const names[]
+      = {"January", "February", "March",     "April",   "May",      "June",
+         "July",    "August",   "September", "October", "November", "December"};
+
+  return names[month - 1];
 }
 
 SafeguardCaseYear

@@ -5,9 +5,18 @@
 
 /* Several periods of the same files: an array with a SafeguardCaseload for each. */
 
-/* Whether it is what safeguard_case_period_read() takes; "rolling" behind that, for the twelve
- * months up to its end; or "rolling" alone, for those up to the day of the files. */
-gboolean safeguard_case_periods_understand (const char *period);
+typedef struct
+{
+  const char *message, *remedy;
+} SafeguardCaseloadProblem;
+
+/* The longest period. */
+#define SAFEGUARD_CASE_MAX_MONTHS 36
+
+/* Sets the days, the months or "rolling" in @said, from any period listed in doc/caseload.md.
+ * Returns NULL, or the reason why @period cannot be used. */
+const SafeguardCaseloadProblem *safeguard_case_periods_parse (const char *period,
+                                                              SafeguardCaseSaid *said);
 
 /* Reads @inputs once. Both lists end in NULL. If @periods is NULL, the one period is that of @said.
  * (transfer full) */

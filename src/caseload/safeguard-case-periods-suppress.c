@@ -390,8 +390,10 @@ gboolean
 safeguard_case_periods_suppress (const GPtrArray *self, guint threshold, GError **error)
 {
   guint n_groups = ((const SafeguardCaseload *)self->pdata[0])->groups->len;
+  const SafeguardCaseYear *first = &((const SafeguardCaseload *)self->pdata[0])->year;
 
-  if (self->len == 1)
+  /* A period of more than a year overlaps the same dates last year, which are published with it. */
+  if (self->len == 1 && safeguard_case_year_find_before (first).to < first->from)
     return TRUE;
   if (n_groups - 1 > MOST_GROUPS)
     {

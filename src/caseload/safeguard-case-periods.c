@@ -1,39 +1,12 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "safeguard-case-periods-private.h"
 
-#include <string.h>
-
 #include "safeguard-error-private.h"
 #include "safeguard-issue-private.h"
+#include "safeguard-issue-remedy-private.h"
 
 /* Each is judged by itself, and so is each stretch of days between them. */
 #define MOST_PERIODS 40
-
-#define ROLLING "rolling"
-
-/* What stands before that word; NULL if it stands alone. (transfer full) */
-static char *
-take_rolling (const char *period, gboolean *is_rolling)
-{
-  g_autofree char *text = g_strstrip (g_ascii_strdown (period, -1));
-
-  *is_rolling = g_str_has_suffix (text, ROLLING);
-  if (!*is_rolling)
-    return g_strdup (period);
-  text[strlen (text) - strlen (ROLLING)] = '\0';
-
-  return *g_strchomp (text) != '\0' ? g_steal_pointer (&text) : NULL;
-}
-
-gboolean
-safeguard_case_periods_understand (const char *period)
-{
-  gboolean is_rolling;
-  g_autofree char *year = take_rolling (period, &is_rolling);
-  SafeguardCaseYear days;
-
-  return year == NULL || safeguard_case_period_read (year, &days, NULL);
-}
 
 GPtrArray *
 safeguard_case_periods_read (SafeguardInput *const *inputs,
@@ -58,13 +31,16 @@ safeguard_case_periods_read (SafeguardInput *const *inputs,
     }
   for (guint i = 0; i < MAX (n, 1); i++)
     {
-      gboolean is_rolling = FALSE;
-      g_autofree char *year
-          = n > 0 ? take_rolling (periods[i], &is_rolling) : g_strdup (said->year);
       SafeguardCaseSaid one = *said;
+      const SafeguardCaseloadProblem *problem
+          = n > 0 ? safeguard_case_periods_parse (periods[i], &one) : NULL;
 
-      one.year = year;
-      one.rolling |= is_rolling;
+      if (problem != NULL)
+        {
+          safeguard_error_set_with_remedy (error, SAFEGUARD_ERROR_WRONG_VALUE, NULL,
+                                           problem->remedy, "%s", problem->message);
+          return NULL;
+        }
 
       SafeguardCaseload *caseload
           = i > 0 ? safeguard_caseload_look_again (self->pdata[0], &one, error)

@@ -57,6 +57,7 @@ typedef struct
   gboolean rolling;         /* the twelve months up to the last day are counted */
   guint population;         /* the children of the area; 0: as it is published */
   SafeguardCaseYear days;   /* in the place of a year, unless they are 0 */
+  guint months;             /* if not 0, this many months up to the last day are counted */
 } SafeguardCaseSaid;
 
 /* As safeguard_caseload_read(); @watch is told of long files as they are read, and may have it end

@@ -262,7 +262,7 @@ refuse_year (const SafeguardCaseRows *rows, GError **error)
 }
 
 static gboolean
-find_year (SafeguardCaseload *self, const char *said, SafeguardDayNumber today, GError **error)
+find_year (SafeguardCaseload *self, const char *said, GError **error)
 {
   gint year = 0;
   SafeguardCaseYear period = {0, 0};
@@ -296,9 +296,6 @@ find_year (SafeguardCaseload *self, const char *said, SafeguardDayNumber today, 
     }
   self->year.from = period.from != 0 ? period.from : safeguard_financial_year_begin (year);
   self->year.to = period.to != 0 ? period.to : safeguard_financial_year_end (year);
-  /* Nobody is late on a day that is still to come. */
-  if (today >= self->year.from && today < self->year.to)
-    self->year.to = today;
 
   return TRUE;
 }
@@ -550,11 +547,16 @@ static gboolean
 settle (SafeguardCaseload *self, const SafeguardCaseSaid *said, GError **error)
 {
   self->year = said->days;
-  if ((said->days.to == 0 && !find_year (self, said->year, self->rows->today, error))
-      || !find_rules (self, said->catalogue, said->area, error))
+  if (said->days.to == 0 && !find_year (self, said->year, error))
     return FALSE;
-  if (said->rolling)
-    self->year.from = safeguard_case_find_year_before (self->year.to + 1);
+  /* Nobody is late on a day that is still to come. */
+  if (safeguard_case_year_has (&self->year, self->rows->today))
+    self->year.to = self->rows->today;
+  if (!find_rules (self, said->catalogue, said->area, error))
+    return FALSE;
+  if (said->rolling || said->months > 0)
+    self->year.from
+        = safeguard_case_find_months_before (self->year.to + 1, said->rolling ? 12 : said->months);
   find_population (self, said->population);
 
   return TRUE;
@@ -572,7 +574,7 @@ finish (SafeguardCaseload *self, const SafeguardCaseSaid *said, GError **error)
     return FALSE;
   if (self->rows->by != NULL)
     g_array_set_size (self->rows->groups, self->rows->ids->len);
-  safeguard_case_rows_check_whole (self->rows, said->year == NULL ? self->year.to : 0);
+  safeguard_case_rows_check_whole (self->rows, said->year == NULL && said->days.to == 0 ? self->year.to : 0);
   /* All faults are told, and the duties need the room. */
   g_clear_pointer (&self->rows->marks, g_array_unref);
   safeguard_case_rows_find_coverage (self->rows, self->year.to);

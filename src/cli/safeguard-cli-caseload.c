@@ -42,7 +42,7 @@ static const GOptionEntry option_entries[] = {
     {"activity", 0, 0, G_OPTION_ARG_NONE, &options.activity,
      "count referrals, plans and children by age and category, compared with last year", NULL},
     {"period", 0, 0, G_OPTION_ARG_STRING_ARRAY, &options.periods,
-     "the period to count: \"2024-25 Q3\", 2024-25 or rolling; repeat to compare periods",
+     "a year, quarter, month, \"6 months\" or FROM..TO; repeat to compare periods",
      "PERIOD"},
     {"rolling", 0, 0, G_OPTION_ARG_NONE, &options.rolling, "count the last 12 months", NULL},
     {"population", 0, 0, G_OPTION_ARG_STRING, &options.population,
@@ -355,5 +355,6 @@ const SafeguardCliVerb safeguard_cli_caseload = {
     = {safeguard_cli_policy_options, safeguard_cli_packs_options, safeguard_cli_json_options,
        safeguard_cli_explain_options, safeguard_cli_svg_options, safeguard_cli_year_options,
        option_entries, safeguard_cli_force_options},
+    .rejects_repeats = TRUE,
     .run = run_caseload,
 };

@@ -144,6 +144,52 @@ spell_threshold (char **words)
     }
 }
 
+/* If words[0] is the option @entry, returns its value. Otherwise returns NULL. */
+static const char *
+find_value (const GOptionEntry *entry, char **words)
+{
+  const char *word = words[0];
+  gsize length = strlen (entry->long_name);
+
+  if (g_str_has_prefix (word, "--") && strncmp (word + 2, entry->long_name, length) == 0)
+    return word[2 + length] == '=' ? word + 3 + length : word[2 + length] == '\0' ? words[1] : NULL;
+
+  return word[0] == '-' && word[1] != '\0' && word[1] == entry->short_name && word[2] == '\0'
+             ? words[1]
+             : NULL;
+}
+
+/* GOption keeps only the last value of an option, and does not report the others. */
+static gboolean
+check_repeats (SafeguardCommand *self, const GArray *entries, char **words)
+{
+  for (guint i = 0; i < entries->len; i++)
+    {
+      const GOptionEntry *entry = &g_array_index (entries, GOptionEntry, i);
+      const char *first = NULL;
+
+      if (entry->arg != G_OPTION_ARG_STRING && entry->arg != G_OPTION_ARG_FILENAME
+          && entry->arg != G_OPTION_ARG_INT)
+        continue;
+      for (char **word = words; *word != NULL && strcmp (*word, "--") != 0; word++)
+        {
+          const char *value = find_value (entry, word);
+
+          if (value != NULL && first != NULL && strcmp (value, first) != 0)
+            {
+              safeguard_command_misuse (self,
+                                        "--%s was given more than once, but it takes one value\n"
+                                        "Run a separate command for each value.",
+                                        entry->long_name);
+              return FALSE;
+            }
+          first = first != NULL ? first : value;
+        }
+    }
+
+  return TRUE;
+}
+
 gboolean
 safeguard_command_parse (SafeguardCommand *self,
                          const SafeguardCliVerb *const *verbs,
@@ -164,6 +210,8 @@ safeguard_command_parse (SafeguardCommand *self,
   spell_threshold (*words);
   if (self->verb->before_parsing != NULL)
     self->verb->before_parsing (*words);
+  if (self->verb->rejects_repeats && !check_repeats (self, entries, *words))
+    return FALSE;
   if (!g_option_context_parse_strv (context, words, &error))
     {
       refuse_options (self, verbs, entries, error);

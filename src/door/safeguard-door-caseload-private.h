@@ -3,6 +3,7 @@
 
 #include "safeguard-door-files-private.h"
 
+#include "safeguard-case-periods-private.h"
 #include "safeguard-caseload-tables-private.h"
 
 /* The keys of a caseload request. The strings are borrowed from it. */
@@ -28,11 +29,6 @@ gboolean safeguard_caseload_request_read (SafeguardCaseloadRequest *self,
                                           const SafeguardNode *root,
                                           GError **error);
 void safeguard_caseload_request_clear (SafeguardCaseloadRequest *self);
-
-typedef struct
-{
-  const char *message, *remedy;
-} SafeguardCaseloadProblem;
 
 /* Why the request cannot have a picture, or NULL if it can. */
 const SafeguardCaseloadProblem *

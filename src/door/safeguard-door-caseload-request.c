@@ -3,7 +3,6 @@
 
 #include <string.h>
 
-#include "safeguard-case-periods-private.h"
 #include "safeguard-disclosure-private.h"
 #include "safeguard-node-remedy-private.h"
 
@@ -101,10 +100,9 @@ read_measure (const SafeguardNode *node, SafeguardIssueLog *log)
 static void
 check_period (const SafeguardNode *node, SafeguardIssueLog *log)
 {
-  if (!safeguard_case_periods_understand (safeguard_node_as_text (node, log)))
-    reject (node, log, "the period is not recognised",
-            "Give a quarter such as \"2024-25 Q3\" (Q1 is April to June), a year, a date or "
-            "\"rolling\".");
+  SafeguardCaseSaid said = {NULL};
+
+  report (node, log, safeguard_case_periods_parse (safeguard_node_as_text (node, log), &said));
 }
 
 static void
@@ -127,13 +125,26 @@ read_periods (SafeguardCaseloadRequest *self, const SafeguardNode *node, Safegua
       }
 }
 
+static const char *
+read_by (const SafeguardNode *node, SafeguardIssueLog *log)
+{
+  if (node == NULL || node->kind != SAFEGUARD_NODE_LIST)
+    return safeguard_node_as_text (node, log);
+  safeguard_node_complain_with_remedy (
+      node, log, SAFEGUARD_ERROR_WRONG_TYPE,
+      "Give one column name. To combine two columns, add a column that joins them.",
+      "the measures can be broken down by only one column at a time");
+
+  return NULL;
+}
+
 static void
 read_counting (SafeguardCaseloadRequest *self, const SafeguardNode *root, SafeguardIssueLog *log)
 {
   gint64 population = 0;
 
   self->said.year = safeguard_node_as_text (safeguard_node_get (root, "year"), log);
-  self->said.by = safeguard_node_as_text (safeguard_node_get (root, "by"), log);
+  self->said.by = read_by (safeguard_node_get (root, "by"), log);
   self->said.area = safeguard_node_as_text (safeguard_node_get (root, "policy"), log);
   safeguard_node_as_day (safeguard_node_get (root, "on"), log, &self->said.today);
   self->has_at = safeguard_node_as_moment (safeguard_node_get (root, "at"), log, &self->at);
