@@ -325,10 +325,14 @@ export interface CaseloadOptions {
   measure?: string;
   /** Adds every due date for every child, as columns in `deadlines`. */
   deadlines?: boolean;
-  /** The period to use instead of `year`: a quarter such as "2024-25 Q3", a year, a date or "rolling". */
+  /** The period to use instead of `year`: such as "2024-25 Q3", "October 2025", "6 months" or "2025-06-01..2025-11-28". */
   period?: string;
   /** Counts the 12 months up to the end date. */
   rolling?: boolean;
+  /** Adds each measure and activity count by month, as `trend` and `trend_comparisons`. */
+  trend?: boolean;
+  /** With `trend`, adds a page of charts to print, as `html`. */
+  html?: boolean;
   /** The number of children who live in the area, used to calculate rates. */
   population?: number;
   /** Adds the workbook, as `workbook`. */
@@ -357,7 +361,7 @@ export interface PublishOptions extends Omit<CaseloadOptions, 'measure' | 'deadl
 }
 
 /** Options for up to 40 periods. Small numbers are suppressed across all the periods together. */
-export type OfPeriods<T> = Omit<T, 'period' | 'year'> & {period: readonly string[]};
+export type OfPeriods<T> = Omit<T, 'period' | 'year' | 'trend' | 'html'> & {period: readonly string[]};
 
 /** A notice that the pinned packs are older than the newest ones available. */
 export interface Pinned {
@@ -415,8 +419,39 @@ export interface Activity {
   }[];
 }
 
+/** One measure or activity count in one month. `status` says why a number is null. */
+export interface TrendRow {
+  type: 'measure' | 'activity';
+  id: string;
+  name: string;
+  group: string | null;
+  from: string;
+  to: string;
+  number: number | null;
+  denominator: number | null;
+  percent: number | null;
+  status: 'known' | 'none' | 'suppressed' | 'not-known';
+  /** Whether the figures cover only part of the month. */
+  in_part: boolean;
+  /** Why the month is not known. */
+  reason: string | null;
+}
+
+/** The members that the `trend` and `html` options add to an answer. */
+export interface Trend {
+  trend?: {id: string; title: string; columns: Column[]; rows: TrendRow[]};
+  /** The published figures for the authority, its region and England. Each is for a whole year. */
+  trend_comparisons?: {
+    id: string;
+    title: string;
+    columns: Column[];
+    rows: {id: string; name: string; of: string; year: string; percent: number}[];
+  };
+  html?: string;
+}
+
 /** Measures and activity that do not identify any child. A suppressed number is null. */
-export interface Published {
+export interface Published extends Trend {
   from: string;
   to: string;
   threshold: number;
@@ -661,7 +696,7 @@ export interface ReportCheck {
 }
 
 /** The overdue work in a caseload, and its performance measures. */
-export interface Caseload {
+export interface Caseload extends Trend {
   'safeguard-caseload': 1;
   from: string;
   /** The results show the position at the end of this date. */

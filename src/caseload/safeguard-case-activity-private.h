@@ -21,6 +21,7 @@ typedef struct
   gint64 last_year; /* in the same days, a year before */
   double rate;      /* per 10,000 children; else one of the two above */
   gboolean in_part; /* the files may have no more than a part of the period */
+  guint kind;       /* a SafeguardActivityKind */
 } SafeguardActivityRow;
 
 /* Of SafeguardActivityRow: each total that the files tell of, and behind it its groups; (transfer

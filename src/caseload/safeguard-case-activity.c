@@ -368,6 +368,7 @@ safeguard_activity_list (const SafeguardActivity *self, const SafeguardCaseload 
             number_of (before, cell),
             find_rate (number_of (now, cell), cell, caseload->population),
             now->covered == SAFEGUARD_COVERED_IN_PART,
+            kind,
         };
 
         if (now->covered != SAFEGUARD_COVERED_NOT && is_shown (now, before, cell))

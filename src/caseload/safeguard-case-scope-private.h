@@ -25,6 +25,7 @@ typedef struct
   SafeguardCaseYear dates; /* the part of the period to count; 0 to 0 if it is not known */
   gboolean is_expected;    /* the files are about its subject, so a reader will look for it */
   char reason[256];        /* a clause, such as "the files have no ..."; empty if it is known */
+  gboolean lacks_dates;    /* it is not known only because no file covers the period */
 } SafeguardMeasureScope;
 
 /* The scope of a measure in any period. It does not go through the children, so it is cheap. An

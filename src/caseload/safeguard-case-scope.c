@@ -346,7 +346,8 @@ safeguard_case_rows_find_scope (const SafeguardCaseRows *self,
   if (run.to == 0)
     {
       scope = make_unknown (find_missing_column (self, need, &wanted), TRUE);
-      if (scope.reason[0] == '\0')
+      scope.lacks_dates = scope.reason[0] == '\0';
+      if (scope.lacks_dates)
         add_reason (&scope, "the files do not cover", &wanted);
       return scope;
     }

@@ -159,6 +159,18 @@ add_rows (GString *csv,
 }
 
 char *
+safeguard_case_table_to_csv (const SafeguardListing *table)
+{
+  GString *csv = g_string_new (NULL);
+  g_autoptr (GArray) columns = choose_columns (table);
+
+  add_names (csv, columns, FALSE);
+  add_rows (csv, table, columns, NULL);
+
+  return g_string_free (csv, FALSE);
+}
+
+char *
 safeguard_case_periods_to_csv (const GPtrArray *periods,
                                const char *id,
                                const SafeguardCaseTableOptions *options,

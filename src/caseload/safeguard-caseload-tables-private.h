@@ -20,6 +20,8 @@ SafeguardListing *safeguard_caseload_make_table (SafeguardCaseload *self,
                                                  const char *id,
                                                  const SafeguardCaseTableOptions *options);
 
+/* (transfer full) */
+char *safeguard_case_table_to_csv (const SafeguardListing *table);
 /* The table @id of each SafeguardCaseload in @periods, as one CSV file. If @name_periods is TRUE,
  * each row starts with the dates of its period. (transfer full) */
 char *safeguard_case_periods_to_csv (const GPtrArray *periods,

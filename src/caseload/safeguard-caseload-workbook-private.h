@@ -9,8 +9,10 @@
   ", or another number that would reveal one."
 
 /* As safeguard_caseload_to_workbook(), of several periods of the same files. @befores, which may be
- * NULL, has the year before of each, or NULL for it. */
+ * NULL, has the year before of each, or NULL for it. @sheets, which may be NULL, has further
+ * tables to add, as SafeguardListing. */
 GBytes *safeguard_case_periods_to_workbook (const GPtrArray *periods,
                                             const GPtrArray *befores,
+                                            const GPtrArray *sheets,
                                             guint threshold,
                                             GError **error);

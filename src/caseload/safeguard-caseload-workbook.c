@@ -11,6 +11,7 @@
 #include "safeguard-caseload-scopes-private.h"
 #include "safeguard-issue-private.h"
 #include "safeguard-ledger-private.h"
+#include "safeguard-listing-table-private.h"
 #include "safeguard-workbook-writer-private.h"
 
 /* A caseload as a workbook: the measures, and behind each of them its children. */
@@ -573,6 +574,7 @@ write_notes (Writer *self, guint threshold)
 GBytes *
 safeguard_case_periods_to_workbook (const GPtrArray *periods,
                                     const GPtrArray *befores,
+                                    const GPtrArray *sheets,
                                     guint threshold,
                                     GError **error)
 {
@@ -580,6 +582,8 @@ safeguard_case_periods_to_workbook (const GPtrArray *periods,
 
   if (writer.book == NULL)
     return NULL;
+  for (guint i = 0; sheets != NULL && i < sheets->len; i++)
+    safeguard_listing_write_sheet (sheets->pdata[i], writer.book);
   if (threshold == 0)
     {
       write_measures (&writer);
@@ -639,5 +643,5 @@ safeguard_caseload_to_workbook (SafeguardCaseload *self,
   g_ptr_array_add (periods, self);
   g_ptr_array_add (befores, before);
 
-  return safeguard_case_periods_to_workbook (periods, befores, threshold, error);
+  return safeguard_case_periods_to_workbook (periods, befores, NULL, threshold, error);
 }

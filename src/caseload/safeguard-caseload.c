@@ -574,7 +574,8 @@ finish (SafeguardCaseload *self, const SafeguardCaseSaid *said, GError **error)
     return FALSE;
   if (self->rows->by != NULL)
     g_array_set_size (self->rows->groups, self->rows->ids->len);
-  safeguard_case_rows_check_whole (self->rows, said->year == NULL && said->days.to == 0 ? self->year.to : 0);
+  safeguard_case_rows_check_whole (self->rows,
+                                   said->year == NULL && said->days.to == 0 ? self->year.to : 0);
   /* All faults are told, and the duties need the room. */
   g_clear_pointer (&self->rows->marks, g_array_unref);
   safeguard_case_rows_find_coverage (self->rows, self->year.to);

@@ -400,6 +400,80 @@ print_period (const Printer *self)
     print_overview (self);
 }
 
+/* --- the trend */
+
+/* The narrowest that a name, a month and a published figure can be, with the space after it. */
+#define NAME_WIDTH 28
+#define MONTH_WIDTH 6
+#define PUBLISHED_WIDTH 10
+
+/* The latest months that fit on the page, but at least three. Of Shown; (transfer full) */
+static GArray *
+choose_trend_columns (const Printer *self,
+                      SafeguardTable *table,
+                      gboolean of_measures,
+                      guint *n_hidden)
+{
+  GArray *shown = g_array_new (TRUE, TRUE, sizeof (Shown));
+  guint n_columns = safeguard_table_get_n_columns (table), first = find_column (table, "month_1");
+  int published = safeguard_table_find_column (table, "published_1");
+  guint end = published >= 0 ? (guint)published : n_columns;
+  glong room = self->page->width - NAME_WIDTH
+               - (of_measures ? PUBLISHED_WIDTH * (glong)(n_columns - end) : 0);
+  guint n_months = (guint)MAX (room / MONTH_WIDTH, 3);
+
+  *n_hidden = self->view->explain ? 0 : end - first - MIN (n_months, end - first);
+  g_array_append_vals (
+      shown, (Shown[]){{"name", NULL, of_measures ? "Measure" : "Activity"}, {"group"}}, 2);
+  for (guint i = first + *n_hidden; i < n_columns; i++)
+    g_array_append_vals (shown, &(Shown){safeguard_table_get_column_id (table, i)}, 1);
+
+  return shown;
+}
+
+static void
+print_trend_rows (const Printer *self, SafeguardTable *table, gboolean of_measures)
+{
+  guint n_hidden;
+  g_autoptr (GArray) shown = choose_trend_columns (self, table, of_measures, &n_hidden);
+  g_autoptr (GArray) chosen = g_array_new (FALSE, FALSE, sizeof (guint));
+
+  for (guint i = 0; i < safeguard_table_get_n_rows (table); i++)
+    if (g_str_equal (get_text (table, i, "type"), "measure") == of_measures)
+      g_array_append_val (chosen, i);
+  print_rows (self, NULL, &(Rows){table, &g_array_index (shown, Shown, 0), chosen}, chosen->len);
+  if (n_hidden > 0 && chosen->len > 0)
+    safeguard_page_paragraph (self->page, SAFEGUARD_TONE_FAINT, "",
+                              "For the earlier months, add --csv or --output trend.html.");
+}
+
+static void
+print_trend (Printer *self)
+{
+  const SafeguardCliCaseloadView *view = self->view;
+  g_autoptr (SafeguardTable) table = make_table (self, "trend_by_month");
+  gboolean of_measures = view->measures || !view->activity;
+
+  g_clear_object (&self->notes);
+  self->notes = make_table (self, "trend_notes");
+  safeguard_page_heading (self->page, safeguard_table_get_title (table));
+  if (of_measures)
+    print_trend_rows (self, table, TRUE);
+  if (view->activity)
+    print_trend_rows (self, table, FALSE);
+  print_notes (self, "key", SAFEGUARD_TONE_PLAIN);
+  if (view->explain)
+    {
+      print_notes (self, "reason", SAFEGUARD_TONE_PLAIN);
+      print_notes (self, "method", SAFEGUARD_TONE_FAINT);
+    }
+  else if (find_note (self->notes, "reason") != NULL)
+    safeguard_page_line (self->page, SAFEGUARD_TONE_FAINT,
+                         "--explain says why a month is not known.");
+  if (of_measures)
+    print_notes (self, "source", SAFEGUARD_TONE_FAINT);
+}
+
 /* --- the files */
 
 static void
@@ -483,7 +557,9 @@ safeguard_cli_caseload_print (SafeguardResponse *response, const SafeguardCliCas
       self.period = view->n_periods > 1 ? i + 1 : 0;
       g_clear_object (&self.notes);
       self.notes = make_table (&self, "notes");
-      if (view->counted)
+      if (view->trend)
+        print_trend (&self);
+      else if (view->counted)
         print_counted (&self);
       else if (view->publish)
         print_published (&self);

@@ -10,7 +10,7 @@ SafeguardJson *safeguard_cli_caseload_begin_request (const SafeguardCommand *com
 typedef struct
 {
   guint n_periods;
-  gboolean measures, activity, overdue, counted;
+  gboolean measures, activity, trend, overdue, counted;
   gboolean publish;
   gboolean grouped; /* the request has "by" */
   gboolean explain;

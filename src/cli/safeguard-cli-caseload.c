@@ -15,6 +15,7 @@
 /* The caseload command: it turns its options into a request, then prints and saves the response. */
 
 #define PICTURE "measures.svg"
+#define TREND_PAGE "trend.html"
 #define WORKBOOK "caseload.xlsx"
 
 static struct
@@ -22,6 +23,7 @@ static struct
   gboolean ics;
   gboolean measures;
   gboolean activity;
+  gboolean trend;
   char **periods;
   gboolean rolling;
   char *population;
@@ -41,9 +43,10 @@ static const GOptionEntry option_entries[] = {
      "show the performance measures, defined as in the published statistics", NULL},
     {"activity", 0, 0, G_OPTION_ARG_NONE, &options.activity,
      "count referrals, plans and children by age and category, compared with last year", NULL},
+    {"trend", 0, 0, G_OPTION_ARG_NONE, &options.trend,
+     "show each measure by month, or each count with --activity", NULL},
     {"period", 0, 0, G_OPTION_ARG_STRING_ARRAY, &options.periods,
-     "a year, quarter, month, \"6 months\" or FROM..TO; repeat to compare periods",
-     "PERIOD"},
+     "a year, quarter, month, \"6 months\" or FROM..TO; repeat to compare periods", "PERIOD"},
     {"rolling", 0, 0, G_OPTION_ARG_NONE, &options.rolling, "count the last 12 months", NULL},
     {"population", 0, 0, G_OPTION_ARG_STRING, &options.population,
      "the area's child population, for rates (default: the published figure)", "N"},
@@ -52,7 +55,7 @@ static const GOptionEntry option_entries[] = {
     {"children", 0, 0, G_OPTION_ARG_NONE, &options.children,
      "print the duties towards each child as JSON, one child per line", NULL},
     {"csv", 0, 0, G_OPTION_ARG_NONE, &options.csv,
-     "print CSV: the list of children, or the table from --measures or --activity", NULL},
+     "print CSV: the list of children, or the table from --measures, --activity or --trend", NULL},
     {"publish", 0, 0, G_OPTION_ARG_NONE, &options.publish,
      "suppress numbers from 1 to 5 in the measures, and any numbers that would reveal them", NULL},
     {"threshold", 0, 0, G_OPTION_ARG_INT, &options.threshold,
@@ -60,13 +63,19 @@ static const GOptionEntry option_entries[] = {
     {"list", 0, 0, G_OPTION_ARG_STRING, &options.list,
      "list every child counted in a measure, the latest first", "MEASURE"},
     {"output", 'o', 0, G_OPTION_ARG_FILENAME, &options.output,
-     "also write a workbook with the measures and the children counted in each", "FILE.xlsx"},
+     "also write a workbook (.xlsx), or with --trend a page of charts (.html)", "FILE"},
     {"by", 0, 0, G_OPTION_ARG_STRING, &options.by,
-     "break the measures down by a column, such as team or ethnicity", "COLUMN"},
+     "break the measures down by one column, such as team or ethnicity", "COLUMN"},
     {NULL},
 };
 
 /* --- the request */
+
+static gboolean
+writes_page (void)
+{
+  return options.output != NULL && safeguard_cli_has_ending (options.output, ".html");
+}
 
 /* Checks the options that only choose what to print. The library checks the rest. */
 static const char *
@@ -87,12 +96,19 @@ find_clash (const SafeguardCommand *command)
            "Use --list by itself or with --csv.";
   if (options.activity
       && (options.ics || options.children
-          || (options.csv && (options.measures || options.overdue))))
+          || (options.csv && !options.trend && (options.measures || options.overdue))))
     return "--activity cannot be used with --ics or --children, or with another table in --csv\n"
            "Run a separate command for --activity.";
-  if (options.output != NULL && !safeguard_cli_has_ending (options.output, ".xlsx"))
-    return "--output can only write an Excel workbook\n"
-           "Give a file name that ends in .xlsx.";
+  if (options.trend && (options.list != NULL || options.overdue || options.ics || options.children))
+    return "--trend cannot be used with --list, --overdue, --ics or --children\n"
+           "To list the children in one month, give that month with --period instead of --trend.";
+  if (writes_page () && !options.trend)
+    return "--output can write a web page only with --trend\n"
+           "Add --trend, or give a file name that ends in .xlsx.";
+  if (options.output != NULL && !writes_page ()
+      && !safeguard_cli_has_ending (options.output, ".xlsx"))
+    return "--output can only write an Excel workbook, or a web page with --trend\n"
+           "Give a file name that ends in .xlsx or .html.";
 
   return NULL;
 }
@@ -152,6 +168,7 @@ make_request (const SafeguardCommand *command)
   else if (options.periods != NULL)
     safeguard_json_add_text (request, "period", options.periods[0]);
   safeguard_json_add_boolean (request, "rolling", options.rolling);
+  safeguard_json_add_boolean (request, "trend", options.trend);
   safeguard_json_add_text (request, "by", options.by);
   safeguard_json_add_text (request, "measure", options.list);
   if (options.population != NULL)
@@ -183,7 +200,7 @@ report_error (SafeguardCommand *command, const GError *error)
   } keys[] = {{"period", "period"},  {"population", "population"},
               {"measure", "list"},   {"threshold", "threshold"},
               {"jsonl", "children"}, {"ics", "ics"},
-              {"svg", "svg"}};
+              {"svg", "svg"},        {"trend", "trend"}};
   SafeguardIssue *issue = safeguard_error_peek_issue (error);
   const char *path = issue != NULL && g_strcmp0 (safeguard_issue_get_source (issue), "request") == 0
                          ? safeguard_issue_get_path (issue)
@@ -206,6 +223,8 @@ report_error (SafeguardCommand *command, const GError *error)
 static const char *
 choose_csv (void)
 {
+  if (options.trend)
+    return "trend.csv";
   if (options.list != NULL)
     return "counted.csv";
   if (options.activity)
@@ -268,6 +287,19 @@ add_workbook (SafeguardCliFiles *files, SafeguardResponse *response, GError **er
 }
 
 static gboolean
+add_page (SafeguardCliFiles *files, SafeguardResponse *response, GError **error)
+{
+  g_autoptr (GBytes) page = safeguard_response_make_document (response, TREND_PAGE, error);
+
+  if (page == NULL)
+    return FALSE;
+  safeguard_cli_files_add (files, options.output, page,
+                           options.publish ? SAFEGUARD_CLI_PUBLIC : SAFEGUARD_CLI_PRIVATE);
+
+  return TRUE;
+}
+
+static gboolean
 save_documents (SafeguardCommand *command, SafeguardResponse *response, GError **error)
 {
   g_autoptr (SafeguardCliFiles) files = safeguard_cli_files_new (command, NULL);
@@ -276,7 +308,8 @@ save_documents (SafeguardCommand *command, SafeguardResponse *response, GError *
   command->picture_is_public = options.by == NULL;
 
   return (command->svg == NULL || add_picture (files, response, error))
-         && (options.output == NULL || add_workbook (files, response, error))
+         && (options.output == NULL
+             || (writes_page () ? add_page : add_workbook) (files, response, error))
          && safeguard_cli_files_save (files, error);
 }
 
@@ -301,6 +334,7 @@ run_caseload (SafeguardCommand *command)
   const SafeguardCliCaseloadView view = {.n_periods = count_periods (),
                                          .measures = options.measures,
                                          .activity = options.activity,
+                                         .trend = options.trend,
                                          .overdue = options.overdue,
                                          .counted = options.list != NULL,
                                          .publish = options.publish,
@@ -345,6 +379,8 @@ const SafeguardCliVerb safeguard_cli_caseload = {
       "  safeguard caseload census.xml --measures --svg measures.svg\n"
       "  safeguard caseload census.xml --activity --period \"2023-24 Q3\" --population 62500\n"
       "  safeguard caseload census.xml --publish --period 2023-24 --period rolling --json\n"
+      "  safeguard caseload census.xml --measures --period \"October 2023\"\n"
+      "  safeguard caseload census.xml --trend --output trend.html\n"
       "  safeguard caseload census.xml --list assessments\n"
       "  safeguard caseload census.xml --output caseload.xlsx\n"
       "  safeguard caseload census.xml --overdue\n"

@@ -4,6 +4,7 @@
 #include "safeguard-door-files-private.h"
 
 #include "safeguard-case-periods-private.h"
+#include "safeguard-case-trend-private.h"
 #include "safeguard-caseload-tables-private.h"
 
 /* The keys of a caseload request. The strings are borrowed from it. */
@@ -13,6 +14,7 @@ typedef struct
   const char **periods; /* NULL if there is no "period" */
   gboolean is_list;     /* "period" is a list, so the answer has one too */
   gboolean future;      /* a period may start after "on" */
+  gboolean trend;
   SafeguardCaseTableOptions tables;
   gint64 max_rows; /* of each list of children in JSON */
   const char *child;
@@ -21,7 +23,7 @@ typedef struct
 
   /* What to add to the JSON. */
   const char *csv;
-  gboolean deadlines, workbook, svg, ics, jsonl;
+  gboolean deadlines, workbook, svg, ics, jsonl, html;
 } SafeguardCaseloadRequest;
 
 /* Checks each value, and that the keys can be used together. Clear @self even if it fails. */

@@ -13,6 +13,9 @@ static const SafeguardCaseloadProblem names_children
     = {"this output would identify children, so it cannot be published",
        "Ask for it separately from the published figures."};
 
+static const SafeguardCaseloadProblem needs_trend
+    = {"this output shows a trend", "Set 'trend' as well."};
+
 static void
 reject (const SafeguardNode *node, SafeguardIssueLog *log, const char *message, const char *remedy)
 {
@@ -239,12 +242,29 @@ read_csv (SafeguardCaseloadRequest *self, const SafeguardNode *node, SafeguardIs
   self->csv = safeguard_node_as_text (node, log);
   if (self->csv == NULL || g_strv_contains (ids, self->csv))
     return;
+  if (g_strv_contains (safeguard_trend_table_ids, self->csv))
+    {
+      report (node, log, self->trend ? NULL : &needs_trend);
+      return;
+    }
 
   g_autofree char *all = g_strjoinv (", ", (char **)ids);
 
   safeguard_node_complain_with_remedy (node, log, SAFEGUARD_ERROR_WRONG_VALUE,
                                        "Use one of the listed tables.",
                                        "the answer has no such table. The choices are: %s", all);
+}
+
+static void
+read_trend (SafeguardCaseloadRequest *self, const SafeguardNode *root, SafeguardIssueLog *log)
+{
+  self->trend = read_flag (root, "trend", log);
+  self->html = read_flag (root, "html", log);
+  if (self->trend && self->is_list)
+    reject (safeguard_node_get (root, "trend"), log, "a trend shows the months of one period",
+            "Give one period that covers all the months, such as 2024-04..2025-09.");
+  if (self->html && !self->trend)
+    report (safeguard_node_get (root, "html"), log, &needs_trend);
 }
 
 static void
@@ -276,7 +296,7 @@ read_child (SafeguardCaseloadRequest *self, const SafeguardNode *node, Safeguard
     return;
   report (node, log, safeguard_caseload_request_check_list (self));
   if (self->tables.measure != SAFEGUARD_MEASURE_N || self->csv != NULL || self->deadlines
-      || self->workbook || self->svg || self->ics || self->jsonl)
+      || self->workbook || self->svg || self->ics || self->jsonl || self->trend)
     reject (node, log, "a request about one child only returns that child's journey",
             "Ask for lists and files in a separate request.");
 }
@@ -289,6 +309,7 @@ safeguard_caseload_request_read (SafeguardCaseloadRequest *self,
   g_autoptr (SafeguardIssueLog) log = safeguard_issue_log_new (TRUE);
 
   read_counting (self, root, log);
+  read_trend (self, root, log);
   read_outputs (self, root, log);
   read_child (self, safeguard_node_get (root, "child"), log);
 

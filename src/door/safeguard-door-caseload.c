@@ -18,6 +18,7 @@
 #define PICTURE "measures.svg"
 #define CALENDAR "due.ics"
 #define CHILDREN "children.jsonl"
+#define TREND_PAGE "trend.html"
 #define CSV_ENDING ".csv"
 
 #define WORKBOOK_NOTES "workbook_notes"
@@ -26,7 +27,8 @@
 typedef struct
 {
   SafeguardCaseloadRequest request;
-  GPtrArray *periods; /* of SafeguardCaseload */
+  GPtrArray *periods;    /* of SafeguardCaseload */
+  SafeguardTrend *trend; /* NULL unless it was asked for */
 
   /* Last year's figures, once they have been needed, or the reason why there are none. */
   GPtrArray *workbook_before;
@@ -41,6 +43,7 @@ content_free (gpointer data)
   Content *self = data;
 
   safeguard_caseload_request_clear (&self->request);
+  g_clear_pointer (&self->trend, safeguard_trend_free);
   g_clear_pointer (&self->periods, g_ptr_array_unref);
   g_clear_pointer (&self->workbook_before, g_ptr_array_unref);
   g_clear_error (&self->workbook_gap);
@@ -114,6 +117,8 @@ make_table (gpointer content, const char *id, GError **error)
       look_back_for_picture (self);
       return make_document_notes (id, self->picture_gap);
     }
+  if (g_strv_contains (safeguard_trend_table_ids, id))
+    return safeguard_trend_make_table (self->trend, id);
   if (!self->request.is_list)
     return safeguard_caseload_make_table (self->periods->pdata[0], id, &self->request.tables);
 
@@ -130,6 +135,19 @@ make_table (gpointer content, const char *id, GError **error)
 
 /* --- documents */
 
+/* (transfer full) */
+static char *
+make_csv (const Content *self, const char *id)
+{
+  if (!g_strv_contains (safeguard_trend_table_ids, id))
+    return safeguard_case_periods_to_csv (self->periods, id, &self->request.tables,
+                                          self->request.is_list);
+
+  g_autoptr (SafeguardListing) table = safeguard_trend_make_table (self->trend, id);
+
+  return safeguard_case_table_to_csv (table);
+}
+
 static GBytes *
 make_document (gpointer content, const char *name, GError **error)
 {
@@ -137,10 +155,15 @@ make_document (gpointer content, const char *name, GError **error)
 
   if (g_str_equal (name, WORKBOOK))
     {
+      g_autoptr (GPtrArray) sheets
+          = self->trend != NULL ? safeguard_trend_make_sheets (self->trend) : NULL;
+
       look_back_for_workbook (self);
-      return safeguard_case_periods_to_workbook (self->periods, self->workbook_before,
+      return safeguard_case_periods_to_workbook (self->periods, self->workbook_before, sheets,
                                                  self->request.tables.threshold, error);
     }
+  if (g_str_equal (name, TREND_PAGE))
+    return safeguard_response_take_text (safeguard_trend_to_html (self->trend));
   if (g_str_equal (name, PICTURE))
     {
       look_back_for_picture (self);
@@ -150,8 +173,7 @@ make_document (gpointer content, const char *name, GError **error)
 
   g_autofree char *id = g_strndup (name, strlen (name) - strlen (CSV_ENDING));
 
-  return safeguard_response_take_text (safeguard_case_periods_to_csv (
-      self->periods, id, &self->request.tables, self->request.is_list));
+  return safeguard_response_take_text (make_csv (self, id));
 }
 
 static gboolean
@@ -232,6 +254,15 @@ list_parts (gpointer content, SafeguardResponse *response)
       list_table (self, ids[i], response);
       safeguard_response_add_document (response, name, audience);
     }
+  for (guint i = 0; request->trend && safeguard_trend_table_ids[i] != NULL; i++)
+    {
+      g_autofree char *name = g_strconcat (safeguard_trend_table_ids[i], CSV_ENDING, (char *)NULL);
+
+      safeguard_response_add_table (response, safeguard_trend_table_ids[i]);
+      safeguard_response_add_document (response, name, audience);
+    }
+  if (request->trend)
+    safeguard_response_add_document (response, TREND_PAGE, audience);
   safeguard_response_add_table (response, WORKBOOK_NOTES);
   safeguard_response_add_document (response, WORKBOOK, audience);
   if (safeguard_caseload_request_check_picture (request) == NULL)
@@ -295,10 +326,15 @@ add_documents (Content *self, SafeguardJson *json, GError **error)
 
   if (request->csv != NULL)
     {
-      g_autofree char *csv = safeguard_case_periods_to_csv (self->periods, request->csv,
-                                                            &request->tables, request->is_list);
+      g_autofree char *csv = make_csv (self, request->csv);
 
       safeguard_json_add_text (json, "csv", csv);
+    }
+  if (request->html)
+    {
+      g_autofree char *html = safeguard_trend_to_html (self->trend);
+
+      safeguard_json_add_text (json, "html", html);
     }
   if (request->svg)
     {
@@ -340,6 +376,8 @@ write_json (gpointer content, SafeguardJson *json, GError **error)
     }
   else
     write_period (self->periods->pdata[0], request, json);
+  if (self->trend != NULL)
+    safeguard_trend_write (self->trend, json);
   safeguard_json_set_name (json, "summary");
   safeguard_summary_write (summary, json);
   if (!add_documents (self, json, error))
@@ -385,6 +423,15 @@ read_files (Content *self, const SafeguardFileRequest *files, GError **error)
   for (guint i = 0; !request->future && i < self->periods->len; i++)
     if (!check_started (self->periods->pdata[i], request->said.today, files->root, error))
       return FALSE;
+  if (request->trend)
+    {
+      gboolean is_chosen
+          = request->periods != NULL || request->said.year != NULL || request->said.rolling;
+
+      self->trend = safeguard_trend_new (self->periods->pdata[0], &request->said, is_chosen,
+                                         request->tables.threshold, error);
+      return self->trend != NULL;
+    }
 
   return request->tables.threshold == 0
          || safeguard_case_periods_suppress (self->periods, request->tables.threshold, error);

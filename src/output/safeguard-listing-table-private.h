@@ -2,6 +2,7 @@
 #pragma once
 
 #include "safeguard-listing-private.h"
+#include "safeguard-workbook-writer-private.h"
 
 /* Takes @listing. Include this header before safeguard-table-private.h, if you need both.
  * (transfer full) */
@@ -10,3 +11,5 @@ SafeguardTable *safeguard_listing_into_table (SafeguardListing *listing);
 SafeguardListing *safeguard_listing_copy (const SafeguardListing *self);
 /* As safeguard_listing_write(), for a SafeguardTable. */
 void safeguard_table_write (gpointer table, SafeguardJson *json);
+/* Adds a sheet that is named after the id of the listing. */
+void safeguard_listing_write_sheet (const SafeguardListing *self, SafeguardWorkbookWriter *writer);

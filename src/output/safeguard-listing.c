@@ -445,8 +445,8 @@ find_width (const SafeguardListing *self, guint column)
 }
 
 /* A title may be too long for a sheet, or hold what somebody typed: the id names it. */
-static void
-write_sheet (const SafeguardListing *self, SafeguardWorkbookWriter *writer)
+void
+safeguard_listing_write_sheet (const SafeguardListing *self, SafeguardWorkbookWriter *writer)
 {
   g_autofree SafeguardWorkbookHeading *headings
       = g_new0 (SafeguardWorkbookHeading, self->columns->len + 1);
@@ -473,7 +473,7 @@ safeguard_listings_to_workbook (const GPtrArray *listings, GError **error)
   if (writer == NULL)
     return NULL;
   for (guint i = 0; i < listings->len; i++)
-    write_sheet (g_ptr_array_index (listings, i), writer);
+    safeguard_listing_write_sheet (g_ptr_array_index (listings, i), writer);
 
   return safeguard_workbook_writer_finish (writer, error);
 }
@@ -486,7 +486,7 @@ safeguard_listings_make_workbook (SafeguardNextListing next, gpointer data, GErr
   if (writer == NULL)
     return NULL;
   for (SafeguardListing *listing; (listing = next (data)) != NULL; safeguard_listing_free (listing))
-    write_sheet (listing, writer);
+    safeguard_listing_write_sheet (listing, writer);
 
   return safeguard_workbook_writer_finish (writer, error);
 }

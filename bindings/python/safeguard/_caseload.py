@@ -18,6 +18,9 @@ _NOT_KNOWN = {'id': TEXT, 'name': TEXT, 'reason': TEXT, 'expected': YES_NO}
 _PUBLISHED = {'id': TEXT, 'of': TEXT, 'year': TEXT, **_FIGURES}
 _ACTIVITY = {'id': TEXT, 'name': TEXT, 'by': TEXT, 'group': TEXT, 'number': WHOLE, 'last_year': WHOLE, 'change': WHOLE,
              'rate': NUMBER, 'in_part': YES_NO}
+_TREND = {'type': TEXT, 'id': TEXT, 'name': TEXT, 'group': TEXT, 'from': DAY, 'to': DAY, 'number': WHOLE,
+          'denominator': WHOLE, 'percent': NUMBER, 'status': TEXT, 'in_part': YES_NO, 'reason': TEXT}
+_COMPARISONS = {'id': TEXT, 'name': TEXT, 'of': TEXT, 'year': TEXT, 'percent': NUMBER}
 _HELD = {'days_late': WHOLE, 'team': CATEGORY, 'worker': CATEGORY}
 _DUE = {'child': CATEGORY, 'duty': CATEGORY, 'name': TEXT, 'from': DAY, 'due': DAY, **_HELD}
 _COUNTED = {'child': CATEGORY, 'in_numerator': YES_NO, 'from': DAY, 'due': DAY, 'done': DAY, **_HELD}
@@ -125,6 +128,26 @@ class Caseload(Subject):
     def activity(self) -> Table:
         """Numbers of referrals, assessments, plans and children, in total and `by` age or category."""
         return Table(_ACTIVITY, _member(self.answer, 'activity')['rows'])
+
+    def _get_trend_rows(self, name: str) -> Any:
+        """The months are not counted later, because they must be suppressed together with their totals."""
+        if name not in self.answer:
+            raise refusal('wrong-value', f"'{name}' is only available with trend=True. Read the files again with it")
+        return self.answer[name]['rows']
+
+    @property
+    def trend(self) -> Table:
+        """One row for each month of each measure and activity count. `status` says why a number is None."""
+        return Table(_TREND, self._get_trend_rows('trend'))
+
+    @property
+    def trend_comparisons(self) -> Table:
+        """The published figures for the authority, its region and England. Each is for a whole year."""
+        return Table(_COMPARISONS, self._get_trend_rows('trend_comparisons'))
+
+    def to_html(self) -> str:
+        """Returns the trend as a page to print, with a chart for each measure. It needs trend=True."""
+        return str(self._ask(html=True, rows=0)['html'])
 
     @property
     def overdue(self) -> Table:
