@@ -402,49 +402,81 @@ print_period (const Printer *self)
 
 /* --- the trend */
 
-/* The narrowest that a name, a month and a published figure can be, with the space after it. */
-#define NAME_WIDTH 28
-#define MONTH_WIDTH 6
-#define PUBLISHED_WIDTH 10
-
-/* The latest months that fit on the page, but at least three. Of Shown; (transfer full) */
-static GArray *
-choose_trend_columns (const Printer *self,
-                      SafeguardTable *table,
-                      gboolean of_measures,
-                      guint *n_hidden)
+/* The rows and columns of the table "trend_by_month" that are shown. */
+typedef struct
 {
-  GArray *shown = g_array_new (TRUE, TRUE, sizeof (Shown));
-  guint n_columns = safeguard_table_get_n_columns (table), first = find_column (table, "month_1");
-  int published = safeguard_table_find_column (table, "published_1");
-  guint end = published >= 0 ? (guint)published : n_columns;
-  glong room = self->page->width - NAME_WIDTH
-               - (of_measures ? PUBLISHED_WIDTH * (glong)(n_columns - end) : 0);
-  guint n_months = (guint)MAX (room / MONTH_WIDTH, 3);
+  SafeguardTable *table;
+  GArray *rows;
+  guint first_month, end_month;
+  gboolean england_only;
+} TrendLayout;
 
-  *n_hidden = self->view->explain ? 0 : end - first - MIN (n_months, end - first);
-  g_array_append_vals (
-      shown, (Shown[]){{"name", NULL, of_measures ? "Measure" : "Activity"}, {"group"}}, 2);
-  for (guint i = first + *n_hidden; i < n_columns; i++)
-    g_array_append_vals (shown, &(Shown){safeguard_table_get_column_id (table, i)}, 1);
+/* The widest text in a column, with the space after it. */
+static glong
+measure_column (const TrendLayout *self, guint column)
+{
+  glong width = g_utf8_strlen (safeguard_table_get_column_heading (self->table, column), -1);
+  gboolean is_empty = TRUE;
 
-  return shown;
+  for (guint i = 0; i < self->rows->len; i++)
+    {
+      guint row = g_array_index (self->rows, guint, i);
+      const char *text = safeguard_table_get_text (self->table, row, column);
+
+      width = MAX (width, text != NULL ? g_utf8_strlen (text, -1) : 0);
+      is_empty &= text == NULL && !safeguard_table_has_number (self->table, row, column);
+    }
+
+  return is_empty ? 0 : width + 2;
 }
 
-static void
+/* Leaves out comparisons and then the earliest months, until each row fits on one line. Returns
+ * TRUE if it left out anything. */
+static gboolean
+fit_trend (TrendLayout *self, glong page_width)
+{
+  const guint min_months = 3;
+  guint n_columns = safeguard_table_get_n_columns (self->table), first = self->first_month;
+  glong width = 0;
+
+  for (guint i = find_column (self->table, "name"); i < n_columns; i++)
+    width += measure_column (self, i);
+  if (width <= page_width)
+    return FALSE;
+  self->england_only = TRUE;
+  for (guint i = self->end_month; i + 1 < n_columns; i++)
+    width -= measure_column (self, i);
+  while (width > page_width && self->first_month + min_months < self->end_month)
+    width -= measure_column (self, self->first_month++);
+
+  return self->first_month > first || self->end_month + 1 < n_columns;
+}
+
+/* Returns TRUE if it left out anything. */
+static gboolean
 print_trend_rows (const Printer *self, SafeguardTable *table, gboolean of_measures)
 {
-  guint n_hidden;
-  g_autoptr (GArray) shown = choose_trend_columns (self, table, of_measures, &n_hidden);
-  g_autoptr (GArray) chosen = g_array_new (FALSE, FALSE, sizeof (guint));
+  g_autoptr (GArray) rows = g_array_new (FALSE, FALSE, sizeof (guint));
+  g_autoptr (GArray) shown = g_array_new (TRUE, TRUE, sizeof (Shown));
+  guint n_columns = safeguard_table_get_n_columns (table);
+  int published = safeguard_table_find_column (table, "published_1");
+  TrendLayout layout = {table, rows, find_column (table, "month_1"),
+                        published >= 0 ? (guint)published : n_columns};
+  const Shown names[] = {{"name", NULL, of_measures ? "Measure" : "Activity"}, {"group"}};
 
   for (guint i = 0; i < safeguard_table_get_n_rows (table); i++)
     if (g_str_equal (get_text (table, i, "type"), "measure") == of_measures)
-      g_array_append_val (chosen, i);
-  print_rows (self, NULL, &(Rows){table, &g_array_index (shown, Shown, 0), chosen}, chosen->len);
-  if (n_hidden > 0 && chosen->len > 0)
-    safeguard_page_paragraph (self->page, SAFEGUARD_TONE_FAINT, "",
-                              "For the earlier months, add --csv or --output trend.html.");
+      g_array_append_val (rows, i);
+
+  gboolean is_cut = !self->view->explain && fit_trend (&layout, self->page->width);
+
+  g_array_append_vals (shown, names, G_N_ELEMENTS (names));
+  for (guint i = layout.first_month; i < n_columns; i++)
+    if (i < layout.end_month || i + 1 == n_columns || !layout.england_only)
+      g_array_append_vals (shown, &(Shown){safeguard_table_get_column_id (table, i)}, 1);
+  print_rows (self, NULL, &(Rows){table, &g_array_index (shown, Shown, 0), rows}, rows->len);
+
+  return is_cut;
 }
 
 static void
@@ -452,24 +484,24 @@ print_trend (Printer *self)
 {
   const SafeguardCliCaseloadView *view = self->view;
   g_autoptr (SafeguardTable) table = make_table (self, "trend_by_month");
-  gboolean of_measures = view->measures || !view->activity;
+  gboolean of_measures = view->measures || !view->activity, is_cut = FALSE;
 
   g_clear_object (&self->notes);
   self->notes = make_table (self, "trend_notes");
   safeguard_page_heading (self->page, safeguard_table_get_title (table));
   if (of_measures)
-    print_trend_rows (self, table, TRUE);
+    is_cut |= print_trend_rows (self, table, TRUE);
   if (view->activity)
-    print_trend_rows (self, table, FALSE);
+    is_cut |= print_trend_rows (self, table, FALSE);
   print_notes (self, "key", SAFEGUARD_TONE_PLAIN);
   if (view->explain)
     {
       print_notes (self, "reason", SAFEGUARD_TONE_PLAIN);
       print_notes (self, "method", SAFEGUARD_TONE_FAINT);
     }
-  else if (find_note (self->notes, "reason") != NULL)
+  else if (is_cut || find_note (self->notes, "reason") != NULL)
     safeguard_page_line (self->page, SAFEGUARD_TONE_FAINT,
-                         "--explain says why a month is not known.");
+                         "--explain or --output trend.html shows every column, and explains gaps.");
   if (of_measures)
     print_notes (self, "source", SAFEGUARD_TONE_FAINT);
 }
