@@ -12,6 +12,8 @@ from ._request import Path, members, name_of, read_file, today
 
 # A DataFrame will do too.
 File = Union[Path, bytes, bytearray, memoryview, IO[bytes]]
+# The keys of a dict name the files, as those of pandas.read_excel(sheet_name=None) do.
+Files = Union[File, Iterable[File], Mapping[Any, File]]
 Self = TypeVar('Self', bound='Subject')
 
 
@@ -33,6 +35,13 @@ def check_output(path: Path, force: bool, kind: str) -> bytes:
 def _is_one(files: Any) -> bool:
     return (isinstance(files, (str, os.PathLike, bytes, bytearray, memoryview)) or hasattr(files, 'to_csv')
             or hasattr(files, 'read') or not isinstance(files, Iterable))
+
+
+def _with_keys(files: Any) -> Iterable[Tuple[str, Any]]:
+    """Each file with its key in a dict, or with '' if the files are not in a dict."""
+    if isinstance(files, Mapping):
+        return ((name_of(str(key)), file) for key, file in files.items())
+    return (('', file) for file in ([files] if _is_one(files) else files))
 
 
 def _read(file: Any, number: int) -> Tuple[str, bytes]:
@@ -63,11 +72,11 @@ class Subject:
     answered of the same files."""
     _VERB: ClassVar[str]
 
-    def __init__(self, files: Union[File, Iterable[File]], *, door: Optional[Door] = None, **keys: Any) -> None:
-        several: Any = [files] if _is_one(files) else files
+    def __init__(self, files: Files, *, door: Optional[Door] = None, **keys: Any) -> None:
         read, inputs = [], []
-        for number, file in enumerate(several, 1):
-            read.append(_read(file, number))
+        for number, (key, file) in enumerate(_with_keys(files), 1):
+            name, content = _read(file, number)
+            read.append((key or name, content))
             inputs += _paths([file])
         self._begin(read, inputs, door, keys)
 
@@ -86,7 +95,7 @@ class Subject:
         self.answer: Answer = self._ask()
 
     @classmethod
-    def read(cls: Type[Self], files: Union[File, Iterable[File]], **keys: Any) -> Self:
+    def read(cls: Type[Self], files: Files, **keys: Any) -> Self:
         """Reads the files. This is the same as calling the class."""
         return cls(files, **keys)
 

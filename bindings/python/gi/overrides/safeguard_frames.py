@@ -4,7 +4,7 @@ import datetime
 import json
 import os
 import pathlib
-from typing import Any, Callable, Iterable, List, Optional, Union
+from typing import Any, Callable, Iterable, List, Mapping, Optional, Union
 
 
 def _is_path(part: Any) -> bool:
@@ -23,9 +23,9 @@ def _parts(given: Any) -> List[Any]:
 
 
 def reader(read: Callable[..., Any], read_bytes: Callable[..., Any]) -> Callable[..., Any]:
-    """`read` for paths, tables of pandas and bytes alike, one or several."""
+    """`read` for paths, tables of pandas and bytes alike, one or several, in a list or a dict."""
     def call(paths: Union[Any, Iterable[Any]], *arguments: Any, **named: Any) -> Any:
-        parts = _parts(paths)
+        parts = _parts(paths.values() if isinstance(paths, Mapping) else paths)
         from_paths = all(map(_is_path, parts))
         content = parts if from_paths else [_content(part) for part in parts]
         one = read if from_paths else read_bytes
