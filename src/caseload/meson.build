@@ -30,6 +30,7 @@ safeguard_sources += files(
   'safeguard-case-sources.c',
   'safeguard-case-stacked.c',
   'safeguard-case-table.c',
+  'safeguard-case-unclear.c',
   'safeguard-case-unsupported.c',
   'safeguard-case-trend-page.c',
   'safeguard-case-trend-tables.c',

@@ -7,6 +7,8 @@
 
 /* Reads the answer to a yes/no @field. Returns FALSE if the text is neither yes nor no. */
 gboolean safeguard_case_code_read_yes (SafeguardCaseField field, const char *text, gboolean *yes);
+/* Whether the text only says that there is no answer. */
+gboolean safeguard_case_code_is_not_recorded (const char *text);
 /* Whether a legal status is an agreed series of short breaks. */
 gboolean safeguard_case_code_is_short_breaks (const char *text);
 /* Whether a case or care ended because the child died. */

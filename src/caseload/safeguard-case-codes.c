@@ -81,6 +81,15 @@ safeguard_case_code_read_yes (SafeguardCaseField field, const char *text, gboole
 }
 
 gboolean
+safeguard_case_code_is_not_recorded (const char *text)
+{
+  static const char *const answers[] = {"unknown", "notknown", "notrecorded", "notstated", NULL};
+  g_autofree char *bare = safeguard_case_name_strip (skip_label (text));
+
+  return g_strv_contains (answers, bare);
+}
+
+gboolean
 safeguard_case_code_is_short_breaks (const char *text)
 {
   return has_word (text, "v3") || has_word (text, "v4")

@@ -3,6 +3,7 @@
 
 #include <string.h>
 
+#include "safeguard-case-unclear-private.h"
 #include "safeguard-ledger-private.h"
 
 /* What is counted over many children, once each has been judged. */
@@ -17,6 +18,8 @@ typedef struct
   guint *n_untold;
   gboolean reviews_are_untold; /* of the row that is counted */
   SafeguardMeasureScope scopes[SAFEGUARD_MEASURE_N];
+  const SafeguardCaseRows *all;
+  gboolean is_unclear; /* the answer in the row that is counted could not be read */
 } Counter;
 
 static const SafeguardCaseDuty *
@@ -77,7 +80,9 @@ count_referral (Counter *self, const SafeguardCaseRow *referral)
   gboolean again = FALSE, within_less = FALSE;
   guint n_known = 0;
 
-  if (is_in_scope (self, SAFEGUARD_MEASURE_NO_FURTHER_ACTION, referral->from))
+  if (is_in_scope (self, SAFEGUARD_MEASURE_NO_FURTHER_ACTION, referral->from) && self->is_unclear)
+    leave_out (self, SAFEGUARD_MEASURE_NO_FURTHER_ACTION);
+  else if (is_in_scope (self, SAFEGUARD_MEASURE_NO_FURTHER_ACTION, referral->from))
     count_one (self, SAFEGUARD_MEASURE_NO_FURTHER_ACTION,
                (referral->says & SAFEGUARD_CASE_NO_FURTHER_ACTION) != 0, SAFEGUARD_CASE_LIMIT_N,
                referral->from, 0);
@@ -262,7 +267,8 @@ leave_out_untold (Counter *self, guint first)
     {
       const SafeguardCaseDuty *duty = duty_at (self, i - 1);
 
-      if (self->reach[duty->kind] == 0 || duty->due < self->reach[duty->kind]
+      if ((!self->is_unclear
+           && (self->reach[duty->kind] == 0 || duty->due < self->reach[duty->kind]))
           || (duty->state != SAFEGUARD_CASE_STATE_RUNNING
               && duty->state != SAFEGUARD_CASE_STATE_OVERDUE))
         continue;
@@ -278,6 +284,9 @@ static void
 count (const SafeguardCaseRow *row, guint first, gpointer data)
 {
   Counter *self = data;
+
+  self->is_unclear = safeguard_case_rows_is_unclear (self->all, row);
+
   gboolean judged = leave_out_untold (self, first);
 
   switch ((SafeguardCaseKind)row->kind)
@@ -457,6 +466,7 @@ safeguard_case_rows_judge (SafeguardCaseRows *self,
   guint n_untold[SAFEGUARD_CASE_DUTY_N] = {0}, n_lost[SAFEGUARD_CASE_LOST_WHOLLY + 1] = {0};
 
   counter.n_untold = n_untold;
+  counter.all = self;
   for (guint i = 0; i < SAFEGUARD_MEASURE_N; i++)
     counter.scopes[i] = safeguard_case_rows_find_scope (self, (SafeguardMeasureKind)i, year);
   counter.judge.has_reviews_of_years

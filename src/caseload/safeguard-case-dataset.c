@@ -208,6 +208,7 @@ static void
 set_value (SafeguardCaseFrame *frame, SafeguardCaseField field, SafeguardDayNumber value)
 {
   frame->has |= SAFEGUARD_CASE_BIT (field);
+  frame->unread &= ~SAFEGUARD_CASE_BIT (field);
   frame->days[field] = value;
 }
 

@@ -55,6 +55,7 @@ struct _SafeguardCaseRows
 {
   SafeguardCaseDataset
       *dataset;             /* tables of the Standard Safeguarding Dataset, until they are read */
+  GHashTable *unclear;      /* see safeguard-case-unclear-private.h; or NULL */
   gboolean has_every_visit; /* to looked-after children, not only the latest */
   GStringChunk *texts;
   GHashTable *places;           /* id -> place + 1 */
@@ -232,7 +233,8 @@ const char *safeguard_case_rows_get_unknown (const SafeguardCaseRows *self,
 
 typedef struct
 {
-  guint64 has; /* a bit for each field that is there, though it may be empty */
+  guint64 has;    /* a bit for each field that is there, though it may be empty */
+  guint64 unread; /* and for each yes/no answer that could not be read */
   SafeguardDayNumber days[SAFEGUARD_CASE_N_FIELDS]; /* or a count, or a yes */
   char codes[2][4];                                 /* why an episode of care began and ended */
 } SafeguardCaseFrame;

@@ -5,6 +5,7 @@
 
 #include "safeguard-case-codes-private.h"
 #include "safeguard-case-overlaps-private.h"
+#include "safeguard-case-unclear-private.h"
 #include "safeguard-cell-private.h"
 #include "safeguard-error-private.h"
 #include "safeguard-issue-private.h"
@@ -62,6 +63,7 @@ safeguard_case_rows_free (SafeguardCaseRows *self)
     return;
 
   g_clear_pointer (&self->dataset, safeguard_case_dataset_free);
+  g_clear_pointer (&self->unclear, g_hash_table_unref);
   g_hash_table_unref (self->places);
   g_ptr_array_unref (self->ids);
   g_array_unref (self->children);
@@ -118,7 +120,7 @@ safeguard_case_rows_go_on (SafeguardCaseRows *self, gsize read, GError **error)
 void
 safeguard_case_frame_clear (SafeguardCaseFrame *self)
 {
-  self->has = 0;
+  self->has = self->unread = 0;
 }
 
 gboolean
@@ -145,16 +147,24 @@ safeguard_case_frame_set (SafeguardCaseFrame *self,
     case SAFEGUARD_CASE_SAYS_YES_OR_NO:
       known = safeguard_case_code_read_yes (field, text, &yes);
       *value = yes ? 1 : 0;
+      self->unread |= known ? 0 : SAFEGUARD_CASE_BIT (field);
       return known;
     case SAFEGUARD_CASE_SAYS_COUNT:
-      return safeguard_cell_read_count (text, length, 1000, value);
+      known = safeguard_cell_read_count (text, length, 1000, value);
+      /* A number that cannot be read is not 0. */
+      if (!known)
+        self->has &= ~SAFEGUARD_CASE_BIT (field);
+      return known;
     case SAFEGUARD_CASE_SAYS_TEXT:
     default:
       if (field == SAFEGUARD_CASE_FIELD_EXPECTED_BIRTH)
         *value = 1;
       if (field == SAFEGUARD_CASE_FIELD_INITIAL_CATEGORY
           || field == SAFEGUARD_CASE_FIELD_LATEST_CATEGORY)
-        *value = safeguard_case_category_read (text);
+        {
+          *value = safeguard_case_category_read (text);
+          return *value != 0 || safeguard_case_code_is_not_recorded (text);
+        }
       if (field == SAFEGUARD_CASE_FIELD_LEGAL_STATUS)
         *value = safeguard_case_code_is_short_breaks (text) ? 1 : 0;
       if (field == SAFEGUARD_CASE_FIELD_ENDED_WITH
@@ -390,6 +400,7 @@ safeguard_case_rows_add_frame (SafeguardCaseRows *self,
         }
       complete (&row, frame);
       g_array_append_val (self->rows, row);
+      safeguard_case_rows_note_unclear (self, &row, frame);
       if (row.kind == SAFEGUARD_CASE_PLAN)
         safeguard_case_rows_take_categories (self, frame);
       if (self->spot.row != 0 || may_overlap (&row))

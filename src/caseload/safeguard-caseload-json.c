@@ -83,7 +83,7 @@ write_file (gpointer item, SafeguardJson *builder)
   safeguard_json_add_text (builder, "kind", file->kind);
   safeguard_json_add_integer (builder, "children", file->n_children);
   if (file->not_read != NULL)
-    safeguard_json_add_text (builder, "not-read", file->not_read);
+    safeguard_json_add_text (builder, "not_read", file->not_read);
   if (file->ignored != NULL)
     safeguard_json_add_texts (builder, "ignored", (const char *const *)file->ignored);
   safeguard_json_set_name (builder, "columns");

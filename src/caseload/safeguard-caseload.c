@@ -3,6 +3,7 @@
 
 #include <string.h>
 
+#include "safeguard-case-unclear-private.h"
 #include "safeguard-case-unsupported-private.h"
 #include "safeguard-catalogue-private.h"
 #include "safeguard-error-private.h"
@@ -569,6 +570,7 @@ finish (SafeguardCaseload *self, const SafeguardCaseSaid *said, GError **error)
   if (!safeguard_case_rows_read_dataset (self->rows, error)
       || !safeguard_case_rows_check_supported (self->rows, error))
     return FALSE;
+  safeguard_case_rows_settle_unclear (self->rows);
   safeguard_case_rows_end_children (self->rows);
   if (!safeguard_case_rows_check_by (self->rows, error) || !settle (self, said, error))
     return FALSE;

@@ -28,6 +28,21 @@ class FramesTest(unittest.TestCase):
                 pandas.testing.assert_frame_equal(caseload.to_pandas(), expected)
                 pandas.testing.assert_frame_equal(caseload.deadlines().to_pandas(), expected, check_categorical=False)
 
+    def test_a_dict_of_frames(self):
+        referrals = pandas.DataFrame({'cine_person_id': [1, 2], 'cine_referral_id': [11, 12],
+                                      'cine_referral_date': pandas.to_datetime(['2024-01-08 09:30', '2024-01-08']),
+                                      'cine_referral_nfa': [False, False], 'cine_close_date': [pandas.NaT, 'soon']})
+        assessments = pandas.DataFrame({'cina_referral_id': [11.0, 12.0],
+                                        'cina_assessment_start_date': pandas.to_datetime(['2024-01-08'] * 2),
+                                        'cina_assessment_auth_date': pandas.to_datetime(['2024-02-01', None])})
+        frames = {'Assessments': assessments, 2024: referrals}
+        caseload = safeguard.Caseload(frames, year='2023-24')
+        self.assertEqual([(row['child'], row['state']) for row in caseload.deadlines()],
+                         [('1', 'met'), ('2', 'overdue')])
+        self.assertEqual([file['name'] for file in caseload.answer['files']], ['2024', 'Assessments'])
+        self.assertEqual([(fault['file'], fault['row']) for fault in caseload.faults], [('2024', 3)])
+        pandas.testing.assert_frame_equal(caseload.to_pandas(), Safeguard.Caseload.read(frames, '2023-24').to_pandas())
+
 
 if __name__ == '__main__':
     unittest.main()
