@@ -19,10 +19,25 @@ static const char *const alike[][5] = {
     {"disability", "disabilities", "disabled", "childdisability", NULL},
 };
 
+/* Elements of a census that only contain other elements. They are not suggested. */
+static const char *const containers[] = {"Message",
+                                         "Header",
+                                         "CollectionDetails",
+                                         "Source",
+                                         "Children",
+                                         "ChildIdentifiers",
+                                         "ChildCharacteristics",
+                                         "Assessments",
+                                         "CINPlanDates",
+                                         "Section47",
+                                         "ChildProtectionPlans",
+                                         "Reviews",
+                                         NULL};
+
 /* More than any file has; of others none is proposed. */
 #define MAX_NAMES 1000
 /* The most names that an error lists. */
-#define MAX_LISTED 40
+#define MAX_LISTED 60
 
 static gboolean
 is_alike (const char *one, const char *other)
@@ -86,11 +101,9 @@ safeguard_case_rows_check_by (const SafeguardCaseRows *self, GError **error)
 
   g_autoptr (GPtrArray) names = g_ptr_array_new ();
 
-  /* Columns such as Team or Ethnicity are more useful than dates, so they come first. */
-  for (guint known = 0; known < 2; known++)
-    for (guint i = 0; i < self->names->len; i++)
-      if ((safeguard_case_field_find (self->names->pdata[i]) != SAFEGUARD_CASE_N_FIELDS) == known)
-        g_ptr_array_add (names, self->names->pdata[i]);
+  for (guint i = 0; i < self->names->len; i++)
+    if (!g_strv_contains (containers, self->names->pdata[i]))
+      g_ptr_array_add (names, self->names->pdata[i]);
 
   g_autofree char *remedy = names->len > 0 ? suggest_columns (names) : NULL;
 

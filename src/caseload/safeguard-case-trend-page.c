@@ -21,7 +21,7 @@
 
 static const char style[]
     = "<style>\n"
-      "figure{margin:0 0 1.2em}h3{font-size:1.05em;margin:.9em 0 .2em}\n"
+      "h1{font-size:1.35em}figure{margin:0 0 1.2em}h3{font-size:1.05em;margin:.9em 0 .2em}\n"
       ".chart{min-width:38rem}.chart>svg{display:block;width:100%}\n"
       ".chart table{table-layout:fixed;font-size:.85em}\n"
       ".chart th,.chart td{text-align:center;padding:.1em 0}\n"
@@ -135,7 +135,8 @@ draw_background (const Chart *self)
       draw_level (self, get_comparison (self, i), get_stroke (self, i));
 }
 
-/* The line breaks at a gap. Part of a month has a hollow point. */
+/* The line breaks at a gap. Part of a month has a hollow point, and the line leaves it out,
+ * because a count for fewer days would look like a fall. */
 static void
 draw_values (const Chart *self)
 {
@@ -146,16 +147,18 @@ draw_values (const Chart *self)
   for (guint month = self->first; month < self->end; month++)
     {
       double value = safeguard_trend_series_get_value (self->series, month);
+      gboolean in_part = self->series->points[month].in_part;
 
       if (!isnan (value))
         {
+          follows = follows && !in_part;
           g_string_append_printf (line, "%c%ld %ld", follows ? 'L' : 'M', find_x (self, month),
                                   find_y (self, value));
           g_string_append_printf (points, "<circle cx=\"%ld\" cy=\"%ld\" r=\"4\" fill=\"%s\"/>",
                                   find_x (self, month), find_y (self, value),
-                                  self->series->points[month].in_part ? "#FFF" : "#1F3864");
+                                  in_part ? "#FFF" : "#1F3864");
         }
-      follows = !isnan (value);
+      follows = !isnan (value) && !in_part;
     }
   g_string_append_printf (
       self->page, "<g stroke=\"#1F3864\" stroke-width=\"2\"><path d=\"%s\" fill=\"none\"/>%s</g>\n",
@@ -239,15 +242,15 @@ add_comparisons (const Chart *self)
         continue;
 
       g_autofree char *name = safeguard_published_to_name (self->trend->comparisons->pdata[i]);
-      g_autofree char *percent
-          = safeguard_listing_say_number (get_comparison (self, i), SAFEGUARD_COLUMN_PERCENT);
+      long tenths = lround (10 * get_comparison (self, i));
 
       g_string_append_printf (self->page,
                               "<span><svg width=\"30\" height=\"8\" viewBox=\"0 0 30 8\" "
                               "aria-hidden=\"true\"><path d=\"M0 4H30\" %s/></svg> ",
                               get_stroke (self, i));
       safeguard_markup_add_text (self->page, name);
-      g_string_append_printf (self->page, ", whole year: %s</span> ", percent);
+      g_string_append_printf (self->page, ", whole year: %ld.%ld%%</span> ", tenths / 10,
+                              tenths % 10);
     }
   g_string_append (self->page, "</p>\n");
 }

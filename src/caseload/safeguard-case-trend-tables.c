@@ -267,8 +267,8 @@ add_reasons (const SafeguardTrend *self, SafeguardListing *notes)
         const char *reason = series->points[month].reason;
 
         if (reason != NULL && g_hash_table_add (seen, (gpointer)reason))
-          safeguard_caseload_add_note (notes, "reason",
-                                       g_strdup_printf ("Not known where %s.", reason));
+          safeguard_caseload_add_note (
+              notes, "reason", g_strdup_printf ("Some months are not known, because %s.", reason));
       }
 }
 

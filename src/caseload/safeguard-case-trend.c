@@ -13,7 +13,7 @@
 #define DEFAULT_MONTHS 12
 #define MAX_GROUPS 200
 
-#define NOT_COVERED "the files do not cover this month"
+#define NOT_COVERED "the files do not cover that time"
 #define TOO_LOW "the files do not cover the previous 12 months, so the figure would be too low"
 
 /* Every possible series, before the empty ones are left out. */
@@ -255,7 +255,7 @@ remove_doubtful_zeros (Builder *self, SafeguardActivityKind kind, gboolean from_
                                         &g_array_index (months, SafeguardCaseYear, i))
                  == SAFEGUARD_COVERED_SURELY)
         return;
-      *point = make_gap ("the files have too few dates to show that they cover this month");
+      *point = make_gap ("the files have too few dates to show that they cover that time");
     }
 }
 
@@ -288,18 +288,17 @@ find_reason (Builder *self,
 static gboolean
 is_missed (const GPtrArray *periods, SafeguardMeasureKind kind)
 {
-  gboolean is_expected = FALSE;
-
-  for (guint i = 1; i < periods->len && !safeguard_measure_entries[kind].is_reading; i++)
+  if (safeguard_measure_entries[kind].is_reading)
+    return FALSE;
+  for (guint i = 1; i < periods->len; i++)
     {
       SafeguardMeasureScope scope = safeguard_caseload_find_scope (periods->pdata[i], kind);
 
-      if (scope.status != SAFEGUARD_SCOPE_NOT_KNOWN)
+      if (scope.status != SAFEGUARD_SCOPE_NOT_KNOWN || !scope.is_expected)
         return FALSE;
-      is_expected |= scope.is_expected;
     }
 
-  return is_expected;
+  return TRUE;
 }
 
 /* Decides what a month without figures means, and removes figures that cannot be relied on. */

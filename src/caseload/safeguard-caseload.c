@@ -16,6 +16,7 @@
 #include "safeguard-policy-private.h"
 #include "safeguard-workbook-private.h"
 #include "safeguard-issue-private.h"
+#include "safeguard-issue-remedy-private.h"
 
 /**
  * SafeguardCaseload:
@@ -349,7 +350,18 @@ find_rules (SafeguardCaseload *self,
   self->authority = area != NULL ? safeguard_published_find_authority (area) : NULL;
   if (self->authority == NULL)
     self->authority = g_strdup (area != NULL ? area : "england");
-  self->rules = safeguard_case_rules_new (safeguard_policy_peek_timescales (policy), error);
+
+  g_autoptr (GError) cause = NULL;
+  g_autofree char *date = safeguard_day_number_to_text (self->year.to);
+
+  self->rules = safeguard_case_rules_new (safeguard_policy_peek_timescales (policy), &cause);
+  if (g_error_matches (cause, SAFEGUARD_ERROR, SAFEGUARD_ERROR_UNKNOWN_TIMESCALE))
+    safeguard_error_set_with_remedy (
+        error, SAFEGUARD_ERROR_UNKNOWN_TIMESCALE, NULL,
+        "Choose a later period. If you meant a month, write its name, such as \"October 2025\".",
+        "the rules in force on %s do not have all the timescales that a caseload needs", date);
+  else if (cause != NULL)
+    g_propagate_error (error, g_steal_pointer (&cause));
 
   return self->rules != NULL;
 }

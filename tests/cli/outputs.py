@@ -26,6 +26,9 @@ DECEMBER = ('--at', '2026-12-16'), ('--at', '2026-12-17')
 KINDS = {
     'caseload workbook': Kind(('caseload', 'children.csv', '--output'), 'out/a.xlsx', *YEARS, 0o600),
     'published workbook': Kind(('caseload', 'children.csv', '--publish', '--output'), 'out/a.xlsx', *YEARS, 0o644),
+    'trend page': Kind(('caseload', 'children.csv', '--trend', '--output'), 'out/a.html', *YEARS, 0o600),
+    'published trend page': Kind(('caseload', 'children.csv', '--trend', '--publish', '--output'), 'out/a.html', *YEARS,
+                                 0o644),
     'caseload picture': Kind(('caseload', 'children.csv', '--svg'), 'out/a.svg', *YEARS, 0o644),
     'incident picture': Kind(('incident', '-p', 'stockport', 'incident.json', '--svg'), 'out/a.svg',
                              ('--at', '2019-10-11'), ('--at', '2019-10-18'), 0o600),

@@ -230,6 +230,20 @@ class CaseloadTest(Case):
         self.assertEqual((caseload.first_day, caseload.last_day), (date(2023, 10, 1), date(2023, 12, 31)))
         self.assertEqual(safeguard.Caseload(CENSUS, population=20000).activity[0]['rate'], 5)
 
+    def test_trend(self):
+        caseload = safeguard.Caseload(CENSUS, trend=True)
+        months = [row for row in caseload.trend if row['id'] == 'referrals']
+        self.assertEqual((len(months), months[-1]['to']), (12, caseload.last_day))
+        self.assertEqual(sum(row['number'] or 0 for row in months), caseload.activity[0]['number'])
+        self.assertIn('England', {row['of'] for row in caseload.trend_comparisons})
+        self.assertIn('<svg', caseload.to_html())
+        for code, ask in (('wrong-value', lambda: safeguard.Caseload(CENSUS).trend),
+                          ('wrong-value', lambda: safeguard.Caseload(CENSUS).to_html()),
+                          ('wrong-type', lambda: safeguard.Caseload(CENSUS, by=['Ethnicity', 'Sex']))):
+            with self.assertRaises(safeguard.Error) as caught:
+                ask()
+            self.assertEqual(caught.exception.code, code)
+
     def test_several_periods(self):
         periods = ['2023-24', '2023-24 Q4']
         caseload = safeguard.Caseload(LIST, period=periods)
