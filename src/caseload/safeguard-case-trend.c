@@ -6,6 +6,7 @@
 #include "safeguard-case-periods-private.h"
 #include "safeguard-caseload-publish-private.h"
 #include "safeguard-issue-remedy-private.h"
+#include "safeguard-ledger-private.h"
 
 /* Counts a trend. Each month is evaluated as a period of its own, from rows that are already in
  * memory, so it has the same figures as a request for that month. */
@@ -57,7 +58,7 @@ safeguard_trend_series_get_comparison (const SafeguardTrendSeries *self,
   const SafeguardTally *tally = &published->tally;
 
   if (!safeguard_trend_series_is_measure (self) || self->group != NULL
-      || tally->denominators[self->kind] == 0)
+      || published == self->withheld || tally->denominators[self->kind] == 0)
     return NAN;
 
   return 100.0 * tally->numerators[self->kind] / tally->denominators[self->kind];
@@ -375,14 +376,46 @@ list_comparisons (const SafeguardCaseload *whole)
 {
   GPtrArray *comparisons = g_ptr_array_new ();
 
-  for (guint i = 0; i < whole->published->len; i++)
+  for (guint i = SAFEGUARD_COMPARED_N; i > 0; i--)
     {
-      if (i + 1 == whole->published->len && whole->region != NULL)
-        g_ptr_array_add (comparisons, whole->region);
-      g_ptr_array_add (comparisons, whole->published->pdata[i]);
+      const SafeguardPublished *figures = safeguard_caseload_get_comparison (whole, i - 1);
+
+      if (figures != NULL)
+        g_ptr_array_add (comparisons, (gpointer)figures);
     }
 
   return comparisons;
+}
+
+/* The authority's yearly figure is another total of its months. It is safe only if the whole period
+ * may be published beside it, and the trend has no earlier month from that year. */
+static void
+withhold_authority (SafeguardTrend *self)
+{
+  const SafeguardPublished *authority
+      = safeguard_caseload_get_comparison (self->whole, SAFEGUARD_COMPARED_AUTHORITY);
+
+  if (authority == NULL)
+    return;
+
+  g_autoptr (GArray) rows = safeguard_caseload_list_published (self->whole, self->threshold);
+  SafeguardDayNumber from = g_array_index (self->months, SafeguardCaseYear, 0).from;
+  gboolean adds_months
+      = from != self->whole->year.from && from <= safeguard_financial_year_end (authority->year);
+  gboolean is_safe[SAFEGUARD_MEASURE_N + 1] = {FALSE};
+
+  for (guint i = 0; i < rows->len && !adds_months; i++)
+    {
+      const SafeguardPublishedMeasure *row = &g_array_index (rows, SafeguardPublishedMeasure, i);
+
+      is_safe[row->kind] |= row->comparisons[SAFEGUARD_COMPARED_AUTHORITY] != NULL;
+    }
+  for (guint i = 0; i < self->series->len; i++)
+    {
+      SafeguardTrendSeries *series = self->series->pdata[i];
+
+      series->withheld = is_safe[series->kind] ? NULL : authority;
+    }
 }
 
 SafeguardTrend *
@@ -416,6 +449,8 @@ safeguard_trend_new (SafeguardCaseload *whole,
       || (threshold > 0 && !safeguard_case_periods_suppress (periods, threshold, error)))
     return NULL;
   build_series (self, periods);
+  if (threshold > 0)
+    withhold_authority (self);
 
   return g_steal_pointer (&self);
 }

@@ -126,7 +126,8 @@ class Trend(Case):
 
     def test_a_short_list_has_no_zeros_outside_its_dates(self):
         answer = self.answer(self.referrals(['2023-07-03', '2023-09-04']), '--trend', '--year', '2023-24')
-        self.assertEqual([row['number'] for row in find_series(answer, 'referrals')], [None] * 3 + [1, 0, 1] + [None] * 6)
+        self.assertEqual([row['number'] for row in find_series(answer, 'referrals')],
+                         [None] * 3 + [1, 0, 1] + [None] * 6)
         self.assertEqual([row['status'] for row in find_series(answer, 'referrals-no-further-action')],
                          ['not-known'] * 3 + ['known', 'none', 'known'] + ['not-known'] * 6)
 
@@ -159,6 +160,14 @@ class Trend(Case):
                          ['*' if row['status'] == 'suppressed' and row['number'] is None
                           else '' if row['number'] is None else str(row['number']) for row in answer['trend']['rows']])
 
+    def test_the_authority_is_not_published_beside_part_of_its_year(self):
+        path = self.daily('2023-04-01', 366)
+        for arguments, shown in (((), True), (('--publish',), False)):
+            rows = self.answer(path, '--trend', '-p', 'leeds', '--period', '2023-04..2024-02',
+                               *arguments)['trend_comparisons']['rows']
+            self.assertEqual({row['of'] for row in rows} - {'Yorkshire and The Humber'},
+                             {'England', 'Leeds'} if shown else {'England'})
+
     def test_the_page(self):
         page = self.folder / 'trend.html'
         text = self.ask(self.daily('2023-06-01', 168, team='<b>&'), '--trend', '--by', 'Team', '--policy', 'leeds',
@@ -176,7 +185,8 @@ class Trend(Case):
 
     def test_the_workbook(self):
         path = self.folder / 'trend.xlsx'
-        done = subprocess.run([COMMAND, 'caseload', self.census(), '--trend', '-o', path], capture_output=True, text=True)
+        done = subprocess.run([COMMAND, 'caseload', self.census(), '--trend', '-o', path], capture_output=True,
+                              text=True)
         if 'libxlsxwriter' in done.stderr:
             self.skipTest('built without workbooks')
         with zipfile.ZipFile(path) as book:
