@@ -808,7 +808,8 @@ read_file (SafeguardCaseRows *self,
              && safeguard_extract_read_on (extract, error);
       before = read;
     }
-  safeguard_case_rows_end_file (self, has_events (columns) ? columns->year : 0, is_return (self));
+  safeguard_case_rows_end_file (self, has_events (columns) ? columns->year : 0,
+                                columns->dataset == NULL && is_return (self));
 
   return good;
 }

@@ -263,6 +263,22 @@ refuse_year (const SafeguardCaseRows *rows, GError **error)
   safeguard_error_set_issue (error, issue);
 }
 
+/* The Standard Safeguarding Dataset also has episodes of care, but it is exported on any date. */
+static gboolean
+has_return_of_care (const SafeguardCaseRows *rows)
+{
+  for (guint i = 0; rows->care_year != 0 && i < rows->files->len; i++)
+    {
+      const SafeguardCaseFile *file = g_ptr_array_index (rows->files, i);
+
+      if (file->is_return
+          && (file->fields & SAFEGUARD_CASE_BIT (SAFEGUARD_CASE_FIELD_CARE_EPISODE)) != 0)
+        return TRUE;
+    }
+
+  return FALSE;
+}
+
 static gboolean
 find_year (SafeguardCaseload *self, const char *said, GError **error)
 {
@@ -287,7 +303,7 @@ find_year (SafeguardCaseload *self, const char *said, GError **error)
       /* A list says how things stood when it was drawn; a return, at the end of its year, unless it
        * ends before March. */
       if (slack != 0
-          && (self->rows->care_year == 0
+          && (!has_return_of_care (self->rows)
               || day + MAX (slack, 31) <= safeguard_financial_year_end (year)))
         period.to = MIN (day, safeguard_financial_year_end (year));
     }

@@ -108,6 +108,10 @@ class DatasetTest(unittest.TestCase):
         rows = csv.reader(output(files, *YEAR, '--overdue', '--csv').splitlines())
         self.assertLess({'North', 'Worker One'}, set(next(row for row in rows if row[0] == 'B')))
 
+    def test_an_export_in_march_ends_on_its_last_date(self):
+        visits = 'clav_cla_id,clav_cla_visit_date\n' + ''.join(f'50,2024-03-{day:02}\n' for day in range(1, 19))
+        self.assertEqual(answer({**DATASET, 'cla_visits.csv': visits})['to'], '2024-03-18')
+
     def test_short_breaks(self):
         files = {**DATASET, 'legal.csv': 'lega_person_id,lega_legal_status,lega_legal_status_start_date,'
                                          'lega_legal_status_end_date\nC,V4,2023-10-02,NULL\n'}
