@@ -149,7 +149,9 @@ find_category (const Counter *self, const SafeguardCaseRow *plan, SafeguardActiv
 static void
 count_plan (Counter *self, const SafeguardCaseRow *plan)
 {
-  const SafeguardDayNumber days[] = {plan->from, plan->to, plan->to == 0 ? self->period.to : 0};
+  const SafeguardDayNumber days[]
+      = {plan->from, (plan->says & SAFEGUARD_CASE_LOST) == 0 ? plan->to : 0,
+         plan->to == 0 ? self->period.to : 0};
 
   for (guint i = 0; i < G_N_ELEMENTS (days); i++)
     {
@@ -223,7 +225,7 @@ count_child (Counter *self)
     {
       const SafeguardCaseRow *row = &g_array_index (self->rows, SafeguardCaseRow, i);
 
-      if (row->kind == SAFEGUARD_CASE_REFERRAL)
+      if (safeguard_case_row_is_referral (row))
         count_on (self, SAFEGUARD_ACTIVITY_REFERRALS, row->from);
       else if (row->kind == SAFEGUARD_CASE_ASSESSMENT)
         count_on (self, SAFEGUARD_ACTIVITY_ASSESSMENTS, row->to);

@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "safeguard-case-unclear-private.h"
+#include "safeguard-case-gaps-private.h"
 #include "safeguard-ledger-private.h"
 
 /* What is counted over many children, once each has been judged. */
@@ -91,7 +92,9 @@ count_referral (Counter *self, const SafeguardCaseRow *referral)
   SAFEGUARD_FOREACH_CASE_ROW (earlier, self->judge.rows, SAFEGUARD_CASE_REFERRAL)
   {
     SafeguardDayNumber year_on
-        = earlier->from < referral->from ? safeguard_case_add_months (earlier->from, 12) : 0;
+        = earlier->from < referral->from && safeguard_case_row_is_referral (earlier)
+              ? safeguard_case_add_months (earlier->from, 12)
+              : 0;
 
     again |= year_on >= referral->from;
     within_less |= year_on > referral->from;
@@ -292,7 +295,8 @@ count (const SafeguardCaseRow *row, guint first, gpointer data)
   switch ((SafeguardCaseKind)row->kind)
     {
     case SAFEGUARD_CASE_REFERRAL:
-      count_referral (self, row);
+      if (safeguard_case_row_is_referral (row))
+        count_referral (self, row);
       /* An assessment that should have followed. */
       if (judged && duty_at (self, first)->state == SAFEGUARD_CASE_STATE_OVERDUE)
         leave_out (self, SAFEGUARD_MEASURE_ASSESSMENTS_IN_TIME);
@@ -464,6 +468,7 @@ safeguard_case_rows_judge (SafeguardCaseRows *self,
   };
   SafeguardDayNumber reach[SAFEGUARD_CASE_DUTY_N];
   guint n_untold[SAFEGUARD_CASE_DUTY_N] = {0}, n_lost[SAFEGUARD_CASE_LOST_WHOLLY + 1] = {0};
+  guint n_gaps[SAFEGUARD_CASE_GAP_N] = {0};
 
   counter.n_untold = n_untold;
   counter.all = self;
@@ -483,6 +488,7 @@ safeguard_case_rows_judge (SafeguardCaseRows *self,
       memcpy (counter.reach, reach, sizeof reach);
       safeguard_case_rows_find_hidden (self, rows, year->to, counter.reach);
       n_lost[safeguard_case_rows_gather (self, child, rows, year->to)]++;
+      safeguard_case_count_gaps (rows, year, n_gaps);
       counter.judge.child = child;
       counter.tally
           = &g_array_index (tallies, SafeguardTally, group_of != NULL ? group_of[child] : 0);
@@ -494,5 +500,6 @@ safeguard_case_rows_judge (SafeguardCaseRows *self,
     return;
   self->n_lost = n_lost[SAFEGUARD_CASE_LOST_WHOLLY];
   self->n_partly_lost = n_lost[SAFEGUARD_CASE_LOST_PARTLY];
+  memcpy (self->n_gaps, n_gaps, sizeof n_gaps);
   memcpy (self->n_untold, n_untold, sizeof n_untold);
 }

@@ -53,6 +53,18 @@ typedef struct
   SafeguardCaseYear likely, sure;
 } SafeguardCaseCover;
 
+/* Why a referral or enquiry could not be checked. */
+typedef enum
+{
+  SAFEGUARD_CASE_GAP_ASSESSMENT,      /* it may have been assessed before the files start */
+  SAFEGUARD_CASE_GAP_REFERRAL,        /* a case is open, but no file has its referral */
+  SAFEGUARD_CASE_GAP_EARLIER_CASE,    /* its case has closed, but no file says when */
+  SAFEGUARD_CASE_GAP_CONFERENCE_DATE, /* only the start of a plan shows the conference */
+  SAFEGUARD_CASE_GAP_PLAN_STATUS,     /* the child's plan may have ended */
+  SAFEGUARD_CASE_GAP_REPEAT,          /* it may be a re-referral */
+  SAFEGUARD_CASE_GAP_N,
+} SafeguardCaseGap;
+
 /* Works out what each file covers. Call it once, after all the files are read. @as_at is the date
  * of the results, which may be the date of the export. */
 void safeguard_case_rows_find_coverage (SafeguardCaseRows *self, SafeguardDayNumber as_at);

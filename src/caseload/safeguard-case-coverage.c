@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "safeguard-case-sources-private.h"
 
+#include "safeguard-case-gaps-private.h"
 #include "safeguard-ledger-private.h"
 
 /* The dates for which each file has every event of a kind. A file also has older dates, from
@@ -159,24 +160,211 @@ cover_return (const SafeguardCaseRows *rows, const SafeguardCaseFile *file)
   return (SafeguardCaseCover){{year.from, MAX (year.to, rows->year_end)}, {0, 0}};
 }
 
+/* --- the lists of Annex A */
+
+/* Six weeks with this many different dates show how busy a list is. */
+#define RECENT_DAYS 42
+#define MIN_RECENT_DATES 8
+
+static gboolean
+is_annex_a (const SafeguardCaseFile *file)
+{
+  return safeguard_case_file_get_source (file)->reach == SAFEGUARD_CASE_REACH_MONTHS;
+}
+
+static SafeguardDayNumber
+subtract_months (SafeguardDayNumber day, guint months)
+{
+  g_autoptr (GDate) date = safeguard_day_number_to_date (day);
+
+  g_date_subtract_months (date, months);
+
+  return safeguard_day_number_from_date (date);
+}
+
+/* Sets the list's last date. It is older if it was busy, and then stops well before other files. */
+static void
+date_list (const SafeguardCaseRows *rows, SafeguardCaseFile *file, const Export *export)
+{
+  g_autoptr (GArray) days = g_array_new (FALSE, FALSE, sizeof (SafeguardDayNumber));
+  guint n_recent = 0;
+
+  for (guint i = file->first_row; i < file->end_row; i++)
+    {
+      const SafeguardCaseRow *row = &g_array_index (rows->rows, SafeguardCaseRow, i);
+
+      if (row->from != 0 && row->from <= export->earliest)
+        g_array_append_val (days, row->from);
+      if (row->to != 0 && row->to <= export->earliest)
+        g_array_append_val (days, row->to);
+    }
+  if (days->len == 0)
+    return;
+  safeguard_case_sort_days (days);
+
+  const SafeguardDayNumber *day = &g_array_index (days, SafeguardDayNumber, 0);
+
+  file->last_day = day[days->len - 1];
+  for (guint i = days->len; i > 0 && day[i - 1] + RECENT_DAYS > file->last_day; i--)
+    n_recent += i == days->len || day[i - 1] != day[i] ? 1 : 0;
+  file->is_older = n_recent >= MIN_RECENT_DATES
+                   && file->last_day + WEEK + GAPS * RECENT_DAYS / n_recent < export->earliest;
+}
+
+/* Two copies of a list may be from different dates, or for different teams. Only the first kind
+ * shares children, unless they are further apart than the list reaches. */
+static gboolean
+is_replaced_by (const SafeguardCaseRows *rows,
+                const SafeguardCaseFile *file,
+                const SafeguardCaseFile *other)
+{
+  if (other->source != file->source || file->last_day == 0
+      || file->last_day + 3 * WEEK > other->last_day)
+    return FALSE;
+  if (safeguard_case_add_months (file->last_day, safeguard_case_file_get_source (file)->months)
+      < other->last_day)
+    return TRUE;
+
+  g_autofree guint8 *is_listed = g_new0 (guint8, rows->ids->len);
+
+  for (guint i = file->first_row; i < file->end_row; i++)
+    is_listed[g_array_index (rows->rows, SafeguardCaseRow, i).child] = TRUE;
+  for (guint i = other->first_row; i < other->end_row; i++)
+    if (is_listed[g_array_index (rows->rows, SafeguardCaseRow, i).child])
+      return TRUE;
+
+  return FALSE;
+}
+
+/* The date that the latest lists count back from. It is @as_at if their dates allow that. A list
+ * of referrals cannot be from more than six months after its first referral. */
+static SafeguardDayNumber
+find_export_date (const SafeguardCaseRows *rows, const Export *export, SafeguardDayNumber as_at)
+{
+  SafeguardDayNumber date = as_at <= export->latest ? as_at : export->earliest;
+
+  for (guint i = 0; i < rows->files->len; i++)
+    {
+      const SafeguardCaseFile *file = rows->files->pdata[i];
+      SafeguardDayNumber first = date;
+
+      if (file->source != SAFEGUARD_CASE_SOURCE_LIST_3 || file->is_older)
+        continue;
+      for (guint j = file->first_row; j < file->end_row; j++)
+        first = MIN (first, g_array_index (rows->rows, SafeguardCaseRow, j).from);
+      if (first != 0)
+        date = MIN (
+            date, safeguard_case_add_months (first, safeguard_case_file_get_source (file)->months));
+    }
+
+  return MAX (date, export->earliest);
+}
+
+/* The earliest date that shows how far back a list reaches. G_MAXUINT32 if it has none. */
+static SafeguardDayNumber
+find_first_date (const SafeguardCaseRows *rows,
+                 const SafeguardCaseFile *file,
+                 SafeguardCaseEvent event)
+{
+  SafeguardDayNumber first = G_MAXUINT32;
+
+  for (guint i = file->first_row; i < file->end_row; i++)
+    {
+      const SafeguardCaseRow *row = &g_array_index (rows->rows, SafeguardCaseRow, i);
+      SafeguardDayNumber day = (file->fields & events[event].ends) != 0 ? row->to : row->from;
+
+      /* An enquiry with no outcome may be in the list only because it is still open. */
+      if (row->kind == SAFEGUARD_CASE_ENQUIRY && row->to == 0
+          && (row->says & SAFEGUARD_CASE_NOT_REQUIRED) == 0)
+        continue;
+      if (is_kind (row, events[event].kind) && day != 0)
+        first = MIN (first, day);
+    }
+
+  return first;
+}
+
+/* A list covers the months that Ofsted asks for. Councils often run the same report for longer, so
+ * it covers more if many of its dates are earlier, or less if a busy list starts later. */
+static SafeguardCaseCover
+cover_annex_a (const SafeguardCaseRows *rows,
+               const SafeguardCaseFile *file,
+               SafeguardCaseEvent event,
+               const Export *export,
+               SafeguardDayNumber export_date)
+{
+  SafeguardCaseCover cover = cover_list (rows, file, event, export);
+  SafeguardDayNumber date = file->is_older ? file->last_day : export_date;
+
+  if (cover.likely.to == 0)
+    return cover;
+
+  SafeguardDayNumber from = subtract_months (date, safeguard_case_file_get_source (file)->months);
+  SafeguardDayNumber first = find_first_date (rows, file, event);
+  gboolean is_busy = cover.sure.to != 0;
+
+  if (is_busy && (cover.sure.from + 2 * MONTH < from || cover.likely.from > from))
+    from = cover.likely.from > from ? cover.likely.from : cover.sure.from;
+  else if (first < from && (!is_busy || first + 2 * MONTH >= from))
+    from = first;
+  cover.likely = (SafeguardCaseYear){from, file->is_older ? date : export->latest};
+  if (is_busy)
+    cover.sure = (SafeguardCaseYear){from, MIN (MAX (cover.sure.to, date), cover.likely.to)};
+
+  return cover;
+}
+
+static void
+date_lists (SafeguardCaseRows *self, const Export *export)
+{
+  for (guint i = 0; i < self->files->len; i++)
+    if (is_annex_a (self->files->pdata[i]))
+      date_list (self, self->files->pdata[i], export);
+  for (guint i = 0; i < self->files->len; i++)
+    {
+      SafeguardCaseFile *file = self->files->pdata[i];
+
+      for (guint j = 0; !self->mixed && !file->is_older && j < self->files->len; j++)
+        file->is_older = is_replaced_by (self, file, self->files->pdata[j]);
+    }
+}
+
 void
 safeguard_case_rows_find_coverage (SafeguardCaseRows *self, SafeguardDayNumber as_at)
 {
   Export export = {0, 0};
 
+  self->fields = 0;
   for (guint i = 0; i < self->files->len; i++)
     {
       SafeguardCaseFile *file = self->files->pdata[i];
-      gboolean is_yearly
-          = safeguard_case_file_get_source (file)->reach == SAFEGUARD_CASE_REACH_YEAR;
 
-      if (!is_yearly && export.earliest == 0)
+      if (!safeguard_case_file_is_empty (file))
+        self->fields |= file->fields;
+      if (safeguard_case_file_get_source (file)->reach != SAFEGUARD_CASE_REACH_YEAR
+          && export.earliest == 0)
         export = find_export (self);
-      for (guint event = 0; event < SAFEGUARD_CASE_EVENT_N; event++)
-        if (has_columns (file, event))
-          file->covers[event]
-              = is_yearly ? cover_return (self, file) : cover_list (self, file, event, &export);
+      safeguard_case_rows_share_out_counts (self, file);
     }
+  date_lists (self, &export);
+
+  SafeguardDayNumber export_date = find_export_date (self, &export, as_at);
+
+  for (guint i = 0; i < self->files->len; i++)
+    for (guint event = 0; event < SAFEGUARD_CASE_EVENT_N; event++)
+      {
+        SafeguardCaseFile *file = self->files->pdata[i];
+
+        if (!has_columns (file, event))
+          continue;
+        if (safeguard_case_file_get_source (file)->reach == SAFEGUARD_CASE_REACH_YEAR)
+          file->covers[event] = cover_return (self, file);
+        else if (is_annex_a (file))
+          file->covers[event] = cover_annex_a (self, file, event, &export, export_date);
+        else
+          file->covers[event] = cover_list (self, file, event, &export);
+      }
+  safeguard_case_rows_find_dropped (self);
 }
 
 /* --- all the files together */

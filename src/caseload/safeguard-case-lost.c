@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "safeguard-case-count-private.h"
 
+#include "safeguard-case-gaps-private.h"
 #include "safeguard-case-gather-private.h"
 #include "safeguard-case-overlaps-private.h"
 #include "safeguard-ledger-private.h"
@@ -94,8 +95,14 @@ safeguard_case_rows_gather (const SafeguardCaseRows *self,
     safeguard_case_end (rows, known->death, FALSE);
   if (adult != 0 && adult <= until)
     safeguard_case_end (rows, adult, FALSE);
-  if ((in_need || is_lost (known->told, self->care_year, until)) && has_open (rows, !in_need)
-      && safeguard_case_end (rows, safeguard_financial_year_end (known->told), !in_need))
+
+  gboolean is_gone
+      = (in_need || is_lost (known->told, self->care_year, until)) && has_open (rows, !in_need)
+        && safeguard_case_end (rows, safeguard_financial_year_end (known->told), !in_need);
+
+  lost |= safeguard_case_rows_end_dropped (self, rows, until);
+  safeguard_case_rows_mark_gaps (self, rows, until);
+  if (is_gone)
     return SAFEGUARD_CASE_LOST_WHOLLY;
 
   return lost ? SAFEGUARD_CASE_LOST_PARTLY : SAFEGUARD_CASE_LOST_NOTHING;

@@ -82,6 +82,8 @@ struct _SafeguardCaseRows
   guint n_lost;                /* children who are in an earlier return alone, with a case open */
   guint n_partly_lost;         /* others, of whom something open is in an earlier return alone */
   guint n_untold[SAFEGUARD_CASE_DUTY_N]; /* duties of which no file tells up to the last day */
+  guint n_gaps[SAFEGUARD_CASE_GAP_N];
+  GHashTable *dropped; /* see safeguard-case-dropped.c; NULL if no file replaces another */
   guint return_years[SAFEGUARD_CASE_MAX_RETURNS]; /* by their numbers */
   guint
       kind_years[SAFEGUARD_CASE_VISIT + 1]; /* the latest of a file that has a place for the kind */
@@ -123,6 +125,8 @@ typedef struct
   gboolean says_year; /* else that is the year of its days */
   gboolean is_return; /* of a year, to the Department; else a list, as of the day it was drawn */
   SafeguardCaseSource source;
+  SafeguardDayNumber last_day; /* the latest date in an Annex A list */
+  gboolean is_older;           /* that list was exported well before the latest files */
   SafeguardCaseCover covers[SAFEGUARD_CASE_EVENT_N];
 } SafeguardCaseFile;
 
@@ -205,8 +209,8 @@ void safeguard_case_sort_days (GArray *days);
 /* The last on which something happened, but for what was mistyped; 0: there is none. @slack: the
  * files were drawn within so many days of it; 0: they have too few days to show when. */
 SafeguardDayNumber safeguard_case_rows_find_last_day (const SafeguardCaseRows *self, guint *slack);
-/* For each kind of duty the last day of which the files that have it tell, if others tell of days
- * well after that, up to @until; else 0. */
+/* For each kind of duty, the last date that its files cover if that is well before @until.
+ * Otherwise 0. */
 void safeguard_case_rows_find_reach (const SafeguardCaseRows *self,
                                      SafeguardDayNumber until,
                                      SafeguardDayNumber reach[SAFEGUARD_CASE_DUTY_N]);

@@ -74,6 +74,7 @@ safeguard_case_rows_free (SafeguardCaseRows *self)
   g_hash_table_unref (self->categories);
   g_array_unref (self->groups);
   g_hash_table_unref (self->lives);
+  g_clear_pointer (&self->dropped, g_hash_table_unref);
   g_ptr_array_unref (self->broken);
   g_ptr_array_unref (self->names);
   g_clear_pointer (&self->marks, g_array_unref);

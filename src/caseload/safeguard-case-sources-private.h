@@ -28,5 +28,7 @@ typedef struct
 } SafeguardCaseSourceEntry;
 
 const SafeguardCaseSourceEntry *safeguard_case_file_get_source (const SafeguardCaseFile *self);
+/* Whether it has headings for events, but no rows. Such a file covers nothing. */
+gboolean safeguard_case_file_is_empty (const SafeguardCaseFile *self);
 /* Sets the file's source from its headings, unless its reader has already set it. */
 void safeguard_case_file_identify (SafeguardCaseFile *self);

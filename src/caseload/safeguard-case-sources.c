@@ -17,6 +17,18 @@ safeguard_case_file_get_source (const SafeguardCaseFile *self)
   return &sources[self->source];
 }
 
+gboolean
+safeguard_case_file_is_empty (const SafeguardCaseFile *self)
+{
+  if (self->n_children > 0 || self->end_row > self->first_row || self->says_year)
+    return FALSE;
+  for (guint i = 0; i < SAFEGUARD_CASE_N_FIELDS; i++)
+    if ((self->fields & SAFEGUARD_CASE_BIT (i)) != 0 && safeguard_case_field_is_event (i))
+      return TRUE;
+
+  return FALSE;
+}
+
 static gboolean
 has_heading (const SafeguardCaseFile *self, const char *start)
 {

@@ -217,6 +217,8 @@ safeguard_case_rows_find_last_day (const SafeguardCaseRows *self, guint *slack)
 
 /* Fewer rows of a return may be of any year. */
 #define ROWS_OF_A_YEAR 10
+/* Even a busy list may be exported this many days after its last date. */
+#define MIN_SLACK 15
 
 void
 safeguard_case_rows_find_reach (const SafeguardCaseRows *self,
@@ -231,13 +233,13 @@ safeguard_case_rows_find_reach (const SafeguardCaseRows *self,
       [SAFEGUARD_CASE_DUTY_CARE_REVIEW] = BIT (CARE_REVIEW) | BIT (LATEST_CARE_REVIEW),
       [SAFEGUARD_CASE_DUTY_CARE_VISIT] = BIT (LATEST_VISIT),
   };
-  gboolean has_return = FALSE;
+  gboolean has_list = FALSE;
   guint slack = 0;
-  SafeguardDayNumber lists, newest, at_most[SAFEGUARD_CASE_DUTY_N] = {0};
+  SafeguardDayNumber lists, at_most[SAFEGUARD_CASE_DUTY_N] = {0};
 
   for (guint i = 0; i < self->files->len; i++)
-    has_return |= ((SafeguardCaseFile *)self->files->pdata[i])->is_return;
-  newest = lists = has_return ? find_last_day (self, TRUE, &slack) : 0;
+    has_list |= !((SafeguardCaseFile *)self->files->pdata[i])->is_return;
+  lists = has_list ? find_last_day (self, TRUE, &slack) : 0;
   for (guint j = 0; j < SAFEGUARD_CASE_DUTY_N; j++)
     reach[j] = 0;
   for (guint i = 0; i < self->files->len; i++)
@@ -250,15 +252,22 @@ safeguard_case_rows_find_reach (const SafeguardCaseRows *self,
                              ? slack != 0
                              : file->says_year || file->end_row - file->first_row >= ROWS_OF_A_YEAR;
 
-      newest = MAX (newest, end);
+      if (safeguard_case_file_is_empty (file))
+        continue;
+      if (file->is_older)
+        end = file->last_day;
+
+      SafeguardDayNumber latest
+          = file->is_return || file->is_older ? end : end + MAX (slack, MIN_SLACK);
+
       for (guint j = 0; j < SAFEGUARD_CASE_DUTY_N; j++)
         if ((file->fields & places[j]) != 0)
           {
             reach[j] = MAX (reach[j], end);
-            at_most[j] = MAX (at_most[j], !is_sure ? until : file->is_return ? end : end + slack);
+            at_most[j] = MAX (at_most[j], is_sure || file->is_older ? latest : until);
           }
     }
   for (guint j = 0; j < SAFEGUARD_CASE_DUTY_N; j++)
-    if (at_most[j] >= MIN (newest, until))
+    if (at_most[j] >= until)
       reach[j] = 0;
 }

@@ -182,7 +182,8 @@ find_untold (const SafeguardCaseload *self,
 {
   gboolean is_reviewed = FALSE;
 
-  cut[SAFEGUARD_CASE_DUTY_ASSESSMENT] |= has_lost (rows, SAFEGUARD_CASE_ASSESSMENT);
+  cut[SAFEGUARD_CASE_DUTY_ASSESSMENT]
+      |= has_lost (rows, SAFEGUARD_CASE_ASSESSMENT) || has_lost (rows, SAFEGUARD_CASE_REFERRAL);
   cut[SAFEGUARD_CASE_DUTY_CONFERENCE] |= has_lost (rows, SAFEGUARD_CASE_ENQUIRY);
   for (guint i = 0; i < self->duties->len; i++)
     {

@@ -5,6 +5,7 @@
 
 #include "safeguard-case-unclear-private.h"
 #include "safeguard-case-unsupported-private.h"
+#include "safeguard-case-gaps-private.h"
 #include "safeguard-catalogue-private.h"
 #include "safeguard-error-private.h"
 #include "safeguard-extract-private.h"
@@ -507,6 +508,7 @@ safeguard_caseload_list_uncovered (const SafeguardCaseload *self)
   if (all->denominators[SAFEGUARD_MEASURE_RE_REFERRALS] > 0
       && again.status == SAFEGUARD_SCOPE_TOO_LOW)
     g_ptr_array_add (unknown, name_earlier_referrals (again.dates.from));
+  safeguard_case_rows_list_limits (self->rows, &self->year, unknown);
   if (self->rows->since > self->year.from)
     {
       g_autofree char *day = safeguard_day_number_to_text (self->rows->since);
@@ -521,7 +523,7 @@ safeguard_caseload_list_uncovered (const SafeguardCaseload *self)
       g_ptr_array_add (
           unknown,
           g_strdup_printf (
-              "work done after %s (so many duties that appear overdue may have been completed)",
+              "work done after %s (so duties that were overdue then may have been completed)",
               day));
     }
 
@@ -533,17 +535,18 @@ safeguard_caseload_list_unknown (const SafeguardCaseload *self)
 {
   GPtrArray *unknown = safeguard_caseload_list_uncovered (self);
 
+  safeguard_case_rows_list_gaps (self->rows, self->duties, unknown);
   if (self->rows->n_lost > 0)
     g_ptr_array_add (unknown,
                      g_strdup_printf ("the outcome for %u %s found only in an earlier return",
                                       self->rows->n_lost,
                                       self->rows->n_lost == 1 ? "child" : "children"));
   if (self->rows->n_partly_lost > 0)
-    g_ptr_array_add (
-        unknown,
-        g_strdup_printf (
-            "the outcome of open work with %u %s that is recorded only in an earlier return",
-            self->rows->n_partly_lost, self->rows->n_partly_lost == 1 ? "child" : "children"));
+    g_ptr_array_add (unknown,
+                     g_strdup_printf ("the outcome of open work with %u %s that is recorded only "
+                                      "in an earlier return or list",
+                                      self->rows->n_partly_lost,
+                                      self->rows->n_partly_lost == 1 ? "child" : "children"));
   for (guint i = 0; i < SAFEGUARD_CASE_DUTY_N; i++)
     if (self->rows->n_untold[i] > 0)
       {

@@ -330,7 +330,9 @@ static void
 judge_referral (SafeguardCaseJudge *judge, const SafeguardCaseRow *referral)
 {
   SafeguardDayNumber since = judge->since != 0 ? judge->since : judge->year->from;
-  gboolean is_told = referral->from >= since || (referral->says & SAFEGUARD_CASE_NOT_ASSESSED) != 0;
+  const guint8 unknown = SAFEGUARD_CASE_LOST | SAFEGUARD_CASE_NOT_A_REFERRAL;
+  gboolean is_told = (referral->from >= since && (referral->says & unknown) == 0)
+                     || (referral->says & SAFEGUARD_CASE_NOT_ASSESSED) != 0;
 
   if (is_told && referral->from <= judge->year->to && referral->to == 0
       && (referral->says & SAFEGUARD_CASE_NO_FURTHER_ACTION) == 0

@@ -144,7 +144,19 @@ number_referrals (GArray *rows)
       row_at (rows, i)->episode = ++last;
 }
 
-/* The latest before it. */
+/* A referral with no further action closes on the day that it is made. */
+static gboolean
+closed_before (const SafeguardCaseRow *referral, SafeguardDayNumber day)
+{
+  if (referral->strand != 0)
+    return FALSE;
+  if (referral->to != 0)
+    return referral->to < day;
+
+  return (referral->says & SAFEGUARD_CASE_NO_FURTHER_ACTION) != 0 && referral->from < day;
+}
+
+/* The latest that was open on @day. */
 static guint16
 find_referral (GArray *rows, SafeguardDayNumber day)
 {
@@ -152,7 +164,8 @@ find_referral (GArray *rows, SafeguardDayNumber day)
   SafeguardDayNumber latest = 0;
 
   for (guint i = 0; i < rows->len && row_at (rows, i)->kind == SAFEGUARD_CASE_REFERRAL; i++)
-    if (row_at (rows, i)->from <= day && row_at (rows, i)->from >= latest)
+    if (row_at (rows, i)->from <= day && row_at (rows, i)->from >= latest
+        && !closed_before (row_at (rows, i), day))
       {
         latest = row_at (rows, i)->from;
         episode = row_at (rows, i)->episode;
@@ -167,6 +180,23 @@ follows_referral (SafeguardCaseKind kind)
   return kind == SAFEGUARD_CASE_ASSESSMENT || kind == SAFEGUARD_CASE_NEED_PLAN
          || kind == SAFEGUARD_CASE_ENQUIRY || kind == SAFEGUARD_CASE_MOVED_IN
          || kind == SAFEGUARD_CASE_PLAN;
+}
+
+/* Work that is recorded under such a referral contradicts it, and must still be checked. */
+static void
+close_without_action (GArray *rows)
+{
+  for (guint i = 0; i < rows->len && row_at (rows, i)->kind == SAFEGUARD_CASE_REFERRAL; i++)
+    {
+      SafeguardCaseRow *referral = row_at (rows, i);
+      gboolean closes = referral->to == 0 && closed_before (referral, referral->from + 1);
+
+      for (guint j = i + 1; closes && j < rows->len; j++)
+        closes = !follows_referral (row_at (rows, j)->kind)
+                 || row_at (rows, j)->episode != referral->episode;
+      if (closes)
+        referral->to = referral->from;
+    }
 }
 
 static int
@@ -189,6 +219,7 @@ safeguard_case_gather (GArray *rows, SafeguardDayNumber until)
   safeguard_case_find_copies (rows);
   safeguard_case_find_starts (rows);
   sort (rows, compare_things);
+  safeguard_case_mark_earlier_cases (rows);
   merge_alike (rows);
   join_episodes (rows);
   sort (rows, compare_things);
@@ -203,6 +234,7 @@ safeguard_case_gather (GArray *rows, SafeguardDayNumber until)
       if (row->episode == 0 && follows_referral (row->kind))
         row->episode = find_referral (rows, row->from);
     }
+  close_without_action (rows);
   safeguard_case_join_conferences (rows);
   sort (rows, compare_episodes);
 }

@@ -23,3 +23,6 @@ gboolean safeguard_case_row_outlasts (const SafeguardCaseRow *row, SafeguardDayN
 /* Ends on @day what is still open then, of all kinds or of care alone. FALSE if something
  * outlasts it: then the day is wrong, and everything goes on. */
 gboolean safeguard_case_end (GArray *rows, SafeguardDayNumber day, gboolean care);
+/* Marks the open referrals that a later case has replaced. Call it on sorted rows, before those
+ * with the same date are merged. */
+void safeguard_case_mark_earlier_cases (GArray *rows);

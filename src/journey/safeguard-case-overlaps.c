@@ -119,6 +119,7 @@ join_case (GArray *rows, SafeguardCaseRow *row)
 
   SAFEGUARD_FOREACH_CASE_ROW (other, rows, SAFEGUARD_CASE_REFERRAL)
   if (other != row && (other->says & SAFEGUARD_CASE_LATEST) == 0 && other->from <= row->from
+      && (other->says & SAFEGUARD_CASE_NO_FURTHER_ACTION) == 0
       && (other->to == 0 || other->to >= row->from) && (open == NULL || other->from >= open->from))
     open = (SafeguardCaseRow *)other;
   row->says &= (guint8)~SAFEGUARD_CASE_LATEST;
@@ -128,9 +129,27 @@ join_case (GArray *rows, SafeguardCaseRow *row)
       row->kind = GONE;
       return;
     }
+  row->says |= SAFEGUARD_CASE_NOT_A_REFERRAL;
   SAFEGUARD_FOREACH_CASE_ROW (assessment, rows, SAFEGUARD_CASE_ASSESSMENT)
   if (assessment->from <= from && assessment->from + DAYS_TO_A_PLAN >= from)
     row->from = MIN (row->from, assessment->from);
+}
+
+/* A list of children in need has only the latest case. If that started with a referral, the child's
+ * earlier cases have closed. */
+void
+safeguard_case_mark_earlier_cases (GArray *rows)
+{
+  SafeguardDayNumber start = 0;
+
+  for (guint i = 0; i < rows->len && row_at (rows, i)->kind == SAFEGUARD_CASE_REFERRAL; i++)
+    if (i > 0 && row_at (rows, i)->from == row_at (rows, i - 1)->from
+        && row_at (rows, i)->strand == 0
+        && ((row_at (rows, i)->says ^ row_at (rows, i - 1)->says) & SAFEGUARD_CASE_LATEST) != 0)
+      start = row_at (rows, i)->from;
+  for (guint i = 0; i < rows->len && row_at (rows, i)->kind == SAFEGUARD_CASE_REFERRAL; i++)
+    if (row_at (rows, i)->from < start && row_at (rows, i)->to == 0)
+      row_at (rows, i)->says |= SAFEGUARD_CASE_CLOSED_LATER;
 }
 
 /* One period of care ends where the next begins; one whose start no file has is the one that is

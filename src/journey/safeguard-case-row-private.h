@@ -33,10 +33,18 @@ enum
   /* Of a referral: its assessment has a place in the same row, and that is empty. */
   SAFEGUARD_CASE_NOT_ASSESSED = 1 << 3,
   SAFEGUARD_CASE_ENDS_CARE = 1 << 4,
-  SAFEGUARD_CASE_MOVES = 1 << 5, /* to another placement */
-  SAFEGUARD_CASE_LOST = 1 << 5,  /* of an assessment or an enquiry: no file tells how it went on */
+  SAFEGUARD_CASE_MOVES = 1 << 5,        /* to another placement */
+  SAFEGUARD_CASE_LOST = 1 << 5,         /* of any other row: no file shows its outcome */
   SAFEGUARD_CASE_COUNTED = 1 << 6,      /* how many came before is known */
   SAFEGUARD_CASE_VISITS_KNOWN = 1 << 7, /* of care: the file has a column for the latest visit */
+  /* Of a referral: it is the start of a case in a list of children in need. */
+  SAFEGUARD_CASE_NOT_A_REFERRAL = 1 << 1,
+  /* Of a referral or its enquiry: a later case shows that this one has closed. */
+  SAFEGUARD_CASE_CLOSED_LATER = 1 << 4,
+  /* Of a referral: the files have the number of earlier referrals only for a later one. */
+  SAFEGUARD_CASE_MAY_BE_REPEAT = 1 << 7,
+  SAFEGUARD_CASE_LED_TO_PLAN = 1 << 3,   /* of an enquiry with no conference date */
+  SAFEGUARD_CASE_MAY_HAVE_PLAN = 1 << 7, /* of an enquiry: an earlier plan may have ended */
 };
 
 typedef struct
@@ -49,6 +57,12 @@ typedef struct
   guint16 earlier;             /* how many of its kind came before */
   guint16 strand; /* which plan, or period of care, of several at once; 0: the days alone say */
 } SafeguardCaseRow;
+
+static inline gboolean
+safeguard_case_row_is_referral (const SafeguardCaseRow *row)
+{
+  return row->kind == SAFEGUARD_CASE_REFERRAL && (row->says & SAFEGUARD_CASE_NOT_A_REFERRAL) == 0;
+}
 
 /* What is recorded of a child at all. Of what is not, nobody is late. */
 typedef enum
