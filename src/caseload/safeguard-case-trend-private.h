@@ -25,10 +25,9 @@ typedef struct
 typedef struct
 {
   const char *id, *name;
-  const char *group;                  /* NULL for all children */
-  SafeguardMeasureKind kind;          /* SAFEGUARD_MEASURE_N for an activity count */
-  const SafeguardPublished *withheld; /* a comparison that could reveal a suppressed number */
-  SafeguardTrendPoint points[];       /* one for each month */
+  const char *group;            /* NULL for all children */
+  SafeguardMeasureKind kind;    /* SAFEGUARD_MEASURE_N for an activity count */
+  SafeguardTrendPoint points[]; /* one for each month */
 } SafeguardTrendSeries;
 
 typedef struct

@@ -6,7 +6,6 @@
 #include "safeguard-case-periods-private.h"
 #include "safeguard-caseload-publish-private.h"
 #include "safeguard-issue-remedy-private.h"
-#include "safeguard-ledger-private.h"
 
 /* Counts a trend. Each month is evaluated as a period of its own, from rows that are already in
  * memory, so it has the same figures as a request for that month. */
@@ -58,7 +57,7 @@ safeguard_trend_series_get_comparison (const SafeguardTrendSeries *self,
   const SafeguardTally *tally = &published->tally;
 
   if (!safeguard_trend_series_is_measure (self) || self->group != NULL
-      || published == self->withheld || tally->denominators[self->kind] == 0)
+      || tally->denominators[self->kind] == 0)
     return NAN;
 
   return 100.0 * tally->numerators[self->kind] / tally->denominators[self->kind];
@@ -370,9 +369,10 @@ build_series (SafeguardTrend *trend, const GPtrArray *periods)
       g_ptr_array_add (trend->series, self.activity[i]);
 }
 
-/* (transfer container) */
+/* The authority's yearly figure is another total of its months, so it could reveal a suppressed
+ * one. (transfer container) */
 static GPtrArray *
-list_comparisons (const SafeguardCaseload *whole)
+list_comparisons (const SafeguardCaseload *whole, guint threshold)
 {
   GPtrArray *comparisons = g_ptr_array_new ();
 
@@ -380,42 +380,11 @@ list_comparisons (const SafeguardCaseload *whole)
     {
       const SafeguardPublished *figures = safeguard_caseload_get_comparison (whole, i - 1);
 
-      if (figures != NULL)
+      if (figures != NULL && (threshold == 0 || i - 1 != SAFEGUARD_COMPARED_AUTHORITY))
         g_ptr_array_add (comparisons, (gpointer)figures);
     }
 
   return comparisons;
-}
-
-/* The authority's yearly figure is another total of its months. It is safe only if the whole period
- * may be published beside it, and the trend has no earlier month from that year. */
-static void
-withhold_authority (SafeguardTrend *self)
-{
-  const SafeguardPublished *authority
-      = safeguard_caseload_get_comparison (self->whole, SAFEGUARD_COMPARED_AUTHORITY);
-
-  if (authority == NULL)
-    return;
-
-  g_autoptr (GArray) rows = safeguard_caseload_list_published (self->whole, self->threshold);
-  SafeguardDayNumber from = g_array_index (self->months, SafeguardCaseYear, 0).from;
-  gboolean adds_months
-      = from != self->whole->year.from && from <= safeguard_financial_year_end (authority->year);
-  gboolean is_safe[SAFEGUARD_MEASURE_N + 1] = {FALSE};
-
-  for (guint i = 0; i < rows->len && !adds_months; i++)
-    {
-      const SafeguardPublishedMeasure *row = &g_array_index (rows, SafeguardPublishedMeasure, i);
-
-      is_safe[row->kind] |= row->comparisons[SAFEGUARD_COMPARED_AUTHORITY] != NULL;
-    }
-  for (guint i = 0; i < self->series->len; i++)
-    {
-      SafeguardTrendSeries *series = self->series->pdata[i];
-
-      series->withheld = is_safe[series->kind] ? NULL : authority;
-    }
 }
 
 SafeguardTrend *
@@ -437,7 +406,7 @@ safeguard_trend_new (SafeguardCaseload *whole,
   g_autoptr (SafeguardTrend) self = g_new (SafeguardTrend, 1);
 
   *self = (SafeguardTrend){g_object_ref (whole),
-                           list_comparisons (whole),
+                           list_comparisons (whole, threshold),
                            threshold,
                            list_months (&whole->year, is_chosen),
                            g_ptr_array_new_with_free_func (g_free),
@@ -449,8 +418,6 @@ safeguard_trend_new (SafeguardCaseload *whole,
       || (threshold > 0 && !safeguard_case_periods_suppress (periods, threshold, error)))
     return NULL;
   build_series (self, periods);
-  if (threshold > 0)
-    withhold_authority (self);
 
   return g_steal_pointer (&self);
 }

@@ -154,19 +154,11 @@ class Trend(Case):
         self.assertEqual((rows[5]['status'], rows[5]['percent']), ('suppressed', None))
         self.assertEqual([(row['of'], row['year']) for row in answer['trend_comparisons']['rows']
                           if row['id'] == 'referrals-no-further-action'],
-                         [('Leeds', '2023-24'), ('Yorkshire and The Humber', '2023-24'), ('England', '2023-24')])
+                         [('Yorkshire and The Humber', '2023-24'), ('England', '2023-24')])
         table = list(csv.DictReader(io.StringIO(self.ask(*arguments, '--csv'))))
         self.assertEqual([row['number'] for row in table],
                          ['*' if row['status'] == 'suppressed' and row['number'] is None
                           else '' if row['number'] is None else str(row['number']) for row in answer['trend']['rows']])
-
-    def test_the_authority_is_not_published_beside_part_of_its_year(self):
-        path = self.daily('2023-04-01', 366)
-        for arguments, shown in (((), True), (('--publish',), False)):
-            rows = self.answer(path, '--trend', '-p', 'leeds', '--period', '2023-04..2024-02',
-                               *arguments)['trend_comparisons']['rows']
-            self.assertEqual({row['of'] for row in rows} - {'Yorkshire and The Humber'},
-                             {'England', 'Leeds'} if shown else {'England'})
 
     def test_the_page(self):
         page = self.folder / 'trend.html'

@@ -53,7 +53,8 @@ class KeysTest(unittest.TestCase):
     def test_answers_of_files(self):
         census, office = ROOT / 'examples' / 'files' / 'census.xml', ROOT / 'tests' / 'door' / 'office'
         for name, read in (('caseload', safeguard.Caseload(census, measure='assessments-in-45-days', deadlines=True)),
-                           ('published-caseload', safeguard.Caseload(census, publish=True)),
+                           ('caseload', safeguard.Caseload(census, trend=True, html=True)),
+                           ('published-caseload', safeguard.Caseload(census, publish=True, trend=True, html=True)),
                            ('periods', safeguard.Caseload(census, period=['2023-24 Q3'])),
                            ('year', safeguard.Year(office, on='2026-01-05', html=True, csv='actions')),
                            ('report', safeguard.Report(office, on='2026-05-05', html=True, csv=True))):
