@@ -74,9 +74,6 @@ put_share (Writer *self, double numerator, double denominator)
 
 /* --- figures */
 
-/* The authority, England and the region. */
-#define MAX_COMPARISONS 3
-
 /* "Assessments in 45 days": the names of measures are too long for a sheet. (transfer full) */
 static char *
 name_sheet (SafeguardMeasureKind kind)
@@ -167,7 +164,8 @@ write_measure (Writer *self, guint kind, guint group)
       put_share_of (self, &figures->tally, kind);
     }
   end_measure_row (self, kind,
-                   self->periods->len > 1 ? 2 * (MAX_COMPARISONS - n_shown) : n_figures - n_shown);
+                   self->periods->len > 1 ? 2 * (SAFEGUARD_COMPARED_N - n_shown)
+                                          : n_figures - n_shown);
 }
 
 /* NULL if there are no such figures. (transfer full) */
