@@ -209,6 +209,7 @@ set_value (SafeguardCaseFrame *frame, SafeguardCaseField field, SafeguardDayNumb
 {
   frame->has |= SAFEGUARD_CASE_BIT (field);
   frame->unread &= ~SAFEGUARD_CASE_BIT (field);
+  frame->blank &= ~SAFEGUARD_CASE_BIT (field);
   frame->days[field] = value;
 }
 

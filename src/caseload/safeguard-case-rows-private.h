@@ -74,6 +74,7 @@ struct _SafeguardCaseRows
   const char *called[SAFEGUARD_CASE_N_FIELDS];
   guint64 fields;              /* a bit for each that a file has a place for */
   guint64 fields_of_file;      /* the same of the one that is read */
+  guint64 filled_of_file;      /* those of its fields that have had a value */
   SafeguardDayNumber day_0;    /* of days that a spreadsheet saved as numbers */
   SafeguardDayNumber since;    /* the first day of the earliest return; 0: none has a year */
   SafeguardDayNumber year_end; /* as a file has it; 0: none does */
@@ -120,6 +121,7 @@ typedef struct
   guint n_children;
   GPtrArray *understood; /* pairs: a column, and what it was taken for */
   guint64 fields;        /* a bit for each that it has a place for */
+  guint64 filled;        /* those that have a value in at least one row */
   guint first_row, end_row, first_mark, end_mark;
   guint year;         /* the financial one of which it tells; 0: it has no day */
   gboolean says_year; /* else that is the year of its days */
@@ -239,6 +241,7 @@ typedef struct
 {
   guint64 has;    /* a bit for each field that is there, though it may be empty */
   guint64 unread; /* and for each yes/no answer that could not be read */
+  guint64 blank;  /* and for each that is empty */
   SafeguardDayNumber days[SAFEGUARD_CASE_N_FIELDS]; /* or a count, or a yes */
   char codes[2][4];                                 /* why an episode of care began and ended */
 } SafeguardCaseFrame;

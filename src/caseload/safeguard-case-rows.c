@@ -121,7 +121,7 @@ safeguard_case_rows_go_on (SafeguardCaseRows *self, gsize read, GError **error)
 void
 safeguard_case_frame_clear (SafeguardCaseFrame *self)
 {
-  self->has = self->unread = 0;
+  self->has = self->unread = self->blank = 0;
 }
 
 gboolean
@@ -134,6 +134,8 @@ safeguard_case_frame_set (SafeguardCaseFrame *self,
   gboolean known, yes;
 
   self->has |= SAFEGUARD_CASE_BIT (field);
+  self->blank &= ~SAFEGUARD_CASE_BIT (field);
+  self->blank |= length == 0 ? SAFEGUARD_CASE_BIT (field) : 0;
   *value = 0;
   if (field == SAFEGUARD_CASE_FIELD_CARE_EPISODE_BEGAN_WITH)
     self->codes[0][0] = '\0';
@@ -378,6 +380,7 @@ safeguard_case_rows_add_frame (SafeguardCaseRows *self,
   SafeguardCaseChild *known = &g_array_index (self->children, SafeguardCaseChild, child);
   guint before = self->rows->len;
 
+  self->filled_of_file |= frame->has & ~frame->blank;
   safeguard_case_rows_take_life (self, known, frame);
   for (guint i = 0; i < G_N_ELEMENTS (pairs); i++)
     {

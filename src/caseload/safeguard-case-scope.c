@@ -9,6 +9,9 @@
 #define BIT(field) SAFEGUARD_CASE_BIT (SAFEGUARD_CASE_FIELD_##field)
 #define ANY_CARE (BIT (CARE) | BIT (CARE_EPISODE))
 
+/* If one of these columns is empty in every row, it was not filled in. It does not mean "none". */
+#define NEEDS_A_VALUE (BIT (NO_FURTHER_ACTION) | BIT (EARLIER_REFERRALS) | BIT (EARLIER_PLANS))
+
 /* A file meets this need if it has any of the fields. */
 typedef struct
 {
@@ -155,8 +158,11 @@ check_file (const SafeguardCaseFile *file, const Needs *need)
 {
   if (file->end_row == file->first_row && !file->says_year)
     return "the list has headings but no rows with dates";
+  /* A census with no plans has no elements about plans either. */
+  if (file->says_year && !has_column (file->filled, &need->subject))
+    return NULL;
   for (guint i = 0; i < G_N_ELEMENTS (need->columns); i++)
-    if (!has_column (file->fields, &need->columns[i]))
+    if (!has_column (file->fields & (file->filled | ~NEEDS_A_VALUE), &need->columns[i]))
       return need->columns[i].reason;
 
   return NULL;
@@ -230,21 +236,37 @@ find_missing_column (const SafeguardCaseRows *rows,
   return has_usable ? NULL : reason;
 }
 
+/* Whether a file can have the measure's events for the year in which @date falls. */
+static gboolean
+reaches_date (const SafeguardCaseRows *rows,
+              const SafeguardCaseFile *file,
+              const Needs *need,
+              SafeguardDayNumber date)
+{
+  gint year = safeguard_day_number_get_financial_year (date);
+  guint n_rows = file->end_row - file->first_row;
+
+  if (!file->is_return || (!file->says_year && n_rows < MIN_ROWS))
+    return n_rows > 0;
+  if ((gint)file->year <= year || has_column (file->fields, &need->subject))
+    return (gint)file->year == year;
+  /* A table of reviews alone may have several years. */
+  for (guint i = file->first_row; i < file->end_row; i++)
+    if (g_array_index (rows->rows, SafeguardCaseRow, i).from <= date)
+      return TRUE;
+
+  return FALSE;
+}
+
 /* Returns the reason why the files lack the measure's events up to @date, or NULL. */
 static const char *
 check_events (const SafeguardCaseRows *rows, const Needs *need, SafeguardDayNumber date)
 {
-  gint year = safeguard_day_number_get_financial_year (date);
-
   for (guint i = 0; i < rows->files->len; i++)
     {
       const SafeguardCaseFile *file = rows->files->pdata[i];
-      guint n_rows = file->end_row - file->first_row;
-      gboolean is_earlier
-          = file->is_return && (file->says_year || n_rows >= MIN_ROWS) && (gint)file->year < year;
 
-      if (has_column (file->fields, &need->events) && (n_rows > 0 || file->says_year)
-          && !is_earlier)
+      if (has_column (file->fields, &need->events) && reaches_date (rows, file, need, date))
         return NULL;
     }
 
@@ -341,16 +363,18 @@ safeguard_case_rows_find_scope (const SafeguardCaseRows *self,
   SafeguardCaseYear run = find_covered (self, need, &wanted);
   const char *no_events = need->events.fields != 0 ? check_events (self, need, period->to) : NULL;
 
-  if (no_events != NULL)
-    return make_unknown (no_events, TRUE);
   if (run.to == 0)
     {
-      scope = make_unknown (find_missing_column (self, need, &wanted), TRUE);
+      const char *no_column = find_missing_column (self, need, &wanted);
+
+      scope = make_unknown (no_column != NULL && no_events != NULL ? no_events : no_column, TRUE);
       scope.lacks_dates = scope.reason[0] == '\0';
       if (scope.lacks_dates)
         add_reason (&scope, "the files do not cover", &wanted);
       return scope;
     }
+  if (no_events != NULL)
+    return make_unknown (no_events, TRUE);
   if (run.from != wanted.from || run.to != wanted.to)
     {
       scope.status = SAFEGUARD_SCOPE_IN_PART;

@@ -76,7 +76,8 @@ safeguard_case_rows_end_file (SafeguardCaseRows *self, guint year, gboolean is_r
   file->end_row = self->rows->len;
   file->end_mark = self->marks->len;
   file->fields = self->fields_of_file;
-  self->fields_of_file = 0;
+  file->filled = self->filled_of_file;
+  self->fields_of_file = self->filled_of_file = 0;
   safeguard_case_file_identify (file);
   safeguard_case_rows_check_overlaps (self, file);
   self->told_line = 0;

@@ -354,9 +354,13 @@ print_counted (const Printer *self)
 
   print_heading (self);
   print_table (self, safeguard_table_get_title (table), table, columns);
-  if (safeguard_table_get_n_rows (table) == 0)
-    safeguard_page_paragraph (self->page, SAFEGUARD_TONE_PLAIN, "",
-                              "This measure does not count any child in the files.");
+  if (safeguard_table_get_n_rows (table) > 0)
+    return;
+  /* An empty table is not printed, and its title says whether the measure is known. */
+  safeguard_page_paragraph (self->page, SAFEGUARD_TONE_PLAIN, "",
+                            safeguard_table_get_title (table));
+  safeguard_page_paragraph (self->page, SAFEGUARD_TONE_PLAIN, "",
+                            "This measure does not count any child in the files.");
 }
 
 static void
