@@ -36,9 +36,8 @@ const SafeguardMeasureEntry safeguard_measure_entries[SAFEGUARD_MEASURE_N] = {
     [SAFEGUARD_MEASURE_OPEN_LONG_PLANS]
     = {"plans-at-31-march-of-two-years", "Child protection plans open for two years or more",
        "plans open at the end of the year", NULL, FALSE, TRUE},
-    [SAFEGUARD_MEASURE_RE_REFERRALS]
-    = {"re-referrals", "Referred again within 12 months", "referrals received in the year",
-       "recorded with an answer that cannot be read", FALSE, TRUE},
+    [SAFEGUARD_MEASURE_RE_REFERRALS] = {"re-referrals", "Referred again within 12 months",
+                                        "referrals received in the year", NULL, FALSE, TRUE},
     [SAFEGUARD_MEASURE_RE_REFERRALS_WITHIN_LESS]
     = {"less-than-12-months", "excluding referrals exactly 12 months later", NULL, NULL, TRUE,
        FALSE},
@@ -46,7 +45,8 @@ const SafeguardMeasureEntry safeguard_measure_entries[SAFEGUARD_MEASURE_N] = {
     = {"this-census-file-only", "using only the referrals in these files", NULL, NULL, TRUE, FALSE},
     [SAFEGUARD_MEASURE_NO_FURTHER_ACTION]
     = {"referrals-no-further-action", "Referrals with no further action",
-       "referrals received in the year", NULL, FALSE, TRUE},
+       "referrals received in the year", "recorded with an answer that cannot be read", FALSE,
+       TRUE},
     [SAFEGUARD_MEASURE_CARE_REVIEWED]
     = {"looked-after-reviewed-in-time", "Looked-after children reviewed in time",
        "children looked after at the end of the year whose first review was due",

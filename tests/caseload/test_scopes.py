@@ -130,7 +130,7 @@ class ScopesTest(unittest.TestCase):
         second = shown['plans-second-or-later']
         self.assertEqual([second[key] for key in ('numerator', 'denominator', 'status', 'to')],
                          [0, len(recent), 'in-part', '2025-11-28'])
-        self.assertTrue('2025-04-30' < second['from'] <= '2025-06-01', second['from'])
+        self.assertTrue('2025-05-15' < second['from'] <= '2025-06-01', second['from'])
         self.assertEqual(shown['plans-at-31-march-of-two-years']['status'], 'known')
 
     def test_re_referrals_need_the_12_months_before(self):
