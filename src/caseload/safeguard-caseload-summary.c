@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
-#include "safeguard-case-unsupported-private.h"
 #include "safeguard-caseload-tables-private.h"
 
+#include "safeguard-case-unsupported-private.h"
 #include "safeguard-caseload-publish-private.h"
 #include "safeguard-caseload-scopes-private.h"
 #include "safeguard-caseload-workbook-private.h"
@@ -53,6 +53,8 @@ describe_unknown (const SafeguardCaseload *self, guint threshold)
   for (guint i = 0; i < unknown->len; i++)
     g_ptr_array_add (sentences, g_strdup_printf ("Missing from the files, so not checked: %s.",
                                                  (const char *)unknown->pdata[i]));
+  if (threshold == 0)
+    safeguard_case_rows_describe_unread (self->rows, sentences);
 
   return sentences;
 }
@@ -160,7 +162,6 @@ add_file_notices (SafeguardSummaryParts *parts, const SafeguardCaseload *self)
                                         "worked out from their dates. The latest date is %s.",
                                         last));
     }
-  safeguard_case_rows_describe_unread (self->rows, parts->notices);
   if (n > 0)
     g_ptr_array_add (parts->notices,
                      g_strdup_printf ("The files have %" G_GUINT64_FORMAT " data %s.", n,

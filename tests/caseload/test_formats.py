@@ -239,6 +239,10 @@ class UnsupportedTest(unittest.TestCase):
         for key in ('from', 'to', 'children', 'faults', 'duties', 'measures'):
             self.assertEqual(found[key], expected[key], key)
 
+    def test_the_command_names_them(self):
+        files = {'census.xml': CENSUS.format('<Extra><Item>1</Item></Extra>'), 'a.csv': UNSUPPORTED['OC3']}
+        self.assertRegex(output(files), r'(?s)OC3.*Extra')
+
     def test_ignored_blocks(self):
         self.assertNotIn('ignored', answer({'a.xml': CENSUS.format('')})['files'][0])
         found = answer({'a.xml': CENSUS.format('<PreProceedingsandFGDM><Meeting><PPStartDate>2023-09-04</PPStartDate>'
