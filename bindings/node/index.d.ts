@@ -705,7 +705,9 @@ export interface Caseload extends Trend {
   last_day_in_files?: string;
   edition: string;
   children: number;
-  files: {name: string; kind: string; children: number; columns: Record<string, string>}[];
+  /** `not_read` says why a recognised file was not used. `ignored` names the XML blocks that were not read. */
+  files: {name: string; kind: string; children: number; columns: Record<string, string>; not_read?: string;
+    ignored?: string[]}[];
   /**
    * The number of data errors. `rows_left_out` counts the skipped rows, and `fault_list` has the first 1,000 errors.
    */

@@ -26,9 +26,9 @@
  * deadlines and the overall performance measures.
  *
  * A caseload can read the children in need census, the children looked after return (SSDA903),
- * Ofsted's Annex A lists and plain tables, including tables in workbooks. Records from different
- * files are matched by child ID. If the files cannot show whether a duty was done, it is treated as
- * not known, never as overdue.
+ * Ofsted's Annex A lists, the Standard Safeguarding Dataset and plain tables, including tables in
+ * workbooks. Records from different files are matched by child ID. If the files cannot show whether
+ * a duty was done, it is treated as not known, never as overdue.
  *
  * ```c
  * const char *paths[] = {"census.xml", NULL};

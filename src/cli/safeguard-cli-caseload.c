@@ -369,9 +369,9 @@ const SafeguardCliVerb safeguard_cli_caseload = {
     .summary = "overdue duties and published measures, from a council's files",
     .details
     = "Each FILE is a children in need census, a children looked after return\n"
-      "(SSDA903), an Annex A list, or any table with a child ID column. Tables can be\n"
-      "workbooks (.xlsx, .ods) or CSV files. Give all the files about the same children\n"
-      "in one command.\n"
+      "(SSDA903), an Annex A list, a Standard Safeguarding Dataset table, or any table\n"
+      "with a child ID column. Tables can be workbooks (.xlsx, .ods) or CSV files. Give\n"
+      "all the files about the same children in one command.\n"
       "--json gives totals and measures, and does not identify any child.\n\n"
       "Examples:\n"
       "  safeguard caseload census.xml\n"
