@@ -276,6 +276,7 @@ static SafeguardListing *
 make_notes (const SafeguardTrend *self)
 {
   SafeguardListing *notes = safeguard_caseload_begin_notes ("trend_notes");
+  g_autoptr (SafeguardListing) comparisons = make_comparisons (self);
 
   if (self->series->len == 0)
     safeguard_caseload_add_note (
@@ -292,7 +293,7 @@ make_notes (const SafeguardTrend *self)
       notes, "method",
       g_strdup ("Each month shows the position on its last day. Measures of reviews count only the "
                 "reviews due in that month, so they are usually higher than for a whole year."));
-  if (self->comparisons->len > 0)
+  if (safeguard_listing_get_n_rows (comparisons) > 0)
     safeguard_caseload_add_note (
         notes, "source",
         g_strdup ("Published figures are for a whole year (" SAFEGUARD_PUBLISHED_CREDIT ")."));

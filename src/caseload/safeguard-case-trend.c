@@ -259,6 +259,25 @@ remove_doubtful_zeros (Builder *self, SafeguardActivityKind kind, gboolean from_
     }
 }
 
+/* A list has only the latest review or visit. In an earlier month, it can show only the children
+ * who have not been seen since, and they are not typical. So a measure of the last day needs at
+ * least nine in ten of its children. */
+static gboolean
+leaves_out_too_many (const SafeguardCaseload *month, SafeguardMeasureKind kind)
+{
+  const SafeguardTally *all = &g_array_index (month->tallies, SafeguardTally, 0);
+  guint64 n_unknown = 0;
+
+  for (guint i = 0; i < G_N_ELEMENTS (safeguard_measures_alike); i++)
+    if (safeguard_measures_alike[i].measure == kind
+        && safeguard_measures_alike[i].count >= SAFEGUARD_ACTIVITY_PLANS_OPEN)
+      n_unknown = all->left_out[kind];
+  if (kind == SAFEGUARD_MEASURE_PLAN_REVIEWS_NOT_OVERDUE)
+    n_unknown = MAX (n_unknown, month->rows->n_untold[SAFEGUARD_CASE_DUTY_PLAN_REVIEW]);
+
+  return 9 * n_unknown > all->denominators[kind];
+}
+
 /* Returns the reason why a measure is not known in a month, or NULL. */
 static const char *
 find_reason (Builder *self,
@@ -273,6 +292,8 @@ find_reason (Builder *self,
   if (scope->status == SAFEGUARD_SCOPE_NOT_KNOWN)
     return scope->lacks_dates ? NOT_COVERED
                               : g_string_chunk_insert_const (self->trend->texts, scope->reason);
+  if (leaves_out_too_many (month, kind))
+    return "the files cannot show the position at that time for more than one child in ten";
   if (g_array_index (month->tallies, SafeguardTally, 0).denominators[kind] > 0)
     return NULL;
   /* There was nobody to count only if the matching activity is known. */

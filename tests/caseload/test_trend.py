@@ -131,6 +131,15 @@ class Trend(Case):
         self.assertEqual([row['status'] for row in find_series(answer, 'referrals-no-further-action')],
                          ['not-known'] * 3 + ['known', 'none', 'known'] + ['not-known'] * 6)
 
+    def test_the_latest_visit_says_nothing_about_earlier_months(self):
+        path = self.folder / 'list-8.csv'
+        path.write_text('Child Unique ID,Date Started to be Looked After,Date of Last Social Work Visit\n' + ''.join(
+            f'C{n},2022-01-10,{f"2023-11-{n + 1:02}" if n > 1 else "2023-06-01"}\n' for n in range(30)))
+        rows = find_series(self.answer(path, '--trend', '--period', '2023-09..2023-11'),
+                           'looked-after-visits-not-overdue')
+        self.assertEqual([(row['status'], row['number'], row['denominator']) for row in rows],
+                         [('not-known', None, None)] * 2 + [('known', 28, 30)])
+
     def test_groups(self):
         answer = self.answer(self.daily('2023-04-01', 61), '--trend', '--by', 'Team', '--period', '2023-04..2023-05')
         self.assertEqual([[(row['number'], row['denominator'])
