@@ -3,6 +3,7 @@
 
 #include <string.h>
 
+#include "safeguard-case-sources-private.h"
 #include "safeguard-caseload-private.h"
 #include "safeguard-ledger-private.h"
 
@@ -125,7 +126,8 @@ is_snapshot (const Needs *need)
   return need->covers >= SAFEGUARD_CASE_EVENT_OPEN_PLANS;
 }
 
-/* If a file has too few dates to show what it covers, it is taken to cover the years that it has.
+/* Annex A states what its lists cover. If another file has too few dates to show what it covers, it
+ * is taken to cover the years that it has.
  */
 static SafeguardCaseYear
 find_span (const SafeguardCaseRows *rows, const SafeguardCaseFile *file, const Needs *need)
@@ -134,7 +136,8 @@ find_span (const SafeguardCaseRows *rows, const SafeguardCaseFile *file, const N
   SafeguardCaseYear span = {cover->likely.from, G_MAXUINT32 - 1};
   guint n_rows = file->end_row - file->first_row;
 
-  if (cover->sure.to != 0 || cover->likely.to == 0 || n_rows == 0)
+  if (cover->sure.to != 0 || cover->likely.to == 0 || n_rows == 0
+      || safeguard_case_file_get_source (file)->reach == SAFEGUARD_CASE_REACH_MONTHS)
     return cover->likely;
   if (n_rows < MIN_ROWS)
     span.from = MIN (span.from, find_first_april (rows, file));
@@ -353,7 +356,12 @@ safeguard_case_rows_find_scope (const SafeguardCaseRows *self,
   if (need->subject.fields == 0)
     return scope;
   if (!has_column (self->fields, &need->subject))
-    return make_unknown (need->subject.reason, FALSE);
+    {
+      /* An empty list has the columns, but does not add to the fields of all the files. */
+      const char *empty = find_missing_column (self, need, &wanted);
+
+      return make_unknown (empty != NULL ? empty : need->subject.reason, empty != NULL);
+    }
 
   const char *not_needed = check_substitute (self, kind, period);
 

@@ -133,6 +133,12 @@ class ScopesTest(unittest.TestCase):
         self.assertTrue('2025-05-15' < second['from'] <= '2025-06-01', second['from'])
         self.assertEqual(shown['plans-at-31-march-of-two-years']['status'], 'known')
 
+    def test_a_short_list_of_annex_a_also_covers_six_months(self):
+        path = self.table(LIST_7, [('Old', '2025-04-07', '2025-07-01', '', 1), ('New', '2025-11-03', '', '', 0)])
+        second = self.measures(path, '--year', '2025-11-28')[0]['plans-second-or-later']
+        self.assertEqual([second[key] for key in ('numerator', 'denominator', 'status', 'from')],
+                         [0, 1, 'in-part', '2025-05-28'])
+
     def test_re_referrals_need_the_12_months_before(self):
         for first, status in ('2024-04-01', 'known'), ('2025-01-01', 'too-low'), ('2025-04-01', 'too-low'):
             path = self.table('Child ID,Date of referral', enumerate(each_day(first, '2025-11-28')))
