@@ -248,7 +248,8 @@ class WrittenTest(unittest.TestCase):
         """Two plans are younger than three months: how many are old enough must not tell it."""
         rows = [(f'P-{n}', '2023-05-02', '2023-08-01', '2024-01-31') for n in range(20)]
         rows += [(f'Q-{n}', '2024-02-05', '', '') for n in range(2)]
-        path = self.table(['Child ID', 'CP plan start', 'Latest review conference', 'Review conference'], *rows)
+        path = self.table(['Child ID', 'CP plan start', 'Latest review conference', 'Review conference',
+                           'CP plan end'], *((*row, '') for row in rows))
         answer = json.loads(self.ask(path, '--publish', '--json'))
         said = {measure['id']: measure['denominator'] for measure in answer['measures']}
         self.assertIn(None, (said['plans-reviewed-in-time'], said['plans-at-31-march-of-two-years']))
