@@ -215,7 +215,8 @@ count_plan (Counter *self, const SafeguardCaseRow *plan, guint first)
     leave_out (self, SAFEGUARD_MEASURE_SECOND_PLANS);
   if (plan->to != 0)
     {
-      if (is_in_scope (self, SAFEGUARD_MEASURE_ENDED_LONG_PLANS, plan->to))
+      if (is_in_scope (self, SAFEGUARD_MEASURE_ENDED_LONG_PLANS, plan->to)
+          && (plan->says & SAFEGUARD_CASE_LOST) == 0)
         count_one (self, SAFEGUARD_MEASURE_ENDED_LONG_PLANS,
                    safeguard_case_add_months (plan->from, 24) <= plan->to, SAFEGUARD_CASE_LIMIT_N,
                    plan->from, plan->to);

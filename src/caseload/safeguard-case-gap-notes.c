@@ -40,6 +40,27 @@ lacks_column (const SafeguardCaseRows *self, SafeguardCaseSource list, guint64 f
   return FALSE;
 }
 
+/* Ofsted's number leaves out the latest referral, so a list this long would have some zeros. */
+#define MIN_REFERRALS 20
+
+static gboolean
+lacks_first_referrals (const SafeguardCaseRows *self)
+{
+  guint n = 0;
+
+  if ((self->fields & BIT (EARLIER_REFERRALS)) == 0)
+    return FALSE;
+  SAFEGUARD_FOREACH_CASE_ROW (row, self->rows, SAFEGUARD_CASE_REFERRAL)
+  if ((row->says & SAFEGUARD_CASE_COUNTED) != 0)
+    {
+      if (row->earlier == 0)
+        return FALSE;
+      n++;
+    }
+
+  return n >= MIN_REFERRALS;
+}
+
 /* The earliest list, if no file covers any date up to @until. */
 static const SafeguardCaseFile *
 find_later_list (const SafeguardCaseRows *self, SafeguardDayNumber until, SafeguardDayNumber *since)
@@ -77,6 +98,10 @@ safeguard_case_rows_list_limits (const SafeguardCaseRows *self,
     if (lacks_column (self, columns[i].list, columns[i].field)
         && safeguard_case_rows_know (self, columns[i].matters_if))
       g_ptr_array_add (phrases, g_strdup (columns[i].phrase));
+  if (lacks_first_referrals (self))
+    g_ptr_array_add (phrases,
+                     g_strdup ("any referral with 0 earlier referrals (if the number includes the "
+                               "latest referral, \"Referred again\" is too high)"));
   if (later == NULL)
     return;
 

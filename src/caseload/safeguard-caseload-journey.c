@@ -135,6 +135,15 @@ tell_row (const Teller *self, guint number)
 
 /* --- what the files would tell of */
 
+static gboolean
+has_care (const GArray *rows)
+{
+  SAFEGUARD_FOREACH_CASE_ROW (care, rows, SAFEGUARD_CASE_CARE)
+  return TRUE;
+
+  return FALSE;
+}
+
 /* From which on the files tell whether this child was assessed: as in the caseload, which knows it
  * of the year, of earlier returns, and of a referral with an empty cell beside it. */
 static SafeguardDayNumber
@@ -147,6 +156,10 @@ find_first_day (const SafeguardCaseload *self, const GArray *rows)
   SAFEGUARD_FOREACH_CASE_ROW (referral, rows, SAFEGUARD_CASE_REFERRAL)
   if ((referral->says & SAFEGUARD_CASE_NOT_ASSESSED) != 0)
     first = MIN (first, referral->from);
+  /* A later date makes the record ask about the assessment, but would also hide reviews of care. */
+  SAFEGUARD_FOREACH_CASE_ROW (referral, rows, SAFEGUARD_CASE_REFERRAL)
+  if ((referral->says & SAFEGUARD_CASE_LOST) != 0 && !has_care (rows))
+    first = MAX (first, referral->from + 1);
 
   return first;
 }
@@ -183,7 +196,8 @@ find_untold (const SafeguardCaseload *self,
   gboolean is_reviewed = FALSE;
 
   cut[SAFEGUARD_CASE_DUTY_ASSESSMENT]
-      |= has_lost (rows, SAFEGUARD_CASE_ASSESSMENT) || has_lost (rows, SAFEGUARD_CASE_REFERRAL);
+      |= has_lost (rows, SAFEGUARD_CASE_ASSESSMENT)
+         || (has_lost (rows, SAFEGUARD_CASE_REFERRAL) && has_care (rows));
   cut[SAFEGUARD_CASE_DUTY_CONFERENCE] |= has_lost (rows, SAFEGUARD_CASE_ENQUIRY);
   for (guint i = 0; i < self->duties->len; i++)
     {

@@ -21,13 +21,13 @@ LIST_8 = ('Child Unique ID,Date Started to be Looked After,Date of Latest Statut
 RECENT = 'Z,2025-11-03,2025-11-24\n'
 
 
-def run(texts, *arguments, verb='caseload', on='2025-11-28'):
+def run(texts, *arguments, on='2025-11-28'):
     with tempfile.TemporaryDirectory() as folder:
         names = [f'{place}.{"xml" if text.startswith("<") else "csv"}' for place, text in enumerate(texts)]
         for name, text in zip(names, texts):
             pathlib.Path(folder, name).write_text(text, encoding='utf-8')
-        return subprocess.run([os.environ['SAFEGUARD'], verb, *names, '--year', on, *arguments], cwd=folder,
-                              capture_output=True, check=True, text=True).stdout
+        return subprocess.run([os.environ['SAFEGUARD'], 'caseload', *names, '--year', on, *arguments],
+                              cwd=folder, capture_output=True, check=True, text=True).stdout
 
 
 def duties(*texts, state='overdue', **options):
@@ -144,6 +144,11 @@ class ReferralTest(unittest.TestCase):
         for numbers, expected in (((1, 1), 1), ((2, 2), 2), ((1, 2), 2), ((0, 1), 1)):
             rows = 'A,2025-06-05,Yes,{}\nA,2025-10-10,Yes,{}\n'.format(*numbers)
             self.assertEqual(measure(answer(LIST_3 + rows), 're-referrals'), (expected, 2), numbers)
+
+    def test_number_that_is_never_zero(self):
+        rows = daily('2025-11-28', 20, lambda day: f'R{day},{day},Yes,1')
+        self.assertIn('too high', notes(LIST_3 + rows))
+        self.assertNotIn('too high', notes(LIST_3 + rows + 'A,2025-11-03,Yes,0\n'))
 
     def test_number_belongs_to_the_latest_plan(self):
         plans = LIST_7 + 'A,2025-06-02,,2025-07-01,1\nA,2025-10-06,,,1\n'
