@@ -518,11 +518,33 @@ add_unlinked_file (SafeguardCaseRows *self, const SafeguardDatasetTable *table)
                          safeguard_dataset_get_schema (schema->parent)->name);
 }
 
+/* Other formats have an enquiry and its conference in one file, and likewise care and its visits.
+ */
+static void
+share_fields (SafeguardCaseRows *self, guint first_file)
+{
+  const guint64 shared = SAFEGUARD_CASE_BIT (FIELD (ENQUIRY))
+                         | SAFEGUARD_CASE_BIT (FIELD (CONFERENCE))
+                         | SAFEGUARD_CASE_BIT (FIELD (LATEST_VISIT));
+  guint64 found = 0;
+
+  for (guint i = first_file; i < self->files->len; i++)
+    {
+      const SafeguardCaseFile *file = g_ptr_array_index (self->files, i);
+
+      if (file->end_row > file->first_row)
+        found |= file->fields & shared;
+    }
+  for (guint i = first_file; i < self->files->len; i++)
+    ((SafeguardCaseFile *)g_ptr_array_index (self->files, i))->linked = found;
+}
+
 gboolean
 safeguard_case_rows_read_dataset (SafeguardCaseRows *self, GError **error)
 {
   SafeguardCaseDataset *dataset = self->dataset;
   SafeguardDayNumber day_0 = self->day_0;
+  guint first_file = self->files->len;
   gboolean good = TRUE;
 
   if (dataset == NULL)
@@ -550,6 +572,7 @@ safeguard_case_rows_read_dataset (SafeguardCaseRows *self, GError **error)
         g_clear_pointer (&table->extract, safeguard_extract_free);
       }
   self->day_0 = day_0;
+  share_fields (self, first_file);
   g_clear_pointer (&self->dataset, safeguard_case_dataset_free);
 
   return good;

@@ -122,6 +122,7 @@ typedef struct
   GPtrArray *understood; /* pairs: a column, and what it was taken for */
   guint64 fields;        /* a bit for each that it has a place for */
   guint64 filled;        /* those that have a value in at least one row */
+  guint64 linked;        /* and for each that another table of the same dataset has for its rows */
   guint first_row, end_row, first_mark, end_mark;
   guint year;         /* the financial one of which it tells; 0: it has no day */
   gboolean says_year; /* else that is the year of its days */

@@ -165,7 +165,8 @@ check_file (const SafeguardCaseFile *file, const Needs *need)
   if (file->says_year && !has_column (file->filled, &need->subject))
     return NULL;
   for (guint i = 0; i < G_N_ELEMENTS (need->columns); i++)
-    if (!has_column (file->fields & (file->filled | ~NEEDS_A_VALUE), &need->columns[i]))
+    if (!has_column ((file->fields & (file->filled | ~NEEDS_A_VALUE)) | file->linked,
+                     &need->columns[i]))
       return need->columns[i].reason;
 
   return NULL;

@@ -112,6 +112,11 @@ class DatasetTest(unittest.TestCase):
         visits = 'clav_cla_id,clav_cla_visit_date\n' + ''.join(f'50,2024-03-{day:02}\n' for day in range(1, 19))
         self.assertEqual(answer({**DATASET, 'cla_visits.csv': visits})['to'], '2024-03-18')
 
+    def test_measures_that_need_two_tables(self):
+        found = answer(DATASET, *YEAR)
+        for name in ('conferences-in-15-days', 'looked-after-visits-not-overdue'):
+            self.assertEqual((measure(found, name)['numerator'], measure(found, name)['denominator']), (0, 1), name)
+
     def test_short_breaks(self):
         files = {**DATASET, 'legal.csv': 'lega_person_id,lega_legal_status,lega_legal_status_start_date,'
                                          'lega_legal_status_end_date\nC,V4,2023-10-02,NULL\n'}
