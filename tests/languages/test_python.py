@@ -165,6 +165,9 @@ class CaseloadTest(Case):
     def test_the_children_behind_each_measure(self):
         caseload = safeguard.Caseload(CENSUS)
         self.assertGreater(len(caseload.measures), 5)
+        again, = (row for row in caseload.measures if row['id'] == 're-referrals')
+        self.assertEqual((again['status'], again['from']), ('too-low', caseload.first_day))
+        self.assertIn('looked-after-reviewed-in-time', [row['id'] for row in caseload.measures_not_known])
         for measure in caseload.measures:
             rows = caseload.counted(measure['id'])
             self.assertEqual((sum(row['in_numerator'] for row in rows), len(rows)),

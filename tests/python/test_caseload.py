@@ -44,9 +44,8 @@ class CaseloadTest(unittest.TestCase):
                          (date(2023, 4, 1), date(2024, 3, 31)))
         earlier = Safeguard.Caseload.read([str(CENSUS)], year='2022-23')
         self.assertEqual(earlier.last_day, date(2023, 3, 31))
-        # Of the ten, one was known by then, and has had a plan for more than two years.
-        self.assertEqual({measure.id: measure.numerator for measure in earlier.measures}[
-            'plans-at-31-march-of-two-years'], 1)
+        # The census leaves out plans that ended before its year, so it cannot give that year's measures.
+        self.assertEqual(list(earlier.measures), [])
 
     def test_what_is_owed(self):
         # 15 working days from 6 March: Good Friday, 29 March, does not come into it.
