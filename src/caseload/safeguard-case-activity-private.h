@@ -89,6 +89,7 @@ typedef struct
   SafeguardCovered covered;
   guint32 cells[SAFEGUARD_ACTIVITY_N_CELLS];
   gboolean suppressed[SAFEGUARD_ACTIVITY_N_CELLS];
+  guint32 n_children; /* who had the incidents; 0 for other counts */
 } SafeguardActivityCount;
 
 typedef struct
@@ -110,3 +111,9 @@ GArray *safeguard_activity_list (const SafeguardActivity *self, const SafeguardC
 
 /* The events that the files must cover for a count to be known. */
 SafeguardCaseEvent safeguard_activity_get_event (SafeguardActivityKind kind);
+/* How much of @period the files cover for a count. */
+SafeguardCovered safeguard_activity_cover (const SafeguardCaseRows *rows,
+                                           SafeguardActivityKind kind,
+                                           const SafeguardCaseYear *period);
+const char *safeguard_activity_get_id (SafeguardActivityKind kind);
+const char *safeguard_activity_get_name (SafeguardActivityKind kind);

@@ -8,7 +8,10 @@
  * now. That holds in total, and often in each category.
  *
  * If last year's column does not show the plans open when the period began, a reader can still work
- * them out. So they are counts too, although they are never published. */
+ * them out. So they are counts too, although they are never published.
+ *
+ * The same is true of the children looked after, and those who started and ceased. That sum can be
+ * a little out, because a child who starts twice is counted once. */
 
 #define N_COUNTS (2 * SAFEGUARD_ACTIVITY_N)
 
@@ -19,7 +22,8 @@ enum
   CATEGORIES = AGES + N_COUNTS,     /* likewise */
   TURNOVER = CATEGORIES + N_COUNTS, /* of the plans of each category, ... */
   TURNOVER_OF_OTHERS = TURNOVER + SAFEGUARD_CASE_N_CATEGORIES, /* ... and of those that change */
-  OPENING, /* the categories of the plans that were open at first */
+  OPENING,       /* the categories of the plans that were open at first */
+  CARE_TURNOVER, /* of the children looked after */
   N_SUMS,
 };
 
@@ -35,7 +39,10 @@ typedef struct
   SafeguardDisclosure *disclosure;
   Entry entries[(N_COUNTS + 1) * SAFEGUARD_ACTIVITY_N_CELLS];
   guint n_entries;
-  gboolean has_opening; /* it is not in last year's column, and follows from this year's */
+  gboolean has_opening;       /* it is not in last year's column, and follows from this year's */
+  gboolean has_care_turnover; /* the starts, ends and number of children looked after are shown */
+  gboolean has_care_opening;  /* as has_opening */
+  guint threshold;
 } Reader;
 
 static gboolean
@@ -71,7 +78,17 @@ add_count (Reader *self, SafeguardActivity *activity, guint place)
   gboolean of_plans
       = kind >= SAFEGUARD_ACTIVITY_PLANS_BEGUN && kind <= SAFEGUARD_ACTIVITY_PLANS_OPEN;
   gboolean turns = is_now || kind == SAFEGUARD_ACTIVITY_PLANS_OPEN;
-  gboolean is_taken_off = of_plans && is_now && kind != SAFEGUARD_ACTIVITY_PLANS_BEGUN;
+  gboolean of_care
+      = self->has_care_turnover
+        && (is_now
+                ? kind == SAFEGUARD_ACTIVITY_CARE_STARTED || kind == SAFEGUARD_ACTIVITY_CARE_ENDED
+                      || kind == SAFEGUARD_ACTIVITY_LOOKED_AFTER
+                : kind == SAFEGUARD_ACTIVITY_LOOKED_AFTER && !self->has_care_opening);
+  gboolean is_taken_off = (of_plans || of_care) && is_now && kind != SAFEGUARD_ACTIVITY_PLANS_BEGUN
+                          && kind != SAFEGUARD_ACTIVITY_CARE_STARTED;
+
+  count->suppressed[SAFEGUARD_ACTIVITY_TOTAL]
+      |= count->n_children > 0 && count->n_children < self->threshold;
 
   for (guint cell = 0; cell < SAFEGUARD_ACTIVITY_N_CELLS; cell++)
     {
@@ -80,7 +97,7 @@ add_count (Reader *self, SafeguardActivity *activity, guint place)
       if (cell == SAFEGUARD_ACTIVITY_TOTAL)
         {
           from = AGES + place;
-          to = of_plans ? CATEGORIES + place : NO_SUM;
+          to = of_plans ? CATEGORIES + place : of_care ? CARE_TURNOVER : NO_SUM;
         }
       else if (cell >= SAFEGUARD_ACTIVITY_CATEGORIES)
         {
@@ -128,6 +145,27 @@ add_opening (Reader *self, const SafeguardActivity *activity, guint cell, guint 
                 is_total ? OPENING : TURNOVER + cell - SAFEGUARD_ACTIVITY_CATEGORIES, NULL};
 }
 
+static gboolean
+has_care_turnover (const SafeguardActivity *activity)
+{
+  return activity->now[SAFEGUARD_ACTIVITY_CARE_STARTED].covered != SAFEGUARD_COVERED_NOT
+         && activity->now[SAFEGUARD_ACTIVITY_CARE_ENDED].covered != SAFEGUARD_COVERED_NOT
+         && activity->now[SAFEGUARD_ACTIVITY_LOOKED_AFTER].covered != SAFEGUARD_COVERED_NOT;
+}
+
+static void
+add_care_opening (Reader *self, const SafeguardActivity *activity)
+{
+  gint64 number
+      = (gint64)activity->now[SAFEGUARD_ACTIVITY_LOOKED_AFTER].cells[SAFEGUARD_ACTIVITY_TOTAL]
+        + activity->now[SAFEGUARD_ACTIVITY_CARE_ENDED].cells[SAFEGUARD_ACTIVITY_TOTAL]
+        - activity->now[SAFEGUARD_ACTIVITY_CARE_STARTED].cells[SAFEGUARD_ACTIVITY_TOTAL];
+  guint id = safeguard_disclosure_add_count (
+      self->disclosure, number < 0 ? self->threshold : number, SAFEGUARD_RANK_UNPUBLISHED);
+
+  self->entries[self->n_entries++] = (Entry){id, NO_SUM, CARE_TURNOVER, NULL};
+}
+
 static void
 add_sum (const Reader *self, guint sum)
 {
@@ -141,13 +179,21 @@ void
 safeguard_activity_suppress (SafeguardActivity *self, gboolean is_year, guint threshold)
 {
   g_autoptr (SafeguardDisclosure) disclosure = safeguard_disclosure_new (threshold);
-  Reader reader = {.disclosure = disclosure, .has_opening = has_opening (self, is_year)};
+  Reader reader = {.disclosure = disclosure,
+                   .has_opening = has_opening (self, is_year),
+                   .has_care_turnover = has_care_turnover (self),
+                   .has_care_opening = !is_year
+                                       || self->before[SAFEGUARD_ACTIVITY_LOOKED_AFTER].covered
+                                              == SAFEGUARD_COVERED_NOT,
+                   .threshold = threshold};
 
   for (guint i = 0; i < N_COUNTS; i++)
     add_count (&reader, self, i);
   for (guint cell = 0; reader.has_opening && cell < SAFEGUARD_ACTIVITY_N_CELLS; cell++)
     if (cell == SAFEGUARD_ACTIVITY_TOTAL || cell >= SAFEGUARD_ACTIVITY_CATEGORIES)
       add_opening (&reader, self, cell, threshold);
+  if (reader.has_care_turnover && reader.has_care_opening)
+    add_care_opening (&reader, self);
   for (guint sum = NO_SUM + 1; sum < N_SUMS; sum++)
     add_sum (&reader, sum);
   safeguard_disclosure_suppress (disclosure);

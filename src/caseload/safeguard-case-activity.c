@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "safeguard-case-activity-private.h"
 
+#include "safeguard-caseload-care-private.h"
+
 #include <string.h>
 
 /* Counts the activity of a period and of the same a year before, and makes rows of it. */
@@ -23,6 +25,18 @@ static const struct
     {"children-in-need", "Children in need"},
     {"looked-after", "Children looked after"},
 };
+
+const char *
+safeguard_activity_get_id (SafeguardActivityKind kind)
+{
+  return kinds[kind].id;
+}
+
+const char *
+safeguard_activity_get_name (SafeguardActivityKind kind)
+{
+  return kinds[kind].name;
+}
 
 /* By cell: the Department's age bands, and its categories of abuse. */
 static const char *const groups[] = {
@@ -216,6 +230,36 @@ is_in_need (const Counter *self)
   return FALSE;
 }
 
+/* One child can have many incidents, so they are not broken down by age. */
+static void
+count_incidents (Counter *self,
+                 const SafeguardCareCounter *care,
+                 SafeguardActivityKind kind,
+                 SafeguardCareTopic topic)
+{
+  SafeguardActivityCount *count = &self->counts[kind];
+  guint n
+      = count->covered != SAFEGUARD_COVERED_NOT ? safeguard_care_count_incidents (care, topic) : 0;
+
+  count->cells[SAFEGUARD_ACTIVITY_TOTAL] += n;
+  count->cells[NO_AGE] += n;
+  count->n_children += n > 0 ? 1 : 0;
+}
+
+static void
+count_care (Counter *self, const SafeguardCareCounter *care)
+{
+  const SafeguardCaseRow *started = safeguard_care_find_started (care);
+  const SafeguardCaseRow *ended = safeguard_care_find_ended (care);
+
+  if (started != NULL)
+    count_on (self, SAFEGUARD_ACTIVITY_CARE_STARTED, started->from);
+  if (ended != NULL)
+    count_on (self, SAFEGUARD_ACTIVITY_CARE_ENDED, ended->to);
+  count_incidents (self, care, SAFEGUARD_ACTIVITY_MISSING_INCIDENTS, SAFEGUARD_CARE_MISSING);
+  count_incidents (self, care, SAFEGUARD_ACTIVITY_AWAY_INCIDENTS, SAFEGUARD_CARE_AWAY);
+}
+
 static void
 count_child (Counter *self)
 {
@@ -251,6 +295,14 @@ count_children (Counter *self)
   g_autofree guint32 *starts = NULL;
   g_autofree guint32 *order = safeguard_case_rows_order (all, &starts);
 
+  gboolean has_care = (all->fields
+                       & (SAFEGUARD_CASE_BIT (SAFEGUARD_CASE_FIELD_CARE)
+                          | SAFEGUARD_CASE_BIT (SAFEGUARD_CASE_FIELD_CARE_EPISODE)))
+                      != 0;
+  SafeguardCareCounter care;
+
+  safeguard_care_counter_init (&care, all, &self->period, NULL);
+  care.rows = self->rows;
   self->order = order;
   for (guint32 child = 0; child < all->ids->len; child++)
     {
@@ -260,8 +312,12 @@ count_children (Counter *self)
       g_array_set_size (self->rows, self->n_places);
       for (guint i = 0; i < self->n_places; i++)
         g_array_index (self->rows, SafeguardCaseRow, i) = *row_at (self, i);
-      safeguard_case_rows_gather (all, child, self->rows, self->period.to);
+      care.child = child;
+      care.is_lost = safeguard_case_rows_gather (all, child, self->rows, self->period.to)
+                     == SAFEGUARD_CASE_LOST_WHOLLY;
       count_child (self);
+      if (has_care)
+        count_care (self, &care);
     }
 }
 
@@ -273,8 +329,7 @@ count_period (Counter *self, SafeguardCovered least)
 
   for (guint i = 0; i < SAFEGUARD_ACTIVITY_N; i++)
     {
-      SafeguardCovered covered
-          = safeguard_case_rows_cover (self->all, safeguard_activity_get_event (i), &self->period);
+      SafeguardCovered covered = safeguard_activity_cover (self->all, i, &self->period);
 
       self->counts[i].covered = covered >= least ? covered : SAFEGUARD_COVERED_NOT;
       any |= covered >= least;
@@ -350,14 +405,29 @@ find_rate (gint64 number, guint cell, guint population)
   return number < 0 ? (double)number : (double)tenths / 10;
 }
 
+/* The counts about care are listed last, after the number of children looked after. */
+static guint
+find_listed (guint position)
+{
+  const guint n_care = SAFEGUARD_ACTIVITY_PLANS_BEGUN - SAFEGUARD_ACTIVITY_CARE_STARTED;
+
+  if (position < SAFEGUARD_ACTIVITY_CARE_STARTED)
+    return position;
+
+  return position + n_care < SAFEGUARD_ACTIVITY_N
+             ? position + n_care
+             : SAFEGUARD_ACTIVITY_CARE_STARTED + position + n_care - SAFEGUARD_ACTIVITY_N;
+}
+
 GArray *
 safeguard_activity_list (const SafeguardActivity *self, const SafeguardCaseload *caseload)
 {
   GArray *rows = g_array_new (FALSE, FALSE, sizeof (SafeguardActivityRow));
 
-  for (guint kind = 0; kind < SAFEGUARD_ACTIVITY_N; kind++)
+  for (guint i = 0; i < SAFEGUARD_ACTIVITY_N; i++)
     for (guint cell = 0; cell < SAFEGUARD_ACTIVITY_N_CELLS; cell++)
       {
+        guint kind = find_listed (i);
         const SafeguardActivityCount *now = &self->now[kind], *before = &self->before[kind];
         const SafeguardActivityRow row = {
             kinds[kind].id,
@@ -431,6 +501,8 @@ write_row (const SafeguardActivityRow *row, SafeguardJson *builder)
       safeguard_json_add_text (builder, "by", row->by);
       safeguard_json_add_text (builder, "group", row->group);
     }
+  if (row->by == NULL && safeguard_care_get_definition (row->id) != NULL)
+    safeguard_json_add_text (builder, "definition", safeguard_care_get_definition (row->id));
   write_number (builder, "number", row->number);
   write_number (builder, "last_year", row->last_year);
   if (safeguard_activity_row_has_change (row))

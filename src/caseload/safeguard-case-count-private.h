@@ -13,6 +13,7 @@ typedef struct
   guint32 child;
   gboolean hit;
   SafeguardDayNumber from, due, done; /* 0: there is none */
+  guint number;                       /* of placements, incidents or days, if the measure has one */
 } SafeguardCaseCounted;
 
 /* Those that each measure counts. */

@@ -5,6 +5,7 @@
 
 #include "safeguard-case-unclear-private.h"
 #include "safeguard-case-gaps-private.h"
+#include "safeguard-case-care-private.h"
 #include "safeguard-ledger-private.h"
 
 /* What is counted over many children, once each has been judged. */
@@ -471,6 +472,10 @@ safeguard_case_rows_judge (SafeguardCaseRows *self,
   guint n_untold[SAFEGUARD_CASE_DUTY_N] = {0}, n_lost[SAFEGUARD_CASE_LOST_WHOLLY + 1] = {0};
   guint n_gaps[SAFEGUARD_CASE_GAP_N] = {0};
 
+  SafeguardCareCounter care;
+
+  safeguard_care_counter_init (&care, self, year, counting);
+  care.rows = rows;
   counter.n_untold = n_untold;
   counter.all = self;
   for (guint i = 0; i < SAFEGUARD_MEASURE_N; i++)
@@ -488,17 +493,28 @@ safeguard_case_rows_judge (SafeguardCaseRows *self,
             &g_array_index (self->rows, SafeguardCaseRow, safeguard_case_order_get (order, i)), 1);
       memcpy (counter.reach, reach, sizeof reach);
       safeguard_case_rows_find_hidden (self, rows, year->to, counter.reach);
-      n_lost[safeguard_case_rows_gather (self, child, rows, year->to)]++;
+
+      SafeguardCaseLost lost = safeguard_case_rows_gather (self, child, rows, year->to);
+
+      n_lost[lost]++;
       safeguard_case_count_gaps (rows, year, n_gaps);
       counter.judge.child = child;
       counter.tally
           = &g_array_index (tallies, SafeguardTally, group_of != NULL ? group_of[child] : 0);
       safeguard_case_judge (&counter.judge);
+      care.child = child;
+      care.is_lost = lost == SAFEGUARD_CASE_LOST_WHOLLY;
+      care.tally = counter.tally;
+      safeguard_care_count_child (&care);
     }
   clear_unknown (&counter, tallies);
+
+  guint64 unreliable = safeguard_care_clear_unreliable (tallies, counting);
+
   /* Who is behind a measure is asked of a caseload that threads may share. */
   if (counting != NULL)
     return;
+  self->unreliable = unreliable;
   self->n_lost = n_lost[SAFEGUARD_CASE_LOST_WHOLLY];
   self->n_partly_lost = n_lost[SAFEGUARD_CASE_LOST_PARTLY];
   memcpy (self->n_gaps, n_gaps, sizeof n_gaps);

@@ -1,9 +1,13 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "safeguard-case-listed-private.h"
 
+#include "safeguard-caseload-care-private.h"
+
 const char *
 safeguard_measure_name_hit (SafeguardMeasureKind kind)
 {
+  if (safeguard_care_get_headings (kind) != NULL)
+    return safeguard_care_get_headings (kind)->hit;
   switch (kind)
     {
     case SAFEGUARD_MEASURE_SECOND_PLANS:

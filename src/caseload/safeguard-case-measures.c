@@ -83,6 +83,14 @@ const SafeguardMeasureEntry safeguard_measure_entries[SAFEGUARD_MEASURE_N] = {
     = {"away-without-authorisation", "Away from placement without authorisation",
        "children looked after at any time in the period",
        "not shown in the files as having been away or not", FALSE, TRUE},
+    [SAFEGUARD_MEASURE_RECENTLY_MISSING]
+    = {"missing-in-last-12-months", "In care now, and missing in the last 12 months",
+       "children looked after at the end of the period",
+       "not shown in the files as having gone missing or not", FALSE, FALSE},
+    [SAFEGUARD_MEASURE_RECENTLY_AWAY]
+    = {"away-in-last-12-months", "In care now, and away in the last 12 months",
+       "children looked after at the end of the period",
+       "not shown in the files as having been away or not", FALSE, FALSE},
     [SAFEGUARD_MEASURE_PLAN_VISITS]
     = {"protection-visits", "On a protection plan, seen in the last 4 weeks",
        "children on a child protection plan at the end of the period",

@@ -36,6 +36,7 @@ typedef struct
   SafeguardDisclosure *sums;
   GArray *shown;     /* of Span: each period, and the same a year before */
   GArray *stretches; /* of Span, one after the other; of the first its last day alone counts */
+  guint threshold;
 } Reader;
 
 static Span *
@@ -117,6 +118,8 @@ add_activity (Reader *self, Span *span, const SafeguardActivityCount *counts, gb
                          !is_shown                          ? SAFEGUARD_RANK_UNPUBLISHED
                          : cell == SAFEGUARD_ACTIVITY_TOTAL ? SAFEGUARD_RANK_TOTAL
                                                             : SAFEGUARD_RANK_PART);
+      if (is_shown && counts[kind].n_children > 0 && counts[kind].n_children < self->threshold)
+        safeguard_disclosure_hide (self->sums, span->cells[kind][SAFEGUARD_ACTIVITY_TOTAL]);
       add_up_cells (self, span->cells[kind], SAFEGUARD_ACTIVITY_AGES,
                     SAFEGUARD_ACTIVITY_CATEGORIES);
       if (kind >= SAFEGUARD_ACTIVITY_PLANS_BEGUN && kind <= SAFEGUARD_ACTIVITY_PLANS_OPEN)
@@ -157,6 +160,39 @@ add_measure (Reader *self, Span *span, const GArray *tallies, guint kind, gboole
     }
 }
 
+/* The children looked after at any time are about those at the end plus those who ceased. */
+static void
+relate_care (Reader *self, const Span *span)
+{
+  static const guint kinds[] = {SAFEGUARD_MEASURE_WENT_MISSING, SAFEGUARD_MEASURE_WENT_AWAY};
+
+  for (guint i = 0; i < G_N_ELEMENTS (kinds); i++)
+    {
+      guint all = span->measures[place_measure (0, kinds[i], ALL)];
+
+      if (all == 0)
+        continue;
+      safeguard_disclosure_add_term (self->sums, all, -1);
+      safeguard_disclosure_add_term (
+          self->sums, span->cells[SAFEGUARD_ACTIVITY_LOOKED_AFTER][SAFEGUARD_ACTIVITY_TOTAL], 1);
+      safeguard_disclosure_add_term (
+          self->sums, span->cells[SAFEGUARD_ACTIVITY_CARE_ENDED][SAFEGUARD_ACTIVITY_TOTAL], 1);
+      safeguard_disclosure_end_difference (self->sums);
+    }
+  for (guint i = 0; i < G_N_ELEMENTS (safeguard_measures_alike); i++)
+    for (guint j = 0; j < i; j++)
+      for (guint group = 0; safeguard_measures_overlap (i, j) && group < self->n_groups; group++)
+        {
+          guint one
+              = span->measures[place_measure (group, safeguard_measures_alike[i].measure, ALL)];
+          guint other
+              = span->measures[place_measure (group, safeguard_measures_alike[j].measure, ALL)];
+
+          if (one != 0 && other != 0)
+            differ (self, one, other);
+        }
+}
+
 /* After the activity. Of a stretch, those of its last day are not to be had by any sum. */
 static void
 add_measures (Reader *self, Span *span, const GArray *tallies, gboolean is_shown)
@@ -172,6 +208,7 @@ add_measures (Reader *self, Span *span, const GArray *tallies, gboolean is_shown
       if (*all != 0 && span->is_counted[count])
         differ (self, span->cells[count][SAFEGUARD_ACTIVITY_TOTAL], *all);
     }
+  relate_care (self, span);
   for (guint i = 0; i < G_N_ELEMENTS (safeguard_measures_related); i++)
     for (guint group = 0; group < self->n_groups; group++)
       differ (self, span->measures[place_measure (group, safeguard_measures_related[i][0], ALL)],
@@ -273,10 +310,17 @@ add_up_activity (Reader *self, const Span *span, guint kind, guint cell)
 static void
 add_up_measure (Reader *self, const Span *span, guint place)
 {
-  if (is_of_last_day (place / N_COLUMNS % SAFEGUARD_MEASURE_N))
+  guint kind = place / N_COLUMNS % SAFEGUARD_MEASURE_N;
+  /* Two periods that start together differ by the children who were added in the longer one. */
+  gboolean is_cumulative
+      = kind == SAFEGUARD_MEASURE_WENT_MISSING || kind == SAFEGUARD_MEASURE_WENT_AWAY;
+
+  if (is_of_last_day (kind))
     {
       for (const Span *other = span_at (self->shown, 0); other != span; other++)
-        if (other->measures != NULL && other->days.to == span->days.to)
+        if (other->measures != NULL
+            && (other->days.to == span->days.to
+                || (is_cumulative && other->days.from == span->days.from)))
           differ (self, span->measures[place], other->measures[place]);
       return;
     }
@@ -324,6 +368,24 @@ turn_over (Reader *self, guint last, guint cell)
   safeguard_disclosure_cancel_sum (sums);
 }
 
+/* The same for the children looked after. The sum can be a little out, as it counts children. */
+static void
+turn_over_care (Reader *self, guint last)
+{
+  const Span *stretch = span_at (self->stretches, last), *before = stretch - 1;
+  const guint total = SAFEGUARD_ACTIVITY_TOTAL;
+
+  safeguard_disclosure_add_term (self->sums, before->cells[SAFEGUARD_ACTIVITY_LOOKED_AFTER][total],
+                                 1);
+  safeguard_disclosure_add_term (self->sums, stretch->cells[SAFEGUARD_ACTIVITY_CARE_STARTED][total],
+                                 1);
+  safeguard_disclosure_add_term (self->sums, stretch->cells[SAFEGUARD_ACTIVITY_CARE_ENDED][total],
+                                 -1);
+  safeguard_disclosure_add_term (self->sums, stretch->cells[SAFEGUARD_ACTIVITY_LOOKED_AFTER][total],
+                                 -1);
+  safeguard_disclosure_end_difference (self->sums);
+}
+
 /* --- the whole */
 
 static void
@@ -360,7 +422,7 @@ suppress (const GPtrArray *periods, guint n_groups, guint threshold)
   g_autoptr (SafeguardDisclosure) sums = safeguard_disclosure_new (threshold);
   g_autoptr (GArray) shown = g_array_new (FALSE, FALSE, sizeof (Span));
   g_autoptr (GArray) stretches = g_array_new (FALSE, FALSE, sizeof (Span));
-  Reader self = {periods, n_groups, sums, shown, stretches};
+  Reader self = {periods, n_groups, sums, shown, stretches, .threshold = threshold};
 
   g_array_set_clear_func (shown, span_clear);
   g_array_set_clear_func (stretches, span_clear);
@@ -381,6 +443,8 @@ suppress (const GPtrArray *periods, guint n_groups, guint threshold)
     for (guint cell = 0; cell < SAFEGUARD_ACTIVITY_N_CELLS; cell++)
       if (cell == SAFEGUARD_ACTIVITY_TOTAL || cell >= SAFEGUARD_ACTIVITY_CATEGORIES)
         turn_over (&self, i, cell);
+  for (guint i = 1; i < stretches->len; i++)
+    turn_over_care (&self, i);
   safeguard_disclosure_suppress (sums);
   for (guint i = 0; i < periods->len; i++)
     keep_back (&self, i, ((SafeguardCaseload *)periods->pdata[i])->kept_back);

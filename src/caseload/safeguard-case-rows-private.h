@@ -14,6 +14,8 @@
 /* Is told how many bytes more have been read. FALSE ends the reading. */
 typedef gboolean (*SafeguardCaseWatch) (gsize read, gpointer data);
 
+typedef struct _SafeguardCareRecords SafeguardCareRecords;
+
 /* Where in the files. */
 typedef struct
 {
@@ -62,6 +64,8 @@ struct _SafeguardCaseRows
   GPtrArray *ids;               /* borrowed from the texts */
   GArray *children;             /* of SafeguardCaseChild, by the same places */
   GArray *rows;                 /* of SafeguardCaseRow */
+  SafeguardCareRecords *care;   /* placements, health, missing incidents and visits */
+  guint64 unreliable;           /* a bit for each measure that left out too many children */
   GArray *faults;               /* of SafeguardCaseFault: the first of them */
   guint64 n_told;               /* of faults, also those that are no longer kept */
   guint64 n_left_out;           /* rows that a fault costs */

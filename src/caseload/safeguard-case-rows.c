@@ -3,6 +3,7 @@
 
 #include <string.h>
 
+#include "safeguard-case-care-private.h"
 #include "safeguard-case-codes-private.h"
 #include "safeguard-case-overlaps-private.h"
 #include "safeguard-case-unclear-private.h"
@@ -44,6 +45,7 @@ safeguard_case_rows_new (const char *by)
   self->files = g_ptr_array_new_with_free_func (file_free);
   self->holders = g_hash_table_new_full (g_str_hash, g_str_equal, NULL, g_free);
   self->categories = g_hash_table_new (NULL, NULL);
+  self->care = safeguard_care_records_new ();
   self->by = g_strdup (by);
   self->names = g_ptr_array_new ();
   self->marks = g_array_new (FALSE, FALSE, sizeof (SafeguardCaseMark));
@@ -72,6 +74,7 @@ safeguard_case_rows_free (SafeguardCaseRows *self)
   g_ptr_array_unref (self->files);
   g_hash_table_unref (self->holders);
   g_hash_table_unref (self->categories);
+  safeguard_care_records_free (self->care);
   g_array_unref (self->groups);
   g_hash_table_unref (self->lives);
   g_clear_pointer (&self->dropped, g_hash_table_unref);
@@ -143,6 +146,8 @@ safeguard_case_frame_set (SafeguardCaseFrame *self,
     self->codes[1][0] = '\0';
   if (length == 0)
     return TRUE;
+  if (safeguard_care_is_code (field))
+    return safeguard_care_read_code (field, text, length, value);
   switch (safeguard_case_field_says (field))
     {
     case SAFEGUARD_CASE_SAYS_DAY:
@@ -382,6 +387,7 @@ safeguard_case_rows_add_frame (SafeguardCaseRows *self,
 
   self->filled_of_file |= frame->has & ~frame->blank;
   safeguard_case_rows_take_life (self, known, frame);
+  safeguard_care_take_frame (self, frame, child);
   for (guint i = 0; i < G_N_ELEMENTS (pairs); i++)
     {
       const Pair *pair = &pairs[i];

@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "safeguard-case-sources-private.h"
+#include "safeguard-case-care-private.h"
 #include "safeguard-caseload-private.h"
 #include "safeguard-ledger-private.h"
 
@@ -349,6 +350,8 @@ safeguard_case_rows_find_scope (const SafeguardCaseRows *self,
 {
   while (safeguard_measure_entries[kind].is_reading)
     kind--;
+  if (safeguard_care_is_measure (kind))
+    return safeguard_care_find_scope (self, kind, period);
 
   const Needs *need = &needs[kind];
   const SafeguardCaseYear wanted = {is_snapshot (need) ? period->to : period->from, period->to};
@@ -406,6 +409,9 @@ safeguard_case_rows_find_scope (const SafeguardCaseRows *self,
 SafeguardMeasureScope
 safeguard_caseload_find_scope (const SafeguardCaseload *self, SafeguardMeasureKind kind)
 {
+  if ((self->rows->unreliable >> kind & 1) != 0)
+    return safeguard_care_describe_unreliable (kind);
+
   return safeguard_case_rows_find_scope (self->rows, kind, &self->year);
 }
 

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "safeguard-case-sources-private.h"
 
+#include "safeguard-case-care-private.h"
 #include "safeguard-ledger-private.h"
 
 /* Of which year each file tells, and up to which day. */
@@ -79,6 +80,7 @@ safeguard_case_rows_end_file (SafeguardCaseRows *self, guint year, gboolean is_r
   file->filled = self->filled_of_file;
   self->fields_of_file = self->filled_of_file = 0;
   safeguard_case_file_identify (file);
+  safeguard_care_end_file (self);
   safeguard_case_rows_check_overlaps (self, file);
   self->told_line = 0;
   for (guint i = first; i < self->rows->len; i++)
@@ -172,6 +174,7 @@ add_days (const SafeguardCaseRows *self,
           GArray *days,
           gboolean *has_visits)
 {
+  *has_visits |= safeguard_care_add_visit_dates (self, file, days);
   for (guint i = file->first_row; i < file->end_row; i++)
     {
       const SafeguardCaseRow *row = &g_array_index (self->rows, SafeguardCaseRow, i);

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "safeguard-caseload-tables-private.h"
 
+#include "safeguard-caseload-care-private.h"
 #include "safeguard-case-listed-private.h"
 
 /* The tables that list children. They can have millions of rows, so their cells are not stored. */
@@ -8,8 +9,9 @@
 typedef struct
 {
   SafeguardCaseload *caseload;
-  GPtrArray *duties; /* of SafeguardCaseDuty; or NULL */
-  GArray *counted;   /* of SafeguardCaseCounted; or NULL */
+  GPtrArray *duties;            /* of SafeguardCaseDuty; or NULL */
+  GArray *counted;              /* of SafeguardCaseCounted; or NULL */
+  SafeguardMeasureKind measure; /* of those counted */
 } Rows;
 
 static Rows *
@@ -174,6 +176,7 @@ enum
   COUNTED_DUE,
   COUNTED_DONE,
   COUNTED_DAYS_LATE,
+  COUNTED_NUMBER,
 };
 
 static SafeguardListingCell
@@ -192,6 +195,8 @@ get_counted_cell (gconstpointer data, guint row, guint column)
       return day_cell (one->due);
     case COUNTED_DONE:
       return day_cell (one->done);
+    case COUNTED_NUMBER:
+      return number_cell (safeguard_care_has_number (self->measure, one), one->number);
     case COUNTED_DAYS_LATE:
       return number_cell (one->due != 0,
                           safeguard_caseload_get_listed (self->caseload, one).days_late);
@@ -205,29 +210,40 @@ safeguard_caseload_make_counted_table (SafeguardCaseload *self,
                                        const SafeguardCaseTableOptions *options)
 {
   SafeguardMeasureKind kind = options->measure;
+  const SafeguardCareHeadings *care = safeguard_care_get_headings (kind);
   const SafeguardListingColumn columns[] = {
       CHILD_COLUMNS,
       [COUNTED_HIT] = {"in_numerator", safeguard_measure_name_hit (kind), SAFEGUARD_COLUMN_BOOLEAN},
-      [COUNTED_FROM] = {"from", "Counted from", SAFEGUARD_COLUMN_DAY},
+      [COUNTED_FROM] = {"from", care != NULL ? care->from : "Counted from", SAFEGUARD_COLUMN_DAY},
       [COUNTED_DUE] = {"due", "Due", SAFEGUARD_COLUMN_DAY},
-      [COUNTED_DONE] = {"done", "Completed", SAFEGUARD_COLUMN_DAY},
+      [COUNTED_DONE] = {"done", care != NULL && care->done != NULL ? care->done : "Completed",
+                        SAFEGUARD_COLUMN_DAY},
       [COUNTED_DAYS_LATE] = {"days_late", "Days late", SAFEGUARD_COLUMN_COUNT},
+      [COUNTED_NUMBER] = {care != NULL && care->number != NULL ? "number" : NULL,
+                          care != NULL ? care->number : NULL, SAFEGUARD_COLUMN_COUNT},
       {NULL},
   };
   const SafeguardTally *all = &g_array_index (self->tallies, SafeguardTally, 0);
   SafeguardMeasureScope scope = safeguard_caseload_find_scope (self, kind);
   const char *name = safeguard_measure_entries[kind].name;
+  GArray *counted = safeguard_caseload_find_counted (self, kind);
+  Rows *rows = rows_new (self, NULL, counted);
   g_autofree char *title
       = scope.status == SAFEGUARD_SCOPE_NOT_KNOWN
             ? g_strdup_printf ("%s: not known, because %s", name, scope.reason)
+        : safeguard_care_is_list (kind)
+            ? g_strdup_printf ("%s: %u%s%s", name, counted->len,
+                               scope.status == SAFEGUARD_SCOPE_IN_PART ? " or more, as " : "",
+                               scope.reason)
             : g_strdup_printf ("%s: %u of %u%s%s", name, all->numerators[kind],
                                all->denominators[kind],
                                scope.status == SAFEGUARD_SCOPE_IN_PART ? ", but " : "",
                                scope.status == SAFEGUARD_SCOPE_IN_PART ? scope.reason : "");
-  GArray *counted = safeguard_caseload_find_counted (self, kind);
+
+  rows->measure = kind;
 
   return safeguard_listing_new_computed ("counted", title, columns, counted->len, get_counted_cell,
-                                         rows_new (self, NULL, counted), rows_free);
+                                         rows, rows_free);
 }
 
 /* --- JSON */
@@ -242,7 +258,7 @@ write_cell (SafeguardListingCell cell, const SafeguardListingColumn *column, Saf
     safeguard_json_add_day (builder, column->id, (SafeguardDayNumber)cell.number);
   else if (cell.has_number && column->type == SAFEGUARD_COLUMN_BOOLEAN)
     safeguard_json_add_boolean (builder, column->id, cell.number != 0);
-  else if (cell.number != 0)
+  else if (cell.number != 0 || (cell.has_number && g_str_equal (column->id, "number")))
     safeguard_json_add_integer (builder, column->id, (gint64)cell.number);
 }
 

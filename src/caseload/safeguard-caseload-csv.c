@@ -29,7 +29,8 @@ static const struct
       {"done"},
       {"days_late"},
       {"team"},
-      {"worker"}}},
+      {"worker"},
+      {"number"}}},
     /* Only a table for publication has the columns after the denominator. */
     {"measures",
      {{"id"},

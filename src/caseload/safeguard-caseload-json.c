@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "safeguard-caseload-comparisons-private.h"
+#include "safeguard-caseload-care-private.h"
 #include "safeguard-caseload-private.h"
 
 #include "safeguard-case-activity-private.h"
@@ -50,6 +51,12 @@ write_measure (const SafeguardCaseload *self, SafeguardMeasure *item, SafeguardJ
     safeguard_json_add_text (builder, "group", safeguard_measure_get_group (item));
   write_figures (item, builder);
   safeguard_json_add_text (builder, "counted", safeguard_measure_get_counted (item));
+  if (safeguard_measure_get_group (item) == NULL && safeguard_care_is_measure (kind))
+    safeguard_json_add_text (builder, "definition",
+                             safeguard_care_get_definition (safeguard_measure_get_id (item)));
+  if (kind == SAFEGUARD_MEASURE_HEALTH_ASSESSED
+      && safeguard_caseload_describe_health (self) != NULL)
+    safeguard_json_add_text (builder, "note", safeguard_caseload_describe_health (self));
   safeguard_scope_write (safeguard_measure_peek_scope (item), builder);
   write_left_out (item, builder);
   safeguard_json_add_boolean (builder, "published", safeguard_measure_is_published (item));

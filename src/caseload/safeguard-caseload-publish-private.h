@@ -2,6 +2,7 @@
 #pragma once
 
 #include "safeguard-case-activity-private.h"
+#include "safeguard-case-care-private.h"
 #include "safeguard-caseload-comparisons-private.h"
 #include "safeguard-disclosure-private.h"
 
@@ -32,7 +33,27 @@ static const struct
     {SAFEGUARD_MEASURE_CARE_REVIEWS_NOT_OVERDUE, SAFEGUARD_ACTIVITY_LOOKED_AFTER},
     {SAFEGUARD_MEASURE_CARE_REVIEWED, SAFEGUARD_ACTIVITY_LOOKED_AFTER},
     {SAFEGUARD_MEASURE_CARE_VISITED, SAFEGUARD_ACTIVITY_LOOKED_AFTER},
+    {SAFEGUARD_MEASURE_THREE_PLACEMENTS, SAFEGUARD_ACTIVITY_LOOKED_AFTER},
+    {SAFEGUARD_MEASURE_STABLE_PLACEMENTS, SAFEGUARD_ACTIVITY_LOOKED_AFTER},
+    {SAFEGUARD_MEASURE_HEALTH_ASSESSED, SAFEGUARD_ACTIVITY_LOOKED_AFTER},
+    {SAFEGUARD_MEASURE_TEETH_CHECKED, SAFEGUARD_ACTIVITY_LOOKED_AFTER},
+    {SAFEGUARD_MEASURE_WENT_MISSING, SAFEGUARD_ACTIVITY_LOOKED_AFTER},
+    {SAFEGUARD_MEASURE_WENT_AWAY, SAFEGUARD_ACTIVITY_LOOKED_AFTER},
+    {SAFEGUARD_MEASURE_RECENTLY_MISSING, SAFEGUARD_ACTIVITY_LOOKED_AFTER},
+    {SAFEGUARD_MEASURE_RECENTLY_AWAY, SAFEGUARD_ACTIVITY_LOOKED_AFTER},
+    {SAFEGUARD_MEASURE_PLAN_VISITS, SAFEGUARD_ACTIVITY_PLANS_OPEN},
+    {SAFEGUARD_MEASURE_NEED_VISITS, SAFEGUARD_ACTIVITY_IN_NEED},
 };
+
+/* Whether the denominators of two entries in that list count mostly the same children, although
+ * they are not in safeguard_measures_related. Their difference is then a number of children too. */
+static inline gboolean
+safeguard_measures_overlap (guint one, guint other)
+{
+  return one != other
+         && safeguard_measures_alike[one].count == safeguard_measures_alike[other].count
+         && safeguard_care_is_measure (safeguard_measures_alike[one].measure);
+}
 
 /* What is suppressed of a period that is published beside others. */
 struct _SafeguardKeptBack

@@ -104,6 +104,32 @@ hide_row (Publication *self, SafeguardMeasureKind kind, guint row)
   return changed;
 }
 
+/* Suppresses each row of @kind whose denominator is close to that of @other. If they are equal, one
+ * is suppressed only with the other. Returns TRUE if anything changed. */
+static gboolean
+hide_overlap (Publication *self, SafeguardMeasureKind kind, SafeguardMeasureKind other)
+{
+  const SafeguardCountTable *one = self->tables[kind], *two = self->tables[other];
+  gboolean changed = FALSE;
+
+  for (guint row = 0; one != NULL && two != NULL && row <= self->n_groups; row++)
+    {
+      guint first = safeguard_count_table_at (one, row, 0), total = first + N_COLUMNS;
+      gint64 number = one->counts[total];
+      gint64 difference = two->counts[first + HIT] + two->counts[first + MISSED] - number;
+      gboolean is_hidden = one->suppressed[total] || two->suppressed[total];
+
+      if (number == 0 || number + difference == 0)
+        continue;
+      if (difference == 0 && is_hidden)
+        changed |= hide_row (self, other, row);
+      if (difference == 0 ? is_hidden : ABS (difference) < self->threshold && !is_hidden)
+        changed |= hide_row (self, kind, row);
+    }
+
+  return changed;
+}
+
 /* What is suppressed in one table may take more in another. Each round suppresses more, so that it
  * ends. */
 static void
@@ -125,6 +151,11 @@ suppress (Publication *self, guint threshold)
           if (self->tables[i]
                   ->suppressed[safeguard_count_table_at (self->tables[i], row, N_COLUMNS)])
             changed |= hide_row (self, (SafeguardMeasureKind)i, row);
+      for (guint i = G_N_ELEMENTS (safeguard_measures_alike); i-- > 0;)
+        for (guint j = 0; j < G_N_ELEMENTS (safeguard_measures_alike); j++)
+          if (safeguard_measures_overlap (i, j))
+            changed |= hide_overlap (self, safeguard_measures_alike[i].measure,
+                                     safeguard_measures_alike[j].measure);
     }
 }
 
@@ -161,6 +192,14 @@ suppress_activity (Publication *self, guint threshold)
                .suppressed[SAFEGUARD_ACTIVITY_TOTAL])
       for (guint row = 0; row <= self->n_groups; row++)
         hide_row (self, safeguard_measures_alike[i].measure, row);
+  /* The children looked after at any time are about those at the end plus those who ceased. */
+  if (self->activity.now[SAFEGUARD_ACTIVITY_CARE_STARTED].suppressed[SAFEGUARD_ACTIVITY_TOTAL]
+      || self->activity.now[SAFEGUARD_ACTIVITY_CARE_ENDED].suppressed[SAFEGUARD_ACTIVITY_TOTAL])
+    for (guint row = 0; row <= self->n_groups; row++)
+      {
+        hide_row (self, SAFEGUARD_MEASURE_WENT_MISSING, row);
+        hide_row (self, SAFEGUARD_MEASURE_WENT_AWAY, row);
+      }
 }
 
 static void

@@ -2,6 +2,7 @@
 #include "safeguard-caseload-tables-private.h"
 
 #include "safeguard-case-unsupported-private.h"
+#include "safeguard-caseload-care-private.h"
 #include "safeguard-caseload-publish-private.h"
 #include "safeguard-caseload-scopes-private.h"
 #include "safeguard-caseload-workbook-private.h"
@@ -90,6 +91,7 @@ safeguard_caseload_make_notes_table (SafeguardCaseload *self,
 {
   g_autoptr (GPtrArray) unknown = describe_unknown (self, options->threshold);
   g_autoptr (GPtrArray) scopes = safeguard_caseload_describe_scopes (self);
+  g_autoptr (GPtrArray) definitions = safeguard_caseload_list_definitions (self);
   SafeguardListing *notes = safeguard_caseload_begin_notes ("notes");
 
   for (guint i = 0; i < unknown->len; i++)
@@ -107,6 +109,10 @@ safeguard_caseload_make_notes_table (SafeguardCaseload *self,
                                  g_strdup ("Published figures: " SAFEGUARD_PUBLISHED_CREDIT "."));
   safeguard_caseload_add_note (notes, "unnamed-groups",
                                safeguard_caseload_tell_unnamed (self, options->threshold));
+  safeguard_caseload_add_note (notes, "health",
+                               g_strdup (safeguard_caseload_describe_health (self)));
+  for (guint i = 0; i < definitions->len; i++)
+    safeguard_caseload_add_note (notes, "definition", g_strdup (definitions->pdata[i]));
   safeguard_caseload_add_note (notes, "population", safeguard_caseload_tell_population (self));
 
   return notes;

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "safeguard-caseload-tables-private.h"
 
+#include "safeguard-caseload-care-private.h"
 #include "safeguard-caseload-publish-private.h"
 #include "safeguard-caseload-scopes-private.h"
 #include "safeguard-issue-private.h"
@@ -262,7 +263,7 @@ make_measure_table (SafeguardCaseload *self, const char *id, const char *title, 
 
           if (!is_reading)
             is_counted = tally->denominators[kind] > 0;
-          if (is_counted && (readings || !is_reading))
+          if (is_counted && (readings || !is_reading) && !safeguard_care_is_band (kind))
             add_measure (table, self, group, (SafeguardMeasureKind)kind, statuses[kind]);
         }
     }
@@ -438,6 +439,7 @@ static const struct
     {"columns", make_columns},
     {"faults", make_faults},
     {"fault_rules", make_fault_rules},
+    {"visits", safeguard_caseload_make_visits_table},
     {"measure_status", make_measure_status, .can_publish = TRUE},
 };
 

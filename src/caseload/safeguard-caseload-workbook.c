@@ -4,6 +4,7 @@
 #include <math.h>
 #include <string.h>
 
+#include "safeguard-caseload-care-private.h"
 #include "safeguard-case-activity-private.h"
 #include "safeguard-case-listed-private.h"
 #include "safeguard-case-periods-private.h"
@@ -263,6 +264,39 @@ write_activity (Writer *self, guint threshold)
   safeguard_workbook_add_filter (self->book);
 }
 
+static void
+write_visits (Writer *self)
+{
+  gboolean has_sheet = FALSE;
+
+  for (guint period = 0; turn_to (self, period); period++)
+    {
+      g_autoptr (SafeguardListing) table
+          = safeguard_caseload_make_visits_table (self->caseload, NULL);
+      SafeguardWorkbookHeading headings[SAFEGUARD_CARE_N_BANDS + 3] = {{NULL, 0}};
+
+      /* The first column is the measure's id. */
+      for (guint i = 1; i < table->columns->len; i++)
+        headings[i - 1] = (SafeguardWorkbookHeading){
+            g_array_index (table->columns, SafeguardListingColumn, i).heading, 20};
+      for (guint row = 0; row < safeguard_listing_get_n_rows (table); row++)
+        {
+          const char *group = safeguard_listing_read_cell (table, row, 2).text;
+
+          if (!has_sheet)
+            begin_sheet (self, "Days since the last visit", headings);
+          has_sheet = TRUE;
+          begin_row (self);
+          safeguard_workbook_put_text (self->book,
+                                       safeguard_listing_read_cell (table, row, 1).text);
+          safeguard_workbook_put_text (self->book, group != NULL ? group : "All");
+          for (guint i = 3; i < table->columns->len; i++)
+            put_number (self, TRUE, safeguard_listing_read_cell (table, row, i).number);
+          safeguard_workbook_end_row (self->book);
+        }
+    }
+}
+
 /* --- to be published */
 
 static void
@@ -329,8 +363,10 @@ put_child (Writer *self, const SafeguardListedChild *child)
 }
 
 static void
-write_counted_rows (Writer *self, const GArray *counted)
+write_counted_rows (Writer *self, SafeguardMeasureKind kind, const GArray *counted)
 {
+  const SafeguardCareHeadings *care = safeguard_care_get_headings (kind);
+
   for (guint i = 0; i < counted->len; i++)
     {
       const SafeguardCaseCounted *one = &g_array_index (counted, SafeguardCaseCounted, i);
@@ -340,14 +376,33 @@ write_counted_rows (Writer *self, const GArray *counted)
       put_child (self, &child);
       safeguard_workbook_put_word (self->book, one->hit ? "yes" : "no");
       safeguard_workbook_put_day (self->book, one->from);
-      safeguard_workbook_put_day (self->book, one->due);
-      safeguard_workbook_put_day (self->book, one->done);
-      put_number (self, one->due != 0, child.days_late);
+      if (care == NULL)
+        safeguard_workbook_put_day (self->book, one->due);
+      if (care == NULL || care->done != NULL)
+        safeguard_workbook_put_day (self->book, one->done);
+      if (care == NULL)
+        put_number (self, one->due != 0, child.days_late);
+      else if (care->number != NULL)
+        put_number (self, safeguard_care_has_number (kind, one), one->number);
       if (self->caseload->rows->by != NULL)
         safeguard_workbook_put_text (self->book,
                                      safeguard_caseload_get_group_of (self->caseload, one->child));
       safeguard_workbook_end_row (self->book);
     }
+}
+
+static void
+begin_care_sheet (Writer *self, const char *name, const SafeguardCareHeadings *care)
+{
+  const char *names[]
+      = {"Child",    "Team",     "Worker",     care->hit,
+         care->from, care->done, care->number, self->caseload->rows->by != NULL ? "Group" : NULL};
+  SafeguardWorkbookHeading headings[G_N_ELEMENTS (names) + 1] = {{NULL, 0}};
+
+  for (guint i = 0, n = 0; i < G_N_ELEMENTS (names); i++)
+    if (names[i] != NULL)
+      headings[n++] = (SafeguardWorkbookHeading){names[i], 22};
+  begin_sheet (self, name, headings);
 }
 
 /* @countings has one for each period. */
@@ -367,13 +422,16 @@ write_counted (Writer *self, SafeguardMeasureKind kind, SafeguardCaseCounting *c
                                                {NULL, 0}};
   g_autofree char *name = name_sheet (kind);
 
-  begin_sheet (self, name, headings);
+  if (safeguard_care_get_headings (kind) != NULL)
+    begin_care_sheet (self, name, safeguard_care_get_headings (kind));
+  else
+    begin_sheet (self, name, headings);
   for (guint period = 0; turn_to (self, period); period++)
     {
       g_autoptr (GArray) counted = g_steal_pointer (&countings[period].found[kind]);
 
       if (counted != NULL)
-        write_counted_rows (self, counted);
+        write_counted_rows (self, kind, counted);
     }
   safeguard_workbook_add_filter (self->book);
 }
@@ -387,7 +445,10 @@ write_all_counted (Writer *self)
   for (guint period = 0; turn_to (self, period); period++)
     {
       for (guint kind = 0; kind < SAFEGUARD_MEASURE_N; kind++)
-        if (is_counted (tally_at (self->caseload, 0), kind))
+        if (is_counted (tally_at (self->caseload, 0), kind)
+            || (safeguard_care_is_list (kind)
+                && safeguard_caseload_find_scope (self->caseload, kind).status
+                       != SAFEGUARD_SCOPE_NOT_KNOWN))
           {
             countings[period].found[kind]
                 = g_array_new (FALSE, FALSE, sizeof (SafeguardCaseCounted));
@@ -533,6 +594,24 @@ write_period_notes (Writer *self, guint threshold)
     write_line (self, "%s", population);
 }
 
+/* Each once, however many periods have the figure. */
+static void
+write_definitions (Writer *self)
+{
+  g_autoptr (GHashTable) written = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, NULL);
+
+  for (guint period = 0; turn_to (self, period); period++)
+    {
+      g_autoptr (GPtrArray) lines = safeguard_caseload_list_definitions (self->caseload);
+
+      if (safeguard_caseload_describe_health (self->caseload) != NULL)
+        g_ptr_array_add (lines, g_strdup (safeguard_caseload_describe_health (self->caseload)));
+      for (guint i = 0; i < lines->len; i++)
+        if (g_hash_table_add (written, g_strdup (lines->pdata[i])))
+          write_line (self, "%s", (const char *)lines->pdata[i]);
+    }
+}
+
 static void
 write_notes (Writer *self, guint threshold)
 {
@@ -556,6 +635,7 @@ write_notes (Writer *self, guint threshold)
     write_line (self, "%s", unnamed);
   if (has_published)
     write_line (self, "Source of published figures: " SAFEGUARD_PUBLISHED_CREDIT ".");
+  write_definitions (self);
   if (threshold > 0)
     return;
   write_line (self, "Do not publish this workbook. It identifies children by their IDs.");
@@ -586,6 +666,7 @@ safeguard_case_periods_to_workbook (const GPtrArray *periods,
     {
       write_measures (&writer);
       write_activity (&writer, 1);
+      write_visits (&writer);
       turn_to (&writer, safeguard_case_periods_find_latest (periods));
       write_owed (&writer);
       write_all_counted (&writer);

@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "safeguard-case-unclear-private.h"
+#include "safeguard-caseload-care-private.h"
 #include "safeguard-case-unsupported-private.h"
 #include "safeguard-case-gaps-private.h"
 #include "safeguard-catalogue-private.h"
@@ -612,6 +613,7 @@ finish (SafeguardCaseload *self, const SafeguardCaseSaid *said, GError **error)
   /* All faults are told, and the duties need the room. */
   g_clear_pointer (&self->rows->marks, g_array_unref);
   safeguard_case_rows_find_coverage (self->rows, self->year.to);
+  safeguard_care_finish (self->rows);
   judge (self);
 
   return TRUE;
@@ -1066,7 +1068,9 @@ safeguard_caseload_fill_counting (SafeguardCaseload *self, SafeguardCaseCounting
   g_array_set_size (tallies, 1);
   safeguard_case_rows_judge (self->rows, self->rules, &self->year, duties, tallies, NULL, counting);
   for (guint i = 0; i < SAFEGUARD_MEASURE_N; i++)
-    if (counting->found[i] != NULL)
+    if (counting->found[i] != NULL && safeguard_care_is_measure (i))
+      safeguard_care_sort_counted (counting->found[i], i);
+    else if (counting->found[i] != NULL)
       g_array_sort_with_data (counting->found[i], compare_counted, self);
 }
 

@@ -300,7 +300,25 @@ print_measures (const Printer *self)
   print_table (self, NULL, table, columns);
   print_notes (self, "measure-status", SAFEGUARD_TONE_PLAIN);
   print_notes (self, "left-out", SAFEGUARD_TONE_PLAIN);
+  print_notes (self, "health", SAFEGUARD_TONE_PLAIN);
   print_notes (self, "source", SAFEGUARD_TONE_FAINT);
+}
+
+static void
+print_visits (const Printer *self)
+{
+  static const Shown columns[] = {{"name"},
+                                  {"group"},
+                                  {"days_0_to_14"},
+                                  {"days_15_to_28"},
+                                  {"days_29_to_42"},
+                                  {"days_43_to_84"},
+                                  {"days_85_or_more"},
+                                  {"no_visit"},
+                                  {NULL}};
+  g_autoptr (SafeguardTable) table = make_table (self, "visits");
+
+  print_table (self, safeguard_table_get_title (table), table, columns);
 }
 
 static void
@@ -347,9 +365,10 @@ print_activity (const Printer *self)
 static void
 print_counted (const Printer *self)
 {
-  static const Shown columns[] = {{"child"}, {"in_numerator"}, {"from"},
-                                  {"due"},   {"done"},         {"days_late", format_unless_zero},
-                                  {"team"},  {"worker"},       {NULL}};
+  static const Shown columns[] = {{"child"},  {"in_numerator"}, {"from"},
+                                  {"due"},    {"done"},         {"days_late", format_unless_zero},
+                                  {"number"}, {"team"},         {"worker"},
+                                  {NULL}};
   g_autoptr (SafeguardTable) table = make_table (self, "counted");
 
   print_heading (self);
@@ -392,9 +411,14 @@ print_period (const Printer *self)
 
   print_heading (self);
   if (view->measures)
-    print_measures (self);
+    {
+      print_measures (self);
+      print_visits (self);
+    }
   if ((view->measures && !view->grouped) || view->activity)
     print_activity (self);
+  if (view->explain && (view->measures || view->activity))
+    print_notes (self, "definition", SAFEGUARD_TONE_FAINT);
   if (view->overdue)
     {
       print_deadlines (self, "overdue");

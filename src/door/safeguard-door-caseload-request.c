@@ -3,6 +3,7 @@
 
 #include <string.h>
 
+#include "safeguard-case-care-private.h"
 #include "safeguard-disclosure-private.h"
 #include "safeguard-node-remedy-private.h"
 
@@ -84,7 +85,10 @@ read_measure (const SafeguardNode *node, SafeguardIssueLog *log)
       if (entry->is_reading)
         continue;
       g_string_append_printf (ids, "%s%s", ids->len > 0 ? ", " : "", entry->id);
-      if (strstr (entry->id, words) != NULL)
+      /* A word such as "visits" still finds the measure that it found before these were added. */
+      if (strstr (entry->id, words) != NULL
+          && !(safeguard_care_is_measure (i) && n_matches == 1
+               && !safeguard_care_is_measure (found)))
         {
           found = (SafeguardMeasureKind)i;
           n_matches++;

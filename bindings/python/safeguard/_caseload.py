@@ -180,9 +180,12 @@ class Caseload(Subject):
     def counted(self, measure: str) -> Table:
         """Returns the children counted by the measure with this id, latest first.
 
-        The column `in_numerator` shows whether each child is in the numerator.
+        The column `in_numerator` shows whether each child is in the numerator. For placements, missing incidents
+        and visits, `number` has the number of placements, incidents or days since the visit.
         """
         if not isinstance(measure, str):
             raise refusal('wrong-type', f'expected the id of a measure, but found {type(measure).__name__}', 'measure')
-        rows = self._ask_of_period('counted', measure=measure)['rows']
-        return Table(_COUNTED, ({'days_late': 0 if 'due' in row else None, **row} for row in rows))
+        counted = self._ask_of_period('counted', measure=measure)
+        has_number = any(column['id'] == 'number' for column in counted['columns'])
+        return Table({**_COUNTED, 'number': WHOLE} if has_number else _COUNTED,
+                     ({'days_late': 0 if 'due' in row else None, **row} for row in counted['rows']))

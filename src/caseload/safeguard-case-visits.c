@@ -1,0 +1,96 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#include "safeguard-case-care-private.h"
+
+/* The time since a child on a protection plan or a child in need plan was last visited. There is
+ * no national interval for these visits, so they are never duties and never overdue. */
+
+/* The last day of each band that has one. */
+static const guint band_ends[SAFEGUARD_CARE_N_BANDS - 2] = {14, 28, 42, 84};
+
+#define FOUR_WEEKS 28
+
+static void
+count_visit (SafeguardCareCounter *self,
+             SafeguardMeasureKind kind,
+             SafeguardCareTopic topic,
+             SafeguardDayNumber start)
+{
+  SafeguardDayNumber visit;
+  guint band = 0;
+
+  if (!safeguard_care_find_latest (self, topic, self->period.to, &visit))
+    {
+      self->tally->left_out[kind]++;
+      return;
+    }
+
+  guint days = visit != 0 ? self->period.to - visit : 0;
+
+  while (band < G_N_ELEMENTS (band_ends) && days > band_ends[band])
+    band++;
+  if (visit == 0)
+    band = SAFEGUARD_CARE_N_BANDS - 1;
+  for (guint i = 0; i < SAFEGUARD_CARE_N_BANDS; i++)
+    safeguard_tally_count (self->tally, kind + 1 + i, i == band);
+  safeguard_care_add (
+      self, kind,
+      (SafeguardCaseCounted){
+          .hit = visit != 0 && days <= FOUR_WEEKS, .from = start, .done = visit, .number = days});
+}
+
+/* The child's row in a list of children in need, if the case was open at the end of the period. */
+static const SafeguardCareRecord *
+find_status (const SafeguardCareCounter *self)
+{
+  SafeguardCareRange records = safeguard_care_get_records (
+      self->all, self->child, SAFEGUARD_CARE_CASE_STATUS, SAFEGUARD_CARE_LATEST);
+  const SafeguardCareRecord *found = NULL;
+
+  SAFEGUARD_FOREACH_CARE_RECORD (record, records)
+  if (record->from <= self->period.to && (record->to == 0 || record->to > self->period.to))
+    found = record;
+
+  return found;
+}
+
+static gboolean
+is_child (const SafeguardCareCounter *self)
+{
+  const SafeguardCaseChild *child
+      = &g_array_index (self->all->children, SafeguardCaseChild, self->child);
+
+  return (child->death == 0 || child->death > self->period.to)
+         && (child->birth == 0
+             || safeguard_case_add_months (child->birth, 12 * 18) > self->period.to);
+}
+
+/* As in Annex A, care and a protection plan take priority over a child in need plan. */
+static void
+count_need_plan (SafeguardCareCounter *self)
+{
+  const SafeguardCareRecord *status = find_status (self);
+  const SafeguardCaseRow *plan = safeguard_care_find_open (self, SAFEGUARD_CASE_NEED_PLAN);
+
+  if ((status == NULL && plan == NULL)
+      || safeguard_care_find_open (self, SAFEGUARD_CASE_PLAN) != NULL
+      || safeguard_care_find_open (self, SAFEGUARD_CASE_CARE) != NULL || !is_child (self))
+    return;
+  if (plan != NULL || status->value == SAFEGUARD_CARE_STATUS_NEED_PLAN)
+    count_visit (self, SAFEGUARD_MEASURE_NEED_VISITS, SAFEGUARD_CARE_NEED_VISIT,
+                 plan != NULL ? plan->from : status->from);
+  else if (status->value == SAFEGUARD_CARE_STATUS_BLANK)
+    self->tally->left_out[SAFEGUARD_MEASURE_NEED_VISITS]++;
+}
+
+void
+safeguard_care_count_visits (SafeguardCareCounter *self)
+{
+  const SafeguardCaseRow *plan = safeguard_care_counts (self, SAFEGUARD_MEASURE_PLAN_VISITS)
+                                     ? safeguard_care_find_open (self, SAFEGUARD_CASE_PLAN)
+                                     : NULL;
+
+  if (plan != NULL)
+    count_visit (self, SAFEGUARD_MEASURE_PLAN_VISITS, SAFEGUARD_CARE_PLAN_VISIT, plan->from);
+  if (safeguard_care_counts (self, SAFEGUARD_MEASURE_NEED_VISITS))
+    count_need_plan (self);
+}
