@@ -250,9 +250,8 @@ remove_doubtful_zeros (Builder *self, SafeguardActivityKind kind, gboolean from_
       if (point->status == SAFEGUARD_TREND_NOT_KNOWN)
         continue;
       if (point->number != 0
-          || safeguard_case_rows_cover (self->trend->whole->rows,
-                                        safeguard_activity_get_event (kind),
-                                        &g_array_index (months, SafeguardCaseYear, i))
+          || safeguard_activity_cover (self->trend->whole->rows, kind,
+                                       &g_array_index (months, SafeguardCaseYear, i))
                  == SAFEGUARD_COVERED_SURELY)
         return;
       *point = make_gap ("the files have too few dates to show that they cover that time");
