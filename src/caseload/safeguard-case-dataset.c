@@ -539,12 +539,29 @@ share_fields (SafeguardCaseRows *self, guint first_file)
     ((SafeguardCaseFile *)g_ptr_array_index (self->files, i))->linked = found;
 }
 
+/* The tables are one export. A table with only old dates is not an earlier year's return. */
+static void
+share_year (SafeguardCaseRows *self, guint first_file, guint first_row)
+{
+  guint year = 0;
+
+  for (guint i = first_file; i < self->files->len; i++)
+    year = MAX (year, ((const SafeguardCaseFile *)g_ptr_array_index (self->files, i))->year);
+  for (guint i = first_row; i < self->rows->len; i++)
+    {
+      guint32 place = g_array_index (self->rows, SafeguardCaseRow, i).child;
+      SafeguardCaseChild *child = &g_array_index (self->children, SafeguardCaseChild, place);
+
+      child->told = (guint16)MAX (child->told, year);
+    }
+}
+
 gboolean
 safeguard_case_rows_read_dataset (SafeguardCaseRows *self, GError **error)
 {
   SafeguardCaseDataset *dataset = self->dataset;
   SafeguardDayNumber day_0 = self->day_0;
-  guint first_file = self->files->len;
+  guint first_file = self->files->len, first_row = self->rows->len;
   gboolean good = TRUE;
 
   if (dataset == NULL)
@@ -573,6 +590,7 @@ safeguard_case_rows_read_dataset (SafeguardCaseRows *self, GError **error)
       }
   self->day_0 = day_0;
   share_fields (self, first_file);
+  share_year (self, first_file, first_row);
   g_clear_pointer (&self->dataset, safeguard_case_dataset_free);
 
   return good;

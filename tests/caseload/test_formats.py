@@ -117,6 +117,21 @@ class DatasetTest(unittest.TestCase):
         for name in ('conferences-in-15-days', 'looked-after-visits-not-overdue'):
             self.assertEqual((measure(found, name)['numerator'], measure(found, name)['denominator']), (0, 1), name)
 
+    def test_health_checks_and_missing_incidents(self):
+        found = answer({
+            **DATASET,
+            'more.csv': DATASET['cla_episodes.csv'].splitlines()[0] + '\nD,60,2022-01-10,S,,\nE,61,2022-01-10,S,,\n',
+            'health.csv': 'clah_person_id,clah_health_check_type,clah_health_check_date,clah_health_check_status\n'
+                          'D,Health Assessment,2023-09-04,Completed\nD,Dental Check,2023-09-04,Refused\n'
+                          'E,Dental Check,2023-09-04,Completed\nE,Health Assessment,2023-09-04,Planned\n'
+                          'E,Optician,2023-09-04,Completed\n',
+            'missing.csv': 'miss_person_id,miss_missing_episode_start_date,miss_missing_episode_type\n'
+                           'D,2023-09-04,Missing\nE,2023-09-04,Away\n',
+            'born.csv': 'pers_person_id,pers_dob\nD,2012-01-01\nE,2012-01-01\n'}, *YEAR)
+        for name, expected in (('annual-health-checks', (1, 2)), ('dental-checks', (1, 2)),
+                               ('missing-from-care', (1, 3)), ('away-without-authorisation', (1, 3))):
+            self.assertEqual((measure(found, name)['numerator'], measure(found, name)['denominator']), expected, name)
+
     def test_short_breaks(self):
         files = {**DATASET, 'legal.csv': 'lega_person_id,lega_legal_status,lega_legal_status_start_date,'
                                          'lega_legal_status_end_date\nC,V4,2023-10-02,NULL\n'}
