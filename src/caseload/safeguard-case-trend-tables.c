@@ -148,11 +148,24 @@ make_points (const SafeguardTrend *self, const char *suppressed)
 
 /* --- one row for each series, to be read by people */
 
+static gboolean
+is_known_in_any_month (const SafeguardTrend *self, const SafeguardTrendSeries *series)
+{
+  for (guint month = 0; month < self->months->len; month++)
+    if (series->points[month].status != SAFEGUARD_TREND_NOT_KNOWN)
+      return TRUE;
+
+  return FALSE;
+}
+
 static SafeguardListing *
 make_by_month (const SafeguardTrend *self)
 {
   static const SafeguardListingColumn first[]
-      = {{"type", "Type", SAFEGUARD_COLUMN_TEXT, TRUE}, {"name", "Name"}, {"group", "Group"}};
+      = {{"type", "Type", SAFEGUARD_COLUMN_TEXT, TRUE},
+         {"is_known", "Known in any month", SAFEGUARD_COLUMN_BOOLEAN, TRUE},
+         {"name", "Name"},
+         {"group", "Group"}};
   g_autoptr (GArray) columns = g_array_new (TRUE, TRUE, sizeof (SafeguardListingColumn));
   g_autoptr (GPtrArray) texts = g_ptr_array_new_with_free_func (g_free);
   g_autofree char *title = safeguard_trend_make_title (self, "Trend");
@@ -178,6 +191,7 @@ make_by_month (const SafeguardTrend *self)
       const SafeguardTrendSeries *series = self->series->pdata[i];
 
       safeguard_listing_put_text (table, name_type (series));
+      safeguard_listing_put_number (table, TRUE, is_known_in_any_month (self, series) ? 1 : 0);
       safeguard_listing_put_text (table, series->name);
       safeguard_listing_put_text (table, series->group);
       for (guint month = 0; month < self->months->len; month++)

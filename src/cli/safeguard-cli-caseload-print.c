@@ -487,6 +487,7 @@ print_trend_rows (const Printer *self, SafeguardTable *table, gboolean of_measur
   g_autoptr (GArray) rows = g_array_new (FALSE, FALSE, sizeof (guint));
   g_autoptr (GArray) shown = g_array_new (TRUE, TRUE, sizeof (Shown));
   guint n_columns = safeguard_table_get_n_columns (table);
+  guint n_unknown = 0;
   int published = safeguard_table_find_column (table, "published_1");
   TrendLayout layout = {table, rows, find_column (table, "month_1"),
                         published >= 0 ? (guint)published : n_columns};
@@ -494,7 +495,12 @@ print_trend_rows (const Printer *self, SafeguardTable *table, gboolean of_measur
 
   for (guint i = 0; i < safeguard_table_get_n_rows (table); i++)
     if (g_str_equal (get_text (table, i, "type"), "measure") == of_measures)
-      g_array_append_val (rows, i);
+      {
+        if (self->view->explain || get_number (table, i, "is_known") != 0)
+          g_array_append_val (rows, i);
+        else if (get_text (table, i, "group") == NULL)
+          n_unknown++;
+      }
 
   gboolean is_cut = !self->view->explain && fit_trend (&layout, self->page->width);
 
@@ -503,6 +509,14 @@ print_trend_rows (const Printer *self, SafeguardTable *table, gboolean of_measur
     if (i < layout.end_month || i + 1 == n_columns || !layout.england_only)
       g_array_append_vals (shown, &(Shown){safeguard_table_get_column_id (table, i)}, 1);
   print_rows (self, NULL, &(Rows){table, &g_array_index (shown, Shown, 0), rows}, rows->len);
+  if (n_unknown > 0)
+    {
+      g_autofree char *text
+          = g_strdup_printf ("Not known in any month, so not shown: %u %s%s.", n_unknown,
+                             of_measures ? "measure" : "count", n_unknown == 1 ? "" : "s");
+
+      safeguard_page_line (self->page, SAFEGUARD_TONE_PLAIN, text);
+    }
 
   return is_cut;
 }
@@ -529,7 +543,7 @@ print_trend (Printer *self)
     }
   else if (is_cut || find_note (self->notes, "reason") != NULL)
     safeguard_page_line (self->page, SAFEGUARD_TONE_FAINT,
-                         "--explain or --output trend.html shows every column, and explains gaps.");
+                         "--explain or --output trend.html shows everything, and explains gaps.");
   if (of_measures)
     print_notes (self, "source", SAFEGUARD_TONE_FAINT);
 }
