@@ -405,9 +405,9 @@ cover_list (const SafeguardCaseFile *file,
                              end};
 }
 
-/* The last date in a file, including any of its records; 0 if it has none. */
+/* The last date in a file, or 0 if it has none. */
 static SafeguardDayNumber
-find_last_in_file (const SafeguardCaseRows *rows, guint index)
+find_last_in_file (const SafeguardCaseRows *rows, guint index, gboolean with_records)
 {
   const SafeguardCaseFile *file = rows->files->pdata[index];
   const CareFile *care = &g_array_index (rows->care->files, CareFile, index);
@@ -420,7 +420,7 @@ find_last_in_file (const SafeguardCaseRows *rows, guint index)
 
       g_array_append_val (days, day);
     }
-  for (guint i = care->first; i < care->end; i++)
+  for (guint i = care->first; with_records && i < care->end; i++)
     if (record_at (rows->care, i)->from != 0)
       g_array_append_val (days, record_at (rows->care, i)->from);
   safeguard_case_sort_days (days);
@@ -481,8 +481,11 @@ cover_files (SafeguardCaseRows *rows)
     if (!((const SafeguardCaseFile *)rows->files->pdata[i])->is_return
         && !g_array_index (files, CareFile, i).is_yearly)
       {
-        lasts[i] = find_last_in_file (rows, i);
-        last = MAX (last, lasts[i]);
+        /* A health check may be a booked appointment, so it does not show that a total is later. */
+        SafeguardDayNumber with_records = find_last_in_file (rows, i, TRUE);
+
+        lasts[i] = find_last_in_file (rows, i, FALSE);
+        last = MAX (last, with_records);
       }
   for (guint i = 0; i < files->len; i++)
     cover_file (rows, i,

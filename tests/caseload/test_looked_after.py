@@ -332,6 +332,12 @@ class Agreement(unittest.TestCase):
         answer = ask(self.annex_a, '--period', '2023-12-31')
         self.assertLessEqual({*self.expected, 'protection-visits', 'child-in-need-visits'}, not_known(answer))
 
+    def test_a_booked_check_does_not_hide_the_placements(self):
+        rows = ','.join(LIST_8[:7]) + '\nA,01/01/2012,01/01/2020,C2,01/02/2024,12/04/2024,3\n'
+        answer = ask({'list-8.csv': rows})
+        self.assertEqual(measures(answer)['three-or-more-placements']['numerator'], 1)
+        self.assertIn('dental-checks', not_known(answer))
+
     def test_the_children_in_each_measure(self):
         for name, hits in self.expected.items():
             rows = listed(self.ssda903, name)

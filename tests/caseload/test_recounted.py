@@ -298,7 +298,9 @@ class RecountedTest(unittest.TestCase):
                 files = sorted(map(str, folder.iterdir()))
                 dice.shuffle(files)
                 done = subprocess.run([COMMAND, 'caseload', *files, '--json'], capture_output=True, check=True)
-                measures = json.loads(done.stdout)['measures']
+                # test_looked_after.py recounts placements, as these files have no moves.
+                measures = [one for one in json.loads(done.stdout)['measures']
+                            if one['id'] != 'three-or-more-placements']
                 self.assertEqual({one['id']: (one['numerator'], one['denominator']) for one in measures},
                                  count_again(folder))
 

@@ -38,20 +38,26 @@ function notKnownRow(measure, columns) {
  * @param {any} measure
  * @param {Counted[]} rows
  * @param {number} number how many there are, if not all are listed
+ * @param {{id: string, heading: string}[]} headings the library's columns for this list
  */
-function childrenOf(measure, rows, number) {
+function childrenOf(measure, rows, number, headings) {
+  /** A measure with its own definition also names its own dates. @param {string} id @param {string} usual */
+  const heading = (id, usual) => (measure.definition && headings.find(column => column.id === id)?.heading) || usual;
+  const [started, completed, amount] = [heading('from', 'Started'), heading('done', 'Completed'), heading('number', 'Number')];
   const order = rows.length < number ? ` listed (${count(number)} in total)` : '';
   const holders = holdersOf(rows);
   /** @param {string | null} day */
   const short = day => day ? dayInWords(day, 'short') : '';
   const columns = [{name: 'Child’s ID'}, {name: 'Included in the percentage'},
-    ...rows.some(row => row.from) ? [{name: 'Started', day: true}] : [], ...rows.some(row => row.due) ? [{name: 'Due', day: true}] : [],
-    ...rows.some(row => row.done) ? [{name: 'Completed', day: true}] : [],
+    ...rows.some(row => row.from) ? [{name: started, day: true}] : [], ...rows.some(row => row.due) ? [{name: 'Due', day: true}] : [],
+    ...rows.some(row => row.done) ? [{name: completed, day: true}] : [],
+    ...rows.some(row => row.number !== null) ? [{name: amount, numeric: true}] : [],
     ...rows.some(row => row.daysLate !== null) ? [{name: 'Days late', numeric: true}] : [], ...holders.columns];
   const has = new Set(columns.map(({name}) => name));
   /** @param {Counted} row @param {(day: string | null) => string} write */
-  const cellsBy = (row, write) => [row.child, row.counts ? 'Yes' : 'No', ...has.has('Started') ? [write(row.from)] : [],
-    ...has.has('Due') ? [write(row.due)] : [], ...has.has('Completed') ? [write(row.done)] : [],
+  const cellsBy = (row, write) => [row.child, row.counts ? 'Yes' : 'No', ...has.has(started) ? [write(row.from)] : [],
+    ...has.has('Due') ? [write(row.due)] : [], ...has.has(completed) ? [write(row.done)] : [],
+    ...has.has(amount) ? [String(row.number ?? '')] : [],
     ...has.has('Days late') ? [String(row.daysLate ?? '')] : [], ...holders.cells(row)];
   const table = longTable({columns, cells: (/** @type {Counted} */ row) => cellsBy(row, short), labelledby: 'counted', order,
     list: 'sg-list sg-list--held'});
@@ -100,7 +106,7 @@ export function measures(answer, ask) {
     said.textContent = '';
     if (!found)
       return;
-    place.replaceChildren(childrenOf(measure, countedOf(found), found.counted.number));
+    place.replaceChildren(childrenOf(measure, countedOf(found), found.counted.number, found.counted.columns));
     place.querySelector('h3')?.focus();
     place.scrollIntoView();
   };

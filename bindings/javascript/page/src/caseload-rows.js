@@ -4,7 +4,7 @@
  * @typedef {{child: string, duty: string, what: string, due: string, daysLate: number | null, team: string | null,
  *   worker: string | null}} Row
  * @typedef {{child: string, counts: boolean, from: string | null, due: string | null, done: string | null,
- *   daysLate: number | null, team: string | null, worker: string | null}} Counted
+ *   daysLate: number | null, number: number | null, team: string | null, worker: string | null}} Counted
  * @typedef {{file: string, place: string, column: string, says: string}} Fault
  */
 
@@ -31,8 +31,8 @@ export function rowsOf(answer) {
  */
 export function countedOf(answer) {
   return answer.counted.rows.map((/** @type {any} */ row) => ({child: String(row.child), counts: row.in_numerator,
-    from: row.from ?? null, due: row.due ?? null, done: row.done ?? null, daysLate: row.days_late ?? null, team: row.team ?? null,
-    worker: row.worker ?? null}));
+    from: row.from ?? null, due: row.due ?? null, done: row.done ?? null, daysLate: row.days_late ?? null,
+    number: row.number ?? null, team: row.team ?? null, worker: row.worker ?? null}));
 }
 
 /** @param {string} text */
