@@ -528,7 +528,7 @@ export interface Counted {
 
 /** How much of a measure the files can show. */
 export interface MeasureStatus {
-  status: 'known' | 'in-part' | 'too-low';
+  status: 'known' | 'in-part' | 'too-low' | 'too-high';
   /** The reason and the dates that were counted, unless the status is "known". */
   reason?: string;
   from?: string;

@@ -331,6 +331,9 @@ count_period (Counter *self, SafeguardCovered least)
     {
       SafeguardCovered covered = safeguard_activity_cover (self->all, i, &self->period);
 
+      if (i == SAFEGUARD_ACTIVITY_CONFERENCES
+          && safeguard_case_rows_lack_conferences (self->all, &self->period))
+        covered = MIN (covered, SAFEGUARD_COVERED_IN_PART);
       self->counts[i].covered = covered >= least ? covered : SAFEGUARD_COVERED_NOT;
       any |= covered >= least;
     }

@@ -164,7 +164,8 @@ safeguard_care_find_ended (const SafeguardCareCounter *self)
   const SafeguardCaseRow *found = NULL;
 
   FOREACH_PERIOD_OF_CARE (care, self)
-  if (care->to != cut_off && safeguard_case_year_has (&self->period, care->to))
+  if (care->to != cut_off && (care->says & SAFEGUARD_CASE_LOST) == 0
+      && safeguard_case_year_has (&self->period, care->to))
     found = care;
 
   return found;

@@ -80,6 +80,14 @@ SafeguardDayNumber safeguard_case_rows_covered_since (const SafeguardCaseRows *s
                                                       SafeguardCaseEvent event,
                                                       SafeguardDayNumber until);
 
+/* List 5 selects by the date of the enquiry, so it omits the conferences of earlier enquiries.
+ * Returns the date on which it starts, or 0 if another file reaches further back from @until. */
+SafeguardDayNumber safeguard_case_rows_find_enquiries_cut_off (const SafeguardCaseRows *self,
+                                                               SafeguardDayNumber until);
+/* Whether some of those conferences are likely to have been held in @period. */
+gboolean safeguard_case_rows_lack_conferences (const SafeguardCaseRows *self,
+                                               const SafeguardCaseYear *period);
+
 /* Why @period is not fully covered, as a clause such as "the files cover referrals only from
  * 28 May 2025 to 28 Nov 2025". NULL if it is likely to be covered. (transfer full) */
 char *safeguard_case_rows_explain_cover (const SafeguardCaseRows *self,

@@ -1,7 +1,9 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "safeguard-case-sources-private.h"
 
+#include "safeguard-case-count-private.h"
 #include "safeguard-case-gaps-private.h"
+#include "safeguard-case-period-private.h"
 #include "safeguard-ledger-private.h"
 
 /* The dates for which each file has every event of a kind. A file also has older dates, from
@@ -17,6 +19,8 @@
 #define GAPS 8
 /* A file with fewer rows could be from any year. */
 #define ROWS_OF_A_YEAR 10
+/* Even a late conference is nearly always held this soon after the enquiry starts. */
+#define MONTHS_TO_A_CONFERENCE 3
 
 static const struct
 {
@@ -172,16 +176,6 @@ is_annex_a (const SafeguardCaseFile *file)
   return safeguard_case_file_get_source (file)->reach == SAFEGUARD_CASE_REACH_MONTHS;
 }
 
-static SafeguardDayNumber
-subtract_months (SafeguardDayNumber day, guint months)
-{
-  g_autoptr (GDate) date = safeguard_day_number_to_date (day);
-
-  g_date_subtract_months (date, months);
-
-  return safeguard_day_number_from_date (date);
-}
-
 /* Sets the list's last date. It is older if it was busy, and then stops well before other files. */
 static void
 date_list (const SafeguardCaseRows *rows, SafeguardCaseFile *file, const Export *export)
@@ -299,7 +293,8 @@ cover_annex_a (const SafeguardCaseRows *rows,
   if (cover.likely.to == 0)
     return cover;
 
-  SafeguardDayNumber from = subtract_months (date, safeguard_case_file_get_source (file)->months);
+  SafeguardDayNumber from
+      = safeguard_case_find_months_before (date + 1, safeguard_case_file_get_source (file)->months);
   SafeguardDayNumber first = find_first_date (rows, file, event);
   gboolean is_busy = cover.sure.to != 0;
 
@@ -327,6 +322,26 @@ date_lists (SafeguardCaseRows *self, const Export *export)
       for (guint j = 0; !self->mixed && !file->is_older && j < self->files->len; j++)
         file->is_older = is_replaced_by (self, file, self->files->pdata[j]);
     }
+}
+
+/* The date from which the files have looked-after reviews, if any care started earlier, or 0. */
+static SafeguardDayNumber
+find_reviews_cut_off (const SafeguardCaseRows *self)
+{
+  if ((self->fields & BIT (CARE_REVIEW)) == 0)
+    return 0;
+
+  SafeguardDayNumber since = safeguard_case_rows_find_reviews (self);
+
+  for (guint i = 0; since != G_MAXUINT32 && i < self->rows->len; i++)
+    {
+      const SafeguardCaseRow *row = &g_array_index (self->rows, SafeguardCaseRow, i);
+
+      if (is_kind (row, SAFEGUARD_CASE_CARE) && row->from < since)
+        return since;
+    }
+
+  return 0;
 }
 
 void
@@ -364,6 +379,7 @@ safeguard_case_rows_find_coverage (SafeguardCaseRows *self, SafeguardDayNumber a
         else
           file->covers[event] = cover_list (self, file, event, &export);
       }
+  self->reviews_cut_off = find_reviews_cut_off (self);
   safeguard_case_rows_find_dropped (self);
 }
 
@@ -445,6 +461,29 @@ safeguard_case_rows_covered_since (const SafeguardCaseRows *self,
   SafeguardDayNumber gap = find_gap (self, event, FALSE, until);
 
   return gap < until ? gap + 1 : 0;
+}
+
+SafeguardDayNumber
+safeguard_case_rows_find_enquiries_cut_off (const SafeguardCaseRows *self, SafeguardDayNumber until)
+{
+  SafeguardDayNumber since
+      = safeguard_case_rows_covered_since (self, SAFEGUARD_CASE_EVENT_CONFERENCES, until);
+
+  for (guint i = 0; i < self->files->len; i++)
+    if (((SafeguardCaseFile *)self->files->pdata[i])->source == SAFEGUARD_CASE_SOURCE_LIST_5
+        && get_dates (self, i, SAFEGUARD_CASE_EVENT_CONFERENCES, TRUE)->from == since)
+      return since;
+
+  return 0;
+}
+
+gboolean
+safeguard_case_rows_lack_conferences (const SafeguardCaseRows *self,
+                                      const SafeguardCaseYear *period)
+{
+  SafeguardDayNumber since = safeguard_case_rows_find_enquiries_cut_off (self, period->to);
+
+  return since != 0 && period->from < safeguard_case_add_months (since, MONTHS_TO_A_CONFERENCE);
 }
 
 char *

@@ -86,6 +86,53 @@ find_later_list (const SafeguardCaseRows *self, SafeguardDayNumber until, Safegu
              : NULL;
 }
 
+/* Whether @period depends on a full-sized Annex A list for @event. */
+static gboolean
+relies_on_list (const SafeguardCaseRows *self,
+                SafeguardCaseEvent event,
+                const SafeguardCaseYear *period)
+{
+  gboolean found = FALSE;
+
+  for (guint i = 0; i < self->files->len; i++)
+    {
+      const SafeguardCaseFile *file = self->files->pdata[i];
+      const SafeguardCaseYear *dates = &file->covers[event].sure;
+
+      if (dates->from > period->to || dates->to < period->from)
+        continue;
+      if (safeguard_case_file_get_source (file)->reach == SAFEGUARD_CASE_REACH_MONTHS)
+        found = TRUE;
+      else if (dates->to >= period->to)
+        return FALSE;
+    }
+
+  return found;
+}
+
+/* The records that Annex A omits by design, even within its six months. */
+static void
+list_omissions (const SafeguardCaseRows *self, const SafeguardCaseYear *period, GPtrArray *phrases)
+{
+  SafeguardDayNumber since = safeguard_case_rows_find_enquiries_cut_off (self, period->to);
+
+  if (since != 0)
+    {
+      g_autofree char *date = safeguard_day_number_to_text (since);
+
+      g_ptr_array_add (phrases, g_strdup_printf ("conferences for enquiries before %s", date));
+    }
+  if ((self->fields & (BIT (REFERRAL) | BIT (CASE))) == 0
+      && relies_on_list (self, SAFEGUARD_CASE_EVENT_ASSESSMENTS, period))
+    g_ptr_array_add (phrases,
+                     g_strdup ("referrals (so each assessment is timed from its own start)"));
+  if (relies_on_list (self, SAFEGUARD_CASE_EVENT_OPEN_CASES, period)
+      || relies_on_list (self, SAFEGUARD_CASE_EVENT_OPEN_PLANS, period)
+      || relies_on_list (self, SAFEGUARD_CASE_EVENT_OPEN_CARE, period))
+    g_ptr_array_add (phrases,
+                     g_strdup ("each child's earlier records (lists 6 to 8 have only the latest)"));
+}
+
 void
 safeguard_case_rows_list_limits (const SafeguardCaseRows *self,
                                  const SafeguardCaseYear *period,
@@ -102,6 +149,7 @@ safeguard_case_rows_list_limits (const SafeguardCaseRows *self,
     g_ptr_array_add (phrases,
                      g_strdup ("any referral with 0 earlier referrals (if the number includes the "
                                "latest referral, \"Referred again\" is too high)"));
+  list_omissions (self, period, phrases);
   if (later == NULL)
     return;
 

@@ -109,6 +109,10 @@ check_kind (SafeguardCaseRows *self, const SafeguardCaseFile *file, SafeguardCas
                              *then = row_at (self, mark->place);
       SafeguardCaseWrong wrong = first->child == then->child ? describe (first, then) : nothing;
 
+      /* In list 5, an enquiry about a child who has a plan looks open even after it has ended. */
+      if (file->source == SAFEGUARD_CASE_SOURCE_LIST_5 && kind == SAFEGUARD_CASE_ENQUIRY
+          && waits (first))
+        continue;
       if (wrong.message != NULL)
         tell (self, mark, wrong);
     }
@@ -136,7 +140,9 @@ void
 safeguard_case_rows_check_overlaps (SafeguardCaseRows *self, const SafeguardCaseFile *file)
 {
   check_kind (self, file, SAFEGUARD_CASE_ASSESSMENT);
-  check_kind (self, file, SAFEGUARD_CASE_ENQUIRY);
+  /* Without the conferences, every enquiry would appear to be still open. */
+  if (safeguard_case_rows_know (self, SAFEGUARD_CASE_KNOWS_CONFERENCES))
+    check_kind (self, file, SAFEGUARD_CASE_ENQUIRY);
   check_kind (self, file, SAFEGUARD_CASE_PLAN);
   check_kind (self, file, SAFEGUARD_CASE_CARE_EPISODE);
   for (guint i = file->first_mark; i < file->end_mark; i++)

@@ -89,6 +89,8 @@ struct _SafeguardCaseRows
   guint n_untold[SAFEGUARD_CASE_DUTY_N]; /* duties of which no file tells up to the last day */
   guint n_gaps[SAFEGUARD_CASE_GAP_N];
   GHashTable *dropped; /* see safeguard-case-dropped.c; NULL if no file replaces another */
+  /* The files lack the looked-after reviews before this date. 0 if they lack none. */
+  SafeguardDayNumber reviews_cut_off;
   guint return_years[SAFEGUARD_CASE_MAX_RETURNS]; /* by their numbers */
   guint
       kind_years[SAFEGUARD_CASE_VISIT + 1]; /* the latest of a file that has a place for the kind */

@@ -14,8 +14,9 @@
 typedef enum
 {
   SAFEGUARD_SCOPE_KNOWN,
-  SAFEGUARD_SCOPE_IN_PART, /* the files cover only some of the period */
-  SAFEGUARD_SCOPE_TOO_LOW, /* they do not reach back far enough. It may also be in part */
+  SAFEGUARD_SCOPE_IN_PART,  /* the files cover only some of the period */
+  SAFEGUARD_SCOPE_TOO_LOW,  /* they do not reach back far enough. It may also be in part */
+  SAFEGUARD_SCOPE_TOO_HIGH, /* they omit some late work. It may also be in part */
   SAFEGUARD_SCOPE_NOT_KNOWN,
 } SafeguardScopeStatus;
 
@@ -36,5 +37,5 @@ SafeguardMeasureScope safeguard_case_rows_find_scope (const SafeguardCaseRows *s
 /* The same for the caseload's own period. */
 SafeguardMeasureScope safeguard_caseload_find_scope (const SafeguardCaseload *self,
                                                      SafeguardMeasureKind kind);
-/* "known", "in-part", "too-low" or "not-known" */
+/* "known", "in-part", "too-low", "too-high" or "not-known" */
 const char *safeguard_scope_status_get_id (SafeguardScopeStatus status);

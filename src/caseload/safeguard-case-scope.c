@@ -343,6 +343,34 @@ check_substitute (const SafeguardCaseRows *rows,
   return NULL;
 }
 
+/* Some measures depend on events before their period, which a file that covers it may lack. */
+static void
+check_earlier_events (const SafeguardCaseRows *rows,
+                      SafeguardMeasureKind kind,
+                      SafeguardMeasureScope *scope)
+{
+  const char *text;
+  SafeguardDayNumber since;
+
+  if (kind == SAFEGUARD_MEASURE_CONFERENCES_IN_TIME
+      && safeguard_case_rows_lack_conferences (rows, &scope->dates))
+    {
+      text = "the files have no conferences for enquiries that started before";
+      since = safeguard_case_rows_find_enquiries_cut_off (rows, scope->dates.to);
+    }
+  else if (kind == SAFEGUARD_MEASURE_CARE_REVIEWED && rows->reviews_cut_off != 0
+           && scope->dates.from < safeguard_case_add_months (rows->reviews_cut_off, 6))
+    {
+      text = "the files have no reviews before";
+      since = rows->reviews_cut_off;
+    }
+  else
+    return;
+  scope->status = SAFEGUARD_SCOPE_TOO_HIGH;
+  scope->reason[0] = '\0';
+  add_reason (scope, text, &(SafeguardCaseYear){since, since});
+}
+
 SafeguardMeasureScope
 safeguard_case_rows_find_scope (const SafeguardCaseRows *self,
                                 SafeguardMeasureKind kind,
@@ -393,6 +421,7 @@ safeguard_case_rows_find_scope (const SafeguardCaseRows *self,
       scope.dates = run;
       add_reason (&scope, "the files cover only", &run);
     }
+  check_earlier_events (self, kind, &scope);
   if (need->look_back != 0 && !can_look_back (self, need, &scope.dates))
     {
       add_reason (&scope,
@@ -418,7 +447,7 @@ safeguard_caseload_find_scope (const SafeguardCaseload *self, SafeguardMeasureKi
 const char *
 safeguard_scope_status_get_id (SafeguardScopeStatus status)
 {
-  static const char *const ids[] = {"known", "in-part", "too-low", "not-known"};
+  static const char *const ids[] = {"known", "in-part", "too-low", "too-high", "not-known"};
 
   return ids[status];
 }

@@ -349,7 +349,7 @@ check_measure (Builder *self,
             = (SafeguardTrendPoint){SAFEGUARD_TREND_SUPPRESSED, FALSE,
                                     SAFEGUARD_ACTIVITY_SUPPRESSED, SAFEGUARD_ACTIVITY_SUPPRESSED};
       point->in_part = reason == NULL
-                       && (scope.status == SAFEGUARD_SCOPE_IN_PART || is_part_month (&month->year));
+                       && (scope.status != SAFEGUARD_SCOPE_KNOWN || is_part_month (&month->year));
     }
 }
 

@@ -9,6 +9,19 @@ static const guint band_ends[SAFEGUARD_CARE_N_BANDS - 2] = {14, 28, 42, 84};
 
 #define FOUR_WEEKS 28
 
+/* A child who has just stepped down was last seen on a protection plan or in care. */
+static SafeguardDayNumber
+find_other_visit (const SafeguardCareCounter *self)
+{
+  SafeguardDayNumber latest;
+
+  safeguard_care_find_latest (self, SAFEGUARD_CARE_PLAN_VISIT, self->period.to, &latest);
+  SAFEGUARD_FOREACH_CASE_ROW (visit, self->rows, SAFEGUARD_CASE_VISIT)
+  latest = MAX (latest, visit->from);
+
+  return latest;
+}
+
 static void
 count_visit (SafeguardCareCounter *self,
              SafeguardMeasureKind kind,
@@ -22,6 +35,12 @@ count_visit (SafeguardCareCounter *self,
     {
       self->tally->left_out[kind]++;
       return;
+    }
+  if (topic == SAFEGUARD_CARE_NEED_VISIT)
+    {
+      SafeguardDayNumber other = find_other_visit (self);
+
+      visit = MAX (visit, other);
     }
 
   guint days = visit != 0 ? self->period.to - visit : 0;
@@ -64,6 +83,24 @@ is_child (const SafeguardCareCounter *self)
              || safeguard_case_add_months (child->birth, 12 * 18) > self->period.to);
 }
 
+/* Whether only an earlier census has plans, and a list has each child's current status. */
+static gboolean
+has_newer_status (const SafeguardCareCounter *self)
+{
+  for (guint i = 0; i < self->all->files->len; i++)
+    {
+      const SafeguardCaseFile *file = self->all->files->pdata[i];
+
+      if ((file->fields & SAFEGUARD_CASE_BIT (SAFEGUARD_CASE_FIELD_NEED_PLAN)) != 0
+          && (!file->is_return || self->all->year_end >= self->period.to))
+        return FALSE;
+    }
+
+  return safeguard_care_covered_since (self->all, SAFEGUARD_CARE_CASE_STATUS, SAFEGUARD_CARE_LATEST,
+                                       self->period.to)
+         != 0;
+}
+
 /* As in Annex A, care and a protection plan take priority over a child in need plan. */
 static void
 count_need_plan (SafeguardCareCounter *self)
@@ -71,6 +108,8 @@ count_need_plan (SafeguardCareCounter *self)
   const SafeguardCareRecord *status = find_status (self);
   const SafeguardCaseRow *plan = safeguard_care_find_open (self, SAFEGUARD_CASE_NEED_PLAN);
 
+  if (plan != NULL && has_newer_status (self))
+    plan = NULL;
   if ((status == NULL && plan == NULL)
       || safeguard_care_find_open (self, SAFEGUARD_CASE_PLAN) != NULL
       || safeguard_care_find_open (self, SAFEGUARD_CASE_CARE) != NULL || !is_child (self))

@@ -228,6 +228,8 @@ safeguard_caseload_make_counted_table (SafeguardCaseload *self,
   const char *name = safeguard_measure_entries[kind].name;
   GArray *counted = safeguard_caseload_find_counted (self, kind);
   Rows *rows = rows_new (self, NULL, counted);
+  gboolean has_limit
+      = scope.status == SAFEGUARD_SCOPE_IN_PART || scope.status == SAFEGUARD_SCOPE_TOO_HIGH;
   g_autofree char *title
       = scope.status == SAFEGUARD_SCOPE_NOT_KNOWN
             ? g_strdup_printf ("%s: not known, because %s", name, scope.reason)
@@ -236,9 +238,8 @@ safeguard_caseload_make_counted_table (SafeguardCaseload *self,
                                scope.status == SAFEGUARD_SCOPE_IN_PART ? " or more, as " : "",
                                scope.reason)
             : g_strdup_printf ("%s: %u of %u%s%s", name, all->numerators[kind],
-                               all->denominators[kind],
-                               scope.status == SAFEGUARD_SCOPE_IN_PART ? ", but " : "",
-                               scope.status == SAFEGUARD_SCOPE_IN_PART ? scope.reason : "");
+                               all->denominators[kind], has_limit ? ", but " : "",
+                               has_limit ? scope.reason : "");
 
   rows->measure = kind;
 

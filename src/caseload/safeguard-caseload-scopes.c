@@ -16,8 +16,11 @@ describe_scope (const SafeguardCaseload *self, SafeguardMeasureKind kind)
   if (scope.status == SAFEGUARD_SCOPE_NOT_KNOWN)
     return scope.is_expected ? g_strconcat ("Not known, because ", scope.reason, (char *)NULL)
                              : NULL;
-  if ((scope.dates.from == self->year.from && scope.dates.to == self->year.to)
-      || g_array_index (self->tallies, SafeguardTally, 0).denominators[kind] == 0)
+  if (g_array_index (self->tallies, SafeguardTally, 0).denominators[kind] == 0)
+    return NULL;
+  if (scope.status == SAFEGUARD_SCOPE_TOO_HIGH)
+    return g_strconcat ("May be too high, because ", scope.reason, (char *)NULL);
+  if (scope.dates.from == self->year.from && scope.dates.to == self->year.to)
     return NULL;
 
   g_autofree char *from = safeguard_day_number_to_text (scope.dates.from);
@@ -63,6 +66,7 @@ safeguard_scope_to_note (const SafeguardMeasureScope *self)
   static const char *const starts[] = {
       [SAFEGUARD_SCOPE_IN_PART] = "Part of the period",
       [SAFEGUARD_SCOPE_TOO_LOW] = "Probably too low",
+      [SAFEGUARD_SCOPE_TOO_HIGH] = "May be too high",
       [SAFEGUARD_SCOPE_NOT_KNOWN] = "Not known",
   };
 

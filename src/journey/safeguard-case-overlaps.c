@@ -157,9 +157,12 @@ safeguard_case_mark_earlier_cases (GArray *rows)
 static void
 join_care (SafeguardCaseRow *open, SafeguardCaseRow *row)
 {
-  if (open->to != 0)
+  gboolean has_start = (row->says & SAFEGUARD_CASE_LATEST) == 0;
+
+  /* A later file can have the start and end of care that an earlier return shows as open. */
+  if (open->to != 0 && (has_start || row->from >= open->to))
     return;
-  if ((row->says & SAFEGUARD_CASE_LATEST) != 0)
+  if (!has_start)
     {
       guint8 start = open->says & SAFEGUARD_CASE_LATEST;
 
@@ -169,6 +172,7 @@ join_care (SafeguardCaseRow *open, SafeguardCaseRow *row)
       return;
     }
   open->to = row->from;
+  open->says |= SAFEGUARD_CASE_LOST;
   row->says |= open->says & SAFEGUARD_CASE_VISITS_KNOWN;
 }
 
