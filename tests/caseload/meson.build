@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
-foreach name : ['activity', 'coverage', 'comparisons', 'expected', 'formats', 'looked_after', 'missed', 'periods', 'recounted', 'trend', 'workbook', 'written'] + (xlsx_dep.found() ? ['behind', 'scopes'] : [])
+foreach name : ['activity', 'agreement', 'coverage', 'comparisons', 'expected', 'formats', 'looked_after', 'missed', 'periods', 'recounted', 'trend', 'workbook', 'written'] + (xlsx_dep.found() ? ['behind', 'scopes'] : [])
   test('caseload-' + name, python,
     args: [files('test_' + name + '.py')],
     depends: safeguard_cli,
