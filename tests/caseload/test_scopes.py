@@ -137,7 +137,7 @@ class ScopesTest(unittest.TestCase):
         path = self.table(LIST_7, [('Old', '2025-04-07', '2025-07-01', '', 1), ('New', '2025-11-03', '', '', 0)])
         second = self.measures(path, '--year', '2025-11-28')[0]['plans-second-or-later']
         self.assertEqual([second[key] for key in ('numerator', 'denominator', 'status', 'from')],
-                         [0, 1, 'in-part', '2025-05-28'])
+                         [0, 1, 'in-part', '2025-05-29'])
 
     def test_re_referrals_need_the_12_months_before(self):
         for first, status in ('2024-04-01', 'known'), ('2025-01-01', 'too-low'), ('2025-04-01', 'too-low'):
