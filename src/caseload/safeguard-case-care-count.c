@@ -158,7 +158,8 @@ safeguard_care_find_started (const SafeguardCareCounter *self)
 const SafeguardCaseRow *
 safeguard_care_find_ended (const SafeguardCareCounter *self)
 {
-  /* Care that is only in an earlier return is cut off at the end of that year. It did not cease. */
+  /* Care that is only in an earlier return or list is cut off at that file's date. It is not known
+   * whether or when it ceased. */
   SafeguardDayNumber cut_off
       = self->is_lost ? safeguard_financial_year_end (get_child (self)->told) : 0;
   const SafeguardCaseRow *found = NULL;
@@ -454,10 +455,11 @@ static void
 list_care (SafeguardCareCounter *self, SafeguardMeasureKind kind, const SafeguardCaseRow *care)
 {
   if (care != NULL)
-    safeguard_care_add (self, kind,
-                        (SafeguardCaseCounted){.hit = TRUE,
-                                               .from = has_known_start (care) ? care->from : 0,
-                                               .done = care->to});
+    safeguard_care_add (
+        self, kind,
+        (SafeguardCaseCounted){.hit = TRUE,
+                               .from = has_known_start (care) ? care->from : 0,
+                               .done = (care->says & SAFEGUARD_CASE_LOST) == 0 ? care->to : 0});
 }
 
 void

@@ -384,6 +384,7 @@ cover_return (const SafeguardCaseRows *rows,
 /* @listed has the last date of the file's other columns, and the latest possible export date. */
 static SafeguardCaseYear
 cover_list (const SafeguardCaseFile *file,
+            SafeguardCareTopic topic,
             SafeguardCareForm form,
             const Series *series,
             SafeguardCaseYear listed)
@@ -393,8 +394,12 @@ cover_list (const SafeguardCaseFile *file,
 
   if (form == SAFEGUARD_CARE_TOTAL)
     return (SafeguardCaseYear){listed.from, end};
+  /* A column that is empty in every row was not filled in. But in a short list, the children may
+   * really have had no visit, and they must stay on the list. */
   if (series->days->len == 0)
-    return (SafeguardCaseYear){1, end};
+    return is_few && topic != SAFEGUARD_CARE_HEALTH && topic != SAFEGUARD_CARE_DENTAL
+               ? (SafeguardCaseYear){1, end}
+               : (SafeguardCaseYear){0, 0};
   if (form == SAFEGUARD_CARE_LATEST)
     return (SafeguardCaseYear){is_few ? 1 : find_last (series->days), end};
   if (is_few || file->source == SAFEGUARD_CASE_SOURCE_SSD)
@@ -459,7 +464,7 @@ cover_file (SafeguardCaseRows *rows, guint index, SafeguardCaseYear listed)
         safeguard_case_sort_days (days);
         care->dates[topic][form] = care->is_yearly
                                        ? cover_return (rows, file, form, days)
-                                       : cover_list (file, form, &all[topic][form], listed);
+                                       : cover_list (file, topic, form, &all[topic][form], listed);
       }
   if ((file->fields & BIT (CARE_EPISODE)) != 0)
     care->dates[SAFEGUARD_CARE_PLACEMENT][SAFEGUARD_CARE_EVERY]

@@ -105,15 +105,19 @@ check_dates (const SafeguardCaseRows *rows,
 
   g_autofree char *from = safeguard_day_number_to_text (first);
   g_autofree char *to = safeguard_day_number_to_text (period->to);
+  const char *events = needs[kind].events;
+  SafeguardMeasureScope scope;
 
   if (!safeguard_care_has_form (rows, needs[kind].topic, SAFEGUARD_CARE_EVERY))
-    return make_unknown (TRUE, "the files show %s only as at their own date, which is not %s",
-                         needs[kind].events, to);
-  if (first == period->to)
-    return make_unknown (TRUE, "the files do not cover %s up to %s", needs[kind].events, to);
+    scope = make_unknown (TRUE, "the files show %s only as at their own date, which is not %s",
+                          events, to);
+  else if (first == period->to)
+    scope = make_unknown (TRUE, "the files do not cover %s up to %s", events, to);
+  else
+    scope = make_unknown (TRUE, "the files do not cover %s from %s to %s", events, from, to);
+  scope.lacks_dates = TRUE;
 
-  return make_unknown (TRUE, "the files do not cover %s from %s to %s", needs[kind].events, from,
-                       to);
+  return scope;
 }
 
 /* The files must also have all the children that the measure counts. */
@@ -153,8 +157,10 @@ find_visits_scope (const SafeguardCaseRows *rows,
                    SafeguardMeasureKind kind,
                    const SafeguardCaseYear *period)
 {
+  guint64 column = kind == SAFEGUARD_MEASURE_PLAN_VISITS ? BIT (PLAN_VISIT) : BIT (NEED_VISIT);
+
   if (!has_events (rows, kind))
-    return make_unknown (FALSE, "the files have no %s", needs[kind].events);
+    return make_unknown ((rows->fields & column) != 0, "the files have no %s", needs[kind].events);
   if (kind == SAFEGUARD_MEASURE_PLAN_VISITS && (rows->fields & BIT (PLAN)) == 0)
     return make_unknown (TRUE, "the files have no child protection plans");
   if (kind == SAFEGUARD_MEASURE_NEED_VISITS

@@ -327,7 +327,8 @@ take_health_check (const SafeguardDatasetTable *self,
               "the type or status of a health check cannot be read, so it is left out");
       return FALSE;
     }
-  if (!safeguard_case_code_contains (type, "dent"))
+  if (!safeguard_case_code_contains (type, "dental")
+      && !safeguard_case_code_contains (type, "dentist"))
     return safeguard_case_code_contains (type, "assessment")
            || safeguard_case_code_contains (type, "medical")
            || g_ascii_strcasecmp (type, "IHA") == 0 || g_ascii_strcasecmp (type, "RHA") == 0;

@@ -48,7 +48,7 @@ typedef enum
   SAFEGUARD_CASE_FIELD_INITIAL_CATEGORY,
   SAFEGUARD_CASE_FIELD_LATEST_CATEGORY,
   /* For safeguard-case-care-private.h. A column of dates has only the latest one if its heading has
-   * "last", "latest" or "recent" in it. Otherwise it has every one. */
+   * "last" or "latest" in it. Otherwise it has every one. */
   SAFEGUARD_CASE_FIELD_PLACEMENT_TYPE,
   SAFEGUARD_CASE_FIELD_PLACEMENT_COUNT,
   SAFEGUARD_CASE_FIELD_HEALTH_ASSESSMENT,

@@ -161,6 +161,30 @@ safeguard_case_rows_list_limits (const SafeguardCaseRows *self,
                                     date, source->name, source->population, source->months));
 }
 
+const char *
+safeguard_case_rows_describe_latest_only (const SafeguardCaseRows *self)
+{
+  for (guint i = 0; i < self->files->len; i++)
+    if ((safeguard_case_file_get_source (self->files->pdata[i])->keeps
+         & SAFEGUARD_CASE_KEEPS_LATEST)
+            != 0
+        && !safeguard_case_file_is_empty (self->files->pdata[i]))
+      return "Annex A lists 6 to 8 have only each child's latest case, plan or period of care. "
+             "Counts "
+             "of starts and ends, and counts for earlier dates, may be too low.";
+
+  return NULL;
+}
+
+const char *
+safeguard_case_rows_describe_repeats (const SafeguardCaseRows *self)
+{
+  return self->n_gaps[SAFEGUARD_CASE_GAP_REPEAT] > 0 ? "\"Referred again\" may be too low, because "
+                                                       "the files count back 12 months only from "
+                                                       "each child's latest referral."
+                                                     : NULL;
+}
+
 static void
 list_empty_files (const SafeguardCaseRows *self, GPtrArray *phrases)
 {

@@ -34,6 +34,9 @@ void safeguard_case_count_gaps (const GArray *rows,
 
 /* --- safeguard-case-gap-notes.c. Each adds phrases that name data missing from the files. */
 
+/* These two return a whole sentence that can be published, or NULL if it does not apply. */
+const char *safeguard_case_rows_describe_latest_only (const SafeguardCaseRows *self);
+const char *safeguard_case_rows_describe_repeats (const SafeguardCaseRows *self);
 /* These have no numbers of children or file names, so they can be published. */
 void safeguard_case_rows_list_limits (const SafeguardCaseRows *self,
                                       const SafeguardCaseYear *period,

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "safeguard-case-gaps-private.h"
 
+#include "safeguard-case-period-private.h"
 #include "safeguard-case-sources-private.h"
 
 /* Decides whether a missing assessment or conference counts against a child's case. */
@@ -22,8 +23,11 @@ find_assessments_since (const SafeguardCaseRows *self, SafeguardDayNumber until)
 
       if (cover->likely.to == 0)
         continue;
-      if (file->source == SAFEGUARD_CASE_SOURCE_SSD
-          || (file->source == SAFEGUARD_CASE_SOURCE_TABLE && cover->sure.to == 0))
+      /* The dataset has several years, so it covers at least as much as a census would. */
+      if (file->source == SAFEGUARD_CASE_SOURCE_SSD)
+        return MIN (safeguard_case_find_year_before (until + 1),
+                    self->since != 0 ? self->since : until);
+      if (file->source == SAFEGUARD_CASE_SOURCE_TABLE && cover->sure.to == 0)
         return 0;
       has_list |= !file->is_return;
       if (cover->likely.from <= until)

@@ -38,6 +38,7 @@ typedef struct
   GArray *months;         /* of SafeguardCaseYear */
   GPtrArray *series;      /* each measure followed by its groups, and then the activity */
   GStringChunk *texts;
+  const char *too_low; /* a warning about re-referrals, or NULL */
 } SafeguardTrend;
 
 /* Counts the months of @whole if @is_chosen, and otherwise the 12 months up to its last day. With a

@@ -3,6 +3,7 @@
 
 #include <math.h>
 
+#include "safeguard-case-gaps-private.h"
 #include "safeguard-caseload-publish-private.h"
 #include "safeguard-caseload-tables-private.h"
 #include "safeguard-caseload-workbook-private.h"
@@ -296,6 +297,10 @@ make_notes (const SafeguardTrend *self)
     safeguard_caseload_add_note (
         notes, "key", g_strdup ("There is no trend, because the files do not cover these months."));
   safeguard_caseload_add_note (notes, "key", make_key (self));
+  safeguard_caseload_add_note (notes, "too-low", g_strdup (self->too_low));
+  safeguard_caseload_add_note (
+      notes, "latest-only",
+      g_strdup (safeguard_case_rows_describe_latest_only (self->whole->rows)));
   add_reasons (self, notes);
   if (self->threshold > 0)
     safeguard_caseload_add_note (

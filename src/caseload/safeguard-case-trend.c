@@ -3,6 +3,7 @@
 
 #include <math.h>
 
+#include "safeguard-case-gaps-private.h"
 #include "safeguard-case-periods-private.h"
 #include "safeguard-caseload-publish-private.h"
 #include "safeguard-issue-remedy-private.h"
@@ -368,6 +369,9 @@ build_series (SafeguardTrend *trend, const GPtrArray *periods)
     {
       add_activity (&self, periods->pdata[i + 1], i);
       add_measures (&self, periods->pdata[i + 1], i);
+      if (trend->too_low == NULL)
+        trend->too_low = safeguard_case_rows_describe_repeats (
+            ((const SafeguardCaseload *)periods->pdata[i + 1])->rows);
     }
   for (SafeguardActivityKind kind = 0; kind < SAFEGUARD_ACTIVITY_N; kind++)
     {

@@ -31,13 +31,14 @@ static const struct
       {"team"},
       {"worker"},
       {"number"}}},
-    /* Only a table for publication has the columns after the denominator. */
+    /* Only a table for publication has the comparisons. */
     {"measures",
      {{"id"},
       {"name", "measure"},
       {"group"},
       {"numerator"},
       {"denominator"},
+      {"status"},
       {"england"},
       {"england_percent"},
       {"region"},
@@ -46,7 +47,13 @@ static const struct
       {"authority_percent"}}},
     /* The number of published figures can differ from one period to the next. */
     {"readings",
-     {{"id"}, {"name", "measure"}, {"group"}, {"numerator"}, {"denominator"}, {"is_reading"}}},
+     {{"id"},
+      {"name", "measure"},
+      {"group"},
+      {"numerator"},
+      {"denominator"},
+      {"is_reading"},
+      {"status"}}},
 };
 
 typedef struct

@@ -29,11 +29,14 @@ make_payload (const Teller *self, const Says *says)
 {
   static const char *const nothing[] = {NULL};
   gboolean latest = (self->row->says & SAFEGUARD_CASE_LATEST) != 0;
+  gboolean is_case
+      = self->row->kind == SAFEGUARD_CASE_REFERRAL && !safeguard_case_row_is_referral (self->row);
   SafeguardNode members[] = {
       {.key = "strand", .text = says->strand, .quoted = TRUE},
       {.key = "under", .text = says->under, .quoted = TRUE},
       {.key = "plan", .text = says->no_plan ? "false" : NULL},
       {.key = "latest", .text = latest ? "true" : NULL},
+      {.key = "in-need", .text = is_case ? "true" : NULL},
   };
   SafeguardNode map = {.kind = SAFEGUARD_NODE_MAP};
 

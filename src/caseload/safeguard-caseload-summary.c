@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "safeguard-caseload-tables-private.h"
 
+#include "safeguard-case-gaps-private.h"
 #include "safeguard-case-unsupported-private.h"
 #include "safeguard-caseload-care-private.h"
 #include "safeguard-caseload-publish-private.h"
@@ -109,6 +110,10 @@ safeguard_caseload_make_notes_table (SafeguardCaseload *self,
                                  g_strdup ("Published figures: " SAFEGUARD_PUBLISHED_CREDIT "."));
   safeguard_caseload_add_note (notes, "unnamed-groups",
                                safeguard_caseload_tell_unnamed (self, options->threshold));
+  safeguard_caseload_add_note (notes, "too-low",
+                               g_strdup (safeguard_case_rows_describe_repeats (self->rows)));
+  safeguard_caseload_add_note (notes, "latest-only",
+                               g_strdup (safeguard_case_rows_describe_latest_only (self->rows)));
   safeguard_caseload_add_note (notes, "health",
                                g_strdup (safeguard_caseload_describe_health (self)));
   for (guint i = 0; i < definitions->len; i++)

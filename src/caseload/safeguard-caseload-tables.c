@@ -109,6 +109,9 @@ make_duties (SafeguardCaseload *self, const SafeguardCaseTableOptions *options)
     "denominator", "Out of", SAFEGUARD_COLUMN_COUNT                                                \
   }
 
+static const SafeguardListingColumn status_column
+    = {"status", "Status", SAFEGUARD_COLUMN_TEXT, TRUE};
+
 static void
 put_measure (SafeguardListing *table, const SafeguardPublishedMeasure *measure)
 {
@@ -171,6 +174,7 @@ make_published_measures (SafeguardCaseload *self, guint threshold)
       {"region_percent", region, SAFEGUARD_COLUMN_PERCENT},
       {"authority", "Authority and year", SAFEGUARD_COLUMN_TEXT, TRUE},
       {"authority_percent", authority, SAFEGUARD_COLUMN_PERCENT},
+      status_column,
       {NULL},
   };
   g_autoptr (GArray) rows = safeguard_caseload_list_published (self, threshold);
@@ -179,8 +183,13 @@ make_published_measures (SafeguardCaseload *self, guint threshold)
 
   for (guint i = 0; i < rows->len; i++)
     {
-      put_measure (table, &g_array_index (rows, SafeguardPublishedMeasure, i));
-      put_comparisons (table, &g_array_index (rows, SafeguardPublishedMeasure, i));
+      const SafeguardPublishedMeasure *row = &g_array_index (rows, SafeguardPublishedMeasure, i);
+
+      put_measure (table, row);
+      put_comparisons (table, row);
+      safeguard_listing_put_text (
+          table,
+          safeguard_scope_status_get_id (safeguard_caseload_find_scope (self, row->kind).status));
     }
 
   return table;
@@ -203,13 +212,13 @@ add_measure (SafeguardListing *table,
   safeguard_listing_put_count (table, tally->left_out[kind]);
   safeguard_listing_put_text (table, tally->left_out[kind] > 0 ? entry->without : NULL);
   safeguard_listing_put_number (table, TRUE, entry->is_reading ? 1 : 0);
-  safeguard_listing_put_text (table, safeguard_scope_status_get_id (status));
   for (guint i = 0; safeguard_caseload_get_nth_comparison (self, i) != NULL; i++)
     {
       const SafeguardPublished *published = safeguard_caseload_get_nth_comparison (self, i);
 
       put_percent (table, group == 0 && !entry->is_reading ? &published->tally : NULL, kind);
     }
+  safeguard_listing_put_text (table, safeguard_scope_status_get_id (status));
 }
 
 /* The column of the @n-th published figures, or the end of the columns if there are none. */
@@ -235,18 +244,25 @@ static SafeguardListing *
 make_measure_table (SafeguardCaseload *self, const char *id, const char *title, gboolean readings)
 {
   g_autoptr (GPtrArray) headings = g_ptr_array_new_with_free_func (g_free);
-  const SafeguardListingColumn columns[] = {
+  SafeguardListingColumn columns[] = {
       MEASURE_COLUMNS,
       {"percent", "Percentage", SAFEGUARD_COLUMN_PERCENT},
       {"left_out", "Not counted", SAFEGUARD_COLUMN_COUNT, TRUE},
       {"left_out_reason", "Reason not counted", SAFEGUARD_COLUMN_TEXT, TRUE},
       {"is_reading", "Alternative method", SAFEGUARD_COLUMN_BOOLEAN, TRUE},
-      {"status", "Status", SAFEGUARD_COLUMN_TEXT, TRUE},
       make_comparison_column (self, 0, headings),
       make_comparison_column (self, 1, headings),
       make_comparison_column (self, 2, headings),
       {NULL},
+      {NULL},
   };
+  guint end = 0;
+
+  /* The status comes last, so that the released columns keep their positions. */
+  while (columns[end].id != NULL)
+    end++;
+  columns[end] = status_column;
+
   SafeguardListing *table = safeguard_listing_new (id, title, columns);
   SafeguardScopeStatus statuses[SAFEGUARD_MEASURE_N];
 

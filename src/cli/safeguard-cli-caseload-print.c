@@ -358,8 +358,10 @@ print_activity (const Printer *self)
         chosen->len > 0
             ? "To compare with last year, add last year's files."
             : "There is no activity to count, because the files do not cover this period.");
-  if (chosen->len > 0)
-    print_notes (self, "population", SAFEGUARD_TONE_FAINT);
+  if (chosen->len == 0)
+    return;
+  print_notes (self, "latest-only", SAFEGUARD_TONE_PLAIN);
+  print_notes (self, "population", SAFEGUARD_TONE_FAINT);
 }
 
 static void
@@ -389,7 +391,7 @@ print_published (const Printer *self)
                                   {"group"},
                                   {"numerator"},
                                   {"denominator"},
-                                  {"percent"},
+                                  {"percent", format_percent},
                                   {"authority_percent"},
                                   {"england_percent"},
                                   {"region_percent"},
@@ -398,6 +400,7 @@ print_published (const Printer *self)
 
   print_table (self, safeguard_table_get_title (table), table, columns);
   print_notes (self, "measure-status", SAFEGUARD_TONE_PLAIN);
+  print_notes (self, "too-low", SAFEGUARD_TONE_PLAIN);
   print_notes (self, "source", SAFEGUARD_TONE_FAINT);
   if (!self->view->grouped || self->view->activity)
     print_activity (self);
@@ -536,6 +539,10 @@ print_trend (Printer *self)
   if (view->activity)
     is_cut |= print_trend_rows (self, table, FALSE);
   print_notes (self, "key", SAFEGUARD_TONE_PLAIN);
+  if (of_measures)
+    print_notes (self, "too-low", SAFEGUARD_TONE_PLAIN);
+  if (view->activity)
+    print_notes (self, "latest-only", SAFEGUARD_TONE_PLAIN);
   if (view->explain)
     {
       print_notes (self, "reason", SAFEGUARD_TONE_PLAIN);

@@ -313,6 +313,30 @@ save_documents (SafeguardCommand *command, SafeguardResponse *response, GError *
          && safeguard_cli_files_save (files, error);
 }
 
+/* A CSV file has no place for the notes that qualify its figures. */
+static void
+print_csv_notes (SafeguardResponse *response, guint n_periods)
+{
+  static const struct
+  {
+    const char *csv, *table, *topic;
+  } notes[] = {
+      {"measures.csv", "notes", "measure-status"}, {"measures.csv", "notes", "too-low"},
+      {"activity.csv", "notes", "latest-only"},    {"trend.csv", "trend_notes", "too-low"},
+      {"trend.csv", "trend_notes", "latest-only"},
+  };
+
+  for (guint i = 0; i < G_N_ELEMENTS (notes); i++)
+    for (guint period = 1; period <= n_periods && g_str_equal (choose_csv (), notes[i].csv);
+         period++)
+      {
+        g_autofree char *numbered = g_strdup_printf ("%s_%u", notes[i].table, period);
+
+        safeguard_cli_caseload_print_warning (response, n_periods > 1 ? numbered : notes[i].table,
+                                              notes[i].topic);
+      }
+}
+
 static int
 run_caseload (SafeguardCommand *command)
 {
@@ -342,15 +366,8 @@ run_caseload (SafeguardCommand *command)
                                          .explain = command->explain};
   int status = print_response (command, response, &view);
 
-  /* The CSV file has no place for these notes. */
-  for (guint i = 0;
-       options.csv && g_str_equal (choose_csv (), "measures.csv") && i < view.n_periods; i++)
-    {
-      g_autofree char *numbered = g_strdup_printf ("notes_%u", i + 1);
-
-      safeguard_cli_caseload_print_warning (response, view.n_periods > 1 ? numbered : "notes",
-                                            "measure-status");
-    }
+  if (options.csv)
+    print_csv_notes (response, view.n_periods);
   if (options.publish && !command->json)
     safeguard_cli_caseload_print_warning (response, view.n_periods > 1 ? "notes_1" : "notes",
                                           "unnamed-groups");

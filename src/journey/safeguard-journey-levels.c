@@ -70,8 +70,9 @@ split (const SafeguardStrand *strand, Part parts[2])
 {
   SafeguardDayNumber assessed = strand->assessed;
 
-  parts[0] = (Part){levels_of[strand->kind], strand->from, strand->to};
-  if (strand->kind != SAFEGUARD_STRAND_REFERRAL || assessed == 0 || assessed == strand->to)
+  parts[0]
+      = (Part){strand->in_need ? LEVEL_NEED : levels_of[strand->kind], strand->from, strand->to};
+  if (parts[0].level != LEVEL_REFERRAL || assessed == 0 || assessed == strand->to)
     return 1;
   parts[0].to = assessed;
   parts[1] = (Part){LEVEL_NEED, assessed, strand->to};

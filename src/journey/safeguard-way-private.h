@@ -36,7 +36,8 @@ typedef struct
   SafeguardDayNumber from, to; /* to is 0 while it lasts */
   const char *ended_by;        /* the event, or NULL */
   SafeguardDayNumber assessed; /* of a referral: when its first assessment was completed */
-  gboolean enquired;           /* of an enquiry: it was completed, and its conference is to come */
+  gboolean in_need;    /* of a referral: it is the start of a case in a list of children in need */
+  gboolean enquired;   /* of an enquiry: it was completed, and its conference is to come */
   gboolean implied;    /* of a plan: a conference was held, and nothing says that it made none */
   gboolean dropped;    /* it turned out that there was none */
   gboolean taken_over; /* by the area that the child moved to */

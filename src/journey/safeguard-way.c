@@ -577,6 +577,9 @@ happen (SafeguardWay *way, const Waiting *waiting, SafeguardHarmWatch *harm)
   };
   gboolean taken = take_step (&happening);
 
+  if (taken && waiting->entry != NULL && waiting->entry->step == SAFEGUARD_STEP_REFERRAL)
+    safeguard_way_strand_at (way, happening.strand)->in_need
+        = g_strcmp0 (safeguard_event_peek_particular (waiting->event, "in-need"), "true") == 0;
   if (taken)
     safeguard_harm_watch_take (harm, waiting->entry, &happening.at, happening.begun, about);
   g_array_index (way->events, SafeguardWayEvent, waiting->place).strand = happening.strand;

@@ -21,12 +21,12 @@ LIST_8 = ('Child Unique ID,Date Started to be Looked After,Date of Latest Statut
 RECENT = 'Z,2025-11-03,2025-11-24\n'
 
 
-def run(texts, *arguments, on='2025-11-28'):
+def run(texts, *arguments, on='2025-11-28', command=('caseload', '--year')):
     with tempfile.TemporaryDirectory() as folder:
         names = [f'{place}.{"xml" if text.startswith("<") else "csv"}' for place, text in enumerate(texts)]
         for name, text in zip(names, texts):
             pathlib.Path(folder, name).write_text(text, encoding='utf-8')
-        return subprocess.run([os.environ['SAFEGUARD'], 'caseload', *names, '--year', on, *arguments],
+        return subprocess.run([os.environ['SAFEGUARD'], *command, on, *names, *arguments],
                               cwd=folder, capture_output=True, check=True, text=True).stdout
 
 
@@ -73,6 +73,17 @@ class AssessmentTest(unittest.TestCase):
         self.assertEqual(measure(answer(*files), 're-referrals'), (0, 1))
         self.assertEqual(activity(answer(*files))['referrals'], (1, True))
         self.assertEqual(activity(answer(*files))['children-in-need'], (4, False))
+
+    def test_a_journey_does_not_show_the_start_of_a_case_as_a_referral(self):
+        files = LIST_3 + 'A,2025-10-20,No,0\n', LIST_6 + 'A,2025-10-20,\nB,2025-10-20,\n'
+        for child, level in ('A', 'referral'), ('B', 'child-in-need'):
+            found = json.loads(run(files, '--child', child, '--json', command=('journey', '--at')))
+            self.assertEqual(found['result']['level'], level)
+
+    def test_the_dataset_reaches_into_the_previous_financial_year(self):
+        files = ('cine_person_id,cine_referral_date,cine_close_date\nA,2025-01-06,\nZ,2025-05-01,\n',
+                 'cina_person_id,cina_assessment_start_date,cina_assessment_auth_date\nZ,2025-05-01,2025-05-27\n')
+        self.assertEqual(duties(*files, on='2025-05-30'), {('A', 'assessment')})
 
     def test_referral_before_list_4_starts(self):
         files = LIST_3 + 'A,2025-04-07,No,0\nB,2025-06-02,No,0\n', LIST_4 + RECENT
@@ -176,6 +187,7 @@ class OlderFileTest(unittest.TestCase):
         listed = LIST_8 + 'B,2025-01-06,2025-02-03,\nC,2025-11-17,,\n'
         reviews = 'CHILD,DOB,REVIEW\nA,2015-01-01,2025-02-03\nB,2015-01-01,2025-02-03\n'
         self.assertEqual(duties(episodes, reviews, listed), {('B', 'looked-after-review')})
+        self.assertEqual(activity(answer(episodes, reviews, listed))['care-ended'], (0, True))
 
     def test_duty_that_fell_due_after_the_census(self):
         march = census(A='<CINreferralDate>2025-03-10</CINreferralDate>',

@@ -338,6 +338,12 @@ class Agreement(unittest.TestCase):
         self.assertEqual(measures(answer)['three-or-more-placements']['numerator'], 1)
         self.assertIn('dental-checks', not_known(answer))
 
+    def test_an_empty_column_is_not_zero(self):
+        files = {name: table.assign(**{column: '' for column in table if 'Last' in column and 'Date' in column})
+                 for name, table in self.annex_a.items()}
+        self.assertLessEqual({'annual-health-checks', 'dental-checks', 'protection-visits', 'child-in-need-visits'},
+                             {one['id'] for one in ask(files)['measures_not_known'] if one['expected']})
+
     def test_the_children_in_each_measure(self):
         for name, hits in self.expected.items():
             rows = listed(self.ssda903, name)

@@ -149,6 +149,27 @@ class ScopesTest(unittest.TestCase):
             self.assertEqual(self.measures(path, '--year', '2025-26')[0][AGAIN]['status'], status)
         self.assertEqual(self.measures(self.census(2023), self.census(2025))[0][AGAIN]['status'], 'too-low')
 
+    def test_csv_has_the_status(self):
+        for option in '--measures', '--publish':
+            rows = csv.DictReader(io.StringIO(self.ask(self.census(2025), option, '--csv').stdout))
+            self.assertEqual({row['id']: row['status'] for row in rows}, {AGAIN: 'too-low', NFA: 'known'})
+            self.assertEqual(rows.fieldnames[:5], ['id', 'measure', 'group', 'numerator', 'denominator'])
+
+    def test_annex_a_warns_of_figures_that_may_be_too_low(self):
+        referrals = self.table('Child Unique ID,Date of referral,Number of Referrals in Last 12 Months',
+                               [('A', '2025-07-07', 1), ('A', '2025-11-03', 1), ('B', '2025-11-03', 0)])
+        plans = self.table(LIST_7, [('C', '2025-11-03', '', '', 0)])
+        for path, options in (referrals, ('--measures', '--trend')), (plans, ('--activity', '--trend')):
+            for option in options:
+                self.assertIn('may be too low', self.ask(path, '--year', '2025-11-28', option, '--csv').stderr)
+
+    def test_part_of_an_id_finds_the_released_measure(self):
+        path = self.table('Child ID,Date Started to be Looked After,Date of Last Social Work Visit',
+                          [('A', '2025-07-07', '2025-11-03')])
+        expected = self.ask(path, '--list', 'looked-after-visits-not-overdue').stdout
+        for part in 'visits', 'overdue':
+            self.assertEqual(self.ask(path, '--list', part).stdout, expected)
+
     def test_a_census_says_nothing_about_another_year(self):
         shown, unknown = self.measures(self.census(2025), '--year', '2025-26')
         self.assertEqual((shown, unknown[NFA]['expected']), ({}, True))
