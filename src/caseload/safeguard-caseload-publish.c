@@ -220,6 +220,17 @@ take_kept_back (Publication *self, const SafeguardKeptBack *kept)
       }
 }
 
+/* Nearly the same children went missing in the period and in the last 12 months. The difference
+ * would show the few who have left care, so only the Department's measure is published. */
+static gboolean
+is_near_copy (const SafeguardCaseRows *rows, SafeguardMeasureKind kind)
+{
+  return (kind == SAFEGUARD_MEASURE_RECENTLY_MISSING
+          && safeguard_care_has_form (rows, SAFEGUARD_CARE_MISSING, SAFEGUARD_CARE_EVERY))
+         || (kind == SAFEGUARD_MEASURE_RECENTLY_AWAY
+             && safeguard_care_has_form (rows, SAFEGUARD_CARE_AWAY, SAFEGUARD_CARE_EVERY));
+}
+
 static void
 publication_init (Publication *self, const SafeguardCaseload *caseload, guint threshold)
 {
@@ -229,7 +240,8 @@ publication_init (Publication *self, const SafeguardCaseload *caseload, guint th
       .caseload = caseload, .threshold = threshold, .n_groups = MAX (caseload->groups->len - 1, 1)};
   relate (self);
   for (guint i = 0; i < SAFEGUARD_MEASURE_N; i++)
-    if (!safeguard_measure_entries[i].is_reading && all->denominators[i] > 0)
+    if (!safeguard_measure_entries[i].is_reading && all->denominators[i] > 0
+        && !is_near_copy (caseload->rows, i))
       self->tables[i] = make_table (self, (SafeguardMeasureKind)i);
   if (caseload->kept_back != NULL && caseload->kept_back->threshold == threshold)
     {

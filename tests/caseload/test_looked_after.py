@@ -395,6 +395,11 @@ class Suppression(unittest.TestCase):
         for counts, _ in self.each(40, 20, 10):
             self.assertIsNone(counts['missing-incidents'])
 
+    def test_two_counts_of_missing_children_are_not_both_published(self):
+        for _, denominators in self.each(40, 20, 10):
+            self.assertIn('missing-from-care', denominators)
+            self.assertFalse({'missing-in-last-12-months', 'away-in-last-12-months'} & denominators.keys())
+
     def test_few_ended(self):
         for counts, denominators in self.each(40, 20, 2):
             self.assertIsNone(counts['care-ended'])
