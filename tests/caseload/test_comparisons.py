@@ -126,7 +126,7 @@ class ComparisonsTest(unittest.TestCase):
         rows = {row['id']: row for row in csv.DictReader(io.StringIO(self.ask('--publish', '--csv')))}
         self.assertEqual(list(rows[NO_ACTION].values())[3:],
                          ['48', '120', 'England 2024-25', '6.5', 'North West 2024-25', '5.1', 'Stockport 2024-25',
-                          '4.3'])
+                          '4.3', 'known'])
 
     @unittest.skipUnless(os.environ.get('SAFEGUARD_WORKBOOKS') == 'true', 'built without workbooks')
     def test_published_workbook(self):
