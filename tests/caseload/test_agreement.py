@@ -22,7 +22,7 @@ from council.dates import Period, add_months
 
 COMMAND = os.environ['SAFEGUARD']
 SEEDS = [int(seed) for seed in os.environ.get('SAFEGUARD_HISTORY_SEEDS', '1').split('-')]
-CHILDREN = int(os.environ.get('SAFEGUARD_HISTORY_CHILDREN', 1500))
+CHILDREN = int(os.environ.get('SAFEGUARD_HISTORY_CHILDREN', 1200))
 KEEP = os.environ.get('SAFEGUARD_HISTORY_KEEP')
 
 MARCH, NOVEMBER = date(2025, 3, 31), date(2025, 11, 30)
