@@ -27,6 +27,7 @@ typedef struct
   const char *id, *name;
   const char *group;            /* NULL for all children */
   SafeguardMeasureKind kind;    /* SAFEGUARD_MEASURE_N for an activity count */
+  const char *too_high;         /* why some months may be too high, or NULL */
   SafeguardTrendPoint points[]; /* one for each month */
 } SafeguardTrendSeries;
 

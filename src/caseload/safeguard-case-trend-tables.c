@@ -262,7 +262,7 @@ make_key (const SafeguardTrend *self)
 
   char *key = g_strconcat (has_status[SAFEGUARD_TREND_NOT_KNOWN] ? "? means not known. " : "",
                            has_status[SAFEGUARD_TREND_NONE] ? "n/a means nobody to count. " : "",
-                           has_part ? "Brackets mark part of a month." : "", (char *)NULL);
+                           has_part ? "Brackets mark an incomplete month." : "", (char *)NULL);
 
   if (*g_strchomp (key) == '\0')
     g_clear_pointer (&key, g_free);
@@ -301,6 +301,16 @@ make_notes (const SafeguardTrend *self)
   safeguard_caseload_add_note (
       notes, "latest-only",
       g_strdup (safeguard_case_rows_describe_latest_only (self->whole->rows)));
+  for (guint i = 0; i < self->series->len; i++)
+    {
+      const SafeguardTrendSeries *series = self->series->pdata[i];
+
+      if (series->too_high != NULL)
+        safeguard_caseload_add_note (
+            notes, "too-high",
+            g_strdup_printf ("%s: the first months may be too high, because %s.", series->name,
+                             series->too_high));
+    }
   add_reasons (self, notes);
   if (self->threshold > 0)
     safeguard_caseload_add_note (

@@ -349,6 +349,8 @@ check_measure (Builder *self,
         *point
             = (SafeguardTrendPoint){SAFEGUARD_TREND_SUPPRESSED, FALSE,
                                     SAFEGUARD_ACTIVITY_SUPPRESSED, SAFEGUARD_ACTIVITY_SUPPRESSED};
+      if (group == 0 && reason == NULL && scope.status == SAFEGUARD_SCOPE_TOO_HIGH)
+        series->too_high = g_string_chunk_insert_const (self->trend->texts, scope.reason);
       point->in_part = reason == NULL
                        && (scope.status != SAFEGUARD_SCOPE_KNOWN || is_part_month (&month->year));
     }

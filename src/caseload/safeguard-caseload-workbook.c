@@ -6,7 +6,6 @@
 
 #include "safeguard-caseload-care-private.h"
 #include "safeguard-case-activity-private.h"
-#include "safeguard-case-gaps-private.h"
 #include "safeguard-case-listed-private.h"
 #include "safeguard-case-periods-private.h"
 #include "safeguard-caseload-publish-private.h"
@@ -636,8 +635,6 @@ write_notes (Writer *self, guint threshold)
     write_line (self, "%s", unnamed);
   if (has_published)
     write_line (self, "Source of published figures: " SAFEGUARD_PUBLISHED_CREDIT ".");
-  if (safeguard_case_rows_describe_latest_only (rows) != NULL)
-    write_line (self, "%s", safeguard_case_rows_describe_latest_only (rows));
   write_definitions (self);
   if (threshold > 0)
     return;

@@ -358,10 +358,8 @@ print_activity (const Printer *self)
         chosen->len > 0
             ? "To compare with last year, add last year's files."
             : "There is no activity to count, because the files do not cover this period.");
-  if (chosen->len == 0)
-    return;
-  print_notes (self, "latest-only", SAFEGUARD_TONE_PLAIN);
-  print_notes (self, "population", SAFEGUARD_TONE_FAINT);
+  if (chosen->len > 0)
+    print_notes (self, "population", SAFEGUARD_TONE_FAINT);
 }
 
 static void
@@ -540,7 +538,10 @@ print_trend (Printer *self)
     is_cut |= print_trend_rows (self, table, FALSE);
   print_notes (self, "key", SAFEGUARD_TONE_PLAIN);
   if (of_measures)
-    print_notes (self, "too-low", SAFEGUARD_TONE_PLAIN);
+    {
+      print_notes (self, "too-low", SAFEGUARD_TONE_PLAIN);
+      print_notes (self, "too-high", SAFEGUARD_TONE_PLAIN);
+    }
   if (view->activity)
     print_notes (self, "latest-only", SAFEGUARD_TONE_PLAIN);
   if (view->explain)

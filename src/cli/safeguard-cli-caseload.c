@@ -323,7 +323,7 @@ print_csv_notes (SafeguardResponse *response, guint n_periods)
   } notes[] = {
       {"measures.csv", "notes", "measure-status"}, {"measures.csv", "notes", "too-low"},
       {"activity.csv", "notes", "latest-only"},    {"trend.csv", "trend_notes", "too-low"},
-      {"trend.csv", "trend_notes", "latest-only"},
+      {"trend.csv", "trend_notes", "too-high"},    {"trend.csv", "trend_notes", "latest-only"},
   };
 
   for (guint i = 0; i < G_N_ELEMENTS (notes); i++)

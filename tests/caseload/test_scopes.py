@@ -163,6 +163,13 @@ class ScopesTest(unittest.TestCase):
             for option in options:
                 self.assertIn('may be too low', self.ask(path, '--year', '2025-11-28', option, '--csv').stderr)
 
+    def test_a_trend_warns_of_months_that_may_be_too_high(self):
+        path = self.table('Child Unique ID,Strategy discussion initiating Section 47 Enquiry Start Date,'
+                          'Date of Initial Child Protection Conference',
+                          [(f'C{n}', date, date) for n, date in enumerate(each_day('2025-05-29', '2025-11-28'))])
+        for option in '--measures', '--trend':
+            self.assertIn('be too high', self.ask(path, '--year', '2025-11-28', option, '--csv').stderr)
+
     def test_part_of_an_id_finds_the_released_measure(self):
         path = self.table('Child ID,Date Started to be Looked After,Date of Last Social Work Visit',
                           [('A', '2025-07-07', '2025-11-03')])
