@@ -31,7 +31,7 @@ const SafeguardMeasureEntry safeguard_measure_entries[SAFEGUARD_MEASURE_N] = {
        "plans that started in the year", "in files that do not give the number of previous plans",
        FALSE, TRUE},
     [SAFEGUARD_MEASURE_ENDED_LONG_PLANS]
-    = {"plans-ended-after-two-years", "Child protection plans that lasted two years or more",
+    = {"plans-ended-after-two-years", "Child protection plans lasting two years or more",
        "plans that ended in the year", NULL, FALSE, TRUE},
     [SAFEGUARD_MEASURE_OPEN_LONG_PLANS]
     = {"plans-at-31-march-of-two-years", "Child protection plans open for two years or more",

@@ -366,7 +366,8 @@ run_caseload (SafeguardCommand *command)
                                          .explain = command->explain};
   int status = print_response (command, response, &view);
 
-  if (options.csv)
+  /* The notes follow the figures, and mean nothing if the figures could not be written. */
+  if (options.csv && fflush (stdout) == 0 && !ferror (stdout))
     print_csv_notes (response, view.n_periods);
   if (options.publish && !command->json)
     safeguard_cli_caseload_print_warning (response, view.n_periods > 1 ? "notes_1" : "notes",
