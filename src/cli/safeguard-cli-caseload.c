@@ -409,6 +409,6 @@ const SafeguardCliVerb safeguard_cli_caseload = {
     = {safeguard_cli_policy_options, safeguard_cli_packs_options, safeguard_cli_json_options,
        safeguard_cli_explain_options, safeguard_cli_svg_options, safeguard_cli_year_options,
        option_entries, safeguard_cli_force_options},
-    .rejects_repeats = TRUE,
+    .single_option = "by",
     .run = run_caseload,
 };

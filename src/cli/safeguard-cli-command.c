@@ -168,8 +168,7 @@ check_repeats (SafeguardCommand *self, const GArray *entries, char **words)
       const GOptionEntry *entry = &g_array_index (entries, GOptionEntry, i);
       const char *first = NULL;
 
-      if (entry->arg != G_OPTION_ARG_STRING && entry->arg != G_OPTION_ARG_FILENAME
-          && entry->arg != G_OPTION_ARG_INT)
+      if (g_strcmp0 (entry->long_name, self->verb->single_option) != 0)
         continue;
       for (char **word = words; *word != NULL && strcmp (*word, "--") != 0; word++)
         {
@@ -210,7 +209,7 @@ safeguard_command_parse (SafeguardCommand *self,
   spell_threshold (*words);
   if (self->verb->before_parsing != NULL)
     self->verb->before_parsing (*words);
-  if (self->verb->rejects_repeats && !check_repeats (self, entries, *words))
+  if (!check_repeats (self, entries, *words))
     return FALSE;
   if (!g_option_context_parse_strv (context, words, &error))
     {

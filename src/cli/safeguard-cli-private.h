@@ -31,7 +31,7 @@ typedef struct
    * rejected. The values are freed when the command ends. */
   const GOptionEntry *options[SAFEGUARD_CLI_MAX_OPTION_GROUPS];
   gboolean defaults_to_national; /* without --policy, the national rules answer */
-  gboolean rejects_repeats;      /* an option that takes one value cannot be given two */
+  const char *single_option;     /* a second value of it is an error; may be NULL */
   gsize max_file_bytes;          /* 0 for the usual limit of a document */
   /* Optional: takes words out of the command line before the options are parsed. */
   void (*before_parsing) (char **words);

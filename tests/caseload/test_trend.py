@@ -200,13 +200,15 @@ class Options(Case):
         path = self.daily('2023-06-01', 5)
         for arguments, problem in (
                 (('--by', 'Team', '--by=NFA'), '--by was given more than once'),
-                (('--year', '2023-24', '--year', '2022-23'), '--year was'),
-                (('-p', 'leeds', '--policy', 'stockport'), '--policy was'),
-                (('--list', 'assessments', '--list', 're-referrals'), '--list was'),
                 (('--trend', '--period', '2023-10', '--period', '2023-11'), '--trend: .* one period'),
                 (('--trend', '--overdue'), '--trend cannot'), (('-o', self.folder / 'a.html'), 'Add --trend')):
             self.assertRegex(self.ask(path, *arguments, status=2), problem)
         self.ask(path, '--by', 'Team', '--by', 'Team')
+
+    def test_a_later_year_replaces_an_earlier_one(self):
+        path = self.daily('2023-06-01', 5)
+        self.assertEqual(self.ask(path, '--year', '2022-23', '--year', '2023-24', '--json'),
+                         self.ask(path, '--year', '2023-24', '--json'))
 
     def test_an_unknown_column_lists_the_others(self):
         self.assertRegex(self.ask(self.daily('2023-06-01', 5), '--by', 'Ward', status=1), '"Ward".*"NFA", "Team"')
