@@ -41,7 +41,11 @@ function notKnownRow(measure, columns) {
  * @param {{id: string, heading: string}[]} headings the library's columns for this list
  */
 function childrenOf(measure, rows, number, headings) {
-  /** A measure with its own definition also names its own dates. @param {string} id @param {string} usual */
+  /**
+   * A measure with its own definition also names its own dates.
+   * @param {string} id
+   * @param {string} usual
+   */
   const heading = (id, usual) => (measure.definition && headings.find(column => column.id === id)?.heading) || usual;
   const [started, completed, amount] = [heading('from', 'Started'), heading('done', 'Completed'), heading('number', 'Number')];
   const order = rows.length < number ? ` listed (${count(number)} in total)` : '';
