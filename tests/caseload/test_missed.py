@@ -235,7 +235,8 @@ class MissedTest(unittest.TestCase):
             new = census(('A', '', case))
             for files in ((old, new), (new, old)):
                 self.assertEqual(self.overdue(*files), {})
-                self.assertIn('the outcome of open work with 1 child that is recorded only in an earlier return or list',
+                self.assertIn('the outcome of open work with 1 child that is recorded only in an earlier '
+                              'return or list',
                               self.totals(*files)['unknown'])
                 self.assert_journeys_agree(files, 'A')
         self.assertEqual(self.overdue(old, census(('A', '', referral('2023-03-02') + plan))), {'A': ['2023-06-20']})
