@@ -2,7 +2,8 @@
 #include "safeguard-case-gaps-private.h"
 
 /* Ofsted's numbers of earlier referrals and plans belong to the child's latest one, and do not
- * include it. If a child's rows have different numbers, each already belongs to its own row. */
+ * include it. If a child's rows have different numbers, each already belongs to its own row. If
+ * that is true of most children with several rows, it is true of the whole file. */
 
 /* By child, and then by date. */
 static int
@@ -16,6 +17,37 @@ compare_rows (gconstpointer a, gconstpointer b)
   return one->from < two->from ? -1 : one->from > two->from;
 }
 
+static gboolean
+have_one_number (SafeguardCaseRow *const *rows, guint n)
+{
+  for (guint i = 1; i < n; i++)
+    if (rows[i]->earlier != rows[0]->earlier)
+      return FALSE;
+
+  return TRUE;
+}
+
+/* @rows are sorted by child, and @n_rows has each child's number of them. */
+static gboolean
+numbers_each_row (const GPtrArray *rows, const guint *n_rows)
+{
+  guint n_same = 0, n_different = 0;
+
+  for (guint i = 0; i < rows->len;)
+    {
+      SafeguardCaseRow **first = (SafeguardCaseRow **)&rows->pdata[i];
+      guint n = n_rows[first[0]->child];
+
+      if (have_one_number (first, n))
+        n_same++;
+      else
+        n_different++;
+      i += n;
+    }
+
+  return n_different > n_same;
+}
+
 /* Referrals that the number includes but the list does not are older than the list. So they were
  * also in the 12 months before each of the listed ones. Returns TRUE if the first row may be a
  * re-referral that the number cannot show. */
@@ -25,9 +57,8 @@ share_out (SafeguardCaseRow **rows, guint n)
   const SafeguardCaseRow *latest = rows[n - 1];
   guint number = latest->earlier;
 
-  for (guint i = 0; i < n; i++)
-    if (rows[i]->earlier != number)
-      return FALSE;
+  if (!have_one_number (rows, n))
+    return FALSE;
   for (guint i = n - 1; i > 0; i--)
     {
       SafeguardCaseRow *row = rows[i - 1];
@@ -64,6 +95,8 @@ share_out_kind (SafeguardCaseRows *self, const SafeguardCaseFile *file, Safeguar
     if (has_number (&all[i], kind) && n_rows[all[i].child] > 1)
       g_ptr_array_add (repeated, &all[i]);
   g_ptr_array_sort (repeated, compare_rows);
+  if (numbers_each_row (repeated, n_rows))
+    return unsure;
   for (guint i = 0; i < repeated->len;)
     {
       SafeguardCaseRow **rows = (SafeguardCaseRow **)&repeated->pdata[i];

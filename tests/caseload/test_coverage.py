@@ -156,6 +156,14 @@ class ReferralTest(unittest.TestCase):
             rows = 'A,2025-06-05,Yes,{}\nA,2025-10-10,Yes,{}\n'.format(*numbers)
             self.assertEqual(measure(answer(LIST_3 + rows), 're-referrals'), (expected, 2), numbers)
 
+    def test_file_that_numbers_each_referral(self):
+        def rows(*children):
+            return LIST_3 + ''.join(f'C{i},2025-06-05,Yes,{first}\nC{i},2025-10-10,Yes,{second}\n'
+                                    for i, (first, second) in enumerate(children))
+
+        self.assertEqual(measure(answer(rows((0, 1), (0, 1), (1, 1))), 're-referrals'), (4, 6))
+        self.assertEqual(measure(answer(rows((0, 1), (1, 1), (1, 1))), 're-referrals'), (3, 6))
+
     def test_number_that_is_never_zero(self):
         rows = daily('2025-11-28', 20, lambda day: f'R{day},{day},Yes,1')
         self.assertIn('too high', notes(LIST_3 + rows))
