@@ -180,7 +180,9 @@ class Activity(unittest.TestCase):
                               ([census, *SAMPLE.glob('*.csv')], expected)):
             found = self.numbers(self.rows(*paths))
             self.assertEqual(found['looked-after', None, None], len(in_care))
-            self.assertEqual({key: n for key, n in found.items() if key[0] != 'looked-after'}, counts)
+            # A census has nothing about care. test_looked_after.py checks the starts and ends.
+            self.assertEqual({key: n for key, n in found.items()
+                              if key[0] not in ('looked-after', 'care-started', 'care-ended')}, counts)
 
     def test_years_quarters_and_twelve_months(self):
         paths = self.censuses(years=(2022, 2023, 2024))

@@ -15,6 +15,9 @@ COMMAND = os.environ['SAFEGUARD']
 DATA = pathlib.Path(os.environ['SAFEGUARD_SOURCE_ROOT']).parent / 'shared' / 'data' / 'caseload'
 # What the answers call a thing, where the library has another word for it.
 STATES = {'no start date in the file': 'no-start'}
+# The sample's answers do not have these. test_looked_after.py compares them with pandas.
+CHECKED_ELSEWHERE = {'three-or-more-placements', 'missing-in-last-12-months', 'away-in-last-12-months',
+                     'protection-visits', 'child-in-need-visits'}
 
 
 def hyphened(text):
@@ -67,7 +70,8 @@ class ExpectedTest(unittest.TestCase):
         self.assertEqual({measure['id']: (measure['numerator'], measure['denominator'],
                                           {name: (other['numerator'], other['denominator'])
                                            for name, other in measure['other_readings'].items()})
-                          for measure in totals['measures']}, measures_of(expected['measures']))
+                          for measure in totals['measures'] if measure['id'] not in CHECKED_ELSEWHERE},
+                         measures_of(expected['measures']))
 
     def test_twenty(self):
         for year in ('2021', '2022', '2023', '2024', '2025'):
