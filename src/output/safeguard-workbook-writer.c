@@ -319,9 +319,11 @@ safeguard_workbook_begin_sheet (SafeguardWorkbookWriter *self,
     set_up_pages (self, add_up_widths (headings, limit));
   for (lxw_col_t i = 0; headings[i].name != NULL && self->sheet != NULL; i++)
     {
+      guint width = (guint)CLAMP (headings[i].width, 1, limit);
+
       note (self,
             worksheet_set_column (self->sheet, i, i, MIN (headings[i].width, limit), self->plain));
-      g_array_append_vals (self->widths, &(guint){(guint)CLAMP (headings[i].width, 1, limit)}, 1);
+      g_array_append_val (self->widths, width);
       if (headings[i].date != 0)
         put_double (self, headings[i].date - self->day_0, self->date_heading);
       else

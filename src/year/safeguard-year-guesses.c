@@ -150,15 +150,16 @@ add_guessed_column (Index *self, Table *table, const SafeguardYearColumn *column
 static void
 add_tables (Index *self, const SafeguardYearRecords *records)
 {
-  Table *table = NULL;
+  GArray *tables = self->tables;
 
   SAFEGUARD_OFFICE_FOREACH (SafeguardYearColumn, column, records->columns)
     {
-      if (table == NULL || compare_rows (table, &column->at) != 0)
-        {
-          g_array_append_vals (self->tables, &(Table){column->at, 0, column->kind}, 1);
-          table = &g_array_index (self->tables, Table, self->tables->len - 1);
-        }
+      if (tables->len == 0
+          || compare_rows (&g_array_index (tables, Table, tables->len - 1), &column->at) != 0)
+        g_array_append_vals (tables, &(Table){column->at, 0, column->kind}, 1);
+
+      Table *table = &g_array_index (tables, Table, tables->len - 1);
+
       table->last_row = MAX (table->last_row, column->last_row);
       if (is_guess (column))
         add_guessed_column (self, table, column);

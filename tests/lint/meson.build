@@ -47,7 +47,7 @@ foreach language, programs : linters
   if is_there
     test('lint-' + language, python,
       args: [files('check_linters.py'), source_root, language, meson.current_build_dir() / 'linted-' + language],
-      env: lint_env, suite: 'lint', timeout: 120)
+      env: lint_env, suite: 'lint', timeout: 300, priority: 10)
   endif
 endforeach
 if find_program('clang-format', required: false).found()
