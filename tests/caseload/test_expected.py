@@ -17,7 +17,7 @@ DATA = pathlib.Path(os.environ['SAFEGUARD_SOURCE_ROOT']).parent / 'shared' / 'da
 STATES = {'no start date in the file': 'no-start'}
 # The sample's answers do not have these. test_looked_after.py compares them with pandas.
 CHECKED_ELSEWHERE = {'three-or-more-placements', 'missing-in-last-12-months', 'away-in-last-12-months',
-                     'protection-visits', 'child-in-need-visits'}
+                     'long-term-placement-stability', 'protection-visits', 'child-in-need-visits'}
 
 
 def hyphened(text):
