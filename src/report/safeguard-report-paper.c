@@ -311,7 +311,7 @@ add_tables_appendix (Builder *self)
       const Table *table = self->appendix->pdata[i];
 
       if (i == 0 || table->section != ((const Table *)self->appendix->pdata[i - 1])->section)
-        safeguard_paper_add_heading (self->paper, 3, table->section->title);
+        safeguard_paper_add_heading (self->paper, 2, table->section->title);
       safeguard_paper_add_paragraph (self->paper, table->sentences[0] != NULL
                                                       ? table->sentences[0]
                                                       : join_sentences (self, table));
