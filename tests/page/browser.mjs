@@ -19,7 +19,7 @@ export const NOW = new Date('2026-12-24T05:40:00Z');
 export const WITH_MODULE = process.env.SAFEGUARD_PAGE;
 
 // On a busy machine all is slow; what never comes still fails.
-export const PATIENCE = 120000;
+export const PATIENCE = Number(process.env.SAFEGUARD_PATIENCE ?? 120000);
 // It looks for nothing outside of the machine.
 const QUIET = ['--disable-gpu', '--disable-quic', '--no-first-run', '--disable-background-networking', '--disable-component-update',
   '--disable-sync'];

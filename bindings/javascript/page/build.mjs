@@ -8,7 +8,7 @@
 import {readdir, readFile, writeFile} from 'node:fs/promises';
 import {dirname, join, resolve} from 'node:path';
 import {fileURLToPath} from 'node:url';
-import {build} from 'esbuild';
+import {build, transform} from 'esbuild';
 import {compile} from 'sass';
 
 const here = dirname(fileURLToPath(import.meta.url));
@@ -76,8 +76,8 @@ const [to = 'safeguard.html', module] = process.argv.slice(2);
 const version = /version: '([^']+)'/.exec(await readFile(join(source, 'meson.build'), 'utf8'))?.[1] ?? '';
 const rules = (await readFile(join(source, 'src', 'packs', 'VERSION'), 'utf8')).trim().replaceAll('.', '-');
 const styles = compile(join(here, 'page.scss'), {style: 'compressed', quietDeps: true, charset: false}).css;
-const own = (await build({entryPoints: [join(here, 'safeguard.css')], write: false, minify: true, logLevel: 'warning'}))
-  .outputFiles[0].text;
+const sheets = ['safeguard.css', ...(await readdir(join(here, 'styles'))).sort().map(name => `styles/${name}`)];
+const own = (await transform((await Promise.all(sheets.map(read))).join(''), {loader: 'css', minify: true, logLevel: 'warning'})).code;
 /** @type {Record<string, string>} */
 const parts = {
   rules, version,

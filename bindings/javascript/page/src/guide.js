@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: LGPL-2.1-or-later
 /* eslint-env browser */
 import {element, paragraph, button, keepInPlace} from './elements.js';
+import {markOutOfDate} from './busy.js';
+import {idOf} from './choice.js';
+import {showErrors} from './error-summary.js';
 import {describeError} from './files.js';
 import {makeField} from './fields.js';
 import {answerCard, restsOn, urgency} from './answer.js';
@@ -169,12 +172,13 @@ export function guided(guide, tools, answers, earlier = null) {
   /** Asks again after each answer; an older answer never takes the place of a newer one. */
   async function update() {
     const mine = ++latest;
-    card.setAttribute('aria-busy', 'true');
+    markOutOfDate(card, true);
     const view = await guide.view(answers, tools);
     await clicked();
     if (mine !== latest)
       return;
-    card.removeAttribute('aria-busy');
+    markOutOfDate(card, false);
+    showErrors(view.questions.flatMap(({id, error}) => error ? [{text: error, field: idOf(id)}] : []), {focus: false});
     shown = view;
     keepInPlace(questions, fields, view.questions, keyOf, question => makeField(question, answers, changed));
     keepInPlace(buttons, pressable, actsOn(view), ({label}) => label, ({label}) =>

@@ -6,8 +6,8 @@ import {dangerCard} from './answer.js';
 import {cleanText, findDanger, mostCertain} from './danger.js';
 import {guided, isUnsaved, mayDelete} from './guide.js';
 import {dayInWords, londonTime} from './days.js';
-import {element} from './elements.js';
 import {startEngine} from './engine.js';
+import {showErrors} from './error-summary.js';
 import {showAllRows} from './long-table.js';
 import {askIfSame, hasCase, nextCase} from './same-case.js';
 import {readSaved} from './saved.js';
@@ -86,16 +86,10 @@ function showDanger() {
   open?.dangerTyped?.(danger.typed !== null);
 }
 
-/** @param {string} text */
-function showTrouble(text) {
-  place('trouble').replaceChildren(element('p', {class: 'govuk-error-message', role: 'alert'},
-    element('span', {class: 'govuk-visually-hidden'}, 'Error: '), text));
-}
-
 /** @param {unknown} error */
 function fail(error) {
   console.error(error);
-  showTrouble(STOPPED);
+  showErrors([{text: STOPPED}], {focus: false});
 }
 
 const now = () => londonTime(new Date());
@@ -201,7 +195,7 @@ function display(address, makeScreen) {
   open?.close();
   danger.answered = danger.typed = null;
   tools.say('');
-  place('trouble').replaceChildren();
+  showErrors([]);
   open = makeScreen();
   // What was typed here before, or stands in a saved file, may tell of danger too.
   open.ready.then(watch).catch(fail);
@@ -282,7 +276,7 @@ async function openFiles(given) {
 async function openSaved(file) {
   const saved = await readSaved(file, SAVED, tools);
   if (typeof saved === 'string') {
-    showTrouble(saved);
+    showErrors([{text: saved}]);
     return;
   }
   if (!mayDelete(answers.get(saved.screen) ?? {}))

@@ -1,0 +1,44 @@
+// SPDX-License-Identifier: LGPL-2.1-or-later
+/* eslint-env browser */
+// The list of errors at the top of a screen.
+import {element} from './elements.js';
+
+/** @typedef {{text: string, field?: string | null}} Problem `field` is the id of the element that has the error */
+
+/** @param {string} id */
+function goToField(id) {
+  const field = document.getElementById(id) ?? document.querySelector(`[name="${CSS.escape(id)}"]`);
+  for (let box = field?.closest('details'); box; box = box.parentElement?.closest('details'))
+    box.open = true;
+  if (field instanceof HTMLElement) {
+    field.closest('.govuk-form-group')?.scrollIntoView();
+    field.focus();
+  }
+}
+
+/** @param {Problem} problem */
+const item = ({text, field}) => element('li', {}, field ? element('a', {href: `#${field}`, click: event => {
+  event.preventDefault();
+  goToField(field);
+}}, text) : text);
+
+/**
+ * Replaces the errors at the top of the screen. An empty list removes them.
+ * @param {Problem[]} problems
+ * @param {{focus?: boolean}} [options] give the focus only after a button was pressed, never while somebody types
+ */
+export function showErrors(problems, options = {}) {
+  const {focus = true} = options;
+  const place = /** @type {HTMLElement} */ (document.getElementById('errors'));
+  const shown = JSON.stringify(problems);
+  if (place.dataset.shown !== shown) {
+    place.dataset.shown = shown;
+    place.replaceChildren(problems.length === 0 ? '' : element('div', {class: 'govuk-error-summary', tabindex: -1},
+      element('div', {role: 'alert'},
+        element('h2', {class: 'govuk-error-summary__title'}, 'There is a problem'),
+        element('ul', {class: 'govuk-list govuk-error-summary__list'}, ...problems.map(item)))));
+  }
+  document.title = `${problems.length > 0 ? 'Error: ' : ''}${document.title.replace(/^Error: /, '')}`;
+  if (focus && place.firstElementChild instanceof HTMLElement)
+    place.firstElementChild.focus();
+}

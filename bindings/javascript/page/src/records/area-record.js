@@ -1,0 +1,153 @@
+// SPDX-License-Identifier: LGPL-2.1-or-later
+// The Area API for this page. The library runs in a worker, so every call is a `record-` request.
+import {describeError} from '../files.js';
+
+/** @typedef {Pick<import('../types').Tools, 'ask' | 'now'>} Library */
+/** @typedef {import('./types').Fields} Fields */
+/** @typedef {import('./types').Schema} Schema */
+/** @typedef {import('./types').StoredEvent} StoredEvent */
+
+const END = ']}';
+
+/** A request that the library rejected. The rejected fields can still report danger. */
+export class Rejected extends Error {
+  /** @param {{error: {code: string, message: string, remedy?: string, at?: {path?: string}}, danger?: {says: string, do: string[]}}} answer */
+  constructor({error, danger}) {
+    super(describeError(error));
+    this.code = error.code;
+    this.field = error.at?.path ?? null;
+    this.details = error;
+    this.danger = danger;
+  }
+}
+
+/**
+ * @param {Library} library
+ * @param {string} verb
+ * @param {object} request
+ */
+async function ask(library, verb, request) {
+  const answer = await library.ask({verb: `record-${verb}`, now: library.now(), ...request});
+  if (answer.error)
+    throw new Rejected(answer);
+  return answer;
+}
+
+// The linter takes all private methods for one.
+/* eslint-disable no-dupe-class-members */
+/** A concern, incident, dispute, meeting, fund or audit. It never changes: adding an event returns a new record. */
+export class AreaRecord {
+  #library;
+  #opened;
+
+  /**
+   * @param {Library} library
+   * @param {{area: string, name: string, kind: string, id: string, revision: number, record_text: string}} opened
+   */
+  constructor(library, opened) {
+    this.#library = library;
+    this.#opened = opened;
+    this.area = opened.area;
+    this.areaName = opened.name;
+    this.kind = opened.kind;
+    this.id = opened.id;
+    this.revision = opened.revision;
+    /** The record as it is saved. It stays a string, so that no amount or member of another program changes. */
+    this.text = opened.record_text;
+  }
+
+  /**
+   * @param {Library} library
+   * @param {string} area
+   * @param {string} kind
+   * @param {string} [id] the default is random
+   */
+  static async create(library, area, kind, id) {
+    return new AreaRecord(library, await ask(library, 'open', {policy: area, kind, id, compact: true}));
+  }
+
+  /**
+   * @param {Library} library
+   * @param {string} area
+   * @param {string} text a stored record, or with `kind` one of the command's older files
+   * @param {string} [kind]
+   */
+  static async load(library, area, text, kind) {
+    return new AreaRecord(library, await ask(library, 'open', {policy: area, kind, 'input-text': text, compact: true}));
+  }
+
+  /**
+   * Every stored event, including corrections.
+   * @returns {StoredEvent[]}
+   */
+  get events() {
+    return JSON.parse(this.text).events;
+  }
+
+  /**
+   * The events with corrections applied.
+   * @returns {Promise<StoredEvent[]>}
+   */
+  async currentEvents() {
+    return (await this.#ask('open', {current: true, compact: true})).current_events;
+  }
+
+  /** @param {string} type @returns {Promise<Schema>} */
+  async describe(type) {
+    return (await this.#ask('describe', {type})).schema;
+  }
+
+  /** @returns {Promise<Record<string, Schema>>} */
+  async describeAll() {
+    return (await this.#ask('describe', {})).schemas;
+  }
+
+  /** @param {string} type @param {Fields} [fields] */
+  add(type, fields = {}) {
+    return this.#change({type, fields});
+  }
+
+  /** @param {string} id @param {string} reason @param {Fields} fields an empty string removes a field */
+  correct(id, reason, fields) {
+    return this.#change({corrects: id, reason, fields});
+  }
+
+  /** @param {string} id @param {string} reason @param {Fields} [fields] */
+  retract(id, reason, fields = {}) {
+    return this.#change({type: 'retracted', corrects: id, reason, fields});
+  }
+
+  /**
+   * @param {object} [options] other keys of the request `record-evaluate`
+   * @returns {Promise<import('./types').Evaluation>}
+   */
+  evaluate(options = {}) {
+    return this.#ask('evaluate', {'with-checklist': true, 'with-tables': true, ...options});
+  }
+
+  /** @returns {Promise<import('./types').DocumentInfo[]>} */
+  async documents() {
+    return (await this.#ask('document', {})).documents;
+  }
+
+  /**
+   * Returns a Word file in base64.
+   * @param {{name: string, to?: string | null}} document
+   * @returns {Promise<string>}
+   */
+  async document({name, to}) {
+    return (await this.#ask('document', {document: {name, format: 'docx', ...to ? {to} : {}}})).content;
+  }
+
+  /** @param {string} verb @param {object} request */
+  #ask(verb, request) {
+    return ask(this.#library, verb, {'policy': this.area, 'input-text': this.text, ...request});
+  }
+
+  /** @param {object} request */
+  async #change(request) {
+    const answer = await this.#ask('add', {...request, compact: true});
+    const text = `${this.text.slice(0, -END.length)}${this.revision > 0 ? ',' : ''}${answer.event_text}${END}`;
+    return new AreaRecord(this.#library, {...this.#opened, revision: answer.revision, record_text: text});
+  }
+}
