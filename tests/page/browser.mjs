@@ -42,6 +42,12 @@ export async function type(page, field, text) {
   await answered(page);
 }
 
+/** Chooses a council by its name, such as "Kent". An empty name chooses the national rules. */
+export async function chooseArea(page, name, field = '#q-area') {
+  await page.selectOption(field, name === '' ? '' : {label: name});
+  await answered(page);
+}
+
 /** Goes to the first page and back to the same screen. */
 export async function leaveAndReturn(page) {
   await page.click('text=Back to start page');
