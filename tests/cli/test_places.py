@@ -178,7 +178,7 @@ class Places(CommandTest):
     def test_every_telephone_number(self):
         table = (DATA / 'telephones.def').read_text(encoding='utf-8')
         numbers = re.findall(r'^TELEPHONE \("(.+?)", (\w+), (\w+), "(.+?)"', table, re.M)
-        self.assertEqual(len({council for council, *_ in numbers}), 30)
+        self.assertEqual(len({council for council, *_ in numbers}), 31)
         answers = self.ask([concern(council, at=DAY if hours == 'DAY' else NIGHT,
                                     reporter='public' if callers == 'PUBLIC' else 'teacher')
                             for council, callers, hours, _ in numbers])
