@@ -5,25 +5,48 @@
 #include "safeguard-finding-private.h"
 #include "safeguard-list-private.h"
 
+static const char *
+get_title (const SafeguardPack *pack)
+{
+  const char *title = safeguard_pack_get_title (pack);
+
+  return title != NULL ? title : safeguard_pack_get_id (pack);
+}
+
+/* Returns @id if none of the layers has it. */
+static const char *
+find_title (const SafeguardLayers *layers, const char *id)
+{
+  for (guint i = 0; i < safeguard_layers_get_n_packs (layers); i++)
+    if (g_strcmp0 (safeguard_pack_get_id (safeguard_layers_get_pack (layers, i)), id) == 0)
+      return get_title (safeguard_layers_get_pack (layers, i));
+
+  return id;
+}
+
 /* Which edition answers hangs on the days in force of every layer. */
 static void
 add_in_force_finding (const SafeguardLayers *layers, GPtrArray *findings)
 {
   g_autoptr (GStrvBuilder) unverified = g_strv_builder_new ();
+  g_autoptr (GString) titles = g_string_new (NULL);
 
   for (guint i = 0; i < safeguard_layers_get_n_packs (layers); i++)
     {
       const SafeguardPack *pack = safeguard_layers_get_pack (layers, i);
 
-      if (!safeguard_pack_is_in_force_verified (pack))
-        g_strv_builder_add (unverified, safeguard_pack_get_id (pack));
+      if (safeguard_pack_is_in_force_verified (pack))
+        continue;
+      g_strv_builder_add (unverified, safeguard_pack_get_id (pack));
+      g_string_append_printf (titles, "%s%s", titles->len > 0 ? "; " : "", get_title (pack));
     }
 
   g_auto (GStrv) ids = g_strv_builder_end (unverified);
   g_autofree char *editions = g_strjoinv (", ", ids);
   if (*editions != '\0')
-    g_ptr_array_add (findings, safeguard_finding_new ("in-force-unverified", NULL, NULL, "edition",
-                                                      editions, NULL));
+    g_ptr_array_add (findings,
+                     safeguard_finding_new ("in-force-unverified", NULL, NULL, "edition", editions,
+                                            "titles", titles->str, (char *)NULL));
 }
 
 static void
@@ -89,7 +112,7 @@ add_pack_warnings (const SafeguardLayers *layers, GPtrArray *findings)
 
 /* That a rule of an older edition still holds is said by the pack, not by the newer document. */
 static void
-add_carried_over (const SafeguardPack *pack, GPtrArray *findings)
+add_carried_over (const SafeguardLayers *layers, const SafeguardPack *pack, GPtrArray *findings)
 {
   const char *because;
   const char *edition = safeguard_pack_get_carries_over (pack, &because);
@@ -97,7 +120,9 @@ add_carried_over (const SafeguardPack *pack, GPtrArray *findings)
   if (edition != NULL)
     g_ptr_array_add (findings, safeguard_finding_new ("rules-carried-over", NULL, NULL, "edition",
                                                       safeguard_pack_get_id (pack), "other",
-                                                      edition, "reason", because, NULL));
+                                                      edition, "reason", because, "title",
+                                                      get_title (pack), "other-title",
+                                                      find_title (layers, edition), (char *)NULL));
 }
 
 /* A newer document than the edition of the day, which is not held. One whose days are over is there
@@ -114,7 +139,7 @@ add_replaced (const SafeguardLayers *layers, const SafeguardPack *pack, GPtrArra
   g_autofree char *when = safeguard_day_number_to_text (from);
   g_ptr_array_add (findings, safeguard_finding_new ("edition-replaced", NULL, NULL, "edition",
                                                     safeguard_pack_get_id (pack), "by", by, "when",
-                                                    when, NULL));
+                                                    when, "title", get_title (pack), (char *)NULL));
 }
 
 #define DAYS_OF_A_YEAR 365
@@ -159,7 +184,7 @@ add_layer_findings (const SafeguardLayers *layers, GPtrArray *findings)
     {
       const SafeguardPack *pack = safeguard_layers_get_pack (layers, i - 1);
 
-      add_carried_over (pack, findings);
+      add_carried_over (layers, pack, findings);
       add_replaced (layers, pack, findings);
     }
   add_in_force_finding (layers, findings);
