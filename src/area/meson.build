@@ -17,6 +17,7 @@ safeguard_sources += files(
   'safeguard-checklist-procedure.c',
   'safeguard-concern-checklist.c',
   'safeguard-concern-convert.c',
+  'safeguard-concern-form.c',
   'safeguard-concern-judgement.c',
   'safeguard-concern-progress.c',
   'safeguard-concern-timescales.c',

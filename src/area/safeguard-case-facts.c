@@ -25,6 +25,22 @@ safeguard_fact_make_title (const SafeguardVocabulary *vocabulary, guint fact)
   return ask != NULL ? g_strdup (ask) : safeguard_summary_make_sentence (name);
 }
 
+static void
+add_roles (SafeguardField *field)
+{
+  const char *role, *title;
+
+  for (guint i = 0; (role = safeguard_reporter_get_nth (i, &title)) != NULL; i++)
+    safeguard_field_add_choice (field, role, title);
+}
+
+static gboolean
+has_choice (const SafeguardField *field, const char *value)
+{
+  return field->choices != NULL
+         && g_ptr_array_find_with_equal_func (field->choices, value, g_str_equal, NULL);
+}
+
 static SafeguardField *
 add_field (SafeguardFields *fields, const SafeguardVocabulary *vocabulary, guint fact)
 {
@@ -48,8 +64,13 @@ add_field (SafeguardFields *fields, const SafeguardVocabulary *vocabulary, guint
     }
   if (declared->type != SAFEGUARD_FACT_CHOICE)
     return field;
+  if (strcmp (declared->id, SAFEGUARD_FACT_REPORTER) == 0)
+    add_roles (field);
   for (const char *const *value = declared->values; *value != NULL; value++)
     {
+      if (has_choice (field, *value))
+        continue;
+
       g_autofree char *words = safeguard_summary_make_sentence (*value);
 
       safeguard_field_add_choice (

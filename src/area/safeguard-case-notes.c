@@ -111,6 +111,8 @@ collect_answers (Notes *self, SafeguardEvent *review)
         || (says (value, SAFEGUARD_REVIEW_REJECTED)
             && (checksum == NULL || strcmp (checksum, note->checksum) == 0)))
       g_hash_table_insert (note->answers, (gpointer)value->key, (gpointer)value);
+    else if (says (value, SAFEGUARD_REVIEW_UNSURE))
+      g_hash_table_remove (note->answers, value->key);
 }
 
 /* What a person confirmed still counts after its note has been retracted. */

@@ -9,6 +9,7 @@
 #define SAFEGUARD_FIELD_NOTE_CHECKSUM "note-checksum"
 #define SAFEGUARD_REVIEW_CONFIRMED "confirmed"
 #define SAFEGUARD_REVIEW_REJECTED "rejected"
+#define SAFEGUARD_REVIEW_UNSURE "unsure"
 
 /* A table for any note of the record. (transfer full) */
 SafeguardFields *safeguard_note_review_describe (const SafeguardContext *context);

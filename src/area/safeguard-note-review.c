@@ -108,6 +108,8 @@ safeguard_note_review_describe (const SafeguardContext *context)
 
       SafeguardField *field = add_fact (fields, vocabulary, i);
 
+      /* A step lists only open suggestions, so it has no earlier review to undo. */
+      safeguard_field_add_choice (field, SAFEGUARD_REVIEW_UNSURE, "Not sure");
       field->is_hidden = TRUE;
       for (const char *const *also = declared->also; also != NULL && *also != NULL; also++)
         if (safeguard_vocabulary_find (vocabulary, *also) == (int)i)

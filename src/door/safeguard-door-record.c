@@ -6,6 +6,7 @@
 
 #include "safeguard-area-record-private.h"
 #include "safeguard-attributes-private.h"
+#include "safeguard-concern-form-private.h"
 #include "safeguard-documents-private.h"
 #include "safeguard-event-fields-private.h"
 #include "safeguard-event-types-private.h"
@@ -460,6 +461,7 @@ safeguard_door_record_evaluate (SafeguardRequest *request, SafeguardJson *builde
   gboolean is_whole = get_flag (request, "whole");
   gboolean with_checklist = get_flag (request, "with-checklist");
   gboolean with_tables = get_flag (request, "with-tables");
+  gboolean with_form = get_flag (request, "with-form");
   SafeguardResult *result = open_required (&self, NULL, error) ? evaluate (&self, error) : NULL;
 
   if (result == NULL)
@@ -476,6 +478,8 @@ safeguard_door_record_evaluate (SafeguardRequest *request, SafeguardJson *builde
     safeguard_result_write_checklist (result, builder);
   if (with_tables)
     safeguard_result_write_tables (result, builder);
+  if (with_form)
+    safeguard_concern_form_write (result, builder);
 
   return TRUE;
 }

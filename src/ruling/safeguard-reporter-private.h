@@ -15,6 +15,8 @@ typedef enum
   SAFEGUARD_AUDIENCE_SOCIAL_WORKER,
 } SafeguardAudience;
 
+/* The value of role @n, with its @title for a form. Returns NULL after the last role. */
+const char *safeguard_reporter_get_nth (guint n, const char **title);
 /* @reporter is a value of the fact, or NULL. */
 SafeguardAudience safeguard_reporter_get_audience (const char *reporter);
 /* The value of the fact for a role as people write it, such as "GP" or "duty social worker".

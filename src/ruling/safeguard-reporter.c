@@ -5,29 +5,53 @@
 
 #define MAX_OTHER_NAMES 12
 
+/* In the order of a form. */
 static const struct
 {
   const char *value;
+  const char *title;
   SafeguardAudience audience;
   const char *also[MAX_OTHER_NAMES];
 } reporters[] = {
     {"teacher",
+     "Teacher or other school, college or nursery staff",
      SAFEGUARD_AUDIENCE_STAFF,
      {"school", "school-staff", "teaching-assistant", "nursery", "college", "education",
       "headteacher", "head-teacher", "childminder"}},
+    {"safeguarding-lead",
+     "Designated safeguarding lead",
+     SAFEGUARD_AUDIENCE_ANYONE,
+     {"dsl", "designated-safeguarding-lead"}},
+    {"social-worker",
+     "Social worker in children's social care",
+     SAFEGUARD_AUDIENCE_SOCIAL_WORKER,
+     {"duty-social-worker", "social-care"}},
     {"nurse",
+     "Health staff",
      SAFEGUARD_AUDIENCE_STAFF,
      {"health", "health-staff", "doctor", "gp", "midwife", "health-visitor", "school-nurse",
       "dentist", "paramedic"}},
-    {"professional", SAFEGUARD_AUDIENCE_STAFF, {"staff", "youth-worker", "volunteer", "coach"}},
-    {"safeguarding-lead", SAFEGUARD_AUDIENCE_ANYONE, {"dsl", "designated-safeguarding-lead"}},
-    {"police-officer", SAFEGUARD_AUDIENCE_ANYONE, {"police", "pcso"}},
-    {"social-worker", SAFEGUARD_AUDIENCE_SOCIAL_WORKER, {"duty-social-worker", "social-care"}},
+    {"police-officer", "Police", SAFEGUARD_AUDIENCE_ANYONE, {"police", "pcso"}},
+    {"professional",
+     "Another professional or a volunteer",
+     SAFEGUARD_AUDIENCE_STAFF,
+     {"staff", "youth-worker", "volunteer", "coach"}},
+    {"parent", "Parent or carer", SAFEGUARD_AUDIENCE_PUBLIC, {"mother", "father", "carer"}},
     {"public",
+     "Relative, neighbour or member of the public",
      SAFEGUARD_AUDIENCE_PUBLIC,
      {"member-of-the-public", "neighbour", "relative", "grandparent", "friend"}},
-    {"parent", SAFEGUARD_AUDIENCE_PUBLIC, {"mother", "father", "carer"}},
 };
+
+const char *
+safeguard_reporter_get_nth (guint n, const char **title)
+{
+  if (n >= G_N_ELEMENTS (reporters))
+    return NULL;
+  *title = reporters[n].title;
+
+  return reporters[n].value;
+}
 
 SafeguardAudience
 safeguard_reporter_get_audience (const char *reporter)

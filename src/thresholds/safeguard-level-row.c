@@ -479,6 +479,16 @@ safeguard_level_ruling_name_level (SafeguardLevelRuling *self)
   return g_string_free (names, names->len == 0);
 }
 
+char *
+safeguard_level_ruling_name_one_level (SafeguardLevelRuling *self, SafeguardLevel *level)
+{
+  GString *name = g_string_new (NULL);
+
+  append_name (name, self->thresholds, "level-is", level);
+
+  return g_string_free (name, FALSE);
+}
+
 /* --- whose rule it is */
 
 /* The row of the area's table, if that decided the advice; otherwise NULL. The law comes first
