@@ -29,6 +29,7 @@ safeguard_sources += files(
   'safeguard-door-office.c',
   'safeguard-door-partnership.c',
   'safeguard-door-place.c',
+  'safeguard-door-places.c',
   'safeguard-door-policies.c',
   'safeguard-door-policy.c',
   'safeguard-door-proceeding.c',

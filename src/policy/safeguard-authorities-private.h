@@ -16,6 +16,8 @@ typedef struct
 /* By its id, or what it is also called; NULL if there is none. */
 const SafeguardAuthority *safeguard_authorities_find (const char *id);
 gboolean safeguard_authorities_has (const char *id);
+/* Returns every authority, and their number in @n_authorities. */
+const SafeguardAuthority *safeguard_authorities_get_all (guint *n_authorities);
 /* Every id and every other name, which end in NULL: of what was misspelt, the nearest is among
  * them. */
 const char *const *safeguard_authorities_get_names (void);

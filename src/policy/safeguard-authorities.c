@@ -114,6 +114,16 @@ safeguard_authorities_has (const char *id)
   return safeguard_authorities_find (id) != NULL;
 }
 
+const SafeguardAuthority *
+safeguard_authorities_get_all (guint *n_authorities)
+{
+  const GArray *all = get_authorities ()->all;
+
+  *n_authorities = all->len;
+
+  return &g_array_index (all, SafeguardAuthority, 0);
+}
+
 const char *const *
 safeguard_authorities_get_names (void)
 {

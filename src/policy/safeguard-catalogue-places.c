@@ -83,14 +83,21 @@ safeguard_catalogue_find_place (SafeguardCatalogue *self, const char *name, Safe
   return council == NULL ? safeguard_places_describe (name, day) : describe_assumed (name, council);
 }
 
+char *
+safeguard_place_note_explain (const SafeguardPlaceNote *note)
+{
+  if (note->nation == NULL)
+    return g_strdup (note->says);
+
+  return safeguard_phrase_fill (note->is_outside_uk ? "place-outside-uk-error"
+                                                    : "place-outside-error",
+                                "says", note->says, "contact", note->contact, (char *)NULL);
+}
+
 void
 safeguard_place_refuse (const SafeguardPlaceNote *note, GError **error)
 {
-  g_autofree char *message
-      = note->nation != NULL ? safeguard_phrase_fill (
-            note->is_outside_uk ? "place-outside-uk-error" : "place-outside-error", "says",
-            note->says, "contact", note->contact, (char *)NULL)
-                             : g_strdup (note->says);
+  g_autofree char *message = safeguard_place_note_explain (note);
   g_autoptr (SafeguardIssue) issue = safeguard_issue_new_advised (
       SAFEGUARD_ERROR_UNKNOWN_AREA, NULL, message,
       safeguard_phrase (note->nation != NULL ? "place-outside-remedy" : "place-remedy"));

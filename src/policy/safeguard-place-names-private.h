@@ -17,6 +17,8 @@ gboolean safeguard_places_is_divided (const char *name);
 gboolean safeguard_places_has_town (const char *id);
 /* The names that may be suggested for a typo, as ids; ends in NULL. */
 const char *const *safeguard_places_get_names (void);
+/* A top-level list of places.yaml, such as "districts". */
+const SafeguardNode *safeguard_places_get_list (const char *key);
 
 /* --- Places in a catalogue */
 
@@ -26,6 +28,8 @@ const char *safeguard_catalogue_find_council (SafeguardCatalogue *self, const ch
  * it. (transfer full) */
 SafeguardPlaceNote *
 safeguard_catalogue_find_place (SafeguardCatalogue *self, const char *name, SafeguardDayNumber day);
+/* What @note says, and who to contact if the place is outside England. (transfer full) */
+char *safeguard_place_note_explain (const SafeguardPlaceNote *note);
 /* Sets the error for a place that no single council in England covers. */
 void safeguard_place_refuse (const SafeguardPlaceNote *note, GError **error);
 /* Takes @policy, and returns it with @note in its notice. Either may be NULL. (transfer full) */

@@ -148,6 +148,12 @@ safeguard_places_get_names (void)
   return (const char *const *)get_places ()->names->pdata;
 }
 
+const SafeguardNode *
+safeguard_places_get_list (const char *key)
+{
+  return get_list (get_places (), key);
+}
+
 /* --- finding a place */
 
 static const Place *

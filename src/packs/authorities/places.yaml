@@ -615,34 +615,135 @@ nations:
     towns: [Cork, Dublin, Galway, Limerick]
 
 # Names that belong to more than one place or council. These take priority over the lists above.
+# The request `places` offers the `councils`.
 shared:
   - name: Newport
+    councils: [isle-of-wight, telford-and-wrekin]
     says: >-
       Newport could mean several places. In England, use 'Isle of Wight' or 'Telford and Wrekin'. For the city in Wales,
       where England's law does not apply, use 'Newport City Council'.
   - name: Bedfordshire
+    councils: [bedford, central-bedfordshire, luton]
     says: >-
       Bedfordshire has several councils. Use 'Bedford', 'Central Bedfordshire' or 'Luton'.
   - name: Berkshire
+    councils: [bracknell-forest, reading, slough, west-berkshire, windsor-and-maidenhead, wokingham]
     says: >-
       Berkshire has several councils. Use 'Bracknell Forest', 'Reading', 'Slough', 'West Berkshire', 'Windsor and
       Maidenhead' or 'Wokingham'.
   - name: Cheshire
+    councils: [cheshire-east, cheshire-west-and-chester, halton, warrington]
     says: >-
       Cheshire has several councils. Use 'Cheshire East', 'Cheshire West and Chester', 'Halton' or 'Warrington'.
   - name: South Yorkshire
+    councils: [barnsley, doncaster, rotherham, sheffield]
     says: >-
       South Yorkshire has several councils. Use 'Barnsley', 'Doncaster', 'Rotherham' or 'Sheffield'.
   - name: Tyne and Wear
+    councils: [gateshead, newcastle-upon-tyne, north-tyneside, south-tyneside, sunderland]
     says: >-
       Tyne and Wear has several councils. Use 'Gateshead', 'Newcastle upon Tyne', 'North Tyneside', 'South Tyneside' or
       'Sunderland'.
   - name: West Yorkshire
+    councils: [bradford, calderdale, kirklees, leeds, wakefield]
     says: >-
       West Yorkshire has several councils. Use 'Bradford', 'Calderdale', 'Kirklees', 'Leeds' or 'Wakefield'.
   - name: Yorkshire
     says: >-
       Yorkshire has many councils. Find the right one at https://www.gov.uk/report-child-abuse-to-local-council.
+
+# Only the request `places` uses the next two lists. They come from general knowledge and have not been checked.
+# `regions` have several councils. `main-towns` has larger towns that are not named after their council or district.
+regions: [London, Greater London, Greater Manchester, Merseyside, Sussex, Teesside, West Midlands]
+main-towns:
+  barnet: [Finchley, Hendon]
+  bexley: [Bexleyheath, Erith, Sidcup]
+  birmingham: [Sutton Coldfield]
+  bournemouth-christchurch-and-poole: [Boscombe]
+  bradford: [Bingley, Ilkley, Keighley]
+  brent: [Wembley, Willesden]
+  bromley: [Beckenham, Orpington]
+  buckinghamshire: [Amersham, Beaconsfield, Buckingham, Chesham, Marlow]
+  bury: [Prestwich, Ramsbottom]
+  calderdale: [Brighouse, Halifax, Todmorden]
+  cambridgeshire: [Ely, St Ives, St Neots, Wisbech]
+  central-bedfordshire: [Biggleswade, Dunstable, Leighton Buzzard]
+  cheshire-east: [Congleton, Crewe, Macclesfield, Nantwich, Wilmslow]
+  cheshire-west-and-chester: [Ellesmere Port, Northwich, Winsford]
+  cornwall: [Bodmin, Camborne, Falmouth, Newquay, Penzance, Redruth, St Austell, St Ives, Truro]
+  cumberland: [Whitehaven, Workington]
+  derbyshire: [Buxton, Glossop, Ilkeston, Long Eaton, Matlock, Swadlincote]
+  devon: [Barnstaple, Bideford, Exmouth, Newton Abbot, Tiverton]
+  dorset: [Bridport, Dorchester, Gillingham]
+  dudley: [Halesowen, Stourbridge]
+  durham: [Bishop Auckland, Chester-le-Street, Consett, Newton Aycliffe, Peterlee]
+  ealing: [Acton, Southall]
+  east-riding-of-yorkshire: [Beverley, Bridlington, Goole]
+  east-sussex: [Bexhill, Crowborough, Hailsham, Seaford]
+  enfield: [Edmonton]
+  essex: [Billericay, Canvey Island, Clacton-on-Sea, Harwich, Loughton, Saffron Walden, Witham]
+  gloucestershire: [Cirencester]
+  greenwich: [Eltham, Woolwich]
+  halton: [Runcorn, Widnes]
+  hampshire: [Aldershot, Andover, Farnborough, Petersfield, Waterlooville]
+  haringey: [Tottenham]
+  havering: [Hornchurch, Romford]
+  herefordshire: [Leominster, Ross-on-Wye]
+  hertfordshire: ["Bishop's Stortford", Borehamwood, Cheshunt, Harpenden, Hatfield, Hemel Hempstead, Hertford, Hitchin,
+    Letchworth, Rickmansworth]
+  hillingdon: [Ruislip, Uxbridge]
+  hounslow: [Brentford, Chiswick, Feltham]
+  isle-of-wight: [Cowes, Ryde]
+  kent: [Broadstairs, Deal, Faversham, Herne Bay, Margate, Ramsgate, Sittingbourne, Whitstable]
+  kirklees: [Batley, Dewsbury, Huddersfield]
+  knowsley: [Huyton, Kirkby]
+  lambeth: [Brixton, Streatham]
+  lancashire: [Accrington, Fleetwood, Leyland, Lytham St Annes, Morecambe, Ormskirk, Skelmersdale]
+  leeds: [Otley, Pudsey, Wetherby]
+  leicestershire: [Coalville, Loughborough]
+  lincolnshire: [Gainsborough, Grantham, Skegness, Sleaford, Spalding, Stamford]
+  medway: [Chatham, Gillingham, Rochester]
+  merton: [Mitcham, Wimbledon]
+  milton-keynes: [Bletchley, Newport Pagnell]
+  newham: [East Ham, Stratford]
+  norfolk: [Dereham, Thetford]
+  north-east-lincolnshire: [Cleethorpes, Grimsby]
+  north-lincolnshire: [Scunthorpe]
+  north-northamptonshire: [Rushden]
+  north-somerset: [Clevedon, Portishead, Weston-super-Mare]
+  north-tyneside: [North Shields, Wallsend, Whitley Bay]
+  north-yorkshire: [Northallerton, Richmond, Ripon, Skipton, Whitby]
+  northumberland: [Alnwick, Ashington, Berwick-upon-Tweed, Blyth, Cramlington, Hexham, Morpeth]
+  nottinghamshire: [Retford, Sutton-in-Ashfield, West Bridgford, Worksop]
+  oxfordshire: [Abingdon, Banbury, Bicester, Didcot, Witney]
+  redbridge: [Ilford]
+  richmond-upon-thames: [Twickenham]
+  sandwell: [Smethwick, Tipton, Wednesbury, West Bromwich]
+  sefton: [Bootle, Formby, Southport]
+  shropshire: [Bridgnorth, Ludlow, Oswestry, Shrewsbury]
+  somerset: [Bridgwater, Frome, Glastonbury, Yeovil]
+  south-gloucestershire: [Yate]
+  south-tyneside: [Jarrow, South Shields]
+  southwark: [Peckham]
+  staffordshire: [Burton upon Trent, Leek, Rugeley, Uttoxeter]
+  stockton-on-tees: [Billingham]
+  suffolk: [Felixstowe, Haverhill, Lowestoft, Newmarket, Stowmarket]
+  sunderland: [Washington]
+  surrey: [Camberley, Dorking, Farnham, Leatherhead, Redhill, Staines, Walton-on-Thames]
+  tameside: [Ashton-under-Lyne, Stalybridge]
+  thurrock: [Grays, Tilbury]
+  torbay: [Brixham, Paignton, Torquay]
+  trafford: [Altrincham, Sale, Stretford]
+  wakefield: [Castleford, Pontefract]
+  waltham-forest: [Chingford, Leyton, Walthamstow]
+  wandsworth: [Battersea, Putney, Tooting]
+  warwickshire: [Kenilworth, Leamington Spa]
+  west-berkshire: [Newbury, Thatcham]
+  west-sussex: [Bognor Regis, Burgess Hill, East Grinstead, Haywards Heath, Littlehampton]
+  westmorland-and-furness: [Kendal, Penrith]
+  wiltshire: [Chippenham, Devizes, Salisbury, Trowbridge]
+  wirral: [Birkenhead, Wallasey]
+  worcestershire: [Droitwich, Evesham, Kidderminster]
 
 # Towns and villages whose names look like a typo for a council or a district. They never get a suggestion.
 towns: [alford, alton, alva, amesbury, ancaster, arlesey, arne, babworth, badsworth, bagworth, baildon, bamburgh, banks,
