@@ -341,6 +341,29 @@ find_published (SafeguardCaseload *self, const char *area)
   self->region = authority != NULL ? safeguard_published_find_region (authority, year) : NULL;
 }
 
+/* The date may come from the files, so the error does not assume that somebody chose it. */
+static SafeguardPolicy *
+get_policy (SafeguardCatalogue *catalogue, const char *area, const GDate *date, GError **error)
+{
+  g_autoptr (GError) cause = NULL;
+  SafeguardPolicy *policy = safeguard_catalogue_get_policy_or_lapsed (
+      catalogue, area != NULL ? area : "england", date, &cause);
+
+  if (area == NULL && g_error_matches (cause, SAFEGUARD_ERROR, SAFEGUARD_ERROR_NO_EDITION))
+    {
+      g_autofree char *text = safeguard_day_number_to_text (safeguard_day_number_from_date (date));
+
+      safeguard_error_set_with_remedy (
+          error, SAFEGUARD_ERROR_NO_EDITION, NULL,
+          "Check the dates in the files, or choose a later date.",
+          "libsafeguard does not include the national guidance that applied on %s", text);
+    }
+  else if (cause != NULL)
+    g_propagate_error (error, g_steal_pointer (&cause));
+
+  return policy;
+}
+
 static gboolean
 find_rules (SafeguardCaseload *self,
             SafeguardCatalogue *catalogue,
@@ -355,8 +378,7 @@ find_rules (SafeguardCaseload *self,
   if (catalogue == NULL && bundled == NULL)
     return FALSE;
   catalogue = catalogue != NULL ? catalogue : bundled;
-  policy = safeguard_catalogue_get_policy_or_lapsed (catalogue, area != NULL ? area : "england",
-                                                     day, error);
+  policy = get_policy (catalogue, area, day, error);
   if (policy == NULL)
     return FALSE;
   self->edition = g_strdup (safeguard_policy_get_edition (policy));

@@ -5,6 +5,8 @@
 
 #include "safeguard-encoding-private.h"
 #include "safeguard-error-private.h"
+#include "safeguard-issue-remedy-private.h"
+#include "safeguard-phrase-private.h"
 
 #define CHUNK (256 * 1024)
 
@@ -18,6 +20,8 @@ refuse_at (SafeguardMarkup *self, guint line, SafeguardError code, const char *m
   GError *error = NULL;
 
   safeguard_error_set (&error, code, &place, NULL, "%s", message);
+  if (code == SAFEGUARD_ERROR_MALFORMED_TEXT)
+    safeguard_error_set_remedy (&error, safeguard_phrase ("file-damaged-remedy"));
   safeguard_markup_stop (self, error);
 }
 

@@ -2,6 +2,8 @@
 #include "safeguard-workbook-part-private.h"
 
 #include "safeguard-error-private.h"
+#include "safeguard-issue-remedy-private.h"
+#include "safeguard-phrase-private.h"
 
 typedef struct
 {
@@ -35,8 +37,9 @@ safeguard_workbook_part_read (
       return all->watch == NULL || all->watch (read, all->data, error) ? (gssize)n : -1;
     }
   if (!self->is_over)
-    safeguard_error_set (error, SAFEGUARD_ERROR_MALFORMED_TEXT, &place, NULL,
-                         "part of the workbook is damaged and cannot be unpacked");
+    safeguard_error_set_with_remedy (error, SAFEGUARD_ERROR_MALFORMED_TEXT, &place,
+                                     safeguard_phrase ("file-damaged-remedy"),
+                                     "part of the workbook is damaged and cannot be unpacked");
   else
     safeguard_error_set (error, SAFEGUARD_ERROR_TOO_LARGE, &place, NULL,
                          "the workbook is larger than the limit of %d bytes when unpacked",

@@ -7,6 +7,8 @@
 #include "safeguard-cell-private.h"
 #include "safeguard-error-private.h"
 #include "safeguard-extract-private.h"
+#include "safeguard-issue-remedy-private.h"
+#include "safeguard-phrase-private.h"
 
 struct _SafeguardWorkbook
 {
@@ -133,8 +135,9 @@ refuse_damaged (const char *name, GError **error)
 {
   SafeguardPlace place = {name, 0, 0, NULL};
 
-  safeguard_error_set (error, SAFEGUARD_ERROR_MALFORMED_TEXT, &place, NULL,
-                       "the workbook is damaged or incomplete");
+  safeguard_error_set_with_remedy (error, SAFEGUARD_ERROR_MALFORMED_TEXT, &place,
+                                   safeguard_phrase ("file-damaged-remedy"),
+                                   "the workbook is damaged or incomplete");
 }
 
 gboolean
