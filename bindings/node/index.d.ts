@@ -329,7 +329,7 @@ export interface CaseloadOptions {
   period?: string;
   /** Counts the 12 months up to the end date. */
   rolling?: boolean;
-  /** Adds each measure and activity count by month, as `trend` and `trend_comparisons`. */
+  /** Adds each measure and activity count by month, as `trend`, `trend_comparisons` and `trend_notes`. */
   trend?: boolean;
   /** With `trend`, adds a page of charts to print, as `html`. */
   html?: boolean;
@@ -440,6 +440,8 @@ export interface TrendRow {
 /** The members that the `trend` and `html` options add to an answer. */
 export interface Trend {
   trend?: {id: string; title: string; columns: Column[]; rows: TrendRow[]};
+  /** What to show with the trend, such as why its first months may be too high. */
+  trend_notes?: {id: string; title: string; columns: Column[]; rows: {topic: string; text: string}[]};
   /** The published figures for the authority, its region and England. Each is for a whole year. */
   trend_comparisons?: {
     id: string;

@@ -79,7 +79,7 @@ extern const char *const safeguard_trend_table_ids[];
 SafeguardListing *safeguard_trend_make_table (const SafeguardTrend *self, const char *id);
 /* The tables for a workbook, as SafeguardListing. */
 GPtrArray *safeguard_trend_make_sheets (const SafeguardTrend *self);
-/* Adds the members "trend" and "trend_comparisons" to an object. */
+/* Adds the members "trend", "trend_comparisons" and "trend_notes" to an object. */
 void safeguard_trend_write (const SafeguardTrend *self, SafeguardJson *json);
 /* A page to print, with a chart for each series. */
 char *safeguard_trend_to_html (const SafeguardTrend *self);

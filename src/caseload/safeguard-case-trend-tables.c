@@ -357,9 +357,12 @@ safeguard_trend_write (const SafeguardTrend *self, SafeguardJson *json)
 {
   g_autoptr (SafeguardListing) points = make_points (self, NULL);
   g_autoptr (SafeguardListing) comparisons = make_comparisons (self);
+  g_autoptr (SafeguardListing) notes = make_notes (self);
 
   safeguard_json_set_name (json, "trend");
   safeguard_listing_write (points, json);
   safeguard_json_set_name (json, "trend_comparisons");
   safeguard_listing_write (comparisons, json);
+  safeguard_json_set_name (json, "trend_notes");
+  safeguard_listing_write (notes, json);
 }

@@ -169,6 +169,18 @@ class Trend(Case):
                          ['*' if row['status'] == 'suppressed' and row['number'] is None
                           else '' if row['number'] is None else str(row['number']) for row in answer['trend']['rows']])
 
+    def test_the_json_has_the_notes(self):
+        topics = [row['topic'] for row in self.answer(self.census(40), '--trend')['trend_notes']['rows']]
+        self.assertLessEqual({'method', 'reason', 'source'}, set(topics))
+
+    def test_errors_in_a_file_use_no_ids_or_developers_words(self):
+        cut = self.folder / 'cut.xml'
+        cut.write_text(self.census(40).read_text()[:900])
+        self.assertIn('Export or save the file again', self.ask(cut, '--trend', status=1))
+        old = self.ask(self.referrals(['2001-12-01']), '--trend', status=1)
+        self.assertIn('[no-edition]', old)
+        self.assertNotIn('england-', old)
+
     def test_the_page(self):
         page = self.folder / 'trend.html'
         text = self.ask(self.daily('2023-06-01', 168, team='<b>&'), '--trend', '--by', 'Team', '--policy', 'leeds',
