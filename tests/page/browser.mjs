@@ -27,7 +27,13 @@ const QUIET = ['--disable-gpu', '--disable-quic', '--no-first-run', '--disable-b
 export const launch = () => chromium.launch({executablePath: process.env.CHROMIUM ?? '/usr/bin/chromium', args: QUIET});
 
 /** Waits until the answer is that to all that was entered. */
-export const answered = page => page.locator('[aria-busy]').waitFor({state: 'detached'});
+export const answered = page => page.locator('[aria-busy]').first().waitFor({state: 'detached'});
+
+/** Presses a button, and waits for what it does. */
+export async function press(page, name) {
+  await page.getByRole('button', {name, exact: true}).click();
+  await answered(page);
+}
 
 /** The page learns of its new size when it is next drawn. */
 export async function resize(page, width, height) {

@@ -20,6 +20,12 @@ export function dayInWords(iso, length = 'long') {
 }
 
 /**
+ * Returns a date or time as people type it, such as 24/12/2026 14:30.
+ * @param {string} iso
+ */
+export const typedDay = iso => iso.slice(0, 16).replace(/^(\d{4})-(\d\d)-(\d\d)T?/, '$3/$2/$1 ').trim();
+
+/**
  * London's day and time, whatever the clock of this computer is set to.
  * @param {Date} moment
  */
@@ -32,17 +38,18 @@ export function londonTime(moment) {
 /** @typedef {Pick<import('./types').Tools, 'ask'>} Library */
 
 /**
- * Asks the library for the date that a text means. Every weekday that this page asks about has already happened.
+ * Asks the library for the date that a text means.
  * @param {string} text
  * @param {string | undefined} today without it, a relative date such as "yesterday" is an error
  * @param {Library} library
+ * @param {boolean} [mayBeFuture] otherwise a weekday is the last one
  * @returns {Promise<{at: string | null, code?: string}>}
  */
-async function askDate(text, today, library) {
+async function askDate(text, today, library, mayBeFuture = false) {
   /** @param {string} at */
   const ask = at => library.ask({verb: 'assess', policy: 'england', today, at, input: {}});
   let read = await ask(text);
-  if (today && read.at?.slice(0, 10) > today.slice(0, 10)) {
+  if (today && !mayBeFuture && read.at?.slice(0, 10) > today.slice(0, 10)) {
     const last = await ask(`last ${text}`);
     read = last.error ? read : last;
   }
@@ -61,7 +68,7 @@ export async function fixedDay(text, now, library) {
   const typed = text.trim();
   const isRelative = typed !== '' && (await askDate(typed, undefined, library)).at === null;
   const at = isRelative ? (await askDate(typed, now, library)).at : null;
-  return at?.replace(/^(\d{4})-(\d\d)-(\d\d)T?/, '$3/$2/$1 ').trim() ?? text;
+  return at ? typedDay(at) : text;
 }
 
 /**
@@ -81,22 +88,23 @@ export async function answeredDay(answers, id, tools) {
 }
 
 /**
- * Reads a date as people type it. It must not be in the future.
+ * Reads a date as people type it.
  * @param {string | string[] | undefined} typed
  * @param {import('./types').Tools} tools
+ * @param {boolean} [mayBeFuture]
  * @returns {Promise<{at: string | null, note: string | null, error: string | null}>}
  */
-export async function readDay(typed, tools) {
+export async function readDay(typed, tools, mayBeFuture = false) {
   const text = String(typed ?? '').trim();
   if (text === '')
     return {at: null, note: null, error: null};
   const now = tools.now();
-  const {at, code} = await askDate(text, now, tools);
+  const {at, code} = await askDate(text, now, tools, mayBeFuture);
   if (code === 'impossible-time' && /(^|\D)\d[:.]\d\d$/.test(text))
     return {at: null, note: null, error: `Include am or pm in the time. Enter “${text} am” or “${text} pm”`};
   if (at === null)
     return {at: null, note: null, error: `“${text}” is not a valid date. Enter a date like 24/12/2026.`};
-  if (at > now.slice(0, at.length))
+  if (!mayBeFuture && at > now.slice(0, at.length))
     return {at: null, note: null, error: `${dayInWords(at)} is in the future. Check the date.`};
   return {at, note: dayInWords(at), error: null};
 }

@@ -23,6 +23,9 @@ export function element(tag, attributes, ...children) {
   return made;
 }
 
+/** @param {string} id of an element that page.html always has */
+export const byId = id => /** @type {HTMLElement} */ (document.getElementById(id));
+
 /**
  * @param {string} text
  * @param {string} [extra]

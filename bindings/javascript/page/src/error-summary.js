@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: LGPL-2.1-or-later
 /* eslint-env browser */
 // The list of errors at the top of a screen.
-import {element} from './elements.js';
+import {byId, element} from './elements.js';
 
 /** @typedef {{text: string, field?: string | null}} Problem `field` is the id of the element that has the error */
 
@@ -29,7 +29,7 @@ const item = ({text, field}) => element('li', {}, field ? element('a', {href: `#
  */
 export function showErrors(problems, options = {}) {
   const {focus = true} = options;
-  const place = /** @type {HTMLElement} */ (document.getElementById('errors'));
+  const place = byId('errors');
   const shown = JSON.stringify(problems);
   if (place.dataset.shown !== shown) {
     place.dataset.shown = shown;

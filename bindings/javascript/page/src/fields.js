@@ -68,6 +68,45 @@ function list(question, value, changed) {
 }
 
 /**
+ * @param {string} name
+ * @param {import('./types').Option} option
+ * @param {boolean} isChecked
+ * @param {() => void} changed
+ */
+function checkbox(name, option, isChecked, changed) {
+  const id = `${name}-${idOf(option.value)}`;
+  const input = element('input', {class: 'govuk-checkboxes__input', id, name, type: 'checkbox', value: option.value, change: changed});
+  input.checked = isChecked;
+  return element('div', {class: 'govuk-checkboxes__item'}, input,
+    element('label', {class: 'govuk-label govuk-checkboxes__label', for: id}, option.label));
+}
+
+/** @param {HTMLElement} place */
+const tickedIn = place => [...place.querySelectorAll('input')].filter(box => box.checked).map(box => box.value);
+
+/**
+ * A question with any number of answers. The end of a long list is behind a line that opens it.
+ * @param {Question} question
+ * @param {string | string[] | undefined} value
+ * @param {Changed} changed
+ */
+function checkboxes({id: name, ask, hint, options = [], firstOptions = options.length}, value, changed) {
+  const id = idOf(name);
+  const ticked = Array.isArray(value) ? value : [];
+  /** @param {import('./types').Option[]} some */
+  const group = some => element('div', {class: 'govuk-checkboxes govuk-checkboxes--small'},
+    ...some.map(option => checkbox(id, option, ticked.includes(option.value), () => changed(name, tickedIn(all)))));
+  const others = options.slice(firstOptions);
+  const rest = others.length > 0 ? details('Show more choices', group(others)) : null;
+  rest?.toggleAttribute('open', others.some(option => ticked.includes(option.value)));
+  /** @type {HTMLElement} */
+  const all = element('fieldset', {class: 'govuk-fieldset', 'aria-describedby': hint ? `${id}-hint` : null},
+    element('legend', {class: 'govuk-fieldset__legend govuk-fieldset__legend--m'}, ask),
+    hint ? element('div', {id: `${id}-hint`, class: 'govuk-hint'}, hint) : null, group(options.slice(0, firstOptions)), rest);
+  return all;
+}
+
+/**
  * Boxes in groups, behind a line that opens them. An empty box says nothing.
  * @param {Question} question
  * @param {string | string[] | undefined} value
@@ -77,14 +116,8 @@ function boxes(question, value, changed) {
   const ticked = new Set(Array.isArray(value) ? value : []);
   const groups = (question.groups ?? []).map(group => element('fieldset', {class: 'govuk-fieldset govuk-!-margin-bottom-4'},
     element('legend', {class: 'govuk-fieldset__legend govuk-fieldset__legend--s'}, group.name),
-    element('div', {class: 'govuk-checkboxes govuk-checkboxes--small'}, ...group.options.map(option => {
-      const id = `${idOf(question.id)}-${idOf(option.value)}`;
-      const input = element('input', {class: 'govuk-checkboxes__input', id, type: 'checkbox', value: option.value,
-        change: () => changed(question.id, [...all.querySelectorAll('input')].filter(box => box.checked).map(box => box.value))});
-      input.checked = ticked.has(option.value);
-      return element('div', {class: 'govuk-checkboxes__item'}, input,
-        element('label', {class: 'govuk-label govuk-checkboxes__label', for: id}, option.label));
-    }))));
+    element('div', {class: 'govuk-checkboxes govuk-checkboxes--small'}, ...group.options.map(option =>
+      checkbox(idOf(question.id), option, ticked.has(option.value), () => changed(question.id, tickedIn(all)))))));
   const all = details(question.ask, ...groups);
   all.open = ticked.size > 0;
   return all;
@@ -107,6 +140,8 @@ export function makeField(question, answers, changed) {
   const node = element('div', {class: 'govuk-form-group sg-q'});
   if (question.kind === 'choice') {
     node.append(choice(question, value, answer => changed(question.id, answer)), error, note);
+  } else if (question.kind === 'checkboxes') {
+    node.append(checkboxes(question, value, changed), error);
   } else if (question.kind === 'boxes') {
     node.append(boxes(question, value, changed));
   } else {

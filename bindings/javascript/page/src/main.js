@@ -1,88 +1,56 @@
 // SPDX-License-Identifier: LGPL-2.1-or-later
 /* eslint-env browser */
 /* global AREAS, VERSION */
+// Starts the app, and keeps what has been entered on each screen until the tab is closed.
 import {ageOf} from './age.js';
-import {dangerCard} from './answer.js';
+import {displayDanger} from './danger-display.js';
 import {cleanText, findDanger, mostCertain} from './danger.js';
-import {guided, isUnsaved, mayDelete} from './guide.js';
 import {dayInWords, londonTime} from './days.js';
+import {byId} from './elements.js';
 import {startEngine} from './engine.js';
 import {showErrors} from './error-summary.js';
+import {isUnsaved, mayDelete} from './guide.js';
 import {showAllRows} from './long-table.js';
+import {startNavigation, visit} from './navigation.js';
+import {openSavedFile} from './open-saved.js';
 import {askIfSame, hasCase, nextCase} from './same-case.js';
-import {readSaved} from './saved.js';
-import {groups, guides} from './screens.js';
-import {about} from './screens/about.js';
-import {caseload} from './screens/caseload.js';
+import {screens} from './screens.js';
 import {REPORTERS} from './screens/concern.js';
-import {first} from './screens/first.js';
-import {PACK, QUOTED, pack} from './screens/pack.js';
-import {report} from './screens/report.js';
-import {MAPPING, year} from './screens/year.js';
+import {QUOTED} from './screens/pack.js';
+import {addToList, isListed, listedAnswers} from './screens/records.js';
+import {MAPPING} from './screens/year.js';
 
+/** @typedef {import('./types').Answers} Answers */
+/** @typedef {import('./types').Screen} Screen */
 /** @typedef {import('./types').Summary} Summary */
-/** @typedef {{node: HTMLElement, title: string, isStartPage?: boolean, ready: Promise<void>, dangerTyped?(isTold: boolean): void, close(): void}} Open */
 
+const START = 'start';
 const STOPPED = 'Sorry, there is a problem with this page. Your answers are still on the screen. Copy them, then reload the page. '
   + 'If a child may be at risk, do not wait for this page.';
-
-// The screens whose answers are kept, and can be saved.
-const SAVED = [...Object.keys(guides), PACK];
-
-const SERVICES = {ambulance: 'Ask for an ambulance.', police: 'Ask for the police.', fire: 'Ask for the fire service.'};
-
-/** @param {string} address @returns {import('./types').Guide | undefined} */
-const guideAt = address => Object.values(guides).find(guide => guide.address === address);
-
-/** @param {string} id */
-const place = id => /** @type {HTMLElement} */ (document.getElementById(id));
 
 /** @type {import('./types').Engine} */
 const engine = /** @type {any} */ (window).safeguardEngine ?? startEngine();
 
-/**
- * What was answered on each screen, until the tab is closed.
- * @type {Map<string, import('./types').Answers>}
- */
+/** @type {Map<string, Answers>} */
 const answers = new Map();
+/**
+ * The screens whose files stay open while somebody looks at another screen.
+ * @type {Map<string, Screen>}
+ */
+const withFiles = new Map();
 /** @type {{typed: Summary | null, answered: Summary | null}} */
 const danger = {typed: null, answered: null};
-/** @type {Open | null} */
-let open = null;
-let shown = '';
 /**
- * The screens on which danger was told: it stands until it is answered there.
+ * Danger stays until it is answered on the screen that reported it.
  * @type {Map<string, Summary>}
  */
 const inDanger = new Map();
-/**
- * Files stay open while somebody looks at another screen.
- * @type {ReturnType<typeof caseload> | null}
- */
-let files = null;
-/** @type {ReturnType<typeof year> | null} */
-let office = null;
-/** @type {ReturnType<typeof report> | null} */
-let draft = null;
+/** @type {Screen | null} */
+let open = null;
+let shown = '';
 
 function showDanger() {
-  const summary = mostCertain([danger.answered, danger.typed]);
-  const card = place('danger');
-  const words = JSON.stringify(summary);
-  const loudest = mostCertain([summary, ...[...inDanger.values()].reverse()]);
-  const isLoud = loudest !== null;
-  for (const call of place('loud').querySelectorAll('.sg-desk, .sg-touch'))
-    call.textContent = loudest?.conditional ? 'If this is happening now, call 999.' : 'Call 999 now.';
-  place('ask-for').textContent = loudest?.emergency_service ? SERVICES[loudest.emergency_service] : '';
-  place('emergency').classList.toggle('sg-999--now', isLoud);
-  place('quiet').hidden = isLoud;
-  place('loud').hidden = !isLoud;
-  // Written anew it would be read out anew, at every key.
-  if (place('alert').textContent !== (summary?.headline ?? ''))
-    place('alert').textContent = summary?.headline ?? '';
-  if (card.dataset.words !== words)
-    card.replaceChildren(summary ? dangerCard(summary) : '');
-  card.dataset.words = words;
+  displayDanger(mostCertain([danger.answered, danger.typed]), [...inDanger.values()].reverse());
   open?.dangerTyped?.(danger.typed !== null);
 }
 
@@ -105,6 +73,7 @@ const tools = {
   closeYear: engine.closeYear,
   now,
   areas: AREAS,
+  session: {area: '', author: ''},
   version: VERSION,
   old: () => {
     const {months, says} = ageOf(rules, now());
@@ -118,25 +87,28 @@ const tools = {
       inDanger.delete(shown);
     showDanger();
   },
+  checkFields,
   say: text => {
-    place('status').textContent = text;
+    byId('status').textContent = text;
   },
   startAgain: () => {
     answers.set(shown, nextCase(answers.get(shown) ?? {}));
     inDanger.delete(shown);
-    display(shown, () => make(shown, null));
+    display(shown);
   },
+  go,
+  openSaved,
   fail,
 };
 
 /** Checks every field of the screen for danger, apart from words that somebody said were quoted from a document. */
 async function readFields() {
   const given = answers.get(shown) ?? {};
-  const fields = /** @type {NodeListOf<HTMLInputElement>} */ (place('main').querySelectorAll(
+  const fields = /** @type {NodeListOf<HTMLInputElement>} */ (byId('main').querySelectorAll(
     'textarea:not([readonly]), input[type=text]'));
   const texts = [...fields].map(field => cleanText(field.value)).filter(text => text !== '' && !given[QUOTED + text]);
   const screen = open;
-  const record = texts.length > 0 ? guideAt(shown)?.whileTyping?.(given, texts.join('\n')) : null;
+  const record = texts.length > 0 ? screens[shown].whileTyping?.(given, texts.join('\n')) : null;
   const found = await findDanger(record ?? {present: texts}, tools);
   if (screen !== open)
     return;
@@ -147,8 +119,8 @@ async function readFields() {
 let isReading = false;
 let isChanged = false;
 
-/** One reading at a time, of what stands there by then: danger never waits behind readings of what is gone. */
-async function watch() {
+/** Reads only the latest text, so that danger never waits behind text that has since changed. */
+async function checkFields() {
   isChanged = true;
   if (isReading)
     return;
@@ -164,48 +136,64 @@ async function watch() {
 }
 
 /**
+ * Returns the answers of a screen. A new case starts with the area and the author that were last entered.
  * @param {string} address
- * @param {string | null} earlier
- * @returns {Open}
  */
-function make(address, earlier) {
-  if (SAVED.includes(address)) {
-    const given = answers.get(address) ?? {};
-    answers.set(address, given);
-    return address === PACK ? pack(tools, given, watch)
-      : guided(guides[/** @type {keyof typeof guides} */ (address)], tools, given, earlier);
+function answersOf(address) {
+  const given = answers.get(address) ?? {};
+  answers.set(address, given);
+  for (const [name, value] of Object.entries(tools.session)) {
+    if (value && !hasCase(given))
+      given[name] = value;
   }
-  if (address === 'caseload')
-    return files ??= caseload(tools);
-  if (address === 'year')
-    return office ??= year(tools);
-  if (address === 'report')
-    return draft ??= report(tools);
-  return address === 'about' ? about() : first(groups, file => {
-    openFiles([file]).catch(fail);
-  });
+  return given;
+}
+
+/** Closes the open screen, and remembers its area and author. */
+function leave() {
+  open?.close();
+  open = null;
+  const {area, author} = answers.get(shown) ?? {};
+  if (typeof area === 'string')
+    tools.session.area = area;
+  if (typeof author === 'string')
+    tools.session.author = author;
+}
+
+/**
+ * @param {string} address
+ * @param {string | null} [earlier] the headline in a saved file
+ */
+function make(address, earlier = null) {
+  const type = screens[address];
+  const screen = withFiles.get(address) ?? type.make(tools, answers.get(address) ?? {}, earlier);
+  if (type.keepsFiles)
+    withFiles.set(address, screen);
+  screen.enter?.();
+  return screen;
 }
 
 /**
  * Replaces the open screen.
  * @param {string} address
- * @param {() => Open} makeScreen
+ * @param {() => Screen} [makeScreen]
  */
-function display(address, makeScreen) {
+function display(address, makeScreen = () => make(address)) {
+  const isFirst = shown === '';
   open?.close();
   danger.answered = danger.typed = null;
+  shown = address;
   tools.say('');
   showErrors([]);
   open = makeScreen();
-  // What was typed here before, or stands in a saved file, may tell of danger too.
-  open.ready.then(watch).catch(fail);
+  // Text from earlier, or from a saved file, can report danger too.
+  open.ready.then(checkFields).catch(fail);
   document.title = `${open.title} - Safeguard`;
-  place('back').hidden = open.isStartPage === true;
-  place('screen').replaceChildren(open.node);
+  byId('back').hidden = open.isStartPage === true;
+  byId('screen').replaceChildren(open.node);
   showDanger();
-  if (shown !== '')
+  if (!isFirst)
     open.node.querySelector('h1')?.focus();
-  shown = address || 'first';
   scrollTo(0, 0);
 }
 
@@ -214,80 +202,91 @@ function display(address, makeScreen) {
  * If the screen has a case from earlier, it first asks whether this is the same one.
  */
 function show() {
-  const [address, area, reporter] = location.hash.slice(1).split('/');
-  const given = answers.get(address) ?? {};
-  answers.set(address, given);
+  const [name, area, reporter] = location.hash.slice(1).split('/');
+  const address = Object.hasOwn(screens, name) ? name : START;
+  const type = screens[address];
+  leave();
   if (tools.areas.some(one => one.value === area))
-    given.area = area;
+    tools.session.area = area;
+  const given = type.keepsFiles || address === START ? {} : answersOf(address);
   if (address === 'concern' && REPORTERS.some(one => one.value === reporter))
     given.reporter = reporter;
-  const guide = guideAt(address);
-  const goOn = () => display(address, () => make(address, null));
-  if (guide?.subject && hasCase(given))
-    display(address, () => askIfSame(guide, tools, given, goOn));
+  if (type.subject && hasCase(given))
+    display(address, () => askIfSame(type, tools, given, () => display(address)));
   else
-    goOn();
-}
-
-/** @param {string} address */
-function go(address) {
-  if (location.hash === `#${address}`)
-    show();
-  else
-    location.hash = address;
-}
-
-/** @param {string} address is shown at once, unless it is already */
-function turnTo(address) {
-  if (shown === address)
-    return;
-  history.pushState(null, '', `#${address}`);
-  show();
+    display(address);
 }
 
 /**
- * A file opens the screen that it belongs to.
- * @param {File[]} given
+ * @param {string} address
+ * @param {Answers} [given] replaces the answers of that screen
+ * @param {string | null} [earlier] the headline in a saved file
  */
-async function openFiles(given) {
-  if (shown === 'report') {
-    await draft?.open(given);
+function go(address, given, earlier = null) {
+  const replaced = answers.get(address) ?? {};
+  if (given && given !== replaced && !isListed(replaced) && !mayDelete(replaced))
+    return;
+  visit(address === START ? '' : address);
+  if (!given) {
+    show();
     return;
   }
-  if (given.length === 1 && given[0].name.toLowerCase().endsWith('.json')) {
-    await openSaved(given[0]);
+  leave();
+  answers.set(address, given);
+  display(address, () => make(address, earlier));
+}
+
+/**
+ * One file opens its own screen. Several are added to the list of what is due.
+ * @param {File[]} files
+ */
+async function openSaved(files) {
+  if (files.length > 1 || shown === 'records') {
+    addToList(files, file => openSavedFile(file, screens, tools));
+    go('records');
     return;
   }
-  if (shown !== 'year' && !given.some(file => file.name === MAPPING)) {
-    turnTo('caseload');
-    // What names no child may be the records of an office.
-    const isOffice = await files?.open(given) === 'unknown-column' && !(await tools.year(given, {on: now().slice(0, 10)})).error;
+  const opened = await openSavedFile(files[0], screens, tools);
+  if (typeof opened === 'string')
+    showErrors([{text: opened, field: document.getElementById('saved')?.id}]);
+  else
+    go(opened.screen, opened.answers, opened.headline);
+}
+
+/** @param {string} address @param {File[]} files */
+function openOn(address, files) {
+  if (shown !== address)
+    go(address);
+  return open?.open?.(files);
+}
+
+/**
+ * Dropped files open the screen that they belong to.
+ * @param {File[]} files
+ */
+async function openDropped(files) {
+  if (open?.open && shown !== 'caseload') {
+    await open.open(files);
+    return;
+  }
+  if (files.every(file => file.name.toLowerCase().endsWith('.json'))) {
+    await openSaved(files);
+    return;
+  }
+  if (!files.some(file => file.name === MAPPING)) {
+    // Files that name no child may be a business unit's.
+    const isOffice = await openOn('caseload', files) === 'unknown-column' && !(await tools.year(files, {on: now().slice(0, 10)})).error;
     if (!isOffice || shown !== 'caseload') {
-      if (!office)
+      if (!withFiles.has('year'))
         tools.closeYear();
       return;
     }
   }
-  turnTo('year');
-  await office?.open(given);
-}
-
-/** @param {File} file */
-async function openSaved(file) {
-  const saved = await readSaved(file, SAVED, tools);
-  if (typeof saved === 'string') {
-    showErrors([{text: saved}]);
-    return;
-  }
-  if (!mayDelete(answers.get(saved.screen) ?? {}))
-    return;
-  answers.set(saved.screen, saved.answers);
-  history.pushState(null, '', `#${saved.screen}`);
-  display(saved.screen, () => make(saved.screen, saved.headline));
+  await openOn('year', files);
 }
 
 function listen() {
-  addEventListener('hashchange', () => show());
+  startNavigation(show);
   // The browser's Back button can restore the whole page, with its answers.
   addEventListener('pageshow', event => {
     if (event.persisted)
@@ -298,39 +297,39 @@ function listen() {
     // Words that are still being typed have not been stored yet.
     if (document.activeElement?.matches('textarea, input[type=text]'))
       document.activeElement.dispatchEvent(new Event('change'));
-    if ([...answers.values()].some(isUnsaved))
+    if ([...answers.values(), ...listedAnswers()].some(isUnsaved))
       event.preventDefault();
   });
   addEventListener('beforeprint', () => {
-    place('printed').textContent = `Printed on ${dayInWords(now())}`;
+    byId('printed').textContent = `Printed on ${dayInWords(now())}`;
     showAllRows();
   });
   for (const event of ['input', 'change'])
     document.addEventListener(event, () => {
-      watch().catch(fail);
+      checkFields().catch(fail);
     });
   document.addEventListener('dragover', event => event.preventDefault());
   document.addEventListener('drop', event => {
     event.preventDefault();
     const dropped = [...event.dataTransfer?.files ?? []];
     if (dropped.length > 0)
-      openFiles(dropped).catch(fail);
+      openDropped(dropped).catch(fail);
   });
-  place('skip').addEventListener('click', event => {
+  byId('skip').addEventListener('click', event => {
     event.preventDefault();
-    place('main').focus();
+    byId('main').focus();
   });
   document.querySelector('.sg-head__name')?.addEventListener('click', event => {
     event.preventDefault();
-    go('');
+    go(START);
   });
 }
 
-/** The page is shown once the library has answered; until then its first words stand. */
+/** The first words of the page stay until the library has answered. */
 async function begin() {
   const old = ageOf(rules, now()).says;
-  place('age').hidden = old === null;
-  place('age').textContent = old ?? '';
+  byId('age').hidden = old === null;
+  byId('age').textContent = old ?? '';
   await tools.ask({verb: 'working-days', date: now().slice(0, 10), days: 1});
   listen();
   show();
@@ -338,6 +337,6 @@ async function begin() {
 
 begin().catch(error => {
   console.error(error);
-  place('starting').textContent = 'This page does not work in this browser. Try Edge, Chrome or Firefox, or ask your IT team whether '
+  byId('starting').textContent = 'This page does not work in this browser. Try Edge, Chrome or Firefox, or ask your IT team whether '
     + 'WebAssembly is turned off.';
 });

@@ -7,7 +7,7 @@ import {button, element, paragraph} from './elements.js';
 /** @typedef {import('./types').Answers} Answers */
 
 // These answers usually stay the same from one child to the next.
-const REMEMBERED = ['area', 'reporter'];
+const REMEMBERED = ['area', 'author', 'reporter'];
 
 /**
  * Returns whether anything has been entered about a child.
@@ -24,20 +24,21 @@ export const nextCase = answers => Object.fromEntries(Object.entries(answers).fi
 
 /**
  * Returns the danger in the earlier answers, without the reason for it, which describes the child.
- * @param {import('./types').Guide} guide
+ * @param {import('./types').ScreenType} guide
  * @param {import('./types').Tools} tools
  * @param {Answers} answers
  */
 async function earlierDanger(guide, tools, answers) {
-  const {ruling, questions} = await guide.view(answers, tools);
-  const typed = questions.filter(({kind}) => kind === 'text').map(({id}) => cleanText(String(answers[id] ?? '')));
+  /** @type {import('./types').View} */
+  const {ruling, questions, typed: inForm = []} = await guide.view?.(answers, tools) ?? {ruling: null, questions: []};
+  const typed = [...inForm, ...questions.filter(({kind}) => kind === 'text').map(({id}) => cleanText(String(answers[id] ?? '')))];
   const danger = mostCertain([dangerIn(ruling), await findDanger({present: typed.filter(Boolean)}, tools)]);
   return danger && {...danger, why: null, notices: [...danger.notices, 'This warning is based on the answers entered earlier.']};
 }
 
 /**
  * Makes the screen that somebody sees when they return to earlier answers. It shows none of them, apart from danger.
- * @param {import('./types').Guide} guide
+ * @param {import('./types').ScreenType} guide
  * @param {import('./types').Tools} tools
  * @param {Answers} answers
  * @param {() => void} goOn shows the earlier answers
@@ -50,7 +51,7 @@ export function askIfSame(guide, tools, answers, goOn) {
     element('div', {class: 'sg-buttons'}, button(`Yes, the same ${guide.subject}`, goOn), button('No, start again', tools.startAgain)));
   return {
     node,
-    title: guide.title,
+    title: guide.title ?? '',
     ready: earlierDanger(guide, tools, answers).then(danger => {
       node.removeAttribute('aria-busy');
       if (!isClosed)

@@ -9,8 +9,6 @@ import {saveFile} from './record.js';
 /** @typedef {{screen: string, answers: Answers, headline: string | null}} Saved */
 
 const FORMAT = 1;
-// Far more than anybody types: a larger file is another program's, and reading it would hold up the page.
-const MOST = 8 * 1024 * 1024;
 // A file may hold what was typed for these, such as "today": that is said of the day on which it was saved.
 const DAYS = /^(when|aware|notified|sent|raised|day-\d+)$/;
 
@@ -35,31 +33,20 @@ const isText = value => typeof value === 'string';
 const areAnswers = answers => typeof answers === 'object' && answers !== null && !Array.isArray(answers)
   && Object.values(answers).every(value => isText(value) || Array.isArray(value) && value.every(isText));
 
-/** @param {File} file */
-async function parsed(file) {
-  try {
-    return file.size > MOST ? null : JSON.parse(await file.text());
-  } catch (error) {
-    if (error instanceof SyntaxError)
-      return null;
-    throw error;
-  }
-}
-
 /**
  * What a file holds, or in words why it cannot be opened.
- * @param {File} file
+ * @param {string} name
+ * @param {any} saved the file as JSON, or null
  * @param {string[]} screens
  * @param {import('./types').Tools} tools
  * @returns {Promise<Saved | string>}
  */
-export async function readSaved(file, screens, tools) {
-  const saved = await parsed(file);
+export async function readSaved(name, saved, screens, tools) {
   const format = saved?.['safeguard-page'];
   if (format > FORMAT || format === FORMAT && isText(saved.screen) && !screens.includes(saved.screen))
     return 'This file was saved by a newer version of this page. Ask whoever provided this page for the latest version.';
   if (!screens.includes(saved?.screen) || !areAnswers(saved.answers))
-    return `“${file.name}” was not saved from this page. Choose a file that you made with “Save and come back later”.`;
+    return `“${name}” was not saved from this page. Choose a record that you saved here, which ends in .json.`;
   const hasDay = /^\d{4}-\d\d-\d\dT\d\d:\d\d$/.test(saved.saved) && !Number.isNaN(Date.parse(saved.saved));
   const answers = saved.screen === 'concern' ? upgradeAnswers(saved.answers, saved.record?.present) : saved.answers;
   return {

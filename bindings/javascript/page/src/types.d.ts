@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: LGPL-2.1-or-later
 import type {Suggestion, Summary as FirstScreen} from '../../../node/index';
+import type {AreaRecord} from './records/area-record.js';
 
 export type {Suggestion};
 
@@ -30,12 +31,14 @@ export interface Option {
 
 export interface Question {
   id: string;
-  kind: 'choice' | 'list' | 'text' | 'lines' | 'boxes' | 'suggestions';
+  kind: 'choice' | 'list' | 'text' | 'lines' | 'boxes' | 'checkboxes' | 'suggestions';
   ask: string;
   hint?: string | null;
   options?: Option[];
   groups?: { name: string; options: Option[] }[];
   inline?: boolean;
+  /** How many checkboxes to show at first. */
+  firstOptions?: number;
   /** Said below the field: how a day was read. */
   note?: string | null;
   error?: string | null;
@@ -52,12 +55,54 @@ export interface View {
   record?: object;
   /** The note that the answer is based on. */
   note?: string;
+  /** Text that has been typed but is not in `questions`. */
+  typed?: string[];
   /** Below the answer. */
   more?: Node[];
   buttons?: { label: string; press(): Promise<void> | void }[];
 }
 
-export interface Guide {
+/** A screen that is open. */
+export interface Screen {
+  node: HTMLElement;
+  title: string;
+  isStartPage?: boolean;
+  ready: Promise<void>;
+  /** Is called each time the screen is shown. */
+  enter?(): void;
+  /** Opens dropped files. It may return the code of an error. */
+  open?(files: File[]): Promise<string | void>;
+  dangerTyped?(isShown: boolean): void;
+  close(): void;
+}
+
+/** How a screen opens saved files. */
+export interface OpensFiles {
+  /** The kind of stored record that opens on this screen. The first screen that accepts a record gets it. */
+  kind?: string;
+  accepts?(record: AreaRecord): boolean;
+  /** Returns the answers for a record. Their member `record` must always be its current text. */
+  open?(record: AreaRecord, tools: Tools): Promise<Answers>;
+  /** Converts the answers in a `safeguard-page` file, which was saved at the time `saved`. */
+  upgrade?(answers: Answers, tools: Tools, saved?: string): Promise<Answers>;
+}
+
+export interface ScreenType extends OpensFiles, Partial<Pick<Guide, 'title' | 'subject' | 'whileTyping' | 'view'>> {
+  /** The screen is made once, so that its files stay open. */
+  keepsFiles?: boolean;
+  /** `safeguard-page` files can name this screen. */
+  isSaved?: boolean;
+  make(tools: Tools, answers: Answers, earlier: string | null): Screen;
+}
+
+/** What a saved file contains. */
+export interface Opened {
+  screen: string;
+  answers: Answers;
+  headline: string | null;
+}
+
+export interface Guide extends OpensFiles {
   address: string;
   title: string;
   /** Ask before leaving what was not saved. */
@@ -109,13 +154,20 @@ export interface Tools {
   /** London's time of day, as a request has it. */
   now(): string;
   areas: Option[];
+  /** What was last entered on any screen. A new case starts with these. */
+  session: {area: string; author: string};
   version: string;
   /** How old this copy is, if that has to be said in an answer. */
   old(): string | null;
   showDanger(summary: Summary | null): void;
+  /** Checks the text fields of the open screen for danger. */
+  checkFields(): Promise<void>;
   say(text: string): void;
   /** Deletes the case on the open screen. */
   startAgain(): void;
+  /** Shows another screen. `answers` replace those that it has. */
+  go(address: string, answers?: Answers): void;
+  openSaved(files: File[]): Promise<void>;
   /** Tells that something here went wrong. */
   fail(error: unknown): void;
 }

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: LGPL-2.1-or-later
-import type {Summary} from '../types';
+import type {Answers, ScreenType, Summary, Tools} from '../types';
+import type {AreaRecord} from './area-record.js';
 
 export type Value = string | number | string[];
 export type Fields = Record<string, Value>;
@@ -95,4 +96,73 @@ export interface Evaluation {
   checklist: ChecklistItem[];
   tables: Table[];
   [member: string]: any;
+}
+
+export interface Form {
+  title: string;
+  intro?: Node[];
+  /** A step's schema, or one that a screen has put together from the fields of several steps. */
+  schema: Schema;
+  values?: Fields;
+  /** The fields to show first, in order. Other optional fields are under "More details". */
+  main?: string[];
+  /** Whether `at` can be a later date than today. */
+  mayBeFuture?: boolean;
+  button?: string;
+  confirmation?: string;
+  /**
+   * Returns the record with the events that the form describes, or throws `Rejected`. It must change nothing else: to
+   * find danger early, it is also called while required fields are still missing.
+   */
+  apply(record: AreaRecord, fields: Fields): Promise<AreaRecord>;
+  /** Further buttons. Each checks only the fields that it `needs`. */
+  others?: {button: string; needs: string[]; confirmation: string; apply: Form['apply']}[];
+}
+
+/** `fixed` has the values of fields that are not asked for. */
+export type StepOptions = Partial<Form> & {fixed?: Fields};
+
+/** A record, what the library says about it, and the ways to change it. */
+export interface RecordView {
+  tools: Tools;
+  answers: Answers;
+  record: AreaRecord;
+  evaluation: Evaluation;
+  /** With corrections applied. */
+  events: StoredEvent[];
+  schemas: Record<string, Schema>;
+  documents: DocumentInfo[];
+  /** The fields that say who made an entry. Add them to every event. */
+  author: Fields;
+  formFor(type: string, options?: StepOptions): Form;
+  openForm(form: Form): void;
+  openStep(type: string, options?: StepOptions): void;
+  /** Replaces the record without a form. */
+  update(record: AreaRecord, confirmation: string): Promise<void>;
+  /** Runs what a button does, and shows a rejection in the error summary. */
+  run(act: () => Promise<void> | void): Promise<void>;
+}
+
+export interface Sections {
+  /** Replaces the usual card with the library's summary. */
+  answer?: Node;
+  /** To the right of the answer on a desktop, and below it on a phone. */
+  beside?: (Node | null)[];
+  below?: (Node | null)[];
+}
+
+/** What is particular to the screen for one kind of record. */
+export interface RecordScreen extends Pick<ScreenType, 'subject' | 'accepts' | 'upgrade'> {
+  title: string;
+  kind: string;
+  /** What one record is called, such as "Incident". */
+  name: string;
+  /** Paragraphs above the first questions. */
+  intro: string[];
+  areaLabel: string;
+  /** Forms are checked for danger as they are filled in, and the record can be copied for a case file. */
+  isAboutChild?: boolean;
+  /** The form for a record that has no events yet. */
+  first(view: RecordView): Form | Promise<Form>;
+  sections(view: RecordView): Sections | Promise<Sections>;
 }

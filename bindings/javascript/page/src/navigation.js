@@ -1,0 +1,83 @@
+// SPDX-License-Identifier: LGPL-2.1-or-later
+/* eslint-env browser */
+// The browser's history and the Back link. The history has only the names of screens, never an answer.
+
+/** @typedef {{previous: string | null, isForm: boolean}} Entry `previous` is null if the app was opened here */
+
+let current = '';
+/** @type {(() => void) | null} */
+let onFormClosed = null;
+let isGoingBack = false;
+
+const link = () => /** @type {HTMLElement} */ (document.querySelector('#back a'));
+
+/** @returns {Entry} */
+const entry = () => history.state ?? {previous: null, isForm: false};
+
+/** @param {Entry} state @param {string} [hash] */
+function push(state, hash = current) {
+  history.pushState(state, '', hash || '#');
+  arrive();
+}
+
+function arrive() {
+  current = location.hash;
+  isGoingBack = false;
+  link().textContent = entry().previous ? 'Back' : 'Back to start page';
+}
+
+/**
+ * Makes a screen the current entry of the history. The caller shows it.
+ * @param {string} address
+ */
+export function visit(address) {
+  const hash = address && `#${address}`;
+  onFormClosed = null;
+  if (hash !== current || entry().isForm)
+    push({previous: current, isForm: false}, hash);
+}
+
+/**
+ * Gives a form its own entry, so that Back closes the form and stays on the screen.
+ * @param {() => void} closed
+ */
+export function enterForm(closed) {
+  onFormClosed = closed;
+  if (!entry().isForm)
+    push({previous: current, isForm: true});
+}
+
+export function goBack() {
+  // A double click must not go back twice.
+  if (!isGoingBack)
+    history.back();
+  isGoingBack = true;
+}
+
+/** @param {() => void} show shows the screen that the address names */
+export function startNavigation(show) {
+  history.replaceState({...entry(), isForm: false}, '');
+  arrive();
+  addEventListener('popstate', () => {
+    const isSameScreen = location.hash === current;
+    const closed = onFormClosed;
+    // A link makes an entry without a state.
+    if (history.state === null)
+      history.replaceState({previous: current, isForm: false}, '');
+    onFormClosed = null;
+    arrive();
+    if (isSameScreen)
+      closed?.();
+    else
+      show();
+  });
+  link().addEventListener('click', event => {
+    event.preventDefault();
+    if (entry().previous !== null) {
+      goBack();
+      return;
+    }
+    visit('');
+    show();
+  });
+}

@@ -1,0 +1,79 @@
+// SPDX-License-Identifier: LGPL-2.1-or-later
+/* eslint-env browser */
+// Reads a saved file, and finds the screen that it belongs to.
+import {AreaRecord, Rejected} from './records/area-record.js';
+import {readSaved} from './saved.js';
+
+/** @typedef {import('./types').Opened} Opened */
+/** @typedef {import('./types').Tools} Tools */
+/** @typedef {Record<string, import('./types').ScreenType>} Screens */
+
+// The library's limit for a record.
+const MAX_MB = 8;
+
+/**
+ * Returns the text of a file. An editor may have saved it again as UTF-16.
+ * @param {File} file
+ */
+async function textOf(file) {
+  const bytes = new Uint8Array(await file.arrayBuffer());
+  const encoding = bytes[0] === 0xff && bytes[1] === 0xfe ? 'utf-16le' : bytes[0] === 0xfe && bytes[1] === 0xff ? 'utf-16be' : 'utf-8';
+  return new TextDecoder(encoding).decode(bytes);
+}
+
+/** @param {string} text */
+function parseJson(text) {
+  try {
+    return JSON.parse(text);
+  } catch (error) {
+    if (error instanceof SyntaxError)
+      return null;
+    throw error;
+  }
+}
+
+/**
+ * @param {string} name of the file
+ * @param {string} text
+ * @param {unknown} area
+ * @param {Screens} screens
+ * @param {Tools} tools
+ * @returns {Promise<Opened | string>}
+ */
+async function readRecord(name, text, area, screens, tools) {
+  const record = await AreaRecord.load(tools, typeof area === 'string' ? area : 'england', text);
+  const found = Object.entries(screens).find(([, type]) => type.kind === record.kind && (type.accepts?.(record) ?? true));
+  if (!found)
+    return `“${name}” is a kind of record that this page cannot show: ${record.kind}.`;
+  const [screen, type] = found;
+  const answers = await type.open?.(record, tools) ?? {area: record.area === 'england' ? '' : record.area, record: record.text};
+  return {screen, answers, headline: null};
+}
+
+/**
+ * Returns what a file contains, or a sentence that says why it cannot be opened.
+ * @param {File} file
+ * @param {Screens} screens
+ * @param {Tools} tools
+ * @returns {Promise<Opened | string>}
+ */
+export async function openSavedFile(file, screens, tools) {
+  if (file.size > MAX_MB * 1024 * 1024)
+    return `“${file.name}” is larger than ${MAX_MB} MB, so it was not saved from this page.`;
+  const text = await textOf(file);
+  const json = parseJson(text);
+  try {
+    if (json?.['safeguard-record'] !== undefined)
+      return await readRecord(file.name, text, json.area, screens, tools);
+    const saved = await readSaved(file.name, json, Object.keys(screens).filter(name => screens[name].isSaved), tools);
+    if (typeof saved === 'string')
+      return saved;
+    return {...saved, answers: await screens[saved.screen].upgrade?.(saved.answers, tools, json.saved) ?? saved.answers};
+  } catch (error) {
+    if (!(error instanceof Rejected))
+      throw error;
+    return error.code === 'newer-format'
+      ? `“${file.name}” was saved by a newer version of this page. Ask whoever provided this page for the latest version.`
+      : `“${file.name}” cannot be opened: ${error.message}`;
+  }
+}

@@ -1,0 +1,54 @@
+// SPDX-License-Identifier: LGPL-2.1-or-later
+/* eslint-env browser */
+// The first page of a record: the area, a reference and the author.
+import {areaQuestion} from '../area.js';
+import {markOutOfDate} from '../busy.js';
+import {idOf} from '../choice.js';
+import {cleanText} from '../danger.js';
+import {element, paragraph} from '../elements.js';
+import {showErrors} from '../error-summary.js';
+import {makeField} from '../fields.js';
+import {AreaRecord, Rejected} from './area-record.js';
+import {savedFilesField} from './saved-files-field.js';
+import {capitalised} from './step-fields.js';
+
+/**
+ * @param {import('./types').RecordScreen} screen
+ * @param {import('../types').Tools} tools
+ * @param {import('../types').Answers} answers
+ * @param {(record: AreaRecord) => void} created
+ */
+export function newRecordForm(screen, tools, answers, created) {
+  /** @type {import('../types').Question[]} */
+  const questions = [
+    areaQuestion(tools, null, screen.areaLabel),
+    {id: 'reference', kind: 'text', ask: 'Your reference (optional)', hint: 'It appears in file names and calendars, so do not use a person’s name.'},
+    {id: 'author', kind: 'text', ask: 'Your name or role (optional)', hint: 'The record shows who made each entry.'},
+  ];
+  const fields = questions.map(question => makeField(question, answers, (id, value) => {
+    answers[id] = value;
+  }));
+  const progress = element('div', {});
+
+  async function create() {
+    const reference = cleanText(String(answers.reference ?? '')) || tools.now().replace('T', '-').replace(':', '');
+    try {
+      created(await AreaRecord.create(tools, String(answers.area || 'england'), screen.kind, reference));
+    } catch (error) {
+      if (!(error instanceof Rejected))
+        throw error;
+      const at = error.field === 'id' ? 1 : 0;
+      fields[at].show({...questions[at], error: capitalised(error.message)});
+      showErrors([{text: capitalised(error.message), field: idOf(questions[at].id)}]);
+    }
+  }
+
+  return element('div', {class: 'sg-narrow'}, ...screen.intro.map(text => paragraph(text)),
+    element('form', {novalidate: true, submit(/** @type {Event} */ event) {
+      event.preventDefault();
+      document.activeElement?.dispatchEvent(new Event('change'));
+      markOutOfDate(progress, true);
+      create().finally(() => markOutOfDate(progress, false)).catch(tools.fail);
+    }}, ...fields.map(field => field.node), element('button', {type: 'submit', class: 'govuk-button'}, 'Continue'), progress),
+    element('h2', {class: 'govuk-heading-m'}, 'Already started?'), savedFilesField(tools, 'Open the record that you saved'));
+}

@@ -1,0 +1,77 @@
+// SPDX-License-Identifier: LGPL-2.1-or-later
+/* eslint-env browser */
+// Sections that any record screen can use.
+import {button, element, paragraph} from '../elements.js';
+import {saveBase64} from '../files.js';
+import {saveFile} from '../record.js';
+import {Rejected} from './area-record.js';
+import {otherSteps} from './history.js';
+
+/** @typedef {import('./types').RecordView} RecordView */
+
+const WORD = 'application/vnd.openxmlformats-officedocument.wordprocessingml.document';
+
+/**
+ * Returns a file name that every system accepts, such as "minutes-m-1-2026-12-24.docx".
+ * @param {(string | null)[]} parts
+ * @param {string} ending
+ * @param {import('../types').Tools} tools
+ */
+export function fileName(parts, ending, tools) {
+  const today = tools.now().slice(0, 10);
+  const name = parts.filter(Boolean).map(part => String(part).slice(0, 60)).join('-').replace(/[^\p{L}\p{N}]+/gu, '-').replace(/^-|-$/g, '');
+  return `${name.includes(today) ? name : `${name}-${today}`}.${ending}`;
+}
+
+/**
+ * Saves a record in the format that every program with the library reads.
+ * @param {import('./area-record.js').AreaRecord} record
+ * @param {import('../types').Tools} tools
+ */
+export const saveRecord = (record, tools) => saveFile(fileName([record.kind, record.id], 'json', tools), `${record.text}\n`, 'application/json');
+
+/**
+ * Saves the due dates of records as a calendar file.
+ * @param {import('./area-record.js').AreaRecord[]} records
+ * @param {import('../types').Tools} tools
+ */
+export async function saveCalendar(records, tools) {
+  const diary = await tools.ask({verb: 'diary', at: tools.now(), stamp: tools.now(), icalendar: true,
+    inputs: records.map(record => JSON.parse(record.text))});
+  if (diary.error)
+    throw new Rejected(diary);
+  saveFile(fileName(['due-dates', records.length === 1 ? records[0].id : null], 'ics', tools), diary.icalendar, 'text/calendar');
+}
+
+/**
+ * @param {RecordView} view
+ * @param {import('./types').DocumentInfo} info
+ */
+export async function saveDocument({record, tools}, info) {
+  saveBase64(fileName([info.name, info.to_name, record.id], 'docx', tools), await record.document(info), WORD);
+}
+
+/**
+ * The Word documents that can be made from the record, or null.
+ * @param {RecordView} view
+ */
+export function documentsOf(view) {
+  const {documents} = view;
+  return documents.length === 0 ? null : element('div', {class: 'sg-screen'}, element('h2', {class: 'govuk-heading-m'}, 'Word documents'),
+    documents.some(one => one.confidential) ? paragraph('These drafts are confidential. Check each one, and send it securely.') : null,
+    element('ul', {class: 'govuk-list govuk-list--spaced'}, ...documents.map(info => element('li', {},
+      element('button', {type: 'button', class: 'sg-link', click: () => view.run(() => saveDocument(view, info))},
+        `Save: ${info.title}${info.to_name ? ` (${info.to_name})` : ''}`)))));
+}
+
+/**
+ * The steps that the library expects next, and then every other type of event.
+ * @param {RecordView} view
+ * @param {string[]} [except] the types that the screen offers in its own way
+ */
+export function nextStepsOf(view, except = []) {
+  const steps = view.evaluation.result.next_steps.filter(step => !except.includes(step.act));
+  return element('div', {class: 'sg-screen'}, element('h2', {class: 'govuk-heading-m'}, 'Record what has happened'),
+    element('div', {class: 'sg-buttons'}, ...steps.map(step => button(step.name, () => view.openStep(step.act, {schema: step.schema})))),
+    otherSteps(view, [...except, ...steps.map(step => step.act)]));
+}

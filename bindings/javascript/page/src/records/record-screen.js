@@ -1,0 +1,275 @@
+// SPDX-License-Identifier: LGPL-2.1-or-later
+/* eslint-env browser */
+// The screen for a stored record of any kind. It has three pages: a new record, a form, and the record with its answer.
+// A file in ../screens says what is particular to one kind. `RecordScreen` in types.d.ts describes that.
+import {answerCard, restsOn} from '../answer.js';
+import {markOutOfDate} from '../busy.js';
+import {cleanText, dangerIn, mostCertain} from '../danger.js';
+import {button, element, paragraph} from '../elements.js';
+import {showErrors} from '../error-summary.js';
+import {isUnsaved, mayDelete, unsaved} from '../guide.js';
+import {enterForm, goBack} from '../navigation.js';
+import {asText, copy} from '../record.js';
+import {AreaRecord, Rejected} from './area-record.js';
+import {describeEvent, eventTitle, historyOf} from './history.js';
+import {newRecordForm} from './new-record.js';
+import {saveCalendar, saveRecord} from './parts.js';
+import {capitalised} from './step-fields.js';
+import {initialAnswers, stepForm} from './step-form.js';
+
+/** @typedef {import('../types').Answers} Answers */
+/** @typedef {import('../types').Tools} Tools */
+/** @typedef {import('./types').Form} Form */
+/** @typedef {import('./types').RecordScreen} RecordScreen */
+/** @typedef {import('./types').RecordView} RecordView */
+
+// The library dates these from the moment when they are entered, so that the latest one counts.
+const UNDATED = ['facts', 'note', 'note-reviewed'];
+
+/**
+ * The form that is open on a record. It is shown again after a visit to another screen.
+ * @type {WeakMap<Answers, {form: Form, typed: Answers}>}
+ */
+const drafts = new WeakMap();
+
+/** @param {Tools} tools @param {Answers} answers */
+export const loadRecord = (tools, answers) => AreaRecord.load(tools, JSON.parse(String(answers.record)).area, String(answers.record));
+
+/**
+ * Returns the form that adds one event.
+ * @param {RecordView} view
+ * @param {string} type
+ * @param {import('./types').StepOptions} options
+ * @returns {Form}
+ */
+function formFor(view, type, {schema = view.schemas[type], fixed = {}, values, ...others}) {
+  const hidden = [...Object.keys(fixed), ...UNDATED.includes(type) ? ['at'] : []];
+  return {
+    title: schema.title,
+    schema: {...schema, properties: Object.fromEntries(Object.entries(schema.properties).filter(([name]) => !hidden.includes(name)))},
+    values: {at: view.tools.now().slice(0, 10), ...values},
+    apply: (record, fields) => record.add(type, {...fields, ...fixed, ...view.author}),
+    ...others,
+  };
+}
+
+/**
+ * @param {RecordScreen} screen
+ * @param {Tools} tools
+ * @param {Answers} answers `record` is the text of the record
+ * @param {string | null} earlier the headline in a file that an older version saved
+ * @returns {import('../types').Screen}
+ */
+function show(screen, tools, answers, earlier) {
+  const heading = element('h1', {class: 'govuk-heading-l', tabindex: -1}, screen.title);
+  const again = element('div', {class: 'sg-buttons'}, button('Start again', () => {
+    if (mayDelete(answers))
+      tools.startAgain();
+  }));
+  const page = element('div', {});
+  const node = element('div', {class: 'sg-record'}, element('div', {class: 'sg-title'}, heading, again), page);
+  /** @type {{close(): void} | null} */
+  let openedForm = null;
+  let latest = 0;
+  let confirmation = '';
+  let isFormSent = false;
+  let wasUnsaved = isUnsaved(answers);
+
+  /** @param {string} title @param {boolean} canStartAgain @param {...(Node | null)} content */
+  function turnTo(title, canStartAgain, ...content) {
+    markOutOfDate(page, false);
+    showErrors([]);
+    heading.textContent = title;
+    again.hidden = !canStartAgain;
+    page.replaceChildren(...content.flatMap(one => one ?? []));
+    if (node.isConnected) {
+      document.title = `${title} - Safeguard`;
+      heading.focus();
+      scrollTo(0, 0);
+    }
+    tools.checkFields().catch(tools.fail);
+  }
+
+  /** @param {AreaRecord} record @param {string} [text] */
+  function store(record, text = '') {
+    answers.record = record.text;
+    confirmation = text;
+    drafts.delete(answers);
+    wasUnsaved = record.revision > 0;
+    if (wasUnsaved)
+      unsaved.add(answers);
+  }
+
+  /** @type {RecordView['run']} */
+  const run = act => Promise.resolve().then(act).catch(error => error instanceof Rejected
+    ? showErrors([{text: capitalised(error.message)}]) : tools.fail(error));
+
+  /** @param {RecordView} view @param {Form} form */
+  function showForm(view, form) {
+    const draft = drafts.get(answers)?.form === form ? drafts.get(answers) : null;
+    const current = draft ?? {form, typed: initialAnswers(form)};
+    const isFirst = view.record.revision === 0;
+    const danger = dangerIn(view.evaluation);
+    drafts.set(answers, current);
+    isFormSent = false;
+    openedForm?.close();
+    const opened = openedForm = stepForm(form, {
+      record: view.record, tools, typed: current.typed,
+      edited: () => drafts.get(answers) === current && unsaved.add(answers),
+      dangerFound: screen.isAboutChild ? found => tools.showDanger(mostCertain([danger, found])) : undefined,
+      done(record, text) {
+        if (isFormSent || drafts.get(answers) !== current)
+          return;
+        isFormSent = true;
+        opened.close();
+        store(record, isFirst ? '' : text);
+        markOutOfDate(page, true);
+        goBack();
+      },
+      cancel: isFirst ? undefined : () => {
+        markOutOfDate(page, true);
+        goBack();
+      },
+    });
+    enterForm(() => {
+      opened.close();
+      drafts.delete(answers);
+      if (!wasUnsaved)
+        unsaved.delete(answers);
+      if (isFirst && !isFormSent)
+        delete answers.record;
+      draw().catch(tools.fail);
+    });
+    turnTo(form.title, false, element('div', {class: 'sg-narrow'},
+      paragraph(`${screen.name} ${view.record.id}, ${view.record.areaName}`, 'sg-of'), opened.node));
+    opened.ready.catch(tools.fail);
+  }
+
+  /** @param {AreaRecord} record @returns {Promise<RecordView>} */
+  async function viewOf(record) {
+    const [evaluation, events, schemas, documents] = await Promise.all(
+      [record.evaluate(), record.currentEvents(), record.describeAll(), record.documents()]);
+    const author = cleanText(String(answers.author ?? ''));
+    /** @type {RecordView} */
+    const view = {
+      tools, answers, record, evaluation, events, schemas, documents, run,
+      author: author ? {'recorded-by': author} : {},
+      formFor: (type, options = {}) => formFor(view, type, options),
+      openForm: form => showForm(view, form),
+      openStep: (type, options = {}) => showForm(view, formFor(view, type, options)),
+      async update(changed, text) {
+        store(changed, text);
+        await draw();
+      },
+    };
+    return view;
+  }
+
+  /** @param {RecordView} view */
+  function actions(view) {
+    const {record, evaluation} = view;
+    const state = element('p', {class: 'govuk-body', role: 'status'}, isUnsaved(answers)
+      ? element('span', {}, element('strong', {class: 'sg-tag'}, 'Not saved'), ' This page keeps nothing after you close it.') : '');
+    const copied = element('div', {role: 'status'});
+    /** @type {[string, string][]} */
+    const rows = [['Reference', record.id], ['Area', record.areaName]];
+    const text = () => asText(screen.title, [...rows, ...view.events.map(event => /** @type {[string, string]} */ (
+      [eventTitle(view, event), describeEvent(view, event).join('\n')]))], evaluation, tools);
+    return element('div', {class: 'sg-screen'}, element('div', {class: 'sg-buttons'},
+      button('Save record', () => {
+        saveRecord(record, tools);
+        unsaved.delete(answers);
+        wasUnsaved = false;
+        state.textContent = 'Saved to your downloads. To continue later, open that file from the start page. Keep it secure.';
+      }, true),
+      evaluation.result.due.some(clock => clock.due) ? button('Add to my calendar', () => run(() => saveCalendar([record], tools))) : null,
+      screen.isAboutChild ? button('Copy for the case record', () => run(() => copy(text(), copied))) : null,
+      button('Print', () => window.print())), state, copied);
+  }
+
+  /** @param {RecordView} view @param {import('./types').Sections} sections */
+  function showRecord(view, {answer, beside = [], below = []}) {
+    const {record, evaluation} = view;
+    const {summary} = evaluation;
+    const changed = earlier !== null && earlier !== summary.headline
+      ? paragraph(`The answer has changed since you saved this file. The previous answer was: ${earlier}`, 'sg-note') : null;
+    turnTo(screen.title, true,
+      paragraph(`${screen.name} ${record.id}, ${record.areaName}`, 'sg-of'),
+      confirmation ? paragraph(confirmation, 'sg-done') : null, changed,
+      element('div', {class: beside.some(Boolean) ? 'sg-two' : 'sg-narrow'},
+        element('div', {}, summary.danger ? null : answer ?? answerCard(summary, evaluation, tools.old()), actions(view)),
+        element('div', {}, ...beside)),
+      ...below, element('div', {class: 'sg-narrow'}, historyOf(view), restsOn(evaluation)));
+    tools.say([confirmation, summary.danger ? '' : summary.headline].filter(Boolean).join('. '));
+    confirmation = '';
+    earlier = null;
+  }
+
+  async function draw() {
+    const mine = ++latest;
+    if (!answers.record) {
+      tools.showDanger(null);
+      turnTo(screen.title, false, newRecordForm(screen, tools, answers, record => {
+        store(record);
+        draw().catch(tools.fail);
+      }));
+      return;
+    }
+    markOutOfDate(page, true);
+    try {
+      const view = await viewOf(await loadRecord(tools, answers));
+      const form = drafts.get(answers)?.form ?? (view.record.revision === 0 ? await screen.first(view) : null);
+      const sections = form ? {} : await screen.sections(view);
+      if (mine !== latest)
+        return;
+      tools.showDanger(dangerIn(view.evaluation));
+      if (form)
+        showForm(view, form);
+      else
+        showRecord(view, sections);
+    } catch (error) {
+      if (!(error instanceof Rejected))
+        throw error;
+      if (mine === latest)
+        showRejected(error);
+    }
+  }
+
+  /**
+   * The record can still be saved, so that nothing is lost.
+   * @param {Rejected} rejected
+   */
+  function showRejected(rejected) {
+    tools.showDanger(dangerIn(rejected));
+    turnTo(screen.title, true, paragraph('If you are worried about a child, tell children’s social care.'),
+      button('Save record', () => run(async () => saveRecord(await loadRecord(tools, answers), tools))));
+    showErrors([{text: `This page cannot give an answer: ${rejected.message}`}]);
+  }
+
+  return {node, title: screen.title, ready: draw(), close() {
+    latest++;
+    openedForm?.close();
+  }};
+}
+
+/**
+ * @param {RecordScreen} screen
+ * @returns {import('../types').ScreenType}
+ */
+export function withRecord(screen) {
+  const {title, kind, subject, accepts, upgrade} = screen;
+  return {
+    title, kind, subject, accepts, upgrade,
+    isSaved: upgrade !== undefined,
+    make: (tools, answers, earlier) => show(screen, tools, answers, earlier),
+    async view(answers, tools) {
+      const typed = Object.values(drafts.get(answers)?.typed ?? {}).flat().map(cleanText).filter(Boolean);
+      const ruling = answers.record ? await loadRecord(tools, answers).then(record => record.evaluate()).catch(error => {
+        if (error instanceof Rejected)
+          return error;
+        throw error;
+      }) : null;
+      return {questions: [], ruling, typed};
+    },
+  };
+}

@@ -1,0 +1,179 @@
+// SPDX-License-Identifier: LGPL-2.1-or-later
+/* eslint-env browser */
+// A form made from a step's schema.
+import {markOutOfDate} from '../busy.js';
+import {idOf} from '../choice.js';
+import {dangerIn} from '../danger.js';
+import {button, details, element} from '../elements.js';
+import {showErrors} from '../error-summary.js';
+import {makeField} from '../fields.js';
+import {clicksIn} from '../guide.js';
+import {Rejected} from './area-record.js';
+import {capitalised, labelOf, questionFor, readField, typedValue} from './step-fields.js';
+
+/** @typedef {import('./area-record.js').AreaRecord} AreaRecord */
+/** @typedef {import('./types').Form} Form */
+/** @typedef {import('./types').Fields} Fields */
+/** @typedef {import('./step-fields.js').Reading} Reading */
+
+// Most steps can have these, and few need them.
+const RARE = ['by', 'reason', 'note'];
+
+/**
+ * Returns what a form shows before anything is typed.
+ * @param {Form} form
+ * @returns {import('../types').Answers}
+ */
+export function initialAnswers({schema, values = {}}) {
+  return Object.fromEntries(Object.entries(schema.properties).flatMap(([name, property]) => {
+    const value = values[name] ?? property.default;
+    return value === undefined ? [] : [[name, typedValue(name, property, value)]];
+  }));
+}
+
+/** @param {Form} form */
+function arrange({schema, values = {}, main}) {
+  const names = Object.keys(schema.properties);
+  const first = main?.filter(name => names.includes(name)) ?? names.filter(name => !RARE.includes(name) || name in values);
+  const shown = [...new Set([...main ? first : names.filter(name => first.includes(name) || schema.required.includes(name)),
+    ...names.filter(name => schema.required.includes(name))])];
+  return {shown, more: names.filter(name => !shown.includes(name))};
+}
+
+/**
+ * Returns the library's reason without the ids of the event and the field, which the form shows in words.
+ * @param {Rejected} rejected
+ */
+const reasonOf = rejected => capitalised(rejected.message.replace(/^in the event '[^']*'(, field '[^']*')?: /, ''));
+
+/** @param {Record<string, Reading>} readings @returns {Fields} */
+const fieldsOf = readings => Object.fromEntries(Object.entries(readings).flatMap(([name, {value}]) => value === undefined ? [] : [[name, value]]));
+
+/**
+ * @param {Form} form
+ * @param {object} use
+ * @param {AreaRecord} use.record
+ * @param {import('../types').Tools} use.tools
+ * @param {import('../types').Answers} use.typed is kept up to date
+ * @param {() => void} use.edited
+ * @param {(danger: import('../types').Summary | null) => void} [use.dangerFound] is called before the form is sent
+ * @param {(record: AreaRecord, confirmation: string) => void} use.done
+ * @param {() => void} [use.cancel]
+ */
+export function stepForm(form, {record, tools, typed, edited, dangerFound, done, cancel}) {
+  const {schema} = form;
+  const {shown, more} = arrange(form);
+  const questions = new Map([...shown, ...more].map(name =>
+    [name, questionFor(name, schema.properties[name], schema.required.includes(name), form.values?.[name])]));
+  const fields = new Map([...questions].map(([name, question]) => [name, makeField(question, typed, changed)]));
+  /** @param {string[]} names */
+  const nodes = names => names.flatMap(name => fields.get(name)?.node ?? []);
+  const rest = more.length > 0 ? details('More details', ...nodes(more)) : null;
+  const buttons = element('div', {class: 'sg-buttons'}, element('button', {type: 'submit', class: 'govuk-button'}, form.button ?? 'Add to the record'),
+    ...(form.others ?? []).map(other => button(other.button, () => submit(other).catch(tools.fail))),
+    cancel ? button('Cancel', cancel) : null);
+  const progress = element('div', {});
+  const node = element('form', {class: 'sg-step', novalidate: true, submit(/** @type {Event} */ event) {
+    event.preventDefault();
+    submit(form).catch(tools.fail);
+  }}, ...form.intro ?? [], ...nodes(shown), rest, buttons, progress);
+  const clicked = clicksIn(node);
+  /** @type {Record<string, string | null | undefined>} */
+  let errors = {};
+  let latest = 0;
+  let isSending = false;
+
+  async function read() {
+    return Object.fromEntries(await Promise.all([...questions.keys()].map(async name => [name,
+      await readField(name, schema.properties[name], typed[name], tools, name !== 'at' || Boolean(form.mayBeFuture))])));
+  }
+
+  /** @param {Record<string, Reading>} readings */
+  function show(readings) {
+    for (const [name, question] of questions)
+      fields.get(name)?.show({...question, note: readings[name].note, error: errors[name]});
+  }
+
+  /** @param {Fields} given */
+  async function dangerWith(given) {
+    try {
+      return dangerIn(await (await form.apply(record, given)).evaluate({'with-checklist': false, 'with-tables': false}));
+    } catch (error) {
+      if (error instanceof Rejected)
+        return dangerIn(error);
+      throw error;
+    }
+  }
+
+  /** Shows how each date was read, and any danger, without waiting for the form to be sent. */
+  async function preview() {
+    const mine = ++latest;
+    const readings = await read();
+    const danger = dangerFound ? await dangerWith(fieldsOf(readings)) : null;
+    await clicked();
+    if (mine !== latest)
+      return;
+    show(readings);
+    dangerFound?.(danger);
+  }
+
+  /** @param {string} name @param {string | string[]} value */
+  function changed(name, value) {
+    typed[name] = value;
+    edited();
+    preview().catch(tools.fail);
+  }
+
+  /**
+   * @param {Record<string, Reading>} readings
+   * @param {typeof errors} found by field
+   * @param {string[]} [general]
+   */
+  function refuse(readings, found, general = []) {
+    errors = found;
+    show(readings);
+    if (rest && more.some(name => errors[name]))
+      rest.open = true;
+    showErrors([...general.map(text => ({text})), ...Object.entries(errors).flatMap(([name, error]) =>
+      error ? [{text: `${labelOf(name, schema.properties[name]).replace(/[^?]$/, '$&:')} ${error}`, field: idOf(name)}] : [])]);
+  }
+
+  /** @param {Pick<Form, 'apply' | 'confirmation'> & {needs?: string[]}} action */
+  async function send({apply, confirmation, needs}) {
+    const readings = await read();
+    const found = Object.fromEntries((needs ?? [...questions.keys()]).map(name => {
+      const isMissing = readings[name].value === undefined && schema.required.includes(name);
+      return [name, readings[name].error ?? (isMissing ? questions.get(name)?.options ? 'Select an answer' : 'Enter an answer' : null)];
+    }));
+    if (Object.values(found).some(Boolean))
+      return refuse(readings, found);
+    try {
+      return done(await apply(record, fieldsOf(readings)), confirmation ?? `Recorded: ${form.title}`);
+    } catch (error) {
+      if (!(error instanceof Rejected))
+        throw error;
+      const field = error.field?.split(/[.[]/)[0] ?? '';
+      return questions.has(field) ? refuse(readings, {[field]: reasonOf(error)}) : refuse(readings, {}, [reasonOf(error)]);
+    }
+  }
+
+  /** @param {boolean} value */
+  function setSending(value) {
+    isSending = value;
+    markOutOfDate(progress, value);
+  }
+
+  /** @param {Parameters<typeof send>[0]} action */
+  async function submit(action) {
+    if (isSending)
+      return;
+    // The last words that were typed have not been reported yet.
+    document.activeElement?.dispatchEvent(new Event('change'));
+    setSending(true);
+    await send(action).finally(() => setSending(false));
+  }
+
+  return {node, ready: preview(), close() {
+    latest++;
+  }};
+}

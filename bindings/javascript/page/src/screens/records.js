@@ -1,0 +1,178 @@
+// SPDX-License-Identifier: LGPL-2.1-or-later
+/* eslint-env browser */
+// One list of what is due across several saved records.
+import {markOutOfDate} from '../busy.js';
+import {dangerIn, mostCertain} from '../danger.js';
+import {dayInWords} from '../days.js';
+import {button, element, paragraph} from '../elements.js';
+import {showErrors} from '../error-summary.js';
+import {isUnsaved} from '../guide.js';
+import {count} from '../long-table.js';
+import {Rejected} from '../records/area-record.js';
+import {saveCalendar} from '../records/parts.js';
+import {loadRecord} from '../records/record-screen.js';
+import {savedFilesField} from '../records/saved-files-field.js';
+import {capitalised} from '../records/step-fields.js';
+
+/** @typedef {import('../types').Opened & {file: string}} Listed */
+/** @typedef {import('../records/area-record.js').AreaRecord} AreaRecord */
+/** @typedef {{listed: Listed, record: AreaRecord, summary: import('../types').Summary, due: import('../records/types').Clock[]}} Row */
+
+const TITLE = 'What is due across your records';
+const MAX_FILES = 1000;
+
+/** @type {Listed[]} */
+let listed = [];
+/** @type {{file: File, read(file: File): Promise<import('../types').Opened | string>}[]} */
+const waiting = [];
+
+export const listedAnswers = () => listed.map(one => one.answers);
+
+/** @param {import('../types').Answers} answers */
+export const isListed = answers => listedAnswers().includes(answers);
+
+/**
+ * The files are read when the screen is next shown.
+ * @param {File[]} files
+ * @param {typeof waiting[0]['read']} read
+ */
+export function addToList(files, read) {
+  waiting.push(...files.map(file => ({file, read})));
+}
+
+/**
+ * Adds a record to the list. Each save makes a new file, so a folder often has earlier versions of the same record.
+ * @param {Listed} added
+ * @returns {string | null} which file was left out
+ */
+function keepLatest(added) {
+  /** @param {Listed} one */
+  const events = one => String(one.answers.record).trimEnd().slice(0, -']}'.length);
+  const same = listed.find(one => events(one).startsWith(events(added)) || events(added).startsWith(events(one)));
+  if (!same) {
+    listed.push(added);
+    return null;
+  }
+  const [earlier, later] = events(added).length > events(same).length ? [same, added] : [added, same];
+  listed[listed.indexOf(same)] = later;
+  return earlier.file === later.file ? null : `“${earlier.file}” is left out, because “${later.file}” has the same record with all its entries.`;
+}
+
+/** Reads the files that are waiting. */
+async function readWaiting() {
+  const files = waiting.splice(0);
+  /** @type {{errors: string[], notes: string[]}} */
+  const found = {errors: [], notes: []};
+  if (listed.length + files.length > MAX_FILES)
+    return {...found, errors: [`You can open up to ${count(MAX_FILES)} records at a time. Choose fewer files.`]};
+  for (const {file, read} of files) {
+    const opened = await read(file);
+    if (typeof opened === 'string')
+      found.errors.push(opened);
+    else if (!opened.answers.record)
+      found.errors.push(`“${file.name}” is not a record with due dates. Open it by itself from the start page.`);
+    else
+      found.notes.push(...[keepLatest({...opened, file: file.name}) ?? []].flat());
+  }
+  return found;
+}
+
+/** @param {number} number @param {string} one @param {string} many */
+const counted = (number, one, many) => `${count(number)} ${number === 1 ? one : many}`;
+
+/** @param {import('../records/types').Clock} clock */
+function stateOf({overdue, state, left}) {
+  if (overdue)
+    return element('strong', {class: 'sg-tag sg-tag--overdue'}, 'Overdue');
+  return state === 'past-suggested' ? 'Past the suggested date' : left ?? '';
+}
+
+/**
+ * @param {import('../types').Tools} tools
+ * @returns {import('../types').Screen}
+ */
+export function records(tools) {
+  const page = element('div', {class: 'sg-narrow'});
+  const node = element('div', {class: 'sg-record'}, element('h1', {class: 'govuk-heading-l', tabindex: -1}, TITLE), page);
+  let latest = 0;
+
+  /** @param {Row} row @param {string} [about] */
+  const link = ({listed: {screen, answers}, record}, about) => element('button',
+    {type: 'button', class: 'sg-link', click: () => tools.go(screen, answers)}, `${capitalised(record.kind)} ${record.id}`,
+    about ? element('span', {class: 'govuk-visually-hidden'}, `: ${about}`) : null);
+
+  /** @param {Row} row */
+  const recordItem = row => element('li', {}, element('div', {}, link(row), `, ${row.record.areaName} `,
+    isUnsaved(row.listed.answers) ? element('strong', {class: 'sg-tag'}, 'Not saved') : null,
+    element('span', {class: 'sg-small'}, `${row.summary.headline}${row.summary.provisional ? ' (provisional)' : ''}`)));
+
+  /** @param {{row: Row, clock: import('../records/types').Clock}} entry */
+  const dueItem = ({row, clock}) => element('li', {}, element('div', {},
+    element('strong', {}, `${clock.due ? dayInWords(clock.due, 'short') : 'No fixed date'}: `), clock.name,
+    element('span', {class: 'sg-small'}, link(row, clock.name), clock.holder_name ? `. Who: ${clock.holder_name}` : '', `. Timescale: ${clock.limit}`)),
+  element('div', {}, stateOf(clock)));
+
+  /** @param {string} title @param {string} id @param {Node[]} items */
+  const section = (title, id, items) => items.length === 0 ? [] : [element('h2', {class: 'govuk-heading-m'}, title),
+    element('ul', {class: 'sg-entries govuk-body', id}, ...items)];
+
+  function closeAll() {
+    if (listedAnswers().some(isUnsaved) && !confirm('Some records have changes that you have not saved. Are you sure you want to close them?'))
+      return;
+    listed = [];
+    draw().catch(tools.fail);
+  }
+
+  /** @param {Row[]} rows */
+  function results(rows) {
+    // A step without a fixed date is one that cannot wait.
+    const due = rows.flatMap(row => row.due.map(clock => ({row, clock})))
+      .sort((a, b) => (a.clock.due ?? '').localeCompare(b.clock.due ?? ''));
+    const urgent = [...rows.filter(row => row.summary.danger), ...rows.filter(row => !row.summary.danger && ['now', 'today'].includes(row.summary.urgency))];
+    const overdue = due.filter(({clock}) => clock.overdue).length;
+    return [
+      element('p', {class: 'govuk-body-l', id: 'answer'}, `${counted(due.length, 'step is', 'steps are')} due in `
+        + `${counted(rows.length, 'record', 'records')}. ${overdue > 0 ? counted(overdue, 'is', 'are') : 'None is'} overdue.`),
+      element('div', {class: 'sg-buttons'},
+        due.some(({clock}) => clock.due) ? button('Add to my calendar', () => saveCalendar(rows.map(row => row.record), tools).catch(tools.fail)) : null,
+        button('Print', () => window.print()), button('Close these records', closeAll)),
+      ...section('Act today', 'urgent', urgent.map(recordItem)),
+      ...section('Due dates', 'due-dates', due.map(dueItem)),
+      ...section('Other records', 'other-records', rows.filter(row => !urgent.includes(row)).map(recordItem)),
+    ];
+  }
+
+  async function draw() {
+    const mine = ++latest;
+    markOutOfDate(page, true);
+    const {errors, notes} = await readWaiting();
+    /** @type {Row[]} */
+    const rows = [];
+    const dangers = [];
+    for (const one of listed) {
+      try {
+        const record = await loadRecord(tools, one.answers);
+        const {summary, result} = await record.evaluate({'with-checklist': false, 'with-tables': false});
+        rows.push({listed: one, record, summary, due: result.due});
+        dangers.push(summary.danger ? {...summary, notices: [`This is about the record ${record.id}.`, ...summary.notices]} : null);
+      } catch (error) {
+        if (!(error instanceof Rejected))
+          throw error;
+        // One record that cannot be read must not hide the others.
+        errors.push(`“${one.file}” is not in the list: ${error.message}`);
+        dangers.push(dangerIn(error));
+      }
+      if (mine !== latest)
+        return;
+    }
+    markOutOfDate(page, false);
+    page.replaceChildren(...rows.length > 0 ? results(rows) : [paragraph('Open the records that you saved from this page to see what is due.')],
+      ...notes.map(note => paragraph(note)), savedFilesField(tools, rows.length > 0 ? 'Add more records' : 'Choose your saved records'));
+    tools.showDanger(mostCertain(dangers));
+    showErrors(errors.map(text => ({text})));
+  }
+
+  return {node, title: TITLE, ready: Promise.resolve(), enter: () => draw().catch(tools.fail), close() {
+    latest++;
+  }};
+}

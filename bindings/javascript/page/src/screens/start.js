@@ -1,0 +1,61 @@
+// SPDX-License-Identifier: LGPL-2.1-or-later
+/* eslint-env browser */
+import {element} from '../elements.js';
+import {savedFilesField} from '../records/saved-files-field.js';
+
+/** @typedef {{address: string, title: string, says: string}} Link */
+
+const TITLE = 'What do you need to do?';
+
+/** @type {{name: string, links: Link[]}[]} */
+const SUBJECTS = [
+  {name: 'Thresholds', links: [
+    {address: 'concern', title: 'Get advice on a concern about a child', says: 'What to do now, whom to call and the level of need'},
+    {address: 'due', title: 'Work out due dates', says: 'After a referral, a strategy discussion or a conference'},
+  ]},
+  {name: 'Rapid reviews', links: [
+    {address: 'incident', title: 'Respond to a serious incident', says: 'The checklist, dates and letters when a child has died or been seriously harmed'},
+  ]},
+  {name: 'Escalation', links: [
+    {address: 'disagreement', title: 'Resolve a professional disagreement', says: 'Who acts next and by when, with a written challenge'},
+  ]},
+  {name: 'Governance', links: [
+    {address: 'meeting', title: 'Check a meeting and its votes', says: 'Whether it was quorate and what passed, with the minutes'},
+    {address: 'who', title: 'Check roles and responsibilities', says: 'Who makes a decision and which duties are due'},
+  ]},
+  {name: 'Pooled fund', links: [
+    {address: 'fund', title: 'See what is left in the budget', says: 'Contributions, spending and next year’s shares'},
+  ]},
+];
+
+/** @type {Link[]} */
+const WITH_FILES = [
+  {address: 'year', title: 'Track your partnership’s year', says: 'What is overdue in your business unit’s spreadsheets'},
+  {address: 'report', title: 'Prepare your yearly report', says: 'A draft in Word, and what is still missing'},
+  {address: 'caseload', title: 'Check your caseload', says: 'Overdue work and trends in your council’s data'},
+  {address: 'pack', title: 'Use your own rules', says: 'Change what differs in your area, and share a copy of this page'},
+];
+
+/** @param {Link} link */
+const item = ({address, title, says}) => element('li', {},
+  element('a', {class: 'govuk-link', href: `#${address}`}, title), element('span', {}, says));
+
+/** @param {string} name @param {...Node} inside */
+const group = (name, ...inside) => element('div', {class: 'sg-subject'}, element('h2', {class: 'govuk-heading-m'}, name), ...inside);
+
+/** @param {Link[]} links */
+const list = links => element('ul', {class: 'sg-tasks govuk-body'}, ...links.map(item));
+
+/**
+ * @param {import('../types').Tools} tools
+ * @returns {import('../types').Screen}
+ */
+export function start(tools) {
+  const node = element('div', {},
+    element('h1', {class: 'govuk-heading-l', tabindex: -1}, TITLE),
+    element('div', {class: 'sg-subjects'}, ...SUBJECTS.map(({name, links}) => group(name, list(links))),
+      group('Saved records', savedFilesField(tools, 'Continue from files you saved earlier',
+        'Choose several to see everything that is due'))),
+    element('div', {class: 'sg-other-tasks'}, group('For a partnership or council', list(WITH_FILES))));
+  return {node, title: TITLE, isStartPage: true, ready: Promise.resolve(), close() {}};
+}

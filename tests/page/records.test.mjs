@@ -1,0 +1,141 @@
+// SPDX-License-Identifier: LGPL-2.1-or-later
+/* eslint-env node, browser */
+// What all record screens share: Back, errors, corrections, saved files, and the list of what is due across records.
+import assert from 'node:assert/strict';
+import {after, before, test} from 'node:test';
+import {answered, press, saved, start} from './browser.mjs';
+import {task} from './task.mjs';
+
+let pages;
+before(async () => {
+  pages = await start();
+});
+after(() => pages.close());
+
+const DEATH = {type: 'facts', at: '2026-12-21', 'child-died': 'yes', 'abuse-or-neglect-known-or-suspected': 'yes', 'in-area': 'yes'};
+const AWARE = {type: 'authority-aware', at: '2026-12-21'};
+const RECEIVED = {type: 'received', at: '2026-10-01', from: 'police', pence: 2000000};
+
+const recordOf = (kind, id, area, events) =>
+  ({'safeguard-record': 1, kind, id, area, events: events.map((event, index) => ({id: `e${index + 1}`, ...event}))});
+const fileOf = (name, content) => ({name, mimeType: 'application/json',
+  buffer: Buffer.isBuffer(content) ? content : Buffer.from(JSON.stringify(content))});
+
+async function choose(page, files) {
+  await page.setInputFiles('#saved', files);
+  await page.locator('#answer, .govuk-error-summary, .sg-answer--now').first().waitFor();
+  await answered(page);
+}
+
+task('several saved records give one list of what is due', () => pages, async ({open, check}) => {
+  const page = await open();
+  assert.deepEqual((await page.locator('main h2').allInnerTexts()).slice(0, 5),
+    ['Thresholds', 'Rapid reviews', 'Escalation', 'Governance', 'Pooled fund']);
+  await check('start');
+  await choose(page, [
+    fileOf('earlier.json', recordOf('incident', 'R-7', 'leeds', [AWARE])),
+    fileOf('incident.json', recordOf('incident', 'R-7', 'leeds', [AWARE, DEATH])),
+    fileOf('referral.json', recordOf('concern', 'C-2', 'kent', [{type: 'referral-received', at: '2026-12-21'}])),
+    fileOf('fund.json', recordOf('fund', 'F-1', 'york', [RECEIVED])),
+    fileOf('other.json', {name: 'not a record'}),
+  ]);
+  // 1, 5 and 45 working days after Monday 21 December, with three bank holidays.
+  const due = await page.locator('#due-dates > li').allInnerTexts();
+  const expected = [/^Tue 22 Dec 2026.*C-2.*Overdue/s, /^Wed 30 Dec 2026.*R-7/s, /^Thu 25 Feb 2027.*C-2/s];
+  const places = expected.map(pattern => due.findIndex(line => pattern.test(line)));
+  assert.ok(places[0] >= 0 && places[0] < places[1] && places[1] < places[2], due.join('|'));
+  assert.equal(due.filter(line => expected[1].test(line)).length, 1);
+  assert.match(await page.innerText('#errors'), /other\.json/);
+  assert.match(await page.innerText('#screen'), /earlier\.json/);
+  assert.match(await page.innerText('#other-records'), /F-1/);
+  await check('records');
+  const calendar = await saved(page, page.getByRole('button', {name: 'Add to my calendar'}));
+  assert.equal(calendar.name, 'due-dates-2026-12-24.ics');
+  assert.deepEqual(['20261222', '20261230'].filter(day => !calendar.text.includes(`DTSTART;VALUE=DATE:${day}`)), []);
+
+  await press(page, 'Fund F-1');
+  await press(page, /^Change Thu 1 Oct 2026/);
+  await page.fill('#q-pence', '20,000.505');
+  await press(page, 'Save the correction');
+  assert.deepEqual(await page.locator('#errors a').evaluateAll(links => links.map(link => link.hash)), ['#q-pence', '#q-correction-reason']);
+  assert.equal(await page.evaluate(() => document.activeElement.className), 'govuk-error-summary');
+  assert.match(await page.title(), /^Error: /);
+  await check('correction');
+  await page.locator('#errors a').first().click();
+  assert.equal(await page.evaluate(() => document.activeElement.id), 'q-pence');
+  await page.fill('#q-pence', '£20,000.10');
+  await page.fill('#q-correction-reason', 'Typed <b>wrongly</b>');
+  await press(page, 'Save the correction');
+  assert.match(await page.innerText('.sg-corrections'), /Typed <b>wrongly<\/b>/);
+  await check('corrected');
+  await page.getByRole('link', {name: 'Back', exact: true}).click();
+  await page.locator('#other-records').getByText('Not saved').waitFor();
+  await press(page, 'Fund F-1');
+  const file = await saved(page, page.getByRole('button', {name: 'Save record'}));
+  assert.equal(file.name, 'fund-F-1-2026-12-24.json');
+  assert.deepEqual(JSON.parse(file.text).events.map(({pence, at, corrects}) => [pence, at, corrects]),
+    [[2000000, '2026-10-01', undefined], [2000010, '2026-10-01', 'e1']]);
+});
+
+test('Back closes a form, then leaves the screen, and a form survives a visit to another screen', async () => {
+  const page = await pages.open();
+  await choose(page, fileOf('fund.json', {...recordOf('fund', 'F-1', 'york', [{...RECEIVED, 'x-ledger': 7}]), 'x-owner': 'finance'}));
+  await press(page, /^Change Thu 1 Oct 2026/);
+  await page.fill('#q-correction-reason', 'Entered twice');
+  await page.getByRole('link', {name: 'How to check'}).click();
+  await page.getByRole('link', {name: 'Back', exact: true}).click();
+  await page.locator('#q-correction-reason, button:has-text("Yes, the same")').waitFor();
+  if (await page.getByRole('button', {name: /^Yes, the same/}).count() > 0)
+    await press(page, /^Yes, the same/);
+  assert.equal(await page.inputValue('#q-correction-reason'), 'Entered twice');
+  await page.goBack();
+  await page.getByRole('button', {name: 'Save record'}).waitFor();
+  await press(page, /^Change Thu 1 Oct 2026/);
+  assert.equal(await page.inputValue('#q-correction-reason'), '');
+  await page.fill('#q-correction-reason', 'Entered twice');
+  await press(page, 'Remove this entry');
+  const record = JSON.parse((await saved(page, page.getByRole('button', {name: 'Save record'}))).text);
+  assert.deepEqual([record['x-owner'], record.events[0]['x-ledger'], record.events[1].type], ['finance', 7, 'retracted']);
+  await page.getByRole('link', {name: 'Back to start page'}).click();
+  await page.getByRole('heading', {name: 'What do you need to do?'}).waitFor();
+  assert.deepEqual(page.troubles, []);
+});
+
+test('danger in any of several records comes first', async () => {
+  const page = await pages.open();
+  await choose(page, [fileOf('fund.json', recordOf('fund', 'F-1', 'york', [RECEIVED])),
+    fileOf('danger.json', recordOf('incident', 'R-9', 'leeds', [AWARE, {type: 'immediate-risk', at: '2026-12-23'}]))]);
+  assert.match(await page.innerText('#danger'), /999.*R-9/s);
+  assert.match(await page.innerText('#urgent > li >> nth=0'), /R-9/);
+});
+
+test('a record opens as an editor saved it, or the error names the file', async () => {
+  const text = JSON.stringify(recordOf('fund', 'F-1', 'york', [RECEIVED]), null, 2).replaceAll('\n', '\r\n');
+  for (const encoding of ['utf8', 'utf16le']) {
+    const page = await pages.open();
+    await choose(page, fileOf('FUND.JSON', Buffer.from(`\ufeff${text}`, encoding)));
+    assert.match(await page.innerText('#screen'), /£20,000/, encoding);
+  }
+  const page = await pages.open();
+  const wrong = {
+    'newer.json': {...recordOf('fund', 'F-1', 'york', []), 'safeguard-record': 2},
+    'nowhere.json': recordOf('fund', 'F-1', 'atlantis', []),
+    'cut.json': Buffer.from(text.slice(0, 60)),
+  };
+  for (const [name, content] of Object.entries(wrong)) {
+    await page.setInputFiles('#saved', fileOf(name, content));
+    await page.locator('#errors').getByText(name).waitFor();
+  }
+  assert.deepEqual(page.troubles, []);
+});
+
+test('an old answer is marked as out of date until the new one is there', async () => {
+  const page = await pages.open('#concern/leeds');
+  await answered(page);
+  await page.evaluate(() => addEventListener('change', () => {
+    window.marked = document.querySelector('[aria-busy] .sg-stale') !== null;
+  }));
+  await page.check('#q-fact-immediate-danger-q-no');
+  await answered(page);
+  assert.deepEqual([await page.evaluate(() => window.marked), await page.locator('.sg-stale').count()], [true, 0]);
+});
