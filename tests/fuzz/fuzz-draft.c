@@ -4,39 +4,10 @@
 #include "fuzz.h"
 
 #include <string.h>
-#include <zip.h>
 
+#include "fuzz-zip.h"
 #include "safeguard-draft-private.h"
 #include "safeguard-percent-private.h"
-
-/* A change to a zip breaks its checksum, so XML is fuzzed unpacked. It becomes both the body and
- * the styles of a Word document. (transfer full) */
-static GBytes *
-pack_as_word (const uint8_t *data, size_t size)
-{
-  static const char *const parts[] = {"word/document.xml", "word/styles.xml"};
-  zip_source_t *packed = zip_source_buffer_create (NULL, 0, 0, NULL);
-  zip_t *zip = zip_open_from_source (packed, ZIP_TRUNCATE, NULL);
-  zip_stat_t about;
-
-  zip_source_keep (packed);
-  for (guint i = 0; i < G_N_ELEMENTS (parts); i++)
-    {
-      zip_file_add (zip, parts[i], zip_source_buffer (zip, data, size, 0), 0);
-      zip_set_file_compression (zip, i, ZIP_CM_STORE, 0);
-    }
-  g_assert_cmpint (zip_close (zip), ==, 0);
-  g_assert_cmpint (zip_source_stat (packed, &about), ==, 0);
-
-  char *bytes = g_malloc (about.size);
-
-  zip_source_open (packed);
-  g_assert_cmpint (zip_source_read (packed, bytes, about.size), ==, (zip_int64_t)about.size);
-  zip_source_close (packed);
-  zip_source_free (packed);
-
-  return g_bytes_new_take (bytes, about.size);
-}
 
 /* The input is a stored number, a space, and then a number format or the text that is shown. */
 static void
@@ -60,8 +31,10 @@ try_percent (const uint8_t *data, size_t size)
 int
 LLVMFuzzerTestOneInput (const uint8_t *data, size_t size)
 {
-  g_autoptr (GBytes) given = size > 3 && memcmp (data, "<w:", 3) == 0 ? pack_as_word (data, size)
-                                                                      : g_bytes_new (data, size);
+  static const char *const word[] = {"word/document.xml", "word/styles.xml", NULL};
+  g_autoptr (GBytes) given = size > 3 && memcmp (data, "<w:", 3) == 0
+                                 ? fuzz_make_zip (data, size, word)
+                                 : g_bytes_new (data, size);
   g_autoptr (GError) error = NULL;
   g_autoptr (SafeguardDraft) draft = safeguard_draft_check ("draft", given, "last", given, &error);
   gboolean has_tables;

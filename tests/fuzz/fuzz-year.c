@@ -2,8 +2,7 @@
 /* Any bytes at all, as a file of an office and as the mapping beside one. */
 #include "fuzz.h"
 
-#include <zip.h>
-
+#include "fuzz-zip.h"
 #include "safeguard-year-answers-private.h"
 
 static void
@@ -39,36 +38,6 @@ read_and_write (GBytes *const *files, const char *const *names)
   g_assert_true (g_utf8_validate (page, -1, NULL));
 }
 
-/* A change to a zip breaks its checksum, so XML is fuzzed unpacked. The input becomes every one of
- * @parts. (transfer full) */
-static GBytes *
-pack (GBytes *given, const char *const *parts)
-{
-  gsize size;
-  const char *data = g_bytes_get_data (given, &size);
-  zip_source_t *packed = zip_source_buffer_create (NULL, 0, 0, NULL);
-  zip_t *zip = zip_open_from_source (packed, ZIP_TRUNCATE, NULL);
-  zip_stat_t about;
-
-  zip_source_keep (packed);
-  for (guint i = 0; parts[i] != NULL; i++)
-    {
-      zip_file_add (zip, parts[i], zip_source_buffer (zip, data, size, 0), 0);
-      zip_set_file_compression (zip, i, ZIP_CM_STORE, 0);
-    }
-  g_assert_cmpint (zip_close (zip), ==, 0);
-  g_assert_cmpint (zip_source_stat (packed, &about), ==, 0);
-
-  char *bytes = g_malloc (about.size);
-
-  zip_source_open (packed);
-  g_assert_cmpint (zip_source_read (packed, bytes, about.size), ==, (zip_int64_t)about.size);
-  zip_source_close (packed);
-  zip_source_free (packed);
-
-  return g_bytes_new_take (bytes, about.size);
-}
-
 /* The letter after the first "<" chooses the format. */
 static void
 read_markup (GBytes *given, char format)
@@ -81,7 +50,9 @@ read_markup (GBytes *given, char format)
                              : format == 'o' ? open
                              : format == 'x' ? excel
                                              : NULL;
-  g_autoptr (GBytes) file = parts != NULL ? pack (given, parts) : g_bytes_ref (given);
+  g_autoptr (GBytes) file = parts != NULL ? fuzz_make_zip (g_bytes_get_data (given, NULL),
+                                                           g_bytes_get_size (given), parts)
+                                          : g_bytes_ref (given);
 
   read_and_write ((GBytes *[]){file, NULL},
                   (const char *[]){format == 'w' ? "minutes.docx" : "records.xls", NULL});
