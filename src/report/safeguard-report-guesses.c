@@ -142,8 +142,8 @@ safeguard_report_add_guesses (SafeguardYearlyReport *self)
           self->notes,
           (char *)safeguard_report_print (
               self,
-              "Guessed columns are left out of the report. Answer %u %s about your files "
-              "(safeguard year --check). %s about %s: %s",
+              "Guessed columns are left out of the report. Answer %u %s about your files. "
+              "%s about %s: %s",
               n, n == 1 ? "question" : "questions", n == 1 ? "It is" : "The first is", place,
               first->asks));
     }

@@ -175,8 +175,7 @@ find_expected (Reader *self, const char *body, const SafeguardNode *meetings)
   if (name_body (self, body) == NULL || self->governance->assurance == NULL)
     {
       safeguard_report_note (report, what,
-                             "choose the area whose board or subgroup held the meeting "
-                             "(--policy on the command line)");
+                             "choose the area whose board or subgroup held the meeting");
       return NULL;
     }
   for (guint i = 0; i < self->governance->assurance->seats->len; i++)

@@ -67,8 +67,7 @@ tell_faults (const SafeguardYearlyReport *self, GPtrArray *lines)
   if (n_in_files > 0)
     g_ptr_array_add (lines,
                      g_strdup_printf ("Data errors in the records: %u. These may affect the "
-                                      "figures, and are listed in the year's \"faults\" table "
-                                      "(safeguard year --faults).",
+                                      "figures, and are listed with the year's overdue work.",
                                       n_in_files));
 }
 
@@ -94,8 +93,8 @@ tell_withheld (const SafeguardReportProof *proof, GPtrArray *lines)
   if (n > 0)
     g_ptr_array_add (lines,
                      g_strdup_printf ("%u %s from the records will not be published until you "
-                                      "approve %s in " SAFEGUARD_YEAR_MAPPING ".",
-                                      n, n == 1 ? "label" : "labels", n == 1 ? "it" : "them"));
+                                      "give your approval.",
+                                      n, n == 1 ? "label" : "labels"));
 }
 
 /* Without @with_lists, it leaves out the missing parts and the figures that disagree. */
@@ -110,9 +109,12 @@ list_lines (const SafeguardYearlyReport *self, gboolean with_lists)
     if (get_section (self, i)->missing != NULL)
       g_ptr_array_add (get_section (self, i)->asked_by != NULL ? asked : others,
                        (char *)get_section (self, i)->title);
+
+  guint n_complete = self->sections->len - asked->len - others->len;
+
   g_ptr_array_add (
-      lines, g_strdup_printf ("Yearly (annual) report %s: %u of %u sections are complete.", year,
-                              self->sections->len - asked->len - others->len, self->sections->len));
+      lines, g_strdup_printf ("Yearly (annual) report %s: %u of %u sections %s complete.", year,
+                              n_complete, self->sections->len, n_complete == 1 ? "is" : "are"));
   g_ptr_array_add (lines, say_due (self));
   if (self->today <= safeguard_financial_year_end ((gint)self->year))
     g_ptr_array_add (lines, g_strdup (SAFEGUARD_REPORT_NOT_ENDED));

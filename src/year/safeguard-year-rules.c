@@ -34,6 +34,10 @@ safeguard_year_say_why (const GError *error)
 {
   SafeguardIssue *issue = safeguard_error_peek_issue (error);
 
+  /* The error's own message names a pack, which means nothing to a business unit. */
+  if (g_error_matches (error, SAFEGUARD_ERROR, SAFEGUARD_ERROR_NO_EDITION))
+    return "libsafeguard does not include the rules that were in force then";
+
   return issue != NULL ? safeguard_issue_get_message (issue) : error->message;
 }
 

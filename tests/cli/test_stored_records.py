@@ -188,6 +188,13 @@ class Hints(CommandTest):
         self.assertEqual(len(remedies), registry.count('\nISSUE ('))
         self.assertEqual([remedy for remedy in remedies if self.COMMAND_LINE.search(remedy)], [])
 
+    def test_no_message_about_a_business_units_files_mentions_the_command(self):
+        for module in ('sheet', 'office', 'year', 'report'):
+            for source in (ROOT / 'src' / module).glob('*.c'):
+                code = re.sub(r'/\*.*?\*/|\'(?:\\.|.)\'', '', source.read_text(encoding='utf-8'), flags=re.S)
+                strings = re.findall(r'"((?:\\.|[^"\\\n])*)"', re.sub(r'"\s+"', '', code))
+                self.assertEqual([text for text in strings if self.COMMAND_LINE.search(text)], [], source.name)
+
     def test_the_library_still_uses_the_words_that_get_a_hint(self):
         sources = ''.join(source.read_text(encoding='utf-8') for ending in ('c', 'def')
                           for source in (ROOT / 'src').glob(f'*/*.{ending}') if source.parent.name != 'cli')
