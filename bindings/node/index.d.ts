@@ -600,12 +600,34 @@ export interface YearQuestion {
   kind: string | null;
   /** The number of records whose result the answer could change. */
   affects: number;
+  /** Up to three values from the column, if the question is about a column. */
+  samples: string[];
+  /** The table's first headings, if the question is about a whole table. */
+  headings: string[];
+}
+
+/** A count of overdue items, items due within four weeks, or risks above their limit. */
+export interface YearKeyFigure {
+  id: 'overdue' | 'due-soon' | 'high-risks';
+  /** Null if none were found, but the files do not show that there are none. */
+  count: number | null;
+  /** The words that follow the count, or that follow "Not known". */
+  label: string;
+  provisional: boolean;
+  /** The title of the list. */
+  title: string;
+  /** The name of the table that lists them, and their zero-based positions in its rows. */
+  table: string;
+  rows: number[];
 }
 
 /** The position of a partnership's work on one date. */
 export interface Year {
   /** It is provisional while a question is unanswered. */
   summary: {headline: string; lines: string[]; provisional: boolean};
+  /** For a screen that also shows the tables. Show `dangers` first, and `caveats` with the figures. */
+  overview: {headline: string; scope: string; key_figures: YearKeyFigure[]; dangers: string[]; alerts: string[];
+    caveats: string[]; notices: string[]};
   tables: Record<string, YearTable>;
   /** The values that the `owner` and `group` options accept. */
   choices: {owners: string[]; groups: string[]};

@@ -385,6 +385,20 @@ safeguard_office_ask_columns (SafeguardOffice *self, SafeguardOfficeTable *table
 
 /* --- tables */
 
+/* Enough headings for someone to recognise the table. */
+static const char **
+list_headings (SafeguardOffice *self, const SafeguardOfficeTable *table)
+{
+  const guint max_headings = 6;
+  g_autoptr (GPtrArray) headings = g_ptr_array_new ();
+
+  SAFEGUARD_OFFICE_FOREACH (SafeguardOfficeColumn, column, table->columns)
+    if (column->heading != NULL && *column->heading != '\0' && headings->len < max_headings)
+      g_ptr_array_add (headings, (gpointer)safeguard_office_keep (self, column->heading));
+
+  return safeguard_office_keep_list (self, headings);
+}
+
 void
 safeguard_office_ask_kind (SafeguardOffice *self, const SafeguardOfficeTable *table)
 {
@@ -411,9 +425,12 @@ safeguard_office_ask_kind (SafeguardOffice *self, const SafeguardOfficeTable *ta
                     subject, kind->name);
     }
   add_answer (self, answers, "none of these", subject, "nothing");
-  add_affected (
-      safeguard_office_ask (self, safeguard_office_table_place (table, NULL), asks, answers), table,
-      table->rows->len, FALSE);
+
+  SafeguardYearQuestion *question
+      = safeguard_office_ask (self, safeguard_office_table_place (table, NULL), asks, answers);
+
+  question->headings = list_headings (self, table);
+  add_affected (question, table, table->rows->len, FALSE);
 }
 
 static int

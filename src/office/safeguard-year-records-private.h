@@ -335,6 +335,7 @@ typedef struct
   gboolean is_minor;        /* it cannot change whether something is now overdue, paid or spent */
   gboolean is_about_values; /* cells of @kind were guessed, so the public report leaves it out */
   gboolean is_about_rows;   /* only the records that are marked depend on it */
+  const char **headings;    /* the first few, if the question is about a whole table; or NULL */
 } SafeguardYearQuestion;
 
 /* Each list holds the struct of its name, in the order of the files; the first group is the one

@@ -39,6 +39,7 @@ safeguard_sources += files(
   'safeguard-year-stored-disputes.c',
   'safeguard-year-subjects.c',
   'safeguard-year-summary.c',
+  'safeguard-year-overview.c',
 )
 
 # What programs hold of a year.

@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+#include "safeguard-year-overview-private.h"
 #include "safeguard-year-rules-private.h"
 
 #include <string.h>
@@ -88,6 +89,7 @@ safeguard_year_write (const SafeguardYearAsked *asked, SafeguardJson *builder)
 
   safeguard_json_neutralise (builder);
   safeguard_summary_add_with_lines (summary, builder);
+  safeguard_year_write_overview (asked, builder);
   safeguard_json_add_text (builder, "partnership", asked->records->partnership);
   safeguard_json_add_text (builder, "year", year);
   safeguard_json_add_day (builder, "on", asked->on);

@@ -60,10 +60,41 @@ begin_placed (SafeguardJson *builder, const SafeguardCellPlace *at)
   add_position (builder, "column", at->column);
 }
 
+/* The sample values of each column, by the place of its heading. (transfer full) */
+static GHashTable *
+index_samples (const SafeguardYearRecords *records)
+{
+  GHashTable *samples = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, NULL);
+
+  for (guint i = 0; records->questions->len > 0 && i < records->columns->len; i++)
+    {
+      const SafeguardYearColumn *column = &g_array_index (records->columns, SafeguardYearColumn, i);
+      char *place = safeguard_cell_place_to_text (&column->at);
+
+      if (place != NULL)
+        g_hash_table_insert (samples, place, column->samples);
+    }
+
+  return samples;
+}
+
+static void
+add_examples (SafeguardJson *builder, const SafeguardYearQuestion *question, GHashTable *samples)
+{
+  static const char *const none[] = {NULL};
+  g_autofree char *place = safeguard_cell_place_to_text (&question->at);
+  const char *const *values = place != NULL ? g_hash_table_lookup (samples, place) : NULL;
+
+  safeguard_json_add_texts (builder, "samples", values != NULL ? values : none);
+  safeguard_json_add_texts (builder, "headings",
+                            question->headings != NULL ? question->headings : none);
+}
+
 void
 safeguard_year_write_faults (const SafeguardYearAsked *asked, SafeguardJson *builder)
 {
   const SafeguardYearRecords *records = asked->records;
+  g_autoptr (GHashTable) samples = index_samples (records);
 
   safeguard_json_begin_list (builder, "remarks");
   for (guint i = 0; i < records->remarks->len; i++)
@@ -99,6 +130,7 @@ safeguard_year_write_faults (const SafeguardYearAsked *asked, SafeguardJson *bui
       safeguard_json_add_texts (builder, "lines", question->lines);
       safeguard_json_add_text (builder, "kind", question->kind);
       safeguard_json_add_integer (builder, "affects", question->n_affected);
+      add_examples (builder, question, samples);
       safeguard_json_end_object (builder);
     }
   safeguard_json_end_array (builder);

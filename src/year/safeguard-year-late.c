@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+#include "safeguard-year-overview-private.h"
 #include "safeguard-year-rules-private.h"
 
 /* Whatever has a day that is past or near: actions, audits and their reports, and policies. */
@@ -163,9 +164,27 @@ safeguard_year_list_late (const SafeguardYearAsked *asked)
   return listing;
 }
 
+GArray *
+safeguard_year_get_due_statuses (const SafeguardYearAsked *asked)
+{
+  g_autoptr (GArray) all = find_owed (asked);
+  GArray *statuses = g_array_sized_new (FALSE, FALSE, sizeof (SafeguardYearDueStatus), all->len);
+
+  for (guint i = 0; i < all->len; i++)
+    {
+      const Owed *owed = &g_array_index (all, Owed, i);
+      SafeguardYearDueStatus status
+          = {owed->action != NULL, owed->due < asked->on, owed->is_uncertain};
+
+      g_array_append_val (statuses, status);
+    }
+
+  return statuses;
+}
+
 /* A day that can be read in two ways is told only where the other way changes what is late. */
-static void
-tell_doubts (const SafeguardYearAsked *asked, GPtrArray *lines)
+void
+safeguard_year_add_unclear_dates (const SafeguardYearAsked *asked, GPtrArray *lines)
 {
   g_autoptr (GPtrArray) actions = safeguard_year_select_open_actions (asked);
   g_autoptr (GPtrArray) others = g_ptr_array_new ();
@@ -264,7 +283,7 @@ safeguard_year_tell_late (const SafeguardYearAsked *asked, GPtrArray *urgent, GP
       = {"Also overdue", "May also be overdue", "Also due soon", "May also be due soon"};
   g_autoptr (GArray) all = find_owed (asked);
 
-  tell_doubts (asked, lines);
+  safeguard_year_add_unclear_dates (asked, lines);
   for (guint list = 0; list < G_N_ELEMENTS (headings); list++)
     {
       g_autoptr (GPtrArray) names = g_ptr_array_new_with_free_func (g_free);

@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "safeguard-year-guesses-private.h"
+#include "safeguard-year-overview-private.h"
 #include "safeguard-year-rules-private.h"
 
 #include <string.h>
@@ -77,8 +78,8 @@ safeguard_year_score_risks (const SafeguardYearAsked *asked)
 }
 
 /* Includes the risks that only a guessed column closes. (transfer full) */
-static GArray *
-score_cautiously (const SafeguardYearAsked *asked)
+GArray *
+safeguard_year_score_listed_risks (const SafeguardYearAsked *asked)
 {
   SafeguardYearAsked cautious = *asked;
 
@@ -87,7 +88,7 @@ score_cautiously (const SafeguardYearAsked *asked)
   return safeguard_year_score_risks (&cautious);
 }
 
-/* @risk is from score_cautiously(). */
+/* @risk is from safeguard_year_score_listed_risks(). */
 static gboolean
 is_closed_by_guess (const SafeguardYearAsked *asked, const SafeguardYearRisk *risk)
 {
@@ -145,7 +146,7 @@ safeguard_year_list_risks (const SafeguardYearAsked *asked)
       {NULL},
   };
   SafeguardListing *listing = safeguard_listing_new ("risks", "Open risks", columns);
-  g_autoptr (GArray) all = score_cautiously (asked);
+  g_autoptr (GArray) all = safeguard_year_score_listed_risks (asked);
 
   for (guint i = 0; i < all->len; i++)
     {
@@ -268,7 +269,7 @@ safeguard_year_write_risks (const SafeguardYearAsked *asked, SafeguardJson *buil
 void
 safeguard_year_tell_risks (const SafeguardYearAsked *asked, GPtrArray *lines)
 {
-  g_autoptr (GArray) all = score_cautiously (asked);
+  g_autoptr (GArray) all = safeguard_year_score_listed_risks (asked);
   g_autoptr (GPtrArray) above = g_ptr_array_new_with_free_func (g_free);
   g_autoptr (GPtrArray) unjudged = g_ptr_array_new ();
 

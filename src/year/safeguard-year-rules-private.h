@@ -92,9 +92,11 @@ void safeguard_year_judge_stored_dispute (const SafeguardYearAsked *asked,
                                           SafeguardYearDisputeJudged *out);
 gboolean safeguard_year_asks_for_dispute (const SafeguardYearAsked *asked,
                                           const SafeguardYearDispute *dispute);
-/* Adds a sentence for the stored disputes in which a child is in danger, and one for those in which
- * a child is at risk. It ignores the owner and the group. */
-void safeguard_year_tell_disputed_risks (const SafeguardYearAsked *asked, GPtrArray *lines);
+/* Adds a sentence to @dangers for the stored disputes in which a child is in danger, and one to
+ * @lines for those in which a child is at risk. It ignores the owner and the group. */
+void safeguard_year_tell_disputed_risks (const SafeguardYearAsked *asked,
+                                         GPtrArray *dangers,
+                                         GPtrArray *lines);
 /* The same for the stored incidents in which a child is in danger. */
 void safeguard_year_tell_incident_dangers (const SafeguardYearAsked *asked, GPtrArray *lines);
 /* Adds a sentence for the steps that are not listed as overdue only because of a gap in a sheet. */

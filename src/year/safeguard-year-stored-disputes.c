@@ -62,7 +62,9 @@ safeguard_year_judge_stored_dispute (const SafeguardYearAsked *asked,
 }
 
 void
-safeguard_year_tell_disputed_risks (const SafeguardYearAsked *asked, GPtrArray *lines)
+safeguard_year_tell_disputed_risks (const SafeguardYearAsked *asked,
+                                    GPtrArray *dangers,
+                                    GPtrArray *lines)
 {
   g_autoptr (GPtrArray) in_danger = g_ptr_array_new (), at_risk = g_ptr_array_new ();
   const GArray *disputes = asked->records->disputes;
@@ -78,7 +80,7 @@ safeguard_year_tell_disputed_risks (const SafeguardYearAsked *asked, GPtrArray *
       if (log != NULL && (log->is_danger || log->is_at_risk))
         g_ptr_array_add (log->is_danger ? in_danger : at_risk, (gpointer)dispute->ref);
     }
-  safeguard_year_tell_some (lines, "Call 999 if nobody has. " DANGER " in these disputes",
+  safeguard_year_tell_some (dangers, "Call 999 if nobody has. " DANGER " in these disputes",
                             in_danger);
   safeguard_year_tell_some (lines, "Escalate today. " AT_RISK " in these disputes", at_risk);
 }

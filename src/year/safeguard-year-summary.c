@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+#include "safeguard-year-overview-private.h"
 #include "safeguard-year-rules-private.h"
 
 #include "safeguard-catalogue-private.h"
@@ -254,8 +255,8 @@ count_all_rows (const GPtrArray *lines)
   return rows;
 }
 
-static void
-tell_lapsed_rules (const SafeguardYearAsked *asked, GPtrArray *lines)
+void
+safeguard_year_add_lapsed_rules (const SafeguardYearAsked *asked, GPtrArray *lines)
 {
   g_autoptr (SafeguardPolicy) policy
       = asked->area != NULL
@@ -268,8 +269,8 @@ tell_lapsed_rules (const SafeguardYearAsked *asked, GPtrArray *lines)
 
 /* The first data error that could hide an overdue action or a high risk. Omissions are data errors
  * too, but they have their own sentences. */
-static void
-tell_hidden_items (const SafeguardYearRecords *records, GPtrArray *lines)
+void
+safeguard_year_add_hidden_items (const SafeguardYearRecords *records, GPtrArray *lines)
 {
   g_autoptr (GHashTable) reasons = g_hash_table_new (g_str_hash, g_str_equal);
   const SafeguardYearRemark *first = NULL;
@@ -304,8 +305,8 @@ tell_hidden_items (const SafeguardYearRecords *records, GPtrArray *lines)
                               place, first->says, more));
 }
 
-static void
-tell_subjects (const SafeguardYearAsked *asked, GPtrArray *lines)
+void
+safeguard_year_add_table_summaries (const SafeguardYearAsked *asked, GPtrArray *lines)
 {
   for (const SafeguardYearSubject *subject = safeguard_year_get_subjects (); subject->name != NULL;
        subject++)
@@ -435,18 +436,18 @@ safeguard_year_summarise (const SafeguardYearAsked *asked)
 
   g_ptr_array_add (lines, safeguard_year_say_scope (asked));
   safeguard_year_tell_incident_dangers (asked, lines);
-  safeguard_year_tell_disputed_risks (asked, lines);
+  safeguard_year_tell_disputed_risks (asked, lines, lines);
   for (guint i = 0; i < owners->len; i++)
     g_ptr_array_add (of_owners, say_owner (owners->pdata[i], counts.is_soon_uncertain));
-  tell_hidden_items (asked->records, others);
-  tell_lapsed_rules (asked, others);
+  safeguard_year_add_hidden_items (asked->records, others);
+  safeguard_year_add_lapsed_rules (asked, others);
 
   g_autofree char *lead = safeguard_year_tell_late (asked, lines, others);
 
   g_ptr_array_insert (
       lines, 0, lead != NULL ? g_strconcat (lead, " ", actions, (char *)NULL) : g_strdup (actions));
   safeguard_year_tell_incident_gaps (asked, lines);
-  tell_subjects (asked, others);
+  safeguard_year_add_table_summaries (asked, others);
   add_fitting (lines, asked->records, of_owners, others);
 
   return lines;

@@ -15,6 +15,7 @@ endif
 test('year-offices', python, args: files('test_offices.py'), depends: safeguard_cli, env: cli_env, suite: 'year', timeout: 120)
 test('year-mapping', python, args: files('test_mapping.py'), depends: safeguard_cli, env: cli_env, suite: 'year', timeout: 120)
 test('year-certainty', python, args: files('test_certainty.py'), depends: safeguard_cli, env: cli_env, suite: 'year', timeout: 120)
+test('year-overview', python, args: files('test_overview.py'), depends: safeguard_cli, env: cli_env, suite: 'year')
 test('year-typed', executable('test-typed', 'test-typed.c', dependencies: internal_dep),
   env: fatal_env, suite: ['unit', 'year'], protocol: 'tap')
 formats_env = cli_env

@@ -360,6 +360,7 @@ test_guessed_actions (void)
   assert_member (asked, "actions.may_be_open_refs", "['D']");
   assert_column (asked, "late", "ref", "A,B,C,D,F,G");
   assert_column (asked, "late", "days_late", "9,,7,,4,3");
+  assert_member (asked, "overview.headline", "'4 actions are overdue, and 2 more may be'");
   assert_column (asked, "actions", "provisional", ",may be overdue,,may be overdue,,not confirmed");
   assert_column (asked, "check", "certainty", "guessed,guessed,guessed,confirmed");
 }
