@@ -30,7 +30,7 @@ export const screens = {
 
   concern: withQuestions(concern),
 
-  incident: withQuestions(incident),
+  incident: withRecord(incident),
 
   disagreement: withQuestions(disagreement),
 

@@ -162,6 +162,7 @@ function show(screen, tools, answers, earlier) {
         await draw();
       },
     };
+    view.schemas = {...schemas, ...screen.schemas?.(view)};
     return view;
   }
 

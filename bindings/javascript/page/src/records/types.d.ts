@@ -70,6 +70,8 @@ export interface ChecklistItem {
   done: string | null;
   act: string | null;
   subject: string | null;
+  /** The fields of `act` that say what the item is about. */
+  fields: Fields;
 }
 
 export interface Table {
@@ -162,6 +164,8 @@ export interface RecordScreen extends Pick<ScreenType, 'subject' | 'accepts' | '
   areaLabel: string;
   /** Forms are checked for danger as they are filled in, and the record can be copied for a case file. */
   isAboutChild?: boolean;
+  /** Schemas that replace the library's in every form and in the history. */
+  schemas?(view: RecordView): Record<string, Schema>;
   /** The form for a record that has no events yet. */
   first(view: RecordView): Form | Promise<Form>;
   sections(view: RecordView): Sections | Promise<Sections>;

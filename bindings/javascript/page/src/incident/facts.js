@@ -1,0 +1,66 @@
+// SPDX-License-Identifier: LGPL-2.1-or-later
+/* eslint-env browser */
+// What is known about an incident: the first form, and the questions that are still open.
+import {button, element} from '../elements.js';
+
+/** @typedef {import('../records/types').RecordView} RecordView */
+
+export const AWARE = 'authority-aware';
+const DANGER = 'immediate-danger';
+// The library's other questions are under "More details", and are offered again with the answer if they matter.
+const FIRST = [DANGER, 'child-died', 'child-seriously-harmed', 'abuse-or-neglect-known-or-suspected', 'in-area'];
+
+/**
+ * After an incident, the danger may be to another child.
+ * @param {RecordView} view
+ */
+export const factsSchema = ({schemas: {facts}}) => ({...facts, properties: {...facts.properties,
+  [DANGER]: {...facts.properties[DANGER], title: 'Is any child in danger right now, such as a brother or sister?'}}});
+
+/** @param {RecordView} view @param {string[]} names */
+const fieldsFor = (view, names) => Object.fromEntries(names.flatMap(name =>
+  name in view.schemas.facts.properties ? [[name, view.schemas.facts.properties[name]]] : []));
+
+/** @param {RecordView} view @returns {{fact: string, ask: string}[]} */
+const openQuestions = view => view.evaluation.questions;
+
+/** @param {RecordView} view @returns {import('../records/types').Form} */
+export function firstForm(view) {
+  const title = 'What has happened?';
+  return {
+    title,
+    schema: {title, required: [], properties: {
+      ...fieldsFor(view, [...FIRST, ...openQuestions(view).map(question => question.fact)]),
+      at: {...view.schemas[AWARE].properties.at, title: 'When did the council become aware of the incident?',
+        description: 'Leave this empty if you do not know yet.'},
+    }},
+    main: [...FIRST, 'at'],
+    button: 'Show what to do',
+    async apply(record, {at, ...facts}) {
+      const withFacts = await record.add('facts', {...facts, ...view.author});
+      return at ? withFacts.add(AWARE, {at, ...view.author}) : withFacts;
+    },
+  };
+}
+
+/**
+ * Opens the form for new facts. It starts empty, so that an old answer is never recorded as a new one.
+ * @param {RecordView} view
+ */
+export function openFacts(view) {
+  const main = [...new Set([DANGER, ...openQuestions(view).map(question => question.fact)])];
+  const known = view.events.filter(event => event.type === 'facts').flatMap(Object.keys).filter(name => name !== 'at');
+  view.openStep('facts', {main, schema: {...view.schemas.facts, properties: fieldsFor(view, [...main, ...FIRST, ...known])}});
+}
+
+/**
+ * The questions whose answers could change the advice, or null.
+ * @param {RecordView} view
+ */
+export function questionsOf(view) {
+  const questions = openQuestions(view);
+  return questions.length === 0 ? null : element('div', {class: 'sg-note'},
+    element('h2', {class: 'govuk-heading-s'}, 'Questions that could change this answer'),
+    element('ul', {class: 'govuk-list govuk-list--bullet'}, ...questions.map(({ask}) => element('li', {}, ask))),
+    element('div', {class: 'sg-buttons'}, button('Answer these questions', () => openFacts(view))));
+}

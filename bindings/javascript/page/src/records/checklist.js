@@ -1,0 +1,90 @@
+// SPDX-License-Identifier: LGPL-2.1-or-later
+/* eslint-env browser */
+// A record's checklist. The open steps come first, and the others are folded away.
+import {dayInWords} from '../days.js';
+import {details, element, paragraph} from '../elements.js';
+import {capitalised} from './step-fields.js';
+
+/** @typedef {import('./types').ChecklistItem} ChecklistItem */
+/** @typedef {import('./types').RecordView} RecordView */
+/** @typedef {(item: ChecklistItem) => void} OpenItem */
+
+/** @type {Record<ChecklistItem['state'], string>} */
+const STATES = {'overdue': 'Overdue', 'due': 'To do', 'later': 'Later', 'done': 'Done', 'not-needed': 'Not needed', 'not-recorded': 'Not recorded'};
+
+/** @type {[string, ChecklistItem['state'][]][]} */
+const FOLDED = [['Later steps', ['later']], ['Steps that are done', ['done']], ['Steps not recorded or not needed', ['not-recorded', 'not-needed']]];
+
+/** @param {ChecklistItem} item */
+export const isOpen = item => item.state === 'due' || item.state === 'overdue';
+
+/** @param {ChecklistItem} item */
+export const canRecord = item => item.act !== null && item.state !== 'done' && item.state !== 'not-needed';
+
+/**
+ * Opens the form that completes an item. It does not ask what the item already says, such as which agency replied.
+ * @param {RecordView} view
+ * @param {ChecklistItem} item
+ * @param {import('./types').StepOptions} [options]
+ */
+export function openItem(view, {act, name, fields}, options = {}) {
+  const step = view.evaluation.result.next_steps.find(one => one.act === act);
+  view.openStep(String(act), {title: name, schema: step?.schema, fixed: fields, ...options});
+}
+
+/** @param {ChecklistItem} item @param {string} [words] */
+export const stateTag = ({state}, words = STATES[state]) => element('span', {class: `sg-tag sg-tag--${state}`}, words);
+
+/**
+ * Returns when an item was done, or its date in bold.
+ * @param {ChecklistItem} item
+ */
+export function dateOf({done, due, suggested}) {
+  if (done)
+    return element('span', {}, dayInWords(done, 'short'));
+  return due ? element('span', {}, suggested ? 'Suggested date: ' : 'Due ', element('strong', {}, dayInWords(due, 'short'))) : null;
+}
+
+/**
+ * Returns a button whose name also says what it is for, so that each one in a list is distinct.
+ * @param {string} label
+ * @param {string} subject
+ * @param {() => void} press
+ */
+export const itemButton = (label, subject, press) => element('button', {type: 'button', class: 'sg-link sg-screen', click: press,
+  'aria-label': `${label}: ${subject}`}, label);
+
+/** @param {ChecklistItem} item @param {OpenItem} open */
+function row(item, open) {
+  return element('li', {},
+    element('div', {}, element('span', {class: 'sg-typed'}, item.name),
+      element('span', {class: 'sg-checklist__state'}, stateTag(item), ' ', dateOf(item)),
+      item.who && canRecord(item) ? element('span', {class: 'sg-small'}, `Who: ${item.who}`) : null),
+    canRecord(item) ? itemButton('Record', item.name, () => open(item)) : null);
+}
+
+/** @param {ChecklistItem[]} items @param {OpenItem} open */
+function bySection(items, open) {
+  return [...new Set(items.map(item => item.section))].flatMap(section => [
+    ...section ? [element('h3', {class: 'govuk-heading-s'}, capitalised(section))] : [],
+    element('ul', {class: 'sg-entries govuk-body'}, ...items.filter(item => item.section === section)
+      .sort((a, b) => Number(b.state === 'overdue') - Number(a.state === 'overdue')).map(item => row(item, open)))]);
+}
+
+/**
+ * Returns the checklist, or null if it is empty.
+ * @param {RecordView} view
+ * @param {{items?: ChecklistItem[], open?: OpenItem}} options for a screen that shows some items or forms in its own way
+ */
+export function checklistOf(view, {items = view.evaluation.checklist, open = item => openItem(view, item)} = {}) {
+  if (items.length === 0)
+    return null;
+  const now = items.filter(isOpen);
+  return element('section', {class: 'sg-checklist', 'aria-labelledby': 'checklist'},
+    element('h2', {class: 'govuk-heading-m', id: 'checklist'}, 'Checklist'),
+    ...now.length > 0 ? bySection(now, open) : [paragraph('No step on this list is due now.')],
+    ...FOLDED.map(([title, states]) => {
+      const folded = items.filter(item => states.includes(item.state));
+      return folded.length > 0 ? details(`${title} (${folded.length})`, ...bySection(folded, open)) : null;
+    }));
+}
