@@ -17,6 +17,7 @@ typedef struct
   SafeguardNotes *read;
   SafeguardNotes *settled; /* on its own */
   GHashTable *answers;     /* from a fact to its value in the last review that has one */
+  GHashTable *outdated;    /* the facts whose last review was of an earlier text */
 } Note;
 
 typedef struct
@@ -36,6 +37,7 @@ free_note (gpointer data)
   safeguard_notes_free (note->read);
   g_clear_pointer (&note->settled, safeguard_notes_free);
   g_hash_table_unref (note->answers);
+  g_hash_table_unref (note->outdated);
   g_free (note);
 }
 
@@ -67,6 +69,7 @@ add_note (Notes *self, SafeguardEvent *event)
   note->read
       = safeguard_stored_note_load (self->vocabulary, safeguard_event_peek_payload (event, NULL));
   note->answers = g_hash_table_new (g_str_hash, g_str_equal);
+  note->outdated = g_hash_table_new (g_str_hash, g_str_equal);
   g_ptr_array_add (self->notes, note);
   g_hash_table_insert (self->by_id, (gpointer)safeguard_event_get_id (event), note);
   if (SAFEGUARD_IS_CONCERN (self->fill->record)
@@ -106,12 +109,20 @@ collect_answers (Notes *self, SafeguardEvent *review)
 
   if (note == NULL)
     return;
+
+  gboolean is_current = checksum == NULL || strcmp (checksum, note->checksum) == 0;
+
   SAFEGUARD_NODE_FOREACH (value, safeguard_event_peek_payload (review, NULL))
     if (says (value, SAFEGUARD_REVIEW_CONFIRMED)
-        || (says (value, SAFEGUARD_REVIEW_REJECTED)
-            && (checksum == NULL || strcmp (checksum, note->checksum) == 0)))
-      g_hash_table_insert (note->answers, (gpointer)value->key, (gpointer)value);
-    else if (says (value, SAFEGUARD_REVIEW_UNSURE))
+        || (is_current && says (value, SAFEGUARD_REVIEW_REJECTED)))
+      {
+        g_hash_table_insert (note->answers, (gpointer)value->key, (gpointer)value);
+        if (is_current)
+          g_hash_table_remove (note->outdated, value->key);
+        else
+          g_hash_table_add (note->outdated, (gpointer)value->key);
+      }
+    else if (says (value, SAFEGUARD_REVIEW_UNSURE) || says (value, SAFEGUARD_REVIEW_REJECTED))
       g_hash_table_remove (note->answers, value->key);
 }
 
@@ -141,7 +152,8 @@ confirm (Notes *self, SafeguardEvent *review)
                        date));
 }
 
-/* A confirmed fact that has changed since is not assumed again from the same note. */
+/* A confirmed fact that has changed since is not assumed again from the same words. A
+ * correction may have added new ones. */
 static void
 settle (Notes *self, Note *note)
 {
@@ -151,7 +163,11 @@ settle (Notes *self, Note *note)
 
   g_hash_table_iter_init (&iter, note->answers);
   while (g_hash_table_iter_next (&iter, &fact, NULL))
-    if (safeguard_note_can_review (note->read, fact) && !is_present (self, fact))
+    if (is_present (self, fact))
+      continue;
+    else if (g_hash_table_contains (note->outdated, fact))
+      g_hash_table_iter_remove (&iter);
+    else if (safeguard_note_can_review (note->read, fact))
       safeguard_notes_reject (note->read, fact);
   if (hinted != NULL && note->read->hint < SAFEGUARD_LEADS_TO_SIGN
       && safeguard_notes_is_rejected (note->read, hinted))

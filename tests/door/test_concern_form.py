@@ -40,7 +40,9 @@ class ConcernFormTest(unittest.TestCase):
     def evaluate(self, area, *events, now=DAY, kind='concern'):
         record = self.ask('open', area, kind=kind)['record']
         for event, fields in events:
-            record = self.ask('add', area, input=record, type=event, fields=fields)['record']
+            is_correction = event.startswith('correct ')
+            change = {'corrects': event.split()[1], 'reason': 'Edited'} if is_correction else {'type': event}
+            record = self.ask('add', area, input=record, fields=fields, **change)['record']
         return self.ask('evaluate', area, now, input=record, **{'with-form': True})
 
     def form(self, *events, area='kent', now=DAY):
@@ -79,6 +81,20 @@ class ConcernFormTest(unittest.TestCase):
                                    ('note-reviewed', {'note': 'e1', 'neglect': 'unsure'}))
             self.assertEqual(result['suggested'][0]['state'], 'open')
             self.assertEqual(result['summary'], unreviewed['summary'])
+
+    def test_danger_that_ended_comes_back_if_the_note_is_changed(self):
+        ended = [DANGER, ('note-reviewed', {'note': 'e1', 'immediate-danger': 'confirmed'}),
+                 ('facts', {'immediate-danger': 'no'})]
+        self.assertFalse(self.evaluate('kent', *ended)['summary']['danger'])
+        result = self.evaluate('kent', *ended, ('correct e1', {'text': 'he is being strangled right now, again'}))
+        self.assertTrue(result['summary']['danger'])
+        self.assertEqual(result['form']['contradicted'], ['immediate-danger'])
+
+    def test_a_confirmation_that_was_rejected_stays_undone_if_the_note_is_changed(self):
+        result = self.evaluate('kent', NEGLECT, ('note-reviewed', {'note': 'e1', 'neglect': 'confirmed'}),
+                               ('note-reviewed', {'note': 'e1', 'neglect': 'rejected'}),
+                               ('correct e1', {'text': 'She is neglected at home and at school'}))
+        self.assertEqual(result['suggested'][0]['state'], 'open')
 
     def test_signs_of_harm_are_not_listed_as_needs(self):
         for area in 'england', 'kent', 'stockport':
