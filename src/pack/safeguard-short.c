@@ -192,6 +192,28 @@ add_clocks (const SafeguardNode *node, gboolean is_clock, GHashTable *ids)
     add_clocks (child, is_clock || g_strcmp0 (child->key, "clocks") == 0, ids);
 }
 
+/* Drops the wording of summaries that are about the timescale @id. */
+static void
+drop_summaries (SafeguardAmendment *pack, const char *id)
+{
+  const SafeguardNode *summaries = find_in (pack, "escalation/first-screens");
+
+  if (summaries != NULL)
+    SAFEGUARD_NODE_FOREACH (summary, summaries)
+      if (g_strcmp0 (safeguard_node_say (summary, "clock"), id) == 0)
+        safeguard_amendment_drop (pack, (SafeguardNode *)summary);
+}
+
+/* Removes the gap @id from the rules in @node that mention it. */
+static void
+drop_mentions (SafeguardAmendment *pack, const SafeguardNode *node, const char *id)
+{
+  if (id != NULL && g_strcmp0 (safeguard_node_say (node, "gap"), id) == 0)
+    safeguard_amendment_drop_key (pack, (SafeguardNode *)node, "gap");
+  SAFEGUARD_NODE_FOREACH (child, node)
+    drop_mentions (pack, child, id);
+}
+
 static void
 drop_unit (SafeguardAmendment *pack, const char *path)
 {
@@ -212,7 +234,10 @@ drop_unit (SafeguardAmendment *pack, const char *path)
         const char *id = safeguard_short_get_id (timescale);
 
         if (id != NULL && g_hash_table_contains (own, id) && !g_hash_table_contains (others, id))
-          safeguard_amendment_drop (pack, (SafeguardNode *)timescale);
+          {
+            drop_summaries (pack, id);
+            safeguard_amendment_drop (pack, (SafeguardNode *)timescale);
+          }
       }
   if (gaps != NULL)
     SAFEGUARD_NODE_FOREACH (gap, gaps)
@@ -220,7 +245,10 @@ drop_unit (SafeguardAmendment *pack, const char *path)
         const char *where = safeguard_node_say (gap, "where");
 
         if (where != NULL && (g_str_equal (where, path) || g_str_has_prefix (where, inside)))
-          safeguard_amendment_drop (pack, (SafeguardNode *)gap);
+          {
+            drop_mentions (pack, safeguard_amendment_get_root (pack), safeguard_short_get_id (gap));
+            safeguard_amendment_drop (pack, (SafeguardNode *)gap);
+          }
       }
 }
 
