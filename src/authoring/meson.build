@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
 safeguard_sources += files(
+  'safeguard-decision-words.c',
   'safeguard-interview-choices.c',
   'safeguard-interview-contacts.c',
   'safeguard-interview-frame.c',
@@ -18,4 +19,11 @@ safeguard_sources += files(
   'safeguard-news-words.c',
   'safeguard-news-write.c',
   'safeguard-news.c',
+  'safeguard-own-rules-contacts.c',
+  'safeguard-own-rules-form.c',
+  'safeguard-own-rules-fund.c',
+  'safeguard-own-rules-groups.c',
+  'safeguard-own-rules-levels.c',
+  'safeguard-own-rules-timescales.c',
+  'safeguard-own-rules.c',
 )

@@ -75,7 +75,13 @@ void safeguard_reply_check (const SafeguardInterview *interview, SafeguardReply 
 char *safeguard_interview_suggest (SafeguardInterview *self, const SafeguardNode *question);
 /* The area's latest edition, if it has expired by the first day; otherwise NULL. */
 const SafeguardPack *safeguard_interview_find_expired (const SafeguardInterview *self);
+/* The same for @area on @day. */
+const SafeguardPack *safeguard_interview_find_expired_on (SafeguardCatalogue *catalogue,
+                                                          const char *area,
+                                                          SafeguardDayNumber day);
 
+/* Refuses @reply and returns FALSE if @text has more than @most characters or cannot be printed. */
+gboolean safeguard_reply_check_text (SafeguardReply *reply, const char *text, int most);
 void safeguard_reply_take (SafeguardReply *self, const char *value, const char *understood);
 void safeguard_reply_refuse (SafeguardReply *self, const char *format, ...) G_GNUC_PRINTF (2, 3);
 

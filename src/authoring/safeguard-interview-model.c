@@ -33,8 +33,10 @@ get_first_day (const SafeguardInterview *self)
                               : MAX (self->today, get_model_start ());
 }
 
-static const SafeguardPack *
-find_expired (SafeguardCatalogue *catalogue, const char *area, SafeguardDayNumber day)
+const SafeguardPack *
+safeguard_interview_find_expired_on (SafeguardCatalogue *catalogue,
+                                     const char *area,
+                                     SafeguardDayNumber day)
 {
   const GPtrArray *editions
       = safeguard_editions_get_of (safeguard_catalogue_peek_editions (catalogue), area);
@@ -51,7 +53,9 @@ safeguard_interview_find_expired (const SafeguardInterview *self)
 {
   const char *area = safeguard_interview_say (self, "area", 0);
 
-  return area != NULL ? find_expired (self->catalogue, area, get_first_day (self)) : NULL;
+  return area != NULL
+             ? safeguard_interview_find_expired_on (self->catalogue, area, get_first_day (self))
+             : NULL;
 }
 
 /* --- writing */
@@ -300,7 +304,7 @@ safeguard_interview_start_overlay (SafeguardCatalogue *catalogue,
       return NULL;
     }
 
-  const SafeguardPack *expired = find_expired (catalogue, area, day);
+  const SafeguardPack *expired = safeguard_interview_find_expired_on (catalogue, area, day);
   GString *text = g_string_new (
       "## This file adopts the model as your own rules. Check the date and who agreed them.\n");
 

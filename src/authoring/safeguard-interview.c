@@ -191,6 +191,20 @@ is_printable (const char *text)
   return TRUE;
 }
 
+gboolean
+safeguard_reply_check_text (SafeguardReply *reply, const char *text, int most)
+{
+  if (g_utf8_strlen (text, -1) > most)
+    safeguard_reply_refuse (reply, "That is too long. Use no more than %d characters.", most);
+  else if (!is_printable (text))
+    safeguard_reply_refuse (reply,
+                            "That contains a character that cannot be printed. Type it again.");
+  else
+    return TRUE;
+
+  return FALSE;
+}
+
 static void
 read_reply (const SafeguardInterview *self, SafeguardReply *reply)
 {
@@ -215,12 +229,7 @@ read_reply (const SafeguardInterview *self, SafeguardReply *reply)
       reply->state = SAFEGUARD_REPLY_NOT_STATED;
       reply->understood = g_strdup ("the document does not say");
     }
-  else if (g_utf8_strlen (text, -1) > most)
-    safeguard_reply_refuse (reply, "That is too long. Use no more than %d characters.", most);
-  else if (!is_printable (text))
-    safeguard_reply_refuse (reply,
-                            "That contains a character that cannot be printed. Type it again.");
-  else
+  else if (safeguard_reply_check_text (reply, text, most))
     find_reading (reply->question)->read (self, reply, text);
   if (reply->state == SAFEGUARD_REPLY_GIVEN)
     safeguard_reply_check (self, reply);

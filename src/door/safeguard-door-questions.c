@@ -1,6 +1,10 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "safeguard-interview-private.h"
+
+#include <string.h>
+
 #include "safeguard-answer-summary-private.h"
+#include "safeguard-own-rules-private.h"
 #include "safeguard-request-private.h"
 
 /* What to ask somebody who writes a pack, and the pack of what was answered so far. */
@@ -40,27 +44,49 @@ write_answers (const SafeguardNode *answers, SafeguardJson *builder)
   safeguard_json_end_object (builder);
 }
 
+static void
+check_answers (SafeguardRequest *request, const SafeguardNode *answers)
+{
+  if (safeguard_node_is_map (answers, request->log))
+    SAFEGUARD_NODE_FOREACH (answer, answers)
+      safeguard_node_as_text (answer, request->log);
+}
+
+/* Returns the attachment or `input-text`, or NULL if the request has neither. */
+static GBytes *
+read_file (SafeguardRequest *request, const char **name)
+{
+  const char *text
+      = safeguard_node_as_text (safeguard_node_get (request->root, "input-text"), request->log);
+
+  *name = request->n_beside > 0 ? request->beside[0].name : "input-text";
+  if (request->n_beside > 0)
+    return g_bytes_ref (request->beside[0].bytes);
+
+  return text != NULL ? g_bytes_new (text, strlen (text)) : NULL;
+}
+
 gboolean
 safeguard_door_policy_questions (SafeguardRequest *request, SafeguardJson *builder, GError **error)
 {
   const SafeguardNode *answers = safeguard_node_get (request->root, "answers");
-  gboolean is_saved = answers == NULL && request->n_beside > 0;
+  const char *name;
+  g_autoptr (GBytes) saved = read_file (request, &name);
+  gboolean is_saved = answers == NULL && saved != NULL;
 
   if (is_saved)
     {
       gsize length;
-      const char *text = g_bytes_get_data (request->beside[0].bytes, &length);
-      SafeguardDocument *file = safeguard_document_read_settings (
-          request->beside[0].name, text != NULL ? text : "", length, error);
+      const char *text = g_bytes_get_data (saved, &length);
+      SafeguardDocument *file
+          = safeguard_document_read_settings (name, text != NULL ? text : "", length, error);
 
       if (file == NULL)
         return FALSE;
       g_ptr_array_add (request->more, file);
       answers = find_saved_answers (request, safeguard_document_get_root (file));
     }
-  if (safeguard_node_is_map (answers, request->log))
-    SAFEGUARD_NODE_FOREACH (answer, answers)
-      safeguard_node_as_text (answer, request->log);
+  check_answers (request, answers);
   if (!safeguard_request_check (request, error))
     return FALSE;
 
@@ -69,6 +95,30 @@ safeguard_door_policy_questions (SafeguardRequest *request, SafeguardJson *build
                              builder);
   if (is_saved)
     write_answers (answers, builder);
+  safeguard_answer_summary_write_kept (request, builder);
+  safeguard_json_end_object (builder);
+
+  return TRUE;
+}
+
+gboolean
+safeguard_door_policy_adopt (SafeguardRequest *request, SafeguardJson *builder, GError **error)
+{
+  const SafeguardNode *answers = safeguard_node_get (request->root, "answers");
+  const char *name;
+  g_autoptr (GBytes) bytes = read_file (request, &name);
+  SafeguardPackText file = {.name = name, .bytes = bytes};
+  SafeguardDayNumber today = safeguard_request_get_asked_day (request);
+
+  check_answers (request, answers);
+  if (today == 0)
+    safeguard_node_require (request->root, "today", request->log);
+  if (!safeguard_request_check (request, error))
+    return FALSE;
+
+  safeguard_door_begin_answer (builder);
+  safeguard_own_rules_write (request->catalogue, answers, bytes != NULL ? &file : NULL, today,
+                             builder);
   safeguard_answer_summary_write_kept (request, builder);
   safeguard_json_end_object (builder);
 

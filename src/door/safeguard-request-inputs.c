@@ -15,7 +15,7 @@ typedef struct
 } Roles;
 
 static const char *const record[] = {"input", "input-text", "inputs", NULL};
-static const char *const answers[] = {"answers", NULL};
+static const char *const answers[] = {"answers", "input-text", NULL};
 static const char *const entries[] = {"entries", NULL};
 static const char *const event[] = {"event", NULL};
 static const char *const holidays[] = {"holidays", NULL};
@@ -37,6 +37,7 @@ find_roles (const SafeguardRequestType *type, const SafeguardNode *root)
       {"fund-approve", {{event, entries, meeting}}},
       {"fund-commit", {{event, entries, meeting}}},
       {"fund-import", {{mapping, record, entries}}},
+      {"policy-adopt", {{record}}},
       {"policy-check", {{record, scenarios}}},
       {"policy-questions", {{answers}}},
   };

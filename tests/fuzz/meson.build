@@ -14,6 +14,7 @@ fuzz_targets = {
   'holidays': {'runs': 20000, 'dictionary': 'holidays.dict'},
   'year': {'runs': 3000, 'dictionary': 'year.dict'},
   'questions': {'runs': 1000, 'dictionary': 'questions.dict'},
+  'own-rules': {'runs': 300, 'dictionary': 'questions.dict'},
   'record': {'runs': 3000, 'dictionary': 'record.dict'},
   'draft': {'runs': 20000, 'dictionary': 'draft.dict'},
 }

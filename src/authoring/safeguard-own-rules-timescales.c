@@ -1,0 +1,259 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* A partnership's own timescales for a rapid review, and its stages of escalation. */
+#include "safeguard-own-rules-form-private.h"
+
+#include <string.h>
+
+#include "safeguard-bundled-model-private.h"
+
+#define PRINT(...) SAFEGUARD_OWN_PRINT (self, __VA_ARGS__)
+#define QUOTE(text) SAFEGUARD_OWN_QUOTE (self, text)
+#define ASK(...) safeguard_own_form_ask (self, (SafeguardOwnQuestion){__VA_ARGS__})
+
+#define NO_LIMIT "no limit"
+
+/* A number alone is in working days, as nearly all of these timescales are. */
+static void
+read_limit (const SafeguardInterview *interview, SafeguardReply *reply, const char *text)
+{
+  g_autofree char *with_unit = text[strspn (text, "0123456789")] == '\0'
+                                   ? g_strconcat (text, " working days", NULL)
+                                   : NULL;
+
+  safeguard_reply_read_limit (interview, reply, with_unit != NULL ? with_unit : text);
+  if (reply->sort != NULL)
+    safeguard_reply_refuse (reply, "Say which days count: '%d working days' or '%d calendar days'.",
+                            (int)reply->number, (int)reply->number);
+}
+
+static void
+read_stage_limit (const SafeguardInterview *interview, SafeguardReply *reply, const char *text)
+{
+  if (g_ascii_strcasecmp (text, NO_LIMIT) == 0 || g_ascii_strcasecmp (text, "none") == 0)
+    safeguard_reply_take (reply, NO_LIMIT, NO_LIMIT);
+  else
+    read_limit (interview, reply, text);
+}
+
+static void
+write_limit (SafeguardOwnForm *self, const char *id, const char *limit)
+{
+  safeguard_own_form_write (self, SAFEGUARD_OWN_TIMESCALES, PRINT ("  %s: %s", id, limit));
+}
+
+/* --- rapid reviews */
+
+static const char *
+describe_start (const SafeguardRule *rule)
+{
+  const char *starts = safeguard_node_say (rule->node, "starts");
+
+  return g_strcmp0 (starts, "notification-sent") == 0 ? " from the notification"
+         : g_strcmp0 (starts, "authority-aware") == 0 ? " from when the council knows about it"
+                                                      : "";
+}
+
+static void
+add_review_step (SafeguardOwnForm *self, const SafeguardRule *rule)
+{
+  const char *current = rule != NULL ? safeguard_node_say (rule->node, "limit") : NULL;
+
+  if (current == NULL)
+    return;
+
+  const char *id = PRINT ("limit-%s", rule->id);
+  gboolean is_national = safeguard_pack_get_basis (rule->pack) == SAFEGUARD_BASIS_GUIDANCE;
+
+  safeguard_own_form_add_row (self, id, safeguard_node_say (rule->node, "name"), rule->pack);
+
+  const char *limit
+      = ASK (id, "Time allowed",
+             is_national ? "You can allow less time than the national rule, but not more."
+                         : "For example, 8 working days.",
+             current, read_limit,
+             .remedy
+             = is_national
+                   ? "Allow no more time than the national rule, and no less than any earlier step."
+                   : "This step cannot end after the rapid review is due. Allow less time.",
+             .hides_reason = !is_national);
+
+  safeguard_own_form_show (self,
+                           PRINT ("%s%s", limit != NULL ? limit : current, describe_start (rule)));
+  if (limit != NULL && g_str_equal (rule->id, "rapid-review"))
+    safeguard_own_form_show (self, "Check that the steps above still fit.");
+  if (limit != NULL)
+    write_limit (self, rule->id, limit);
+}
+
+void
+safeguard_own_form_add_reviews (SafeguardOwnForm *self)
+{
+  g_autoptr (GArray) rules = safeguard_layers_collect (self->before, "timescales", NULL);
+
+  self->subject = "Rapid reviews";
+  add_review_step (self, safeguard_own_find_rule (rules, "notify-panel"));
+  for (guint i = 0; i < rules->len; i++)
+    {
+      const SafeguardRule *rule = &g_array_index (rules, SafeguardRule, i);
+
+      if (g_strcmp0 (safeguard_node_say (rule->node, "stage"), "rapid-review") == 0
+          && !g_str_equal (rule->id, "rapid-review"))
+        add_review_step (self, rule);
+    }
+  add_review_step (self, safeguard_own_find_rule (rules, "rapid-review"));
+}
+
+/* --- escalation */
+
+typedef struct
+{
+  const char *id;
+  const char *key; /* what the keys of its questions start with */
+  const char *title;
+  GArray *stages;
+  const GArray *timescales;
+  GString *rewritten; /* all the stages in the short form */
+  GString *limits;    /* only the changed timescales */
+  gboolean must_rewrite;
+} Process;
+
+static guint
+count_stages_with (const Process *process, const char *timescale)
+{
+  guint n = 0;
+
+  for (guint i = 0; i < process->stages->len; i++)
+    {
+      g_autofree const char **clocks = safeguard_node_as_texts (
+          safeguard_node_get (g_array_index (process->stages, SafeguardRule, i).node, "clocks"),
+          NULL);
+
+      n += clocks != NULL && g_strv_contains (clocks, timescale);
+    }
+
+  return n;
+}
+
+/* The timescale that limits @stage and no other; or NULL. */
+static const SafeguardRule *
+find_timescale (const Process *process, const SafeguardRule *stage)
+{
+  g_autofree const char **clocks
+      = safeguard_node_as_texts (safeguard_node_get (stage->node, "clocks"), NULL);
+
+  for (guint i = 0; clocks != NULL && clocks[i] != NULL; i++)
+    {
+      const SafeguardRule *rule = safeguard_own_find_rule (process->timescales, clocks[i]);
+      const char *limit = rule != NULL ? safeguard_node_say (rule->node, "limit") : NULL;
+      const char *starts = rule != NULL ? safeguard_node_say (rule->node, "starts") : NULL;
+
+      if (limit != NULL && !g_str_equal (limit, "none") && g_strcmp0 (starts, "at-risk") != 0
+          && count_stages_with (process, rule->id) == 1)
+        return rule;
+    }
+
+  return NULL;
+}
+
+/* An overlay cannot name a timescale that a short form made, or that the model made for an area's
+ * own stage. */
+static gboolean
+can_name (const SafeguardRule *timescale)
+{
+  if (!safeguard_own_is_model (timescale->pack))
+    return !safeguard_pack_is_overlay (timescale->pack);
+
+  return safeguard_node_get (
+             safeguard_pack_find (safeguard_bundled_model_get (SAFEGUARD_MODEL_YEAR), "timescales"),
+             timescale->id)
+         != NULL;
+}
+
+static void
+add_stage (SafeguardOwnForm *self, Process *process, guint number)
+{
+  const SafeguardRule *stage = number <= process->stages->len
+                                   ? &g_array_index (process->stages, SafeguardRule, number - 1)
+                                   : NULL;
+  const SafeguardRule *timescale = stage != NULL ? find_timescale (process, stage) : NULL;
+  const char *id = PRINT ("%s-stage-%u", process->key, number);
+  const char *label = PRINT ("Stage %u", number);
+  const char *current_name = stage != NULL ? safeguard_node_say (stage->node, "name") : label;
+  const char *current_limit
+      = timescale != NULL ? safeguard_node_say (timescale->node, "limit") : NO_LIMIT;
+  gboolean is_from_start
+      = number > 1 && timescale != NULL
+        && g_strcmp0 (safeguard_node_say (timescale->node, "starts"), "raised") == 0;
+
+  safeguard_own_form_add_row (self, id, label,
+                              timescale != NULL ? timescale->pack
+                              : stage != NULL   ? stage->pack
+                                                : NULL);
+
+  const char *name = ASK (PRINT ("%s-name", id), "Who is responsible at this stage?",
+                          "For example, team managers.", current_name, safeguard_reply_read_text,
+                          .remedy = "Give each stage a different name, with at least one letter.",
+                          .hides_reason = TRUE);
+  const char *limit = ASK (PRINT ("%s-limit", id), "Time allowed",
+                           "For example, 3 working days, 24 hours or no limit.", current_limit,
+                           read_stage_limit, .remedy = "Give a different timescale.");
+  const char *in_words = limit != NULL ? limit : current_limit;
+
+  if (is_from_start && !g_str_equal (in_words, NO_LIMIT))
+    in_words = PRINT ("%s from the start", in_words);
+  process->must_rewrite
+      |= name != NULL
+         || (limit != NULL
+             && (timescale == NULL || !can_name (timescale) || g_str_equal (limit, NO_LIMIT)));
+  name = name != NULL ? name : current_name;
+  safeguard_own_form_show (self, name);
+  safeguard_own_form_show (self, safeguard_own_form_capitalise (self, in_words));
+  g_string_append_printf (process->rewritten, "\n      - %s: %s", QUOTE (name), in_words);
+  if (limit != NULL && timescale != NULL)
+    g_string_append_printf (process->limits, "  %s: %s\n", timescale->id, limit);
+}
+
+/* A new limit alone leaves the stages as they are, so stored disagreements still name them. */
+static void
+add_process (SafeguardOwnForm *self, Process process)
+{
+  g_autoptr (GArray) stages = process.stages = safeguard_layers_collect (
+      self->before, PRINT ("escalation.ladders.%s.stages", process.id), NULL);
+  g_autoptr (GString) rewritten = process.rewritten = g_string_new (NULL);
+  g_autoptr (GString) limits = process.limits = g_string_new (NULL);
+  const char *key = PRINT ("%s-stages", process.key);
+  const char *current = PRINT ("%u", stages->len);
+
+  self->subject = process.title;
+  safeguard_own_form_add_row (self, key, "Number of stages",
+                              stages->len > 0 ? g_array_index (stages, SafeguardRule, 0).pack
+                                              : NULL);
+  process.must_rewrite = ASK (key, "How many stages are there?",
+                              "Check who is responsible at each stage afterwards.", current,
+                              safeguard_own_read_length, .remedy = "Check the names of the stages.")
+                         != NULL;
+
+  guint n = process.must_rewrite ? (guint)safeguard_own_form_find (self, key, NULL)->number
+                                 : stages->len;
+
+  safeguard_own_form_show (self, PRINT ("%u", n));
+  for (guint number = 1; number <= n; number++)
+    add_stage (self, &process, number);
+  if (process.must_rewrite)
+    safeguard_own_form_write (self, SAFEGUARD_OWN_LADDERS,
+                              PRINT ("    %s:%s", process.id, rewritten->str));
+  else
+    g_string_append (self->parts[SAFEGUARD_OWN_TIMESCALES], limits->str);
+}
+
+void
+safeguard_own_form_add_escalation (SafeguardOwnForm *self)
+{
+  g_autoptr (GArray) timescales = safeguard_layers_collect (self->before, "timescales", NULL);
+
+  add_process (self, (Process){"between-practitioners", "practitioners",
+                               "Disagreements about a child", .timescales = timescales});
+  add_process (self, (Process){"between-partners", "partners",
+                               "Disagreements between the safeguarding partners",
+                               .timescales = timescales});
+}

@@ -1,0 +1,161 @@
+# SPDX-License-Identifier: LGPL-2.1-or-later
+"""The request `policy-adopt` lists an area's rules, and writes the overlay that changes them."""
+import json
+import unittest
+
+import yaml
+
+from command import CommandTest
+
+ADOPTION = {'area': 'Rutland', 'adopted-by': 'the executive', 'first-day': '1 April 2026'}
+AWKWARD = '</script><!-- "a" \'b\' {{x}} $& - c: [d, #e] \\n 😀'
+HAND_WRITTEN = '''safeguard-pack: 1
+id: rutland-arrangements
+overlays: rutland
+in-force: {from: 2026-04-01}
+adopts: {model: 2026, by: the board}
+timescales: {agency-returns: 8 working days}
+'''
+
+
+def rows(answer):
+    return {row['id']: row for subject in answer['subjects'] for row in subject['rows']}
+
+
+def problems(answer):
+    return [one['key'] for row in rows(answer).values() for one in row['questions'] if one['problem']]
+
+
+class OwnRulesTest(CommandTest):
+    def ask(self, request, *packs):
+        options = [word for n, text in enumerate(packs) for word in ('--packs', self.file(f'{n}.yaml', text))]
+        line = json.dumps({'safeguard-request': 1, 'today': '2026-12-01', **request})
+        return json.loads(self.text('serve', *options, given=line.encode()))
+
+    def adopt(self, changes):
+        return self.ask({'verb': 'policy-adopt', 'answers': {**ADOPTION, **changes}})
+
+    def show(self, area, *packs):
+        return self.ask({'verb': 'policy-show', 'policy': area, 'on': '2026-12-01', 'model': True}, *packs)
+
+    def limits(self, *packs):
+        return {one['id']: one['limit'] for one in self.show('rutland', *packs)['timescales']}
+
+    def test_the_adoption_comes_first(self):
+        answer = self.ask({'verb': 'policy-adopt'})
+        self.assertEqual(problems(answer), ['area', 'adopted-by', 'first-day'])
+        self.assertEqual([answer['area'], answer['pack']], [None, None])
+        self.assertEqual(problems(self.adopt({'first-day': '14 December 2023'})), ['first-day'])
+        self.assertEqual(self.adopt({'first-day': 'today'})['answers']['first-day'], '1 Dec 2026')
+
+    def test_only_differences_are_written(self):
+        answer = self.adopt({'level-2-name': 'Early help', 'practitioners-stage-2-limit': '3', 'by-day': ' '})
+        self.assertEqual(list(answer['answers']), list(ADOPTION))
+        self.assertEqual(list(yaml.safe_load(answer['pack'])),
+                         ['safeguard-pack', 'id', 'overlays', 'title', 'in-force', 'adopts', 'x-answers'])
+
+    def test_each_rule_says_where_it_is_from(self):
+        listed = rows(self.adopt({'area': 'Kent', 'notice': '6'}))
+        keys = ('level-1', 'group-executive', 'limit-rapid-review', 'notice')
+        self.assertEqual([listed[key]['origin'] for key in keys], ['local', 'model', 'national', 'changed'])
+        self.assertEqual(listed['level-1']['lines'], ['Universal Support'])
+        self.assertEqual(listed['vote-notify-serious-incident']['questions'], [])
+
+    def test_changes_apply_with_or_without_the_rest_of_the_model(self):
+        for scope, unchanged in (('model', '5 working days'), ('changes', '5 working days, suggested')):
+            with self.subTest(scope):
+                pack = self.adopt({'adopts': scope, 'practitioners-stage-2-limit': '4', 'limit-rapid-review': '14',
+                                   'vote-approve-budget': 'majority'})['pack']
+                limits = self.limits(pack)
+                self.assertEqual([limits[key] for key in ('model-stage-2', 'rapid-review', 'model-stage-3')],
+                                 ['4 working days', '14 working days', unchanged])
+                vote = self.ask({'verb': 'vote', 'policy': 'rutland', 'model': True, 'input': {
+                    'at': '2026-12-01T10:00', 'decision': 'approve-budget',
+                    'votes': {'local-authority': 'yes', 'health': 'yes', 'police': 'no'}}}, pack)
+                self.assertEqual(vote['result']['outcome'], 'carried')
+
+    def test_levels_are_renamed_or_replaced(self):
+        for area, changes, names in (
+                ('rutland', {'level-2-name': 'Extra'}, ['Universal', 'Extra', 'Child in need', 'Child protection']),
+                ('kent', {'level-1-name': 'Everyone'},
+                 ['Everyone'] + [one['name'] for one in self.show('kent')['levels'][1:]]),
+                ('kent', {'levels': '3', 'level-3-name': 'Social care'}, ['Level 1', 'Level 2', 'Social care'])):
+            with self.subTest(area=area, changes=changes):
+                pack = self.adopt({'area': area, **changes})['pack']
+                self.assertEqual([level['name'] for level in self.show(area, pack)['levels']], names)
+
+    def test_stages_that_other_rules_mention_can_be_replaced(self):
+        for changes, kind in (
+                ({'area': 'Islington', 'practitioners-stage-2-name': 'Directors'}, 'between-practitioners'),
+                ({'area': 'Stockport', 'expired-edition': 'adopt', 'partners-stage-2-name': 'Directors'},
+                 'between-partners')):
+            with self.subTest(changes):
+                shown = self.show(changes['area'], self.adopt(changes)['pack'])
+                self.assertEqual([one['stages'][1]['name'] for one in shown['ladders'] if one['kind'] == kind],
+                                 ['Directors'])
+
+    def test_a_wrong_answer_is_reported_and_left_out(self):
+        shares = {'local-authority-share': '50%', 'health-share': '30%'}
+        for changes, key in (
+                ({'limit-rapid-review': '16'}, 'limit-rapid-review'),
+                ({'limit-notify-panel': '2 weeks'}, 'limit-notify-panel'),
+                ({'limit-agency-returns': '16'}, 'limit-agency-returns'),
+                ({'limit-agency-returns': '5 days'}, 'limit-agency-returns'),
+                ({'group-executive-name': 'the Board', 'group-executive-quorum': 'lots'}, 'group-executive-quorum'),
+                ({'group-executive-quorum': 'half of the members'}, 'group-executive-quorum'),
+                ({'level-1-name': 'Early help'}, 'level-1-name'),
+                ({'by-day-hours': '9 to 5'}, 'by-day'),
+                ({'at-night': '01632'}, 'at-night'),
+                (shares, 'police-share'),
+                ({**shares, 'police-share': '30%'}, 'local-authority-share')):
+            with self.subTest(changes):
+                answer = self.adopt({**changes, 'notice': '6'})
+                written = yaml.safe_load(answer['pack'])
+                self.assertEqual(problems(answer), [key])
+                self.assertEqual(written['funding'], {'notice': {'months': 6}})
+                self.assertFalse({'contacts', 'thresholds', 'governance', 'timescales'} & set(written))
+
+    def test_the_later_of_two_conflicting_answers_is_rejected(self):
+        both = [('level-1-name', 'Help'), ('level-3-name', 'Help')]
+        for order in (both, both[::-1]):
+            self.assertEqual(problems(self.adopt(dict(order))), [order[1][0]])
+
+    def test_text_stays_text(self):
+        answer = self.adopt({'adopted-by': AWKWARD, 'level-2-name': AWKWARD, 'group-executive-name': AWKWARD,
+                             'practitioners-stage-2-name': 'one\ntwo: 3', 'new-group-1-name': AWKWARD})
+        self.assertEqual(problems(answer), [])
+        shown = self.show('rutland', answer['pack'])
+        self.assertEqual(shown['levels'][1]['name'], AWKWARD)
+        self.assertEqual([body['name'] for body in shown['bodies']].count(AWKWARD), 2)
+        self.assertEqual(shown['ladders'][0]['stages'][1]['name'], 'one two: 3')
+        self.assertIn(AWKWARD, answer['says'])
+
+    def test_a_saved_overlay_gives_its_answers_unless_it_was_edited(self):
+        first = self.adopt({'limit-agency-returns': '8', 'by-day': '01632 960001'})
+        saved = '\ufeff# Agreed in April\r\n' + first['pack'].replace('\n', '\r\n')
+        again = self.ask({'verb': 'policy-adopt', 'input-text': saved, 'today': '2027-06-01'})
+        self.assertEqual([again[key] for key in ('uses_file', 'answers', 'pack')],
+                         [False, first['answers'], first['pack']])
+        edited = self.ask({'verb': 'policy-adopt', 'input-text': saved.replace('8 working days', '7 working days')})
+        self.assertEqual([edited['uses_file'], edited['pack']], [True, None])
+        self.assertEqual(rows(edited)['limit-agency-returns']['questions'][0]['current'], '7 working days')
+
+    def test_changes_go_on_top_of_a_hand_written_file(self):
+        answer = self.ask({'verb': 'policy-adopt', 'input-text': HAND_WRITTEN,
+                           'answers': {'practitioners-stage-2-limit': '4'}})
+        limits = self.limits(HAND_WRITTEN, answer['pack'])
+        self.assertEqual([limits['agency-returns'], limits['model-stage-2']], ['8 working days', '4 working days'])
+
+    def test_a_file_with_an_error_is_not_used(self):
+        for text in ('', 'a: [', HAND_WRITTEN.replace('8 working', '30 working')):
+            answer = self.ask({'verb': 'policy-adopt', 'input-text': text})
+            self.assertEqual([answer['area'], len(answer['problems'])], [None, 1])
+
+    def test_saved_interview_answers_can_be_given_as_text(self):
+        saved = {'safeguard-pack-answers': 1, 'answers': {'area': 'York'}}
+        answer = self.ask({'verb': 'policy-questions', 'input-text': json.dumps(saved)})
+        self.assertEqual(answer['answers'], {'area': 'York'})
+
+
+if __name__ == '__main__':
+    unittest.main()
