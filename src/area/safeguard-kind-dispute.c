@@ -19,6 +19,7 @@
 #define RAISED "raised"
 /* Keeps the description from a converted file that has no events. It is not a step. */
 #define DESCRIBED "described"
+#define IMMEDIATE_RISK_ENDED "immediate-risk-ended"
 #define USUAL_PROCESS "between-practitioners"
 
 /* These fields of "raised" decide the process. Only a converted file has a note. */
@@ -159,6 +160,32 @@ new_dispute (const SafeguardContext *context, SafeguardResult *result, GError **
 
 /* --- fields */
 
+/* Puts first the agencies that most often disagree about a child. Practitioners know the local
+ * authority as children's social care. */
+static void
+put_usual_agencies_first (SafeguardField *field)
+{
+  static const char *const usual[] = {"local-authority", "school", "early-years",      "college",
+                                      "police",          "health", "general-practice", "nhs-trust"};
+  guint n_moved = 0;
+
+  for (guint i = 0; field != NULL && field->choices != NULL && i < G_N_ELEMENTS (usual); i++)
+    {
+      guint place;
+
+      if (!g_ptr_array_find_with_equal_func (field->choices, usual[i], g_str_equal, &place))
+        continue;
+
+      g_autofree char *title = g_ptr_array_steal_index (field->choice_titles, place);
+
+      g_ptr_array_insert (field->choices, (int)n_moved,
+                          g_ptr_array_steal_index (field->choices, place));
+      g_ptr_array_insert (field->choice_titles, (int)n_moved++,
+                          i == 0 ? g_strdup_printf ("children's social care (%s)", title)
+                                 : g_strdup (title));
+    }
+}
+
 static void
 add_head_fields (SafeguardFields *fields, SafeguardEscalation *escalation)
 {
@@ -217,6 +244,8 @@ describe_act (SafeguardDispute *dispute, const SafeguardActRule *act)
   if (act->role == SAFEGUARD_ACT_BEGINS)
     add_head_fields (fields, dispute->escalation);
   add_stage_fields (fields, act);
+  put_usual_agencies_first (safeguard_fields_find (fields, "by"));
+  put_usual_agencies_first (safeguard_fields_find (fields, "parties"));
   if (act->role == SAFEGUARD_ACT_RISK || act->role == SAFEGUARD_ACT_ESCALATES
       || strcmp (act->id, SAFEGUARD_EVENT_AT_RISK) == 0)
     safeguard_fields_add (fields, SAFEGUARD_FIELD_SUGGESTED_BY, "Words that suggest this",
@@ -283,13 +312,43 @@ check (const SafeguardContext *context,
 
 /* --- the result */
 
-/* Danger is provisional if only words suggest it. */
+/* Danger that an event describes in words counts as an immediate risk from that date, until the
+ * record says that it has ended. Adds the words to @texts. */
 static void
-assume_danger (const SafeguardContext *context, SafeguardDisputeRuling *ruling)
+count_described_danger (SafeguardDispute *dispute, SafeguardEvent *event, GPtrArray *texts)
+{
+  static const char *const fields[] = {"about",
+                                       "reason",
+                                       SAFEGUARD_FIELD_CHALLENGE,
+                                       SAFEGUARD_FIELD_WANTED,
+                                       SAFEGUARD_FIELD_RESPONSE,
+                                       SAFEGUARD_FIELD_OUTCOME};
+  const char *type = safeguard_event_get_event_type (event);
+  guint n_before = texts->len;
+
+  /* The reason why a risk has ended often names the danger. */
+  if (strcmp (type, SAFEGUARD_EVENT_IMMEDIATE_RISK) == 0 || strcmp (type, IMMEDIATE_RISK_ENDED) == 0
+      || strcmp (type, SAFEGUARD_EVENT_AT_RISK_ENDED) == 0)
+    return;
+  for (guint i = 0; i < G_N_ELEMENTS (fields); i++)
+    {
+      const char *text = safeguard_event_peek_particular (event, fields[i]);
+
+      if (text != NULL && safeguard_text_describes_danger (text))
+        g_ptr_array_add (texts, (gpointer)text);
+    }
+  /* Every process has this event, and the date has already been accepted. */
+  if (texts->len > n_before)
+    safeguard_record_append_at (SAFEGUARD_RECORD (dispute), SAFEGUARD_EVENT_IMMEDIATE_RISK,
+                                safeguard_event_peek_moment (event), NULL);
+}
+
+/* Danger is provisional if only words suggest it. @texts has those from the events' free text. */
+static void
+assume_danger (const SafeguardContext *context, SafeguardDisputeRuling *ruling, GPtrArray *texts)
 {
   const GPtrArray *events = safeguard_history_get_events (context->history);
   const SafeguardProcedure *procedure = SAFEGUARD_PROCEEDING_RULING (ruling)->procedure;
-  g_autoptr (GPtrArray) texts = g_ptr_array_new ();
 
   for (guint i = 0; i < events->len; i++)
     {
@@ -324,19 +383,23 @@ evaluate (const SafeguardContext *context, SafeguardResult *result, GError **err
     return TRUE;
 
   g_autoptr (SafeguardDispute) dispute = new_dispute (context, result, error);
+  g_autoptr (GPtrArray) texts = g_ptr_array_new ();
 
   if (dispute == NULL)
     return FALSE;
   for (guint i = 0; i < events->len; i++)
     if (!is_description (events->pdata[i]))
-      safeguard_acts_count (result, dispute, events->pdata[i]);
+      {
+        safeguard_acts_count (result, dispute, events->pdata[i]);
+        count_described_danger (dispute, events->pdata[i], texts);
+      }
 
   SafeguardDisputeRuling *ruling
       = safeguard_dispute_ruling_new (dispute->escalation, dispute, context->at);
 
   safeguard_dispute_ruling_find_adoption (ruling, safeguard_area_peek_catalogue (context->area));
   if (SAFEGUARD_PROCEEDING_RULING (ruling)->progress->risk)
-    assume_danger (context, ruling);
+    assume_danger (context, ruling, texts);
   safeguard_result_take_part (result, ruling);
 
   return TRUE;
@@ -368,7 +431,6 @@ summarise (const SafeguardContext *context, SafeguardResult *result, SafeguardSu
   if (safeguard_result_get_dispute (result) != NULL)
     {
       add_turn (result, parts);
-      safeguard_text_danger_add_notice (context, parts);
       return;
     }
   parts->urgency = SAFEGUARD_URGENCY_NEXT;
@@ -392,6 +454,8 @@ add_escalation (SafeguardResult *result,
   const SafeguardStageRule *stage = safeguard_procedure_get_stage (procedure, (guint)to);
   g_autoptr (SafeguardFields) fields = safeguard_acts_describe (procedure, act);
 
+  add_stage_fields (fields, act);
+  put_usual_agencies_first (safeguard_fields_find (fields, "by"));
   if (to != safeguard_progress_find_next_stage (ruling->progress, procedure, &ruling->parties))
     {
       SafeguardField *field = safeguard_fields_find (fields, "to");
@@ -443,7 +507,7 @@ add_steps (const SafeguardContext *context, SafeguardResult *result, GPtrArray *
     safeguard_acts_add_step (result, out, RAISED, NULL);
   /* Danger can outlast the dispute. */
   if (ruling != NULL && ruling->progress->risk)
-    safeguard_acts_add_step (result, out, "immediate-risk-ended", NULL);
+    safeguard_acts_add_step (result, out, IMMEDIATE_RISK_ENDED, NULL);
   if (ruling != NULL && ruling->progress->outcome != NULL)
     return;
   safeguard_acts_add_step (result, out,

@@ -1,11 +1,11 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
-/* Warns about danger that is described in the free text of an incident's or a dispute's events. */
+/* Warns about danger that is described in the free text of an event. */
 #include "safeguard-text-danger-private.h"
 
 #include "safeguard-words-private.h"
 
-static gboolean
-describes_danger (const char *text)
+gboolean
+safeguard_text_describes_danger (const char *text)
 {
   g_autoptr (GPtrArray) taken = safeguard_words_read (text);
 
@@ -32,7 +32,7 @@ find_field (SafeguardEvent *event)
     {
       const char *text = safeguard_event_peek_particular (event, fields[i]);
 
-      if (text != NULL && describes_danger (text))
+      if (text != NULL && safeguard_text_describes_danger (text))
         return fields[i];
     }
 

@@ -217,6 +217,41 @@ test_danger (void)
   g_assert_null (safeguard_summary_get_row (summary, "next"));
 }
 
+static gboolean
+is_danger_on (SafeguardAreaRecord *record, const char *day)
+{
+  g_autoptr (SafeguardResult) result = evaluate (record, day);
+  g_autoptr (SafeguardSummary) summary = safeguard_ruling_get_summary (SAFEGUARD_RULING (result));
+
+  g_assert_cmpint (safeguard_summary_is_provisional (summary), ==,
+                   safeguard_summary_is_danger (summary));
+
+  return safeguard_summary_is_danger (summary);
+}
+
+static void
+test_danger_in_words (void)
+{
+  static const char *const places[][2] = {{"escalated", "challenge"},
+                                          {"escalated", "wanted"},
+                                          {"responded", "response"},
+                                          {"resolved", "outcome"},
+                                          {"acknowledged", "reason"}};
+
+  for (guint i = 0; i < G_N_ELEMENTS (places); i++)
+    {
+      g_autoptr (SafeguardAreaRecord) record = create ("kent");
+      g_autofree char *words = g_strdup_printf ("'%s': <'The baby is home alone'>", places[i][1]);
+
+      add (record, "raised", "2026-12-21", TWO_PARTIES ", 'challenge': <'Attendance has fallen'>");
+      add (record, places[i][0], "2026-12-22", words);
+      add (record, "immediate-risk-ended", "2026-12-24", "'reason': <'The baby is home alone'>");
+      g_assert_false (is_danger_on (record, "2026-12-21"));
+      g_assert_true (is_danger_on (record, "2026-12-23"));
+      g_assert_false (is_danger_on (record, "2026-12-24"));
+    }
+}
+
 static void
 test_text_is_not_in_errors (void)
 {
@@ -300,6 +335,7 @@ main (int argc, char **argv)
   g_test_add_func ("/escalation/overdue", test_overdue);
   g_test_add_func ("/escalation/retraction", test_retraction);
   g_test_add_func ("/escalation/danger", test_danger);
+  g_test_add_func ("/escalation/danger-in-words", test_danger_in_words);
   g_test_add_func ("/escalation/text-is-not-in-errors", test_text_is_not_in_errors);
   g_test_add_func ("/escalation/any-events", test_any_events);
   g_test_add_func ("/escalation/year", test_year);

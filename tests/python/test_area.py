@@ -242,22 +242,17 @@ class Values(unittest.TestCase):
 
 
 class Warnings(unittest.TestCase):
-    def count_notices(self, kind, text):
-        if kind == 'incident':
-            record = make_incident()
-            record.add('information-requested', at='2026-12-21', agencies=['school'])
-            record.add('information-received', at='2026-12-21', by='school', summary=text)
-        else:
-            record = LEEDS.create('dispute', 'd-1')
-            record.add('raised', at='2026-12-21', by='school', parties=['school', 'local-authority'], challenge=text)
+    def count_notices(self, text):
+        record = make_incident()
+        record.add('information-requested', at='2026-12-21', agencies=['school'])
+        record.add('information-received', at='2026-12-21', by='school', summary=text)
         summary = record.evaluate().summary
         self.assertFalse(summary.danger)
         return len(summary.notices)
 
-    def test_danger_in_free_text_gives_a_notice(self):
-        for kind in ('incident', 'dispute'):
-            self.assertEqual(self.count_notices(kind, 'The child is not breathing'),
-                             self.count_notices(kind, 'Attendance has fallen') + 1)
+    def test_danger_in_a_return_gives_a_notice(self):
+        self.assertEqual(self.count_notices('The child is not breathing'),
+                         self.count_notices('Attendance has fallen') + 1)
 
     def test_an_overdue_action_is_not_left_out_for_later_ones(self):
         record = make_incident('2026-12-14')
