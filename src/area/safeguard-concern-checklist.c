@@ -17,6 +17,9 @@ add_advice (SafeguardResult *result, GPtrArray *out)
                               .state = SAFEGUARD_ITEM_STATE_DUE};
   SafeguardUrgency urgency = safeguard_summary_get_urgency (summary);
 
+  /* That summary only repeats the first timescale. */
+  if (safeguard_concern_progress_is_only_steps (result) && urgency != SAFEGUARD_URGENCY_NOW)
+    return;
   if (urgency == SAFEGUARD_URGENCY_NOW || urgency == SAFEGUARD_URGENCY_TODAY)
     g_ptr_array_add (out, safeguard_checklist_item_new (&parts));
 }

@@ -39,6 +39,8 @@ void safeguard_concern_progress_follow (SafeguardResult *result,
                                         SafeguardEvent *const *sources);
 /* Gives @ruling the journey's due dates. Call it before anything reads @ruling. */
 void safeguard_concern_progress_add_clocks (SafeguardResult *result, SafeguardLevelRuling *ruling);
+/* Whether the record has steps such as a referral, but no facts, notes, signs or judgement. */
+gboolean safeguard_concern_progress_is_only_steps (SafeguardResult *result);
 void safeguard_concern_progress_summarise (const SafeguardContext *context,
                                            SafeguardResult *result,
                                            SafeguardSummaryParts *parts);

@@ -16,7 +16,8 @@
 typedef struct
 {
   SafeguardJourneyRuling *journey;
-  gboolean is_discussed; /* a strategy discussion followed everything that is known about harm */
+  gboolean is_discussed;  /* a strategy discussion followed everything that is known about harm */
+  gboolean is_only_steps; /* nothing is recorded about the child, apart from steps in the case */
 } Progress;
 
 static void
@@ -126,6 +127,32 @@ merge_clocks (GPtrArray *own, SafeguardJourneyRuling *journey)
   g_ptr_array_extend (own, added, safeguard_list_copy_object, NULL);
 }
 
+static gboolean
+is_same_round (gconstpointer a, gconstpointer b)
+{
+  return is_same_timescale (a, b)
+         && ((const SafeguardClock *)a)->started.day == ((const SafeguardClock *)b)->started.day;
+}
+
+/* A step that was done stays in the result, so that it shows whether it was on time. */
+static void
+add_met_clocks (GPtrArray *own, SafeguardJourneyRuling *journey)
+{
+  guint n_own = own->len;
+
+  for (guint i = 0; i < journey->owed->len; i++)
+    {
+      SafeguardClock *clock = g_array_index (journey->owed, SafeguardOwed, i).clock;
+      gboolean is_new = clock->state == SAFEGUARD_CLOCK_STATE_MET
+                        || clock->state == SAFEGUARD_CLOCK_STATE_MET_LATE;
+
+      for (guint j = 0; is_new && j < n_own; j++)
+        is_new = !is_same_round (own->pdata[j], clock);
+      if (is_new)
+        g_ptr_array_add (own, g_object_ref (clock));
+    }
+}
+
 /* --- whether the strategy discussion has been held */
 
 static gboolean
@@ -197,6 +224,23 @@ is_discussed (SafeguardResult *result, SafeguardConcern *concern, SafeguardEvent
   return TRUE;
 }
 
+static gboolean
+is_only_steps (SafeguardResult *result, SafeguardConcern *concern)
+{
+  const GPtrArray *events = safeguard_history_get_events (result->context.history);
+
+  for (guint i = 0; i < events->len; i++)
+    {
+      const char *type = safeguard_event_get_event_type (events->pdata[i]);
+
+      if (safeguard_is_case_event (type) || strcmp (type, SAFEGUARD_EVENT_JUDGEMENT) == 0
+          || safeguard_thresholds_is_sign (concern->thresholds, type))
+        return FALSE;
+    }
+
+  return TRUE;
+}
+
 void
 safeguard_concern_progress_follow (SafeguardResult *result,
                                    SafeguardConcern *concern,
@@ -209,7 +253,8 @@ safeguard_concern_progress_follow (SafeguardResult *result,
 
   Progress *progress = g_new (Progress, 1);
 
-  *progress = (Progress){journey, is_discussed (result, concern, sources)};
+  *progress = (Progress){journey, is_discussed (result, concern, sources),
+                         is_only_steps (result, concern)};
   g_object_set_qdata_full (G_OBJECT (result), progress_quark (), progress, progress_free);
 }
 
@@ -218,8 +263,21 @@ safeguard_concern_progress_add_clocks (SafeguardResult *result, SafeguardLevelRu
 {
   const Progress *progress = get_progress (result);
 
-  if (progress != NULL)
-    merge_clocks (safeguard_level_ruling_peek_advice (ruling)->clocks.clocks, progress->journey);
+  if (progress == NULL)
+    return;
+
+  GPtrArray *clocks = safeguard_level_ruling_peek_advice (ruling)->clocks.clocks;
+
+  merge_clocks (clocks, progress->journey);
+  add_met_clocks (clocks, progress->journey);
+}
+
+gboolean
+safeguard_concern_progress_is_only_steps (SafeguardResult *result)
+{
+  const Progress *progress = get_progress (result);
+
+  return progress != NULL && progress->is_only_steps;
 }
 
 /* --- the summary */
@@ -374,6 +432,20 @@ move_on (SafeguardLevelRuling *advice, SafeguardSummary *summary, SafeguardSumma
     parts->action = safeguard_summary_get_action (summary);
 }
 
+/* With no facts, the thresholds can only ask for some. The due dates are the answer. */
+static void
+replace_with (SafeguardSummary *summary, SafeguardSummaryParts *parts)
+{
+  g_ptr_array_set_size (parts->steps, 0);
+  g_ptr_array_set_size (parts->rows, 0);
+  lead_with (summary, parts);
+  parts->action = safeguard_summary_get_action (summary);
+  for (const char *const *notice = safeguard_summary_get_notices (summary); *notice != NULL;
+       notice++)
+    if (!g_ptr_array_find_with_equal_func (parts->notices, *notice, g_str_equal, NULL))
+      safeguard_summary_add_notice (parts, *notice);
+}
+
 void
 safeguard_concern_progress_summarise (const SafeguardContext *context,
                                       SafeguardResult *result,
@@ -390,7 +462,9 @@ safeguard_concern_progress_summarise (const SafeguardContext *context,
   g_autoptr (SafeguardSummary) summary
       = safeguard_ruling_get_summary (SAFEGUARD_RULING (progress->journey));
 
-  if (progress->is_discussed && is_met_by_discussion (advice))
+  if (progress->is_only_steps)
+    replace_with (summary, parts);
+  else if (progress->is_discussed && is_met_by_discussion (advice))
     {
       remove_timescale_names (progress->journey, parts);
       move_on (advice, summary, parts);

@@ -4,8 +4,22 @@
 
 #include <string.h>
 
+#include "safeguard-layers-private.h"
 #include "safeguard-nearest-private.h"
 #include "safeguard-result-private.h"
+
+/* The events for which people most often want due dates. */
+static const struct
+{
+  const char *type, *title;
+} usual[] = {
+    {"referral-received", "Referral received"},
+    {"strategy-discussion", "Strategy discussion held"},
+    {"initial-conference-held", "Initial child protection conference held"},
+    {"became-looked-after", "Child became looked after"},
+    {"authority-aware", "The council became aware of a serious incident"},
+    {"allegation-known", "Allegation made against someone who works with children"},
+};
 
 static gboolean
 check_type (SafeguardThresholds *thresholds, const char *type, GError **error)
@@ -29,6 +43,64 @@ check_type (SafeguardThresholds *thresholds, const char *type, GError **error)
       "judgement, and timescale events such as referral-received");
 }
 
+static guint
+find_usual (const char *type)
+{
+  for (guint i = 0; i < G_N_ELEMENTS (usual); i++)
+    if (strcmp (usual[i].type, type) == 0)
+      return i + 1;
+
+  return 0;
+}
+
+/* (transfer full) */
+static char *
+make_title (SafeguardThresholds *thresholds, const char *type)
+{
+  guint place = find_usual (type);
+  const char *name = safeguard_thresholds_name (thresholds, type);
+
+  if (place > 0)
+    return g_strdup (usual[place - 1].title);
+  if (name != type)
+    return safeguard_summary_make_sentence (name);
+
+  g_autoptr (GHashTable) names
+      = safeguard_layers_collect_texts (thresholds->layers, "event-names", NULL);
+
+  name = g_hash_table_lookup (names, type);
+
+  return name != NULL ? safeguard_summary_make_sentence (name)
+                      : g_strdelimit (safeguard_summary_make_sentence (type), "-", ' ');
+}
+
+/* The packs have timescales for these too, but they are not about a child's case. */
+static gboolean
+belongs_elsewhere (const char *type)
+{
+  static const char *const types[]
+      = {"raised", "at-risk", "arrangements-in-force", "contribution-due", NULL};
+
+  return g_strv_contains (types, type) || g_str_has_prefix (type, "entered-");
+}
+
+static void
+list_started (SafeguardTimescales *timescales, SafeguardFields *fields)
+{
+  if (belongs_elsewhere (fields->type))
+    return;
+  for (guint i = 0; i < safeguard_timescales_get_n (timescales); i++)
+    {
+      const SafeguardTimescaleRule *rule = safeguard_timescales_peek_nth (timescales, i);
+
+      if (rule->before || !g_strv_contains ((const char *const *)rule->start.events, fields->type))
+        continue;
+      if (fields->starts == NULL)
+        fields->starts = g_ptr_array_new_with_free_func (g_free);
+      g_ptr_array_add (fields->starts, g_strdup (rule->id));
+    }
+}
+
 SafeguardFields *
 safeguard_timescale_event_describe (SafeguardThresholds *thresholds,
                                     const char *type,
@@ -37,11 +109,11 @@ safeguard_timescale_event_describe (SafeguardThresholds *thresholds,
   if (!check_type (thresholds, type, error))
     return NULL;
 
-  const char *name = safeguard_thresholds_name (thresholds, type);
-  g_autofree char *title = safeguard_summary_make_sentence (name);
-  SafeguardFields *fields
-      = safeguard_fields_new (type, name == type ? g_strdelimit (title, "-", ' ') : title);
+  g_autofree char *title = make_title (thresholds, type);
+  SafeguardFields *fields = safeguard_fields_new (type, title);
 
+  fields->usual = find_usual (type);
+  list_started (thresholds->timescales, fields);
   safeguard_fields_add (fields, "by", "Who did this?", SAFEGUARD_FIELD_TEXT);
   safeguard_fields_add (fields, "reason", "Reason", SAFEGUARD_FIELD_TEXT);
 

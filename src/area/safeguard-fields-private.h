@@ -42,6 +42,8 @@ typedef struct
   GPtrArray *fields;            /* of SafeguardField. The first is "at" */
   GHashTable *names;            /* from a name or an alias to its field */
   SafeguardError unknown_field; /* the code of the error for any other name */
+  GPtrArray *starts; /* of char *: the timescales that a concern's event starts; or NULL */
+  guint usual;       /* its place among the usual first events, from 1; otherwise 0 */
 } SafeguardFields;
 
 /* A table with the field "at", which a form requires and which defaults to now. Do not change a

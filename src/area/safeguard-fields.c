@@ -45,6 +45,7 @@ clear_fields (gpointer data)
 
   g_free (self->type);
   g_free (self->title);
+  g_clear_pointer (&self->starts, g_ptr_array_unref);
   g_hash_table_unref (self->names);
   g_ptr_array_unref (self->fields);
 }

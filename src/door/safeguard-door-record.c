@@ -343,6 +343,42 @@ safeguard_door_record_add (SafeguardRequest *request, SafeguardJson *builder, GE
   return TRUE;
 }
 
+static int
+compare_starts (gconstpointer a, gconstpointer b)
+{
+  const SafeguardFields *one = *(SafeguardFields *const *)a, *other = *(SafeguardFields *const *)b;
+
+  if (one->usual == other->usual)
+    return strcmp (one->title, other->title);
+
+  return other->usual == 0 || (one->usual != 0 && one->usual < other->usual) ? -1 : 1;
+}
+
+/* Sorts @all, with the usual events first. */
+static void
+write_starts (GPtrArray *all, SafeguardJson *json)
+{
+  g_ptr_array_sort (all, compare_starts);
+  safeguard_json_begin_list (json, "starts");
+  for (guint i = 0; i < all->len; i++)
+    {
+      const SafeguardFields *fields = all->pdata[i];
+
+      if (fields->starts == NULL)
+        continue;
+      safeguard_json_begin_object (json);
+      safeguard_json_add_text (json, "type", fields->type);
+      safeguard_json_add_text (json, "title", fields->title);
+      safeguard_json_add_boolean (json, "usual", fields->usual > 0);
+      safeguard_json_begin_list (json, "timescales");
+      for (guint j = 0; j < fields->starts->len; j++)
+        safeguard_json_put_text (json, fields->starts->pdata[j]);
+      safeguard_json_end_array (json);
+      safeguard_json_end_object (json);
+    }
+  safeguard_json_end_array (json);
+}
+
 static gboolean
 describe_all (Opened *self, SafeguardJson *json, GError **error)
 {
@@ -361,6 +397,7 @@ describe_all (Opened *self, SafeguardJson *json, GError **error)
       safeguard_fields_write_schema (fields, json);
     }
   safeguard_json_end_object (json);
+  write_starts (all, json);
   safeguard_answer_summary_printf (self->request, json, "This record accepts %u types of event.",
                                    all->len);
   safeguard_json_end_object (json);

@@ -285,6 +285,34 @@ test_dispute_at_risk (void)
   g_assert_true (offers (record, "immediate-risk"));
 }
 
+/* A referral on Monday 1 June needs a decision by Tuesday 2 June. */
+static void
+test_steps_without_facts (void)
+{
+  for (int day = 2; day <= 3; day++)
+    {
+      g_autoptr (SafeguardAreaRecord) record = safeguard_area_create (area, "concern", NULL, NULL);
+
+      add (record, "referral-received", 1, NULL);
+
+      g_autoptr (SafeguardSummary) waiting = summarise (record);
+
+      g_assert_nonnull (strstr (safeguard_summary_get_headline (waiting), "referral"));
+      g_assert_null (safeguard_summary_get_row (waiting, "level"));
+      add (record, "referral-decided", day, NULL);
+
+      g_autoptr (SafeguardResult) result = evaluate (record);
+      g_autoptr (GListModel) clocks = safeguard_ruling_get_clocks (SAFEGUARD_RULING (result));
+      g_autoptr (SafeguardClock) decision = g_list_model_get_item (clocks, 1);
+
+      g_assert_cmpuint (g_list_model_get_n_items (clocks), ==, 2);
+      g_assert_cmpstr (safeguard_clock_get_id (decision), ==, "referral-decision");
+      g_assert_cmpint (safeguard_clock_get_state (decision), ==,
+                       day == 2 ? SAFEGUARD_CLOCK_STATE_MET : SAFEGUARD_CLOCK_STATE_MET_LATE);
+      g_assert_null (find_due (safeguard_result_get_due (result), "referral-decision"));
+    }
+}
+
 int
 main (int argc, char **argv)
 {
@@ -297,6 +325,7 @@ main (int argc, char **argv)
   g_test_add_func ("/area/progress/later-harm", test_later_harm);
   g_test_add_func ("/area/progress/still-urgent", test_still_urgent);
   g_test_add_func ("/area/progress/referral-alone", test_referral_alone);
+  g_test_add_func ("/area/progress/steps-without-facts", test_steps_without_facts);
   g_test_add_func ("/area/progress/same-as-journey", test_same_as_journey);
   g_test_add_func ("/area/progress/review-headline", test_review_headline);
   g_test_add_func ("/area/progress/dispute-at-risk", test_dispute_at_risk);
