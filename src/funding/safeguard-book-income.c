@@ -147,10 +147,13 @@ take_given_up (SafeguardBook *self, SafeguardFundAct *act, GError **error)
 
   if (pence > outstanding || pence == 0)
     {
-      safeguard_error_set (error, SAFEGUARD_ERROR_OUT_OF_RANGE, NULL, NULL,
-                           "the amount is %" G_GINT64_FORMAT " pence, but only %" G_GINT64_FORMAT
-                           " pence of the promised contribution is outstanding",
-                           pence, outstanding);
+      g_autofree char *amount = safeguard_pence_to_text (pence);
+      g_autofree char *limit = safeguard_pence_to_text (outstanding);
+
+      safeguard_error_set (
+          error, SAFEGUARD_ERROR_OUT_OF_RANGE, NULL, NULL,
+          "the amount is %s, but only %s of the promised contribution is outstanding", amount,
+          limit);
       return FALSE;
     }
   if (!safeguard_book_move (self, act, "contributions", self->promises,
@@ -177,10 +180,11 @@ take_drawn (SafeguardBook *self, SafeguardFundAct *act, GError **error)
     return safeguard_book_move (self, act, reserve->id, self->bank, income, act->pence, error);
   if (act->pence > kept)
     {
+      g_autofree char *amount = safeguard_pence_to_text (act->pence);
+      g_autofree char *limit = safeguard_pence_to_text (kept);
+
       safeguard_error_set (error, SAFEGUARD_ERROR_OUT_OF_RANGE, NULL, NULL,
-                           "the amount is %" G_GINT64_FORMAT
-                           " pence, but the reserve has only %" G_GINT64_FORMAT " pence",
-                           act->pence, kept);
+                           "the amount is %s, but the reserve has only %s", amount, limit);
       return FALSE;
     }
 

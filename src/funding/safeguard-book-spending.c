@@ -328,10 +328,12 @@ take_release (SafeguardBook *self, SafeguardFundAct *act, GError **error)
     return FALSE;
   if (pence > rest || pence == 0)
     {
+      g_autofree char *amount = safeguard_pence_to_text (pence);
+      g_autofree char *limit = safeguard_pence_to_text (rest);
+
       safeguard_error_set (error, SAFEGUARD_ERROR_OUT_OF_RANGE, NULL, NULL,
-                           "the amount is %" G_GINT64_FORMAT " pence, but only %" G_GINT64_FORMAT
-                           " pence of the commitment is unspent",
-                           pence, rest);
+                           "the amount is %s, but only %s of the commitment is unspent", amount,
+                           limit);
       return FALSE;
     }
   if (!safeguard_book_move (

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "safeguard-ledger-inside-private.h"
 
+#include "safeguard-funding-private.h"
+
 static SafeguardReservation *
 get (SafeguardLedger *self, guint32 number)
 {
@@ -137,10 +139,11 @@ safeguard_ledger_post_reservation (SafeguardLedger *self,
     return FALSE;
   if (pence <= 0 || pence > reservation->pence)
     {
+      g_autofree char *amount = safeguard_pence_to_text (pence);
+      g_autofree char *limit = safeguard_pence_to_text (reservation->pence);
+
       safeguard_error_set (error, SAFEGUARD_ERROR_OUT_OF_RANGE, NULL, NULL,
-                           "the amount is %" G_GINT64_FORMAT
-                           " pence, but it must be from 1 to %" G_GINT64_FORMAT " pence",
-                           pence, reservation->pence);
+                           "the amount is %s, but it must be from £0.01 to %s", amount, limit);
       return FALSE;
     }
   if (!safeguard_ledger_post (self, head, postings, G_N_ELEMENTS (postings), entry, error))
