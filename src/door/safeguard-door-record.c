@@ -8,10 +8,12 @@
 #include "safeguard-attributes-private.h"
 #include "safeguard-concern-form-private.h"
 #include "safeguard-documents-private.h"
+#include "safeguard-door-files-private.h"
 #include "safeguard-event-fields-private.h"
 #include "safeguard-event-types-private.h"
 #include "safeguard-held-records-private.h"
 #include "safeguard-newest-private.h"
+#include "safeguard-outlook-private.h"
 #include "safeguard-random-id-private.h"
 #include "safeguard-result-private.h"
 #include "safeguard-result-table-private.h"
@@ -490,6 +492,27 @@ write_attribute (Opened *self, const char *attribute, gboolean is_whole, Safegua
   return is_found;
 }
 
+/* Only a fund has a statement. */
+static gboolean
+write_statement (SafeguardResult *result,
+                 gboolean with_workbook,
+                 SafeguardJson *json,
+                 GError **error)
+{
+  SafeguardFundRuling *fund = safeguard_result_get_fund (result);
+
+  if (fund == NULL)
+    return TRUE;
+
+  g_autoptr (SafeguardOutlook) outlook = safeguard_outlook_new (fund, NULL);
+
+  safeguard_json_set_name (json, "statement");
+  safeguard_outlook_write_statement (outlook, json);
+
+  return !with_workbook
+         || safeguard_door_add_workbook (safeguard_outlook_make_workbook (outlook, error), json);
+}
+
 gboolean
 safeguard_door_record_evaluate (SafeguardRequest *request, SafeguardJson *builder, GError **error)
 {
@@ -498,6 +521,8 @@ safeguard_door_record_evaluate (SafeguardRequest *request, SafeguardJson *builde
   gboolean is_whole = get_flag (request, "whole");
   gboolean with_checklist = get_flag (request, "with-checklist");
   gboolean with_tables = get_flag (request, "with-tables");
+  gboolean with_workbook = get_flag (request, "with-workbook");
+  gboolean with_statement = get_flag (request, "with-statement") || with_workbook;
   gboolean with_form = get_flag (request, "with-form");
   SafeguardResult *result = open_required (&self, NULL, error) ? evaluate (&self, error) : NULL;
 
@@ -515,6 +540,8 @@ safeguard_door_record_evaluate (SafeguardRequest *request, SafeguardJson *builde
     safeguard_result_write_checklist (result, builder);
   if (with_tables)
     safeguard_result_write_tables (result, builder);
+  if (with_statement && !write_statement (result, with_workbook, builder, error))
+    return FALSE;
   if (with_form)
     safeguard_concern_form_write (result, builder);
 

@@ -6,6 +6,7 @@
 #include "safeguard-ledger-private.h"
 #include "safeguard-node-remedy-private.h"
 #include "safeguard-summary-lines-private.h"
+#include "safeguard-year-rules-private.h"
 #include "safeguard-year-subjects-private.h"
 
 /* A partnership's year through the door. */
@@ -18,7 +19,7 @@ typedef struct
   const char *csv;               /* the name of a table */
   GPtrArray *sheets;             /* of SafeguardYearSubject; empty if none is named */
   GHashTable *pages;             /* the name of a document -> its group */
-  gboolean html, docx, workbook;
+  gboolean html, docx, fund_events, workbook;
   gboolean is_new; /* the empty workbook is wanted, and nothing is read */
 } Asked;
 
@@ -47,6 +48,7 @@ read_asked (Asked *self, const SafeguardNode *root, SafeguardIssueLog *log)
   safeguard_node_as_boolean (safeguard_node_get (root, "html"), log, &self->html);
   safeguard_node_as_boolean (safeguard_node_get (root, "docx"), log, &self->docx);
   safeguard_node_as_boolean (safeguard_node_get (root, "workbook"), log, &self->workbook);
+  safeguard_node_as_boolean (safeguard_node_get (root, "fund-events"), log, &self->fund_events);
   safeguard_node_as_boolean (safeguard_node_get (root, "new"), log, &self->is_new);
 }
 
@@ -179,6 +181,8 @@ write_year (const Asked *asked, SafeguardJson *builder, GError **error)
 {
   safeguard_year_write (&asked->year, builder);
   add_choices (asked->records, builder);
+  if (asked->fund_events)
+    safeguard_year_write_fund_events (&asked->year, builder);
   if (asked->html)
     {
       g_autofree char *page = safeguard_year_write_page (&asked->year);

@@ -167,6 +167,11 @@ void safeguard_outlook_summarise (const SafeguardOutlook *self,
 /* Adds each SafeguardListing that has rows. */
 void safeguard_outlook_add_tables (const SafeguardOutlook *self, GPtrArray *out);
 
+/* Writes the object `statement` of the request record-evaluate. */
+void safeguard_outlook_write_statement (const SafeguardOutlook *self, SafeguardJson *json);
+/* The statement's tables and the budget's tables, with a sheet for each. (transfer full) */
+GBytes *safeguard_outlook_make_workbook (const SafeguardOutlook *self, GError **error);
+
 /* Single tables, which may have no rows. (transfer full) */
 SafeguardListing *safeguard_outlook_list_forecast (const SafeguardOutlook *self);
 SafeguardListing *safeguard_outlook_list_recent (const SafeguardOutlook *self);

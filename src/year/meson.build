@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
 safeguard_sources += files(
   'safeguard-year-area-records.c',
+  'safeguard-year-fund-events.c',
   'safeguard-year-fund.c',
   'safeguard-year-incident-steps.c',
   'safeguard-year-new-workbook.c',

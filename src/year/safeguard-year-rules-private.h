@@ -151,6 +151,8 @@ void safeguard_year_fund_free (SafeguardYearFund *self);
 G_DEFINE_AUTOPTR_CLEANUP_FUNC (SafeguardYearFund, safeguard_year_fund_free)
 /* That of the day if it has entries, or else the year of the records. */
 guint safeguard_year_find_fund_year (const SafeguardYearAsked *asked);
+/* Adds the members `fund_year` and `fund_events`. */
+void safeguard_year_write_fund_events (const SafeguardYearAsked *asked, SafeguardJson *json);
 
 /* The highest score that the area's rules do not send up from @group, which may be NULL, and to
  * whom higher ones go (an interned text); NOT_COUNTED if they say nothing of it. */

@@ -1,0 +1,81 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* The totals in a business unit's files, as the events that would start a fund record. */
+#include "safeguard-year-rules-private.h"
+
+#include <string.h>
+
+#include "safeguard-ledger-private.h"
+
+typedef struct
+{
+  SafeguardJson *json;
+  SafeguardDayNumber day;
+} Events;
+
+static void
+write_event (const Events *self, const char *type, const char *key, const char *name, gint64 pence)
+{
+  if (pence == 0)
+    return;
+  safeguard_json_begin_object (self->json);
+  safeguard_json_add_text (self->json, "type", type);
+  safeguard_json_add_day (self->json, "at", self->day);
+  safeguard_json_add_text (self->json, key, name);
+  safeguard_json_add_integer (self->json, "pence", pence);
+  safeguard_json_end_object (self->json);
+}
+
+/* A record's heading is either income or spending, but a ledger can have "Training" as both. */
+static char *
+name_income (const char *purpose)
+{
+  g_autofree char *lower = g_ascii_strdown (purpose, -1);
+
+  return g_strconcat (purpose, strstr (lower, "income") != NULL ? "" : " (income)", (char *)NULL);
+}
+
+static void
+write_events (const Events *self, const SafeguardYearFund *fund, gint year)
+{
+  g_autofree char *previous = safeguard_financial_year_to_text (year - 1);
+
+  write_event (self, "carried-forward", "year", previous, fund->brought_forward);
+  for (guint i = 0; i < fund->contributions->len; i++)
+    {
+      const SafeguardYearSum *sum = &g_array_index (fund->contributions, SafeguardYearSum, i);
+
+      if (sum->agency != NULL && sum->agency->has_agreed)
+        write_event (self, "pledged", "from", sum->name, sum->agency->agreed);
+      write_event (self, "received", "from", sum->name, sum->pence);
+    }
+  for (guint i = 0; i < fund->income->len; i++)
+    {
+      const SafeguardYearSum *sum = &g_array_index (fund->income, SafeguardYearSum, i);
+      g_autofree char *name = name_income (sum->name);
+
+      write_event (self, "received", "heading", name, sum->pence);
+    }
+  for (guint i = 0; i < fund->spending->len; i++)
+    {
+      const SafeguardYearSum *sum = &g_array_index (fund->spending, SafeguardYearSum, i);
+
+      write_event (self, "spent", "heading", sum->name, sum->pence);
+    }
+}
+
+void
+safeguard_year_write_fund_events (const SafeguardYearAsked *asked, SafeguardJson *json)
+{
+  guint found = safeguard_year_find_fund_year (asked);
+  /* The files may have no date at all. */
+  gint year = found != 0 ? (gint)found : safeguard_day_number_get_financial_year (asked->on);
+  g_autofree char *text = safeguard_financial_year_to_text (year);
+  g_autoptr (SafeguardYearFund) fund = safeguard_year_fund_new (asked->records, found, asked->on);
+  const Events events = {json, MIN (asked->on, safeguard_financial_year_end (year))};
+
+  safeguard_json_add_text (json, "fund_year", text);
+  safeguard_json_begin_list (json, "fund_events");
+  if (!fund->is_too_large)
+    write_events (&events, fund, year);
+  safeguard_json_end_array (json);
+}
