@@ -8,8 +8,9 @@ struct _SafeguardDiaryEntry
 {
   GObject parent_instance;
 
-  char *record;     /* a GRefString: the entries of a record share it */
-  const char *area; /* whose rules it rests on; interned */
+  char *record;            /* a GRefString: the entries of a record share it */
+  const char *area;        /* whose rules it rests on; interned */
+  SafeguardLayers *layers; /* those rules, for the names of events */
   SafeguardClock *clock;
   SafeguardDue due;
   /* The first instant at which it is too late: what entries are ordered by. G_MAXINT64: no day. */
@@ -28,6 +29,9 @@ SafeguardDiaryEntry *safeguard_diary_entry_new (char *record, SafeguardClock *cl
  * it was met, fell away or is paused. NULL if there was none. (transfer full) */
 SafeguardDiaryEntry *
 safeguard_diary_entry_new_earlier (char *record, SafeguardClock *clock, guint place);
+void safeguard_diary_entry_set_rules (SafeguardDiaryEntry *self,
+                                      const char *area,
+                                      SafeguardLayers *layers);
 /* From one due day of a clock that comes round again to the next, if each is met on its due day;
  * FALSE if there is none. */
 gboolean safeguard_diary_entry_find_next_due (const SafeguardDiaryEntry *self, SafeguardDue *due);

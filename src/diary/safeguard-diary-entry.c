@@ -22,6 +22,7 @@ safeguard_diary_entry_finalize (GObject *object)
   SafeguardDiaryEntry *self = SAFEGUARD_DIARY_ENTRY (object);
 
   g_clear_pointer (&self->record, g_ref_string_release);
+  g_clear_pointer (&self->layers, safeguard_layers_unref);
   g_clear_object (&self->clock);
   g_free (self->due_text);
 
@@ -175,6 +176,15 @@ safeguard_diary_entry_new_earlier (char *record, SafeguardClock *clock, guint pl
   return entry;
 }
 
+void
+safeguard_diary_entry_set_rules (SafeguardDiaryEntry *self,
+                                 const char *area,
+                                 SafeguardLayers *layers)
+{
+  self->area = area;
+  self->layers = safeguard_layers_ref (layers);
+}
+
 gboolean
 safeguard_diary_entry_find_next_due (const SafeguardDiaryEntry *self, SafeguardDue *due)
 {
@@ -188,7 +198,7 @@ safeguard_diary_entry_new_round (SafeguardDiaryEntry *self, guint round, const S
     return g_object_ref (self);
 
   SafeguardDiaryEntry *entry = entry_new (self->record, self->clock, self->place, due);
-  entry->area = self->area;
+  safeguard_diary_entry_set_rules (entry, self->area, self->layers);
   entry->round = self->round + round;
   entry->until = self->until;
 

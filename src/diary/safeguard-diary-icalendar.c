@@ -3,6 +3,8 @@
 
 #include "safeguard-clock-holiday-end-private.h"
 #include "safeguard-icalendar-private.h"
+#include "safeguard-journey-steps-private.h"
+#include "safeguard-limit-screen-private.h"
 #include "safeguard-list-private.h"
 
 static void
@@ -120,15 +122,42 @@ append_sources (GString *text, const SafeguardDiaryEntry *entry)
     }
 }
 
+static void
+append_start (GString *text, const SafeguardDiaryEntry *entry)
+{
+  const SafeguardStart *start = &entry->clock->rule->start;
+  SafeguardLimitScreen names = {.layers = entry->layers, .name_event = safeguard_step_name_event};
+  const SafeguardTimescaleRule *other
+      = start->kind == SAFEGUARD_START_DUE_OF
+            ? safeguard_timescales_find (entry->clock->circumstances->set, start->due_of, NULL)
+            : NULL;
+
+  if (other != NULL)
+    g_string_append_printf (text, "Counted from the due date of: %s\n", other->name);
+  if (start->events[0] == NULL)
+    return;
+  g_string_append_printf (text, "Counted from%s: ",
+                          start->kind == SAFEGUARD_START_LATER_OF     ? " the later of"
+                          : start->kind == SAFEGUARD_START_EARLIER_OF ? " the earlier of"
+                                                                      : "");
+  for (char **event = start->events; *event != NULL; event++)
+    {
+      g_autofree char *name = safeguard_limit_screen_name_event (&names, *event);
+
+      g_string_append_printf (text, "%s%s", name, event[1] != NULL ? "; " : "\n");
+    }
+}
+
 static char *
 make_description (const SafeguardDiaryEntry *entry)
 {
   const SafeguardTimescaleRule *rule = entry->clock->rule;
-  const char *holder = safeguard_clock_get_holder (entry->clock);
+  const char *holder = safeguard_clock_get_holder_name (entry->clock);
   g_autofree char *started = safeguard_moment_to_text (&entry->clock->started);
   GString *text = g_string_new (NULL);
 
-  g_string_append_printf (text, "Timescale: %s, from %s\n", rule->limit_text, rule->starts_text);
+  g_string_append_printf (text, "Timescale: %s\n", rule->limit_text);
+  append_start (text, entry);
   if (holder != NULL && rule->kind != SAFEGUARD_TIMESCALE_KIND_EXPIRY)
     g_string_append_printf (text, "Responsible: %s\n", holder);
   g_string_append_printf (text, "Started: %s\n", started);

@@ -13,7 +13,7 @@ redate_entry (SafeguardDiaryEntry *entry, SafeguardCalendar *calendar, GError **
       = clock != NULL ? safeguard_diary_entry_new (entry->record, clock, entry->place) : NULL;
 
   if (moved != NULL)
-    moved->area = entry->area;
+    safeguard_diary_entry_set_rules (moved, entry->area, entry->layers);
 
   return moved;
 }

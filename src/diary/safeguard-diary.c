@@ -221,7 +221,7 @@ set_area (GPtrArray *entries, SafeguardRuling *ruling)
   const char *area = g_intern_string (asked != NULL ? asked : safeguard_ruling_get_area (ruling));
 
   for (guint i = 0; i < entries->len; i++)
-    ((SafeguardDiaryEntry *)g_ptr_array_index (entries, i))->area = area;
+    safeguard_diary_entry_set_rules (entries->pdata[i], area, ruling->layers);
 }
 
 /* What a ruling has for the diary: the open entries, and those that are settled. */

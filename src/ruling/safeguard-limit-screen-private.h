@@ -28,6 +28,8 @@ gboolean safeguard_limit_is_now (SafeguardClock *clock);
 /* The last day on which it is in time, also of hours that began on a day without a time; 0: no day
  * is set. */
 SafeguardDayNumber safeguard_limit_find_day (const SafeguardClock *clock);
+/* What people call @event. It needs only the layers and name_event. (transfer full) */
+char *safeguard_limit_screen_name_event (const SafeguardLimitScreen *self, const char *event);
 /* How soon somebody has to act on what @clock has. */
 SafeguardUrgency safeguard_limit_screen_rate (const SafeguardLimitScreen *self,
                                               SafeguardClock *clock);

@@ -272,9 +272,8 @@ make_short (const char *headline, const char *act, const char *by, gboolean late
   return safeguard_phrase_fill ("summary-in-short", "by", first, "act", act, (char *)NULL);
 }
 
-/* What people call it; (transfer full) */
-static char *
-name_event (const SafeguardLimitScreen *self, const char *event)
+char *
+safeguard_limit_screen_name_event (const SafeguardLimitScreen *self, const char *event)
 {
   g_autoptr (GHashTable) names = safeguard_layers_collect_texts (self->layers, "event-names", NULL);
   const char *step = self->name_event != NULL ? self->name_event (event) : NULL;
@@ -291,7 +290,7 @@ name_start (const SafeguardLimitScreen *self, const SafeguardClock *clock)
   GString *text;
 
   if (clock->dates.at_latest && rule->latest_starts != NULL)
-    return name_event (self, rule->latest_starts);
+    return safeguard_limit_screen_name_event (self, rule->latest_starts);
   if (rule->start.events[0] == NULL)
     return g_strdelimit (g_strdup (rule->name), "-", ' ');
   text = g_string_new (NULL);
@@ -299,7 +298,7 @@ name_start (const SafeguardLimitScreen *self, const SafeguardClock *clock)
        rule->start.events[i] != NULL && (i == 0 || rule->start.kind == SAFEGUARD_START_LATER_OF);
        i++)
     {
-      g_autofree char *name = name_event (self, rule->start.events[i]);
+      g_autofree char *name = safeguard_limit_screen_name_event (self, rule->start.events[i]);
 
       g_string_append_printf (text, "%s%s", i > 0 ? " and " : "", name);
     }

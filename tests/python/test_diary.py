@@ -196,7 +196,7 @@ class Calendar(DiaryCase):
 
     def test_the_reason(self):
         description = str(self.event_of('meeting')['DESCRIPTION'])
-        self.assertIn('Timescale: 3 working days, from called\nResponsible: local-authority\n'
+        self.assertIn('Timescale: 3 working days\nCounted from: called\nResponsible: the local authority\n'
                       'Started: Thu 15 Sep 2022\nDue: Wed 21 Sep 2022\n', description)
         self.assertIn('\nMon 19 Sep 2022  bank holiday: State Funeral of Queen Elizabeth II, '
                       'first published Fri 9 Sep 2022 18:51\n', description)
