@@ -56,6 +56,7 @@ safeguard_sources += files(
   'safeguard-note-review.c',
   'safeguard-random-id.c',
   'safeguard-rapid-review-checklist.c',
+  'safeguard-rapid-review-clocks.c',
   'safeguard-rapid-review-events.c',
   'safeguard-rapid-review-summary.c',
   'safeguard-rapid-review.c',

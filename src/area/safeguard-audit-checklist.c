@@ -26,6 +26,7 @@ add_item (GPtrArray *out,
 
   parts.id = id;
   parts.act = safeguard_audit_event_types[act];
+  parts.subject_field = safeguard_audit_get_agency_field (act);
   parts.done = safeguard_audit_get_day (event);
   if (event != NULL)
     parts.state = SAFEGUARD_ITEM_STATE_DONE;

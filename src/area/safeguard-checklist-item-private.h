@@ -19,6 +19,7 @@ typedef struct
   SafeguardDayNumber done;
   const char *act;
   const char *subject;
+  const char *subject_field; /* the field of @act that takes @subject; a static string */
 } SafeguardItemParts;
 
 /* Copies the strings. An item with a suggested date is made due instead of overdue. */

@@ -323,6 +323,11 @@ safeguard_checklist_item_write (gpointer item, SafeguardJson *json)
   safeguard_json_add_day (json, "done", parts->done);
   safeguard_json_add_text (json, "act", parts->act);
   safeguard_json_add_text (json, "subject", parts->subject);
+  safeguard_json_set_name (json, "fields");
+  safeguard_json_begin_object (json);
+  if (parts->subject != NULL && parts->subject_field != NULL)
+    safeguard_json_add_text (json, parts->subject_field, parts->subject);
+  safeguard_json_end_object (json);
   safeguard_json_end_object (json);
 }
 

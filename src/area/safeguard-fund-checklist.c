@@ -58,6 +58,7 @@ add_item (const Section *self, SafeguardFundType type, int contributor, Safeguar
   parts.section = self->section;
   parts.act = safeguard_fund_type_text (type);
   parts.subject = who != NULL ? who->id : NULL;
+  parts.subject_field = "from";
   if (who != NULL && type != SAFEGUARD_FUND_CONTRIBUTION_REQUESTED)
     parts.who = who->name;
   else if (funding->host != NULL && type != SAFEGUARD_FUND_CONTRIBUTIONS_AGREED)

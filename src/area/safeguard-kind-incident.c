@@ -300,6 +300,7 @@ evaluate (const SafeguardContext *context, SafeguardResult *result, GError **err
       safeguard_local_events_apply (result, position);
       safeguard_result_take_part (result, position);
     }
+  safeguard_rapid_review_add_clocks (result);
   if (rapid != NULL)
     safeguard_rapid_review_add_meeting (rapid);
   for (guint i = 0; i < votes->len; i++)
@@ -353,6 +354,47 @@ use_review_headline (SafeguardReviewRuling *review, SafeguardSummaryParts *parts
   parts->brief = g_strdup (safeguard_summary_get_short (summary));
 }
 
+/* The date of the first event of @type, or 0. */
+static SafeguardDayNumber
+find_first_date (const SafeguardContext *context, const char *type)
+{
+  const GPtrArray *events = safeguard_history_get_events (context->history);
+  SafeguardDayNumber first = 0;
+
+  for (guint i = 0; i < events->len; i++)
+    {
+      SafeguardDayNumber date = safeguard_event_peek_moment (events->pdata[i])->day;
+
+      if (is_type (events->pdata[i], type) && (first == 0 || date < first))
+        first = date;
+    }
+
+  return first;
+}
+
+/* A step that is dated before its timescale started does not meet it, which looks like an error. */
+static void
+warn_of_impossible_dates (const SafeguardContext *context, SafeguardSummaryParts *parts)
+{
+  static const struct
+  {
+    const char *first, *second, *notice;
+  } pairs[] = {
+      {AWARE, "notification-sent",
+       "The notification is dated before the council became aware. Check both dates."},
+      {"notification-sent", "rapid-review-sent",
+       "The rapid review is dated as sent before the notification. Check both dates."},
+  };
+
+  for (guint i = 0; i < G_N_ELEMENTS (pairs); i++)
+    {
+      SafeguardDayNumber second = find_first_date (context, pairs[i].second);
+
+      if (second != 0 && second < find_first_date (context, pairs[i].first))
+        safeguard_summary_add_notice (parts, pairs[i].notice);
+    }
+}
+
 static void
 summarise (const SafeguardContext *context, SafeguardResult *result, SafeguardSummaryParts *parts)
 {
@@ -369,6 +411,7 @@ summarise (const SafeguardContext *context, SafeguardResult *result, SafeguardSu
     safeguard_review_ruling_summarise_local (review, parts);
   if (safeguard_rapid_review_is_used (context))
     safeguard_rapid_review_summarise (result, parts);
+  warn_of_impossible_dates (context, parts);
   safeguard_text_danger_add_notice (context, parts);
   if (safeguard_history_get_events (context->history)->len == 0)
     safeguard_summary_add_notice (

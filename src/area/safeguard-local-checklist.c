@@ -209,6 +209,7 @@ add_action (const SafeguardPlanAction *action,
       parts.name = name;
       parts.section = ACTIONS;
       parts.subject = action->reference;
+      parts.subject_field = "action";
       parts.state = find_action_state (action, SAFEGUARD_PLAN_COMPLETED + i, &parts, today);
       g_ptr_array_add (out, safeguard_checklist_item_new (&parts));
     }

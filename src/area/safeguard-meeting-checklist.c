@@ -68,7 +68,8 @@ add_sign_off (SafeguardVoteRuling *ruling, SafeguardEvent *event, GPtrArray *out
          .who = safeguard_actors_name (vote->governance->actors, vote->rule->sign_off),
          .done = find_sign_off (vote),
          .act = safeguard_meeting_event_types[SAFEGUARD_MEETING_SIGNED_OFF],
-         .subject = safeguard_event_get_id (event)};
+         .subject = safeguard_event_get_id (event),
+         .subject_field = "vote"};
 
   parts.state = parts.done != 0 ? SAFEGUARD_ITEM_STATE_DONE : find_unsigned_state (ruling);
   g_ptr_array_add (out, safeguard_checklist_item_new (&parts));

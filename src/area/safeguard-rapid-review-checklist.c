@@ -4,12 +4,14 @@
 
 #include <string.h>
 
+#include "safeguard-acts-private.h"
 #include "safeguard-checklist-item-private.h"
 #include "safeguard-clock-private.h"
 #include "safeguard-meeting-private.h"
 #include "safeguard-review-returns-private.h"
 
 #define QUORATE_MEETING "quorate-meeting"
+#define PARTNERS_DECISION "partners-decision"
 
 typedef struct
 {
@@ -51,6 +53,19 @@ describe_return (const SafeguardRapidReview *review,
     parts->state = phase;
   else if (parts->done == 0 && phase == SAFEGUARD_ITEM_STATE_NOT_NEEDED)
     parts->state = phase;
+}
+
+SafeguardItemState
+safeguard_rapid_review_get_return_state (const SafeguardRapidReview *self,
+                                         SafeguardItemState phase,
+                                         const SafeguardAgency *agency)
+{
+  SafeguardItemParts parts = {0};
+
+  describe_return (self, safeguard_result_find_part (self->result, SAFEGUARD_TYPE_REVIEW_RULING),
+                   phase, agency, &parts);
+
+  return parts.state;
 }
 
 static const char *
@@ -174,7 +189,8 @@ add_returns (const Section *self)
                                   self->section,
                                   .who = agency->name,
                                   .act = SAFEGUARD_EVENT_INFORMATION_RECEIVED,
-                                  .subject = agency->said};
+                                  .subject = agency->said,
+                                  .subject_field = "by"};
 
       describe_return (review, self->ruling, self->phase, agency, &parts);
       g_ptr_array_add (self->items, safeguard_checklist_item_new (&parts));
@@ -220,6 +236,32 @@ add_panel (const Section *self)
             "", has_met, safeguard_rapid_review_is_decided (review));
 }
 
+/* A recommendation starts no timescale, so the decision that does must not be forgotten. */
+static void
+add_decision (const Section *self)
+{
+  const SafeguardRapidReview *review = self->review;
+  const SafeguardRecommendation *recommended
+      = review->recommendation != NULL ? safeguard_event_get_recommendation (review->recommendation)
+                                       : NULL;
+  const SafeguardActRule *act
+      = recommended != NULL ? safeguard_acts_find (self->ruling->procedure, recommended->decision)
+                            : NULL;
+
+  if (act == NULL || safeguard_rapid_review_is_decided (review)
+      || self->phase == SAFEGUARD_ITEM_STATE_NOT_NEEDED || self->ruling->progress->outcome != NULL)
+    return;
+
+  SafeguardItemParts parts = {PARTNERS_DECISION,
+                              act->name,
+                              self->section,
+                              SAFEGUARD_ITEM_STATE_DUE,
+                              .who = "the safeguarding partners",
+                              .act = act->id};
+
+  g_ptr_array_add (self->items, safeguard_checklist_item_new (&parts));
+}
+
 static void
 add_sign_offs (const Section *self)
 {
@@ -237,7 +279,8 @@ add_sign_offs (const Section *self)
           self,
           (SafeguardItemParts){id, name, .who = who,
                                .done = get_day (g_hash_table_lookup (review->sign_offs, *partner)),
-                               .act = SAFEGUARD_EVENT_PARTNER_SIGNED_OFF, .subject = *partner},
+                               .act = SAFEGUARD_EVENT_PARTNER_SIGNED_OFF, .subject = *partner,
+                               .subject_field = "by"},
           "rapid-review-sign-off", safeguard_rapid_review_has_met (review),
           safeguard_rapid_review_find (review, SAFEGUARD_EVENT_RAPID_REVIEW_SIGNED_OFF) != NULL);
     }
@@ -333,6 +376,7 @@ add_procedure (SafeguardRapidReview *review,
     }
   add_returns (&self);
   add_panel (&self);
+  add_decision (&self);
   add_sign_offs (&self);
   g_ptr_array_sort (own, compare_items);
   g_ptr_array_extend (out, own, NULL, NULL);
@@ -358,13 +402,22 @@ add_actions (const SafeguardRapidReview *review, gboolean is_closed, GPtrArray *
                                   .due = action->due,
                                   .done = get_day (action->done),
                                   .act = SAFEGUARD_EVENT_IMMEDIATE_ACTION_DONE,
-                                  .subject = action->id};
+                                  .subject = action->id,
+                                  .subject_field = "action"};
 
       parts.state = action->done == NULL && action->agreed == NULL && is_over
                         ? SAFEGUARD_ITEM_STATE_NOT_RECORDED
                         : safeguard_item_parts_find_state (&parts, review->result->context.at.day);
       g_ptr_array_add (out, safeguard_checklist_item_new (&parts));
     }
+}
+
+/* Each return and action has a fuller item than the one made from its clock. */
+static gboolean
+is_agreed_date (const char *id)
+{
+  return strcmp (id, SAFEGUARD_CLOCK_AGENCY_RETURN) == 0
+         || strcmp (id, SAFEGUARD_CLOCK_IMMEDIATE_ACTION) == 0;
 }
 
 void
@@ -381,7 +434,10 @@ safeguard_rapid_review_add_checklist (SafeguardResult *result, GPtrArray *out)
   g_autofree gpointer *earlier = g_ptr_array_steal (out, &n);
 
   for (gsize i = 0; i < n; i++)
-    g_ptr_array_add (items, earlier[i]);
+    if (is_agreed_date (safeguard_checklist_item_peek_parts (earlier[i])->id))
+      g_object_unref (earlier[i]);
+    else
+      g_ptr_array_add (items, earlier[i]);
   add_actions (review, ruling != NULL && ruling->progress->outcome != NULL, out);
   if (stage != SAFEGUARD_NO_STAGE)
     add_procedure (review, ruling, (guint)stage, items, out);

@@ -16,6 +16,9 @@
 #define SAFEGUARD_EVENT_PARTNER_SIGNED_OFF "partner-signed-off"
 #define SAFEGUARD_EVENT_RAPID_REVIEW_SIGNED_OFF "rapid-review-signed-off"
 
+#define SAFEGUARD_CLOCK_AGENCY_RETURN "agency-return"
+#define SAFEGUARD_CLOCK_IMMEDIATE_ACTION "immediate-action"
+
 #define SAFEGUARD_RAPID_REVIEW_PANEL "rapid-review-panel"
 
 /* What the panel can recommend. */
@@ -132,6 +135,12 @@ GPtrArray *safeguard_rapid_review_list_actions (const SafeguardRapidReview *self
 /* The state of a step of the rapid review that has no event: later, due, not recorded or not
  * needed. */
 SafeguardItemState safeguard_rapid_review_get_phase (const SafeguardRapidReview *self);
+/* The state of @agency's return, in a rapid review whose phase is @phase. */
+SafeguardItemState safeguard_rapid_review_get_return_state (const SafeguardRapidReview *self,
+                                                            SafeguardItemState phase,
+                                                            const SafeguardAgency *agency);
+/* For evaluate(), after the review is a part of the result: gives it the dates that people set. */
+void safeguard_rapid_review_add_clocks (SafeguardResult *result);
 /* Whether the panel has met. */
 gboolean safeguard_rapid_review_has_met (const SafeguardRapidReview *self);
 /* Whether the partners have recorded what kind of review follows, if any. */

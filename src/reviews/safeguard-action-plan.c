@@ -2,6 +2,7 @@
 /* Works out the status of each action from the events. */
 #include "safeguard-action-plan-private.h"
 
+#include "safeguard-agreed-date-private.h"
 #include "safeguard-clock-private.h"
 
 #define LEARNING_AND_ACTIONS "learning-and-actions"
@@ -284,74 +285,22 @@ safeguard_action_plan_apply (SafeguardActionPlan *self, SafeguardEvent *event, G
 
 /* --- due dates */
 
-static void
-replace_text (char **place, const char *text)
-{
-  g_free (*place);
-  *place = g_strdup (text);
-}
-
-static void
-replace_texts (char ***place, const char *const *texts)
-{
-  g_strfreev (*place);
-  *place = g_strdupv ((char **)texts);
-}
-
-/* The partnership set the date itself, so no pack has this timescale. (transfer full) */
-static SafeguardTimescaleRule *
-make_rule (const SafeguardPlanAction *action)
-{
-  g_autoptr (SafeguardTimescaleRule) blank = safeguard_timescale_rule_blank ();
-  SafeguardTimescaleRule *rule = safeguard_timescale_rule_dup (blank);
-
-  replace_text (&rule->id, SAFEGUARD_ACTION_TIMESCALE);
-  replace_text (&rule->starts_text, SAFEGUARD_PLAN_EVENT_AGREED);
-  g_free (rule->name);
-  rule->name = g_strconcat ("Action ", action->reference, NULL);
-  rule->kind = SAFEGUARD_TIMESCALE_KIND_DUTY;
-  rule->stated = rule->limit = (SafeguardLimit){SAFEGUARD_UNIT_DAY, action->due};
-  rule->verified = TRUE;
-  rule->start.kind = SAFEGUARD_START_EVENT;
-  replace_texts (&rule->start.events, (const char *[]){SAFEGUARD_PLAN_EVENT_AGREED, NULL});
-  replace_texts (&rule->met_by, (const char *[]){SAFEGUARD_PLAN_EVENT_COMPLETED, NULL});
-  safeguard_timescale_rule_retell (rule);
-
-  return rule;
-}
-
-static void
-append_day (SafeguardRecord *chronology, const char *type, SafeguardDayNumber day)
-{
-  SafeguardMoment moment = safeguard_moment_from_day (day);
-
-  if (day != 0)
-    safeguard_record_append_at (chronology, type, &moment, NULL);
-}
-
 static SafeguardClock *
 start_clock (SafeguardActionPlan *self, const SafeguardPlanAction *action, gint64 at)
 {
-  g_autoptr (SafeguardRecord) chronology = SAFEGUARD_RECORD (safeguard_chronology_new ());
-  g_autoptr (SafeguardTimescaleRule) rule = make_rule (action);
+  g_autofree char *name = g_strconcat ("Action ", action->reference, NULL);
+  SafeguardAgreedDate date
+      = {.id = SAFEGUARD_ACTION_TIMESCALE,
+         .name = name,
+         .starts = SAFEGUARD_PLAN_EVENT_AGREED,
+         .met_by = SAFEGUARD_PLAN_EVENT_COMPLETED,
+         .owner = action->owner,
+         .agreed = action->agreed,
+         .due = action->due,
+         .done = action->completed,
+         .has_lapsed = action->status != SAFEGUARD_PLAN_OPEN && action->completed == 0};
 
-  /* An action can be finished before the meeting that formally agrees it. */
-  append_day (chronology, SAFEGUARD_PLAN_EVENT_AGREED,
-              action->completed != 0 ? MIN (action->agreed, action->completed) : action->agreed);
-  append_day (chronology, SAFEGUARD_PLAN_EVENT_COMPLETED, action->completed);
-
-  g_autoptr (SafeguardCircumstances) circumstances = safeguard_circumstances_new (
-      safeguard_procedure_peek_timescales (self->procedure), chronology, NULL, NULL, at);
-  SafeguardClock *clock = action->status != SAFEGUARD_PLAN_OPEN && action->completed == 0
-                              ? safeguard_clock_new_not_applicable (circumstances, rule)
-                              : safeguard_clock_new (circumstances, rule, rule, NULL);
-
-  if (clock == NULL)
-    clock = safeguard_clock_new_unreckoned (circumstances, rule, rule);
-  safeguard_clock_give_holder (clock, action->owner);
-  clock->holder_name = g_strdup (action->owner);
-
-  return clock;
+  return safeguard_agreed_date_start_clock (&date, self->procedure, at);
 }
 
 void

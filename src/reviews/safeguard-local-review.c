@@ -192,6 +192,19 @@ move_milestones (SafeguardReviewRuling *self)
     }
 }
 
+/* The model has one step for the appointment and the terms of reference. This names what is left.
+ */
+static void
+rename_commissioning (SafeguardReviewRuling *self)
+{
+  const GPtrArray *clocks = SAFEGUARD_PROCEEDING_RULING (self)->clocks.clocks;
+
+  for (guint i = 0; i < clocks->len; i++)
+    if (g_str_equal (safeguard_clock_get_id (clocks->pdata[i]), "review-commissioned"))
+      safeguard_clock_give_name (clocks->pdata[i],
+                                 "Agree the terms of reference with the reviewer");
+}
+
 /* --- the end of the review */
 
 gboolean
@@ -254,6 +267,8 @@ safeguard_review_ruling_take_local (SafeguardReviewRuling *self, SafeguardLocalR
   safeguard_action_plan_start_clocks (local->plan, &SAFEGUARD_RULING (self)->at);
   if (local->planned != 0)
     move_milestones (self);
+  if (local->appointed != 0)
+    rename_commissioning (self);
   if (local->plan->actions->len > 0)
     settle_outcome (self);
 }

@@ -29,6 +29,7 @@ safeguard_review_ruling_finalize (GObject *object)
 {
   g_clear_object (&SAFEGUARD_REVIEW_RULING (object)->view);
   g_clear_pointer (&SAFEGUARD_REVIEW_RULING (object)->local, safeguard_local_review_free);
+  g_clear_pointer (&SAFEGUARD_REVIEW_RULING (object)->agreed_clocks, g_ptr_array_unref);
 
   G_OBJECT_CLASS (safeguard_review_ruling_parent_class)->finalize (object);
 }
@@ -82,8 +83,11 @@ static void
 safeguard_review_ruling_add_clocks (SafeguardRuling *ruling, GPtrArray *out)
 {
   const SafeguardLocalReview *local = SAFEGUARD_REVIEW_RULING (ruling)->local;
+  GPtrArray *agreed = SAFEGUARD_REVIEW_RULING (ruling)->agreed_clocks;
 
   SAFEGUARD_RULING_CLASS (safeguard_review_ruling_parent_class)->add_clocks (ruling, out);
+  if (agreed != NULL)
+    g_ptr_array_extend (out, agreed, safeguard_list_copy_object, NULL);
   if (local != NULL)
     g_ptr_array_extend (out, local->plan->clocks, safeguard_list_copy_object, NULL);
 }

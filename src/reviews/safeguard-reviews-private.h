@@ -121,6 +121,8 @@ struct _SafeguardReviewRuling
 
   /* NULL if the record has none of its events. */
   SafeguardLocalReview *local;
+  /* The dates that people set for returns and immediate actions, or NULL. */
+  GPtrArray *agreed_clocks;
 };
 
 struct _SafeguardReviewRulingClass

@@ -342,6 +342,36 @@ test_every_answer (void)
     }
 }
 
+static guint
+count_steps_with (SafeguardAreaRecord *record, const char *day, const char *words)
+{
+  g_autoptr (SafeguardSummary) summary = summarise (record, day);
+  GListModel *steps = safeguard_summary_get_steps (summary);
+  guint n = 0;
+
+  for (guint i = 0; i < g_list_model_get_n_items (steps); i++)
+    {
+      g_autoptr (SafeguardSummaryStep) step = g_list_model_get_item (steps, i);
+
+      n += strstr (safeguard_summary_step_get_act (step), words) != NULL;
+    }
+
+  return n;
+}
+
+static void
+test_appointed_once (void)
+{
+  g_autoptr (SafeguardAreaRecord) record = start ("local-review-decided");
+
+  add (record, "reviewer-appointed", "2026-12-07", NULL);
+  g_assert_cmpuint (count_steps_with (record, "2026-12-04", "Appoint"), ==, 1);
+  g_assert_cmpuint (count_steps_with (record, "2026-12-07", "Appoint"), ==, 0);
+  g_assert_cmpuint (count_steps_with (record, "2026-12-07", "terms of reference"), ==, 1);
+  add (record, "publication-planned", "2026-12-08", "'date': <'2027-05-21'>");
+  g_assert_cmpuint (count_steps_with (record, "2026-12-08", "Appoint"), ==, 0);
+}
+
 static void
 test_new_reviewer (void)
 {
@@ -700,6 +730,7 @@ main (int argc, char **argv)
   g_test_add_func ("/timetable/adopted", test_adopted);
   g_test_add_func ("/reviewer/every-answer", test_every_answer);
   g_test_add_func ("/reviewer/new-reviewer", test_new_reviewer);
+  g_test_add_func ("/reviewer/appointed-once", test_appointed_once);
   g_test_add_func ("/actions/after-rapid-review", test_after_rapid_review);
   g_test_add_func ("/actions/report-not-sent", test_report_not_sent);
   g_test_add_func ("/actions/due-dates", test_due_dates);

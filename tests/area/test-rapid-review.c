@@ -684,6 +684,198 @@ test_bad_stored_events (void)
     }
 }
 
+/* --- dates that people set */
+
+static void
+assert_due (SafeguardAreaRecord *record, const char *day, const char *id, const char *expected)
+{
+  g_autoptr (SafeguardResult) result = evaluate (record, day);
+  g_autoptr (GString) text = g_string_new (NULL);
+  GListModel *due = safeguard_result_get_due (result);
+
+  for (guint i = 0; i < g_list_model_get_n_items (due); i++)
+    {
+      g_autoptr (SafeguardClock) clock = g_list_model_get_item (due, i);
+
+      if (strcmp (safeguard_clock_get_id (clock), id) == 0)
+        g_string_append_printf (text, "%s %s%s;", safeguard_clock_get_name (clock),
+                                safeguard_clock_get_due_text (clock),
+                                safeguard_clock_is_overdue (clock) ? " overdue" : "");
+    }
+  g_assert_cmpstr (text->str, ==, expected);
+  assert_item (record, day, id, "none");
+}
+
+/* The calendar file, with its lines unfolded. */
+static char *
+write_calendar (SafeguardAreaRecord *record, const char *day)
+{
+  g_autoptr (SafeguardResult) result = evaluate (record, day);
+  g_autoptr (SafeguardDiary) diary = safeguard_diary_new ();
+  g_autoptr (GDateTime) stamp = g_date_time_new_utc (2027, 2, 1, 12, 0, 0);
+
+  g_assert_true (safeguard_diary_put (diary, "r-1", SAFEGUARD_RULING (result), NULL));
+
+  g_autofree char *text = safeguard_diary_to_icalendar (diary, NULL, NULL, stamp, NULL);
+  g_auto (GStrv) parts = g_strsplit (text, "\r\n ", -1);
+
+  return g_strjoinv ("", parts);
+}
+
+static void
+test_returns_are_due (void)
+{
+  static const char *const areas[] = {"rutland", "leeds", "salford", "stockport"};
+
+  for (guint i = 0; i < G_N_ELEMENTS (areas); i++)
+    {
+      g_autoptr (SafeguardAreaRecord) record = create_notified (areas[i], "2026-12-14");
+
+      add (record, "information-requested", "2026-12-15",
+           "'agencies': <['police', 'Elm Academy']>, 'due': <'2026-12-21'>");
+      add (record, "information-requested", "2026-12-15", "'agencies': <['GP']>");
+      add (record, "information-received", "2026-12-22", "'by': <'police'>");
+      add (record, "rapid-review-sent", "2027-01-05", NULL);
+      assert_due (record, "2026-12-21", "agency-return",
+                  "Return from the police 2026-12-21;Return from Elm Academy 2026-12-21;");
+      assert_due (record, "2026-12-22", "agency-return",
+                  "Return from Elm Academy 2026-12-21 overdue;");
+      assert_due (record, "2027-01-05", "agency-return", "");
+
+      g_autofree char *calendar = write_calendar (record, "2026-12-22");
+
+      g_assert_nonnull (strstr (calendar, "20261222\r\nSUMMARY:Return from Elm Academy"));
+      g_assert_nonnull (strstr (calendar, "SUMMARY:Done: Return from the police"));
+    }
+}
+
+static void
+test_agreed_actions_are_due (void)
+{
+  g_autoptr (SafeguardAreaRecord) record = create_notified ("rutland", "2026-12-14");
+
+  add (record, "immediate-action-determined", "2026-12-15", "'action': <'Call the aunt'>");
+  add (record, "immediate-action-determined", "2026-12-15",
+       "'action': <'Visit the cousins'>, 'owner': <'social care'>, 'due': <'2026-12-17'>");
+  add (record, "rapid-review-sent", "2026-12-18", NULL);
+  add (record, "immediate-action-done", "2026-12-21", "'action': <'Visit the cousins'>");
+  assert_due (record, "2026-12-17", "immediate-action", "Agreed immediate action 2 2026-12-17;");
+  assert_due (record, "2026-12-18", "immediate-action",
+              "Agreed immediate action 2 2026-12-17 overdue;");
+  assert_due (record, "2026-12-21", "immediate-action", "");
+
+  g_autofree char *calendar = write_calendar (record, "2026-12-16");
+
+  g_assert_nonnull (strstr (calendar, "SUMMARY:Agreed immediate action 2"));
+  g_assert_null (strstr (calendar, "cousins"));
+}
+
+static void
+test_calendar_has_names (void)
+{
+  g_autoptr (SafeguardAreaRecord) record = create ("rutland", "2026-12-14");
+  g_autofree char *first = write_calendar (record, "2026-12-14");
+
+  g_assert_nonnull (strstr (first, "Counted from: the council became aware\\n"
+                                   "Responsible: the local authority\\n"));
+  add (record, "notification-sent", "2026-12-14", NULL);
+  add (record, "local-review-decided", "2026-12-15", NULL);
+
+  g_autofree char *later = write_calendar (record, "2026-12-15");
+
+  g_assert_nonnull (strstr (later, "Counted from the due date of: Publication of a local"));
+  g_assert_false (
+      g_regex_match_simple ("(Counted from[a-z ]*|Responsible): [^\\\\]*[a-z]-[a-z]", later, 0, 0));
+}
+
+static void
+test_impossible_dates (void)
+{
+  static const char *const types[] = {"notification-sent", "rapid-review-sent"};
+
+  for (guint i = 0; i < G_N_ELEMENTS (types); i++)
+    for (guint is_early = 0; is_early <= 1; is_early++)
+      {
+        g_autoptr (SafeguardAreaRecord) record = create ("rutland", "2026-12-14");
+        guint n_warnings = 0;
+
+        if (i == 1)
+          add (record, types[0], "2026-12-14", NULL);
+        add (record, types[i], is_early ? "2026-12-11" : "2026-12-14", NULL);
+
+        g_autoptr (SafeguardSummary) summary = summarise (record, "2026-12-15");
+
+        for (const char *const *text = safeguard_summary_get_notices (summary); *text != NULL;
+             text++)
+          n_warnings += g_str_has_suffix (*text, "Check both dates.");
+        g_assert_cmpuint (n_warnings, ==, is_early);
+      }
+}
+
+static void
+test_decision_follows_recommendation (void)
+{
+  g_autoptr (SafeguardAreaRecord) record = create_notified ("rutland", "2026-12-14");
+
+  add (record, "recommendation-made", "2026-12-22", "'recommendation': <'local-review'>");
+  add (record, "rapid-review-sent", "2026-12-23", NULL);
+  add (record, "learning-review-decided", "2026-12-29", NULL);
+  assert_item (record, "2026-12-21", "partners-decision", "none");
+  assert_item (record, "2026-12-22", "partners-decision", "due");
+  assert_item (record, "2026-12-24", "partners-decision", "due");
+  assert_item (record, "2026-12-29", "partners-decision", "none");
+}
+
+/* Adding an item's act with only its `fields` must complete that item. */
+static void
+test_fields_complete_items (void)
+{
+  g_autoptr (SafeguardAreaRecord) record = create ("rutland", "2026-12-14");
+  g_autoptr (SafeguardCatalogue) catalogue = safeguard_catalogue_new (NULL, NULL);
+  g_autoptr (SafeguardDoor) door = safeguard_door_new (catalogue);
+  guint n_completed = 0;
+
+  add (record, "notification-sent", "2026-12-14", NULL);
+  add (record, "information-requested", "2026-12-15", FOUR);
+  add (record, "recommendation-made", "2026-12-15", "'recommendation': <'local-review'>");
+  add (record, "action-agreed", "2026-12-15",
+       "'action': <'A1'>, 'what': <'Brief staff'>, 'owner': <'health'>, 'due': <'2027-01-29'>");
+
+  g_autofree char *stored = safeguard_area_record_to_json (record);
+  g_autofree char *request = g_strdup_printf (
+      "{\"safeguard-request\": 1, \"verb\": \"record-evaluate\", \"policy\": \"rutland\", "
+      "\"now\": \"2026-12-16T12:00\", \"with-checklist\": true, \"input\": %s}",
+      stored);
+  g_autofree char *text = safeguard_door_answer (door, request);
+  g_autoptr (JsonNode) answer = json_from_string (text, NULL);
+  JsonArray *items = json_object_get_array_member (json_node_get_object (answer), "checklist");
+
+  for (guint i = 0; i < json_array_get_length (items); i++)
+    {
+      JsonObject *item = json_array_get_object_element (items, i);
+      JsonObject *fields = json_object_get_object_member (item, "fields");
+      g_autoptr (GList) names = json_object_get_members (fields);
+
+      g_assert_cmpuint (g_list_length (names), ==, !json_object_get_null_member (item, "subject"));
+      if (names == NULL || strcmp (json_object_get_string_member (item, "state"), "due") != 0)
+        continue;
+
+      g_autofree char *given
+          = g_strdup_printf ("'%s': <'%s'>", (const char *)names->data,
+                             json_object_get_string_member (fields, names->data));
+
+      add (record, json_object_get_string_member (item, "act"), "2026-12-16", given);
+
+      g_autofree char *state
+          = describe_item (record, "2026-12-16", json_object_get_string_member (item, "id"));
+
+      g_assert_true (g_str_has_prefix (state, "done"));
+      n_completed++;
+    }
+  /* 2 immediate actions, 4 returns, 3 sign-offs and the action. */
+  g_assert_cmpuint (n_completed, ==, 10);
+}
+
 int
 main (int argc, char **argv)
 {
@@ -705,6 +897,12 @@ main (int argc, char **argv)
   g_test_add_func ("/rapid-review/earlier-years", test_earlier_years);
   g_test_add_func ("/rapid-review/bad-input", test_bad_input);
   g_test_add_func ("/rapid-review/bad-stored-events", test_bad_stored_events);
+  g_test_add_func ("/rapid-review/returns-are-due", test_returns_are_due);
+  g_test_add_func ("/rapid-review/agreed-actions-are-due", test_agreed_actions_are_due);
+  g_test_add_func ("/rapid-review/calendar-has-names", test_calendar_has_names);
+  g_test_add_func ("/rapid-review/impossible-dates", test_impossible_dates);
+  g_test_add_func ("/rapid-review/fields-complete-items", test_fields_complete_items);
+  g_test_add_func ("/rapid-review/decision", test_decision_follows_recommendation);
 
   return g_test_run ();
 }

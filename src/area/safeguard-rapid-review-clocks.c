@@ -1,0 +1,92 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* The due dates that people set during a rapid review, for a result's `due` and the diary. */
+#include "safeguard-rapid-review-private.h"
+
+#include "safeguard-agreed-date-private.h"
+
+static void
+add_clock (SafeguardReviewRuling *review, const SafeguardAgreedDate *date)
+{
+  if (review->agreed_clocks == NULL)
+    review->agreed_clocks = g_ptr_array_new_with_free_func (g_object_unref);
+  g_ptr_array_add (review->agreed_clocks, safeguard_agreed_date_start_clock (
+                                              date, SAFEGUARD_PROCEEDING_RULING (review)->procedure,
+                                              SAFEGUARD_RULING (review)->at.instant));
+}
+
+/* An agency that was given no date is covered by the timescale for all the returns. */
+static void
+add_returns (const SafeguardRapidReview *self, SafeguardReviewRuling *review)
+{
+  const GPtrArray *agencies = SAFEGUARD_PROCEEDING_RULING (review)->returns->agencies;
+  SafeguardItemState phase = safeguard_rapid_review_get_phase (self);
+
+  for (guint i = 0; i < agencies->len; i++)
+    {
+      const SafeguardAgency *agency = agencies->pdata[i];
+
+      if (agency->due == 0)
+        continue;
+
+      g_autofree char *name = g_strconcat ("Return from ", agency->name, NULL);
+      SafeguardItemState state = safeguard_rapid_review_get_return_state (self, phase, agency);
+
+      add_clock (review, &(SafeguardAgreedDate){.id = SAFEGUARD_CLOCK_AGENCY_RETURN,
+                                                .name = name,
+                                                .starts = SAFEGUARD_EVENT_INFORMATION_REQUESTED,
+                                                .met_by = SAFEGUARD_EVENT_INFORMATION_RECEIVED,
+                                                .owner = agency->name,
+                                                .agreed = agency->asked,
+                                                .due = agency->due,
+                                                .done = agency->received,
+                                                .has_lapsed
+                                                = state == SAFEGUARD_ITEM_STATE_NOT_NEEDED
+                                                  || state == SAFEGUARD_ITEM_STATE_NOT_RECORDED});
+    }
+}
+
+/* The words of an action may name a child, so its clock has a number instead. */
+static void
+add_actions (const SafeguardRapidReview *self, SafeguardReviewRuling *review)
+{
+  g_autoptr (GPtrArray) actions = safeguard_rapid_review_list_actions (self);
+
+  for (guint i = 0, n_agreed = 0; i < actions->len; i++)
+    {
+      const SafeguardImmediateAction *action = actions->pdata[i];
+
+      n_agreed += action->agreed != NULL;
+      if (action->agreed == NULL || action->due == 0)
+        continue;
+
+      g_autofree char *name = g_strdup_printf ("Agreed immediate action %u", n_agreed);
+
+      add_clock (
+          review,
+          &(SafeguardAgreedDate){
+              .id = SAFEGUARD_CLOCK_IMMEDIATE_ACTION,
+              .name = name,
+              .starts = SAFEGUARD_EVENT_ACTION_AGREED,
+              .met_by = SAFEGUARD_EVENT_IMMEDIATE_ACTION_DONE,
+              .owner = action->who,
+              .agreed = safeguard_event_peek_moment (action->agreed)->day,
+              .due = action->due,
+              .done = action->done != NULL ? safeguard_event_peek_moment (action->done)->day : 0});
+    }
+}
+
+void
+safeguard_rapid_review_add_clocks (SafeguardResult *result)
+{
+  SafeguardReviewRuling *review = safeguard_result_get_review (result);
+
+  if (review == NULL
+      || (SAFEGUARD_PROCEEDING_RULING (review)->returns->agencies->len == 0
+          && !safeguard_rapid_review_is_used (&result->context)))
+    return;
+
+  g_autoptr (SafeguardRapidReview) self = safeguard_rapid_review_new (result);
+
+  add_returns (self, review);
+  add_actions (self, review);
+}
