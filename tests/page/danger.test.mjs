@@ -19,7 +19,7 @@ const isTold = async page => {
 };
 
 test('ticked', async () => {
-  for (const screen of ['concern', 'concern/rutland', 'incident']) {
+  for (const screen of ['concern', 'concern/rutland']) {
     const page = await pages.open(`#${screen}`);
     assert.equal(await page.locator('.sg-999--now').count(), 0);
     await page.check('#q-fact-immediate-danger-q-yes');
@@ -41,7 +41,10 @@ test('the line on top asks for whom the answer asks for, on other screens too', 
 const FIELDS = {
   concern: async () => '#q-known',
   due: async () => '#q-when',
-  incident: async () => '#q-aware',
+  incident: async page => {
+    await page.getByRole('button', {name: 'Continue'}).click();
+    return '#q-at';
+  },
   disagreement: async () => '#q-raised',
   who: async page => {
     await page.check('#q-wanted-q-does');

@@ -34,8 +34,9 @@ const SCREENS = {
     await page.locator('#answer').waitFor();
   },
   '#incident': async page => {
-    await page.fill('#q-aware', '31/02/2026');
-    await page.locator('#q-aware').blur();
+    await page.getByRole('button', {name: 'Continue'}).click();
+    await page.fill('#q-at', '31/02/2026');
+    await page.getByRole('button', {name: 'Show what to do'}).click();
     await page.locator('.govuk-error-message').getByText('“31/02/2026” is not a valid date. Enter a date like 24/12/2026.').waitFor();
   },
   '#disagreement/islington': async page => {

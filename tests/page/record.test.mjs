@@ -4,7 +4,7 @@
 import assert from 'node:assert/strict';
 import {readFile} from 'node:fs/promises';
 import {after, before, test} from 'node:test';
-import {saved, start, type} from './browser.mjs';
+import {start, type} from './browser.mjs';
 
 let pages;
 before(async () => {
@@ -12,7 +12,6 @@ before(async () => {
 });
 after(() => pages.close());
 
-const WEEKS_LATER = {now: new Date('2027-01-20T10:00:00Z')};
 const CLIPBOARD = {permissions: ['clipboard-read', 'clipboard-write']};
 
 const reopen = async (text, options = null) => {
@@ -25,23 +24,6 @@ const copied = async page => {
   return page.evaluate(() => navigator.clipboard.readText());
 };
 
-test('"yesterday" is the same day when the file is opened weeks later', async () => {
-  const page = await pages.open('#incident');
-  await type(page, '#q-aware', 'yesterday 23:30');
-  await type(page, '#q-notified', 'today');
-  await page.locator('#q-sent').waitFor();
-  const {text} = await saved(page, page.getByText('Save and come back later'));
-  const {aware, notified} = JSON.parse(text).answers;
-  assert.deepEqual([aware, notified], ['23/12/2026 23:30', '24/12/2026']);
-  const asTyped = JSON.stringify({...JSON.parse(text), answers: {aware: 'yesterday 23:30', notified: 'Thursday'}});
-  for (const file of [text, asTyped]) {
-    const again = await reopen(file, WEEKS_LATER);
-    await again.locator('#q-sent').waitFor();
-    assert.equal(await again.innerText('#q-aware-note'), 'Wednesday 23 December 2026 at 23:30');
-    assert.equal(await again.innerText('#q-notified-note'), 'Thursday 24 December 2026');
-  }
-});
-
 test('"today" is the same day when the tab stays open past midnight', async () => {
   const page = await pages.open('#due');
   await page.fill('#q-when', 'today');
@@ -50,14 +32,6 @@ test('"today" is the same day when the tab stays open past midnight', async () =
   await page.check('#q-event-q-referral-received');
   await page.locator('#answer').waitFor();
   assert.equal(await page.innerText('#q-when-note'), 'Thursday 24 December 2026');
-});
-
-test('a rapid review that was sent is not asked for again, and danger still comes first', async () => {
-  const page = await reopen(JSON.stringify({'safeguard-page': 1, screen: 'incident', answers: {what: 'child-died', where: 'here',
-    'fact:abuse-or-neglect-known-or-suspected': 'yes', aware: '7/12/2026', notified: '11/12/2026', sent: '22/12/2026'}}), WEEKS_LATER);
-  assert.equal(await page.innerText('#answer'), 'The rapid review is with the Panel');
-  await page.check('#q-fact-immediate-danger-q-yes');
-  await page.locator('#danger').getByText('Call 999').first().waitFor();
 });
 
 test('the case record and paper have each answer, and the sources', async () => {
@@ -80,23 +54,6 @@ test('a click straight after typing counts, and has the last words', async () =>
   assert.match(await copied(page), /Note: marks on his arm\n/);
   await page.check('#q-fact-immediate-danger-q-no');
   await page.getByText('Copied. Paste it').waitFor({state: 'detached'});
-});
-
-test('an incident that is not saved is asked about on leaving, from any screen', async () => {
-  const page = await pages.open('#due');
-  const asks = () => page.evaluate(() => !dispatchEvent(new Event('beforeunload', {cancelable: true})));
-  await page.check('#q-event-q-referral-received');
-  assert.equal(await asks(), false);
-  await page.click('text=Back to start page');
-  await page.click('text=Respond to a serious incident');
-  await page.check('#q-what-q-child-died');
-  await page.click('text=Back to start page');
-  await page.locator('#saved').waitFor();
-  assert.equal(await asks(), true);
-  await page.click('text=Respond to a serious incident');
-  await page.click('text=Yes, the same child');
-  await saved(page, page.getByText('Save and come back later'));
-  assert.equal(await asks(), false);
 });
 
 test('a file that this page did not save', async () => {

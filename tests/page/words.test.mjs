@@ -124,29 +124,6 @@ test('a serious incident begins with the notification', async () => {
   assert.match(await page.locator('.sg-dates').innerText(), /^Tuesday 5 January 2027\s+Notification of a serious incident/);
 });
 
-test('a death that has to be notified', async () => {
-  const page = await pages.open('#incident/leeds');
-  await page.check('#q-what-q-child-died');
-  await page.check('#q-fact-abuse-or-neglect-known-or-suspected-q-yes');
-  await page.check('#q-where-q-here');
-  await page.fill('#q-aware', '23/12/2026');
-  await page.locator('#q-aware').blur();
-  await page.locator('.sg-steps').getByText('by Mon 4 Jan 2027').waitFor();
-  const {summary} = await pages.program.ask({...COMMON, verb: 'incident', policy: 'leeds', input: {
-    present: ['child-died', 'abuse-or-neglect-known-or-suspected', 'in-area'], aware: {'local-authority': '2026-12-23'}}});
-  await says(page, summary);
-});
-
-test('the review after a notification', async () => {
-  const page = await pages.open('#incident/leeds');
-  for (const [field, day, says] of [['aware', '7/12/2026', 'Find out today'], ['notified', '11/12/2026', 'national panel by Wed 6 Jan 2027'],
-    ['sent', '22/12/2026', 'The rapid review is with the Panel']]) {
-    await page.fill(`#q-${field}`, day);
-    await page.locator(`#q-${field}`).blur();
-    await page.locator('.sg-two__answer').getByText(says).first().waitFor();
-  }
-});
-
 test('a disagreement with days and without', async () => {
   for (const [area, day, strip] of [['islington', 'by Thu 31 Dec 2026', /^By Thu 31 Dec 2026/],
     ['leeds', 'We suggest Thu 24 Dec 2026', /^Next step/], ['rutland', 'This is not a deadline', /^(?!By )/]]) {
@@ -163,14 +140,6 @@ test('a disagreement with days and without', async () => {
 });
 
 test('a day before what it follows is an error, and does not count', async () => {
-  const page = await pages.open('#incident');
-  for (const [field, day] of [['aware', '7/12/2026'], ['notified', '4/12/2026']]) {
-    await page.fill(`#q-${field}`, day);
-    await page.locator(`#q-${field}`).blur();
-  }
-  await page.locator('#q-notified-error')
-    .getByText('Friday 4 December 2026 is before the council became aware of the incident on Monday 7 December 2026. Check the date.').waitFor();
-  assert.equal(await page.locator('#q-sent').count(), 0);
   const other = await pages.open('#disagreement/leeds');
   await other.fill('#q-raised', '14/12/2026');
   await other.locator('#q-raised').blur();

@@ -11,8 +11,8 @@ import {saveDocument} from '../records/parts.js';
 /** @typedef {{item: ChecklistItem, row: import('../records/types').Table['rows'][number]}} Agency */
 
 export const REQUEST = 'information-requested';
-export const RETURN = 'information-received';
-export const REMINDER = 'reminder-sent';
+const RETURN = 'information-received';
+const REMINDER = 'reminder-sent';
 
 /** @param {ChecklistItem} item */
 export const isReturn = item => item.act === RETURN && item.subject !== null;

@@ -27,9 +27,9 @@ export const canRecord = item => item.act !== null && item.state !== 'done' && i
  * @param {ChecklistItem} item
  * @param {import('./types').StepOptions} [options]
  */
-export function openItem(view, {act, name, fields}, options = {}) {
+export function openItem(view, {act, name, subject, fields}, options = {}) {
   const step = view.evaluation.result.next_steps.find(one => one.act === act);
-  view.openStep(String(act), {title: name, schema: step?.schema, fixed: fields, ...options});
+  view.openStep(String(act), {...subject ? {title: name} : {}, schema: step?.schema, fixed: fields, ...options});
 }
 
 /** @param {ChecklistItem} item @param {string} [words] */
@@ -41,7 +41,7 @@ export const stateTag = ({state}, words = STATES[state]) => element('span', {cla
  */
 export function dateOf({done, due, suggested}) {
   if (done)
-    return element('span', {}, dayInWords(done, 'short'));
+    return element('span', {}, dayInWords(done, 'short'), due && !suggested ? ` (due ${dayInWords(due, 'short')})` : '');
   return due ? element('span', {}, suggested ? 'Suggested date: ' : 'Due ', element('strong', {}, dayInWords(due, 'short'))) : null;
 }
 

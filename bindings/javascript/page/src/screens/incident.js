@@ -1,36 +1,37 @@
 // SPDX-License-Identifier: LGPL-2.1-or-later
 /* eslint-env browser */
 import {answerCard} from '../answer.js';
+import {dayInWords} from '../days.js';
 import {element} from '../elements.js';
-import {agenciesOf, isReturn, openRequest, REQUEST} from '../incident/agencies.js';
-import {AWARE, factsSchema, firstForm, questionsOf} from '../incident/facts.js';
+import {agenciesOf, isReturn} from '../incident/agencies.js';
+import {factsSchema, firstForm, questionsOf} from '../incident/facts.js';
+import {openChecklistItem, stepsOf} from '../incident/steps.js';
 import {upgrade} from '../incident/upgrade.js';
-import {checklistOf, openItem} from '../records/checklist.js';
-import {otherSteps} from '../records/history.js';
+import {checklistOf} from '../records/checklist.js';
 import {documentsOf} from '../records/parts.js';
 
 /** @typedef {import('../records/types').RecordView} RecordView */
 
-const ACTION_DONE = 'immediate-action-done';
-
 /**
- * A record names an immediate action by its id. The checklist has its words.
- * @param {RecordView} view
+ * Returns the schema of an event, with words for the ids that one of its fields can have.
+ * @param {import('../records/types').Schema} schema
+ * @param {string} field
+ * @param {string[][]} choices each id and its words
  * @returns {import('../records/types').Schema}
  */
-function actionDoneSchema({schemas, evaluation}) {
-  const schema = schemas[ACTION_DONE];
-  /** @type {import('../records/types').Choice[]} */
-  const oneOf = evaluation.checklist.filter(item => item.act === ACTION_DONE).map(item => ({enum: [String(item.subject)], title: item.name}));
-  return {...schema, properties: {...schema.properties, action: {...schema.properties.action, description: undefined, oneOf}}};
-}
+const withChoices = (schema, field, choices) => ({...schema, properties: {...schema.properties,
+  [field]: {...schema.properties[field], description: undefined, oneOf: choices.map(([id, title]) => ({enum: [id], title}))}}});
 
-/** @param {RecordView} view @param {import('../records/types').ChecklistItem} item */
-function open(view, item) {
-  if (item.act === REQUEST)
-    openRequest(view);
-  else // Every due date counts from the date of awareness, so it is never filled in for the user.
-    openItem(view, item, item.act === AWARE ? {values: {at: ''}} : {});
+/** @param {RecordView} view */
+function schemas(view) {
+  const [done, reviewed] = ['immediate-action-done', 'note-reviewed'];
+  const actions = view.evaluation.checklist.filter(item => item.act === done).map(item => [String(item.subject), item.name]);
+  const notes = view.events.filter(event => event.type === 'note').map(note => [note.id, dayInWords(note.at, 'short')]);
+  return {
+    facts: factsSchema(view),
+    [done]: withChoices(view.schemas[done], 'action', actions),
+    [reviewed]: withChoices(view.schemas[reviewed], 'note', notes),
+  };
 }
 
 /** @type {import('../records/types').RecordScreen} */
@@ -43,17 +44,17 @@ export const incident = {
   intro: ['Use this when a child has died or been seriously harmed. It shows who to notify and by when, and tracks the review.'],
   areaLabel: 'Which council’s area do you work in?',
   upgrade,
-  schemas: view => ({facts: factsSchema(view), [ACTION_DONE]: actionDoneSchema(view)}),
+  schemas,
   first: firstForm,
   sections(view) {
     const {evaluation, tools} = view;
     return {
       answer: element('div', {}, answerCard(evaluation.summary, evaluation, tools.old()), questionsOf(view)),
       beside: [
-        checklistOf(view, {items: evaluation.checklist.filter(item => !isReturn(item)), open: item => open(view, item)}),
+        checklistOf(view, {items: evaluation.checklist.filter(item => !isReturn(item)), open: item => openChecklistItem(view, item)}),
         agenciesOf(view),
         documentsOf({...view, documents: view.documents.filter(info => !info.to)}),
-        otherSteps(view, []),
+        stepsOf(view),
       ],
     };
   },
