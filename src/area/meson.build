@@ -51,6 +51,7 @@ safeguard_sources += files(
   'safeguard-meeting-convert.c',
   'safeguard-meeting-events.c',
   'safeguard-meeting-fields.c',
+  'safeguard-meeting-members.c',
   'safeguard-meeting-result-summary.c',
   'safeguard-meeting-votes.c',
   'safeguard-note-review.c',

@@ -69,4 +69,8 @@ void safeguard_meeting_summarise (const SafeguardContext *context,
 void safeguard_meeting_add_checklist (const SafeguardContext *context,
                                       SafeguardResult *result,
                                       GPtrArray *out);
+/* Adds the member "members": the attendance list of the group that met. */
+void safeguard_meeting_write_members (const SafeguardContext *context,
+                                      SafeguardResult *result,
+                                      SafeguardJson *json);
 gboolean safeguard_meeting_convert (SafeguardAreaRecord *record, const char *text, GError **error);

@@ -45,7 +45,10 @@ evaluate (const SafeguardContext *context, SafeguardResult *result, GError **err
   if (meeting != NULL && !safeguard_meeting_check_size (meeting, error))
     return FALSE;
   if (meeting != NULL)
-    safeguard_result_take_part (result, safeguard_meeting_ruling_new (meeting, meeting->moment));
+    {
+      meeting->is_attendance_unknown = meeting->attendees->len == 0;
+      safeguard_result_take_part (result, safeguard_meeting_ruling_new (meeting, meeting->moment));
+    }
 
   return safeguard_meeting_add_votes (context, meeting, result, error);
 }
@@ -136,5 +139,6 @@ const SafeguardKind safeguard_kind_meeting = {
     .summarise = safeguard_meeting_summarise,
     .add_steps = add_steps,
     .add_checklist = safeguard_meeting_add_checklist,
+    .write_details = safeguard_meeting_write_members,
     .convert = safeguard_meeting_convert,
 };

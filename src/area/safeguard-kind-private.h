@@ -62,6 +62,10 @@ typedef struct
   void (*add_checklist) (const SafeguardContext *context, SafeguardResult *result, GPtrArray *out);
   /* Adds SafeguardListings to @out, which takes them. May be NULL. */
   void (*add_tables) (const SafeguardContext *context, SafeguardResult *result, GPtrArray *out);
+  /* Adds members of its own to the JSON object of @result. May be NULL. */
+  void (*write_details) (const SafeguardContext *context,
+                         SafeguardResult *result,
+                         SafeguardJson *json);
   /* Reads one of the command's older files into @record, with safeguard_area_record_import(). */
   gboolean (*convert) (SafeguardAreaRecord *record, const char *text, GError **error);
   /* The type of event that is normally dated in the future, or NULL. If there is one, evaluate() is

@@ -131,6 +131,37 @@ is_counted_movement (SafeguardMeeting *meeting, SafeguardEvent *event)
          && safeguard_record_has_id (SAFEGUARD_RECORD (meeting), safeguard_event_get_id (event));
 }
 
+/* The ids of the agencies, seats and roles of those who attended. (transfer container) */
+static GHashTable *
+list_represented (const SafeguardMeeting *meeting)
+{
+  GHashTable *ids = g_hash_table_new (g_str_hash, g_str_equal);
+
+  for (guint i = 0; meeting != NULL && i < meeting->attendees->len; i++)
+    {
+      const SafeguardAttendee *attendee = meeting->attendees->pdata[i];
+      const char *own[] = {safeguard_attendee_get_agency (attendee), attendee->role,
+                           attendee->seat != NULL ? attendee->seat->id : NULL};
+
+      for (guint j = 0; j < G_N_ELEMENTS (own); j++)
+        if (own[j] != NULL)
+          g_hash_table_add (ids, (gpointer)own[j]);
+    }
+
+  return ids;
+}
+
+static void
+mark_not_attending (SafeguardVote *vote, GHashTable *represented)
+{
+  for (guint i = 0; i < vote->entries->len; i++)
+    {
+      SafeguardVoterEntry *entry = vote->entries->pdata[i];
+
+      entry->is_not_attending = !g_hash_table_contains (represented, entry->voter);
+    }
+}
+
 gboolean
 safeguard_meeting_add_votes (const SafeguardContext *context,
                              SafeguardMeeting *meeting,
@@ -142,6 +173,7 @@ safeguard_meeting_add_votes (const SafeguardContext *context,
   g_autoptr (GArray) answers = g_array_new (FALSE, FALSE, sizeof (SafeguardQuorate));
   g_autoptr (GPtrArray) votes = g_ptr_array_new_with_free_func (g_object_unref);
   g_autoptr (GHashTable) by_id = g_hash_table_new (g_str_hash, g_str_equal);
+  g_autoptr (GHashTable) represented = list_represented (meeting);
   Timeline timeline = {movements, answers, FALSE};
   gboolean has_attendance
       = safeguard_meeting_events_find (events, SAFEGUARD_MEETING_ATTENDED) != NULL;
@@ -170,6 +202,8 @@ safeguard_meeting_add_votes (const SafeguardContext *context,
         vote->quorate = find_quorum (&timeline, event, n_before);
       if (meeting == NULL)
         continue;
+      if (has_attendance)
+        mark_not_attending (vote, represented);
       vote->is_quorum_suggested = safeguard_meeting_is_suggested (meeting);
       /* A vote that is entered later must not move the due date for notifying. */
       vote->day = MIN (safeguard_event_peek_moment (event)->day, meeting->moment.day);

@@ -182,6 +182,8 @@ write_result (SafeguardRuling *ruling, SafeguardJson *json)
       write_ruling (safeguard_result_find_part (self, parts[i].type), json);
     }
   safeguard_json_add_list (json, "votes", safeguard_result_get_votes (self), write_ruling);
+  if (self->kind->write_details != NULL)
+    self->kind->write_details (&self->context, self, json);
   safeguard_json_end_object (json);
 }
 

@@ -57,8 +57,11 @@ add_attendees (SafeguardComposer *self, const SafeguardMeeting *meeting)
       const char *agency
           = id != NULL ? safeguard_actors_name (meeting->governance->actors, id) : NULL;
       const char *role = attendee->seat != NULL ? attendee->seat->name : attendee->role;
+      /* A form that only ticks the members gives each one's role as the person. */
+      gboolean is_unnamed = role != NULL && g_ascii_strcasecmp (attendee->person, role) == 0;
 
-      safeguard_listing_put_text (table, attendee->person);
+      safeguard_listing_put_text (table, is_unnamed ? safeguard_composer_text (self, "name-prompt")
+                                                    : attendee->person);
       put_name (self, table, agency);
       put_name (self, table, role);
       safeguard_listing_put_text (table,

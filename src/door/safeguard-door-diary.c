@@ -99,6 +99,7 @@ write_entry (const SafeguardRequest *request,
   safeguard_json_add_nick (builder, "kind", SAFEGUARD_TYPE_TIMESCALE_KIND,
                            (int)safeguard_clock_get_kind (clock));
   safeguard_json_add_text (builder, "holder", safeguard_diary_entry_get_holder (entry));
+  safeguard_json_add_text (builder, "holder_name", safeguard_clock_get_holder_name (clock));
   safeguard_json_add_text (builder, "limit", safeguard_diary_entry_get_limit (entry));
   safeguard_json_add_text (builder, "due",
                            has_dates ? safeguard_diary_entry_get_due_text (entry) : NULL);

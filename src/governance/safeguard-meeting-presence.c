@@ -204,7 +204,7 @@ safeguard_roll_list_absent (const SafeguardRoll *self)
   const GPtrArray *seats = self->meeting->governance->seats;
   GPtrArray *absent = g_ptr_array_new ();
 
-  for (guint i = 0; i < seats->len; i++)
+  for (guint i = 0; i < seats->len && !self->meeting->is_attendance_unknown; i++)
     {
       SafeguardSeat *seat = g_ptr_array_index (seats, i);
 

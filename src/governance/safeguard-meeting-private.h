@@ -44,6 +44,7 @@ struct _SafeguardMeeting
   SafeguardIndex *people; /* the last entry of each */
   GPtrArray *items;       /* of SafeguardMeetingItem */
   SafeguardIndex *item_ids;
+  gboolean is_attendance_unknown; /* it has no attendees because none has been entered yet */
 };
 
 struct _SafeguardMeetingClass

@@ -118,6 +118,7 @@ safeguard_meeting_copy_as_known (SafeguardRecord *record, GDateTime *known)
     set_unlisted (copy, self->unlisted->id);
   copy->naming = self->naming;
   copy->moment = self->moment;
+  copy->is_attendance_unknown = self->is_attendance_unknown;
   for (guint i = 0; i < self->attendees->len; i++)
     {
       SafeguardAttendee *attendee

@@ -322,6 +322,11 @@ safeguard_quorum_judge (SafeguardMeeting *meeting,
   g_autoptr (GArray) counted = safeguard_meeting_count (roll, &all);
   safeguard_quorum_judge_counted (meeting->governance, meeting->body, &all, counted, out);
   g_strfreev (all.agencies);
+  if (meeting->is_attendance_unknown && meeting->body->quorum->table != NULL)
+    {
+      out->answer = SAFEGUARD_QUORATE_UNDETERMINED;
+      out->row = SAFEGUARD_NO_ROW;
+    }
 }
 
 void

@@ -53,6 +53,8 @@ safeguard_right_write (const SafeguardAssuranceRules *self,
   g_autofree char *words = safeguard_right_in_words (self, right);
   g_autofree char *holders = safeguard_right_holders_in_words (self, right);
   g_autofree char *terms = safeguard_right_terms_in_words (self, right);
+  g_autofree char *matter
+      = right->matter != NULL ? safeguard_right_matter_in_words (self, right->matter) : NULL;
   static const char *const nobody[] = {NULL};
 
   safeguard_json_add_text (builder, "right", right->id);
@@ -61,6 +63,7 @@ safeguard_right_write (const SafeguardAssuranceRules *self,
   safeguard_json_add_text (builder, "holders", holders);
   safeguard_json_add_text (builder, "act", right->act);
   safeguard_json_add_text (builder, "matter", right->matter);
+  safeguard_json_add_text (builder, "matter_name", matter);
   safeguard_json_add_texts (builder, "who", (const char *const *)right->bodies);
   safeguard_json_add_boolean (builder, "forbidden", right->forbidden);
   safeguard_json_add_text (builder, "gap", right->gap);

@@ -70,6 +70,25 @@ safeguard_vote_ruling_list_voters (SafeguardVoteRuling *self, SafeguardBallot ba
 }
 
 static void
+add_not_attending (SafeguardVoteRuling *self, GPtrArray *out)
+{
+  g_autoptr (GStrvBuilder) builder = g_strv_builder_new ();
+
+  for (guint i = 0; i < self->vote->entries->len; i++)
+    {
+      const SafeguardVoterEntry *entry = g_ptr_array_index (self->vote->entries, i);
+
+      if (entry->is_not_attending && entry->place >= 0 && entry->ballot != 0
+          && entry->ballot != SAFEGUARD_BALLOT_ABSENT)
+        g_strv_builder_add (builder, entry->voter);
+    }
+
+  g_auto (GStrv) ids = g_strv_builder_end (builder);
+
+  add_names (self, "vote-without-attendance", ids, out);
+}
+
+static void
 add_voters (SafeguardVoteRuling *self, GPtrArray *out)
 {
   g_auto (GStrv) pivotal = safeguard_vote_ruling_get_pivotal (self);
@@ -189,6 +208,7 @@ safeguard_vote_ruling_add_findings (SafeguardRuling *ruling, GPtrArray *out)
   add_duty (self, out);
   for (guint i = 0; i < self->vote->entries->len; i++)
     add_entry (self, g_ptr_array_index (self->vote->entries, i), out);
+  add_not_attending (self, out);
   add_sign_off (self, out);
   add_voters (self, out);
 }

@@ -304,6 +304,7 @@ safeguard_vote_ruling_summarise (SafeguardRuling *ruling, SafeguardSummaryParts 
     }
   safeguard_governance_add_notice (ruling, "decision-name-matched", out);
   safeguard_governance_add_notice (ruling, "council-decides-notifying", out);
+  safeguard_governance_add_notice (ruling, "vote-without-attendance", out);
   set_rule (self, out);
   if (is_notifying)
     summarise_notifying (self, timescale, out);

@@ -223,6 +223,110 @@ test_quorum_of_vote (void)
     }
 }
 
+static void
+test_attendance_not_entered (void)
+{
+  static const char *const scripts[]
+      = {OPENED "item item=budget", OPENED TWO "retract:e2; retract:e3"};
+
+  for (guint i = 0; i < G_N_ELEMENTS (scripts); i++)
+    {
+      g_autoptr (SafeguardAreaRecord) record = create ("leeds", NOW, "meeting");
+
+      apply (record, scripts[i]);
+
+      g_autoptr (SafeguardResult) result = evaluate (record);
+
+      g_assert_cmpint (safeguard_meeting_ruling_get_quorate (safeguard_result_get_meeting (result)),
+                       ==, SAFEGUARD_QUORATE_UNDETERMINED);
+      g_assert_false (has_finding (result, "suggested-quorum-not-met"));
+      g_assert_false (has_finding (result, "seats-absent"));
+    }
+}
+
+static void
+test_vote_without_attendance (void)
+{
+  static const struct
+  {
+    const char *script;
+    gboolean is_reported;
+  } cases[] = {
+      {OPENED TWO AGREED, TRUE},
+      {OPENED TWO "vote decision=budget police=abstain", TRUE},
+      {OPENED TWO "vote decision=budget police=absent", FALSE},
+      {OPENED TWO "attended person=p3 role=police-delegate; " AGREED, FALSE},
+      {OPENED TWO "attended person=p3 as=substitute for=police-delegate; " AGREED, FALSE},
+      {OPENED THREE AGREED, FALSE},
+      {OPENED AGREED, FALSE},
+      {AGREED, FALSE},
+  };
+
+  for (guint i = 0; i < G_N_ELEMENTS (cases); i++)
+    {
+      g_autoptr (SafeguardAreaRecord) record = create ("leeds", NOW, "meeting");
+
+      g_test_message ("%s", cases[i].script);
+      apply (record, cases[i].script);
+
+      g_autoptr (SafeguardResult) result = evaluate (record);
+
+      g_assert_cmpint (has_finding (result, "vote-without-attendance"), ==, cases[i].is_reported);
+    }
+}
+
+/* Records that everyone on the attendance list attended, and returns how many had not yet. */
+static guint
+tick_members (SafeguardAreaRecord *record)
+{
+  g_autoptr (SafeguardResult) result = evaluate (record);
+  g_autofree char *text = safeguard_ruling_to_json (SAFEGUARD_RULING (result));
+  g_autoptr (JsonNode) root = json_from_string (text, NULL);
+  JsonArray *members = json_object_get_array_member (
+      json_object_get_object_member (json_node_get_object (root), "result"), "members");
+  guint n = 0;
+
+  for (guint i = 0; i < json_array_get_length (members); i++)
+    {
+      JsonObject *member = json_array_get_object_element (members, i);
+      const char *key = json_object_get_null_member (member, "role") ? "agency" : "role";
+      g_autofree char *line = g_strdup_printf ("attended person=p%u %s=%s", i, key,
+                                               json_object_get_string_member (member, key));
+
+      if (!json_object_get_null_member (member, "event"))
+        continue;
+      apply (record, line);
+      n++;
+    }
+
+  return n;
+}
+
+/* A group is quorate when its whole list attends, even if its document names no members. */
+static void
+test_members (void)
+{
+  static const char *const areas[] = {"leeds", "stockport", "salford", "cheshire-west-and-chester"};
+  static const char *const groups[]
+      = {"executive", "rapid-review-panel", "quality-assurance", "practice-improvement"};
+
+  for (guint i = 0; i < G_N_ELEMENTS (areas); i++)
+    for (guint j = 0; j < G_N_ELEMENTS (groups); j++)
+      {
+        g_autoptr (SafeguardAreaRecord) record = create (areas[i], NOW, "meeting");
+        g_autofree char *opened = g_strconcat ("opened body=", groups[j], (char *)NULL);
+
+        g_test_message ("%s: %s", areas[i], groups[j]);
+        apply (record, opened);
+        g_assert_cmpuint (tick_members (record), >=, 3);
+        g_assert_cmpuint (tick_members (record), ==, 0);
+
+        g_autoptr (SafeguardResult) result = evaluate (record);
+
+        g_assert_true (has_finding (result, "quorate"));
+      }
+}
+
 /* A meeting that is not quorate must not delay a notification. */
 static void
 test_vote_to_notify (void)
@@ -574,6 +678,9 @@ main (int argc, char **argv)
   g_test_init (&argc, &argv, NULL);
   g_test_add_func ("/area/meeting-and-fund/first-programs", test_first_programs);
   g_test_add_func ("/area/meeting/quorum-of-vote", test_quorum_of_vote);
+  g_test_add_func ("/area/meeting/attendance-not-entered", test_attendance_not_entered);
+  g_test_add_func ("/area/meeting/vote-without-attendance", test_vote_without_attendance);
+  g_test_add_func ("/area/meeting/members", test_members);
   g_test_add_func ("/area/meeting/vote-to-notify", test_vote_to_notify);
   g_test_add_func ("/area/meeting/sign-off", test_sign_off);
   g_test_add_func ("/area/meeting/errors", test_meeting_errors);
