@@ -4,8 +4,6 @@
 
 #include "safeguard-meeting-private.h"
 
-static const char *const partners[] = {"local-authority", "health", "police", NULL};
-
 typedef struct
 {
   const SafeguardMeeting *meeting;
@@ -89,7 +87,8 @@ write_agencies (const MemberList *self)
     return;
   safeguard_quorum_facts_of (self->meeting->governance, &all);
   for (guint i = 0; i < all.n_agencies; i++)
-    if ((g_strv_contains (partners, all.agencies[i]) || safeguard_table_uses (quorum->table, i)
+    if ((g_strv_contains (safeguard_meeting_partners, all.agencies[i])
+         || safeguard_table_uses (quorum->table, i)
          || safeguard_table_uses (quorum->table, all.n_agencies + i))
         && !has_voting_seat (self->meeting, all.agencies[i]))
       write_member (self, NULL, all.agencies[i]);

@@ -111,6 +111,16 @@ safeguard_meeting_is_stranger (SafeguardMeeting *self, const SafeguardAttendee *
          && !safeguard_attendee_is_deputy (attendee);
 }
 
+/* The model's quorums ask only that the partners attend, so a partner's own member counts. */
+gboolean
+safeguard_meeting_is_seat_open (const SafeguardMeeting *self, const SafeguardSeat *seat)
+{
+  return seat->class_open
+         && !(seat->standing == SAFEGUARD_STANDING_MEMBER && seat->agency != NULL
+              && g_strv_contains (safeguard_meeting_partners, seat->agency)
+              && safeguard_meeting_is_suggested (self));
+}
+
 /* 002, section 9, names deputies for three seats, who need nothing more; 004, section 3.4, wants
  * the same authority of whoever is sent. A deputy of whom it is on record that the authority is
  * missing does not count. */
@@ -240,13 +250,14 @@ safeguard_meeting_count (const SafeguardRoll *roll, const SafeguardQuorumFacts *
       const SafeguardAttendee *attendee = g_ptr_array_index (self->attendees, i);
       gboolean of_body
           = attendee->seat != NULL && safeguard_seat_is_of (attendee->seat, self->body->id);
-      SafeguardCounted entry = {
-          attendee->person,
-          safeguard_index_find (agencies, safeguard_attendee_get_agency (attendee)),
-          of_body ? safeguard_index_find (seats, attendee->seat->id) : SAFEGUARD_NOWHERE,
-          attendee->nominated,
-          (of_body && attendee->seat->class_open) || safeguard_meeting_is_stranger (self, attendee),
-          attendee};
+      SafeguardCounted entry
+          = {attendee->person,
+             safeguard_index_find (agencies, safeguard_attendee_get_agency (attendee)),
+             of_body ? safeguard_index_find (seats, attendee->seat->id) : SAFEGUARD_NOWHERE,
+             attendee->nominated,
+             (of_body && safeguard_meeting_is_seat_open (self, attendee->seat))
+                 || safeguard_meeting_is_stranger (self, attendee),
+             attendee};
 
       if (safeguard_roll_get_standing (roll, attendee) == SAFEGUARD_STANDING_COUNTS)
         g_array_append_val (counted, entry);

@@ -94,6 +94,10 @@ gboolean safeguard_meeting_check_size (SafeguardMeeting *self, GError **error);
 gboolean safeguard_attendee_is_deputy (const SafeguardAttendee *attendee);
 /* Whether it is a substitute, and no document says that anybody but a deputy may be one. */
 gboolean safeguard_meeting_is_stranger (SafeguardMeeting *self, const SafeguardAttendee *attendee);
+/* Whether no rule says if the member in @seat counts towards this meeting's quorum. */
+gboolean safeguard_meeting_is_seat_open (const SafeguardMeeting *self, const SafeguardSeat *seat);
+/* The ids of the three safeguarding partners. Ends in NULL. */
+extern const char *const safeguard_meeting_partners[];
 /* The agency that somebody counts for; NULL if for none. */
 const char *safeguard_attendee_get_agency (const SafeguardAttendee *attendee);
 /* Whether two entries are of one person in two seats or for two agencies. */

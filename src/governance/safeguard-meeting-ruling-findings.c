@@ -77,7 +77,7 @@ add_standing (SafeguardMeetingRuling *self,
   if (standing == SAFEGUARD_STANDING_COUNTS && attendee->as == SAFEGUARD_PRESENCE_SUBSTITUTE)
     add_stand_in (self, attendee, out);
   if (self->answer.seats_open && standing == SAFEGUARD_STANDING_COUNTS && attendee->seat != NULL
-      && attendee->seat->class_open)
+      && safeguard_meeting_is_seat_open (meeting, attendee->seat))
     g_ptr_array_add (out, safeguard_finding_new ("seat-class-open", citations, NULL, "who",
                                                  name_of (meeting, attendee), NULL));
   if (codes[standing] == NULL)

@@ -7,7 +7,7 @@
 /* More people than any quorum needs. */
 #define EVERYONE 1000000
 
-static const char *const partners[] = {"local-authority", "health", "police", NULL};
+const char *const safeguard_meeting_partners[] = {"local-authority", "health", "police", NULL};
 
 gboolean
 safeguard_meeting_is_suggested (const SafeguardMeeting *self)
@@ -154,8 +154,9 @@ say_attendance (SafeguardMeetingRuling *self)
 
   if (self->answer.answer == SAFEGUARD_QUORATE_YES)
     {
-      for (guint i = 0; partners[i] != NULL; i++)
-        if (find_standing (meeting, roll, partners[i]) != SAFEGUARD_STANDING_COUNTS)
+      for (guint i = 0; safeguard_meeting_partners[i] != NULL; i++)
+        if (find_standing (meeting, roll, safeguard_meeting_partners[i])
+            != SAFEGUARD_STANDING_COUNTS)
           return g_string_free (reasons, FALSE);
       g_string_append (reasons, "the council, health and the police all attended");
       return g_string_free (reasons, FALSE);

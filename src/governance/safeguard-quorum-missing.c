@@ -105,7 +105,8 @@ belongs_to_body (const Search *search, const char *agency)
       if (!safeguard_seat_is_of (seat, search->meeting->body->id))
         continue;
       has_seats = TRUE;
-      if (seat->votes && !seat->class_open && g_strcmp0 (seat->agency, agency) == 0)
+      if (seat->votes && !safeguard_meeting_is_seat_open (search->meeting, seat)
+          && g_strcmp0 (seat->agency, agency) == 0)
         return TRUE;
     }
 
@@ -195,7 +196,7 @@ take_steps (const Search *search, GPtrArray *names)
       entry.agency = seat != NULL ? index_of (all->agencies, seat->agency) : -1;
       entry.seat = seat != NULL ? index_of (all->seats, seat->id) : -1;
       entry.open = step->attendee != NULL
-                   && (seat->class_open
+                   && (safeguard_meeting_is_seat_open (search->meeting, seat)
                        || safeguard_meeting_is_stranger (search->meeting, step->attendee));
       if (step->kind == STEP_AGENCY || step->kind == STEP_NOMINEE)
         entry.agency = (int)step->index;
