@@ -28,6 +28,23 @@ add_actor (Words *self, const char *id)
     g_string_append (self->text, safeguard_actors_name (self->actors, own));
 }
 
+static gboolean
+are_the_partners (Words *self, const SafeguardNode *list)
+{
+  g_autoptr (GHashTable) partners = g_hash_table_new (g_str_hash, g_str_equal);
+
+  SAFEGUARD_NODE_FOREACH (item, list)
+    {
+      const char *id
+          = item->text != NULL ? safeguard_actors_find (self->actors, item->text, NULL) : NULL;
+
+      if (id != NULL && safeguard_actors_is_partner (self->actors, id))
+        g_hash_table_add (partners, (char *)id);
+    }
+
+  return list->n_children == 3 && g_hash_table_size (partners) == 3;
+}
+
 /* Returns whether the agencies take a plural verb. */
 static gboolean
 add_agencies (Words *self, const SafeguardNode *node)
@@ -39,13 +56,18 @@ add_agencies (Words *self, const SafeguardNode *node)
                               : node->kind == SAFEGUARD_NODE_MAP ? safeguard_node_get (node, "all")
                                                                  : node;
 
-  if (list == NULL || list->kind != SAFEGUARD_NODE_LIST)
+  if (list == NULL || list->kind != SAFEGUARD_NODE_LIST || list->first == NULL)
     {
       add_actor (self, list != NULL ? list->text : NULL);
       return list != NULL && g_strcmp0 (list->text, "police") == 0;
     }
   if (at_least != NULL)
     g_string_append_printf (self->text, "at least %s of ", safeguard_node_say (at_least, "count"));
+  if (any == NULL && are_the_partners (self, list))
+    {
+      g_string_append (self->text, at_least != NULL ? "the three partners" : "all three partners");
+      return TRUE;
+    }
   SAFEGUARD_NODE_FOREACH (item, list)
     {
       add_separator (self, item, any != NULL ? " or " : " and ");

@@ -135,10 +135,12 @@ ask_adoption (OwnRules *self)
                            .read = safeguard_reply_read_start_date)
                       != NULL;
 
-  self->adopts_model = ASK ("adopts", "What about the model rules that you do not change?",
-                            "Where your area has no rule of its own, the model suggests one.",
-                            scopes[0], .choices = scopes)
-                       == NULL;
+  self->adopts_model
+      = ASK ("adopts", "What should happen to the model rules that you do not change?",
+             "The model is a set of typical local rules. It is used wherever your area has no rule "
+             "of its own.",
+             scopes[0], .choices = scopes)
+        == NULL;
   if (self->area == NULL)
     safeguard_own_form_reject (form, "area", "Choose the council.");
   if (self->by == NULL)

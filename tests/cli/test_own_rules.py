@@ -59,6 +59,8 @@ class OwnRulesTest(CommandTest):
         keys = ('level-1', 'group-executive', 'limit-rapid-review', 'notice')
         self.assertEqual([listed[key]['origin'] for key in keys], ['local', 'model', 'national', 'changed'])
         self.assertEqual(listed['level-1']['lines'], ['Universal Support'])
+        self.assertEqual(listed['group-quality-assurance']['lines'], [
+            'Quorate if all three partners attend.', 'The chair decides if at least 2 of the three partners attend.'])
         self.assertEqual(listed['vote-notify-serious-incident']['questions'], [])
 
     def test_changes_apply_with_or_without_the_rest_of_the_model(self):
