@@ -36,7 +36,7 @@ test('no request, no storage, no address with data', async () => {
     await keepsNothing(page);
     assert.equal(new URL(page.url()).hash, screen);
     for (const address of await page.locator('a').evaluateAll(links => links.map(link => link.getAttribute('href'))))
-      assert.match(address, /^(#[a-z]*|tel:999|https:\/\/www\.gov\.uk\/report-child-abuse-to-local-council)$/);
+      assert.match(address, /^(#[a-z]*|tel:\d+|https:\/\/www\.gov\.uk\/report-child-abuse-to-local-council)$/);
   }
 });
 
@@ -87,15 +87,16 @@ test('copied, saved, and opened again', async () => {
   const copied = await page.evaluate(() => navigator.clipboard.readText());
   for (const part of ['Thursday 24 December 2026 at 05:40', 'Leeds', 'Note: marks on his arm', headline, 'Leeds, as read in 2026'])
     assert.ok(copied.includes(part), `${part} in\n${copied}`);
-  const [download] = await Promise.all([page.waitForEvent('download'), page.click('text=Save and come back later')]);
+  const [download] = await Promise.all([page.waitForEvent('download'), page.click('text=Save record')]);
   assert.equal(download.suggestedFilename(), 'concern-2026-12-24-0540.json');
   const saved = JSON.parse(await readFile(await download.path(), 'utf8'));
-  assert.deepEqual(saved.record, {present: ['marks on his arm'], absent: [], rejected: []});
+  assert.deepEqual(saved.events.map(event => event.text), ['marks on his arm']);
+  const older = {'safeguard-page': 1, screen: 'concern', answers: {known: 'marks on his arm'}};
 
-  const open = async (change = {}) => {
+  const open = async (file = saved) => {
     const next = await pages.open('');
     await next.setInputFiles('#saved', {name: 'concern.json', mimeType: 'application/json',
-      buffer: Buffer.from(JSON.stringify({...saved, ...change}))});
+      buffer: Buffer.from(JSON.stringify(file))});
     return next;
   };
   const again = await open();
@@ -103,8 +104,8 @@ test('copied, saved, and opened again', async () => {
   assert.equal(await again.locator('#answer').innerText(), headline);
   assert.equal(await again.inputValue('#q-known'), 'marks on his arm');
   assert.equal(await again.getByText('The answer has changed').count(), 0);
-  await (await open({headline: 'Wait'})).getByText('The answer has changed since you saved this file. The previous answer was: Wait').waitFor();
-  await (await open({'safeguard-page': 2})).getByText('This file was saved by a newer version of this page.').waitFor();
+  await (await open({...older, headline: 'Wait'})).getByText('The answer has changed since you saved this file. The previous answer was: Wait').waitFor();
+  await (await open({...older, 'safeguard-page': 2})).getByText('This file was saved by a newer version of this page.').waitFor();
 });
 
 test('a council\'s own numbers, in a new copy of the page', async () => {

@@ -3,7 +3,8 @@
 // One child's answers are never used for the next child, and are not lost without a warning.
 import assert from 'node:assert/strict';
 import {after, before, test} from 'node:test';
-import {answered, leaveAndReturn, saved, start, type} from './browser.mjs';
+import {answered, leaveAndReturn, start, type} from './browser.mjs';
+import {entries, savedRecord} from './concern.mjs';
 
 let pages;
 before(async () => {
@@ -60,8 +61,9 @@ test('the role is remembered with the area, and can be bookmarked with it', asyn
   await type(page, ...FIELDS.concern);
   await page.check('#q-suggestion-neglect-q-no');
   await press(page, 'Start again');
-  const {answers} = JSON.parse((await saved(page, page.getByText('Save and come back later'))).text);
-  assert.deepEqual(answers, {area: 'leeds', reporter: 'nurse'});
+  await page.check('#q-fact-immediate-danger-q-no');
+  const record = await savedRecord(page);
+  assert.deepEqual([record.area, entries(record)], ['leeds', [{type: 'facts', reporter: 'nurse', 'immediate-danger': 'no'}]]);
 });
 
 test('danger is shown while the page asks whether it is the same child', async () => {
@@ -92,7 +94,7 @@ test('the browser warns before an unsaved concern is lost', async () => {
   const other = await pages.open('#concern');
   await type(other, ...FIELDS.concern);
   assert.equal(await warnsOnLeaving(other), true);
-  await saved(other, other.getByText('Save and come back later'));
+  await savedRecord(other);
   assert.equal(await warnsOnLeaving(other), false);
 });
 

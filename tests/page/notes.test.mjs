@@ -3,7 +3,8 @@
 // A note only suggests facts, and a person confirms or rejects them.
 import assert from 'node:assert/strict';
 import {after, before, test} from 'node:test';
-import {answered, saved, start, type} from './browser.mjs';
+import {answered, start, type} from './browser.mjs';
+import {entries, evaluate, openFile, savedRecord} from './concern.mjs';
 
 let pages;
 before(async () => {
@@ -17,7 +18,7 @@ const FINDER = 'https://www.gov.uk/report-child-abuse-to-local-council';
 
 const assess = input => pages.program.ask({'safeguard-request': 1, verb: 'assess', policy: 'england', lapsed: true,
   'leave-out-unknown': true, at: '2026-12-24T05:40', input});
-const savedFile = async page => JSON.parse((await saved(page, page.getByText('Save and come back later'))).text);
+const savedResult = async page => evaluate(pages, await savedRecord(page));
 
 async function withNote(note, options = null) {
   const page = await pages.open('#concern', options);
@@ -61,21 +62,21 @@ test('each suggestion shows its words, and nothing is ticked', async () => {
   assert.equal(await page.innerText('#answer'), summary.headline);
   assert.ok(await page.locator('.sg-provisional').isVisible());
   await page.waitForFunction(() => document.getElementById('status').textContent.includes('(provisional)'));
-  assert.deepEqual((await savedFile(page)).record, {present: [note], absent: [], rejected: []});
+  assert.deepEqual(entries(await savedRecord(page)), [{type: 'note', text: note}]);
 });
 
 test('a suggestion is confirmed, rejected or left unsure in one step', async () => {
-  const page = await withNote(NEGLECT);
   for (const [value, state, present, rejected] of [['yes', 'confirmed', ['neglect'], []], ['no', 'rejected', [], ['neglect']],
     ['unknown', 'open', [], []]]) {
+    const page = await withNote(NEGLECT);
     await answer(page, 'suggestion-neglect', value);
     assert.equal(await page.evaluate(() => document.activeElement.id), `q-suggestion-neglect-q-${value}`);
     assert.ok(await page.isChecked(`#q-suggestion-neglect-q-${value}`));
-    const {record, suggested, provisional} = await savedFile(page);
-    assert.deepEqual(record, {present: [NEGLECT, ...present], absent: [], rejected});
+    const {suggested, form, summary: stored} = await savedResult(page);
     assert.equal(suggested.find(one => one.fact === 'neglect').state, state);
-    const {summary} = await assess(record);
-    assert.equal(provisional, summary.provisional);
+    assert.notEqual(form.answers.neglect, 'no');
+    const {summary} = await assess({present: [NEGLECT, ...present], rejected});
+    assert.equal(stored.provisional, summary.provisional);
     assert.equal(await page.innerText('#answer'), summary.headline);
     assert.equal(await page.locator('.sg-provisional').count(), Number(summary.provisional));
   }
@@ -97,7 +98,7 @@ test('the list of signs and the suggestions agree', async () => {
   assert.ok(await page.isChecked('#q-suggestion-neglect-q-yes'));
   await answer(page, 'suggestion-neglect', 'no');
   assert.equal(await page.isChecked('#q-signs-q-neglect'), false);
-  assert.deepEqual((await savedFile(page)).record.present, [NEGLECT]);
+  assert.deepEqual((await savedResult(page)).form.answers, {});
 });
 
 test('a change to the note ends its rejections', async () => {
@@ -105,7 +106,7 @@ test('a change to the note ends its rejections', async () => {
   await answer(page, 'suggestion-neglect', 'no');
   await type(page, '#q-known', `${NEGLECT}. She is never fed.`);
   assert.equal(await page.locator('.sg-read input:checked').count(), 0);
-  assert.deepEqual((await savedFile(page)).record.rejected, []);
+  assert.deepEqual(entries(await savedRecord(page)).map(event => event.type), ['note']);
 });
 
 test('rejected danger comes back as soon as more is typed', async () => {
@@ -113,7 +114,7 @@ test('rejected danger comes back as soon as more is typed', async () => {
     const page = await withNote(DANGER);
     await answer(page, id, 'no');
     await page.locator('.sg-999--now').waitFor({state: 'detached'});
-    assert.deepEqual((await savedFile(page)).record.rejected, ['immediate-danger']);
+    assert.equal(entries(await savedRecord(page)).at(-1)['immediate-danger'], 'rejected');
     // The page must not wait for a pause in the typing.
     await page.evaluate(() => {
       window.setTimeout = () => 0;
@@ -130,13 +131,14 @@ test('a "no" from before the note hides nothing, and is asked again', async () =
     await type(page, '#q-known', note);
     assert.equal(await page.isChecked(`#q-fact-${fact}-q-no`), false);
     assert.ok(await page.locator(`#q-fact-${fact}-note`).isVisible());
-    const first = await savedFile(page);
+    const {summary: first} = await savedResult(page);
     assert.equal(first.headline, (await assess({present: [note]})).summary.headline);
 
     await answer(page, `fact-${fact}`, 'no');
-    const second = await savedFile(page);
-    assert.deepEqual(second.record, {present: [note], absent: [fact], rejected: [fact]});
-    assert.notEqual(second.headline, first.headline);
+    const second = await savedRecord(page);
+    assert.deepEqual(entries(second), [{type: 'note', text: note}, {type: 'facts', [fact]: 'no'},
+      {type: 'note-reviewed', note: 'e1', [fact]: 'rejected'}]);
+    assert.notEqual((await evaluate(pages, second)).summary.headline, first.headline);
     await page.locator('.sg-999--now').waitFor({state: 'detached'});
   }
 });
@@ -165,7 +167,7 @@ test('the role is sent, and the public are given the helpline', async () => {
     const ruling = await assess({present: [NEGLECT], reporter});
     assert.equal(ruling.left_out, undefined);
     assert.deepEqual(await page.locator('.sg-steps strong').allInnerTexts(), ruling.summary.steps.map(step => step.do));
-    assert.equal(await page.getByText('0808 800 5000').count() > 0, ['parent', 'public'].includes(reporter), reporter);
+    assert.equal(await page.locator('.sg-steps').getByText('0808 800 5000').count() > 0, ['parent', 'public'].includes(reporter), reporter);
   }
 });
 
@@ -205,19 +207,16 @@ test('the case record and paper say which suggestions are confirmed', async () =
 });
 
 test('a saved file keeps its rejections, and one from version 1.2 keeps what was confirmed', async () => {
-  const reopen = async file => {
-    const page = await pages.open('');
-    await page.setInputFiles('#saved', {name: 'saved.json', mimeType: 'application/json', buffer: Buffer.from(JSON.stringify(file))});
-    await page.locator('#answer').waitFor();
-    return page;
-  };
+  const reopen = async file => openFile(await pages.open(''), file);
   const page = await withNote(NEGLECT);
   await answer(page, 'suggestion-neglect', 'no');
-  assert.ok(await (await reopen(await savedFile(page))).isChecked('#q-suggestion-neglect-q-no'));
+  assert.ok(await (await reopen(await savedRecord(page))).isChecked('#q-suggestion-neglect-q-no'));
 
   const known = 'flibbertigibbet\nno longer hits him';
   const older = await reopen({'safeguard-page': 1, version: '1.2.0', screen: 'concern',
     answers: {known, 'sign:flibbertigibbet': 'yes', 'now:no longer hits him': 'yes'},
     record: {present: ['signs-of-harm', 'no longer hits him', 'abuse'], absent: []}});
-  assert.deepEqual((await savedFile(older)).record.present, [known, 'signs-of-harm', 'abuse']);
+  const record = await savedRecord(older);
+  assert.equal(record.events[0].text, known);
+  assert.deepEqual((await evaluate(pages, record)).form.answers, {'signs-of-harm': 'yes', abuse: 'yes'});
 });

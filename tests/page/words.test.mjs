@@ -31,7 +31,7 @@ async function says(page, summary) {
 }
 
 const CONCERNS = {
-  'nothing known': {ticks: [], input: {present: [], absent: []}, urgency: 'today'},
+  'nothing known': {ticks: ['immediate-danger=unknown'], input: {present: [], absent: []}, urgency: 'today'},
   'danger': {ticks: ['immediate-danger=yes'], input: {present: ['immediate-danger']}, urgency: 'now'},
   'harm': {ticks: ['immediate-danger=no'], known: 'marks on his arm',
     input: {present: ['marks on his arm'], absent: ['immediate-danger']}, urgency: 'today'},
@@ -62,7 +62,7 @@ test('the signs to choose from, the signs of harm first', async () => {
   const page = await pages.open('#concern');
   await page.click('text=Choose from a list of signs instead');
   assert.deepEqual(await page.locator('.sg-q details legend').allInnerTexts(),
-    ['Signs of harm', 'Harm outside the home', 'Harmful practices', 'Needs']);
+    ['Signs of harm', 'Harm outside the home', 'Harmful practices', 'Needs and circumstances']);
   await page.getByLabel('Overdose or poisoning').check();
   await page.locator('#danger').getByText('Ask for an ambulance').first().waitFor();
 });

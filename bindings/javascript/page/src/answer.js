@@ -9,6 +9,9 @@ import {phone} from './numbers.js';
 // Only a plain address on GOV.UK becomes a link, so that no link can carry what somebody typed.
 const ADDRESS = /(https:\/\/www\.gov\.uk\/[a-z0-9/-]+)/;
 
+// A UK number has 10 or 11 digits.
+const TELEPHONE = /(\b0(?: ?\d){9,10}\b)/;
+
 export const PROVISIONAL = 'This answer is based on an automatic reading of your note, which has not been confirmed.';
 
 /**
@@ -18,6 +21,14 @@ export const PROVISIONAL = 'This answer is based on an automatic reading of your
 const withLinks = text => text.split(ADDRESS).map((part, index) => index % 2 === 0 ? part
   : element('a', {class: 'govuk-link', href: part, target: '_blank', rel: 'noopener noreferrer',
     'aria-label': `${part} (opens in a new tab)`}, part));
+
+/**
+ * Returns a contact with its numbers as links, which only a touch screen shows. A softphone could dial one by mistake.
+ * @param {string} text
+ */
+export const contactText = text => text.split(TELEPHONE).map((part, index) => index % 2 === 0 ? element('span', {}, ...withLinks(part))
+  : element('span', {class: 'sg-phone'}, element('span', {class: 'sg-desk'}, part),
+    element('a', {class: 'govuk-link sg-touch', href: `tel:${part.replaceAll(' ', '')}`}, part)));
 
 /** @param {Summary} summary */
 const notices = summary => summary.notices.map(notice => element('p', {class: 'govuk-body'}, ...withLinks(notice)));
@@ -68,17 +79,26 @@ export function urgency(summary, clocks = []) {
 }
 
 /** @param {string} name @param {...(Node | string | null)} value */
-const fact = (name, ...value) => element('div', {}, element('dt', {}, name), element('dd', {}, ...value));
+export const fact = (name, ...value) => element('div', {}, element('dt', {}, name), element('dd', {}, ...value));
 
 /** @param {string} text */
 const small = text => element('span', {class: 'sg-small'}, ...withLinks(text));
+
+/** @param {Summary['steps'][0]} step */
+const contactOf = ({contact}) => contact ? element('span', {class: 'sg-small'}, 'Contact: ', ...contactText(contact)) : null;
+
+/** The row with the numbers that a council put into this copy, or null. */
+export function ownNumbersRow() {
+  const numbers = phone();
+  return numbers ? fact('Phone', 'Children’s social care: ', ...contactText(numbers)) : null;
+}
 
 /** @param {Summary} summary */
 export function stepList(summary) {
   return element('ol', {class: 'sg-steps govuk-body'}, ...summary.steps.map(step => element('li', {},
     element('strong', {}, step.do),
     small([step.who && `Who: ${step.who}`, step.by && `When: ${step.by}`].filter(Boolean).join('. ')),
-    step.contact ? small(`Contact: ${step.contact}`) : null)));
+    contactOf(step))));
 }
 
 /**
@@ -86,8 +106,10 @@ export function stepList(summary) {
  * @param {Summary} summary
  * @param {any} ruling
  * @param {string | null} old
+ * @param {{top?: Node | null, contacts?: (Node | null)[]}} [extra] a part to show first, and further rows of contacts
  */
-export function answerCard(summary, ruling, old) {
+export function answerCard(summary, ruling, old, extra = {}) {
+  const {top = null, contacts = []} = extra;
   const {words, look} = urgency(summary, ruling.clocks);
   const acts = look === 'today' || summary.urgency === 'by' || summary.action !== 'none';
   const numbers = ownNumbers(summary);
@@ -95,6 +117,7 @@ export function answerCard(summary, ruling, old) {
   return element('section', {class: `sg-answer sg-answer--${look}`, 'aria-labelledby': 'answer'},
     element('p', {class: 'sg-answer__when'}, words),
     element('div', {class: 'sg-answer__body'},
+      top,
       element('h2', {class: 'sg-do govuk-body', id: 'answer', tabindex: -1}, summary.headline),
       provisional(summary),
       old ? paragraph(old) : null,
@@ -102,8 +125,9 @@ export function answerCard(summary, ruling, old) {
       acts ? paragraph('This page has not contacted anyone. You need to take these steps yourself.', 'sg-told') : null,
       summary.steps.length > 0 ? stepList(summary) : null,
       element('dl', {class: 'sg-facts govuk-body'},
-        contact ? fact('Contact', ...withLinks(contact)) : null,
-        numbers ? fact('Phone', `Children’s social care: ${numbers}`) : null,
+        contact ? fact('Contact', ...contactText(contact)) : null,
+        numbers ? ownNumbersRow() : null,
+        ...contacts,
         ...summary.rows.map(row => fact(row.name[0].toUpperCase() + row.name.slice(1), row.text)),
         summary.family ? fact('The family', family(summary)) : null,
         summary.why ? fact('Why', summary.reason ?? summary.why) : null,
@@ -123,8 +147,8 @@ export function dangerCard(summary) {
       element('p', {class: 'sg-do govuk-body'}, summary.headline),
       ...conditional ? [...notices(summary), element('h3', {class: 'govuk-heading-s'}, 'If it is happening now')] : [],
       element('ol', {class: 'sg-999steps'}, ...summary.steps.map(step => element('li', {}, step.do,
-        step.contact ? small(`Contact: ${step.contact}`) : null))),
-      numbers ? paragraph(`Children’s social care: ${numbers}`) : null,
+        contactOf(step)))),
+      numbers ? element('p', {class: 'govuk-body'}, 'Children’s social care: ', ...contactText(numbers)) : null,
       ...conditional ? [] : notices(summary),
       summary.family ? element('p', {class: 'govuk-body'}, family(summary)) : null,
       summary.why ? paragraph(summary.why) : null,
@@ -143,6 +167,14 @@ export function sourcesOf(findings = []) {
 }
 
 /**
+ * Returns a finding's message. A few name a pack by its id, which only the author of the pack would know.
+ * @param {{message: string, citations?: {edition?: string, document: string}[]}} finding
+ * @param {string[]} packs
+ */
+const findingText = ({message, citations = []}, packs) => message.replace(/[a-z0-9]+(?:-[a-z0-9]+)+/g, word =>
+  packs.includes(word) ? citations.find(place => place.edition === word)?.document ?? 'a set of rules in use' : word);
+
+/**
  * The rest of the ruling, for whoever asks for more.
  * @param {any} ruling
  */
@@ -151,7 +183,7 @@ export function restsOn(ruling) {
   const all = details('What this answer is based on',
     paragraph(`${ruling.policy.name}, as in force on ${dayInWords(ruling.policy.on)}.`),
     element('ul', {class: 'govuk-list govuk-list--bullet'},
-      ...(ruling.findings ?? []).map((/** @type {any} */ finding) => element('li', {}, finding.message))),
+      ...(ruling.findings ?? []).map((/** @type {any} */ finding) => element('li', {}, findingText(finding, ruling.policy.layers ?? [])))),
     sources && paragraph(sources));
   all.classList.add('sg-screen');
   return all;

@@ -1,10 +1,12 @@
 // SPDX-License-Identifier: LGPL-2.1-or-later
-// Keeps the answers to a concern, and turns them into the record that the library assesses.
+// What has been entered on the concern screen since its record was last saved or opened.
 //
 //   known      the note
+//   written    when the note was written, if that was before it was opened here
 //   signs      the facts that were ticked in the list
-//   fact:ID    yes, no or unknown; empty if the question has to be answered again
-//   rejected   the facts that were rejected for the note as it is now
+//   fact:ID    the answer to a question; empty if the question has to be answered again
+//   rejected   the facts that were answered "no" after the notes, as they are now, had been read
+//   cleared    the facts that are no longer "yes", and have no other answer
 import {cleanText} from './danger.js';
 
 /** @typedef {import('./types').Answers} Answers */
@@ -12,21 +14,14 @@ import {cleanText} from './danger.js';
 export const FACT = 'fact:';
 export const SUGGESTION = 'suggestion:';
 
-/**
- * A note can raise the answer without suggesting a fact. A "no" to one of these questions sets that aside.
- * Each is listed with the actions that a "no" would contradict.
- * @type {Record<string, import('./types').Summary['action'][]>}
- */
-const GENERAL_QUESTIONS = {
-  'immediate-danger': ['emergency'],
-  'signs-of-harm': ['refer-today', 'refer-now', 'emergency'],
-};
-
 /** @param {string | string[] | undefined} value */
-const listOf = value => Array.isArray(value) ? value : [];
+export const listOf = value => Array.isArray(value) ? value : [];
+
+/** @param {Answers} answers @param {string} id */
+export const textOf = (answers, id) => cleanText(String(answers[id] ?? ''));
 
 /** @param {Answers} answers */
-export const noteOf = answers => cleanText(String(answers.known ?? ''));
+export const noteOf = answers => textOf(answers, 'known');
 
 /**
  * Returns the facts whose questions were answered, in the order of the answers.
@@ -35,27 +30,50 @@ export const noteOf = answers => cleanText(String(answers.known ?? ''));
 export const answeredFacts = answers => Object.keys(answers).filter(id => id.startsWith(FACT)).map(id => id.slice(FACT.length));
 
 /**
- * Returns the record for the library. The note is always sent whole, because all of it decides how serious it is.
+ * Returns the answer for each fact that has one.
  * @param {Answers} answers
+ * @returns {Record<string, string>}
  */
-export function concernRecord(answers) {
-  /** @param {string} value */
-  const answered = value => answeredFacts(answers).filter(fact => answers[FACT + fact] === value);
-  return {
-    present: [...new Set([noteOf(answers), ...listOf(answers.signs), ...answered('yes')])].filter(Boolean),
-    absent: answered('no'),
-    rejected: listOf(answers.rejected),
-    ...answers.reporter ? {reporter: answers.reporter} : {},
-  };
+export const givenFacts = answers => Object.fromEntries([
+  ...answeredFacts(answers).map(fact => [fact, textOf(answers, FACT + fact)]).filter(([, value]) => value !== ''),
+  ...listOf(answers.signs).map(fact => [fact, 'yes'])]);
+
+/**
+ * @param {Answers} answers
+ * @param {string} list
+ * @param {string} fact
+ * @param {boolean} isListed
+ */
+function setListed(answers, list, fact, isListed) {
+  answers[list] = [...listOf(answers[list]).filter(other => other !== fact), ...isListed ? [fact] : []];
 }
 
 /**
  * @param {Answers} answers
  * @param {string} fact
- * @param {boolean} isRejected
+ * @param {{answer?: string | string[], isTicked?: boolean, isRejected?: boolean}} change
  */
-function setRejected(answers, fact, isRejected) {
-  answers.rejected = [...listOf(answers.rejected).filter(other => other !== fact), ...isRejected ? [fact] : []];
+function setFact(answers, fact, {answer, isTicked = false, isRejected = false}) {
+  if (answer === undefined)
+    delete answers[FACT + fact];
+  else
+    answers[FACT + fact] = answer;
+  setListed(answers, 'signs', fact, isTicked);
+  setListed(answers, 'rejected', fact, isRejected);
+  setListed(answers, 'cleared', fact, answer === undefined && !isTicked);
+}
+
+/**
+ * @param {Answers} answers
+ * @param {string[]} ticked
+ * @param {string[]} shown the boxes that the answer on the screen had ticked
+ */
+function storeSigns(answers, ticked, shown) {
+  const before = [...shown.filter(fact => !listOf(answers.cleared).includes(fact)), ...listOf(answers.signs)];
+  for (const fact of new Set([...before, ...ticked])) {
+    if (before.includes(fact) !== ticked.includes(fact))
+      setFact(answers, fact, {isTicked: ticked.includes(fact)});
+  }
 }
 
 /**
@@ -63,49 +81,34 @@ function setRejected(answers, fact, isRejected) {
  * @param {Answers} answers
  * @param {string} id
  * @param {string | string[]} value
- * @param {string} [noteRead] the note that the answer on the screen is based on
+ * @param {{note: string | null, signs: string[]}} shown what the answer on the screen is based on
  */
-export function storeAnswer(answers, id, value, noteRead) {
+export function storeAnswer(answers, id, value, shown) {
   const note = noteOf(answers);
+  const isRejected = value === 'no' && note === shown.note;
   if (id.startsWith(SUGGESTION)) {
-    const fact = id.slice(SUGGESTION.length);
     // A rejected suggestion is unknown, not absent.
-    if (value === 'no')
-      delete answers[FACT + fact];
-    else
-      answers[FACT + fact] = value;
-    if (value !== 'yes' && answers.signs)
-      answers.signs = listOf(answers.signs).filter(other => other !== fact);
-    setRejected(answers, fact, value === 'no' && note === noteRead);
-    return;
+    setFact(answers, id.slice(SUGGESTION.length), {answer: value === 'no' ? undefined : value, isRejected});
+  } else if (id.startsWith(FACT)) {
+    setFact(answers, id.slice(FACT.length), {answer: value, isRejected});
+  } else if (id === 'signs') {
+    storeSigns(answers, listOf(value), shown.signs);
+  } else {
+    answers[id] = value;
   }
-  answers[id] = value;
-  if (noteOf(answers) !== note)
+  if (noteOf(answers) !== note) {
     delete answers.rejected;
-  const fact = id.slice(FACT.length);
-  if (id.startsWith(FACT) && fact in GENERAL_QUESTIONS)
-    setRejected(answers, fact, value === 'no' && note !== '' && note === noteRead);
+    delete answers.written;
+  }
 }
 
 /**
- * Returns the answer to show for a suggestion: yes, no, unknown, or nothing.
+ * Deletes the answers about facts, once the record has them for good.
  * @param {Answers} answers
- * @param {import('./types').Suggestion} suggestion
  */
-export function answerTo(answers, {fact, state}) {
-  return {confirmed: 'yes', rejected: 'no', open: String(answers[FACT + fact] ?? '')}[state];
-}
-
-/**
- * Returns the facts that were answered "no" before the note said otherwise. The library goes by the note, so the person
- * has to be asked again.
- * @param {Answers} answers
- * @param {{summary?: import('./types').Summary, suggested?: import('./types').Suggestion[]}} ruling
- */
-export function contradictedFacts(answers, {summary, suggested = []}) {
-  return answeredFacts(answers).filter(fact => answers[FACT + fact] === 'no' && !listOf(answers.rejected).includes(fact)
-    && (suggested.some(one => one.fact === fact && one.said === 'stated')
-      || summary?.provisional && GENERAL_QUESTIONS[fact]?.includes(summary.action)));
+export function forgetChanges(answers) {
+  for (const id of ['signs', 'rejected', 'cleared', 'written', ...answeredFacts(answers).map(fact => FACT + fact)])
+    delete answers[id];
 }
 
 /**

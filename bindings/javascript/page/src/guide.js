@@ -6,7 +6,8 @@ import {idOf} from './choice.js';
 import {showErrors} from './error-summary.js';
 import {describeError} from './files.js';
 import {makeField} from './fields.js';
-import {answerCard, restsOn, urgency} from './answer.js';
+import {answerPointer} from './answer-pointer.js';
+import {answerCard, restsOn} from './answer.js';
 import {entered, asText, forPaper, copy} from './record.js';
 import {dangerIn} from './danger.js';
 import {hasCase} from './same-case.js';
@@ -15,8 +16,6 @@ import {save} from './saved.js';
 /** @typedef {import('./types').Answers} Answers */
 
 const COPY = 'Copy for the case record';
-// A reader who still answers is not interrupted.
-const BEFORE_SAYING = 500;
 // No click takes longer, and a list that opens may never tell that the button came up again.
 const LONGEST_CLICK = 600;
 
@@ -42,7 +41,7 @@ export const mayDelete = answers => !isUnsaved(answers) || confirm('You have not
  * A list whose choices are others is another one.
  * @param {import('./types').Question} question
  */
-const keyOf = question => question.kind === 'list' || question.kind === 'boxes'
+export const keyOf = question => question.kind === 'list' || question.kind === 'boxes'
   ? JSON.stringify([question.id, question.options, question.groups]) : question.id;
 
 /**
@@ -75,7 +74,7 @@ export function guided(guide, tools, answers, earlier = null) {
   const buttons = element('div', {class: 'sg-buttons sg-screen'});
   const told = element('div', {role: 'status', class: 'sg-screen'});
   const paper = element('div', {});
-  const peek = element('p', {class: 'govuk-body sg-peek', hidden: true});
+  const pointer = answerPointer(tools);
   const heading = element('h1', {class: 'govuk-heading-l', tabindex: -1}, guide.title);
   const again = guide.subject ? element('div', {class: 'sg-buttons'}, button('Start again', () => {
     if (mayDelete(answers))
@@ -83,11 +82,10 @@ export function guided(guide, tools, answers, earlier = null) {
   })) : null;
   const answer = element('div', {class: 'sg-two__answer'}, card, buttons, told, more);
   const node = element('div', {}, element('div', {class: 'sg-title'}, heading, again),
-    element('div', {class: 'sg-two'}, element('div', {class: 'sg-screen'}, questions, peek), answer), paper);
+    element('div', {class: 'sg-two'}, element('div', {class: 'sg-screen'}, questions, pointer.node), answer), paper);
   const fields = new Map();
   const pressable = new Map();
   let latest = 0;
-  let saying = 0;
   let isClosed = false;
   /** @type {import('./types').View} */
   let shown = {questions: [], ruling: null};
@@ -97,10 +95,7 @@ export function guided(guide, tools, answers, earlier = null) {
   const changed = (id, value) => {
     if (JSON.stringify(answers[id]) === JSON.stringify(value))
       return;
-    if (guide.store)
-      guide.store(answers, id, value, shown);
-    else
-      answers[id] = value;
+    answers[id] = value;
     if (guide.keeps && hasCase(answers))
       unsaved.add(answers);
     else
@@ -122,7 +117,7 @@ export function guided(guide, tools, answers, earlier = null) {
       {label: COPY, press: () => copy(asText(guide.title, entered(view.questions, answers), ruling, tools), told)},
       print,
       {label: 'Save and come back later', press() {
-        save({screen: guide.address, answers, headline: ruling.summary.headline}, record, tools, ruling);
+        save({screen: guide.address, answers, headline: ruling.summary.headline}, record, tools);
         unsaved.delete(answers);
       }},
     ];
@@ -137,36 +132,16 @@ export function guided(guide, tools, answers, earlier = null) {
     await actsOn(shown).find(act => act.label === label)?.press();
   };
 
-  /**
-   * The answer in a line: at the bottom edge of a small screen, and for a screen reader.
-   * @param {string} short
-   * @param {string} look
-   * @param {string} said
-   */
-  const point = (short, look, said) => {
-    peek.hidden = short === '';
-    peek.className = `govuk-body sg-peek sg-peek--${look}`;
-    peek.replaceChildren(`${short.replace(/\.$/, '')}. `, element('a', {class: 'govuk-link', href: '#answer', click: event => {
-      event.preventDefault();
-      document.getElementById('answer')?.focus();
-    }}, 'See the answer'));
-    clearTimeout(saying);
-    saying = window.setTimeout(() => tools.say(said), BEFORE_SAYING);
-  };
-
   /** @param {any} ruling */
   const showRuling = ruling => {
     const {summary} = ruling;
-    const {words, look} = urgency(summary, ruling.clocks);
     heading.textContent = summary.danger && !summary.conditional ? 'When the child is safe' : guide.title;
     tools.showDanger(summary.danger ? summary : null);
     node.classList.toggle('sg-danger', summary.danger);
     card.replaceChildren(summary.danger ? '' : answerCard(summary, ruling, tools.old()));
     if (earlier !== null && earlier !== summary.headline)
       card.prepend(paragraph(`The answer has changed since you saved this file. The previous answer was: ${earlier}`, 'sg-note'));
-    const caveat = summary.provisional ? ' (provisional)' : '';
-    point(summary.danger ? '' : summary.short.replace(/\.$/, '') + caveat, look,
-      summary.danger ? '' : `${words}${caveat}: ${summary.headline}`);
+    pointer.showResult(ruling);
   };
 
   /** Asks again after each answer; an older answer never takes the place of a newer one. */
@@ -196,7 +171,7 @@ export function guided(guide, tools, answers, earlier = null) {
       card.replaceChildren(...error ? [paragraph(`This page cannot give an answer: ${describeError(error)}`, 'govuk-error-message'),
         paragraph('If you are worried about a child, tell children’s social care.')] : view.more ?? []);
       const headline = card.querySelector('#answer')?.textContent ?? '';
-      point(headline, 'next', headline || (error?.message ?? view.questions.find(question => question.error)?.error ?? ''));
+      pointer.show(headline, 'next', headline || (error?.message ?? view.questions.find(question => question.error)?.error ?? ''));
       const old = tools.old();
       if (old)
         card.querySelector('#answer')?.after(paragraph(old));
@@ -214,7 +189,7 @@ export function guided(guide, tools, answers, earlier = null) {
     close: () => {
       isClosed = true;
       latest++;
-      clearTimeout(saying);
+      pointer.close();
     },
   };
 }

@@ -15,7 +15,6 @@ import {startNavigation, visit} from './navigation.js';
 import {openSavedFile} from './open-saved.js';
 import {askIfSame, hasCase, nextCase} from './same-case.js';
 import {screens} from './screens.js';
-import {REPORTERS} from './screens/concern.js';
 import {QUOTED} from './screens/pack.js';
 import {addToList, isListed, listedAnswers} from './screens/records.js';
 import {MAPPING} from './screens/year.js';
@@ -108,8 +107,7 @@ async function readFields() {
     'textarea:not([readonly]), input[type=text]'));
   const texts = [...fields].map(field => cleanText(field.value)).filter(text => text !== '' && !given[QUOTED + text]);
   const screen = open;
-  const record = texts.length > 0 ? screens[shown].whileTyping?.(given, texts.join('\n')) : null;
-  const found = await findDanger(record ?? {present: texts}, tools);
+  const found = await findDanger({present: texts.filter(text => !screens[shown].hasRead?.(given, text))}, tools);
   if (screen !== open)
     return;
   danger.typed = found;
@@ -209,7 +207,7 @@ function show() {
   if (tools.areas.some(one => one.value === area))
     tools.session.area = area;
   const given = type.keepsFiles || address === START ? {} : answersOf(address);
-  if (address === 'concern' && REPORTERS.some(one => one.value === reporter))
+  if (address === 'concern' && reporter && !hasCase(given))
     given.reporter = reporter;
   if (type.subject && hasCase(given))
     display(address, () => askIfSame(type, tools, given, () => display(address)));

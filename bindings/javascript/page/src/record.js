@@ -48,9 +48,12 @@ export function entered(questions, answers) {
  * @param {[string, string][]} rows
  * @param {any} ruling
  * @param {import('./types').Tools} tools
+ * @param {string[]} [contacts] who else to call
  */
-export function asText(title, rows, ruling, tools) {
+export function asText(title, rows, ruling, tools, contacts = []) {
   const {summary} = ruling;
+  const facts = /** @type {import('./types').Summary} */ (summary).rows.map(row =>
+    ({isFirst: row.name === 'level' && ruling.form?.level.first, line: `${row.name[0].toUpperCase()}${row.name.slice(1)}: ${row.text}`}));
   const when = summary.danger ? 'Now' : urgency(summary, ruling.clocks).words;
   return [
     `${title}, ${dayInWords(tools.now())}`,
@@ -59,13 +62,15 @@ export function asText(title, rows, ruling, tools) {
     ...rows.map(([name, value]) => `- ${name}: ${value.replaceAll('\n', '\n  ')}`),
     '',
     `Answer: ${when}. ${summary.headline}`,
+    ...facts.filter(row => row.isFirst).map(row => row.line),
     ...summary.provisional ? [`Provisional. ${PROVISIONAL}`] : [],
     ...[tools.old() ?? [], summary.notices].flat().map(notice => `- ${notice}`),
     ...summary.steps.map((/** @type {import('./types').Summary['steps'][0]} */ step, /** @type {number} */ index) =>
       `${index + 1}. ${step.do}${step.who ? ` Who: ${step.who}.` : ''}${step.by ? ` When: ${step.by}.` : ''}`
       + `${step.contact ? ` Contact: ${step.contact}.` : ''}`),
     ...phone() ? [`Phone: ${phone()}`] : [],
-    ...summary.rows.map((/** @type {{name: string, text: string}} */ row) => `${row.name[0].toUpperCase()}${row.name.slice(1)}: ${row.text}`),
+    ...contacts.map(contact => `Or call: ${contact}`),
+    ...facts.filter(row => !row.isFirst).map(row => row.line),
     ...summary.family ? [`The family: ${summary.family}`] : [],
     ...summary.why ? [`Why: ${summary.reason ?? summary.why}`] : [],
     ...summary.rule ? [`Rule: ${summary.rule}`] : [],

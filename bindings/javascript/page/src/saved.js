@@ -16,13 +16,11 @@ const DAYS = /^(when|aware|notified|sent|raised|day-\d+)$/;
  * @param {Saved} saved
  * @param {object | undefined} record as the library took it
  * @param {import('./types').Tools} tools
- * @param {any} [ruling] the library's answer, which says what a note suggests and what has been confirmed
  */
-export function save({screen, answers, headline}, record, tools, ruling) {
+export function save({screen, answers, headline}, record, tools) {
   const now = tools.now();
   saveFile(`${screen}-${now.slice(0, 10)}-${now.slice(11).replace(':', '')}.json`, JSON.stringify({
     'safeguard-page': FORMAT, version: tools.version, screen, saved: now, answers, record: record ?? null, headline,
-    provisional: ruling?.summary.provisional, suggested: ruling?.suggested,
   }, null, 2), 'application/json');
 }
 

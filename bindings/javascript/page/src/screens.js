@@ -28,7 +28,7 @@ export const screens = {
 
   due: withQuestions(due),
 
-  concern: withQuestions(concern),
+  concern,
 
   incident: withRecord(incident),
 

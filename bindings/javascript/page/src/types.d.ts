@@ -53,8 +53,6 @@ export interface View {
   policy?: { name: string; on: string };
   /** The record as the library took it; kept in a saved file. */
   record?: object;
-  /** The note that the answer is based on. */
-  note?: string;
   /** Text that has been typed but is not in `questions`. */
   typed?: string[];
   /** Below the answer. */
@@ -87,11 +85,13 @@ export interface OpensFiles {
   upgrade?(answers: Answers, tools: Tools, saved?: string): Promise<Answers>;
 }
 
-export interface ScreenType extends OpensFiles, Partial<Pick<Guide, 'title' | 'subject' | 'whileTyping' | 'view'>> {
+export interface ScreenType extends OpensFiles, Partial<Pick<Guide, 'title' | 'subject' | 'view'>> {
   /** The screen is made once, so that its files stay open. */
   keepsFiles?: boolean;
   /** `safeguard-page` files can name this screen. */
   isSaved?: boolean;
+  /** Whether the answer on the screen already allows for a typed text, which then needs no separate check for danger. */
+  hasRead?(answers: Answers, text: string): boolean;
   make(tools: Tools, answers: Answers, earlier: string | null): Screen;
 }
 
@@ -109,10 +109,6 @@ export interface Guide extends OpensFiles {
   keeps?: boolean;
   /** What one set of answers is about, such as "child". The screen then has "Start again", and asks on return if it is the same. */
   subject?: string;
-  /** Stores an answer that may change others. `shown` is what was on the screen when the answer was given. */
-  store?(answers: Answers, id: string, value: string | string[], shown: View): void;
-  /** Returns the record to check for danger while the screen's note is being typed. */
-  whileTyping?(answers: Answers, note: string): { present: string[] };
   view(answers: Answers, tools: Tools): Promise<View>;
 }
 

@@ -1,119 +1,303 @@
 // SPDX-License-Identifier: LGPL-2.1-or-later
-import {areaQuestion} from '../area.js';
-import {FACT, answerTo, answeredFacts, concernRecord, contradictedFacts, noteOf, storeAnswer} from '../concern-answers.js';
+/* eslint-env browser */
+// A concern about a child: the questions, with the answer beside them. There is nothing to submit.
+import {answerPointer} from '../answer-pointer.js';
+import {restsOn, urgency} from '../answer.js';
+import {markOutOfDate} from '../busy.js';
+import {idOf} from '../choice.js';
+import {givenFacts, listOf, noteOf, storeAnswer, textOf} from '../concern-answers.js';
+import {NO_ANSWER, concernCard, furtherContacts, levelOf, startCard} from '../concern-card.js';
+import {earlierNotes, entriesOf, entriesSection, entryRows, typedInForm} from '../concern-entries.js';
+import {concernQuestions, plainQuestions, recordQuestions, shownAnswers} from '../concern-questions.js';
+import {concernOf, keepRecord} from '../concern-record.js';
+import {cleanText, dangerIn, findDanger, mostCertain} from '../danger.js';
+import {button, element, keepInPlace, paragraph} from '../elements.js';
+import {showErrors} from '../error-summary.js';
+import {makeField} from '../fields.js';
+import {clicksIn, keyOf, mayDelete, unsaved} from '../guide.js';
+import {asText, copy, entered, forPaper} from '../record.js';
+import {Rejected} from '../records/area-record.js';
+import {saveRecord} from '../records/parts.js';
+import {hasCase} from '../same-case.js';
 
+/** @typedef {import('../types').Answers} Answers */
 /** @typedef {import('../types').Question} Question */
+/** @typedef {import('../types').Tools} Tools */
+/** @typedef {import('../concern-types').Concern} Concern */
 
-const DANGER = 'immediate-danger';
-
-export const REPORTERS = [
-  {value: 'teacher', label: 'School, college or nursery staff'},
-  {value: 'nurse', label: 'Health staff'},
-  {value: 'police-officer', label: 'Police'},
-  {value: 'social-worker', label: 'A social worker in children’s social care'},
-  {value: 'professional', label: 'Another professional or a volunteer'},
-  {value: 'parent', label: 'A parent or carer'},
-  {value: 'public', label: 'A relative, neighbour or member of the public'},
-];
-
-// A question that was answered keeps its words when the library has no more use for it.
-const asked = new Map();
+const TITLE = 'Get advice on a concern about a child';
+const START = 'Write a note or answer the questions';
 
 /**
- * The kinds of harm, and of need, to be ticked in place of words.
- * @param {object} common
- * @param {import('../types').Tools} tools
+ * The note that the answer on the screen is based on. That answer reports any danger in it, unless somebody has rejected it.
+ * @type {WeakMap<Answers, string>}
  */
-async function signs(common, tools) {
-  const form = await tools.ask({verb: 'form', about: 'contact', ...common, input: {present: ['signs-of-harm']}});
-  /** @type {Map<string, import('../types').Option[]>} */
-  const groups = new Map();
-  const first = new Set(['immediate-danger', 'signs-of-harm', 'significant-harm', 'likely-significant-harm']);
-  for (const question of form.questions) {
-    if (question.kind !== 'yes-no' || first.has(question.id))
-      continue;
-    const name = question.narrows ? question.group?.name ?? 'Signs of harm' : 'Needs';
-    groups.set(name, [...groups.get(name) ?? [],
-      {value: question.id, label: question.name.charAt(0).toUpperCase() + question.name.slice(1)}]);
+const notesRead = new WeakMap();
+
+/**
+ * Returns the danger in answers that the library could not make into a record.
+ * @param {unknown} error
+ * @param {Answers} answers
+ * @param {Tools} tools
+ */
+async function dangerDespite(error, answers, tools) {
+  if (!(error instanceof Rejected))
+    throw error;
+  const present = Object.entries(givenFacts(answers)).filter(([, answer]) => answer === 'yes').map(([fact]) => fact);
+  return mostCertain([dangerIn(error), await findDanger({present: [noteOf(answers), ...present].filter(Boolean)}, tools)]);
+}
+
+/** @param {Concern} concern @returns {[string, string][]} */
+function recordRows({record}) {
+  const authors = [...new Set(record.events.flatMap(event => event['recorded-by'] ?? []))];
+  return [['Reference', record.id], ['Recorded by', authors.join('; ') || 'Not given']];
+}
+
+/** @param {Record<string, string>} errors */
+const problemsOf = errors => Object.entries(errors).map(([id, text]) => ({text, field: idOf(id)}));
+
+/**
+ * A column of questions. A field stays where it is, with the focus in it, while the answer changes.
+ * @param {Answers} shown
+ * @param {import('../fields.js').Changed} changed
+ * @param {() => boolean} hasTicked whether a sign was ticked in the list, which then starts open
+ */
+function questionList(shown, changed, hasTicked) {
+  const node = element('div', {});
+  const fields = new Map();
+  /** @param {Question} question */
+  const make = question => {
+    const field = makeField(question, shown, changed);
+    if (question.kind === 'boxes')
+      field.node.querySelector('details')?.toggleAttribute('open', hasTicked());
+    return field;
+  };
+  return {node, show: (/** @type {Question[]} */ questions) => keepInPlace(node, fields, questions, keyOf, make)};
+}
+
+/**
+ * @param {Tools} tools
+ * @param {Answers} answers
+ * @param {string | null} earlier the headline in a file that an older version saved
+ * @returns {import('../types').Screen}
+ */
+function show(tools, answers, earlier) {
+  /** @type {Answers} */
+  const shown = {};
+  const schemas = new Map();
+  /** @type {[string, string][]} */
+  let rows = [];
+  let latest = 0;
+  let isClosed = false;
+
+  const [first, rest, details] = [0, 1, 2].map(() => questionList(shown, changed, () => listOf(answers.signs).length > 0));
+  const [notes, card, grounds, paper] = [0, 1, 2, 3].map(() => element('div', {}));
+  const finished = paragraph('There are no more questions. You can still add to your note.');
+  const status = element('div', {role: 'status'});
+  const pointer = answerPointer(tools);
+  const entries = entriesSection(tools, answers, {current, edited: () => unsaved.add(answers), changed(concern, record) {
+    keepRecord(answers, concern, record);
+    unsaved.add(answers);
+    update().catch(tools.fail);
+  }});
+  const keep = element('div', {class: 'sg-screen sg-keep', hidden: true},
+    element('h2', {class: 'govuk-heading-m'}, 'Keep a record'), details.node,
+    element('div', {class: 'sg-buttons'},
+      button('Save record', () => withRecord(save), true),
+      button('Copy for the case record', () => withRecord(concern => copy(asText(TITLE, rows, concern.result, tools,
+        furtherContacts(concern.result)), status))),
+      button('Print', () => update().then(() => window.print()).catch(tools.fail)),
+      button('Work out the due dates', () => withRecord(concern => {
+        keepRecord(answers, concern);
+        tools.go('due', answers);
+      }))), status);
+  const heading = element('h1', {class: 'govuk-heading-l', tabindex: -1}, TITLE);
+  const node = element('div', {class: 'sg-concern'},
+    element('div', {class: 'sg-title'}, heading, element('div', {class: 'sg-buttons'}, button('Start again', () => {
+      if (mayDelete(answers))
+        tools.startAgain();
+    }))),
+    element('div', {class: 'sg-two'},
+      element('div', {class: 'sg-screen'}, first.node, notes, rest.node, finished, pointer.node),
+      element('div', {class: 'sg-two__answer'}, card, grounds, entries.node, keep, entries.history)),
+    paper);
+  const clicked = clicksIn(node);
+  finished.hidden = true;
+
+  /** @param {string} id @param {string | string[]} value */
+  function changed(id, value) {
+    storeAnswer(answers, id, value, {note: notesRead.get(answers) ?? null, signs: listOf(shown.signs)});
+    if (hasCase(answers))
+      unsaved.add(answers);
+    status.replaceChildren();
+    earlier = null;
+    // A field can report its last words after the screen has closed.
+    update().catch(tools.fail);
   }
-  return [...groups].map(([name, options]) => ({name, options}));
+
+  /** @returns {Promise<Concern>} */
+  async function current() {
+    const mine = latest;
+    const concern = await concernOf(answers, tools, schemas);
+    return mine === latest ? concern : current();
+  }
+
+  /** @param {Concern} concern */
+  async function save(concern) {
+    keepRecord(answers, concern);
+    saveRecord(concern.record, tools);
+    unsaved.delete(answers);
+    status.replaceChildren(paragraph('Saved to your downloads. To continue later, open that file from the start page. Keep it secure. '
+      + 'This page has not contacted anyone.'));
+    await update();
+  }
+
+  /**
+   * What is taken away has the last words that were typed, and leaves nothing out.
+   * @param {(concern: Concern) => Promise<void> | void} act
+   */
+  function withRecord(act) {
+    (async () => {
+      let concern;
+      while (concern === undefined && !isClosed)
+        concern = await update();
+      if (!concern)
+        return;
+      const problems = [...problemsOf(concern.errors), entries.unfinished() ?? []].flat();
+      if (problems.length === 0 && !concern.result.form.started)
+        problems.push({text: `${START} first`, field: idOf('known')});
+      if (problems.length > 0)
+        showErrors(problems);
+      else
+        await act(concern);
+    })().catch(tools.fail);
+  }
+
+  /**
+   * @param {Answers} values
+   * @param {ReturnType<typeof concernQuestions>} questions
+   * @param {Record<string, string>} errors
+   */
+  function showQuestions(values, questions, errors) {
+    for (const id of Object.keys(shown))
+      delete shown[id];
+    Object.assign(shown, values);
+    first.show(questions.first);
+    rest.show(questions.rest);
+    details.show(recordQuestions(errors));
+    finished.hidden = !questions.isFinished;
+    keep.hidden = false;
+  }
+
+  /** @param {import('../types').Summary | null} danger */
+  function showDanger(danger) {
+    heading.textContent = danger && !danger.conditional ? 'When the child is safe' : TITLE;
+    node.classList.toggle('sg-danger', danger !== null);
+    tools.showDanger(danger);
+  }
+
+  /** @param {Concern} concern @returns {boolean} whether there is an answer */
+  function showAnswer({result, record, errors}) {
+    const {summary, form} = result;
+    // An answer that leaves out the note is shown only if it is already urgent.
+    const hasAnswer = form.started && (!errors.known || summary.danger || urgency(summary, result.clocks).look === 'today');
+    showDanger(dangerIn(result));
+    if (!hasAnswer) {
+      card.replaceChildren(startCard(errors.known ? 'Your note has not been read' : START, form, tools.old()));
+      pointer.show(NO_ANSWER, 'open', '', form.decides ? 'See the answer' : 'See who to call');
+      return false;
+    }
+    card.replaceChildren(summary.danger ? levelOf(result, record.areaName) ?? '' : concernCard(result, record.areaName, tools.old()));
+    if (earlier !== null && earlier !== summary.headline)
+      card.prepend(paragraph(`The answer has changed since you saved this file. The previous answer was: ${earlier}`, 'sg-note'));
+    pointer.showResult(result);
+    return true;
+  }
+
+  /** @param {Concern} concern @param {import('../concern-entries.js').Entries} others */
+  function showConcern(concern, others) {
+    const values = shownAnswers(answers, concern);
+    const questions = concernQuestions(answers, values, concern, others.suggested, tools);
+    showErrors(problemsOf(concern.errors), {focus: false});
+    showQuestions(values, questions, concern.errors);
+    notes.replaceChildren(...earlierNotes(others));
+    entries.show(concern, others);
+    const hasAnswer = showAnswer(concern);
+    const wasOpen = grounds.querySelector('details[open]') !== null;
+    grounds.replaceChildren(hasAnswer ? restsOn(concern.result) : '');
+    grounds.querySelector('details')?.toggleAttribute('open', wasOpen);
+    rows = [...recordRows(concern), ...entered([...questions.first, ...questions.rest], {...values, signs: listOf(answers.signs)}),
+      ...entryRows(others)];
+    paper.replaceChildren(concern.result.form.started ? forPaper(rows, concern.result, tools) : '');
+    notesRead.set(answers, concern.note.text);
+    if (!hasCase(answers))
+      unsaved.delete(answers);
+  }
+
+  /** @param {Rejected} rejected @param {import('../types').Summary | null} danger */
+  function showRejected(rejected, danger) {
+    notesRead.delete(answers);
+    showErrors([{text: `This page cannot give an answer: ${rejected.message}`}], {focus: false});
+    // The questions that are on the screen stay, so that the answer that caused this can be changed.
+    if (keep.hidden)
+      showQuestions(answers, plainQuestions(tools), {});
+    showDanger(danger);
+    card.replaceChildren(startCard('This page cannot give an answer', undefined, tools.old()));
+    pointer.show(NO_ANSWER, 'open', '');
+    grounds.replaceChildren();
+    paper.replaceChildren();
+  }
+
+  /**
+   * An older answer never takes the place of a newer one.
+   * @returns {Promise<Concern | null | undefined>} null if there is no record, and undefined if the answers have changed again
+   */
+  async function update() {
+    const mine = ++latest;
+    markOutOfDate(card, true);
+    /** @type {() => Concern | null} */
+    let draw;
+    try {
+      const concern = await concernOf(answers, tools, schemas);
+      const others = await entriesOf(concern);
+      draw = () => (showConcern(concern, others), concern);
+    } catch (error) {
+      const danger = await dangerDespite(error, answers, tools);
+      draw = () => (showRejected(/** @type {Rejected} */ (error), danger), null);
+    }
+    await clicked();
+    if (mine !== latest || isClosed)
+      return undefined;
+    markOutOfDate(card, false);
+    const concern = draw();
+    tools.checkFields().catch(tools.fail);
+    return concern;
+  }
+
+  notesRead.delete(answers);
+  return {node, title: TITLE, ready: update().then(() => {}), close() {
+    isClosed = true;
+    pointer.close();
+    entries.close();
+  }};
 }
 
-/**
- * Returns what to say below the question about a fact, or null.
- * @param {string} fact
- * @param {string | string[] | undefined} answer
- */
-function noteBelow(fact, answer) {
-  if (answer === '')
-    return 'You answered No, but your note may suggest otherwise. Answer this question again.';
-  return fact === DANGER && answer === 'unknown'
-    ? 'If you think the child could be in danger, call 999. You do not need to be sure.' : null;
-}
-
-/** @type {import('../types').Guide} */
+/** @type {import('../types').ScreenType} */
 export const concern = {
-  address: 'concern',
-  title: 'Get advice on a concern about a child',
+  title: TITLE,
   subject: 'child',
-  keeps: true,
-  store: (answers, id, value, shown) => storeAnswer(answers, id, value, shown.note),
-  whileTyping(answers, note) {
-    const draft = {...answers};
-    storeAnswer(draft, 'known', note);
-    return concernRecord(draft);
+  kind: 'concern',
+  isSaved: true,
+  make: show,
+  hasRead: (answers, text) => notesRead.get(answers) === text,
+  open: async (record, tools) => ({record: record.text, author: tools.session.author}),
+  async upgrade(answers, tools, saved) {
+    const isDated = /^\d{4}-\d\d-\d\dT\d\d:\d\d$/.test(saved ?? '') && !Number.isNaN(Date.parse(saved ?? '')) && String(saved) <= tools.now();
+    return isDated && noteOf(answers) ? {...answers, written: String(saved)} : answers;
   },
   async view(answers, tools) {
-    const common = {policy: answers.area || 'england', model: true, 'leave-out-unknown': true, at: tools.now()};
-    const note = noteOf(answers);
-    const record = concernRecord(answers);
-    const [ruling, form, groups] = await Promise.all([
-      tools.ask({verb: 'assess', ...common, input: record}),
-      tools.ask({verb: 'form', about: 'contact', ...common, input: record}),
-      signs(common, tools),
-    ]);
-    const isCurrent = JSON.stringify(record) === JSON.stringify(concernRecord(answers));
-    const contradicted = isCurrent ? contradictedFacts(answers, ruling) : [];
-    for (const fact of contradicted)
-      answers[FACT + fact] = '';
-    if (contradicted.length > 0)
-      return concern.view(answers, tools);
-
-    /** @type {import('../types').Suggestion[]} */
-    const suggested = ruling.suggested ?? [];
-    for (const {fact, ask, name} of suggested.filter(one => !asked.has(one.fact)))
-      asked.set(fact, {ask: ask ?? name});
-    /** @param {string} fact @returns {Question} */
-    const question = fact => {
-      const now = form.questions?.find((/** @type {any} */ one) => one.id === fact)
-        ?? ruling.questions?.find((/** @type {any} */ one) => one.fact === fact);
-      if (now)
-        asked.set(fact, {ask: now.ask, hint: now.help});
-      return {id: FACT + fact, kind: 'choice', ask: fact, ...asked.get(fact), note: noteBelow(fact, answers[FACT + fact])};
-    };
-    const askedAbove = [DANGER, ...suggested.map(one => one.fact)];
-    const answered = answeredFacts(answers).filter(fact => !askedAbove.includes(fact));
-    const next = ruling.summary?.danger ? undefined : ruling.questions?.find((/** @type {any} */ one) =>
-      !askedAbove.includes(one.fact) && !answered.includes(one.fact));
-    const facts = next ? [...answered, next.fact] : answered;
-    const suggestions = suggested.map(one => ({...one, answer: answerTo(answers, one)}));
-    const isTooLong = ruling.left_out?.some((/** @type {any} */ issue) => issue.code === 'too-large');
-    const isFinished = !next && !ruling.summary?.danger && suggestions.every(one => one.answer);
-    return {
-      ruling,
-      record,
-      note,
-      questions: [
-        question(DANGER),
-        {id: 'known', kind: 'lines', ask: 'What do you know?', hint: 'Write a note in your own words. Do not include names.',
-          error: isTooLong ? 'This note is too long, so none of it has been read. Shorten it.' : null},
-        ...ruling.suggested && !isTooLong ? [/** @type {Question} */ ({id: 'suggestions', kind: 'suggestions', ask: '', suggestions})] : [],
-        {id: 'signs', kind: 'boxes', ask: 'Choose from a list of signs instead', groups},
-        ...facts.map(question),
-        {id: 'reporter', kind: 'list', ask: 'What is your role? (optional)', hint: 'The steps depend on your role.',
-          options: [{value: '', label: 'Not given'}, ...REPORTERS]},
-        areaQuestion(tools, isFinished ? 'There are no more questions. You can still add to your note.' : null),
-      ],
-    };
+    const ruling = await concernOf(answers, tools).then(({result}) => result,
+      async error => ({summary: await dangerDespite(error, answers, tools)}));
+    return {questions: [], ruling, typed: [textOf(answers, 'reference'), textOf(answers, 'author'), ...typedInForm(answers).map(cleanText)]};
   },
 };

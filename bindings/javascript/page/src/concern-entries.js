@@ -1,0 +1,162 @@
+// SPDX-License-Identifier: LGPL-2.1-or-later
+/* eslint-env browser */
+// The entries of a concern that are not questions on its screen, such as judgements, and the forms that add or correct them.
+import {dayInWords} from './days.js';
+import {button, element} from './elements.js';
+import {showErrors} from './error-summary.js';
+import {describeEvent, eventTitle, historyOf} from './records/history.js';
+import {initialAnswers, stepForm} from './records/step-form.js';
+
+/** @typedef {import('./types').Answers} Answers */
+/** @typedef {import('./types').Tools} Tools */
+/** @typedef {import('./concern-types').Concern} Concern */
+/** @typedef {import('./records/types').Form} Form */
+/** @typedef {import('./records/types').RecordView} RecordView */
+/** @typedef {Pick<RecordView, 'events' | 'schemas'> & {suggested: import('./types').Suggestion[]}} Entries */
+
+/**
+ * The form that is open. It is shown again after a visit to another screen.
+ * @type {WeakMap<Answers, {form: Form, typed: Answers}>}
+ */
+const drafts = new WeakMap();
+
+/** @param {Answers} answers */
+export const typedInForm = answers => Object.values(drafts.get(answers)?.typed ?? {}).flat();
+
+/**
+ * The result of several notes can leave out a rejected suggestion. It has to be shown, so that it can be answered again.
+ * @param {import('./types').Suggestion[]} suggested
+ * @param {import('./records/types').StoredEvent[]} notes
+ * @param {import('./records/types').Schema} schema
+ */
+function withRejected(suggested, notes, schema) {
+  const all = new Map(suggested.map(one => [one.fact, one]));
+  for (const one of notes.flatMap(note => note.suggested ?? [])) {
+    if (!all.has(one?.fact) && Object.hasOwn(schema.properties, one?.fact))
+      all.set(one.fact, {...one, ask: schema.properties[one.fact].title, state: 'rejected'});
+  }
+  return [...all.values()];
+}
+
+/**
+ * A new record has no such entries, so it needs no request.
+ * @param {Concern} concern
+ * @returns {Promise<Entries>}
+ */
+export async function entriesOf({record, keptRecord, note, result, schema}) {
+  if (!keptRecord && result.form.notes.every(one => one.id === note.id))
+    return {events: [], schemas: {}, suggested: result.suggested ?? []};
+  const [events, schemas] = await Promise.all([record.currentEvents(), record.describeAll()]);
+  return {events: events.filter(event => event.id !== note.id && !['facts', 'note-reviewed'].includes(event.type)), schemas,
+    suggested: withRejected(result.suggested ?? [], events.filter(event => result.form.notes.some(one => one.id === event.id)), schema)};
+}
+
+/** @param {Entries} entries @returns {[string, string][]} */
+export function entryRows(entries) {
+  const view = /** @type {RecordView & Entries} */ (entries);
+  return entries.events.map(event => [eventTitle(view, event), describeEvent(view, event).join('\n')]);
+}
+
+/** @param {Entries} entries */
+export const earlierNotes = ({events}) => events.filter(event => event.type === 'note').map(note =>
+  element('div', {class: 'sg-note govuk-body sg-earlier'},
+    element('strong', {}, `Note of ${dayInWords(note.at, 'short')}${note['recorded-by'] ? `, entered by ${note['recorded-by']}` : ''}`),
+    element('span', {class: 'sg-line sg-typed'}, String(note.text ?? ''))));
+
+/**
+ * @param {import('./records/types').NextStep} step
+ * @param {Concern} concern
+ * @returns {Form}
+ */
+function judgementForm({name, schema}, {reporter}) {
+  // A judgement is dated from the moment when it is entered, so that it covers the signs before it.
+  const properties = Object.fromEntries(Object.entries(schema.properties).filter(([field]) => field !== 'at'));
+  return {title: name, schema: {...schema, properties}, values: {by: reporter.replaceAll('-', ' ')},
+    confirmation: 'Your judgement was added to the record.', apply: (record, fields) => record.add('judgement', fields)};
+}
+
+/**
+ * @param {Tools} tools
+ * @param {Answers} answers
+ * @param {object} screen
+ * @param {() => Promise<Concern>} screen.current returns the concern with the latest answers
+ * @param {() => void} screen.edited
+ * @param {(concern: Concern, record: import('./records/area-record.js').AreaRecord) => void} screen.changed
+ */
+export function entriesSection(tools, answers, {current, edited, changed}) {
+  const offers = element('div', {class: 'sg-buttons'});
+  const done = element('p', {class: 'govuk-body sg-done', tabindex: -1, hidden: true});
+  const place = element('div', {class: 'sg-inline-form', id: 'entry-form', tabindex: -1, hidden: true});
+  const history = element('div', {class: 'sg-screen'});
+  /** @type {{close(): void} | null} */
+  let opened = null;
+  let offered = '';
+
+  function close() {
+    opened?.close();
+    opened = null;
+    drafts.delete(answers);
+    place.hidden = true;
+    place.replaceChildren();
+    offers.hidden = false;
+    showErrors([]);
+    tools.checkFields().catch(tools.fail);
+  }
+
+  /** @param {Form} form @param {Answers} typed @param {Concern} concern */
+  function open(form, typed, concern) {
+    let latest = concern;
+    // The answers beside the form can change while it is open.
+    /** @param {Form['apply']} apply @returns {Form['apply']} */
+    const onLatest = apply => async (_, fields) => {
+      latest = await current();
+      return apply(latest.record, {...fields, ...latest.author});
+    };
+    opened?.close();
+    drafts.set(answers, {form, typed});
+    const made = opened = stepForm({...form, apply: onLatest(form.apply), others: form.others?.map(other => ({...other, apply: onLatest(other.apply)}))}, {
+      record: concern.record, tools, typed, edited,
+      done(record, confirmation) {
+        close();
+        done.textContent = confirmation;
+        done.hidden = false;
+        done.focus();
+        changed(latest, record);
+      },
+      cancel() {
+        close();
+        (offers.querySelector('button') ?? history.querySelector('button'))?.focus();
+      },
+    });
+    made.ready.catch(tools.fail);
+    place.replaceChildren(element('h2', {class: 'govuk-heading-m'}, form.title), made.node);
+    place.hidden = false;
+    offers.hidden = done.hidden = true;
+  }
+
+  return {
+    node: element('div', {class: 'sg-screen'}, done, offers, place),
+    history,
+    /** The problem to report if the record is saved or copied while a form is open. */
+    unfinished: () => opened && {text: 'Finish or cancel the entry that you started', field: place.id},
+    /** @param {Concern} concern @param {Entries} entries */
+    show(concern, entries) {
+      const {form, result} = concern.result;
+      /** @param {Form} chosen */
+      const openForm = chosen => {
+        open(chosen, initialAnswers(chosen), concern);
+        place.focus();
+      };
+      const steps = form.decides && form.started ? result.next_steps.filter(step => step.act === 'judgement') : [];
+      if (JSON.stringify(steps) !== offered)
+        offers.replaceChildren(...steps.map(step => button(step.name, () => openForm(judgementForm(step, concern)))));
+      offered = JSON.stringify(steps);
+      const view = /** @type {RecordView & Entries} */ ({...entries, tools, record: concern.record, author: concern.author, openForm});
+      history.replaceChildren(entries.events.length > 0 ? historyOf(view) : '');
+      const draft = drafts.get(answers);
+      if (draft && !opened)
+        open(draft.form, draft.typed, concern);
+    },
+    close: () => opened?.close(),
+  };
+}

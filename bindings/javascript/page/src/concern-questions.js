@@ -1,0 +1,122 @@
+// SPDX-License-Identifier: LGPL-2.1-or-later
+// The questions of the concern screen, from the record's schemas, and the answers to show in them.
+import {areaQuestion} from './area.js';
+import {FACT, answeredFacts, listOf} from './concern-answers.js';
+
+/** @typedef {import('./types').Answers} Answers */
+/** @typedef {import('./types').Question} Question */
+/** @typedef {import('./concern-types').Concern} Concern */
+
+const DANGER = 'immediate-danger';
+const ASKED_AGAIN = 'You answered No, but your note may suggest otherwise. Answer this question again.';
+const MAY_BE_DANGER = 'If you think the child could be in danger, call 999. You do not need to be sure.';
+
+/**
+ * Returns what each field shows. The library says what counts for a fact, because a record can have several entries for it.
+ * @param {Answers} answers
+ * @param {Concern} concern
+ * @returns {Answers}
+ */
+export function shownAnswers(answers, {result: {form}, reporter, schema, errors}) {
+  const facts = Object.entries(form.answers).filter(([fact]) => !listOf(answers.cleared).includes(fact)).map(([fact, answer]) =>
+    [FACT + fact, form.contradicted.includes(fact) || answer === 'unknown' && !schema.properties[fact]?.oneOf ? '' : answer]);
+  const leftOut = answeredFacts(answers).map(fact => FACT + fact).filter(id => answers[id] === '' || id in errors);
+  return {...answers, ...Object.fromEntries(facts), ...Object.fromEntries(leftOut.map(id => [id, answers[id]])), reporter,
+    signs: form.signs.map(sign => sign.fact).filter(fact => form.answers[fact] === 'yes')};
+}
+
+/**
+ * @param {string} fact
+ * @param {Answers} shown
+ * @param {Concern} concern
+ * @returns {Question}
+ */
+function factQuestion(fact, shown, {schema, errors}) {
+  const {title, description, oneOf} = schema.properties[fact];
+  const id = FACT + fact;
+  if (!oneOf)
+    return {id, kind: 'text', ask: title, hint: description, error: errors[id], note: null};
+  return {id, kind: 'choice', ask: title, hint: description, inline: oneOf.length <= 3,
+    options: oneOf.map(choice => ({value: choice.enum[0], label: choice.title})),
+    note: shown[id] === '' ? ASKED_AGAIN : fact === DANGER && shown[id] === 'unknown' ? MAY_BE_DANGER : null};
+}
+
+/** @param {Concern} concern @returns {Question[]} */
+function roleQuestion({schema}) {
+  const roles = schema.properties.reporter?.oneOf?.filter(choice => choice.enum[0] !== 'unknown');
+  return roles ? [{id: 'reporter', kind: 'list', ask: 'What is your role?',
+    options: [{value: '', label: 'Not given'}, ...roles.map(choice => ({value: choice.enum[0], label: choice.title}))]}] : [];
+}
+
+/** @param {Concern} concern @returns {Question} */
+function signsQuestion({result: {form}}) {
+  const groups = [...new Set(form.signs.map(sign => sign.group))].map(name =>
+    ({name, options: form.signs.filter(sign => sign.group === name).map(sign => ({value: sign.fact, label: sign.name}))}));
+  return {id: 'signs', kind: 'boxes', ask: 'Choose from a list of signs instead', groups};
+}
+
+/**
+ * Returns the library's next questions, as far as the first that has a choice of answers. A number can be left empty.
+ * @param {string[]} asked
+ * @param {Concern} concern
+ */
+function nextFacts(asked, {result}) {
+  const step = result.summary.danger ? undefined : result.result.next_steps.find(one => one.act === 'facts');
+  const open = Object.entries(step?.schema.properties ?? {}).filter(([fact]) => !['at', 'reporter', ...asked].includes(fact));
+  const last = open.findIndex(([, property]) => property.oneOf);
+  return open.slice(0, last < 0 ? open.length : last + 1).map(([fact]) => fact);
+}
+
+/**
+ * @param {boolean} hasEarlierNotes
+ * @param {string} [error]
+ * @returns {Question}
+ */
+const noteQuestion = (hasEarlierNotes, error) => ({id: 'known', kind: 'lines', error,
+  ask: hasEarlierNotes ? 'What else do you know?' : 'What do you know?', hint: 'Write a note in your own words. Do not include names.'});
+
+/**
+ * The questions to ask if the library cannot make a record.
+ * @param {import('./types').Tools} tools
+ */
+export const plainQuestions = tools => ({first: [areaQuestion(tools)], rest: [noteQuestion(false)], isFinished: false});
+
+/**
+ * Returns the questions that come before the earlier notes, and those that come after them.
+ * @param {Answers} answers
+ * @param {Answers} shown
+ * @param {Concern} concern
+ * @param {import('./types').Suggestion[]} suggested
+ * @param {import('./types').Tools} tools
+ * @returns {{first: Question[], rest: Question[], isFinished: boolean}}
+ */
+export function concernQuestions(answers, shown, concern, suggested, tools) {
+  const {result, schema, errors, note, record, keptRecord} = concern;
+  const suggestions = suggested.map(one =>
+    ({...one, answer: {confirmed: 'yes', rejected: 'no', open: shown[FACT + one.fact] === 'unknown' ? 'unknown' : ''}[one.state]}));
+  const elsewhere = [DANGER, ...suggestions.map(one => one.fact), ...listOf(answers.signs)];
+  const answered = answeredFacts(shown).filter(fact => !elsewhere.includes(fact) && Object.hasOwn(schema.properties, fact));
+  const next = nextFacts([...elsewhere, ...answered], concern);
+  const hasMoved = keptRecord && keptRecord.area !== record.area && record.events.some(event => event.type === 'judgement');
+  return {
+    first: [
+      ...DANGER in schema.properties ? [factQuestion(DANGER, shown, concern)] : [],
+      ...roleQuestion(concern),
+      areaQuestion(tools, hasMoved ? `This record has a judgement that was made under the rules for ${keptRecord.areaName}. Check it.` : null),
+    ],
+    rest: [
+      noteQuestion(result.form.notes.some(one => one.id !== note.id), errors.known),
+      ...result.suggested ? [/** @type {Question} */ ({id: 'suggestions', kind: 'suggestions', ask: '', suggestions})] : [],
+      signsQuestion(concern),
+      ...[...answered, ...next].map(fact => factQuestion(fact, shown, concern)),
+    ],
+    isFinished: next.length === 0 && !result.summary.danger && suggestions.every(one => one.answer),
+  };
+}
+
+/** @param {Record<string, string>} errors @returns {Question[]} */
+export const recordQuestions = errors => [
+  {id: 'reference', kind: 'text', ask: 'Your reference (optional)', error: errors.reference,
+    hint: 'For example, a case number. It appears in file names, so do not use a person’s name.'},
+  {id: 'author', kind: 'text', ask: 'Your name or role (optional)', hint: 'The record shows who made each entry.'},
+];

@@ -1,0 +1,269 @@
+// SPDX-License-Identifier: LGPL-2.1-or-later
+// Turns the answers on the concern screen into a record. Each time, it adds them to the record as it was last saved or
+// opened. So a stored event never changes, and somebody who changes their mind before saving leaves no trail.
+import {FACT, forgetChanges, givenFacts, listOf, noteOf, textOf} from './concern-answers.js';
+import {AreaRecord, Rejected} from './records/area-record.js';
+import {capitalised, readField} from './records/step-fields.js';
+
+/** @typedef {import('./types').Answers} Answers */
+/** @typedef {import('./types').Tools} Tools */
+/** @typedef {import('./records/types').Fields} Fields */
+/** @typedef {import('./records/types').Schema} Schema */
+/** @typedef {import('./concern-types').Concern} Concern */
+/** @typedef {import('./concern-types').Kept} Kept */
+/** @typedef {import('./concern-types').Note} Note */
+
+const NO_NOTE = {id: null, text: ''};
+const TOO_LONG = 'This note is too long, so none of it has been read. Shorten it.';
+// The library always writes these members first.
+const HEADER = /^\{"safeguard-record":\d+,"kind":"concern","id":"(?:[^"\\]|\\.)*","area":"[^"]*"/;
+
+/**
+ * `text` is what this module last put in `answers.record`. Any other text there comes from a file or from another screen.
+ * @typedef {{kept: Kept | null, text: Answers[string] | undefined, reference: string, builds: number}} State
+ */
+/** @type {WeakMap<Answers, State>} */
+const states = new WeakMap();
+
+/** @param {AreaRecord} record @returns {Promise<import('./concern-types').ConcernResult>} */
+const evaluate = record => /** @type {any} */ (record.evaluate({'with-checklist': false, 'with-tables': false, 'with-form': true}));
+
+/**
+ * Starts from the record in `answers`. Somebody can go on with their own note of today. Any other note stays as it was written.
+ * @param {Answers} answers
+ * @param {Tools} tools
+ * @returns {Promise<Kept>}
+ */
+async function reopen(answers, tools) {
+  const text = String(answers.record);
+  const record = await AreaRecord.load(tools, JSON.parse(text).area, text);
+  const [{form}, events] = await Promise.all([evaluate(record), record.currentEvents()]);
+  const author = textOf(answers, 'author');
+  const last = events.find(event => event.id === form.notes.at(-1)?.id);
+  const isOwn = last?.at.startsWith(tools.now().slice(0, 10)) && (last['recorded-by'] ?? '') === author;
+  const note = last && isOwn ? {id: last.id, text: String(last.text ?? '').trim()} : NO_NOTE;
+  forgetChanges(answers);
+  Object.assign(answers, {area: record.area === 'england' ? '' : record.area, reference: record.id, known: note.text,
+    reporter: form.reporter === 'unknown' ? '' : form.reporter ?? ''});
+  return {record, note, author, facts: form.answers, reporter: String(answers.reporter)};
+}
+
+/** @param {Answers} answers @param {Tools} tools */
+async function stateOf(answers, tools) {
+  const known = states.get(answers);
+  if (known && known.text === answers.record)
+    return known;
+  const kept = answers.record ? await reopen(answers, tools) : null;
+  const state = {kept, text: answers.record, reference: kept?.record.id ?? '', builds: 0};
+  states.set(answers, state);
+  return state;
+}
+
+/**
+ * Returns the record to add to, with its area and reference.
+ * @param {Tools} tools
+ * @param {AreaRecord | undefined} kept
+ * @param {string} area
+ * @param {string} reference
+ */
+async function begin(tools, kept, area, reference) {
+  if (kept?.area === area && kept.id === reference)
+    return kept;
+  const empty = await AreaRecord.create(tools, area, 'concern', reference);
+  return kept ? AreaRecord.load(tools, area, kept.text.replace(HEADER, () => HEADER.exec(empty.text)?.[0] ?? '')) : empty;
+}
+
+/**
+ * Sorts the answers about facts into those that the area's rules accept, errors, and facts that the rules do not have.
+ * @param {Answers} answers
+ * @param {Schema} schema
+ * @param {Kept | null} kept
+ * @param {Tools} tools
+ */
+async function readFacts(answers, schema, kept, tools) {
+  const cleared = listOf(answers.cleared).filter(fact => kept?.facts[fact] === 'yes').map(fact => [fact, 'unknown']);
+  /** @type {{facts: Fields, errors: Record<string, string>, others: string[]}} */
+  const read = {facts: {}, errors: {}, others: []};
+  for (const [fact, answer] of [...cleared, ...Object.entries(givenFacts(answers))]) {
+    const property = Object.hasOwn(schema.properties, fact) ? schema.properties[fact] : null;
+    if (property?.type === 'integer') {
+      const {value, error} = await readField(fact, property, answer, tools, false);
+      if (value === undefined)
+        read.errors[FACT + fact] = error ?? '';
+      else
+        read.facts[fact] = value;
+    } else if (property?.oneOf?.some(choice => choice.enum[0] === answer)) {
+      read.facts[fact] = answer;
+    } else if (answer === 'yes') {
+      read.others.push(fact.replaceAll('-', ' '));
+    }
+  }
+  return read;
+}
+
+/**
+ * @param {AreaRecord} record
+ * @param {Note} before
+ * @param {string} text
+ * @param {string} at a changed note is new information, so an earlier decision must not cover it
+ * @param {Fields} author
+ * @returns {Promise<{record: AreaRecord, note: Note}>}
+ */
+async function writeNote(record, before, text, at, author) {
+  if (text === before.text)
+    return {record, note: before};
+  if (before.id === null) {
+    const added = await record.add('note', {text, at, ...author});
+    return {record: added, note: {id: added.events.at(-1)?.id ?? null, text}};
+  }
+  return text === '' ? {record: await record.retract(before.id, 'The note was deleted', author), note: NO_NOTE}
+    : {record: await record.correct(before.id, 'The note was edited', {text, at, ...author}), note: {id: before.id, text}};
+}
+
+/**
+ * Returns what to say about each fact in a review of any note that suggests it.
+ * @param {Answers} answers
+ * @param {Fields} facts
+ * @param {boolean} hasEarlierReviews
+ * @returns {Record<string, string>}
+ */
+function verdicts(answers, facts, hasEarlierReviews) {
+  const given = Object.entries(givenFacts(answers)).filter(([fact]) => fact in facts);
+  return Object.fromEntries([
+    ...listOf(answers.rejected).map(fact => [fact, 'rejected']),
+    ...given.filter(([, answer]) => answer === 'unknown' && hasEarlierReviews).map(([fact]) => [fact, 'unsure']),
+    ...given.filter(([, answer]) => answer === 'yes').map(([fact]) => [fact, 'confirmed'])]);
+}
+
+/**
+ * Adds the answers that come after the notes. A fact that a review confirms needs no entry of its own.
+ * @param {AreaRecord} record
+ * @param {Record<string, string>} said the verdicts
+ * @param {Fields} facts
+ * @param {Fields} author
+ */
+async function writeAnswers(record, said, facts, author) {
+  const hasNotes = Object.keys(said).length > 0 && record.events.some(event => event.type === 'note');
+  const notes = hasNotes ? (await evaluate(record)).form.notes : [];
+  const plain = Object.entries(facts).filter(([fact]) => said[fact] !== 'confirmed' || !notes.some(note => note.reviewable.includes(fact)));
+  let changed = plain.length > 0 ? await record.add('facts', {...Object.fromEntries(plain), ...author}) : record;
+  for (const {id, reviewable} of notes) {
+    const review = Object.entries(said).filter(([fact]) => reviewable.includes(fact));
+    if (review.length > 0)
+      changed = await changed.add('note-reviewed', {note: id, ...Object.fromEntries(review), ...author});
+  }
+  return changed;
+}
+
+/**
+ * Runs a step that may be rejected because of one field. The record is then built without that field.
+ * @template T
+ * @param {() => Promise<T>} step
+ * @param {string} field the library's name for it
+ * @param {(rejected: Rejected) => T | Promise<T>} otherwise
+ */
+const unlessRejected = (step, field, otherwise) => step().catch(error => {
+  if (error instanceof Rejected && error.field === field)
+    return otherwise(error);
+  throw error;
+});
+
+/**
+ * @param {Answers} answers a copy, which does not change while the library works
+ * @param {Kept | null} kept
+ * @param {string} reference the one to use if none was entered
+ * @param {Tools} tools
+ * @param {Map<string, Schema>} schemas
+ * @returns {Promise<Concern>}
+ */
+async function build(answers, kept, reference, tools, schemas) {
+  const area = String(answers.area || 'england');
+  const name = textOf(answers, 'author');
+  /** @type {Fields} */
+  const author = name ? {'recorded-by': name} : {};
+  /** @type {Record<string, string>} */
+  const errors = {};
+  const start = await unlessRejected(() => begin(tools, kept?.record, area, textOf(answers, 'reference') || reference), 'id', rejected => {
+    errors.reference = capitalised(rejected.message);
+    return begin(tools, kept?.record, area, reference);
+  });
+  const schema = schemas.get(area) ?? await start.describe('facts');
+  schemas.set(area, schema);
+
+  const before = kept?.note ?? NO_NOTE;
+  const at = String(answers.written ?? tools.now());
+  const written = await unlessRejected(() => writeNote(start, before, noteOf(answers), at, author), 'text', rejected => {
+    errors.known = rejected.code === 'too-large' ? TOO_LONG : capitalised(rejected.message);
+    return {record: start, note: before};
+  });
+  const {facts, others, errors: wrong} = await readFacts(answers, schema, kept, tools);
+  const role = String(answers.reporter ?? '');
+  const reporter = role === kept?.reporter || schema.properties.reporter?.oneOf?.some(choice => choice.enum[0] === role) ? role : '';
+  const said = verdicts(answers, facts, kept !== null);
+  // A fact from another area's rules may be a sign of harm here too, so it is kept in words.
+  let record = others.length > 0 ? await written.record.add('note', {text: others.join(', '), ...author}) : written.record;
+  record = await writeAnswers(record, said, reporter === (kept?.reporter ?? '') ? facts : {reporter: reporter || 'unknown', ...facts}, author);
+  // Somebody who saves, and then gives their name, expects to find it in the file.
+  if (kept && record.revision === start.revision && name && name !== kept.author)
+    record = await record.add('facts', author);
+  return {record, result: await evaluate(record), schema, note: written.note, reporter, author, errors: {...errors, ...wrong},
+    keptRecord: kept?.record ?? null};
+}
+
+/**
+ * @param {Answers} answers
+ * @param {State} state
+ * @param {AreaRecord | null} record
+ * @param {string} reference
+ */
+function publish(answers, state, record, reference) {
+  if (record) {
+    answers.record = record.text;
+    state.reference = reference;
+  } else {
+    delete answers.record;
+  }
+  state.text = answers.record;
+}
+
+/**
+ * Returns the record for the answers, and what the library says about it. Throws `Rejected` if there can be none.
+ * @param {Answers} answers its member `record` is kept up to date
+ * @param {Tools} tools
+ * @param {Map<string, Schema>} [schemas] remembers the questions of each area
+ * @returns {Promise<Concern>}
+ */
+export async function concernOf(answers, tools, schemas = new Map()) {
+  const state = await stateOf(answers, tools);
+  const mine = ++state.builds;
+  const given = {...answers};
+  const reference = state.reference || tools.now().replace('T', '-').replace(':', '');
+  const concern = await build(given, state.kept, reference, tools, schemas);
+  if (mine !== state.builds || state.text !== answers.record)
+    return concern;
+
+  const {contradicted, started} = concern.result.form;
+  const outdated = contradicted.filter(fact => answers[FACT + fact] === 'no' && !listOf(answers.rejected).includes(fact));
+  for (const fact of outdated)
+    answers[FACT + fact] = '';
+  if (outdated.length > 0)
+    return concernOf(answers, tools, schemas);
+  publish(answers, state, started || state.kept ? concern.record : null, reference);
+  return concern;
+}
+
+/**
+ * From now on, the events of a record stay as they are, and changes are added after them.
+ * @param {Answers} answers
+ * @param {Concern} concern
+ * @param {AreaRecord} [record] the concern's record with a further event
+ */
+export function keepRecord(answers, concern, record = concern.record) {
+  const state = states.get(answers);
+  if (!state)
+    throw new Error('the answers have no record');
+  state.builds++;
+  state.kept = {record, note: concern.note, author: textOf(answers, 'author'), facts: concern.result.form.answers, reporter: concern.reporter};
+  publish(answers, state, record, record.id);
+  forgetChanges(answers);
+}

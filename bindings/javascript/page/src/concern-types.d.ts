@@ -1,0 +1,51 @@
+// SPDX-License-Identifier: LGPL-2.1-or-later
+import type {AreaRecord} from './records/area-record.js';
+import type {Evaluation, Fields, Schema} from './records/types';
+import type {Suggestion} from './types';
+
+/** The member `form` of a concern's result. The result schema describes it. */
+export interface ConcernForm {
+  started: boolean;
+  reporter: string | null;
+  decides: boolean;
+  answers: Record<string, string>;
+  notes: {id: string; reviewable: string[]}[];
+  contradicted: string[];
+  signs: {fact: string; name: string; group: string}[];
+  contacts: {now: string; lead: string | null; others: string[]};
+  level: {name: string | null; judged: string | null; first: boolean};
+}
+
+export interface ConcernResult extends Evaluation {
+  form: ConcernForm;
+  suggested?: Suggestion[];
+}
+
+/** The note that is in the text box. It has no id if the box is empty. */
+export interface Note {
+  id: string | null;
+  text: string;
+}
+
+/** A record as it was last saved or opened, and the answers that it had then. */
+export interface Kept {
+  record: AreaRecord;
+  note: Note;
+  author: string;
+  reporter: string;
+  facts: Record<string, string>;
+}
+
+export interface Concern {
+  record: AreaRecord;
+  keptRecord: AreaRecord | null;
+  result: ConcernResult;
+  /** Of the event `facts`. */
+  schema: Schema;
+  note: Note;
+  reporter: string;
+  /** The fields that say who made an entry. */
+  author: Fields;
+  /** By the id of the question. The record leaves these answers out. */
+  errors: Record<string, string>;
+}

@@ -1,0 +1,111 @@
+// SPDX-License-Identifier: LGPL-2.1-or-later
+/* eslint-env node, browser */
+// Once a concern has been saved or opened, its events stay as they are, and changes come after them.
+import assert from 'node:assert/strict';
+import {after, before, test} from 'node:test';
+import {answered, chooseArea, saved, start, type} from './browser.mjs';
+import {entries, evaluate, openFile, savedRecord} from './concern.mjs';
+
+let pages;
+before(async () => {
+  pages = await start();
+});
+after(() => pages.close());
+
+const NEGLECT = 'She is neglected at home';
+const DANGER = 'he is being strangled right now';
+
+async function answer(page, id, value) {
+  await page.check(`#q-${id}-q-${value}`);
+  await answered(page);
+}
+
+test('another program’s record keeps everything, in another area and under another reference', async () => {
+  const events = [
+    {id: 'a', type: 'note', at: '2026-12-21', text: NEGLECT, 'recorded-by': 'Front door', 'x-source': {form: 7}},
+    {id: 'b', type: 'facts', at: '2026-12-21', disabled: 'yes', reporter: 'teacher'},
+    {id: 'c', type: 'referral-received', at: '2026-12-21'},
+    {id: 'd', type: 'judgement', at: '2026-12-21', level: '3', by: 'social worker', reason: 'Several needs'}];
+  const text = JSON.stringify({'x-number': 1, 'safeguard-record': 1, kind: 'concern', id: 'r-"1"', area: 'kent', events})
+    .replace('"x-number":1', '"x-number":9007199254740993');
+  const page = await openFile(await pages.open(''), text);
+  assert.deepEqual(await Promise.all(['#q-reporter', '#q-reference', '#q-known'].map(id => page.inputValue(id))), ['teacher', 'r-"1"', '']);
+  assert.ok(await page.isChecked('#q-fact-disabled-q-yes'));
+  assert.match(await page.innerText('.sg-entries'), /Referral received/);
+  assert.deepEqual((await savedRecord(page)).events, events);
+
+  await chooseArea(page, 'Essex');
+  await page.getByText('made under the rules for Kent').waitFor();
+  await type(page, '#q-reference', 'E-$&-9');
+  await answer(page, 'fact-disabled', 'no');
+  await answer(page, 'suggestion-neglect', 'yes');
+  const file = await saved(page, page.getByRole('button', {name: 'Save record'}));
+  const record = JSON.parse(file.text);
+  assert.match(file.text, /"x-number":9007199254740993/);
+  assert.deepEqual([record.id, record.area, record.events.slice(0, 4)], ['E-$&-9', 'essex', events]);
+  assert.deepEqual(entries(record).slice(4), [{type: 'facts', disabled: 'no'}, {type: 'note-reviewed', note: 'a', neglect: 'confirmed'}]);
+  assert.deepEqual(page.troubles, []);
+});
+
+test('every answer to a suggestion can be changed after saving', async () => {
+  const page = await pages.open('#concern');
+  await type(page, '#q-known', NEGLECT);
+  let earlier = [];
+  for (const [value, state] of [['yes', 'confirmed'], ['unknown', 'open'], ['no', 'rejected'], ['yes', 'confirmed'], ['no', 'rejected'],
+    ['unknown', 'open']]) {
+    await answer(page, 'suggestion-neglect', value);
+    const record = await savedRecord(page);
+    const {suggested, summary} = await evaluate(pages, record);
+    assert.deepEqual([suggested[0].state, record.events.slice(0, earlier.length)], [state, earlier], value);
+    assert.ok(await page.isChecked(`#q-suggestion-neglect-q-${value}`), value);
+    assert.equal(await page.innerText('#answer'), summary.headline);
+    earlier = record.events;
+  }
+  assert.deepEqual((await savedRecord(page)).events, earlier, 'saving again adds nothing');
+  await type(page, '#q-author', 'Year 4');
+  assert.deepEqual(entries(await savedRecord(page)).slice(earlier.length), [{type: 'facts', 'recorded-by': 'Year 4'}]);
+});
+
+test('danger that had ended comes back if a saved note is changed', async () => {
+  const page = await pages.open('#concern');
+  await type(page, '#q-known', DANGER);
+  await answer(page, 'fact-immediate-danger', 'yes');
+  await savedRecord(page);
+  await answer(page, 'fact-immediate-danger', 'no');
+  await type(page, '#q-reference', 'R-1');
+  await page.locator('.sg-999--now').waitFor({state: 'detached'});
+  await savedRecord(page);
+  await type(page, '#q-known', `${DANGER}, again`);
+  await page.getByRole('heading', {name: 'When the child is safe'}).waitFor();
+  assert.equal(await page.isChecked('#q-fact-immediate-danger-q-no'), false);
+  const record = await savedRecord(page);
+  assert.deepEqual([record.events[0].text, record.events.at(-1).corrects], [DANGER, 'e1']);
+  assert.ok((await evaluate(pages, record)).summary.danger);
+});
+
+test('nothing is saved while the record would leave out an answer', async () => {
+  const page = await pages.open('#concern');
+  const refused = async text => {
+    await page.getByRole('button', {name: 'Save record'}).click();
+    await page.locator('.govuk-error-summary:focus').getByText(text).waitFor();
+  };
+  await refused('Write a note or answer the questions first');
+  await type(page, '#q-known', 'late again '.repeat(20000));
+  assert.equal(await page.innerText('#answer'), 'Your note has not been read');
+  await refused('too long');
+  await type(page, '#q-known', NEGLECT);
+  await type(page, '#q-reference', 'x'.repeat(2000));
+  await page.locator('#q-reference-error').waitFor();
+  assert.match(await page.innerText('#answer'), /neglect/);
+});
+
+test('an older file keeps the date of its note, and a fact that these rules do not have', async () => {
+  const page = await openFile(await pages.open(''), {'safeguard-page': 1, screen: 'concern', saved: '2026-11-02T09:15',
+    answers: {area: 'leeds', reporter: 'nurse', known: NEGLECT, rejected: ['neglect'], signs: ['disabled', 'locked-in-a-shed'],
+      'fact:immediate-danger': 'no'}});
+  assert.ok(await page.isChecked('#q-suggestion-neglect-q-no'));
+  const record = await savedRecord(page);
+  assert.equal(record.events[0].at.slice(0, 16), '2026-11-02T09:15');
+  assert.deepEqual(entries(record), [{type: 'note', text: NEGLECT}, {type: 'note', text: 'locked in a shed'},
+    {type: 'facts', reporter: 'nurse', 'immediate-danger': 'no', disabled: 'yes'}, {type: 'note-reviewed', note: 'e1', neglect: 'rejected'}]);
+});

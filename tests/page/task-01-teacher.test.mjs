@@ -1,0 +1,57 @@
+// SPDX-License-Identifier: LGPL-2.1-or-later
+/* eslint-env node, browser */
+import assert from 'node:assert/strict';
+import {after, before} from 'node:test';
+import {answered, chooseArea, start, type} from './browser.mjs';
+import {task} from './task.mjs';
+
+let pages;
+before(async () => {
+  pages = await start();
+});
+after(() => pages.close());
+
+const HERTFORDSHIRE = '0300 123 4043';
+const HELPLINE = '0808 800 5000';
+const OFFICE_HOURS = new Date('2026-12-22T10:00:00Z');
+const AMBER = '.sg-answer--today, .sg-peek--today';
+
+task('a teacher in Watford has seen bruises', () => pages, async ({open, check, size}) => {
+  const page = await open('', {now: OFFICE_HOURS});
+  const card = page.locator('.sg-two__answer .sg-answer');
+  const numbersToTap = () => card.locator('a[href^="tel:"]:visible').evaluateAll(links => links.map(link => link.getAttribute('href')));
+  await page.getByRole('link', {name: /concern about a child/i}).click();
+  await card.getByText('No answer yet').waitFor();
+  assert.ok((await card.innerText()).includes(HELPLINE), 'there is a number before the area is known');
+  for (const label of ['What is your role?', /Which council/]) {
+    const {y} = await page.getByLabel(label).first().boundingBox();
+    assert.ok(y < page.viewportSize().height, `${label} is on the first screen`);
+  }
+
+  await page.getByLabel('What is your role?').selectOption({label: 'Teacher or other school, college or nursery staff'});
+  await chooseArea(page, 'Hertfordshire');
+  assert.equal(await page.locator(AMBER).count(), 0);
+  assert.match(await card.innerText(), new RegExp(`No answer yet[^]*${HERTFORDSHIRE}[^]*designated safeguarding lead`));
+  await check('concern-start');
+
+  await type(page, '#q-known', 'I saw bruises on both his arms in PE. He would not say how he got them.');
+  if (size === 'phone') {
+    await page.getByRole('link', {name: 'See the answer'}).click();
+    const {y} = await page.locator('#answer').boundingBox();
+    assert.ok(y > 0 && y < page.viewportSize().height / 2, 'the answer is in sight');
+  }
+  assert.match(await page.innerText('#answer'), /social care/);
+  const steps = await card.locator('.sg-steps li').allInnerTexts();
+  assert.ok(steps[0].includes(HERTFORDSHIRE), steps[0]);
+  assert.match(steps[1], /safeguarding lead/);
+  assert.deepEqual([...new Set(await numbersToTap())], size === 'phone' ? ['tel:03001234043'] : []);
+  assert.equal(await page.getByRole('button', {name: /judgement/}).count(), 0);
+  await check('concern-teacher');
+
+  // At night the library has no number for the duty team, so it gives the others.
+  await page.evaluate(() => window.passTime(12 * 60 * 60 * 1000));
+  await page.getByRole('group', {name: /any sign of harm/}).getByLabel('Yes').check();
+  await answered(page);
+  assert.match(await card.innerText(), new RegExp(`emergency duty team[^]*${HERTFORDSHIRE}[^]*${HELPLINE}`));
+  assert.equal((await numbersToTap()).length, size === 'phone' ? 2 : 0);
+});
