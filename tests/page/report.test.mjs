@@ -6,7 +6,7 @@ import {execFileSync} from 'node:child_process';
 import {readFileSync, readdirSync} from 'node:fs';
 import {fileURLToPath} from 'node:url';
 import {after, before, test} from 'node:test';
-import {AXE, resize, saved, start} from './browser.mjs';
+import {AXE, answered, chooseArea, resize, saved, start} from './browser.mjs';
 import {PROGRAM} from './program.mjs';
 
 const OFFICE = fileURLToPath(new URL('../door/office/', import.meta.url));
@@ -20,10 +20,15 @@ before(async () => {
 });
 after(() => pages.close());
 
+async function expand(page) {
+  await answered(page);
+  await page.locator('main details').evaluateAll(all => all.forEach(one => one.toggleAttribute('open', true)));
+}
+
 async function opened(files) {
   const page = await pages.open('#report', {now: new Date('2026-04-14T10:00:00Z')});
   await page.setInputFiles('#files', files);
-  await page.locator('main h2:text("Before you publish"), #files-error p').first().waitFor();
+  await expand(page);
   return page;
 }
 
@@ -41,18 +46,18 @@ async function assertAccessible(page) {
 
 test('what is missing, and the page, a table and the numbers saved', async () => {
   const page = await opened([...RECORDS, file('foreword.txt', 'A <b>good</b> year.')]);
-  assert.match(await page.innerText('main'), /Missing content[^]*scrutin/i);
+  assert.match(await page.innerText('main'), /What is missing[^]*scrutin/i);
+  assert.match(await page.innerText('.sg-preview'), /A <b>good<\/b> year\./);
   assert.doesNotMatch(await page.innerText('main'), /undefined|null|\[object/);
-  const own = JSON.parse((await press(page, 'Save report.json')).text);
+  const own = JSON.parse((await press(page, 'Save the figures for next year')).text);
   assert.ok(own.missing.length > 0 && !('html' in own) && !('csv' in own));
-  await page.getByText('Save a table as CSV').click();
-  const sheet = await saved(page, page.locator('main details button').first());
-  assert.match(sheet.name, /\.csv$/);
+  const sheet = await press(page, 'Save this table');
+  assert.match(sheet.name, /-2025-26\.csv$/);
   assert.match(sheet.text, /^\uFEFF.+,.+\n/);
   await assertAccessible(page);
 
-  assert.match((await press(page, 'Save report.docx')).text, /^PK[^]*word\/document\.xml/);
-  const {text} = await press(page, 'Save report.html');
+  assert.match((await press(page, 'Save the Word draft')).text, /^PK[^]*word\/document\.xml/);
+  const {text} = await press(page, 'Save as a web page');
   await page.goto('about:blank');
   await page.setContent(text);
   assert.match(await page.innerText('main'), /A <b>good<\/b> year\./);
@@ -64,15 +69,16 @@ test('what is missing, and the page, a table and the numbers saved', async () =>
 async function assertAsCommand(page, ...words) {
   const output = await pages.file('report.html', '');
   const told = JSON.parse(execFileSync(PROGRAM, ['report', OFFICE, ...words, '--on', '2026-04-14', '--json', '--output', output]));
-  await page.getByRole('heading', {name: told.summary.headline}).waitFor();
-  const own = JSON.parse((await press(page, 'Save report.json')).text);
+  await expand(page);
+  assert.equal(await page.innerText('h1'), told.summary.headline);
+  const own = JSON.parse((await press(page, 'Save the figures for next year')).text);
   assert.deepEqual(Object.fromEntries(Object.keys(told).map(name => [name, own[name]])), told);
-  assert.equal((await press(page, 'Save report.html')).text, readFileSync(output, 'utf8'));
+  assert.equal((await press(page, 'Save as a web page')).text, readFileSync(output, 'utf8'));
   return own.tables.returns_in_full?.rows.find(({what}) => what.startsWith('Referrals')).this_year;
 }
 
 async function setYear(page, text) {
-  await page.getByLabel('Year', {exact: true}).fill(text);
+  await page.getByLabel('Which year').fill(text);
   await page.keyboard.press('Enter');
 }
 
@@ -80,12 +86,11 @@ test('a list of children, and an area', async () => {
   const list = await pages.file('list.csv', LIST);
   const page = await opened(RECORDS);
   await page.getByLabel('The council’s returns').setInputFiles(list);
-  await page.getByText('Selected: list.csv').waitFor();
   assert.equal(await assertAsCommand(page, '--returns', list), 3);
-  await page.getByLabel('Area').selectOption('salford');
+  await chooseArea(page, 'Salford');
   await assertAsCommand(page, '--returns', list, '--policy', 'salford');
   await assertAccessible(page);
-  await page.getByRole('button', {name: 'Remove the returns'}).click();
+  await page.getByRole('button', {name: 'Remove list.csv'}).click();
   assert.equal(await assertAsCommand(page, '--policy', 'salford'), undefined);
   assert.deepEqual(page.troubles, []);
 });
@@ -93,8 +98,8 @@ test('a list of children, and an area', async () => {
 test('a census among the records, and a year that is mistyped at first', async () => {
   const page = await opened([...RECORDS, file('census.xml', readFileSync(CENSUS))]);
   await setYear(page, 'soon');
-  await page.locator('#files-error p').waitFor();
-  assert.equal(await page.getByRole('button', {name: 'Save report.html'}).count(), 0);
+  await page.locator('#errors').getByRole('link', {name: /financial year/}).waitFor();
+  assert.equal(await page.getByRole('button', {name: 'Save as a web page'}).count(), 0);
   await assertAccessible(page);
   await setYear(page, '2023-24');
   assert.equal(await assertAsCommand(page, CENSUS, '--year', '2023-24'), 10);
@@ -103,12 +108,12 @@ test('a census among the records, and a year that is mistyped at first', async (
 test('money is saved in report.json as the command writes it', async () => {
   const ledger = await pages.file('ledger.csv', 'Date,Purpose,Paid in,Paid out\n01/05/2025,Grant,"76,741.11",\n');
   const page = await opened([ledger]);
-  const {tables} = JSON.parse((await press(page, 'Save report.json')).text);
+  const {tables} = JSON.parse((await press(page, 'Save the figures for next year')).text);
   assert.deepEqual(tables, JSON.parse(execFileSync(PROGRAM, ['report', ledger, '--on', '2026-04-14', '--json'])).tables);
   assert.match(JSON.stringify(tables), /:7674111\b/);
 });
 
 test('a file that holds no records is refused', async () => {
   const page = await opened([file('notes.csv', 'Zebra,Yak\n1,2\n')]);
-  assert.match(await page.innerText('#files-error'), /The report could not be created: .*no table has recognised headings/);
+  assert.match(await page.innerText('#errors'), /no table has recognised headings/i);
 });

@@ -20,7 +20,8 @@ after(() => pages.close());
 async function opened(files, options = {}) {
   const page = await pages.open('#year', {now: NOW, ...options});
   await page.setInputFiles('#files', files);
-  await page.locator('#chosen, #files-error p').first().waitFor();
+  await answered(page);
+  await page.locator('main details').evaluateAll(all => all.forEach(one => one.toggleAttribute('open', true)));
   return page;
 }
 
@@ -36,7 +37,9 @@ test('what is late, for an owner, on another day, and saved', async () => {
   const page = await opened(FILES);
   assert.match(await page.innerText('h1'), /^2 actions/);
   assert.match(await page.innerText('main'), /Risks\.csv.*I3/);
-  assert.equal(await page.locator('#agenda').count(), 1);
+  const agenda = await press(page, 'Save the next agenda');
+  assert.equal(agenda.name, 'agenda-2025-12-31.docx');
+  assert.match(agenda.text, /^PK[^]*word\/document\.xml/);
   await choose(page, '#table', 'actions');
   assert.match(await page.innerText('main'), /<img src=x/);
   await choose(page, '#owner', 'Probation');
@@ -46,7 +49,7 @@ test('what is late, for an owner, on another day, and saved', async () => {
   assert.ok(sheet.text.includes('\'=1+1') && !sheet.text.includes('A01'));
   await choose(page, '#owner', '');
   await choose(page, '#group', 'Executive');
-  assert.match((await press(page, 'Save the page')).text, /&lt;img/);
+  assert.match((await press(page, 'Save a page')).text, /&lt;img/);
   assert.match((await press(page, 'Save all tables')).text, /^PK/);
   await page.fill('#on', '2026-02-01');
   await answered(page);
@@ -63,34 +66,17 @@ test('money is in pounds, on the screen and in the saved files', async () => {
   const amount = part => page.locator(`[aria-labelledby=chosen] tr:has(th:text-is("${part}")) td`).nth(1).innerText();
   assert.deepEqual([await amount('All income'), await amount('Balance')], ['£76,741.11', '-£3,258.89']);
   assert.match((await press(page, 'Save this table')).text, /^"All income","",76741\.11,/m);
-  assert.match((await press(page, 'Save the page')).text, />£76,741\.11</);
-});
-
-test('a column is asked about once', async () => {
-  const file = await pages.file('tracker.csv', UNCLEAR);
-  const page = await opened([file]);
-  assert.equal(await page.locator('.sg-provisional').count(), 1);
-  for (const line of ['column actions: zebra = raised', 'column actions: yak = due'])
-    await page.locator(`select:has(option[value="${line}"])`).selectOption(line);
-  await page.click('text=Use these answers');
-  const mapping = await press(page, 'Save your answers');
-  assert.equal(mapping.name, 'safeguard-year.txt');
-  assert.match(await page.innerText('h1'), /^2 actions are overdue/);
-  assert.equal(await page.locator('.sg-provisional').count(), 0);
-  const again = await opened([file, await pages.file(mapping.name, mapping.text)]);
-  assert.match(await again.innerText('h1'), /^2 actions are overdue/);
-  await choose(again, '#table', 'check');
-  assert.match(await again.innerText('[aria-labelledby=chosen]'), /Yak.*confirmed/);
+  assert.match((await press(page, 'Save a page')).text, />£76,741\.11</);
 });
 
 test('five questions are asked at a time, and skipped ones come last', async () => {
   const names = ['Ant', 'Bee', 'Cat', 'Dog', 'Eel', 'Fox', 'Gnu'];
   const page = await opened(await Promise.all(names.map(name => pages.file(`${name}.csv`, `${name},Yak,Zebu\nx,y,z\nu,v,w\n`))));
-  const asked = async () => (await page.locator('label[for^=question-]').allInnerTexts()).map(text => text.slice(0, 3));
+  const asked = async () => (await page.locator('[id^=question-][id$=-hint]').allInnerTexts()).map(text => text.slice(3, 6));
   const first = await asked();
   assert.equal(first.length, 5);
   await page.click('text=Use these answers');
-  await page.locator('#chosen').waitFor();
+  await answered(page);
   assert.deepEqual(await asked(), [...names.filter(name => !first.includes(name)), ...first.slice(0, 3)]);
 });
 
@@ -101,15 +87,36 @@ test('files that are dropped on the first page find their screen', async () => {
     dataTransfer.items.add(new File([text], 'Actions.csv'));
     document.dispatchEvent(new DragEvent('drop', {dataTransfer}));
   }, readFileSync(`${OFFICE}Actions.csv`, 'utf8'));
-  await page.locator('#chosen').waitFor();
+  await page.locator('#overdue').waitFor();
   assert.match(await page.innerText('h1'), /^2 actions/);
 });
 
+test('a workbook that cannot be opened stops "nothing is overdue", until it is removed', async () => {
+  const page = await opened([await pages.file('done.csv', 'Ref,Action,Owner,Due,Status\nA1,Write it,Police,01/06/2026,Open\n'),
+    await pages.file('actions.xls', Buffer.from([0xd0, 0xcf, 0x11, 0xe0]))]);
+  assert.match(await page.innerText('#errors'), /“actions.xls” is in an old Excel format/);
+  assert.equal(await page.innerText('h1'), 'It is not known whether anything is overdue');
+  await page.getByRole('button', {name: 'Remove actions.xls'}).click();
+  await page.getByRole('heading', {name: 'Nothing in these files is overdue'}).waitFor();
+  assert.equal(await page.innerText('#errors'), '');
+});
+
+test('danger in a saved record raises the red card on both screens', async () => {
+  const events = [{id: 'e1', type: 'raised', at: '2025-12-29', by: 'school', parties: ['school', 'local-authority']},
+    {id: 'e2', type: 'immediate-risk', at: '2025-12-30'}];
+  const record = JSON.stringify({'safeguard-record': 1, kind: 'dispute', id: 'd-7', area: 'leeds', events});
+  const page = await opened([...FILES, await pages.file('dispute.json', record)]);
+  assert.match(await page.innerText('#danger'), /Call 999.*d-7/);
+  await page.getByRole('button', {name: 'Draft the yearly report'}).click();
+  await page.locator('#preview').waitFor();
+  assert.match(await page.innerText('#danger'), /Call 999.*d-7/);
+});
+
 test('files that have no records are told', async () => {
-  let page = await opened([await pages.file('minutes.docx', 'x')]);
-  assert.match(await page.innerText('#files-error'), /“minutes.docx” is not a supported type of file. Choose an Excel or CSV file./);
+  let page = await opened([await pages.file('minutes.pdf', 'x')]);
+  assert.match(await page.innerText('#files-error'), /“minutes.pdf” is not a supported type of file./);
   page = await opened([await pages.file('notes.csv', '\n\n')]);
-  assert.match(await page.innerText('#files-error'), /could not be read/);
+  assert.match(await page.innerText('#errors'), /No records were found/);
 });
 
 test('axe finds nothing in an answer', async () => {

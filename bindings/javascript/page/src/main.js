@@ -12,12 +12,12 @@ import {showErrors} from './error-summary.js';
 import {isUnsaved, mayDelete} from './guide.js';
 import {showAllRows} from './long-table.js';
 import {startNavigation, visit} from './navigation.js';
+import {isAnswersFile} from './office/office.js';
 import {openSavedFile} from './open-saved.js';
 import {askIfSame, hasCase, nextCase} from './same-case.js';
 import {screens} from './screens.js';
 import {QUOTED} from './screens/pack.js';
 import {addToList, isListed, listedAnswers} from './screens/records.js';
-import {MAPPING} from './screens/year.js';
 
 /** @typedef {import('./types').Answers} Answers */
 /** @typedef {import('./types').Screen} Screen */
@@ -271,7 +271,7 @@ async function openDropped(files) {
     await openSaved(files);
     return;
   }
-  if (!files.some(file => file.name === MAPPING)) {
+  if (!files.some(isAnswersFile)) {
     // Files that name no child may be a business unit's.
     const isOffice = await openOn('caseload', files) === 'unknown-column' && !(await tools.year(files, {on: now().slice(0, 10)})).error;
     if (!isOffice || shown !== 'caseload') {

@@ -1,207 +1,129 @@
 // SPDX-License-Identifier: LGPL-2.1-or-later
 /* eslint-env browser */
+// The draft of the yearly report, from the same files as the year screen.
 import {button, details, element, paragraph} from '../elements.js';
-import {describeError, ending, refusal, saveBase64} from '../files.js';
+import {makeField} from '../fields.js';
+import {describeError, saveBase64} from '../files.js';
+import {fileField} from '../office/files-panel.js';
+import {office} from '../office/office.js';
+import {DOCX, capitalise, fill, jumpLink, labelled, subheading} from '../office/parts.js';
+import {preview} from '../office/preview.js';
+import {givenAnswers, questionsForm} from '../office/questions.js';
+import {missingSections, publicationChecks} from '../office/report-result.js';
+import {areaField, officeScreen} from '../office/screen.js';
+import {dangerOf} from '../office/year-result.js';
 import {saveFile} from '../record.js';
 
-const TITLE = 'Prepare your yearly report';
-const DOCX = 'application/vnd.openxmlformats-officedocument.wordprocessingml.document';
+/** @typedef {import('../../../../node/index').Report} Report */
+/** @typedef {{report: Report, position: import('../../../../node/index').Year | null}} Draft */
 
-/** @param {string} text */
-const subheading = text => element('h2', {class: 'govuk-heading-m'}, text);
-/** @param {string} title @param {string[]} lines */
-const listed = (title, lines) => lines.length === 0 ? [] : [subheading(title),
-  element('ul', {class: 'govuk-list govuk-list--bullet'}, ...lines.map(line => element('li', {}, line)))];
-/** @param {string} text */
-const errorOf = text => element('p', {class: 'govuk-error-message'}, element('span', {class: 'govuk-visually-hidden'}, 'Error: '), text);
+/** @type {import('../types').Question} */
+const YEAR = {id: 'year', kind: 'text', ask: 'Which year is the report for?',
+  hint: 'For example, 2025-26. Leave blank to use the year that most of your records cover.'};
 
 /**
- * @param {HTMLElement} control
- * @param {string} label
- * @param {string} hint
- */
-function field(control, label, hint) {
-  control.setAttribute('aria-describedby', `${control.id}-hint files-error`);
-  return element('div', {class: 'govuk-form-group'},
-    element('label', {class: 'govuk-label govuk-label--s', for: control.id}, label),
-    element('div', {id: `${control.id}-hint`, class: 'govuk-hint'}, hint), control);
-}
-
-/**
- * @param {string} id
- * @param {string} accept
- * @param {(files: File[]) => void} take
- */
-function upload(id, accept, take) {
-  /** @type {HTMLInputElement} */
-  const input = element('input', {class: 'govuk-file-upload', id, type: 'file', multiple: true, accept, change: () => {
-    const files = [...input.files ?? []];
-    // The same file may be chosen again once it is mended.
-    input.value = '';
-    take(files);
-  }});
-  return input;
-}
-
-/** @param {import('../../../../node/index').Report} answer */
-function result({html = '', docx = '', csv = [], ...own}) {
-  return [...own.notices.map(line => paragraph(line)),
-    ...listed('Missing content', own.missing.map(one => `${one.title}: ${one.missing}${one.owed_by ? ` (to be provided by ${one.owed_by})` : ''}`)),
-    ...listed('Figures that do not match', own.faults.map(one => one.says)),
-    subheading('Before you publish'),
-    paragraph('Small numbers of children are suppressed. Check any text taken from your files before you publish the report.'),
-    ...listed('Text that will be published', own.published.map(one => `${one.file ?? 'Your records'}: ${one.text}`)),
-    ...own.withheld.length === 0 ? [] : [
-      ...listed('Labels that will not be published', own.withheld.map(one => one.approve_with)),
-      paragraph('These are counted under “Other” or left out. If a label is safe to publish, copy its line into a text file called ' +
-        'safeguard-year.txt. Then open that file together with your records.')],
-    subheading('Save the report'),
-    paragraph('The Word draft has highlighted prompts where people must write. The web page has the same content without the prompts.'),
-    element('div', {class: 'govuk-button-group'}, button('Save report.docx', () => saveBase64('report.docx', docx, DOCX), true),
-      button('Save report.html', () => saveFile('report.html', html, 'text/html'))),
-    details('Save a table as CSV', ...csv.map(table =>
-      element('div', {}, button(table.title, () => saveFile(`${table.id}.csv`, `\uFEFF${table.text}`, 'text/csv'))))),
-    subheading('For the business unit only'),
-    paragraph('report.json contains all the figures, including small numbers and individual incidents. Do not publish it. '
-      + 'Keep it to use in next year’s report.'),
-    button('Save report.json', () => saveFile('report.json', `${JSON.stringify(own, null, 2)}\n`, 'application/json'))];
-}
-
-/** @param {File} one @param {File} other */
-const isSame = (one, other) => one.name === other.name && one.size === other.size;
-
-/** @param {File[]} files */
-const refusalsOf = async files => (await Promise.all(files.map(file => refusal(file)))).flatMap(error => error ?? []);
-
-/**
- * The draft of a partnership's yearly report, and what it still lacks. The fields stay where they are while it changes.
+ * The year's answer has the questions about the files, and shows whether a child is in danger.
  * @param {import('../types').Tools} tools
+ * @returns {Promise<Draft | {error: object}>}
  */
-export function report(tools) {
-  /** @type {File[]} */
-  let records = [];
-  /** @type {File[]} */
-  let returns = [];
-  // Only the last that was asked is shown.
-  let asked = 0;
+async function ask(tools) {
+  const common = {on: tools.now().slice(0, 10), unread: office.unread, ...tools.session.area ? {policy: tools.session.area} : {}};
+  const [report, position] = await Promise.all([
+    tools.report([...office.files(), ...office.returns], {...common, year: office.chosen.year.trim() || null,
+      returns: office.returns.map(file => file.name), html: true, docx: true, csv: true}),
+    tools.year(office.files(), common)]);
+  // Some files are enough for a report, but have nothing that the year can use.
+  return report.error ? report : {report, position: position.error ? null : position};
+}
 
-  const again = () => ask().catch(tools.fail);
-  const heading = element('h1', {class: 'govuk-heading-l', tabindex: -1}, TITLE);
-  const year = element('input', {class: 'govuk-input govuk-input--width-10', id: 'year', autocomplete: 'off', change: again});
-  const area = element('select', {class: 'govuk-select', id: 'policy', change: again},
-    ...[{value: '', label: 'National rules only'}, ...tools.areas].map(({value, label}) => element('option', {value}, label)));
-  const files = upload('files', '.xlsx,.xls,.ods,.csv,.tsv,.txt,.docx,.json,.xml', given => open(given).catch(tools.fail));
-  const filesField = field(files, 'Choose your files, or drop them here',
-    'Select the year’s records, any written contributions (text or Word files) and last year’s report.json, if you have it.');
-  const council = upload('returns', '.xlsx,.ods,.csv,.tsv,.txt,.xml', given => addReturns(given).catch(tools.fail));
-  const councilField = field(council, 'The council’s returns (optional)',
-    'The children in need census, Annex A or another list of children. The report only includes totals, not individual children.');
-  const taken = element('div', {id: 'returns-taken'});
-  const errors = element('div', {id: 'files-error', role: 'alert'});
-  const shown = element('div', {});
-  const closing = element('div', {}, button('Close these files', close));
-  const node = element('div', {}, heading, paragraph('Create a draft of your yearly report (also called the annual report).'),
-    paragraph('Your files stay on this computer. This page does not send them anywhere or change them.', 'sg-note'), errors, filesField, shown,
-    subheading('Year, area and returns'), field(year, 'Year', 'For example, 2025-26. Leave blank to use the year that most of your records cover.'),
-    field(area, 'Area', 'Select an area to apply its local arrangements as well as the national rules.'), councilField, closing);
+/**
+ * @param {Report} report
+ * @param {string} name
+ */
+function otherFormats({html = '', csv = [], ...figures}, name) {
+  delete figures.docx;
+  /** @type {HTMLSelectElement} */
+  const tables = element('select', {class: 'govuk-select', id: 'csv-table'}, ...csv.map(table => element('option', {}, table.title)));
+  const saveTable = () => {
+    const table = csv[tables.selectedIndex];
+    saveFile(`${table.id}-${figures.year}.csv`, `\uFEFF${table.text}`, 'text/csv');
+  };
+  return details('Save the report in other formats',
+    paragraph('The web page has the same content as the Word draft, without the prompts.'),
+    button('Save as a web page', () => saveFile(`${name}.html`, html, 'text/html')),
+    csv.length === 0 ? '' : element('div', {}, labelled('Table', tables), button('Save this table (CSV)', saveTable)),
+    paragraph('Keep this year’s figures, and open them with your files next year. Do not publish them, because they include '
+      + 'small numbers and individual incidents.'),
+    button('Save the figures for next year', () => saveFile(`${name}.json`, `${JSON.stringify(figures, null, 2)}\n`, 'application/json')));
+}
 
-  filesField.classList.add('sg-drop');
-  councilField.classList.add('sg-drop');
-  councilField.append(taken);
-  // What is dropped anywhere else is the office's own.
-  councilField.addEventListener('drop', event => {
+/** @param {import('../types').Tools} tools */
+export const report = tools => officeScreen(tools, ({refresh, add}) => {
+  const [top, checks, pages] = [element('div', {}), element('div', {}), element('div', {})];
+  const restart = () => refresh(true);
+  const fields = element('div', {});
+  const makeYearField = () => makeField(YEAR, office.chosen, (_, value) => {
+    office.chosen.year = String(value);
+    refresh();
+  });
+  let year = makeYearField();
+  const returns = fileField({id: 'returns', label: 'The council’s returns (optional)', accept: '.xlsx,.ods,.csv,.tsv,.txt,.xml',
+    hint: 'The children in need census, Annex A or another list of children. The report only includes totals, not individual children.'},
+  files => add(files, true));
+  // Files that are dropped anywhere else are the business unit's own.
+  returns.node.addEventListener('drop', event => {
     event.preventDefault();
     event.stopPropagation();
-    addReturns([...event.dataTransfer?.files ?? []]).catch(tools.fail);
+    add([...event.dataTransfer?.files ?? []], true);
   });
+  const settings = details('Change the year or area, or add the council’s returns', fields, returns.node);
+  settings.classList.add('sg-screen');
 
-  /** @param {HTMLElement[]} parts @param {string[]} refusals @param {string} title */
-  function show(parts, refusals = [], title = TITLE) {
-    node.removeAttribute('aria-busy');
-    heading.textContent = title;
-    errors.replaceChildren(...refusals.map(errorOf));
-    shown.replaceChildren(...parts);
-    filesField.hidden = parts.length > 0;
-    closing.hidden = records.length + returns.length === 0;
-    taken.replaceChildren(...returns.length === 0 ? [] : [paragraph(`Selected: ${returns.map(file => file.name).join(', ')}`),
-      button('Remove the returns', () => {
-        returns = [];
-        council.focus();
-        again();
-      })]);
-    if (refusals.length > 0)
-      errors.scrollIntoView({block: 'nearest'});
-  }
-
-  function close() {
-    records = [];
-    returns = [];
-    again();
-    heading.focus();
-  }
-
-  /** What was shown goes at once: it is not to be saved for the report of another year. */
-  async function ask() {
-    const mine = ++asked;
-    if (records.length === 0) {
-      show([]);
-      return;
-    }
-    show([element('p', {class: 'govuk-body', role: 'status'}, 'Reading your files.'), button('Stop', close)]);
-    node.setAttribute('aria-busy', 'true');
-    const answer = await tools.report([...records, ...returns], {on: tools.now().slice(0, 10), year: year.value.trim() || null,
-      policy: area.value || null, returns: returns.map(file => file.name), html: true, docx: true, csv: true}).catch(error => {
-      if (mine === asked)
-        show([]);
-      throw error;
-    });
-    if (mine !== asked)
-      return;
-    if (answer.error) {
-      const {source} = answer.error;
-      const isOfFile = [...records, ...returns].some(file => file.name === source);
-      show([], [`${isOfFile ? `“${source}” could not be read` : 'The report could not be created'}: ${describeError(answer.error)}`]);
-      return;
-    }
-    show(result(answer), [], answer.summary.headline);
-    tools.say(answer.summary.headline);
-  }
-
-  /** @param {File[]} given */
-  async function addReturns(given) {
-    const refusals = await refusalsOf(given);
-    if (refusals.length > 0) {
-      errors.replaceChildren(...refusals.map(errorOf));
-      errors.scrollIntoView({block: 'nearest'});
-      return;
-    }
-    const isOther = (/** @type {File} */ file) => !given.some(one => isSame(one, file));
-    records = records.filter(isOther);
-    returns = [...returns.filter(isOther), ...given];
-    await ask();
-  }
-
-  /** @param {File[]} given */
-  async function open(given) {
-    // An empty text is something that is still owed.
-    const refusals = await refusalsOf(given.filter(file => !['json', 'txt', 'docx'].includes(ending(file.name))));
-    if (refusals.length > 0) {
-      asked++;
-      records = [];
-      show([], refusals);
-      files.focus();
-      return;
-    }
-    const others = given.filter(file => !returns.some(one => isSame(one, file)));
-    const own = others.filter(file => ending(file.name) !== 'xml');
-    returns = [...returns, ...others.filter(file => !own.includes(file))];
-    // A census alone joins the records that are open.
-    if (own.length > 0)
-      records = own;
-    heading.focus();
-    await ask();
-  }
-
-  show([]);
-  return {node, title: TITLE, ready: Promise.resolve(), open, close() {}};
-}
+  return {
+    title: 'Prepare your yearly report',
+    introduction: element('p', {class: 'govuk-body-l'}, 'Open your business unit’s files to draft the yearly report (also called the annual report).'),
+    hint: 'Use the year’s records and last year’s saved figures, if you have them. '
+      + 'Name each written section after its subject or agency, such as foreword.docx or police.txt.',
+    node: element('div', {}, top, settings, checks),
+    below: pages,
+    makeFields() {
+      year = makeYearField();
+      fill(fields, year.node, areaField(tools, () => refresh()));
+    },
+    ask() {
+      // An out-of-date draft must not be saved.
+      for (const part of [top, checks])
+        part.querySelectorAll('button').forEach(one => one.toggleAttribute('disabled', true));
+      return ask(tools);
+    },
+    markField(error) {
+      if (error.code !== 'impossible-date' || error.source)
+        return null;
+      settings.open = true;
+      year.show({...YEAR, error: capitalise(describeError(error))});
+      return 'q-year';
+    },
+    /** @param {Draft | null} draft */
+    show(draft) {
+      year.show(YEAR);
+      if (draft === null) {
+        [top, checks, pages].forEach(part => fill(part));
+        return null;
+      }
+      const {report: answer, position} = draft;
+      const name = `yearly-report-${answer.year}`;
+      fill(top, ...answer.notices.map(notice => paragraph(notice)),
+        element('div', {class: 'sg-buttons sg-screen'},
+          button('Save the Word draft', () => saveBase64(`${name}.docx`, answer.docx ?? '', DOCX), true),
+          position && button('See what is overdue', () => tools.go('year'))),
+        element('p', {class: 'govuk-body sg-screen'}, jumpLink('Go to the preview of the report', 'preview')),
+        questionsForm(position?.questions ?? [], 'Anything that depends on a guess is left out of the report until you answer.', restart),
+        givenAnswers(tools.now().slice(0, 10), restart));
+      fill(checks, missingSections(answer), publicationChecks(answer, restart), otherFormats(answer, name));
+      fill(pages, subheading('Preview of the report', 'preview'),
+        paragraph('The Word draft also has prompts where people must write.', 'sg-screen'), preview(answer.html ?? ''));
+      return answer.summary.headline;
+    },
+    danger: (/** @type {Draft} */ {position}) => position && dangerOf(position),
+  };
+});

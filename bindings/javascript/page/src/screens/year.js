@@ -1,187 +1,181 @@
 // SPDX-License-Identifier: LGPL-2.1-or-later
 /* eslint-env browser */
-import {button, element, paragraph} from '../elements.js';
-import {describeError, refusal, saveWorkbook} from '../files.js';
+// Overdue and upcoming work in the business unit's files.
+import {button, details, element} from '../elements.js';
+import {saveBase64, saveWorkbook} from '../files.js';
+import {office} from '../office/office.js';
+import {DOCX, fill, labelled} from '../office/parts.js';
+import {givenAnswers, questionsForm} from '../office/questions.js';
+import {areaField, officeScreen} from '../office/screen.js';
+import {fullTable} from '../office/table.js';
+import {dangerOf, listsOf, overviewOf} from '../office/year-result.js';
 import {saveFile} from '../record.js';
-import {yearResult} from '../year-result.js';
 
-/** @typedef {import('../year-result.js').Chosen} Chosen */
+/** @typedef {import('../../../../node/index').Year} Year */
+/** @typedef {import('../types').Tools} Tools */
 
-/** The file that says what columns mean. */
-export const MAPPING = 'safeguard-year.txt';
-const TITLE = 'Track your partnership’s year';
-
-/** @param {string} text */
-const errorOf = text => element('p', {class: 'govuk-error-message'}, element('span', {class: 'govuk-visually-hidden'}, 'Error: '), text);
-
-/** @param {Chosen} chosen */
-const optionsOf = ({on, policy, owner, group}) => Object.fromEntries(Object.entries({on, policy, owner, group}).filter(([, value]) => value));
+/** @param {Tools} tools */
+const today = tools => tools.now().slice(0, 10);
 
 /**
- * @param {string[]} errors
- * @param {{read(files: File[]): void, saveEmpty(): void}} acts
+ * Asks the library about the open files.
+ * @param {Tools} tools
+ * @param {object} [more]
  */
-function invitation(errors, acts) {
-  /** @type {HTMLInputElement} */
-  const input = element('input', {class: 'govuk-file-upload', id: 'files', type: 'file', multiple: true, accept: '.xlsx,.xls,.ods,.csv,.tsv,.txt,.docx,.json',
-    'aria-describedby': 'files-hint files-error', change: () => acts.read([...input.files ?? []])});
-  return element('div', {},
-    element('h1', {class: 'govuk-heading-l', tabindex: -1}, TITLE),
-    element('p', {class: 'govuk-body-l'}, 'Open your business unit’s workbook to see overdue and upcoming work.'),
-    paragraph('Your files stay on this computer. This page does not send them anywhere or change them.', 'sg-note'),
-    element('div', {class: `sg-drop govuk-form-group${errors.length > 0 ? ' govuk-form-group--error' : ''}`},
-      element('label', {class: 'govuk-label govuk-label--m', for: 'files'}, 'Choose your workbook or files, or drop them here'),
-      element('div', {id: 'files-hint', class: 'govuk-hint'}, 'You can use records of actions, meetings, risks, figures or training. You do not need all of them.'),
-      element('div', {id: 'files-error', role: 'alert'}, ...errors.map(errorOf)), input),
-    button('No workbook yet? Save a blank one', acts.saveEmpty));
+function ask(tools, more = {}) {
+  const {on, owner, group} = office.chosen;
+  const options = Object.entries({on: on || today(tools), policy: tools.session.area, owner, group}).filter(([, value]) => value);
+  return tools.year(office.files(), {...Object.fromEntries(options), unread: office.unread, ...more});
 }
 
 /**
- * The records of a partnership's office, and what is late and due in them.
- * @param {import('../types').Tools} tools
+ * An owner or group is no longer valid once the files that name it have gone.
+ * @param {Tools} tools
  */
-export function year(tools) {
-  const node = element('div', {});
-  /** @type {File[]} */
-  let opened = [];
-  /**
-   * What is in sight, which is also what is saved.
-   * @type {{chosen: Chosen, answer: any, view: ReturnType<typeof yearResult>} | null}
-   */
-  let shown = null;
-  /** @type {Chosen} */
-  let wanted = {on: '', policy: '', owner: '', group: '', table: 'late'};
-  /** @type {string[]} */
-  let skipped = [];
-  let hasAnswers = false;
-  // Only the last that was asked is shown.
-  let asked = 0;
+async function askWithValidFilters(tools) {
+  const answer = await ask(tools);
+  if (!['unknown-actor', 'unknown-body'].includes(answer.error?.code))
+    return answer;
+  office.chosen.owner = office.chosen.group = '';
+  return ask(tools);
+}
 
-  /** @param {HTMLElement} part @param {string} focused */
-  const show = (part, focused = 'h1') => {
-    node.removeAttribute('aria-busy');
-    node.replaceChildren(part);
-    /** @type {HTMLElement | null} */ (node.querySelector(focused))?.focus();
+/**
+ * @param {'owner' | 'group' | 'table'} name
+ * @param {string} label
+ * @param {() => void} changed
+ */
+function chooser(name, label, changed) {
+  /** @type {HTMLSelectElement} */
+  const select = element('select', {class: 'govuk-select', id: name, change: () => {
+    office.chosen[name] = select.value;
+    changed();
+  }});
+  return {
+    node: labelled(label, select),
+    /** @param {string[][]} options each has a value and a label */
+    offer(options) {
+      select.replaceChildren(...options.map(([value, text]) => element('option', {value}, text)));
+      select.value = office.chosen[name];
+    },
   };
-
-  /** @param {string[]} errors */
-  function start(errors = []) {
-    asked++;
-    opened = [];
-    shown = null;
-    show(invitation(errors, {read: files => open(files).catch(tools.fail), saveEmpty: () => saveEmpty().catch(tools.fail)}),
-      errors.length > 0 ? 'input' : 'h1');
-  }
-
-  function close() {
-    start();
-    tools.closeYear();
-  }
-
-  /** Null where something else was asked since. */
-  async function ask() {
-    const mine = ++asked;
-    node.setAttribute('aria-busy', 'true');
-    try {
-      const answer = await tools.year(opened, optionsOf(wanted));
-      return mine === asked ? answer : null;
-    } catch (error) {
-      if (mine !== asked)
-        return null;
-      start();
-      throw error;
-    } finally {
-      if (mine === asked)
-        node.removeAttribute('aria-busy');
-    }
-  }
-
-  /** @param {File[]} files */
-  async function read(files) {
-    opened = files;
-    shown = null;
-    wanted = {...wanted, owner: '', group: ''};
-    show(element('div', {}, element('h1', {class: 'govuk-heading-l', tabindex: -1}, TITLE),
-      element('p', {class: 'govuk-body', role: 'status'}, `Reading ${files.length === 1 ? '1 file' : `${files.length} files`}.`),
-      button('Stop', close)));
-    const answer = await ask();
-    if (answer?.error) {
-      start([`${answer.error.source ? `“${answer.error.source}”` : 'These files'} could not be read: ${describeError(answer.error)}`]);
-    } else if (answer) {
-      const view = yearResult(answer, wanted, {areas: tools.areas, isMapped: hasAnswers, skipped}, {close, save: what => save(what).catch(tools.fail),
-        change: (name, value) => change(name, value).catch(tools.fail), map: (lines, unanswered) => map(lines, unanswered).catch(tools.fail)});
-      shown = {chosen: wanted, answer, view};
-      view.show(answer, wanted);
-      show(view.node);
-    }
-  }
-
-  /** @param {File[]} files */
-  async function open(files) {
-    const refusals = (await Promise.all(files.map(file => refusal(file, false)))).flatMap(error => error ?? []);
-    wanted = {...wanted, on: wanted.on || tools.now().slice(0, 10)};
-    if (refusals.length > 0) {
-      start(refusals);
-    } else if (files.length > 0) {
-      skipped = [];
-      hasAnswers = false;
-      await read(files);
-    }
-  }
-
-  /** @param {keyof Chosen} name @param {string} value */
-  async function change(name, value) {
-    wanted = {...wanted, [name]: value};
-    const answer = await ask();
-    if (!answer || !shown)
-      return;
-    if (answer.error) {
-      shown.view.refuse(errorOf(describeError(answer.error)));
-      return;
-    }
-    shown = {...shown, chosen: wanted, answer};
-    shown.view.show(answer, wanted);
-    tools.say(answer.summary.headline);
-  }
-
-  /** @param {string[]} lines are added to the mapping @param {string[]} unanswered are asked last */
-  async function map(lines, unanswered) {
-    const before = await opened.find(file => file.name === MAPPING)?.text() ?? '';
-    const mapping = new File([`${[before.trimEnd(), ...lines].filter(Boolean).join('\n')}\n`], MAPPING);
-    skipped = [...skipped, ...unanswered];
-    hasAnswers ||= lines.length > 0;
-    await read(lines.length > 0 ? [...opened.filter(file => file.name !== MAPPING), mapping] : opened);
-  }
-
-  /** @param {'csv' | 'html' | 'workbook' | 'mapping'} what */
-  async function save(what) {
-    if (!shown)
-      return;
-    if (what === 'mapping') {
-      saveFile(MAPPING, await opened.find(file => file.name === MAPPING)?.text() ?? '', 'text/plain');
-      return;
-    }
-    const {chosen, view} = shown;
-    const answer = await tools.year(opened, {...optionsOf(chosen), [what]: what === 'csv' ? chosen.table : true});
-    const name = [what === 'csv' ? chosen.table : 'year', chosen.owner, chosen.group, chosen.on].filter(Boolean).join('-');
-    if (answer.error)
-      view.refuse(errorOf(describeError(answer.error)));
-    else if (what === 'workbook')
-      saveWorkbook(`${name}.xlsx`, answer.workbook);
-    else if (what === 'csv')
-      saveFile(`${name}.csv`, answer.csv.replace(/^\uFEFF?/, '\uFEFF'), 'text/csv');
-    else
-      saveFile(`${name}.html`, answer.html, 'text/html');
-  }
-
-  async function saveEmpty() {
-    const answer = await tools.year([], {on: tools.now().slice(0, 10), new: true});
-    if (answer.error)
-      start([describeError(answer.error)]);
-    else
-      saveWorkbook('our-year.xlsx', answer.workbook);
-  }
-
-  start();
-  return {node, title: TITLE, ready: Promise.resolve(), open, close() {}};
 }
+
+/**
+ * @param {Tools} tools
+ * @param {() => void} changed
+ */
+function filters(tools, changed) {
+  const date = element('input', {class: 'govuk-input', id: 'on', type: 'date', max: '9999-12-31', change: () => {
+    // A year that is still being typed passes through 0002 and 0020.
+    if (date.value >= '1900') {
+      office.chosen.on = date.value;
+      changed();
+    }
+  }});
+  const owner = chooser('owner', 'Owner', changed);
+  const group = chooser('group', 'Group', changed);
+  const area = element('div', {});
+  const node = details('Change the date, owner, group or area',
+    element('div', {class: 'sg-filter'}, labelled('Show the position on', date), owner.node, group.node), area);
+  node.classList.add('sg-screen');
+  return {
+    node,
+    makeFields: () => fill(area, areaField(tools, changed)),
+    /** @param {Year | null} answer */
+    show(answer) {
+      const {owners, groups} = answer?.choices ?? {owners: [], groups: []};
+      if (document.activeElement !== date)
+        date.value = office.chosen.on || today(tools);
+      owner.offer([['', 'All owners'], ...owners.map(name => [name, name])]);
+      group.offer([['', 'All groups'], ...groups.map(name => [name, name])]);
+    },
+  };
+}
+
+/**
+ * Returns a function that makes a button to save a file.
+ * @param {Tools} tools
+ * @param {(error: any) => void} showError
+ */
+const saver = (tools, showError) =>
+  /** @param {string} label @param {() => [string, object]} describe returns the start of the file's name, and what to ask for */
+  (label, describe) => button(label, () => {
+    const [start, request] = describe();
+    const {on, owner, group} = office.chosen;
+    const name = [start, owner, group, on || today(tools)].filter(Boolean).join('-');
+    ask(tools, request).then(({error, workbook, docx, csv, html}) => {
+      if (error)
+        showError(error);
+      else if (workbook)
+        saveWorkbook(`${name}.xlsx`, workbook);
+      else if (docx)
+        saveBase64(`${name}.docx`, docx, DOCX);
+      else if (csv)
+        saveFile(`${name}.csv`, csv.replace(/^\uFEFF?/, '\uFEFF'), 'text/csv');
+      else
+        saveFile(`${name}.html`, html, 'text/html');
+    }).catch(tools.fail);
+  });
+
+/**
+ * @param {Tools} tools
+ * @param {(error: any) => void} showError
+ */
+async function saveBlankWorkbook(tools, showError) {
+  const answer = await tools.year([], {on: today(tools), new: true});
+  if (answer.error)
+    showError(answer.error);
+  else
+    saveWorkbook(`partnership-records-${today(tools)}.xlsx`, answer.workbook);
+}
+
+/** @param {Tools} tools */
+export const year = tools => officeScreen(tools, ({refresh, showError}) => {
+  /** @type {Year | null} */
+  let shown = null;
+  const saveButton = saver(tools, showError);
+  const [overview, lists, table] = [element('div', {}), element('div', {}), element('div', {})];
+  const showTable = () => fill(table, shown && fullTable(shown.tables[office.chosen.table], 'chosen'));
+  const tables = chooser('table', 'Choose a table', showTable);
+  const settings = filters(tools, () => refresh());
+  const agenda = saveButton('Save the next agenda (Word)', () => ['agenda', {docx: true}]);
+  const actions = element('div', {class: 'sg-buttons sg-screen'},
+    button('Draft the yearly report', () => tools.go('report'), true),
+    saveButton('Save overdue and upcoming work (CSV)', () => ['overdue-and-upcoming', {csv: 'late'}]), agenda,
+    button('Print', () => window.print()));
+  const more = details('See other tables, such as attendance and the fund', tables.node, table,
+    element('div', {class: 'sg-buttons sg-screen'},
+      saveButton('Save this table (CSV)', () => [office.chosen.table, {csv: office.chosen.table}]),
+      saveButton('Save all tables (Excel)', () => ['year', {workbook: true}]),
+      saveButton('Save a page to print or email', () => ['year', {html: true}])));
+  const blank = button('No workbook yet? Save a blank one', () => saveBlankWorkbook(tools, showError).catch(tools.fail));
+  tables.node.classList.add('sg-screen');
+
+  return {
+    title: 'Track your partnership’s year',
+    introduction: element('p', {class: 'govuk-body-l'}, 'Open your business unit’s files to see what is overdue, and to draft the yearly report.'),
+    hint: 'Use the Excel, CSV or Word files that you already keep for actions, meetings, risks, figures or training. '
+      + 'You can also add records and answers that you saved from this page.',
+    node: element('div', {}, overview, actions, settings.node, lists, more),
+    below: blank,
+    makeFields: settings.makeFields,
+    ask: () => askWithValidFilters(tools),
+    /** @param {Year | null} answer */
+    show(answer) {
+      shown = answer;
+      blank.hidden = office.records.length > 0;
+      actions.hidden = more.hidden = answer === null;
+      agenda.hidden = !answer?.agenda;
+      settings.show(answer);
+      tables.offer(Object.entries(answer?.tables ?? {}).filter(([name]) => name !== 'faults').map(([name, {title}]) => [name, title]));
+      showTable();
+      fill(overview, ...answer === null ? [] : [...overviewOf(answer),
+        questionsForm(answer.questions, 'The results are provisional until you answer.', () => refresh(true)),
+        givenAnswers(today(tools), () => refresh(true))]);
+      fill(lists, ...answer === null ? [] : listsOf(answer));
+      return answer?.overview.headline ?? null;
+    },
+    danger: dangerOf,
+  };
+});

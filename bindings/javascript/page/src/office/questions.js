@@ -1,0 +1,92 @@
+// SPDX-License-Identifier: LGPL-2.1-or-later
+/* eslint-env browser */
+// The library's questions about the files, and the answers that have been given.
+import {choice} from '../choice.js';
+import {button, details, element, paragraph} from '../elements.js';
+import {saveFile} from '../record.js';
+import {office} from './office.js';
+import {capitalise} from './parts.js';
+
+/** @typedef {import('../../../../node/index').YearQuestion} Question */
+
+const QUESTIONS_PER_ROUND = 5;
+const MAX_RADIOS = 7;
+
+/** @param {Question} question */
+const describe = ({place, asks}) => place ? `${place}: ${asks}` : asks;
+
+/** @param {Question} question */
+function hintOf({place, samples, headings}) {
+  const quote = (/** @type {string[]} */ texts) => texts.map(text => `“${text}”`).join(', ');
+  return [place && `In ${place}.`, samples.length > 0 && `Example values: ${quote(samples)}.`,
+    headings.length > 0 && `Its headings include ${quote(headings)}.`].filter(Boolean).join(' ');
+}
+
+/**
+ * @param {Question} question
+ * @param {string} id
+ * @param {(position: string) => void} changed gets the position of the choice, or an empty string
+ */
+function questionField(question, id, changed) {
+  const options = question.choices.map((label, position) => ({value: String(position), label: capitalise(label)}));
+  const hint = hintOf(question);
+  if (options.length <= MAX_RADIOS)
+    return element('div', {class: 'govuk-form-group'}, choice({id, ask: question.asks, hint, options}, undefined, changed, 's'));
+  /** @type {HTMLSelectElement} */
+  const select = element('select', {class: 'govuk-select', id, 'aria-describedby': `${id}-hint`, change: () => changed(select.value)},
+    ...[{value: '', label: 'Not known'}, ...options].map(({value, label}) => element('option', {value}, label)));
+  return element('div', {class: 'govuk-form-group'}, element('label', {class: 'govuk-label govuk-label--s', for: id}, question.asks),
+    element('div', {class: 'govuk-hint', id: `${id}-hint`}, hint), select);
+}
+
+/**
+ * @param {Question[]} questions
+ * @param {string} effect says what happens until they are answered
+ * @param {() => void} changed
+ */
+export function questionsForm(questions, effect, changed) {
+  if (questions.length === 0)
+    return null;
+  // Skipped questions go last, so that they do not keep the others waiting.
+  const rank = (/** @type {Question} */ question) => office.skipped.lastIndexOf(describe(question));
+  const asked = [...questions].sort((a, b) => rank(a) - rank(b)).slice(0, QUESTIONS_PER_ROUND);
+  const later = questions.length - asked.length;
+  const chosen = asked.map(() => '');
+  const submit = () => {
+    for (const [index, question] of asked.entries()) {
+      const position = Number(chosen[index]);
+      if (chosen[index] === '')
+        office.skipped.push(describe(question));
+      else
+        office.answers.push({line: question.lines[position], about: describe(question), choice: capitalise(question.choices[position])});
+    }
+    changed();
+  };
+  return element('section', {class: 'sg-office__questions sg-screen', 'aria-labelledby': 'questions'},
+    element('h2', {class: 'govuk-heading-m', id: 'questions', tabindex: -1},
+      `Answer ${asked.length === 1 ? '1 question' : `${asked.length} questions`} about your files`),
+    paragraph(`${effect} Skip any question that you cannot answer.`
+      + `${later > 0 ? ` There ${later === 1 ? 'is 1 more question' : `are ${later} more questions`} after these.` : ''}`),
+    ...asked.map((question, index) => questionField(question, `question-${index}`, position => {
+      chosen[index] = position;
+    })),
+    button('Use these answers', submit, true));
+}
+
+/**
+ * @param {string} today
+ * @param {() => void} changed
+ */
+export function givenAnswers(today, changed) {
+  if (office.answers.length === 0)
+    return null;
+  const rows = office.answers.map(answer => element('li', {}, element('span', {}, `${answer.about} `, element('strong', {}, answer.choice)),
+    element('button', {type: 'button', class: 'sg-link', 'aria-label': `Change your answer to: ${answer.about}`, click: () => {
+      office.answers = office.answers.filter(other => other !== answer);
+      changed();
+    }}, 'Change')));
+  return element('div', {class: 'sg-note sg-screen'},
+    paragraph('Save your answers, and open them with your files next time. You will not be asked again.'),
+    details('Check or change your answers', element('ul', {class: 'govuk-list sg-office__rows'}, ...rows)),
+    button('Save your answers', () => saveFile(`safeguard-year-${today}.txt`, office.answersText(), 'text/plain')));
+}

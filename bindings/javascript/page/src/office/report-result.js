@@ -1,0 +1,61 @@
+// SPDX-License-Identifier: LGPL-2.1-or-later
+/* eslint-env browser */
+// What the yearly report still needs, and what to check before it is published.
+import {button, details, element, paragraph} from '../elements.js';
+import {office} from './office.js';
+import {bullets, capitalise, subheading} from './parts.js';
+
+/** @typedef {import('../../../../node/index').Report} Report */
+
+/** @param {import('../../../../node/index').ReportPart} section */
+const missingSection = ({title, missing, owed_by: from, asked_by: requiredBy}) => element('li', {}, element('span', {},
+  element('strong', {}, title), ' ', requiredBy ? element('span', {class: 'sg-tag'}, 'Required') : null,
+  element('span', {class: 'sg-of'}, `${capitalise(missing ?? '')}.`)),
+  element('span', {class: 'sg-office__from'}, from ? `From: ${from}` : ''));
+
+/** @param {Report} answer */
+export function missingSections({missing}) {
+  if (missing.length === 0)
+    return null;
+  const required = missing.filter(section => section.asked_by);
+  const sources = [...new Set(required.map(section => section.asked_by ?? ''))];
+  return element('div', {}, subheading('What is missing, and from whom', 'missing'),
+    paragraph('The Word draft has a highlighted prompt for each of these. You can write there, or add more files below.'),
+    element('ul', {class: 'govuk-list sg-office__rows', 'aria-labelledby': 'missing'},
+      ...[...required, ...missing.filter(section => !section.asked_by)].map(missingSection)),
+    sources.length === 0 ? null : details('Why some sections are required', bullets(sources)));
+}
+
+/**
+ * @param {Report['withheld']} labels
+ * @param {() => void} changed
+ */
+function approvals(labels, changed) {
+  const boxes = labels.map((_, index) => element('input', {class: 'govuk-checkboxes__input', id: `label-${index}`, type: 'checkbox'}));
+  const approve = () => {
+    office.answers.push(...labels.filter((_, index) => boxes[index].checked)
+      .map(label => ({line: label.approve_with, about: `Publish “${label.text}”?`, choice: 'Yes'})));
+    changed();
+  };
+  return details(`Approve ${labels.length === 1 ? '1 label' : `${labels.length} labels`} for publication`,
+    element('fieldset', {class: 'govuk-fieldset govuk-!-margin-bottom-4', 'aria-describedby': 'labels-hint'},
+      element('legend', {class: 'govuk-fieldset__legend govuk-fieldset__legend--s'}, 'Which of these are safe to publish?'),
+      element('div', {class: 'govuk-hint', id: 'labels-hint'},
+        'Do not select anything that could identify a child or family. Anything that you do not select is counted under “Other” or left out.'),
+      element('div', {class: 'govuk-checkboxes govuk-checkboxes--small'}, ...labels.map((label, index) =>
+        element('div', {class: 'govuk-checkboxes__item'}, boxes[index],
+          element('label', {class: 'govuk-label govuk-checkboxes__label', for: boxes[index].id}, label.text))))),
+    button('Approve the selected labels', approve));
+}
+
+/**
+ * @param {Report} answer
+ * @param {() => void} changed
+ */
+export const publicationChecks = ({faults, withheld, published}, changed) => element('div', {},
+  ...faults.length === 0 ? [] : [subheading('Figures that do not match'), bullets(faults.map(fault => fault.says))],
+  subheading('Before you publish'),
+  paragraph('Small numbers of children are suppressed. Check any text taken from your files before you publish the report.'),
+  withheld.length === 0 ? null : approvals(withheld, changed),
+  published.length === 0 ? null
+    : details('Check the text that will be published', bullets(published.map(one => `${one.file ?? 'Your records'}: ${one.text}`))));
