@@ -91,8 +91,12 @@ const tools = {
     byId('status').textContent = text;
   },
   startAgain: () => {
-    answers.set(shown, nextCase(answers.get(shown) ?? {}));
-    inDanger.delete(shown);
+    const ended = answers.get(shown) ?? {};
+    // A concern and its due dates share their answers.
+    for (const address of [...answers.keys()].filter(one => one === shown || answers.get(one) === ended)) {
+      answers.set(address, nextCase(ended));
+      inDanger.delete(address);
+    }
     display(shown);
   },
   go,
