@@ -12,6 +12,7 @@ import {capitalised, readField} from './records/step-fields.js';
 /** @typedef {import('./concern-types').Concern} Concern */
 /** @typedef {import('./concern-types').Kept} Kept */
 /** @typedef {import('./concern-types').Note} Note */
+/** @typedef {Map<string, Promise<unknown>>} Cache */
 
 const NO_NOTE = {id: null, text: ''};
 const TOO_LONG = 'This note is too long, so none of it has been read. Shorten it.';
@@ -24,6 +25,24 @@ const HEADER = /^\{"safeguard-record":\d+,"kind":"concern","id":"(?:[^"\\]|\\.)*
  */
 /** @type {WeakMap<Answers, State>} */
 const states = new WeakMap();
+
+/**
+ * Asks the library once for something that does not change while a screen is open.
+ * @template T
+ * @param {Cache} cache
+ * @param {string} key
+ * @param {() => Promise<T>} ask
+ * @returns {Promise<T>}
+ */
+function once(cache, key, ask) {
+  if (!cache.has(key)) {
+    const asked = ask();
+    cache.set(key, asked);
+    // Whoever waits for the answer reports the failure.
+    asked.catch(() => cache.delete(key));
+  }
+  return /** @type {Promise<T>} */ (cache.get(key));
+}
 
 /** @param {AreaRecord} record @returns {Promise<import('./concern-types').ConcernResult>} */
 const evaluate = record => /** @type {any} */ (record.evaluate({'with-checklist': false, 'with-tables': false, 'with-form': true}));
@@ -65,27 +84,29 @@ async function stateOf(answers, tools) {
  * @param {AreaRecord | undefined} kept
  * @param {string} area
  * @param {string} reference
+ * @param {Cache} cache
  */
-async function begin(tools, kept, area, reference) {
+async function begin(tools, kept, area, reference, cache) {
   if (kept?.area === area && kept.id === reference)
     return kept;
-  const empty = await AreaRecord.create(tools, area, 'concern', reference);
+  const empty = await once(cache, `empty ${area} ${reference}`, () => AreaRecord.create(tools, area, 'concern', reference));
   return kept ? AreaRecord.load(tools, area, kept.text.replace(HEADER, () => HEADER.exec(empty.text)?.[0] ?? '')) : empty;
 }
 
 /**
  * Sorts the answers about facts into those that the area's rules accept, errors, and facts that the rules do not have.
  * @param {Answers} answers
- * @param {Schema} schema
+ * @param {Promise<Schema>} described
  * @param {Kept | null} kept
  * @param {Tools} tools
  */
-async function readFacts(answers, schema, kept, tools) {
+async function readFacts(answers, described, kept, tools) {
   const cleared = listOf(answers.cleared).filter(fact => kept?.facts[fact] === 'yes').map(fact => [fact, 'unknown']);
   /** @type {{facts: Fields, errors: Record<string, string>, others: string[]}} */
   const read = {facts: {}, errors: {}, others: []};
   for (const [fact, answer] of [...cleared, ...Object.entries(givenFacts(answers))]) {
-    const property = Object.hasOwn(schema.properties, fact) ? schema.properties[fact] : null;
+    const {properties} = await described;
+    const property = Object.hasOwn(properties, fact) ? properties[fact] : null;
     if (property?.type === 'integer') {
       const {value, error} = await readField(fact, property, answer, tools, false);
       if (value === undefined)
@@ -173,22 +194,22 @@ const unlessRejected = (step, field, otherwise) => step().catch(error => {
  * @param {Kept | null} kept
  * @param {string} reference the one to use if none was entered
  * @param {Tools} tools
- * @param {Map<string, Schema>} schemas
+ * @param {Cache} cache
  * @returns {Promise<Concern>}
  */
-async function build(answers, kept, reference, tools, schemas) {
+async function build(answers, kept, reference, tools, cache) {
   const area = String(answers.area || 'england');
   const name = textOf(answers, 'author');
   /** @type {Fields} */
   const author = name ? {'recorded-by': name} : {};
   /** @type {Record<string, string>} */
   const errors = {};
-  const start = await unlessRejected(() => begin(tools, kept?.record, area, textOf(answers, 'reference') || reference), 'id', rejected => {
+  const start = await unlessRejected(() => begin(tools, kept?.record, area, textOf(answers, 'reference') || reference, cache), 'id', rejected => {
     errors.reference = capitalised(rejected.message);
-    return begin(tools, kept?.record, area, reference);
+    return begin(tools, kept?.record, area, reference, cache);
   });
-  const schema = schemas.get(area) ?? await start.describe('facts');
-  schemas.set(area, schema);
+  // The first answer does not wait for this before it asks for the result.
+  const described = once(cache, `facts ${area}`, () => start.describe('facts'));
 
   const before = kept?.note ?? NO_NOTE;
   const at = String(answers.written ?? tools.now());
@@ -196,9 +217,10 @@ async function build(answers, kept, reference, tools, schemas) {
     errors.known = rejected.code === 'too-large' ? TOO_LONG : capitalised(rejected.message);
     return {record: start, note: before};
   });
-  const {facts, others, errors: wrong} = await readFacts(answers, schema, kept, tools);
+  const {facts, others, errors: wrong} = await readFacts(answers, described, kept, tools);
   const role = String(answers.reporter ?? '');
-  const reporter = role === kept?.reporter || schema.properties.reporter?.oneOf?.some(choice => choice.enum[0] === role) ? role : '';
+  const reporter = role === '' || role === kept?.reporter || (await described).properties.reporter?.oneOf?.some(choice => choice.enum[0] === role)
+    ? role : '';
   const said = verdicts(answers, facts, kept !== null);
   // A fact from another area's rules may be a sign of harm here too, so it is kept in words.
   let record = others.length > 0 ? await written.record.add('note', {text: others.join(', '), ...author}) : written.record;
@@ -206,8 +228,8 @@ async function build(answers, kept, reference, tools, schemas) {
   // Somebody who saves, and then gives their name, expects to find it in the file.
   if (kept && record.revision === start.revision && name && name !== kept.author)
     record = await record.add('facts', author);
-  return {record, result: await evaluate(record), schema, note: written.note, reporter, author, errors: {...errors, ...wrong},
-    keptRecord: kept?.record ?? null};
+  const [result, schema] = await Promise.all([evaluate(record), described]);
+  return {record, result, schema, note: written.note, reporter, author, errors: {...errors, ...wrong}, keptRecord: kept?.record ?? null};
 }
 
 /**
@@ -230,15 +252,15 @@ function publish(answers, state, record, reference) {
  * Returns the record for the answers, and what the library says about it. Throws `Rejected` if there can be none.
  * @param {Answers} answers its member `record` is kept up to date
  * @param {Tools} tools
- * @param {Map<string, Schema>} [schemas] remembers the questions of each area
+ * @param {Cache} [cache] lasts as long as the screen
  * @returns {Promise<Concern>}
  */
-export async function concernOf(answers, tools, schemas = new Map()) {
+export async function concernOf(answers, tools, cache = new Map()) {
   const state = await stateOf(answers, tools);
   const mine = ++state.builds;
   const given = {...answers};
   const reference = state.reference || tools.now().replace('T', '-').replace(':', '');
-  const concern = await build(given, state.kept, reference, tools, schemas);
+  const concern = await build(given, state.kept, reference, tools, cache);
   if (mine !== state.builds || state.text !== answers.record)
     return concern;
 
@@ -247,7 +269,7 @@ export async function concernOf(answers, tools, schemas = new Map()) {
   for (const fact of outdated)
     answers[FACT + fact] = '';
   if (outdated.length > 0)
-    return concernOf(answers, tools, schemas);
+    return concernOf(answers, tools, cache);
   publish(answers, state, started || state.kept ? concern.record : null, reference);
   return concern;
 }

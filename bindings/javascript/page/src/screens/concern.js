@@ -84,7 +84,7 @@ function questionList(shown, changed, hasTicked) {
 function show(tools, answers, earlier) {
   /** @type {Answers} */
   const shown = {};
-  const schemas = new Map();
+  const cache = new Map();
   /** @type {[string, string][]} */
   let rows = [];
   let latest = 0;
@@ -138,7 +138,7 @@ function show(tools, answers, earlier) {
   /** @returns {Promise<Concern>} */
   async function current() {
     const mine = latest;
-    const concern = await concernOf(answers, tools, schemas);
+    const concern = await concernOf(answers, tools, cache);
     return mine === latest ? concern : current();
   }
 
@@ -258,7 +258,7 @@ function show(tools, answers, earlier) {
     /** @type {() => Concern | null} */
     let draw;
     try {
-      const concern = await concernOf(answers, tools, schemas);
+      const concern = await concernOf(answers, tools, cache);
       const others = await entriesOf(concern);
       draw = () => (showConcern(concern, others), concern);
     } catch (error) {
