@@ -97,6 +97,10 @@ test('nothing is saved while the record would leave out an answer', async () => 
   await type(page, '#q-reference', 'x'.repeat(2000));
   await page.locator('#q-reference-error').waitFor();
   assert.match(await page.innerText('#answer'), /neglect/);
+  await type(page, '#q-reference', 'R-2');
+  await page.getByRole('button', {name: 'Save record'}).evaluate(one => [one.click(), one.click()]);
+  await page.getByText('Saved to your downloads').waitFor();
+  await answered(page);
 });
 
 test('an older file keeps the date of its note, and a fact that these rules do not have', async () => {

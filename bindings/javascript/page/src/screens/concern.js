@@ -89,6 +89,7 @@ function show(tools, answers, earlier) {
   let rows = [];
   let latest = 0;
   let isClosed = false;
+  let acting = Promise.resolve();
 
   const [first, rest, details] = [0, 1, 2].map(() => questionList(shown, changed, () => listOf(answers.signs).length > 0));
   const [notes, card, grounds, paper] = [0, 1, 2, 3].map(() => element('div', {}));
@@ -155,22 +156,26 @@ function show(tools, answers, earlier) {
   /**
    * What is taken away has the last words that were typed, and leaves nothing out.
    * @param {(concern: Concern) => Promise<void> | void} act
+   * @returns {Promise<void>}
+   */
+  async function actOnLatest(act) {
+    const concern = isClosed ? null : await update();
+    if (concern === undefined)
+      return actOnLatest(act);
+    if (!concern)
+      return undefined;
+    const problems = [...problemsOf(concern.errors), entries.unfinished() ?? []].flat();
+    if (problems.length === 0 && !concern.result.form.started)
+      problems.push({text: `${START} first`, field: idOf('known')});
+    return problems.length > 0 ? showErrors(problems) : act(concern);
+  }
+
+  /**
+   * Buttons take turns. Otherwise a double click would make each keep replacing the other's answer.
+   * @param {Parameters<typeof actOnLatest>[0]} act
    */
   function withRecord(act) {
-    (async () => {
-      let concern;
-      while (concern === undefined && !isClosed)
-        concern = await update();
-      if (!concern)
-        return;
-      const problems = [...problemsOf(concern.errors), entries.unfinished() ?? []].flat();
-      if (problems.length === 0 && !concern.result.form.started)
-        problems.push({text: `${START} first`, field: idOf('known')});
-      if (problems.length > 0)
-        showErrors(problems);
-      else
-        await act(concern);
-    })().catch(tools.fail);
+    acting = acting.then(() => actOnLatest(act)).catch(tools.fail);
   }
 
   /**
