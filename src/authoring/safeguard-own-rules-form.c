@@ -104,6 +104,14 @@ safeguard_own_is_model (const SafeguardPack *pack)
   return g_str_equal (safeguard_pack_get_area (pack), "model");
 }
 
+gboolean
+safeguard_own_is_national (const SafeguardPack *pack)
+{
+  return safeguard_pack_get_basis (pack) == SAFEGUARD_BASIS_GUIDANCE
+         || (safeguard_pack_is_bundled (pack)
+             && g_str_equal (safeguard_pack_get_area (pack), "england"));
+}
+
 const SafeguardRule *
 safeguard_own_find_rule (const GArray *rules, const char *id)
 {
@@ -128,7 +136,7 @@ get_origin (const SafeguardPack *pack)
   if (safeguard_own_is_model (pack))
     return "model";
 
-  return safeguard_pack_get_basis (pack) == SAFEGUARD_BASIS_GUIDANCE ? "national" : "local";
+  return safeguard_own_is_national (pack) ? "national" : "local";
 }
 
 void

@@ -187,7 +187,7 @@ safeguard_own_form_add_groups (SafeguardOwnForm *self)
     {
       const SafeguardRule *group = &g_array_index (groups, SafeguardRule, i);
 
-      if (safeguard_pack_get_basis (group->pack) != SAFEGUARD_BASIS_GUIDANCE
+      if (!safeguard_own_is_national (group->pack)
           && safeguard_node_get (group->node, "no-meeting") == NULL)
         add_group (self, group);
     }

@@ -62,7 +62,7 @@ add_review_step (SafeguardOwnForm *self, const SafeguardRule *rule)
     return;
 
   const char *id = PRINT ("limit-%s", rule->id);
-  gboolean is_national = safeguard_pack_get_basis (rule->pack) == SAFEGUARD_BASIS_GUIDANCE;
+  gboolean is_national = safeguard_own_is_national (rule->pack);
 
   safeguard_own_form_add_row (self, id, safeguard_node_say (rule->node, "name"), rule->pack);
 

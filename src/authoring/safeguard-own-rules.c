@@ -7,6 +7,7 @@
 
 #include "safeguard-adopts-private.h"
 #include "safeguard-authorities-private.h"
+#include "safeguard-beside-private.h"
 #include "safeguard-bundled-model-private.h"
 #include "safeguard-error-private.h"
 #include "safeguard-headline-private.h"
@@ -30,6 +31,7 @@ typedef struct
   const char *area;
   const char *by;
   SafeguardDayNumber from;
+  SafeguardDayNumber base_from; /* when the arrangements that it changes start; or 0 */
   gboolean adopts_model;
   const SafeguardPack *expired; /* the edition that is adopted again; or NULL */
   const char *overlay;          /* NULL if there is none */
@@ -159,6 +161,12 @@ ask_adoption (OwnRules *self)
   safeguard_own_form_show (form, PRINT ("Adopted by %s on %s", self->by, date->typed));
   safeguard_own_form_show (form, self->adopts_model ? "The model rules below are adopted too"
                                                     : "The model rules below remain suggestions");
+  if (self->base_from > self->from)
+    safeguard_own_form_show (
+        form,
+        PRINT (
+            "Used for matters from %s, when the arrangements that are included for your area start",
+            safeguard_own_form_format_date (form, self->base_from)));
   ask_expired (self);
 
   return TRUE;
@@ -209,7 +217,8 @@ write_overlay (OwnRules *self)
   g_string_printf (
       text, "safeguard-pack: 1\nid: %s\noverlays: %s\ntitle: %s\nin-force: {from: %s}\n",
       get_id (self), self->area, QUOTE (PRINT ("%s's own rules", get_area_name (self))),
-      safeguard_own_form_take (&self->form, safeguard_day_number_to_iso (self->from)));
+      safeguard_own_form_take (&self->form,
+                               safeguard_day_number_to_iso (MAX (self->from, self->base_from))));
   if (self->adopts_model)
     g_string_append_printf (
         text, "adopts: {%smodel: %d, by: %s}\n",
@@ -369,6 +378,24 @@ leave_out_rejected (OwnRules *self)
   fill_in (self);
 }
 
+/* An overlay cannot change an area's rules on a date before they start. */
+static SafeguardDayNumber
+find_base_start (const SafeguardLayers *layers)
+{
+  SafeguardDayNumber start = 0;
+
+  for (guint i = 0; i < safeguard_layers_get_n_packs (layers); i++)
+    {
+      const SafeguardPack *pack = safeguard_layers_get_pack (layers, i);
+
+      if (!safeguard_own_is_national (pack) && !safeguard_own_is_model (pack)
+          && safeguard_pack_get_beside (pack) == NULL)
+        start = MAX (start, safeguard_pack_get_from (pack));
+    }
+
+  return start;
+}
+
 static void
 apply_answers (OwnRules *self)
 {
@@ -380,6 +407,7 @@ apply_answers (OwnRules *self)
   form->before = load (self, &error);
   if (form->before != NULL)
     {
+      self->base_from = find_base_start (form->before);
       fill_in (self);
       form->after = load (self, NULL);
       if (form->after == NULL && self->answers != NULL)

@@ -48,6 +48,13 @@ class OwnRulesTest(CommandTest):
         self.assertEqual(problems(self.adopt({'first-day': '14 December 2023'})), ['first-day'])
         self.assertEqual(self.adopt({'first-day': 'today'})['answers']['first-day'], '1 Dec 2026')
 
+    def test_an_overlay_starts_no_earlier_than_the_rules_that_it_changes(self):
+        for scope in ('model', 'changes'):
+            answer = self.adopt({'area': 'Kent', 'first-day': '1 April 2024', 'adopts': scope, 'level-1-name': 'All'})
+            self.assertEqual([problems(answer), answer['problems']], [[], []])
+            self.assertEqual(str(yaml.safe_load(answer['pack'])['in-force']['from']), '2025-01-01')
+            self.assertIn('1 Apr 2024', answer['says'])
+
     def test_only_differences_are_written(self):
         answer = self.adopt({'level-2-name': 'Early help', 'practitioners-stage-2-limit': '3', 'by-day': ' '})
         self.assertEqual(list(answer['answers']), list(ADOPTION))
