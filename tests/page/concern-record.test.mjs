@@ -83,6 +83,25 @@ test('danger that had ended comes back if a saved note is changed', async () => 
   assert.ok((await evaluate(pages, record)).summary.danger);
 });
 
+test('a decision covers the signs that it names, and the record goes on to its due dates', async () => {
+  const page = await pages.open('#concern/kent/social-worker');
+  const press = async name => {
+    await page.getByRole('button', {name}).click();
+    await answered(page);
+  };
+  await type(page, '#q-known', NEGLECT);
+  await answer(page, 'suggestion-neglect', 'yes');
+  await press('Record a decision about the signs of harm');
+  await page.getByLabel('What was decided?').selectOption('section-17');
+  await page.locator('#entry-form').getByText('Signs of neglect').click();
+  await page.getByLabel('Reason', {exact: true}).fill('Visited today');
+  await press('Add to the record');
+  await page.locator('#answer').getByText('Follow what was agreed').waitFor();
+  const {events} = await savedRecord(page);
+  assert.deepEqual([events.at(-1).duty, events.at(-1).signs], ['section-17', ['neglect']]);
+  assert.ok(await page.isChecked('#q-suggestion-neglect-q-yes'));
+});
+
 test('nothing is saved while the record would leave out an answer', async () => {
   const page = await pages.open('#concern');
   const refused = async text => {

@@ -76,6 +76,21 @@ function judgementForm({name, schema}, {reporter}) {
 }
 
 /**
+ * A judgement has a field `signs`, and so has the screen. With the same ids, a label in the form would tick a box outside it.
+ * @param {Form} form
+ * @returns {Form}
+ */
+function withOwnIds(form) {
+  /** @param {string} name */
+  const inForm = name => name === 'signs' ? 'considered' : name;
+  /** @template T @param {Record<string, T>} all @param {typeof inForm} rename */
+  const renamed = (all, rename) => Object.fromEntries(Object.entries(all).map(([name, value]) => [rename(name), value]));
+  return {...form, values: renamed(form.values ?? {}, inForm), main: form.main?.map(inForm),
+    schema: {...form.schema, required: form.schema.required.map(inForm), properties: renamed(form.schema.properties, inForm)},
+    apply: (record, fields) => form.apply(record, renamed(fields, name => name === inForm('signs') ? 'signs' : name))};
+}
+
+/**
  * @param {Tools} tools
  * @param {Answers} answers
  * @param {object} screen
@@ -144,7 +159,8 @@ export function entriesSection(tools, answers, {current, edited, changed}) {
       const {form, result} = concern.result;
       /** @param {Form} chosen */
       const openForm = chosen => {
-        open(chosen, initialAnswers(chosen), concern);
+        const own = withOwnIds(chosen);
+        open(own, initialAnswers(own), concern);
         place.focus();
       };
       const steps = form.decides && form.started ? result.next_steps.filter(step => step.act === 'judgement') : [];

@@ -120,7 +120,8 @@ function show(tools, answers, earlier) {
     }))),
     element('div', {class: 'sg-two'},
       element('div', {class: 'sg-screen'}, first.node, notes, rest.node, finished, pointer.node),
-      element('div', {class: 'sg-two__answer'}, card, grounds, entries.node, keep, entries.history)),
+      element('div', {class: 'sg-two__answer'}, card, grounds),
+      element('div', {}, entries.node, keep, entries.history)),
     paper);
   const clicked = clicksIn(node);
   finished.hidden = true;
