@@ -78,6 +78,14 @@ export async function start() {
   const browser = await launch();
   const program = serve();
   const address = pathToFileURL(file).href;
+  // For each set of packs that a page has used: their paths, and a command that has loaded them.
+  const withPacks = [{paths: [], program}];
+
+  async function usePacks(packs) {
+    const paths = packs.map((_, index) => join(folder, `pack-${withPacks.length}-${index}.yaml`));
+    await Promise.all(packs.map(({text}, index) => writeFile(paths[index], text)));
+    return packs.length === 0 ? 0 : withPacks.push({paths, program: serve(paths)}) - 1;
+  }
 
   async function makePage({now = NOW, engine = true, ...options}) {
     const context = await browser.newContext({viewport: {width: 1280, height: 900}, offline: true, ...options});
@@ -85,7 +93,7 @@ export async function start() {
     page.setDefaultTimeout(PATIENCE);
     page.on('request', request => {
       // A worker starts from what the page itself has made.
-      if (!request.url().startsWith(address) && !request.url().startsWith('blob:'))
+      if (![address, pathToFileURL(folder).href].some(own => request.url().startsWith(own)) && !request.url().startsWith('blob:'))
         page.requests.push(request.url());
     });
     page.on('pageerror', error => page.troubles.push(String(error)));
@@ -96,8 +104,9 @@ export async function start() {
     page.on('dialog', dialog => dialog.accept());
     await page.addInitScript(setClock, Number(now));
     if (engine && !WITH_MODULE) {
-      await page.exposeFunction('nativeAsk', program.ask);
-      await page.exposeFunction('nativeCaseload', caseload);
+      await page.exposeFunction('nativeAsk', (request, set = 0) => withPacks[set].program.ask(request));
+      await page.exposeFunction('nativeUsePacks', usePacks);
+      await page.exposeFunction('nativeCaseload', (files, request, set = 0) => caseload(files, request, withPacks[set].paths));
       await page.addInitScript(setEngine);
     }
     return page;
@@ -135,7 +144,8 @@ export async function start() {
       return page;
     },
     async close() {
-      program.close();
+      for (const one of withPacks)
+        one.program.close();
       await browser.close();
       rmSync(folder, {recursive: true});
     },
@@ -165,12 +175,17 @@ function setEngine() {
     reader.onload = () => done({name: file.name, data: reader.result.split(',')[1] ?? ''});
     reader.readAsDataURL(file);
   });
+  let set = 0;
   window.safeguardEngine = {
-    ask: window.nativeAsk,
-    caseload: async (files, options) => window.nativeCaseload(await Promise.all(files.map(encoded)), options),
+    ask: request => window.nativeAsk(request, set),
+    askBuiltIn: request => window.nativeAsk(request, 0),
+    async usePacks(packs) {
+      set = await window.nativeUsePacks(packs);
+    },
+    caseload: async (files, options) => window.nativeCaseload(await Promise.all(files.map(encoded)), options, set),
     stop() {},
-    year: async (files, options) => window.nativeCaseload(await Promise.all(files.map(encoded)), {verb: 'year', ...options}),
-    report: async (files, options) => window.nativeCaseload(await Promise.all(files.map(encoded)), {verb: 'report', ...options}),
+    year: async (files, options) => window.nativeCaseload(await Promise.all(files.map(encoded)), {verb: 'year', ...options}, set),
+    report: async (files, options) => window.nativeCaseload(await Promise.all(files.map(encoded)), {verb: 'report', ...options}, set),
     closeYear() {},
   };
 }

@@ -2,6 +2,7 @@
 """Answers a caseload as the module in the page does: caseload.py LIBRARY REQUEST FILE..."""
 import ctypes
 import json
+import os
 import pathlib
 import sys
 
@@ -18,7 +19,7 @@ def answer(library, request, files):
     sizes = (ctypes.c_int64 * len(files))(*map(len, contents))
     asked = {'safeguard-request': 1, 'verb': 'caseload', 'files': [pathlib.Path(file).name for file in files],
              **json.loads(request)}
-    door = plain.safeguard_plain_open(None)
+    door = plain.safeguard_plain_open(os.environb.get(b'PACKS'))
     return ctypes.string_at(plain.safeguard_plain_answer_files(
         door, json.dumps(asked).encode(), b''.join(contents), sizes, len(files), None, None))
 

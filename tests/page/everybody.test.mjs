@@ -64,7 +64,7 @@ const SCREENS = {
     await page.getByRole('button', {name: 'This is quoted from the document'}).waitFor();
   },
   '#pack/leeds': async page => {
-    await page.getByRole('button', {name: 'Save your pack'}).click();
+    await page.getByRole('button', {name: 'Check and use your rules'}).click();
     await page.getByRole('heading', {name: 'What to do next'}).waitFor();
   },
   '#caseload': async page => {

@@ -2,9 +2,8 @@
 /* eslint-env node, browser */
 // Nothing is sent or kept, and what somebody typed is shown as text.
 import assert from 'node:assert/strict';
-import {copyFile, readFile} from 'node:fs/promises';
+import {readFile} from 'node:fs/promises';
 import {after, before, test} from 'node:test';
-import {pathToFileURL} from 'node:url';
 import {answered, start} from './browser.mjs';
 
 let pages;
@@ -106,22 +105,4 @@ test('copied, saved, and opened again', async () => {
   assert.equal(await again.getByText('The answer has changed').count(), 0);
   await (await open({...older, headline: 'Wait'})).getByText('The answer has changed since you saved this file. The previous answer was: Wait').waitFor();
   await (await open({...older, 'safeguard-page': 2})).getByText('This file was saved by a newer version of this page.').waitFor();
-});
-
-test('a council\'s own numbers, in a new copy of the page', async () => {
-  const page = await pages.open('#about');
-  await page.click('text=Add your contact details');
-  await page.fill('#number-day', '0100 000 0000 </script><b>');
-  await page.fill('#number-night', '0100 000 0001');
-  const [download] = await Promise.all([page.waitForEvent('download'), page.click('text=Save a new copy of this page')]);
-  assert.equal(download.suggestedFilename(), 'safeguard.html');
-  const copy = `${await download.path()}.html`;
-  await copyFile(await download.path(), copy);
-  await page.goto(`${pathToFileURL(copy)}#concern`);
-  await page.locator('.sg-answer').getByText('0100 000 0000 </script><b>; at all other times 0100 000 0001').waitFor();
-  await page.check('#q-fact-immediate-danger-q-yes');
-  await page.locator('#danger').getByText('0100 000 0001').waitFor();
-  const [again] = await Promise.all([page.waitForEvent('download'), page.goto(`${pathToFileURL(copy)}#about`)
-    .then(() => page.reload()).then(() => page.click('text=Add your contact details')).then(() => page.click('text=Save a new copy of this page'))]);
-  assert.equal(await readFile(await again.path(), 'utf8'), await readFile(copy, 'utf8'));
 });

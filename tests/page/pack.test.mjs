@@ -6,6 +6,7 @@ import {execFileSync} from 'node:child_process';
 import {after, before, test} from 'node:test';
 import {answered, saved, start, type} from './browser.mjs';
 import {PROGRAM} from './program.mjs';
+import {checkScreen} from './task.mjs';
 
 let pages;
 before(async () => {
@@ -18,7 +19,7 @@ const named = (page, name) => page.getByRole('button', {name, exact: true});
 const focus = page => page.evaluate(() => document.activeElement.id);
 const isAt = (page, title) => page.getByRole('heading', {name: title, level: 2, exact: true}).waitFor();
 const asksOnLeaving = page => page.evaluate(() => !dispatchEvent(new Event('beforeunload', {cancelable: true})));
-const savedPack = page => saved(page, page.getByRole('button', {name: /^Save .*\.yaml$/}));
+const savedPack = page => saved(page, named(page, 'Save the rules as a file'));
 
 async function goOn(page, title) {
   await named(page, 'Continue').click();
@@ -51,7 +52,8 @@ async function sayNoMore(page) {
 
 test('a pack is made, with wrong turns, passes the check and judges a contact', async () => {
   const page = await pages.open('');
-  await page.getByRole('link', {name: 'Add your area’s own rules'}).click();
+  await page.getByRole('link', {name: 'Use your own rules'}).click();
+  await page.getByRole('link', {name: 'answer questions about your whole document'}).click();
   await page.getByLabel('Which area are the arrangements for?').fill('Milton Keynes');
   await page.fill('#q-title', 'Keeping children safe');
   await page.fill('#q-first-day', 'Aprul');
@@ -86,10 +88,13 @@ test('a pack is made, with wrong turns, passes the check and judges a contact', 
   await named(page, 'Change: Level 2: What is level 2 called?').click();
   assert.equal(await focus(page), 'q-level-2-name');
   await page.fill('#q-level-2-name', 'Extra help');
-  await turnTo(page, 'Save your pack');
+  await turnTo(page, 'Check and use your rules');
   const {name, text} = await savedPack(page);
-  assert.equal(name, 'milton-keynes-2027.yaml');
-  await page.getByText(`safeguard policy check ${name}`).first().waitFor();
+  assert.equal(name, 'milton-keynes-2027-saved-2026-12-24.yaml');
+  await checkScreen(page, 'pack-result');
+  await named(page, 'Use these rules now').click();
+  await page.getByText('Milton Keynes\'s own rules start on 1 Apr 2027').waitFor();
+  await page.locator('dd').getByText('Extra help').waitFor();
   assert.deepEqual([page.troubles, page.requests], [[], []]);
 
   const file = await pages.file(name, text);
@@ -109,16 +114,16 @@ test('what is left open is told at its field, and what is typed outlasts “does
   const [strip, label] = await Promise.all(['#emergency', '[for=q-area]'].map(one => page.locator(one).boundingBox()));
   assert.ok(label.y >= strip.y + strip.height, 'the question is not under the strip');
   assert.equal(await page.locator('#q-area-q-not-stated').count(), 0);
-  await turnTo(page, 'Save your pack');
-  await page.getByText('You must enter the area before you can save a pack.').waitFor();
+  await turnTo(page, 'Check and use your rules');
+  await page.getByText('You must enter the area before you can save the rules.').waitFor();
   await named(page, 'Go to the first unanswered question').click();
   await page.fill('#q-area', 'York');
-  await turnTo(page, 'Save your pack');
-  await page.getByText('If you save the pack now, it will be an incomplete draft').waitFor();
+  await turnTo(page, 'Check and use your rules');
+  await page.getByText('If you save the rules now, they will be an incomplete draft').waitFor();
   assert.doesNotMatch((await savedPack(page)).text, /Keeping children safe/);
   await turnTo(page, 'The document');
   await page.uncheck('#q-title-q-not-stated');
-  await turnTo(page, 'Save your pack');
+  await turnTo(page, 'Check and use your rules');
   assert.match((await savedPack(page)).text, /Keeping children safe/);
 });
 
@@ -176,7 +181,7 @@ test('markup stays text, on the screen and in the pack', async () => {
   const page = await pages.open('#pack/york');
   for (const key of ['title', 'name', 'first-day'])
     await type(page, `#q-${key}`, MARKUP);
-  await turnTo(page, 'Save your pack');
+  await turnTo(page, 'Check and use your rules');
   await page.locator('dd').getByText(MARKUP).first().waitFor();
   assert.equal(await page.locator('main img, main b').count(), 0);
   assert.equal(await page.evaluate(() => window.ran), undefined);

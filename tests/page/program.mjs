@@ -12,9 +12,9 @@ import binding from '../../bindings/node/door.cjs';
 
 export const PROGRAM = process.env.SAFEGUARD;
 
-/** Answers requests one after the other, a line each. */
-export function serve() {
-  const program = spawn(PROGRAM, ['serve'], {stdio: ['pipe', 'pipe', 'inherit']});
+/** Answers requests one after the other, a line each. `packs` are paths. */
+export function serve(packs = []) {
+  const program = spawn(PROGRAM, ['serve', ...packs.flatMap(path => ['--packs', path])], {stdio: ['pipe', 'pipe', 'inherit']});
   const waiting = [];
   createInterface({input: program.stdout}).on('line', line => waiting.shift()(JSON.parse(line)));
   return {
@@ -29,8 +29,8 @@ export function serve() {
 const LIBRARY = process.env.SAFEGUARD_LIBRARY ?? join(dirname(PROGRAM ?? ''), '..', 'libsafeguard-1.so.0');
 const ASK = fileURLToPath(new URL('caseload.py', import.meta.url));
 
-const run = (program, args) => new Promise((done, failed) => {
-  execFile(program, args, {maxBuffer: 1 << 28}, (error, out) => {
+const run = (program, args, env) => new Promise((done, failed) => {
+  execFile(program, args, {maxBuffer: 1 << 28, env: {...process.env, ...env}}, (error, out) => {
     if (error)
       failed(error);
     else
@@ -51,7 +51,7 @@ function readAsModule(text) {
 }
 
 /** What the module answers about files: the library's plain function is called beside the browser. */
-export async function caseload(files, options) {
+export async function caseload(files, options, packs = []) {
   const folder = await mkdtemp(join(tmpdir(), 'safeguard-page-'));
   try {
     const paths = [];
@@ -60,7 +60,7 @@ export async function caseload(files, options) {
       await writeFile(paths.at(-1), Buffer.from(data, 'base64'));
     }
     const request = JSON.stringify({on: '2026-12-24', ...options});
-    return readAsModule(await run('python3', [ASK, LIBRARY, request, ...paths]));
+    return readAsModule(await run('python3', [ASK, LIBRARY, request, ...paths], {PACKS: packs.join('\n')}));
   } finally {
     await rm(folder, {recursive: true});
   }

@@ -2,7 +2,6 @@
 /* eslint-env browser */
 import {element, paragraph, details} from './elements.js';
 import {dayInWords} from './days.js';
-import {phone} from './numbers.js';
 
 /** @typedef {import('./types').Summary} Summary */
 
@@ -51,12 +50,6 @@ const family = summary => summary.tell_family === 'not-first' || summary.tell_fa
 const isOpen = summary => summary.steps.length === 0 && summary.urgency !== 'next';
 
 /**
- * Returns the numbers that a council put into this copy, if the answer calls for them.
- * @param {Summary} summary
- */
-const ownNumbers = summary => isOpen(summary) || summary.steps.some(step => step.contact) ? phone() : null;
-
-/**
  * How soon, in the words of the strip, and the look that goes with it.
  * @param {Summary} summary
  * @param {any[]} clocks
@@ -87,12 +80,6 @@ const small = text => element('span', {class: 'sg-small'}, ...withLinks(text));
 /** @param {Summary['steps'][0]} step */
 const contactOf = ({contact}) => contact ? element('span', {class: 'sg-small'}, 'Contact: ', ...contactText(contact)) : null;
 
-/** The row with the numbers that a council put into this copy, or null. */
-export function ownNumbersRow() {
-  const numbers = phone();
-  return numbers ? fact('Phone', 'Children’s social care: ', ...contactText(numbers)) : null;
-}
-
 /** @param {Summary} summary */
 export function stepList(summary) {
   return element('ol', {class: 'sg-steps govuk-body'}, ...summary.steps.map(step => element('li', {},
@@ -112,8 +99,7 @@ export function answerCard(summary, ruling, old, extra = {}) {
   const {top = null, contacts = []} = extra;
   const {words, look} = urgency(summary, ruling.clocks);
   const acts = look === 'today' || summary.urgency === 'by' || summary.action !== 'none';
-  const numbers = ownNumbers(summary);
-  const contact = isOpen(summary) && !numbers ? ruling.result?.ring?.says : null;
+  const contact = isOpen(summary) ? ruling.result?.ring?.says : null;
   return element('section', {class: `sg-answer sg-answer--${look}`, 'aria-labelledby': 'answer'},
     element('p', {class: 'sg-answer__when'}, words),
     element('div', {class: 'sg-answer__body'},
@@ -126,7 +112,6 @@ export function answerCard(summary, ruling, old, extra = {}) {
       summary.steps.length > 0 ? stepList(summary) : null,
       element('dl', {class: 'sg-facts govuk-body'},
         contact ? fact('Contact', ...contactText(contact)) : null,
-        numbers ? ownNumbersRow() : null,
         ...contacts,
         ...summary.rows.map(row => fact(row.name[0].toUpperCase() + row.name.slice(1), row.text)),
         summary.family ? fact('The family', family(summary)) : null,
@@ -140,7 +125,6 @@ export function answerCard(summary, ruling, old, extra = {}) {
  */
 export function dangerCard(summary) {
   const {conditional} = summary;
-  const numbers = ownNumbers(summary);
   return element('section', {class: 'sg-answer sg-answer--now', 'aria-labelledby': 'do-this-now'},
     element('div', {class: 'sg-answer__body'},
       element('h2', {class: 'govuk-heading-l govuk-!-margin-bottom-3', id: 'do-this-now'}, conditional ? 'Check this now' : 'Do this now'),
@@ -148,7 +132,6 @@ export function dangerCard(summary) {
       ...conditional ? [...notices(summary), element('h3', {class: 'govuk-heading-s'}, 'If it is happening now')] : [],
       element('ol', {class: 'sg-999steps'}, ...summary.steps.map(step => element('li', {}, step.do,
         contactOf(step)))),
-      numbers ? element('p', {class: 'govuk-body'}, 'Children’s social care: ', ...contactText(numbers)) : null,
       ...conditional ? [] : notices(summary),
       summary.family ? element('p', {class: 'govuk-body'}, family(summary)) : null,
       summary.why ? paragraph(summary.why) : null,

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: LGPL-2.1-or-later
 /* eslint-env browser */
 // The answer to a concern.
-import {answerCard, contactText, fact, ownNumbersRow} from './answer.js';
+import {answerCard, contactText, fact} from './answer.js';
 import {element, paragraph} from './elements.js';
 
 /** @typedef {import('./concern-types').ConcernResult} ConcernResult */
@@ -29,7 +29,7 @@ export function startCard(headline, form, old) {
         : 'If you are worried about a child, you can call children’s social care at any time. You do not need to be sure.'),
       element('dl', {class: 'sg-facts govuk-body'},
         contacts ? fact('Call', ...contactText(contacts.now)) : null,
-        ownNumbersRow() ?? otherContacts(contacts?.others ?? []),
+        otherContacts(contacts?.others ?? []),
         contacts?.lead ? fact('At work', contacts.lead) : null)));
 }
 
@@ -70,5 +70,5 @@ export function concernCard(result, areaName, old) {
   const {summary, form} = result;
   const rows = summary.rows.filter(row => !top || row.name !== 'level');
   const call = summary.steps.length === 0 && !form.decides ? fact('Call', ...contactText(form.contacts.now)) : null;
-  return answerCard({...summary, rows}, result, old, {top, contacts: [call, ownNumbersRow() ? null : otherContacts(furtherContacts(result))]});
+  return answerCard({...summary, rows}, result, old, {top, contacts: [call, otherContacts(furtherContacts(result))]});
 }

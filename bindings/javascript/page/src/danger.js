@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: LGPL-2.1-or-later
 // Asks the library whether something that was typed means that a child is in danger.
+import {rulesInUse} from './rules/in-use.js';
 
 /** @typedef {import('./types').Summary} Summary */
 
@@ -31,8 +32,10 @@ export function dangerIn(answer) {
  * @param {import('./types').Tools} tools
  */
 export async function findDanger(input, tools) {
+  // A partnership's own rules have its phone numbers.
+  const rules = rulesInUse()?.area === tools.session.area ? {policy: tools.session.area, model: true} : {policy: 'england'};
   return input.present.length === 0 ? null
-    : dangerIn(await tools.ask({verb: 'assess', policy: 'england', at: tools.now(), 'leave-out-unknown': true, input}));
+    : dangerIn(await tools.ask({verb: 'assess', ...rules, at: tools.now(), 'leave-out-unknown': true, input}));
 }
 
 /**

@@ -3,14 +3,16 @@
 
 /**
  * One worker with the library in it, which answers one message after the other.
+ * @param {import('./rules/types').PackFile[]} packs
  * @param {() => void} ended is told when it stops by itself
  */
-function startWorker(ended) {
+function startWorker(packs, ended) {
   const text = document.getElementById('worker')?.textContent;
   if (!text)
     throw new Error('this copy of the page was built without the library');
   const address = URL.createObjectURL(new Blob([text], {type: 'text/javascript'}));
   const worker = new Worker(address);
+  worker.postMessage({packs});
   let number = 0;
   /** @type {Map<number, {done(answer: any): void, failed(error: Error): void, progress?(read: number, all: number): void}>} */
   const waiting = new Map();
@@ -64,21 +66,29 @@ export function startEngine() {
    * @type {ReturnType<typeof startWorker> | null}
    */
   let office = null;
+  /** @type {import('./rules/types').PackFile[]} */
+  let packs = [];
 
+  /** @param {object} message */
+  const send = async message => (answering ??= startWorker(packs, () => {
+    answering = null;
+  })).send(message);
   const stop = () => {
     reading?.end('stopped');
     reading = null;
   };
   return {
-    async ask(request) {
-      answering ??= startWorker(() => {
-        answering = null;
-      });
-      return answering.send({request});
+    ask: request => send({request}),
+    askBuiltIn: request => send({request, isBuiltIn: true}),
+    async usePacks(next) {
+      // If the packs cannot be loaded, this fails and the earlier ones stay in use.
+      await send({packs: next});
+      packs = next;
+      await office?.send({packs});
     },
     async caseload(files, options, progress) {
       stop();
-      const mine = reading = startWorker(() => {
+      const mine = reading = startWorker(packs, () => {
         reading = null;
       });
       try {
@@ -90,13 +100,13 @@ export function startEngine() {
     },
     stop,
     async year(files, options) {
-      office ??= startWorker(() => {
+      office ??= startWorker(packs, () => {
         office = null;
       });
       return office.send({verb: 'year', files, options});
     },
     async report(files, options) {
-      const mine = startWorker(() => {});
+      const mine = startWorker(packs, () => {});
       try {
         return await mine.send({verb: 'report', files, options});
       } finally {

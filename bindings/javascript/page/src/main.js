@@ -14,10 +14,12 @@ import {showAllRows} from './long-table.js';
 import {startNavigation, visit} from './navigation.js';
 import {isAnswersFile} from './office/office.js';
 import {openSavedFile} from './open-saved.js';
+import {useStoredRules} from './rules/copy.js';
 import {askIfSame, hasCase, nextCase} from './same-case.js';
 import {screens} from './screens.js';
 import {QUOTED} from './screens/pack.js';
 import {addToList, isListed, listedAnswers} from './screens/records.js';
+import {isPackFile} from './screens/rules.js';
 
 /** @typedef {import('./types').Answers} Answers */
 /** @typedef {import('./types').Screen} Screen */
@@ -65,6 +67,13 @@ const rules = document.querySelector('meta[name=rules]')?.getAttribute('content'
 /** @type {import('./types').Tools} */
 const tools = {
   ask: request => engine.ask({'safeguard-request': 1, ...request}),
+  askBuiltIn: request => engine.askBuiltIn({'safeguard-request': 1, ...request}),
+  usePacks: async packs => {
+    await engine.usePacks(packs);
+    // These screens have answers from the earlier rules.
+    engine.stop();
+    withFiles.clear();
+  },
   caseload: engine.caseload,
   stop: engine.stop,
   year: engine.year,
@@ -243,6 +252,10 @@ function go(address, given, earlier = null) {
  * @param {File[]} files
  */
 async function openSaved(files) {
+  if (files.every(isPackFile)) {
+    await openOn('rules', files);
+    return;
+  }
   if (files.length > 1 || shown === 'records') {
     addToList(files, file => openSavedFile(file, screens, tools));
     go('records');
@@ -271,7 +284,7 @@ async function openDropped(files) {
     await open.open(files);
     return;
   }
-  if (files.every(file => file.name.toLowerCase().endsWith('.json'))) {
+  if (files.every(file => /\.(json|ya?ml|answers)$/i.test(file.name))) {
     await openSaved(files);
     return;
   }
@@ -333,6 +346,7 @@ async function begin() {
   byId('age').hidden = old === null;
   byId('age').textContent = old ?? '';
   await tools.ask({verb: 'working-days', date: now().slice(0, 10), days: 1});
+  await useStoredRules(tools);
   listen();
   show();
 }

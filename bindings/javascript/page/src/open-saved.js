@@ -15,7 +15,7 @@ const MAX_MB = 8;
  * Returns the text of a file. An editor may have saved it again as UTF-16.
  * @param {File} file
  */
-async function textOf(file) {
+export async function textOf(file) {
   const bytes = new Uint8Array(await file.arrayBuffer());
   const encoding = bytes[0] === 0xff && bytes[1] === 0xfe ? 'utf-16le' : bytes[0] === 0xfe && bytes[1] === 0xff ? 'utf-16be' : 'utf-8';
   return new TextDecoder(encoding).decode(bytes);
@@ -51,6 +51,19 @@ async function readRecord(name, text, area, screens, tools) {
 }
 
 /**
+ * Reads the answers that the command saved while it asked about a document.
+ * @param {string} text
+ * @param {Tools} tools
+ * @returns {Promise<Opened>}
+ */
+async function readPackAnswers(text, tools) {
+  const answer = await tools.askBuiltIn({'verb': 'policy-questions', 'today': tools.now().slice(0, 10), 'input-text': text});
+  if (answer.error)
+    throw new Rejected(answer);
+  return {screen: 'pack', answers: answer.answers, headline: null};
+}
+
+/**
  * Returns what a file contains, or a sentence that says why it cannot be opened.
  * @param {File} file
  * @param {Screens} screens
@@ -65,6 +78,8 @@ export async function openSavedFile(file, screens, tools) {
   try {
     if (json?.['safeguard-record'] !== undefined)
       return await readRecord(file.name, text, json.area, screens, tools);
+    if (json?.['safeguard-pack-answers'] !== undefined || file.name.toLowerCase().endsWith('.answers'))
+      return await readPackAnswers(text, tools);
     const saved = await readSaved(file.name, json, Object.keys(screens).filter(name => screens[name].isSaved), tools);
     if (typeof saved === 'string')
       return saved;

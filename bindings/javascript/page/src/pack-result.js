@@ -1,8 +1,10 @@
 // SPDX-License-Identifier: LGPL-2.1-or-later
 /* eslint-env browser */
 // The end of the questions about a document: the pack, what to do with it, and all that was answered.
-import {button, details, element, paragraph} from './elements.js';
-import {saveFile} from './record.js';
+import {button, element, paragraph} from './elements.js';
+import {showErrors} from './error-summary.js';
+import {savePack} from './rules/copy.js';
+import {readRules, rulesInUse, useRules} from './rules/in-use.js';
 
 /** @typedef {import('./types').PackQuestion} PackQuestion */
 /** @typedef {import('./types').PackScreen} PackScreen */
@@ -15,28 +17,32 @@ export const isOpen = question => question.answer === null || question.problem !
 const subheading = text => element('h3', {class: 'govuk-heading-m'}, text);
 
 /**
- * @param {string} says
- * @param {string} [command]
+ * @param {import('./rules/types').PackFile} pack
+ * @param {import('./types').Tools} tools
  */
-const step = (says, command) => element('li', {}, says, command ? element('code', {class: 'sg-code'}, command) : null);
+async function use(pack, tools) {
+  const rules = await readRules(tools, pack);
+  if (rules.area === null) {
+    showErrors(rules.problems.map(text => ({text})));
+    return;
+  }
+  if (rulesInUse() && !confirm('Are you sure you want to replace the rules that are in use?'))
+    return;
+  await useRules(tools, rules);
+  tools.go('rules');
+}
 
 /**
- * @param {string} file
- * @param {string} pack
+ * @param {import('./rules/types').PackFile} pack
+ * @param {boolean} isComplete
+ * @param {import('./types').Tools} tools
  */
-const saving = (file, pack) => [
-  button(`Save ${file}`, () => saveFile(file, pack, 'application/yaml'), true),
-  details('View the contents of the pack', element('code', {class: 'sg-code'}, pack)),
-  subheading('What to do next'),
-  element('ol', {class: 'govuk-list govuk-list--number govuk-list--spaced'},
-    step('Ask a colleague to check your answers against the document. Your answers are listed below.'),
-    step('Send the file to the person who manages Safeguard in your council, or to your case management system supplier. '
-      + 'Ask them to check it with this command:',
-      `safeguard policy check ${file}`),
-    step('Ask them to install it. Safeguard will then use it for your area from its start date. The packs folder is usually:',
-      '~/.local/share/safeguard/packs')),
-  paragraph('This page cannot open packs, so it will continue to use its built-in rules. If you might need to change your pack, '
-    + 'also select “Save and come back later”.', 'sg-note'),
+const actions = (pack, isComplete, tools) => [
+  element('div', {class: 'sg-buttons'},
+    isComplete ? button('Use these rules now', () => use(pack, tools).catch(tools.fail), true) : null,
+    button('Save the rules as a file', () => savePack(pack, tools))),
+  paragraph('Ask a colleague to check your answers against the document. If you might need to change them, also select '
+    + '“Save and come back later”.'),
 ];
 
 /**
@@ -55,16 +61,17 @@ const answersOf = (screen, turn) => [
 /**
  * @param {import('./types').Interview} interview
  * @param {Turn} turn
+ * @param {import('./types').Tools} tools
  */
-export function packResult({screens, file, pack}, turn) {
+export function packResult({screens, file, pack}, turn, tools) {
   const open = screens.flatMap(screen => screen.questions.filter(isOpen).map(({key}) => ({screen: screen.id, key})));
   const lacking = open.length === 1 ? '1 question' : `${open.length} questions`;
   return [
     ...open.length === 0 ? [paragraph('You have answered all the questions.')] : [
-      paragraph(`You still need to answer ${lacking}. ${pack === null ? 'You must enter the area before you can save a pack.'
-        : 'If you save the pack now, it will be an incomplete draft.'}`, 'sg-note'),
+      paragraph(`You still need to answer ${lacking}. ${pack === null ? 'You must enter the area before you can save the rules.'
+        : 'If you save the rules now, they will be an incomplete draft.'}`, 'sg-note'),
       element('div', {}, button('Go to the first unanswered question', () => turn(open[0].screen, open[0].key)))],
-    ...file === null || pack === null ? [] : saving(file, pack),
+    ...file === null || pack === null ? [] : actions({name: file, text: pack}, open.length === 0, tools),
     subheading('Your answers'),
     ...screens.flatMap(screen => answersOf(screen, turn)),
   ];

@@ -4,7 +4,6 @@ import {element} from './elements.js';
 import {dayInWords} from './days.js';
 import {PROVISIONAL, sourcesOf, urgency} from './answer.js';
 import {YES_NO} from './choice.js';
-import {phone} from './numbers.js';
 import {STATES, quoteWords} from './suggestions.js';
 
 /** @typedef {import('./types').Question} Question */
@@ -68,7 +67,6 @@ export function asText(title, rows, ruling, tools, contacts = []) {
     ...summary.steps.map((/** @type {import('./types').Summary['steps'][0]} */ step, /** @type {number} */ index) =>
       `${index + 1}. ${step.do}${step.who ? ` Who: ${step.who}.` : ''}${step.by ? ` When: ${step.by}.` : ''}`
       + `${step.contact ? ` Contact: ${step.contact}.` : ''}`),
-    ...phone() ? [`Phone: ${phone()}`] : [],
     ...contacts.map(contact => `Or call: ${contact}`),
     ...facts.filter(row => !row.isFirst).map(row => row.line),
     ...summary.family ? [`The family: ${summary.family}`] : [],

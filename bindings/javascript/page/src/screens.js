@@ -13,6 +13,7 @@ import {meeting} from './screens/meeting.js';
 import {pack} from './screens/pack.js';
 import {records} from './screens/records.js';
 import {report} from './screens/report.js';
+import {rules} from './screens/rules.js';
 import {start} from './screens/start.js';
 import {who} from './screens/who.js';
 import {year} from './screens/year.js';
@@ -44,6 +45,7 @@ export const screens = {
   year: {keepsFiles: true, make: year},
   report: {keepsFiles: true, make: report},
 
+  rules: {make: rules},
   pack: {isSaved: true, make: (tools, answers) => pack(tools, answers, tools.checkFields)},
 
   records: {keepsFiles: true, make: records},

@@ -1,12 +1,17 @@
 // SPDX-License-Identifier: LGPL-2.1-or-later
 import type {Suggestion, Summary as FirstScreen} from '../../../node/index';
 import type {AreaRecord} from './records/area-record.js';
+import type {PackFile} from './rules/types';
 
 export type {Suggestion};
 
 /** What answers: the library in a worker, or in tests the program beside the browser. */
 export interface Engine {
   ask(request: object): Promise<any>;
+  /** Answers without the partnership's own packs. */
+  askBuiltIn(request: object): Promise<any>;
+  /** Every later answer uses these packs. */
+  usePacks(packs: PackFile[]): Promise<void>;
   caseload(files: File[], options: object, progress: (read: number, all: number) => void): Promise<any>;
   stop(): void;
   year(files: File[], options: object): Promise<any>;
@@ -142,6 +147,8 @@ export interface Interview {
 
 export interface Tools {
   ask(request: object): Promise<any>;
+  askBuiltIn: Engine['askBuiltIn'];
+  usePacks: Engine['usePacks'];
   caseload: Engine['caseload'];
   year: Engine['year'];
   report: Engine['report'];

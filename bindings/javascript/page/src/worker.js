@@ -3,7 +3,28 @@
 // The only file that knows the WebAssembly module.
 import {open} from '../../web/index.mjs';
 
-const opened = open();
+/** @type {ReturnType<typeof open> | null} */
+let builtIn = null;
+/**
+ * The rules in use. The first message to a worker always gives its packs.
+ * @type {ReturnType<typeof open>}
+ */
+let inUse;
+
+/** @param {import('./rules/types').PackFile[]} packs */
+function openWith(packs) {
+  if (packs.length === 0)
+    return builtIn ??= open();
+  return open({packs: Object.fromEntries(packs.map(({text}, index) => [`${index}.yaml`, text]))});
+}
+
+/** @param {import('./rules/types').PackFile[]} packs */
+async function usePacks(packs) {
+  const before = inUse;
+  const next = openWith(packs);
+  inUse = before ? next.catch(() => before) : next;
+  await next;
+}
 
 /**
  * The module throws what the library refuses; the page shows it as it was answered.
@@ -19,9 +40,14 @@ function answerOf(call) {
   }
 }
 
-self.onmessage = async ({data: {number, request, verb, files, options}}) => {
+self.onmessage = async ({data: {number, request, verb, files, options, packs, isBuiltIn}}) => {
   try {
-    const door = await opened;
+    if (packs) {
+      await usePacks(packs);
+      self.postMessage({number});
+      return;
+    }
+    const door = await (isBuiltIn ? openWith([]) : inUse);
     if (request) {
       self.postMessage({number, answer: answerOf(() => door.answer(request))});
       return;

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: LGPL-2.1-or-later
 /* eslint-env browser */
-import {element, paragraph, details, button} from '../elements.js';
-import {FIELDS, numbers, saveCopy} from '../numbers.js';
+import {element, paragraph, details} from '../elements.js';
+import {copyDetails} from '../rules/copy.js';
 
 /** @param {string} text @param {string | null} [id] */
 const heading = (text, id = null) => element('h2', {class: 'govuk-heading-m', id}, text);
@@ -9,20 +9,6 @@ const heading = (text, id = null) => element('h2', {class: 'govuk-heading-m', id
 /** @param {'ol' | 'ul'} kind @param {string[]} items */
 const list = (kind, items) => element(kind, {class: `govuk-list govuk-list--${kind === 'ol' ? 'number' : 'bullet'}`},
   ...items.map(item => element('li', {}, item)));
-
-/** Six fields, and a new copy of the page with them inside. */
-function addNumbers() {
-  const fields = FIELDS.map(({id, ask}) => {
-    const input = element('input', {class: 'govuk-input', id: `number-${id}`, type: 'text', autocomplete: 'off'});
-    input.value = numbers[id] ?? '';
-    return {id, input, node: element('div', {class: 'govuk-form-group'},
-      element('label', {class: 'govuk-label', for: input.id}, ask), input)};
-  });
-  return details('Add your contact details', ...fields.map(({node}) => node),
-    button('Save a new copy of this page', () => saveCopy(Object.fromEntries(fields
-      .map(({id, input}) => [id, input.value.trim()]).filter(([, value]) => value !== ''))), true),
-    element('p', {}, 'Replace this file with the new copy. The copy that you have open will not change.'));
-}
 
 /** What this page is, how to check it, and what it cannot do. */
 export function about() {
@@ -56,10 +42,9 @@ export function about() {
         'It has not been checked against the full 2026 national guidance. Some timescales come from the 2023 guidance, and the answer '
           + 'tells you when they do.']),
       heading('If you manage this page for your council'),
-      paragraph('Put the file on your intranet or a shared drive. You can add your council’s phone numbers and opening hours, '
-        + 'so that they appear in the answers.'),
-      addNumbers(),
+      element('p', {class: 'govuk-body'}, 'You can ', element('a', {class: 'govuk-link', href: '#rules'}, 'add your own rules and phone numbers'),
+        ', and save a copy of this page for your intranet or a shared drive.'),
       details('Licences and sources', element('div', {class: 'sg-licences'}, document.getElementById('licences')?.textContent)),
-      ...numbers.keeper ? [paragraph(`This copy is managed by: ${numbers.keeper}`)] : []));
+      ...copyDetails.keeper ? [paragraph(`This copy is managed by: ${copyDetails.keeper}`)] : []));
   return {node, title: 'About this page', ready: Promise.resolve(), close() {}};
 }

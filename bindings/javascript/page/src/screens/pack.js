@@ -11,11 +11,11 @@ import {save} from '../saved.js';
 /** @typedef {import('../types').PackScreen} PackScreen */
 
 export const PACK = 'pack';
-const TITLE = 'Add your area’s own rules';
+const TITLE = 'Describe your whole document';
 // Words that somebody said are the document's, and of no child, are kept among the answers under this.
 export const QUOTED = 'meaning:';
 /** @type {PackScreen} */
-const END = {id: '', title: 'Save your pack', questions: []};
+const END = {id: '', title: 'Check and use your rules', questions: []};
 
 /** @param {PackScreen} screen */
 function stateOf({questions}) {
@@ -102,8 +102,9 @@ export function pack(tools, answers, watch) {
     goOn().catch(tools.fail);
   }}, heading, refused, questions, result, element('div', {class: 'sg-buttons'}, onward, back));
   const node = element('div', {}, quoting, element('h1', {class: 'govuk-heading-l', tabindex: -1}, TITLE),
-    paragraph('You will need your partnership’s document. Your answers are used to create a policy pack, which is a file that '
-      + 'gives Safeguard your area’s rules.', 'sg-narrow'),
+    paragraph('You will need your partnership’s document. At the end, this page can use your answers as your area’s rules.', 'sg-narrow'),
+    element('p', {class: 'govuk-body sg-narrow sg-screen'}, 'If only a few rules differ from the model, it is quicker to ',
+      element('a', {class: 'govuk-link', href: '#rules'}, 'change only what differs'), '.'),
     element('div', {class: 'sg-two sg-two--parts'}, form,
       element('nav', {class: 'sg-screen', 'aria-labelledby': 'parts'},
         element('h2', {class: 'govuk-heading-m', id: 'parts'}, 'Sections'), list,
@@ -118,7 +119,7 @@ export function pack(tools, answers, watch) {
     keepInPlace(questions, sections, interview.screens, ({id}) => id, () => section(answers, changed, () => current));
     keepInPlace(list, signposts, all(), ({id}) => id, ({id}) => signpost(() => turn(id), () => current));
     heading.textContent = all()[place()].title;
-    result.replaceChildren(...current === END.id && !isRefused ? packResult(interview, turn) : []);
+    result.replaceChildren(...current === END.id && !isRefused ? packResult(interview, turn, tools) : []);
     onward.hidden = current === END.id;
     back.hidden = place() === 0;
   }
@@ -127,7 +128,7 @@ export function pack(tools, answers, watch) {
   async function update() {
     const mine = ++latest;
     form.setAttribute('aria-busy', 'true');
-    const answer = await tools.ask({verb: 'policy-questions', today: tools.now().slice(0, 10), answers: Object.fromEntries(
+    const answer = await tools.askBuiltIn({verb: 'policy-questions', today: tools.now().slice(0, 10), answers: Object.fromEntries(
       Object.entries(answers).filter(([key]) => !key.startsWith(QUOTED)).map(([key, value]) => [key, String(value)]))});
     await clicked();
     if (mine !== latest)

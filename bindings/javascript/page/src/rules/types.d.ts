@@ -1,0 +1,38 @@
+// SPDX-License-Identifier: LGPL-2.1-or-later
+import type {Option} from '../types';
+
+export interface PackFile {
+  name: string;
+  text: string;
+}
+
+export interface RuleQuestion {
+  key: string;
+  ask: string;
+  help: string | null;
+  choices: Option[];
+  current: string | null;
+  answer: string | null;
+  problem: string | null;
+}
+
+export interface RuleRow {
+  id: string;
+  label: string;
+  lines: string[];
+  origin: 'national' | 'local' | 'model' | 'changed' | null;
+  questions: RuleQuestion[];
+}
+
+/** The answer to `policy-adopt`, with the partnership's own file if the changes go on top of one. */
+export interface Rules {
+  area: string | null;
+  says: string | null;
+  file: string | null;
+  pack: string | null;
+  problems: string[];
+  warnings: string[];
+  subjects: {title: string; rows: RuleRow[]}[];
+  answers: Record<string, string>;
+  base: PackFile | null;
+}

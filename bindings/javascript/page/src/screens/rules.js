@@ -1,0 +1,238 @@
+// SPDX-License-Identifier: LGPL-2.1-or-later
+/* eslint-env browser */
+// A partnership adopts the model, changes what differs, and saves a copy of the page with its rules.
+import {cleanText} from '../danger.js';
+import {button, details, element, paragraph} from '../elements.js';
+import {showErrors} from '../error-summary.js';
+import {makeField} from '../fields.js';
+import {ending, MB} from '../files.js';
+import {unsaved} from '../guide.js';
+import {enterForm, goBack} from '../navigation.js';
+import {textOf} from '../open-saved.js';
+import {copyDetails, saveCopy, savePack} from '../rules/copy.js';
+import {ruleForm} from '../rules/form.js';
+import {packsOf, readRules, rulesInUse, useRules} from '../rules/in-use.js';
+import {changeId, ruleLines, rulesSummary} from '../rules/summary.js';
+
+/** @typedef {import('../rules/types').RuleRow} RuleRow */
+/** @typedef {import('../rules/types').Rules} Rules */
+
+const TITLE = 'Use your own rules';
+// The library's limit for a pack.
+const MAX_MB = 8;
+const COPY_QUESTIONS = /** @type {const} */ ([
+  {id: 'policy', ask: 'Where can staff find your escalation policy? (optional)'},
+  {id: 'keeper', ask: 'Which team is responsible for this copy? (optional)'},
+]);
+
+/** @param {File} file */
+export const isPackFile = file => ['yaml', 'yml'].includes(ending(file.name));
+
+/** @param {string} text */
+const subheading = text => element('h2', {class: 'govuk-heading-m'}, text);
+
+/** @param {Rules} rules */
+const rowsOf = rules => rules.subjects.flatMap(({rows}) => rows);
+
+/** @param {RuleRow} row */
+const problemOf = row => row.questions.find(question => question.problem)?.problem;
+
+/**
+ * @param {import('../types').Tools} tools
+ * @param {import('../types').Answers} answers marks whether the rules have been saved
+ * @returns {import('../types').Screen}
+ */
+export function rules(tools, answers) {
+  const heading = element('h1', {class: 'govuk-heading-l', tabindex: -1}, TITLE);
+  const page = element('div', {});
+  let isClosed = false;
+
+  /** @param {string} title @param {...(Node | null)} parts */
+  function show(title, ...parts) {
+    if (isClosed)
+      return;
+    heading.textContent = title;
+    page.replaceChildren(...parts.map(part => part ?? ''));
+    showErrors([]);
+    tools.checkFields().catch(tools.fail);
+  }
+
+  /** @param {() => Promise<void>} work */
+  function whileBusy(work) {
+    page.setAttribute('aria-busy', 'true');
+    return work().catch(tools.fail).finally(() => page.removeAttribute('aria-busy'));
+  }
+
+  function goToTop() {
+    scrollTo(0, 0);
+    heading.focus();
+  }
+
+  /** @param {Rules | null} next */
+  async function use(next) {
+    await useRules(tools, next);
+    // Otherwise leaving this screen would bring back the earlier area.
+    answers.area = tools.session.area;
+    unsaved.delete(answers);
+    tools.say(next?.says ?? 'Your rules have been removed. This page is using its built-in rules.');
+  }
+
+  /**
+   * Uses the answers to a row. Returns the rules instead if the library rejects them.
+   * @param {RuleRow} row
+   * @param {Record<string, string>} typed
+   */
+  async function change(row, typed) {
+    const before = rulesInUse();
+    // If two answers conflict, the library rejects the later one.
+    const others = Object.entries(before?.answers ?? {}).filter(([key]) => !row.questions.some(question => question.key === key));
+    const next = await readRules(tools, before?.base ?? null, {...Object.fromEntries(others), ...typed});
+    if (next.area === null || rowsOf(next).some(one => one.id === row.id && problemOf(one)))
+      return next;
+    await use(next);
+    unsaved.add(answers);
+    return null;
+  }
+
+  /** @param {RuleRow} row @param {string} subject */
+  function showForm(row, subject) {
+    /** @param {Record<string, string>} typed */
+    const submit = async typed => {
+      const rejected = await change(row, typed);
+      if (!rejected && form.isConnected)
+        await new Promise(done => {
+          addEventListener('popstate', done, {once: true});
+          goBack();
+        });
+      return rejected;
+    };
+    const undo = () => whileBusy(async () => {
+      showErrors((await submit({}))?.problems.map(text => ({text})) ?? []);
+    });
+    const canUndo = row.id !== 'adoption' && row.questions.some(({answer}) => answer !== null);
+    const form = ruleForm(tools, row, {label: 'Use this rule', submit}, canUndo ? button('Undo our change', undo) : null, button('Cancel', goBack));
+    enterForm(() => {
+      showSummary();
+      // The browser restores the position of the page after this event.
+      setTimeout(() => document.getElementById(changeId(row))?.focus());
+    });
+    show(row.label, element('div', {class: 'sg-narrow'},
+      element('p', {class: 'govuk-body sg-note'}, element('strong', {}, `${subject}: the rule now`), ...ruleLines(row)), form));
+    goToTop();
+  }
+
+  /** @param {File[]} files */
+  async function open([file, ...others]) {
+    if (!isPackFile(file) && ['json', 'answers'].includes(ending(file.name))) {
+      await tools.openSaved([file, ...others]);
+      return;
+    }
+    const problem = others.length > 0 ? 'Choose one rules file at a time.'
+      : !isPackFile(file) ? `“${file.name}” is not a rules file. Choose a file that ends in .yaml.`
+        : file.size === 0 ? `“${file.name}” is empty. Choose a different file.`
+          : file.size > MAX_MB * MB ? `“${file.name}” is larger than ${MAX_MB} MB, so it is not a rules file.` : null;
+    const next = problem ? null : await readRules(tools, {name: file.name, text: await textOf(file)});
+    if (!next?.area) {
+      showErrors((next?.problems.map(text => `“${file.name}” cannot be used. ${text}`) ?? [problem ?? '']).map(text => ({text, field: 'rules-file'})));
+      return;
+    }
+    if (unsaved.has(answers) && !confirm('You have not saved your changes. Are you sure you want to replace them with this file?'))
+      return;
+    await use(next);
+    showSummary();
+    goToTop();
+  }
+
+  function otherWays() {
+    const input = element('input', {'class': 'govuk-file-upload', 'id': 'rules-file', 'type': 'file', 'accept': '.yaml,.yml,.json,.answers',
+      'aria-describedby': 'rules-file-hint', 'change'() {
+        const files = [...input.files ?? []];
+        // Otherwise the browser would not report the same file a second time.
+        input.value = '';
+        if (files.length > 0)
+          whileBusy(() => open(files));
+      }});
+    return element('div', {class: 'sg-narrow sg-screen govuk-!-margin-top-6'}, subheading('Other ways to add rules'),
+      element('div', {class: 'govuk-form-group'}, element('label', {class: 'govuk-label', for: input.id}, 'Open a rules file'),
+        element('div', {id: 'rules-file-hint', class: 'govuk-hint'}, 'A file that you saved here, or one from your IT team'), input),
+      element('p', {class: 'govuk-body'}, 'If your arrangements are very different from the model, ',
+        element('a', {class: 'govuk-link', href: '#pack'}, 'answer questions about your whole document'), '.'));
+  }
+
+  /** @param {Rules} current */
+  function saving(current) {
+    const copy = () => {
+      document.activeElement?.dispatchEvent(new Event('change'));
+      saveCopy(current);
+      unsaved.delete(answers);
+      tools.say('The copy is in your downloads, as safeguard.html.');
+    };
+    /** @param {import('../rules/types').PackFile} pack */
+    const fileButton = pack => button(current.base && pack !== current.base ? 'Save our changes as a file' : 'Save the rules as a file', () => {
+      savePack(pack, tools);
+      unsaved.delete(answers);
+    });
+    return element('div', {class: 'sg-narrow sg-screen'},
+      element('p', {class: 'govuk-body-l'}, 'Change only what differs. Each change applies at once.'),
+      paragraph('Changes are lost when you close this tab. To keep them, save a copy of this page for your intranet. It contains nothing '
+        + 'about any child. The rules file is for your IT team and your case management system.'),
+      element('div', {class: 'sg-buttons'}, button('Save a copy with our rules', copy, true), ...packsOf(current).map(fileButton)),
+      details('More details for the copy', ...COPY_QUESTIONS.map(question =>
+        makeField({...question, kind: 'text'}, {[question.id]: copyDetails[question.id] ?? ''}, (_, value) => {
+          copyDetails[question.id] = cleanText(String(value));
+        }).node)));
+  }
+
+  async function remove() {
+    if (unsaved.has(answers) && !confirm('You have not saved your changes. Are you sure you want to remove them?'))
+      return;
+    await use(null);
+    await showStart();
+    goToTop();
+  }
+
+  function showSummary() {
+    const current = rulesInUse();
+    if (!current)
+      return;
+    const isListed = tools.areas.some(({value}) => value === current.area);
+    show('Your rules', saving(current),
+      isListed ? null : paragraph('These rules are not for one of the councils in this page. They apply only where a council’s rules build on them.', 'sg-note'),
+      ...current.warnings.map(text => paragraph(text, 'sg-note')),
+      ...rulesSummary(current, showForm),
+      element('div', {class: 'sg-buttons'}, button('Print these rules', () => window.print()), button('Remove our rules', () => whileBusy(remove))),
+      otherWays());
+    if (!isClosed)
+      showErrors(rowsOf(current).flatMap(row => problemOf(row) ? [{text: `${row.label}: ${problemOf(row)}`, field: changeId(row)}] : []), {focus: false});
+  }
+
+  async function showStart() {
+    const [row] = rowsOf(await readRules(tools, null));
+    /** @param {Record<string, string>} typed */
+    const submit = async typed => {
+      const rejected = await change(row, typed);
+      if (!rejected) {
+        showSummary();
+        goToTop();
+      }
+      return rejected;
+    };
+    if (rulesInUse())
+      return;
+    show(TITLE, element('div', {class: 'sg-narrow'},
+      paragraph('Start from the rules that this page has for your area. On the next screen, you can change any that differ and add your '
+        + 'phone numbers.'),
+      ruleForm(tools, row, {label: 'Continue', submit})), otherWays());
+  }
+
+  showSummary();
+  return {
+    node: element('div', {}, heading, page),
+    title: TITLE,
+    ready: rulesInUse() ? Promise.resolve() : whileBusy(showStart),
+    open: files => whileBusy(() => open(files)),
+    close() {
+      isClosed = true;
+    },
+  };
+}
