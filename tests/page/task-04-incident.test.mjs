@@ -65,8 +65,8 @@ async function calendar(page) {
     .map(event => [/SUMMARY:(.*) \(record/.exec(event)[1], /DTSTART;VALUE=DATE:(\d+)/.exec(event)[1]]));
 }
 
-task('a serious incident, and again a week later', () => pages, async ({open, check}) => {
-  let page = await open();
+/** Returns the text of the saved record. */
+async function dayOne(page, check) {
   await page.getByRole('link', {name: 'Respond to a serious incident'}).click();
   await chooseArea(page, 'Rutland');
   await page.getByLabel('Your reference').fill('SI-12');
@@ -98,8 +98,12 @@ task('a serious incident, and again a week later', () => pages, async ({open, ch
   assert.doesNotMatch(letter, /\bGP\b/);
   const file = await saved(page, buttonOf(page, 'Save record'));
   assert.equal(file.name, 'incident-SI-12-2026-12-24.json');
+  return file.text;
+}
 
-  page = await reopen(await open('', WEEK_LATER), file.text);
+task('a serious incident, and again a week later', () => pages, async ({open, check}) => {
+  const file = await dayOne(await open(), check);
+  const page = await reopen(await open('', WEEK_LATER), file);
   await record(page, 'Record a reply: Police', async () => {
     await page.getByLabel('When?').fill('29/12/2026');
     await page.getByLabel('Summary of the return').fill('Two calls to the home in October.');
