@@ -84,7 +84,7 @@ async function dayOne(page, check) {
   assert.deepEqual(await boldDates(page), ['Mon 4 Jan 2027']);
   await check('incident-day-one');
 
-  await record(page, 'Record: Find out which children are still at risk, starting with siblings, and make them safe');
+  await record(page, 'Record: Make sure the child is safe, and hold a strategy discussion with the police and health');
   await record(page, `Record: ${NOTIFIED}`);
   assert.match(await item(page, SENT), /To do Due Tue 19 Jan 2027/);
   assert.match(await item(page, 'The rapid review panel meets'), /Suggested date: Thu 14 Jan 2027/);
@@ -126,7 +126,7 @@ task('a serious incident, and again a week later', () => pages, async ({open, ch
   await check('incident-week-later');
   const names = await page.locator('main button').evaluateAll(all => all.map(one => one.ariaLabel ?? one.textContent));
   assert.deepEqual(names, [...new Set(names)]);
-  assert.doesNotMatch(await page.textContent('main'), /other-children/);
+  assert.doesNotMatch(await page.textContent('main'), /strategy-discussion/);
 
   assert.match(await wordText(page, 'Save: Serious incident notification'), /SI-12.*22 Dec(ember)? 2026/s);
   const report = await wordText(page, 'Save: Rapid review report');
