@@ -345,7 +345,7 @@ safeguard_rapid_review_check (const SafeguardContext *context,
     return due == 0 || due >= safeguard_event_peek_moment (event)->day
            || safeguard_field_error_with_remedy (
                error, SAFEGUARD_ERROR_WRONG_VALUE, "due",
-               "Check both dates. 'at' is today unless you give it.",
+               "Check both dates. An event is dated today unless you give its date.",
                "the due date is before the date of the event");
   if (strcmp (type, SAFEGUARD_EVENT_IMMEDIATE_ACTION_DONE) == 0)
     return (action != NULL && is_known_action (context, reviews, action))

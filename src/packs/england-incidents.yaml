@@ -250,10 +250,19 @@ reviews:
       verified: false
       because: the sources say that the response starts at once, but it has not been checked which deaths need one
       cite: {document: child-death-guidance}
-    # The other children have been checked (the event `immediate-action-done`), but the discussion has not been held.
+    - id: others-at-risk
+      fits: other-children
+      urgency: today
+      headline: Find out today which children are still at risk.
+      steps: [strategy-discussion, other-children, notify, notify-from-home, judge, review, share-recommendations, tell-of-child-in-care, tell-of-care-leaver]
+      family: >-
+        Explain who will be informed and why, unless that could put anyone at risk. If a child told you, say they did
+        the right thing.
+      why: The timescale for notifying the national panel starts when the council becomes aware.
+      cite: {document: children-act-2004, section: section 16C}
+    # The other children have been checked, or no child is in danger, but the discussion has not been held.
     - id: strategy-discussion-left
       fits: strategy-discussion
-      recorded: done-other-children
       urgency: today
       headline: Make sure the child is safe, and hold a strategy discussion today.
       short: "Today: hold a strategy discussion"
@@ -263,16 +272,6 @@ reviews:
         the right thing.
       why: Abuse or neglect is known or suspected.
       cite: {document: children-act-1989, section: section 47(1)(b)}
-    - id: others-at-risk
-      fits: [other-children, strategy-discussion]
-      urgency: today
-      headline: Find out today which children are still at risk.
-      steps: [strategy-discussion, other-children, notify, notify-from-home, judge, review, share-recommendations, tell-of-child-in-care, tell-of-care-leaver]
-      family: >-
-        Explain who will be informed and why, unless that could put anyone at risk. If a child told you, say they did
-        the right thing.
-      why: The timescale for notifying the national panel starts when the council becomes aware.
-      cite: {document: children-act-2004, section: section 16C}
     - id: to-be-notified
       fits: [abuse-here, abuse-outside-england]
       clock: notify-panel

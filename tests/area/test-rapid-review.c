@@ -812,6 +812,21 @@ test_impossible_dates (void)
       }
 }
 
+/* The headline must name an action that the checklist has. */
+static void
+test_no_child_in_danger (void)
+{
+  g_autoptr (SafeguardAreaRecord) record = create ("rutland", "2026-12-14");
+
+  add (record, "facts", "2026-12-14", "'immediate-danger': <false>");
+  assert_item (record, "2026-12-14", ACTION ("other-children"), "none");
+
+  g_autoptr (SafeguardSummary) summary = summarise (record, "2026-12-14");
+
+  g_assert_nonnull (strstr (safeguard_summary_get_headline (summary), "strategy discussion"));
+  g_assert_cmpint (safeguard_summary_get_urgency (summary), ==, SAFEGUARD_URGENCY_TODAY);
+}
+
 static void
 test_decision_follows_recommendation (void)
 {
@@ -903,6 +918,7 @@ main (int argc, char **argv)
   g_test_add_func ("/rapid-review/impossible-dates", test_impossible_dates);
   g_test_add_func ("/rapid-review/fields-complete-items", test_fields_complete_items);
   g_test_add_func ("/rapid-review/decision", test_decision_follows_recommendation);
+  g_test_add_func ("/rapid-review/no-child-in-danger", test_no_child_in_danger);
 
   return g_test_run ();
 }
