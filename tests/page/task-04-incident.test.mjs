@@ -126,7 +126,8 @@ task('a serious incident, and again a week later', () => pages, async ({open, ch
   await check('incident-week-later');
   const names = await page.locator('main button').evaluateAll(all => all.map(one => one.ariaLabel ?? one.textContent));
   assert.deepEqual(names, [...new Set(names)]);
-  assert.doesNotMatch(await page.textContent('main'), /strategy-discussion/);
+  assert.doesNotMatch(await page.textContent('main'), /strategy-discussion|\? true/);
+  assert.deepEqual((await page.locator('.sg-checklist h2').allInnerTexts())[0], 'Agencies asked for information');
 
   assert.match(await wordText(page, 'Save: Serious incident notification'), /SI-12.*22 Dec(ember)? 2026/s);
   const report = await wordText(page, 'Save: Rapid review report');

@@ -28,9 +28,16 @@ function listAgencies({evaluation: {checklist, tables}}) {
 }
 
 /** @param {RecordView} view */
-export const openRequest = view => view.openStep(REQUEST, {title: 'Ask agencies for information', main: ['agencies', 'due', 'at'],
-  intro: [paragraph('This page does not contact anyone. You will get a letter to send to each agency.')],
-  confirmation: 'Request recorded. Save each agency’s letter below, and send it securely.'});
+export function openRequest(view) {
+  const schema = view.schemas[REQUEST];
+  view.openStep(REQUEST, {
+    title: 'Ask agencies for information',
+    intro: [paragraph('This page does not contact anyone. You will get a letter to send to each agency.')],
+    schema: {...schema, properties: {...schema.properties, at: {...schema.properties.at, title: 'Date of the request'}}},
+    main: ['agencies', 'at', 'due'],
+    confirmation: 'Request recorded. Save each agency’s letter below, and send it securely.',
+  });
+}
 
 /** @param {RecordView} view @param {Agency[]} missing */
 function openReminder(view, missing) {

@@ -85,11 +85,13 @@ export class AreaRecord {
   }
 
   /**
-   * The events with corrections applied.
+   * The events with corrections applied. A stored true or false becomes "yes" or "no", as in the schemas.
    * @returns {Promise<StoredEvent[]>}
    */
   async currentEvents() {
-    return (await this.#ask('open', {current: true, compact: true})).current_events;
+    const {current_events: events} = await this.#ask('open', {current: true, compact: true});
+    return events.map((/** @type {StoredEvent} */ event) => Object.fromEntries(Object.entries(event)
+      .map(([name, value]) => [name, typeof value === 'boolean' ? value ? 'yes' : 'no' : value])));
   }
 
   /** @param {string} type @returns {Promise<Schema>} */

@@ -7,7 +7,7 @@ import {agenciesOf, isReturn} from '../incident/agencies.js';
 import {factsSchema, firstForm, questionsOf} from '../incident/facts.js';
 import {openChecklistItem, stepsOf} from '../incident/steps.js';
 import {upgrade} from '../incident/upgrade.js';
-import {checklistOf} from '../records/checklist.js';
+import {checklistOf, isOpen} from '../records/checklist.js';
 import {documentsOf} from '../records/parts.js';
 
 /** @typedef {import('../records/types').RecordView} RecordView */
@@ -48,11 +48,15 @@ export const incident = {
   first: firstForm,
   sections(view) {
     const {evaluation, tools} = view;
+    const lists = [
+      checklistOf(view, {items: evaluation.checklist.filter(item => !isReturn(item)), open: item => openChecklistItem(view, item)}),
+      agenciesOf(view),
+    ];
+    const isWaiting = evaluation.checklist.some(item => isReturn(item) && isOpen(item));
     return {
       answer: element('div', {}, answerCard(evaluation.summary, evaluation, tools.old()), questionsOf(view)),
       beside: [
-        checklistOf(view, {items: evaluation.checklist.filter(item => !isReturn(item)), open: item => openChecklistItem(view, item)}),
-        agenciesOf(view),
+        ...isWaiting ? lists.reverse() : lists,
         documentsOf({...view, documents: view.documents.filter(info => !info.to)}),
         stepsOf(view),
       ],
