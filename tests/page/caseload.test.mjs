@@ -31,7 +31,7 @@ test('who is overdue, and the measures', async () => {
   await page.selectOption('#show', '');
   await page.fill('#find', 'c-1');
   assert.equal(await page.locator('.sg-list tbody tr').innerText().then(text => text.split(/\s/)[0]), 'C-10');
-  const [download] = await Promise.all([page.waitForEvent('download'), page.click('text=Save as a spreadsheet')]);
+  const [download] = await Promise.all([page.waitForEvent('download'), page.click('text=Save the overdue list')]);
   assert.match(await readFile(await download.path(), 'utf8'), /"C-07","Review conference","2024-02-06","54"/);
   await page.click('text=Change the date');
   await page.fill('#day', '2024-03-01');
@@ -75,7 +75,8 @@ const WRONG = {
 for (const [name, [text, says]] of Object.entries(WRONG)) {
   test(`a wrong file: ${name}`, async () => {
     const page = await choose(name, text);
-    await page.getByText(says).waitFor();
+    await page.locator('#files-error').getByText(says).waitFor();
+    await page.locator('#errors').getByRole('link', {name: says}).click();
     assert.equal(await page.evaluate(() => document.activeElement.id), 'files');
     assert.ok(await page.locator('#quiet').isVisible());
   });
@@ -84,7 +85,7 @@ for (const [name, [text, says]] of Object.entries(WRONG)) {
 test('a password', async () => {
   const page = await pages.open('#caseload');
   await page.setInputFiles('#files', {name: 'locked.xlsx', mimeType: 'text/plain', buffer: Buffer.from('d0cf11e0a1b11ae1', 'hex')});
-  await page.getByText('“locked.xlsx” is password protected.').waitFor();
+  await page.locator('#errors').getByText('“locked.xlsx” is password protected.').waitFor();
 });
 
 test('a thousand rows on paper, long names and formulas', async () => {
@@ -98,7 +99,7 @@ test('a thousand rows on paper, long names and formulas', async () => {
   assert.equal(await page.locator('.sg-list tbody tr:visible').count(), 1000);
   await page.getByText('This list contains information about children. Keep it secure, and shred it when you have finished.').waitFor();
   await page.emulateMedia({media: 'screen'});
-  const [download] = await Promise.all([page.waitForEvent('download'), page.click('text=Save as a spreadsheet')]);
+  const [download] = await Promise.all([page.waitForEvent('download'), page.click('text=Save the overdue list')]);
   assert.match(await readFile(await download.path(), 'utf8'), /"'=1\+1"/);
   await page.selectOption('#show', 'what:Assessment');
   await page.click('text=Show all 1,000');

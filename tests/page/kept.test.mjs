@@ -44,7 +44,7 @@ test('nor while a caseload is read, listed and saved', async () => {
   await page.click('text=Try it with example data');
   await page.getByRole('button', {name: 'show the children'}).first().click();
   await page.locator('#counted').waitFor();
-  await Promise.all([page.waitForEvent('download'), page.click('text=Save as a spreadsheet')]);
+  await Promise.all([page.waitForEvent('download'), page.click('text=Save the overdue list')]);
   await keepsNothing(page);
 });
 

@@ -36,7 +36,7 @@ test('team and worker, and one team alone', async () => {
   assert.deepEqual(await rows.locator('th').allInnerTexts(), ['A-2']);
   await page.selectOption('#team', {label: 'No team recorded'});
   assert.deepEqual(await rows.locator('th').allInnerTexts(), ['A-5']);
-  const sheet = await saved(page, page.getByRole('button', {name: 'Save as a spreadsheet'}));
+  const sheet = await saved(page, page.getByRole('button', {name: 'Save the overdue list'}));
   assert.match(sheet.text, /"A-1","Assessment","2023-12-04","118","North","P\. Lane"/);
   assert.deepEqual(page.troubles, []);
 });
@@ -53,8 +53,8 @@ test('what could not be read, by its place', async () => {
     'cases.csv Row 8 Child ID A row has no child ID, so it is left out.',
     'cases.csv Row 9 Referral date The referral date is not a valid date, so it is treated as not recorded.',
   ]);
-  const sheet = await saved(page, page.getByRole('button', {name: 'Save this list'}));
-  assert.equal(sheet.name, 'faults.csv');
+  const sheet = await saved(page, page.getByRole('button', {name: 'Save the data errors'}));
+  assert.match(sheet.name, /^data-errors-\d{4}-\d\d-\d\d\.csv$/);
   assert.match(sheet.text, /"cases\.csv","Row 8","Child ID"/);
 });
 
@@ -69,8 +69,8 @@ test('the children behind a measure, and those that it leaves out', async () => 
   assert.equal(await rows.count(), 2);
   await page.selectOption('#show-counted', {label: 'Included in the percentage: 1'});
   assert.deepEqual(await rows.locator('th').allInnerTexts(), ['A-3']);
-  const sheet = await saved(page, page.getByRole('button', {name: 'Save this list'}).first());
-  assert.equal(sheet.name, 'assessments-in-45-days.csv');
+  const sheet = await saved(page, page.getByRole('button', {name: 'Save the children in this measure'}));
+  assert.match(sheet.name, /^assessments-in-45-days-\d{4}-\d\d-\d\d\.csv$/);
   assert.match(sheet.text, /"A-3","Yes","2023-10-02","2023-12-04","2023-11-01"/);
   await page.addScriptTag({path: AXE});
   const {violations} = await page.evaluate(() => window.axe.run());
@@ -95,9 +95,9 @@ test('too large is said at once, and before anything is read', async () => {
     input.dispatchEvent(new Event('change'));
   }, sizes);
   await choose([['list.csv', 300e6]]);
-  await page.getByText('“list.csv” must be no larger than 256 MB.').waitFor();
+  await page.locator('#errors').getByText('“list.csv” must be no larger than 256 MB.').waitFor();
   await choose([['a.xml', 700e6], ['b.xml', 700e6]]);
-  await page.getByText('These files are too large for this browser. Open fewer files at a time.').waitFor();
+  await page.locator('#errors').getByText('These files are too large for this browser. Open fewer files at a time.').waitFor();
 });
 
 test('due soon has its own number, list and order', async () => {

@@ -21,7 +21,7 @@ const cellsOf = file => JSON.parse(execFileSync('/usr/bin/python3', [CELLS, file
 
 /** The sheets that the page saves, which have to be those of the command. */
 async function compare(page, file, ...options) {
-  const [download] = await Promise.all([page.waitForEvent('download'), page.click('text=Save the workbook')]);
+  const [download] = await Promise.all([page.waitForEvent('download'), page.click('text=Save the full workbook')]);
   const saved = cellsOf(await pages.file(download.suggestedFilename(), await readFile(await download.path())));
   execFileSync(PROGRAM, ['caseload', file, ...options, '--output', `${file}.xlsx`]);
   assert.deepEqual(saved, cellsOf(`${file}.xlsx`));

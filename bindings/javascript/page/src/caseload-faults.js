@@ -30,6 +30,6 @@ export function faultList(answer) {
     paragraph('An error in one row does not affect the other rows. Correct the errors in the system that the files came from, '
       + 'then export the files and open them again.', 'sg-screen'),
     table.node,
-    element('div', {class: 'sg-buttons sg-screen'}, button('Save this list', () =>
-      saveSheet('faults.csv', [columns.map(({name}) => name), ...faults.map(cells)]))));
+    element('div', {class: 'sg-buttons sg-screen'}, button('Save the data errors', () =>
+      saveSheet(`data-errors-${answer.to}.csv`, [columns.map(({name}) => name), ...faults.map(cells)]))));
 }

@@ -31,8 +31,9 @@ export const saveRows = (name, rows) => saveSheet(name, [['Child’s ID', 'What'
  * The children by what is overdue or due soon, to be narrowed down.
  * @param {Row[]} overdue
  * @param {Row[]} soon
+ * @param {string} date of the position, for the names of saved files
  */
-export function overdueList(overdue, soon) {
+export function overdueList(overdue, soon, date) {
   const rows = [...overdue, ...soon];
   const holders = holdersOf(rows);
   const teams = different(rows.map(row => row.team));
@@ -81,7 +82,7 @@ export function overdueList(overdue, soon) {
         element('div', {class: 'govuk-form-group'}, element('label', {class: 'govuk-label', for: 'find'}, 'Search by child’s ID'), find)),
       narrowed, table.node,
       element('div', {class: 'sg-buttons sg-screen'},
-        button('Save the filtered list', () => saveRows(show.value === 'soon' ? 'due-soon.csv' : 'overdue-chosen.csv', chosen)))),
+        button('Save the filtered list', () => saveRows(`${show.value === 'soon' ? 'due-soon' : 'overdue-filtered'}-${date}.csv`, chosen)))),
     /** @param {'' | 'soon'} which */
     choose(which) {
       show.value = which;

@@ -39,8 +39,9 @@ function notKnownRow(measure, columns) {
  * @param {Counted[]} rows
  * @param {number} number how many there are, if not all are listed
  * @param {{id: string, heading: string}[]} headings the library's columns for this list
+ * @param {string} date of the position
  */
-function childrenOf(measure, rows, number, headings) {
+function childrenOf(measure, rows, number, headings, date) {
   /**
    * A measure with its own definition also names its own dates.
    * @param {string} id
@@ -80,7 +81,7 @@ function childrenOf(measure, rows, number, headings) {
     element('div', {class: 'sg-filter sg-screen'}, element('div', {class: 'govuk-form-group'},
       element('label', {class: 'govuk-label', for: 'show-counted'}, 'Show'), show)),
     table.node,
-    element('div', {class: 'sg-buttons sg-screen'}, button('Save this list', () => saveSheet(`${measure.id}.csv`,
+    element('div', {class: 'sg-buttons sg-screen'}, button('Save the children in this measure', () => saveSheet(`${measure.id}-${date}.csv`,
       [columns.map(({name}) => name), ...chosen.map(row => cellsBy(row, day => day ?? ''))]))));
 }
 
@@ -110,13 +111,13 @@ export function measures(answer, ask) {
     said.textContent = '';
     if (!found)
       return;
-    place.replaceChildren(childrenOf(measure, countedOf(found), found.counted.number, found.counted.columns));
+    place.replaceChildren(childrenOf(measure, countedOf(found), found.counted.number, found.counted.columns, answer.to));
     place.querySelector('h3')?.focus();
     place.scrollIntoView();
   };
   return element('div', {},
     region('measures',
-      element('table', {class: 'govuk-table'},
+      element('table', {class: 'govuk-table sg-measures'},
         element('thead', {class: 'govuk-table__head'}, element('tr', {class: 'govuk-table__row'}, ...heads.map((head, index) =>
           element('th', {scope: 'col', class: `govuk-table__header ${index > 0 ? numeric : ''}`}, head)))),
         element('tbody', {class: 'govuk-table__body'}, ...answer.measures.map((/** @type {any} */ one) => {
@@ -124,8 +125,8 @@ export function measures(answer, ask) {
           const number = `${count(one.numerator)} of ${count(one.denominator)}`;
           return element('tr', {class: 'govuk-table__row'},
             element('th', {scope: 'row', class: 'govuk-table__header'}, one.name, element('span', {class: 'sg-of'}, counted(one))),
-            ...[one.status === 'too-low' ? `${share(one)} or more` : share(one), element('button', {type: 'button', class: 'sg-link', 'aria-label': `${number}: show the children`,
-              click: () => open(one)}, number), england ? share(england) : '–',
+            ...[one.status === 'too-low' ? `${share(one)} or more` : share(one), element('button', {type: 'button', class: 'sg-link',
+              'aria-label': `${number}: show the children for “${one.name}”`, click: () => open(one)}, number), england ? share(england) : '–',
             ...regional ? [one.region_figure ? share(one.region_figure) : '–'] : []]
               .map(inside => element('td', {class: 'govuk-table__cell govuk-table__cell--numeric'}, inside)));
         }), ...answer.measures_not_known.filter((/** @type {any} */ one) => one.expected)

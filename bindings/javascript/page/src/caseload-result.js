@@ -6,7 +6,10 @@ import {rowsOf} from './caseload-rows.js';
 import {faultList, leftOut} from './caseload-faults.js';
 import {overdueList, saveRows} from './caseload-list.js';
 import {measures} from './caseload-measures.js';
-import {workbookSaver} from './caseload-workbook.js';
+import {laterSaver} from './caseload-save.js';
+import {trend} from './caseload-trend.js';
+import {showErrors} from './error-summary.js';
+import {saveWorkbook} from './files.js';
 import {count} from './long-table.js';
 
 /** @param {number} number @param {string} one @param {string} many */
@@ -43,15 +46,47 @@ const files = answer => details('How your files were read',
     Object.keys(file.columns ?? {}).length > 0 ? `. Columns: ${Object.entries(file.columns).map(([name, as]) =>
       `${name} (${typeof as === 'string' ? as : JSON.stringify(as)})`).join('; ')}` : ''))));
 
-/** @param {any} answer @param {(day: string) => void} another */
-function day(answer, another) {
-  const input = element('input', {class: 'govuk-input govuk-input--width-10', id: 'day', type: 'date', value: answer.to});
-  return details('Change the date',
-    element('label', {class: 'govuk-label', for: 'day'}, 'Show the position at the end of'), input, ' ',
-    button('Show', () => {
-      if (input.value)
-        another(input.value);
-    }));
+/**
+ * The controls that change the date.
+ * @param {any} answer
+ * @param {(date: string) => Promise<string | null>} another shows the position on a date, or gives the reason why it cannot
+ */
+function dateControls(answer, another) {
+  const today = () => londonTime(new Date()).slice(0, 10);
+  const input = element('input', {class: 'govuk-input govuk-input--width-10', id: 'day', type: 'date', value: answer.to,
+    'aria-describedby': 'day-error'});
+  const error = element('p', {id: 'day-error', class: 'govuk-error-message', hidden: true});
+  const group = element('div', {class: 'govuk-form-group'},
+    element('label', {class: 'govuk-label', for: 'day'}, 'Show the position at the end of'), error, input);
+  const submit = async () => {
+    const text = !/^\d{4}-/.test(input.value) ? 'Enter a real date, with a day, month and year.'
+      : input.value > today() ? 'The date must be today or in the past.' : await another(input.value);
+    if (text === null || !input.isConnected)
+      return;
+    section.open = true;
+    group.classList.add('govuk-form-group--error');
+    input.setAttribute('aria-invalid', 'true');
+    error.hidden = false;
+    error.replaceChildren(element('span', {class: 'govuk-visually-hidden'}, 'Error: '), text);
+    showErrors([{text, field: 'day'}]);
+  };
+  input.addEventListener('keydown', event => event.key === 'Enter' && submit());
+  const section = details('Change the date', group, button('Show', submit));
+  return element('div', {class: 'sg-screen'},
+    isLongAgo(answer.to) ? button('Show today’s position', () => {
+      input.value = today();
+      submit();
+    }) : null, section);
+}
+
+/**
+ * @param {any} answer with its workbook
+ * @returns {string} what to say about the file
+ */
+function saveFullWorkbook(answer) {
+  saveWorkbook(`caseload-${answer.to}.xlsx`, answer.workbook);
+  return `The workbook contains information about children. Keep it secure and do not publish it.${
+    answer.last_year_left_out ? ` Last year’s figures are not included: ${answer.last_year_left_out}` : ''}`;
 }
 
 /** @param {any} one */
@@ -86,19 +121,18 @@ function headline(answer, things, children) {
 /**
  * What the files say: who is overdue, and the measures.
  * @param {any} answer
- * @param {{close(): void, another(day: string): void, children(measure: string): Promise<any>, workbook(): Promise<any>}} acts
+ * @param {{close(): void, another(date: string): Promise<string | null>, children(measure: string): Promise<any>,
+ *   again(options: object): Promise<any>}} acts
  */
 export function result(answer, acts) {
   const {overdue, soon} = rowsOf(answer);
   const children = new Set(overdue.map(row => row.child)).size;
-  const list = overdue.length + soon.length > 0 ? overdueList(overdue, soon) : null;
-  const workbook = workbookSaver(acts.workbook);
+  const list = overdue.length + soon.length > 0 ? overdueList(overdue, soon, answer.to) : null;
+  const said = element('p', {class: 'govuk-body sg-screen', role: 'status'});
   return element('div', {},
     element('h1', {class: 'govuk-heading-l', tabindex: -1}, headline(answer, overdue.length, children)),
     paragraph(`This shows the position on ${dayInWords(answer.to)} for ${counted(answer.children, 'child', 'children')}.`),
-    element('div', {class: 'sg-screen'},
-      ...isLongAgo(answer.to) ? [button('Show today’s position', () => acts.another(londonTime(new Date()).slice(0, 10)))] : [],
-      day(answer, acts.another)),
+    dateControls(answer, acts.another),
     ...answer.unknown.length > 0 ? [element('div', {class: 'sg-note'},
       paragraph(`Your files do not have enough data to check the following: ${answer.unknown.map(unjudged).join('; ')}.`))] : [],
     ...answer.rows_left_out > 0
@@ -107,13 +141,18 @@ export function result(answer, acts) {
     element('ul', {class: 'sg-big govuk-body'}, big(overdue.length, 'overdue', 'list',
       () => list?.choose('')), big(soon.length, 'due in the next 10 working days', 'list',
       () => list?.choose('soon')), big(answer.faults, answer.faults === 1 ? 'data error' : 'data errors', 'faults')),
-    element('div', {class: 'sg-buttons sg-screen'}, button('Save as a spreadsheet', () => saveRows('overdue.csv', overdue), true),
-      workbook.button, button('Print', () => window.print()), button('Close these files', acts.close)),
-    workbook.said,
+    element('div', {class: 'sg-buttons sg-screen'},
+      overdue.length > 0 ? button('Save the overdue list', () => saveRows(`overdue-${answer.to}.csv`, overdue), true) : null,
+      laterSaver('Save the full workbook', said, () => acts.again({workbook: true}), saveFullWorkbook),
+      button('Print', () => window.print()), button('Close these files', acts.close)),
+    said,
+    element('p', {class: 'govuk-body sg-screen'},
+      'Go to the ', leading('performance measures', 'measures'), ' or the ', leading('trend by month', 'trend'), '.'),
     list?.node,
-    element('h2', {class: 'govuk-heading-m', id: 'measures'}, 'Performance measures'),
+    element('h2', {class: 'govuk-heading-m', id: 'measures', tabindex: -1}, 'Performance measures'),
     measures(answer, acts.children),
     ...answer.published_by ? [paragraph(`Source of the published figures: ${answer.published_by}.`)] : [],
+    trend(answer, acts.again),
     ...answer.faults > 0 ? [faultList(answer)] : [],
     files(answer),
     paragraph(`Files used: ${answer.files.map((/** @type {any} */ file) => file.name).join('; ')}. `

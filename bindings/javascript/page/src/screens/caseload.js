@@ -1,7 +1,9 @@
 // SPDX-License-Identifier: LGPL-2.1-or-later
 /* eslint-env browser */
 import {element, paragraph} from '../elements.js';
+import {markOutOfDate} from '../busy.js';
 import {result} from '../caseload-result.js';
+import {showErrors} from '../error-summary.js';
 import {MB, describeError, ending, refusal} from '../files.js';
 
 const FILES = ['the children in need census', 'the looked-after children return (SSDA903)', 'lists 3 to 8 of Ofsted’s Annex A',
@@ -55,7 +57,10 @@ export function caseload(tools) {
   const show = (...parts) => {
     const hadFocus = node.contains(document.activeElement);
     isReading = false;
+    markOutOfDate(node, false);
     node.replaceChildren(...parts);
+    if (node.isConnected)
+      showErrors([]);
     if (hadFocus)
       node.querySelector('h1')?.focus();
   };
@@ -75,14 +80,14 @@ export function caseload(tools) {
       element('div', {class: `sg-drop govuk-form-group${errors.length > 0 ? ' govuk-form-group--error' : ''}`},
         element('label', {class: 'govuk-label govuk-label--m', for: 'files'}, 'Choose your files, or drop them here'),
         element('div', {id: 'files-hint', class: 'govuk-hint'}, 'You can use Excel, CSV or XML files. Select all the files together.'),
-        element('div', {id: 'files-error', role: 'alert'}, ...errors.map(error => element('p', {class: 'govuk-error-message'},
+        element('div', {id: 'files-error'}, ...errors.map(error => element('p', {class: 'govuk-error-message'},
           element('span', {class: 'govuk-visually-hidden'}, 'Error: '), error))),
         input),
       element('h2', {class: 'govuk-heading-m'}, 'Files you can use'),
       element('ul', {class: 'govuk-list govuk-list--bullet'}, ...FILES.map(file => element('li', {}, file))),
       example);
     if (errors.length > 0)
-      input.focus();
+      showErrors(errors.map(text => ({text, field: 'files'})));
   };
 
   const close = () => {
@@ -90,6 +95,9 @@ export function caseload(tools) {
     tools.stop();
     start();
   };
+
+  /** @param {string} [date] of the position. Without it, the library chooses */
+  const onDate = date => ({on: tools.now().slice(0, 10), ...date ? {year: date} : {}});
 
   /** @param {File[]} files */
   const showReading = files => {
@@ -122,7 +130,7 @@ export function caseload(tools) {
     /** @type {any} */
     let answer;
     try {
-      answer = await tools.caseload(files, day ? {year: day} : {}, (done, all) => {
+      answer = await tools.caseload(files, {...onDate(day), trend: true}, (done, all) => {
         bar.value = 100 * done / Math.max(all, 1);
       });
     } catch (error) {
@@ -138,10 +146,47 @@ export function caseload(tools) {
       return answer.error.code;
     }
     opened = files;
-    const children = (/** @type {string} */ measure) => again({year: answer.to, measure, rows: MOST_CHILDREN});
-    const workbook = () => again({...day ? {year: day} : {}, rows: 0, workbook: true});
-    show(result(answer, {close, another: chosen => read(opened, chosen).catch(tools.fail), children, workbook}));
+    showResult(answer, day);
+  }
+
+  /**
+   * @param {any} answer
+   * @param {string} [date] that was asked for
+   */
+  function showResult(answer, date) {
+    show(result(answer, {close, another: changeDate,
+      children: measure => again({...onDate(answer.to), measure, rows: MOST_CHILDREN}),
+      again: options => again({...onDate(date), rows: 0, ...options})}));
     node.querySelector('h1')?.focus();
+  }
+
+  /**
+   * The old result stays, marked as out of date, until there is a new one.
+   * @param {string} date
+   * @returns {Promise<string | null>} why the library rejected the date
+   */
+  async function changeDate(date) {
+    const mine = ++reading;
+    const old = /** @type {HTMLElement} */ (node.firstElementChild);
+    markOutOfDate(node, true);
+    // Saving from the old result would stop the new one.
+    old.inert = true;
+    try {
+      const answer = await tools.caseload(opened, {...onDate(date), trend: true}, () => {});
+      if (mine !== reading)
+        return null;
+      if (answer.error)
+        return `The position on that date cannot be shown: ${describeError(answer.error)}`;
+      showResult(answer, date);
+    } catch (error) {
+      if (mine === reading)
+        tools.fail(error);
+    } finally {
+      old.inert = false;
+      if (mine === reading)
+        markOutOfDate(node, false);
+    }
+    return null;
   }
 
   /**
