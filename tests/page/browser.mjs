@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: LGPL-2.1-or-later
 /* eslint-env node, browser */
+import assert from 'node:assert/strict';
 import {execFileSync} from 'node:child_process';
 import {mkdtempSync, rmSync} from 'node:fs';
 import {readFile, writeFile} from 'node:fs/promises';
@@ -50,8 +51,8 @@ export async function type(page, field, text) {
 
 /** Chooses a council by its name, such as "Kent". An empty name chooses the national rules. */
 export async function chooseArea(page, name, field = '#q-area') {
-  await page.selectOption(field, name === '' ? '' : {label: name});
-  await answered(page);
+  await type(page, field, name);
+  assert.equal(await page.getAttribute(field, 'aria-invalid'), 'false', `${name} is not a council`);
 }
 
 /** Goes to the first page and back to the same screen. */

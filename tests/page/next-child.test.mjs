@@ -3,7 +3,7 @@
 // One child's answers are never used for the next child, and are not lost without a warning.
 import assert from 'node:assert/strict';
 import {after, before, test} from 'node:test';
-import {answered, leaveAndReturn, start, type} from './browser.mjs';
+import {answered, chooseArea, leaveAndReturn, start, type} from './browser.mjs';
 import {entries, savedRecord} from './concern.mjs';
 
 let pages;
@@ -35,7 +35,7 @@ for (const [screen, [field, text]] of Object.entries(FIELDS)) {
     assert.equal(await page.inputValue(field), text);
     await leaveAndReturn(page);
     await press(page, 'No, start again');
-    assert.deepEqual([await page.inputValue(field), await page.inputValue('#q-area')], ['', 'leeds']);
+    assert.deepEqual([await page.inputValue(field), await page.inputValue('#q-area')], ['', 'Leeds']);
     await leaveAndReturn(page);
     assert.equal(await page.inputValue(field), '');
     assert.deepEqual(page.troubles, []);
@@ -43,11 +43,11 @@ for (const [screen, [field, text]] of Object.entries(FIELDS)) {
 
   test(`${screen}: "Start again" keeps only the area`, async () => {
     const page = await pages.open(`#${screen}/leeds`);
-    await page.selectOption('#q-area', 'york');
+    await chooseArea(page, 'York');
     await type(page, field, text);
     await page.locator('main input[type=radio]').first().check();
     await press(page, 'Start again');
-    assert.deepEqual([await page.inputValue(field), await page.inputValue('#q-area')], ['', 'york']);
+    assert.deepEqual([await page.inputValue(field), await page.inputValue('#q-area')], ['', 'York']);
     assert.equal(await page.locator('main input:checked, .sg-999--now').count(), 0);
     assert.equal(await page.evaluate(() => document.activeElement.tagName), 'H1');
     assert.equal(await warnsOnLeaving(page), false);
@@ -81,7 +81,7 @@ test('danger is shown while the page asks whether it is the same child', async (
 
 test('the browser warns before an unsaved concern is lost', async () => {
   const page = await pages.open('#concern');
-  await page.selectOption('#q-area', 'leeds');
+  await chooseArea(page, 'Leeds');
   await page.selectOption('#q-reporter', 'teacher');
   assert.equal(await warnsOnLeaving(page), false);
   // The person is still typing, so the note has not been read yet.

@@ -29,7 +29,7 @@ task('a teacher in Watford has seen bruises', () => pages, async ({open, check, 
   }
 
   await page.getByLabel('What is your role?').selectOption({label: 'Teacher or other school, college or nursery staff'});
-  await chooseArea(page, 'Hertfordshire');
+  await chooseArea(page, 'Watford');
   assert.equal(await page.locator(AMBER).count(), 0);
   assert.match(await card.innerText(), new RegExp(`No answer yet[^]*${HERTFORDSHIRE}[^]*designated safeguarding lead`));
   await check('concern-start');

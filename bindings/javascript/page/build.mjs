@@ -30,15 +30,6 @@ async function bundle(entry, options) {
   return inPage(made.outputFiles[0].text);
 }
 
-/** The 153 local authorities of England by name. */
-async function areas() {
-  const text = await readFile(join(source, 'src', 'packs', 'authorities', 'england.yaml'), 'utf8');
-  const found = [...text.matchAll(/^ {2}([a-z-]+): \{name: "?([^,"}]+)/gm)].map(([, value, label]) => ({value, label}));
-  if (found.length !== 153)
-    throw new Error(`found ${found.length} local authorities, expected 153`);
-  return found.sort((a, b) => a.label.localeCompare(b.label));
-}
-
 /** @param {string} module */
 async function workerOf(module) {
   const text = await bundle('worker.js', {
@@ -86,7 +77,7 @@ const parts = {
   start: inPage(await read('src/start.js')),
   licences: await licences(module),
   worker: module ? await workerOf(module) : '',
-  main: await bundle('main.js', {define: {AREAS: JSON.stringify(await areas()), VERSION: JSON.stringify(version)}}),
+  main: await bundle('main.js', {define: {VERSION: JSON.stringify(version)}}),
 };
 const page = (await read('page.html')).replace(/\{\{(\w+)\}\}/g, (_, name) => parts[name]);
 await writeFile(to, page);

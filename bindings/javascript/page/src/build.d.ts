@@ -1,5 +1,4 @@
 // SPDX-License-Identifier: LGPL-2.1-or-later
 
-/** Put in when the page is built: England's local authorities, and the version of the library. */
-declare const AREAS: {value: string; label: string}[];
+/** The version of the library, put in when the page is built. */
 declare const VERSION: string;

@@ -22,6 +22,6 @@ export function laterSaver(label, status, ask, save) {
     status.textContent = 'Preparing the file.';
     const answer = await ask();
     if (latest.get(status) === press)
-      status.textContent = answer ? save(answer) : 'The file was not saved. Try again.';
+      status.replaceChildren(answer ? save(answer) : 'The file was not saved. Try again.');
   });
 }

@@ -105,10 +105,11 @@ export function trend(answer, again) {
   /** @param {string} label @param {string} type */
   const group = (label, type) => series.some(([row]) => row.type === type) ? element('optgroup', {label},
     ...series.filter(([row]) => row.type === type).map(([row]) => element('option', {value: row.id}, row.name))) : null;
-  const select = element('select', {class: 'govuk-select', id: 'trend-of', change: () => show()},
+  const select = element('select', {class: 'govuk-select', id: 'trend-of'},
     group('Performance measures', 'measure'), group('Activity', 'activity'));
   const show = () => view.replaceChildren(...seriesView(byId.get(select.value) ?? [],
     answer.trend_comparisons.rows.find((/** @type {any} */ row) => row.id === select.value && row.of === 'England')));
+  select.addEventListener('change', show);
   show();
 
   const said = element('p', {class: 'govuk-body sg-screen', role: 'status'});

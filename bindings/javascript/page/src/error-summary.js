@@ -5,6 +5,19 @@ import {byId, element} from './elements.js';
 
 /** @typedef {{text: string, field?: string | null}} Problem `field` is the id of the element that has the error */
 
+/**
+ * The errors that fields found by themselves.
+ * @type {Map<HTMLElement, string>}
+ */
+const fieldErrors = new Map();
+/** @type {Problem[]} */
+let screenErrors = [];
+// An error goes when its field does.
+const removals = new MutationObserver(() => {
+  for (const field of [...fieldErrors.keys()].filter(one => !one.isConnected))
+    setFieldError(field, null);
+});
+
 /** @param {string} id */
 function goToField(id) {
   const field = document.getElementById(id) ?? document.querySelector(`[name="${CSS.escape(id)}"]`);
@@ -23,12 +36,15 @@ const item = ({text, field}) => element('li', {}, field ? element('a', {href: `#
 }}, text) : text);
 
 /**
- * Replaces the errors at the top of the screen. An empty list removes them.
- * @param {Problem[]} problems
+ * Replaces the errors at the top of the screen, apart from those of setFieldError(). An empty list removes them.
+ * @param {Problem[]} errors
  * @param {{focus?: boolean}} [options] give the focus only after a button was pressed, never while somebody types
  */
-export function showErrors(problems, options = {}) {
+export function showErrors(errors, options = {}) {
   const {focus = true} = options;
+  const own = [...fieldErrors].map(([field, text]) => ({text, field: field.id}));
+  const problems = [...own, ...errors.filter(error => !own.some(({field}) => field === error.field))];
+  screenErrors = errors;
   const place = byId('errors');
   const shown = JSON.stringify(problems);
   if (place.dataset.shown !== shown) {
@@ -41,4 +57,22 @@ export function showErrors(problems, options = {}) {
   document.title = `${problems.length > 0 ? 'Error: ' : ''}${document.title.replace(/^Error: /, '')}`;
   if (focus && place.firstElementChild instanceof HTMLElement)
     place.firstElementChild.focus();
+}
+
+/**
+ * Lists an error that a field found by itself, until it is cleared or the field leaves the screen.
+ * @param {HTMLElement} field
+ * @param {string | null} text
+ */
+export function setFieldError(field, text) {
+  if ((fieldErrors.get(field) ?? null) === text)
+    return;
+  if (text === null)
+    fieldErrors.delete(field);
+  else
+    fieldErrors.set(field, text);
+  removals.disconnect();
+  if (fieldErrors.size > 0)
+    removals.observe(document.body, {childList: true, subtree: true});
+  showErrors(screenErrors.filter(error => error.field !== field.id), {focus: false});
 }

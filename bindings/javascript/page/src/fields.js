@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: LGPL-2.1-or-later
 /* eslint-env browser */
+import {areaField} from './area-field.js';
 import {element, details} from './elements.js';
 import {choice, idOf, showChoice} from './choice.js';
 import {suggestionsField} from './suggestions.js';
@@ -133,6 +134,8 @@ function boxes(question, value, changed) {
 export function makeField(question, answers, changed) {
   if (question.kind === 'suggestions')
     return suggestionsField(changed);
+  if (question.kind === 'area')
+    return areaField(question, answers, changed);
   const id = idOf(question.id);
   const value = answers[question.id];
   const error = element('p', {id: `${id}-error`, class: 'govuk-error-message', hidden: true});

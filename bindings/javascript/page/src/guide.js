@@ -1,8 +1,10 @@
 // SPDX-License-Identifier: LGPL-2.1-or-later
 /* eslint-env browser */
 import {element, paragraph, button, keepInPlace} from './elements.js';
+import {areaSettled} from './area.js';
 import {markOutOfDate} from './busy.js';
 import {idOf} from './choice.js';
+import {clicksIn} from './clicks.js';
 import {showErrors} from './error-summary.js';
 import {describeError} from './files.js';
 import {makeField} from './fields.js';
@@ -16,8 +18,6 @@ import {save} from './saved.js';
 /** @typedef {import('./types').Answers} Answers */
 
 const COPY = 'Copy for the case record';
-// No click takes longer, and a list that opens may never tell that the button came up again.
-const LONGEST_CLICK = 600;
 
 /**
  * The answers that somebody will need for weeks, and has changed since they were saved.
@@ -43,22 +43,6 @@ export const mayDelete = answers => !isUnsaved(answers) || confirm('You have not
  */
 export const keyOf = question => question.kind === 'list' || question.kind === 'boxes'
   ? JSON.stringify([question.id, question.options, question.groups]) : question.id;
-
-/**
- * A click that leaves a field has its words read. What moves before the button is up again loses that click.
- * @param {HTMLElement} node
- * @returns {() => Promise<void>} waits for the end of a click in it
- */
-export function clicksIn(node) {
-  let clicked = Promise.resolve();
-  node.addEventListener('pointerdown', () => {
-    clicked = new Promise(done => {
-      addEventListener('pointerup', () => setTimeout(done), {once: true});
-      setTimeout(done, LONGEST_CLICK);
-    });
-  });
-  return () => clicked;
-}
 
 /**
  * A screen of questions with the answer beside them.
@@ -128,6 +112,7 @@ export function guided(guide, tools, answers, earlier = null) {
    * @param {string} label
    */
   const press = async label => {
+    await areaSettled(node);
     await update();
     await actsOn(shown).find(act => act.label === label)?.press();
   };

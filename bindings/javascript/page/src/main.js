@@ -1,8 +1,9 @@
 // SPDX-License-Identifier: LGPL-2.1-or-later
 /* eslint-env browser */
-/* global AREAS, VERSION */
+/* global VERSION */
 // Starts the app, and keeps what has been entered on each screen until the tab is closed.
 import {ageOf} from './age.js';
+import {areaInLink, listAreas} from './area.js';
 import {displayDanger} from './danger-display.js';
 import {cleanText, findDanger, mostCertain} from './danger.js';
 import {dayInWords, londonTime} from './days.js';
@@ -80,7 +81,7 @@ const tools = {
   report: engine.report,
   closeYear: engine.closeYear,
   now,
-  areas: AREAS,
+  areas: [],
   session: {area: '', author: ''},
   version: VERSION,
   old: () => {
@@ -209,17 +210,31 @@ function display(address, makeScreen = () => make(address)) {
 }
 
 /**
- * Shows the screen that the address names, such as #concern, #concern/leeds or #concern/leeds/teacher.
+ * Shows the screen that the address names, such as #concern, #concern/watford or #concern/leeds/teacher.
  * If the screen has a case from earlier, it first asks whether this is the same one.
  */
-function show() {
-  const [name, area, reporter] = location.hash.slice(1).split('/');
+async function show() {
+  const {hash} = location;
+  const [name, place, reporter] = hash.slice(1).split('/');
+  const area = place ? await areaInLink(tools, place) : null;
+  if (location.hash === hash)
+    showLinked(name, area, reporter);
+}
+
+/**
+ * @param {string} name
+ * @param {string | null} area '' if the link's place is not one council, and null if it has no place
+ * @param {string} [reporter]
+ */
+function showLinked(name, area, reporter) {
   const address = Object.hasOwn(screens, name) ? name : START;
   const type = screens[address];
   leave();
-  if (tools.areas.some(one => one.value === area))
+  if (area !== null)
     tools.session.area = area;
   const given = type.keepsFiles || address === START ? {} : answersOf(address);
+  if (area === '' && !hasCase(given))
+    delete given.area;
   if (address === 'concern' && reporter && !hasCase(given))
     given.reporter = reporter;
   if (type.subject && hasCase(given))
@@ -345,10 +360,10 @@ async function begin() {
   const old = ageOf(rules, now()).says;
   byId('age').hidden = old === null;
   byId('age').textContent = old ?? '';
-  await tools.ask({verb: 'working-days', date: now().slice(0, 10), days: 1});
+  tools.areas.push(...await listAreas(tools));
   await useStoredRules(tools);
   listen();
-  show();
+  await show();
 }
 
 begin().catch(error => {

@@ -34,9 +34,23 @@ export interface Option {
   hint?: string;
 }
 
+/** A place that the library offers. `council` is null outside England. */
+export interface Place {
+  label: string;
+  council: string | null;
+  says: string | null;
+}
+
+export interface PlaceSearch {
+  status: string;
+  match: Place | null;
+  suggestions: Place[];
+  says: string;
+}
+
 export interface Question {
   id: string;
-  kind: 'choice' | 'list' | 'text' | 'lines' | 'boxes' | 'checkboxes' | 'suggestions';
+  kind: 'choice' | 'list' | 'text' | 'lines' | 'boxes' | 'checkboxes' | 'suggestions' | 'area';
   ask: string;
   hint?: string | null;
   options?: Option[];
@@ -44,6 +58,8 @@ export interface Question {
   inline?: boolean;
   /** How many checkboxes to show at first. */
   firstOptions?: number;
+  /** For an area: looks up what has been typed. */
+  search?(query: string): Promise<PlaceSearch>;
   /** Said below the field: how a day was read. */
   note?: string | null;
   error?: string | null;

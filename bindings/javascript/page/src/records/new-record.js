@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: LGPL-2.1-or-later
 /* eslint-env browser */
 // The first page of a record: the area, a reference and the author.
-import {areaQuestion} from '../area.js';
+import {areaQuestion, areaSettled} from '../area.js';
 import {markOutOfDate} from '../busy.js';
 import {idOf} from '../choice.js';
 import {cleanText} from '../danger.js';
@@ -31,6 +31,11 @@ export function newRecordForm(screen, tools, answers, created) {
   const progress = element('div', {});
 
   async function create() {
+    const problems = await areaSettled(fields[0].node);
+    if (problems.length > 0) {
+      showErrors(problems);
+      return;
+    }
     const reference = cleanText(String(answers.reference ?? '')) || tools.now().replace('T', '-').replace(':', '');
     try {
       created(await AreaRecord.create(tools, String(answers.area || 'england'), screen.kind, reference));

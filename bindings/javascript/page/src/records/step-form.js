@@ -3,11 +3,11 @@
 // A form made from a step's schema.
 import {markOutOfDate} from '../busy.js';
 import {idOf} from '../choice.js';
+import {clicksIn} from '../clicks.js';
 import {dangerIn} from '../danger.js';
 import {button, details, element} from '../elements.js';
 import {showErrors} from '../error-summary.js';
 import {makeField} from '../fields.js';
-import {clicksIn} from '../guide.js';
 import {Rejected} from './area-record.js';
 import {capitalised, labelOf, questionFor, readField, typedValue} from './step-fields.js';
 

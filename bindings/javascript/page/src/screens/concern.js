@@ -3,8 +3,10 @@
 // A concern about a child: the questions, with the answer beside them. There is nothing to submit.
 import {answerPointer} from '../answer-pointer.js';
 import {restsOn, urgency} from '../answer.js';
+import {areaSettled} from '../area.js';
 import {markOutOfDate} from '../busy.js';
 import {idOf} from '../choice.js';
+import {clicksIn} from '../clicks.js';
 import {givenFacts, listOf, noteOf, storeAnswer, textOf} from '../concern-answers.js';
 import {NO_ANSWER, concernCard, furtherContacts, levelOf, startCard} from '../concern-card.js';
 import {earlierNotes, entriesOf, entriesSection, entryRows, typedInForm} from '../concern-entries.js';
@@ -14,7 +16,7 @@ import {cleanText, dangerIn, findDanger, mostCertain} from '../danger.js';
 import {button, element, keepInPlace, paragraph} from '../elements.js';
 import {showErrors} from '../error-summary.js';
 import {makeField} from '../fields.js';
-import {clicksIn, keyOf, mayDelete, unsaved} from '../guide.js';
+import {keyOf, mayDelete, unsaved} from '../guide.js';
 import {asText, copy, entered, forPaper} from '../record.js';
 import {Rejected} from '../records/area-record.js';
 import {saveRecord} from '../records/parts.js';
@@ -160,12 +162,13 @@ function show(tools, answers, earlier) {
    * @returns {Promise<void>}
    */
   async function actOnLatest(act) {
+    const areaProblems = await areaSettled(node);
     const concern = isClosed ? null : await update();
     if (concern === undefined)
       return actOnLatest(act);
     if (!concern)
       return undefined;
-    const problems = [...problemsOf(concern.errors), entries.unfinished() ?? []].flat();
+    const problems = [...areaProblems, ...problemsOf(concern.errors), entries.unfinished() ?? []].flat();
     if (problems.length === 0 && !concern.result.form.started)
       problems.push({text: `${START} first`, field: idOf('known')});
     return problems.length > 0 ? showErrors(problems) : act(concern);

@@ -3,7 +3,8 @@
 import {cleanText} from '../danger.js';
 import {button, element, keepInPlace, paragraph} from '../elements.js';
 import {describeError} from '../files.js';
-import {clicksIn, unsaved} from '../guide.js';
+import {clicksIn} from '../clicks.js';
+import {unsaved} from '../guide.js';
 import {noteOf, packField} from '../pack-fields.js';
 import {isOpen, packResult} from '../pack-result.js';
 import {save} from '../saved.js';
