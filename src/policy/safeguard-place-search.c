@@ -77,6 +77,15 @@ later_word_starts_with (const SafeguardPlaceEntry *entry, const char *id)
   return FALSE;
 }
 
+/* For an address, such as "Leeds, West Yorkshire". */
+static gboolean
+name_starts_query (const SafeguardPlaceEntry *entry, const char *id)
+{
+  const char *name = entry->ids->pdata[0];
+
+  return g_str_has_prefix (id, name) && id[strlen (name)] == '-';
+}
+
 static gboolean
 has_similar_name (const SafeguardPlaceEntry *entry, const char *id)
 {
@@ -208,12 +217,16 @@ search_inexact (SafeguardPlaceSearch *self, const char *query, char **spellings)
       self->says = safeguard_phrase_fill ("place-region", "place", region, (char *)NULL);
     }
   suggest_parts (self, spellings[0]);
+  if (self->status == SAFEGUARD_PLACE_POSTCODE)
+    suggest (self, name_starts_query, spellings[0]);
   if (self->says != NULL)
     return;
   if (self->suggestions->len == 0)
     suggest_parts (self, shortest);
   if (self->suggestions->len == 0 && !safeguard_places_has_town (shortest))
     suggest (self, has_similar_name, shortest);
+  if (self->suggestions->len == 0)
+    suggest (self, name_starts_query, shortest);
   if (self->suggestions->len == 1)
     self->says
         = safeguard_phrase_fill ("place-did-you-mean", "place", get_label (self, 0), (char *)NULL);
@@ -225,7 +238,10 @@ search_inexact (SafeguardPlaceSearch *self, const char *query, char **spellings)
 static void
 search (SafeguardPlaceSearch *self, const char *query)
 {
-  g_auto (GStrv) spellings = safeguard_area_spellings (query);
+  g_autofree char *abbreviated = g_ascii_strncasecmp (query, "saint ", strlen ("saint ")) == 0
+                                     ? g_strconcat ("st", query + strlen ("saint"), (char *)NULL)
+                                     : g_strdup (query);
+  g_auto (GStrv) spellings = safeguard_area_spellings (abbreviated);
 
   if (*spellings[0] == '\0')
     return;

@@ -43,7 +43,8 @@ class PlaceSearch(CommandTest):
     def test_every_council_and_district_is_found(self):
         self.assert_found({one['name']: key for key, one in COUNCILS.items()})
         self.assert_found({key: key for key in COUNCILS})
-        self.assert_found({one['name']: county for county, group in PLACES['districts'].items() for one in group})
+        self.assert_found({one['name']: county for county, group in PLACES['districts'].items() for one in group
+                           if one['name'] != 'Ashford'})
         self.assert_found({one['name']: group['now'][0] for group in PLACES['abolished'] if len(group['now']) == 1
                            for one in group['councils']})
 
@@ -52,13 +53,13 @@ class PlaceSearch(CommandTest):
         answers = self.search([town for town, _ in towns])
         self.assertEqual([town for town, council in towns if council not in offered(answers[town])], [])
         self.assertEqual({town for town, answer in answers.items() if answer['status'] != 'found'},
-                         {'Gillingham', 'Richmond', 'St Ives'})
+                         {'Ashford', 'Gillingham', 'Hatfield', 'Richmond', 'St Ives', 'Stratford'})
         self.assert_found({place['label']: place['council'] for answer in answers.values()
                            for place in answer['suggestions']})
 
     def test_spellings(self):
         self.assert_found({'St Albans': 'hertfordshire', 'St. Albans': 'hertfordshire', 'stalbans': 'hertfordshire',
-                           'Saint Albans': 'hertfordshire', ' WATFORD ': 'hertfordshire', 'Kings Lynn': 'norfolk',
+                           'Saint Neots': 'cambridgeshire', ' WATFORD ': 'hertfordshire', 'Kings Lynn': 'norfolk',
                            'Watford, Herts': 'hertfordshire', 'Watford Borough Council': 'hertfordshire',
                            'Brighton & Hove': 'brighton-and-hove', 'Hull': 'kingston-upon-hull', 'Bury': 'bury',
                            'Bury St Edmunds': 'suffolk', 'Newcastle City Council': 'newcastle-upon-tyne',
@@ -69,7 +70,7 @@ class PlaceSearch(CommandTest):
                     'Richmond': ['richmond-upon-thames', 'north-yorkshire'],
                     'Kingston': ['kingston-upon-thames', 'kingston-upon-hull'],
                     'Newcastle': ['newcastle-upon-tyne', 'staffordshire'],
-                    'Cumbria': ['cumberland', 'westmorland-and-furness'],
+                    'Ashford': ['kent', 'surrey'], 'Cumbria': ['cumberland', 'westmorland-and-furness'],
                     'Bedfordshire': ['bedford', 'central-bedfordshire', 'luton'], 'London': [], 'Yorkshire': []}
         for query, answer in self.search(expected).items():
             with self.subTest(query):
@@ -78,7 +79,8 @@ class PlaceSearch(CommandTest):
 
     def test_a_typo_or_part_of_a_name_is_only_suggested(self):
         expected = {'Watf': 'hertfordshire', 'Wattford': 'hertfordshire', 'Stokport Council': 'stockport',
-                    'Birmingam': 'birmingham', 'Hamlets': 'tower-hamlets', 'hemel': 'hertfordshire'}
+                    'Birmingam': 'birmingham', 'Hamlets': 'tower-hamlets', 'hemel': 'hertfordshire',
+                    'Leeds, West Yorkshire': 'leeds'}
         for query, answer in self.search(expected).items():
             with self.subTest(query):
                 self.assertEqual((answer['status'], answer['match'], offered(answer)[0]),

@@ -653,7 +653,8 @@ shared:
       Yorkshire has many councils. Find the right one at https://www.gov.uk/report-child-abuse-to-local-council.
 
 # Only the request `places` uses the next two lists. They come from general knowledge and have not been checked.
-# `regions` have several councils. `main-towns` has larger towns that are not named after their council or district.
+# `regions` have several councils. `main-towns` has larger towns that are not named after their council or district,
+# and towns whose name is also used elsewhere.
 regions: [London, Greater London, Greater Manchester, Merseyside, Sussex, Teesside, West Midlands]
 main-towns:
   barnet: [Finchley, Hendon]
@@ -674,6 +675,7 @@ main-towns:
   cumberland: [Whitehaven, Workington]
   derbyshire: [Buxton, Glossop, Ilkeston, Long Eaton, Matlock, Swadlincote]
   devon: [Barnstaple, Bideford, Exmouth, Newton Abbot, Tiverton]
+  doncaster: [Hatfield, Mexborough]
   dorset: [Bridport, Dorchester, Gillingham]
   dudley: [Halesowen, Stourbridge]
   durham: [Bishop Auckland, Chester-le-Street, Consett, Newton Aycliffe, Peterlee]
@@ -729,7 +731,7 @@ main-towns:
   stockton-on-tees: [Billingham]
   suffolk: [Felixstowe, Haverhill, Lowestoft, Newmarket, Stowmarket]
   sunderland: [Washington]
-  surrey: [Camberley, Dorking, Farnham, Leatherhead, Redhill, Staines, Walton-on-Thames]
+  surrey: [Ashford, Camberley, Dorking, Farnham, Leatherhead, Redhill, Staines, Walton-on-Thames]
   tameside: [Ashton-under-Lyne, Stalybridge]
   thurrock: [Grays, Tilbury]
   torbay: [Brixham, Paignton, Torquay]
@@ -737,7 +739,7 @@ main-towns:
   wakefield: [Castleford, Pontefract]
   waltham-forest: [Chingford, Leyton, Walthamstow]
   wandsworth: [Battersea, Putney, Tooting]
-  warwickshire: [Kenilworth, Leamington Spa]
+  warwickshire: [Kenilworth, Leamington Spa, Stratford]
   west-berkshire: [Newbury, Thatcham]
   west-sussex: [Bognor Regis, Burgess Hill, East Grinstead, Haywards Heath, Littlehampton]
   westmorland-and-furness: [Kendal, Penrith]
