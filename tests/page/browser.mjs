@@ -11,7 +11,7 @@ import {fileURLToPath, pathToFileURL} from 'node:url';
 import {caseload, serve} from './program.mjs';
 
 const source = fileURLToPath(new URL('../../bindings/javascript/page/', import.meta.url));
-const packages = createRequire(join(source, 'package.json'));
+export const packages = createRequire(join(source, 'package.json'));
 const {chromium} = packages('playwright-core');
 export const AXE = packages.resolve('axe-core/axe.min.js');
 export const NOW = new Date('2026-12-24T05:40:00Z');
@@ -154,7 +154,7 @@ export async function start() {
 }
 
 /** The clock stands at a moment that the test chose, however slow the machine is. */
-function setClock(now) {
+export function setClock(now) {
   const Real = Date;
   window.passTime = time => {
     now += time;

@@ -7,7 +7,8 @@
 //   SAFEGUARD_PAGE=safeguard.html ...            over the module in that page, beside the command
 //
 // To run only some of the tests, give their file names as arguments.
-// CHROMIUM names the browser, if it is not /usr/bin/chromium.
+// CHROMIUM names the browser, if it is not /usr/bin/chromium. With SAFEGUARD_PAGE, the main path also runs in Firefox.
+// FIREFOX names it, if it is not /usr/bin/firefox-esr.
 import {spawnSync} from 'node:child_process';
 import {existsSync, readdirSync} from 'node:fs';
 import {fileURLToPath} from 'node:url';
