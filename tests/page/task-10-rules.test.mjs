@@ -117,6 +117,7 @@ test('text stays text, and a copy can be changed, saved again and emptied', asyn
   await change(page, 'Level 2', {'Name of the level': AWKWARD});
   await page.getByText('More details for the copy').click();
   await page.getByLabel('Which team is responsible').fill(AWKWARD);
+  await change(page, 'Children\'s social care out of hours', {'Phone number': '01632 960002'});
   const first = await saved(page, named(page, 'Save a copy with our rules'));
 
   await openCopy(page, 'first.html', first.text, '#about');
@@ -129,6 +130,8 @@ test('text stays text, and a copy can be changed, saved again and emptied', asyn
 
   await change(page, 'Notice of a cut', {'How many months\' notice must a partner give of a cut?': '6'});
   await changeLink(page, 'Level 2').click();
+  await page.getByLabel('Name of the level').fill('he is being strangled right now');
+  await page.locator('#danger').getByText(/01632\s960002/).first().waitFor({state: 'attached'});
   await press(page, 'Undo our change');
   await openCopy(page, 'second.html', (await saved(page, named(page, 'Save a copy with our rules'))).text, '#rules');
   assert.match(await rowText(page, 'Notice of a cut'), /6 months/);

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: LGPL-2.1-or-later
 /* eslint-env browser */
 // The form that changes one rule.
-import {areaQuestion} from '../area.js';
+import {areaQuestion, areaSettled} from '../area.js';
 import {idOf} from '../choice.js';
 import {cleanText} from '../danger.js';
 import {element} from '../elements.js';
@@ -51,6 +51,7 @@ export function ruleForm(tools, row, action, ...buttons) {
   async function submit() {
     // Words that are still being typed have not been stored yet.
     document.activeElement?.dispatchEvent(new Event('change'));
+    await areaSettled(form);
     const rejected = await action.submit(typed);
     if (rejected)
       showProblems(rejected);
