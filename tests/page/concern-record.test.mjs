@@ -83,7 +83,7 @@ test('danger that had ended comes back if a saved note is changed', async () => 
   assert.ok((await evaluate(pages, record)).summary.danger);
 });
 
-test('a decision covers the signs that it names, and the record goes on to its due dates', async () => {
+test('a decision covers the signs that it names', async () => {
   const page = await pages.open('#concern/kent/social-worker');
   const press = async name => {
     await page.getByRole('button', {name}).click();
