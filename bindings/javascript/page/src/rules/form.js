@@ -35,6 +35,8 @@ export function ruleForm(tools, row, action, ...buttons) {
     const question = fieldQuestion(tools, one);
     const field = makeField(question, typed, (key, value) => {
       typed[key] = cleanText(String(value));
+      if (key === 'area' && value !== '')
+        field.show(question);
     });
     field.show(question);
     return {question, field};
