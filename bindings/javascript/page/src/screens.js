@@ -27,13 +27,13 @@ const withQuestions = guide => ({...guide, isSaved: true, make: (tools, answers,
 export const screens = {
   start: {make: start},
 
-  due: withQuestions(due),
+  due: withRecord(due),
 
   concern,
 
   incident: withRecord(incident),
 
-  disagreement: withQuestions(disagreement),
+  disagreement: withRecord(disagreement),
 
   meeting: withRecord(meeting),
   who: withQuestions(who),

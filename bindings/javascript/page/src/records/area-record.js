@@ -104,6 +104,14 @@ export class AreaRecord {
     return (await this.#ask('describe', {})).schemas;
   }
 
+  /**
+   * The events that start a concern's timescales, with the usual ones first.
+   * @returns {Promise<import('./types').Start[]>}
+   */
+  async starts() {
+    return (await this.#ask('describe', {})).starts;
+  }
+
   /** @param {string} type @param {Fields} [fields] */
   add(type, fields = {}) {
     return this.#change({type, fields});

@@ -12,6 +12,23 @@ import {AreaRecord, Rejected} from './area-record.js';
 import {savedFilesField} from './saved-files-field.js';
 import {capitalised} from './step-fields.js';
 
+/** @type {import('../types').Question[]} */
+export const RECORD_QUESTIONS = [
+  {id: 'reference', kind: 'text', ask: 'Your reference (optional)', hint: 'It appears in file names and calendars, so do not use a person’s name.'},
+  {id: 'author', kind: 'text', ask: 'Your name or role (optional)', hint: 'The record shows who made each entry.'},
+];
+
+/**
+ * Returns an empty record. Without a reference, it is named after the time.
+ * @param {import('../types').Tools} tools
+ * @param {string} kind
+ * @param {import('../types').Answers} answers
+ */
+export function createRecord(tools, kind, answers) {
+  const reference = cleanText(String(answers.reference ?? '')) || tools.now().replace('T', '-').replace(':', '');
+  return AreaRecord.create(tools, String(answers.area || 'england'), kind, reference);
+}
+
 /**
  * @param {import('./types').RecordScreen} screen
  * @param {import('../types').Tools} tools
@@ -22,8 +39,7 @@ export function newRecordForm(screen, tools, answers, created) {
   /** @type {import('../types').Question[]} */
   const questions = [
     areaQuestion(tools, null, screen.areaLabel),
-    {id: 'reference', kind: 'text', ask: 'Your reference (optional)', hint: 'It appears in file names and calendars, so do not use a person’s name.'},
-    {id: 'author', kind: 'text', ask: 'Your name or role (optional)', hint: 'The record shows who made each entry.'},
+    ...RECORD_QUESTIONS,
   ];
   const fields = questions.map(question => makeField(question, answers, (id, value) => {
     answers[id] = value;
@@ -36,9 +52,8 @@ export function newRecordForm(screen, tools, answers, created) {
       showErrors(problems);
       return;
     }
-    const reference = cleanText(String(answers.reference ?? '')) || tools.now().replace('T', '-').replace(':', '');
     try {
-      created(await AreaRecord.create(tools, String(answers.area || 'england'), screen.kind, reference));
+      created(await createRecord(tools, screen.kind, answers));
     } catch (error) {
       if (!(error instanceof Rejected))
         throw error;
@@ -48,7 +63,7 @@ export function newRecordForm(screen, tools, answers, created) {
     }
   }
 
-  return element('div', {class: 'sg-narrow'}, ...screen.intro.map(text => paragraph(text)),
+  return element('div', {class: 'sg-narrow'}, ...(screen.intro ?? []).map(text => paragraph(text)),
     element('form', {novalidate: true, submit(/** @type {Event} */ event) {
       event.preventDefault();
       document.activeElement?.dispatchEvent(new Event('change'));

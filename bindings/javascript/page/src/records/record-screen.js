@@ -206,8 +206,28 @@ function show(screen, tools, answers, earlier) {
     earlier = null;
   }
 
+  /** @param {NonNullable<RecordScreen['firstPage']>} make @param {number} mine */
+  async function showFirstPage(make, mine) {
+    markOutOfDate(page, true);
+    const first = await make(tools, answers, record => {
+      if (mine !== latest)
+        return;
+      answers.record = record.text;
+      draw().catch(tools.fail);
+    });
+    if (mine !== latest)
+      return;
+    tools.showDanger(null);
+    turnTo(screen.title, true, first.node);
+    await first.shown();
+  }
+
   async function draw() {
     const mine = ++latest;
+    if (!answers.record && screen.firstPage) {
+      await showFirstPage(screen.firstPage, mine);
+      return;
+    }
     if (!answers.record) {
       tools.showDanger(null);
       turnTo(screen.title, false, newRecordForm(screen, tools, answers, record => {
@@ -219,7 +239,7 @@ function show(screen, tools, answers, earlier) {
     markOutOfDate(page, true);
     try {
       const view = await viewOf(await loadRecord(tools, answers));
-      const form = drafts.get(answers)?.form ?? (view.record.revision === 0 ? await screen.first(view) : null);
+      const form = drafts.get(answers)?.form ?? (view.record.revision === 0 ? await screen.first?.(view) : null);
       const sections = form ? {} : await screen.sections(view);
       if (mine !== latest)
         return;
@@ -264,7 +284,7 @@ export function withRecord(screen) {
     isSaved: upgrade !== undefined,
     make: (tools, answers, earlier) => show(screen, tools, answers, earlier),
     async view(answers, tools) {
-      const typed = Object.values(drafts.get(answers)?.typed ?? {}).flat().map(cleanText).filter(Boolean);
+      const typed = [Object.values(drafts.get(answers)?.typed ?? {}), screen.typed?.(answers) ?? []].flat(2).map(cleanText).filter(Boolean);
       const ruling = answers.record ? await loadRecord(tools, answers).then(record => record.evaluate()).catch(error => {
         if (error instanceof Rejected)
           return error;

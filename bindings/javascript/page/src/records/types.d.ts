@@ -38,6 +38,14 @@ export interface Schema {
   properties: Record<string, Property>;
 }
 
+/** An event that starts timescales. */
+export interface Start {
+  type: string;
+  title: string;
+  usual: boolean;
+  timescales: string[];
+}
+
 export interface NextStep {
   act: string;
   name: string;
@@ -160,13 +168,17 @@ export interface RecordScreen extends Pick<ScreenType, 'subject' | 'accepts' | '
   /** What one record is called, such as "Incident". */
   name: string;
   /** Paragraphs above the first questions. */
-  intro: string[];
-  areaLabel: string;
+  intro?: string[];
+  areaLabel?: string;
+  /** Replaces the page that asks for the area. The record that it makes is quick to make again, so it does not count as unsaved. */
+  firstPage?(tools: Tools, answers: Answers, created: (record: AreaRecord) => void): Promise<{node: Node; shown(): Promise<void> | void}>;
+  /** The text that has been typed on that page. */
+  typed?(answers: Answers): string[];
   /** Forms are checked for danger as they are filled in, and the record can be copied for a case file. */
   isAboutChild?: boolean;
   /** Schemas that replace the library's in every form and in the history. */
   schemas?(view: RecordView): Record<string, Schema>;
   /** The form for a record that has no events yet. */
-  first(view: RecordView): Form | Promise<Form>;
+  first?(view: RecordView): Form | Promise<Form>;
   sections(view: RecordView): Sections | Promise<Sections>;
 }

@@ -1,90 +1,75 @@
 // SPDX-License-Identifier: LGPL-2.1-or-later
-import {paragraph} from '../elements.js';
-import {areaQuestion} from '../area.js';
+/* eslint-env browser */
+// A professional disagreement, from a dispute record.
+import {answerCard} from '../answer.js';
+import {CHILD_FIRST, firstForm, openStep, schemas} from '../disagreement/forms.js';
+import {challengeOf, stagesOf} from '../disagreement/stages.js';
+import {upgrade} from '../disagreement/upgrade.js';
+import {button, element, paragraph} from '../elements.js';
 import {numbers} from '../numbers.js';
-import {answeredDay, notBefore} from '../days.js';
+import {otherSteps} from '../records/history.js';
 
-/** @typedef {import('../types').Question} Question */
-
-// For the record: the steps are the same whoever disagrees.
-const AGENCIES = ['Children’s social care', 'Another part of the council', 'Health', 'The police',
-  'A school, college or nursery', 'Somebody else'].map(name => ({value: name, label: name}));
-const CHOOSE = [{value: '', label: 'Select an option'}, ...AGENCIES];
-// The matters of a child are for those who work with the child; the others for the partners themselves.
-const ABOUT = [
-  {value: 'help', label: 'Whether a child should get help, or what kind of help'},
-  {value: 'done', label: 'Action that was or was not taken'},
-  {value: 'notify', label: 'Whether to notify a serious incident'},
-  {value: 'money', label: 'Funding, or how the partners work together'},
-  {value: 'else', label: 'Something else'},
-];
-const BETWEEN_PARTNERS = ['notify', 'money'];
-const STEPS = [
-  {value: '', label: 'Nothing yet'}, {value: 'escalated', label: 'It was escalated to a manager or someone more senior'},
-  {value: 'responded', label: 'There was a response'}, {value: 'resolved', label: 'It was resolved'},
-];
+/** @typedef {import('../records/types').RecordView} RecordView */
+/** @typedef {import('../records/types').NextStep} NextStep */
 
 /**
- * What has happened since: each step with its day, and an empty one to add the next.
- * @param {import('../types').Answers} answers
- * @param {string | null} raised
- * @param {import('../types').Tools} tools
+ * The steps that get a button when the library offers them, in this order. The rest are under "Record something else".
+ * @type {Record<string, string>}
  */
-async function steps(answers, raised, tools) {
-  /** @type {Question[]} */
-  const questions = [];
-  const events = [];
-  for (let number = 1; ; number++) {
-    const type = answers[`step-${number}`];
-    questions.push({id: `step-${number}`, kind: 'list', ask: number === 1 ? 'What has happened since?' : 'What happened next?', options: STEPS});
-    if (!type)
-      break;
-    const day = notBefore(await answeredDay(answers, `day-${number}`, tools), events.at(-1)?.at ?? raised,
-      number === 1 ? 'the disagreement was raised' : 'the previous step');
-    questions.push({id: `day-${number}`, kind: 'text', ask: 'When did this happen?', note: day.note, error: day.error});
-    if (!day.at)
-      break;
-    events.push({type, at: day.at});
-  }
-  return {questions, events};
+const BUTTONS = {
+  'immediate-risk-ended': 'Record that the emergency is over',
+  'responded': 'Record a response',
+  'escalated': 'Escalate',
+  'resolved': 'Record that it is resolved',
+  'at-risk': 'Record that a child is at risk',
+  'at-risk-ended': 'Record that the risk has ended',
+};
+
+/**
+ * An escalation that skips a stage names the stage that it goes to.
+ * @param {NextStep} step
+ */
+function labelOf({act, schema: {properties: {to}}}) {
+  const stage = to?.oneOf?.find(choice => choice.enum[0] === to.default);
+  return stage ? `${BUTTONS[act]} straight to: ${stage.title}` : BUTTONS[act];
+}
+
+/** @param {RecordView} view */
+function stepsOf(view) {
+  const steps = Object.keys(BUTTONS).flatMap(act => view.evaluation.result.next_steps.filter(step => step.act === act));
+  const hasRaised = view.events.some(event => event.type === 'raised');
+  return element('div', {class: 'sg-screen'}, element('h2', {class: 'govuk-heading-m'}, 'Record the next step'),
+    element('div', {class: 'sg-buttons'}, ...steps.map(step => button(labelOf(step), () => openStep(view, step, labelOf(step))))),
+    otherSteps(view, [...steps.map(step => step.act), ...hasRaised ? ['raised'] : []]));
 }
 
 /**
- * Where no day is set the strip says whose move it is, or to ask for the area's own policy.
- * @param {any} ruling
+ * If there is no date, the strip at the top says who acts, or to ask for the area's own policy.
+ * @param {RecordView} view
  */
-function withStrip(ruling) {
-  const {summary, result} = ruling;
-  const dated = summary?.steps.some((/** @type {import('../types').Summary['steps'][0]} */ step) => step.due);
-  return !summary || dated || result.closed || !result.stage && !result.by_reference ? ruling
-    : {...ruling, summary: {...summary, strip: summary.short}};
+function answerOf({evaluation, tools}) {
+  const {summary} = evaluation;
+  const {closed, stage, by_reference: policy} = evaluation.result.dispute?.result ?? {};
+  const hasStrip = !summary.steps.some(step => step.due) && !closed && (stage || policy);
+  return answerCard(hasStrip ? {...summary, strip: summary.short} : summary, evaluation, tools.old());
 }
 
-/** @type {import('../types').Guide} */
+/** @type {import('../records/types').RecordScreen} */
 export const disagreement = {
-  address: 'disagreement',
   title: 'Resolve a professional disagreement',
+  kind: 'dispute',
+  name: 'Disagreement',
   subject: 'disagreement',
-  keeps: true,
-  async view(answers, tools) {
-    const raised = await answeredDay(answers, 'raised', tools);
-    const since = await steps(answers, raised.at, tools);
-    /** @type {Question[]} */
-    const questions = [
-      {id: 'one', kind: 'list', ask: 'Who disagrees?', options: CHOOSE},
-      {id: 'two', kind: 'list', ask: 'Who do they disagree with?', options: CHOOSE},
-      {id: 'about', kind: 'choice', ask: 'What is the disagreement about?', options: ABOUT},
-      {id: 'raised', kind: 'text', ask: 'When was the disagreement raised?', hint: 'For example, today, 24/12/2026 or yesterday 23:30',
-        note: raised.note, error: raised.error},
-      ...raised.at ? since.questions : [],
-      areaQuestion(tools),
-    ];
-    const record = {id: 'disagreement',
-      kind: BETWEEN_PARTNERS.includes(String(answers.about)) ? 'between-partners' : 'between-practitioners',
-      events: raised.at ? [{type: 'raised', at: raised.at}, ...since.events] : []};
-    const ruling = await tools.ask({verb: 'dispute', policy: answers.area || 'england', model: true, at: tools.now(),
-      input: record});
-    return {questions, ruling: withStrip(ruling), record,
-      more: numbers.policy ? [paragraph(`Local escalation policy: ${numbers.policy}`)] : []};
-  },
+  intro: ['Find out who needs to act next and by when, and get a written challenge to send.', CHILD_FIRST],
+  areaLabel: 'Which council’s area does the child live in?',
+  isAboutChild: true,
+  upgrade,
+  schemas,
+  first: firstForm,
+  sections: view => ({
+    answer: answerOf(view),
+    beside: [stagesOf(view), paragraph(CHILD_FIRST, 'sg-note'),
+      numbers.policy ? paragraph(`Local escalation policy: ${numbers.policy}`) : null, stepsOf(view)],
+    below: [challengeOf(view)],
+  }),
 };

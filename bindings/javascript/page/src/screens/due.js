@@ -1,114 +1,91 @@
 // SPDX-License-Identifier: LGPL-2.1-or-later
 /* eslint-env browser */
-import {element, details, paragraph} from '../elements.js';
-import {areaQuestion} from '../area.js';
-import {answeredDay, dayInWords} from '../days.js';
+// The due dates in a child's case, from a concern record.
+import {dayInWords, notBefore} from '../days.js';
+import {doneSteps, dueDates} from '../due/dates.js';
+import {addEvent, upgrade} from '../due/events.js';
+import {firstPage} from '../due/first-page.js';
+import {details, element, paragraph} from '../elements.js';
 import {numbers} from '../numbers.js';
-import {saveFile} from '../record.js';
+import {Rejected} from '../records/area-record.js';
 
-/** @typedef {import('../types').Question} Question */
+/** @typedef {import('../records/types').Clock} Clock */
+/** @typedef {import('../records/types').RecordView} RecordView */
+/** @typedef {import('../records/types').Start} Start */
 
-const EVENTS = [
-  {value: 'referral-received', label: 'A referral was received'},
-  {value: 'strategy-discussion', label: 'A strategy discussion was held',
-    hint: 'Starts the timescale for the initial child protection conference (ICPC)'},
-  {value: 'initial-conference-held', label: 'An initial child protection conference was held',
-    hint: 'Starts the timescales for the core group and the review conference'},
-  {value: 'became-looked-after', label: 'A child became looked after', hint: 'Starts the timescales for visits and reviews'},
-  {value: 'authority-aware', label: 'The council became aware of a serious incident',
-    hint: 'Shows the timescales for notification and the rapid review'},
-  {value: 'allegation-known', label: 'There is an allegation against someone who works with children',
-    hint: 'Starts the timescale for informing the local authority designated officer (LADO)'},
-  {value: 'else', label: 'Something else'},
-];
+// A record with any of these opens on the concern screen.
+const ABOUT_THE_CHILD = ['facts', 'note', 'note-reviewed', 'judgement'];
 
-/** @param {any} clock */
-const isLate = clock => clock.left !== null && ['overdue', 'met-late'].includes(clock.state);
+/** @param {Clock} one @param {Clock | null} other */
+const isSame = (one, other) => one.id === other?.id && one.started === other.started;
 
-/** @param {any} clock */
-function counted(clock) {
-  const from = clock.started ? ` after ${dayInWords(clock.started)}` : '';
-  return clock.no_limit ? 'There is no fixed timescale' : `${clock.limit}${from}`;
+/**
+ * Opens the form for an event.
+ * @param {RecordView} view
+ * @param {Start[]} starts
+ * @param {string} type
+ * @param {Clock} [clock] the timescale that it meets
+ */
+function openEvent(view, starts, type, clock) {
+  const start = starts.find(one => one.type === type) ?? {type, timescales: []};
+  view.openStep(type, {
+    main: ['at'],
+    intro: clock?.due ? [paragraph(`${clock.name}: due ${dayInWords(clock.due)}.`)] : [],
+    async apply(record, fields) {
+      const {error} = notBefore({at: fields.at ? String(fields.at) : null, note: null, error: null},
+        clock?.started?.slice(0, 16) ?? null, 'the timescale started');
+      if (error)
+        throw new Rejected({error: {code: 'impossible-time', message: error, at: {path: 'at'}}});
+      return addEvent(record, start, {...fields, ...view.author}, view.tools);
+    },
+  });
 }
 
 /**
- * Every time limit that the event starts, by its day. One without a number of days comes first, as now; those of one day
- * have the order of the answer.
- * @param {any} ruling
+ * Returns the button that records the event that meets a timescale, or null.
+ * @param {RecordView} view
+ * @param {Start[]} starts
+ * @param {Clock} clock
  */
-function allDays({clocks, result}) {
-  const order = (result.next ?? []).map((/** @type {any} */ one) => one.clock);
-  const place = (/** @type {any} */ clock) => order.indexOf(clocks.indexOf(clock));
-  const running = clocks.filter((/** @type {any} */ clock) => clock.due !== null || clock.started !== null)
-    .sort((/** @type {any} */ a, /** @type {any} */ b) => (a.due ?? '').localeCompare(b.due ?? '') || place(a) - place(b));
-  return element('dl', {class: 'sg-facts sg-dates govuk-body'}, ...running.map((/** @type {any} */ clock) => element('div', {},
-    element('dt', {class: 'govuk-heading-s govuk-!-margin-bottom-1'}, clock.due ? dayInWords(clock.due) : 'Now'),
-    element('dd', {}, element('strong', {}, clock.name),
-      element('span', {class: 'sg-small'}, `${counted(clock)}${isLate(clock) ? `. ${clock.left}` : ''}`)))));
+function doneButton(view, starts, clock) {
+  const {result, checklist} = view.evaluation;
+  // An event that meets two timescales is listed as a step only once.
+  const type = result.next_steps.find(step => isSame(clock, step.clock))?.act ?? checklist.find(item => item.name === clock.name)?.act;
+  const label = clock.kind === 'duty' ? 'Record as done' : 'Record as ended';
+  return type ? element('button', {'type': 'button', 'class': 'govuk-button govuk-button--secondary sg-screen',
+    'aria-label': `${label}: ${clock.name}`, 'click': () => openEvent(view, starts, type, clock)}, label) : null;
 }
 
-/** @param {any[]} clocks */
-function firstDays(clocks) {
-  const first = clocks.filter(clock => clock.due && clock.days?.length > 0).sort((a, b) => a.due.localeCompare(b.due))[0];
-  return first ? [details('How the first due date was worked out', paragraph(first.name), element('ul', {class: 'govuk-list'},
-    ...first.days.map((/** @type {any} */ day) => element('li', {}, day.text))))] : [];
+/** @param {RecordView} view @param {Start[]} starts */
+function otherEvents(view, starts) {
+  /** @param {Start[]} some */
+  const links = some => element('ul', {class: 'govuk-list govuk-list--spaced'}, ...some.map(({type, title}) => element('li', {},
+    element('button', {type: 'button', class: 'sg-link', click: () => openEvent(view, starts, type)}, title))));
+  return element('div', {class: 'sg-screen'}, details('Record something else that happened',
+    links(starts.filter(start => start.usual)), element('h3', {class: 'govuk-heading-s'}, 'Other events'),
+    links(starts.filter(start => !start.usual))));
 }
 
-/** @param {object} common @param {import('../types').Tools} tools @returns {Promise<Question>} */
-async function otherLimits(common, tools) {
-  const {timescales = []} = await tools.ask({verb: 'policy-show', policy: 'england', on: tools.now().slice(0, 10),
-    section: 'timescales'});
-  const options = timescales.map((/** @type {any} */ one) => ({value: one.id, label: one.name}))
-    .sort((/** @type {any} */ a, /** @type {any} */ b) => a.label.localeCompare(b.label));
-  return {id: 'clock', kind: 'list', ask: 'Which timescale do you need?', options: [{value: '', label: 'Select an option'}, ...options]};
+/** @param {RecordView} view */
+async function sections(view) {
+  const [starts, {clocks, result}] = await Promise.all([view.record.starts(),
+    view.record.evaluate({'explain': true, 'with-checklist': false, 'with-tables': false})]);
+  const open = result.due.map(clock => clocks.find(one => isSame(clock, one)) ?? clock);
+  const needsOfficer = numbers.officer && view.events.some(event => event.type === 'allegation-known');
+  return {beside: [needsOfficer ? paragraph(`Designated officer: ${numbers.officer}`) : null,
+    dueDates(open, clock => doneButton(view, starts, clock)), doneSteps(clocks), otherEvents(view, starts)]};
 }
 
-/** @type {import('../types').Guide} */
+/** @type {import('../records/types').RecordScreen} */
 export const due = {
-  address: 'due',
-  title: 'Work out a due date',
+  title: 'Work out due dates',
+  kind: 'concern',
+  name: 'Case',
   subject: 'child',
-  async view(answers, tools) {
-    const common = {policy: answers.area || 'england', model: true, at: tools.now(), explain: true};
-    const when = await answeredDay(answers, 'when', tools);
-    const other = answers.event === 'else';
-    /** @type {Question[]} */
-    const questions = [
-      {id: 'event', kind: 'choice', ask: 'What happened?', options: EVENTS},
-      ...other ? [await otherLimits(common, tools)] : [],
-      {id: 'when', kind: 'text', ask: other ? 'When did it start?' : 'When did this happen?',
-        hint: 'For example, today, 24/12/2026 or yesterday 23:30', note: when.note, error: when.error},
-      areaQuestion(tools),
-    ];
-    if (!when.at || !answers.event || other && !answers.clock) {
-      return {questions, ruling: null, more: [paragraph('Enter what happened and when to see the due dates.')]};
-    }
-    const record = {id: 'child', events: [{type: answers.event, at: when.at}]};
-    const ruling = await tools.ask(other ? {verb: 'due', ...common, clock: answers.clock, from: when.at}
-      : {verb: 'journey', ...common, input: record});
-    if (ruling.error?.code === 'needs-time') {
-      const error = 'This timescale is in hours. Include the time, for example 24/12/2026 14:30';
-      return {questions: questions.map(one => one.id === 'when' ? {...one, error} : one), ruling: null};
-    }
-    if (ruling.error?.code === 'needs-school-calendar') {
-      const error = 'This timescale counts school days, and this page does not have your term dates. Ask the school to work out the due date.';
-      return {questions: questions.map(one => one.id === 'clock' ? {...one, error} : one), ruling: null};
-    }
-    if (ruling.error)
-      return {questions, ruling};
-    const calendar = async () => {
-      const diary = await tools.ask({verb: 'diary', policy: common.policy, model: true, at: common.at, stamp: tools.now(),
-        icalendar: true, inputs: [{...record, kind: 'journey'}]});
-      if (diary.error)
-        throw new Error(diary.error.message);
-      saveFile('due.ics', diary.icalendar, 'text/calendar');
-    };
-    return {
-      questions, ruling, record,
-      more: [...numbers.officer && answers.event === 'allegation-known' ? [paragraph(`Designated officer: ${numbers.officer}`)] : [],
-        element('h2', {class: 'govuk-heading-m'}, 'All due dates'), allDays(ruling),
-        ...firstDays(ruling.clocks)],
-      buttons: other ? [] : [{label: 'Add to your calendar', press: calendar}],
-    };
-  },
+  isAboutChild: true,
+  accepts: record => !record.events.some(event => ABOUT_THE_CHILD.includes(event.type)),
+  upgrade,
+  firstPage,
+  typed: answers => [String(answers.when ?? '')],
+  sections,
 };

@@ -1,0 +1,132 @@
+// SPDX-License-Identifier: LGPL-2.1-or-later
+/* eslint-env browser */
+// The forms of a disagreement: raising it, and each step afterwards.
+import {dangerIn} from '../danger.js';
+import {notBefore} from '../days.js';
+import {paragraph} from '../elements.js';
+import {Rejected} from '../records/area-record.js';
+
+/** @typedef {import('../records/area-record.js').AreaRecord} AreaRecord */
+/** @typedef {import('../records/types').Fields} Fields */
+/** @typedef {import('../records/types').Property} Property */
+/** @typedef {import('../records/types').RecordView} RecordView */
+
+export const CHILD_FIRST = 'A disagreement never holds up help for the child.';
+
+/** @type {Property} */
+const RISK = {type: 'string', title: 'Is a child at risk?', oneOf: [
+  {enum: ['immediate-risk'], title: 'Yes, and it is an emergency'},
+  {enum: ['at-risk'], title: 'Yes, but it is not an emergency'},
+  {enum: ['not-at-risk'], title: 'No'},
+  {enum: ['not-known'], title: 'Not sure', description: 'Talk to your safeguarding lead today'},
+]};
+
+const reminder = () => paragraph(CHILD_FIRST, 'sg-note');
+
+/** @param {unknown} error */
+const needsKind = error => error instanceof Rejected && error.field === 'kind';
+
+/**
+ * The library can usually choose the process, so `kind` is optional until it says otherwise.
+ * @param {RecordView} view
+ * @returns {Record<string, import('../records/types').Schema>}
+ */
+export function schemas({schemas: {raised}}) {
+  return {raised: {...raised, required: raised.required.filter(name => name !== 'kind'),
+    properties: {...raised.properties, by: {...raised.properties.by, title: 'Who raised it?'}}}};
+}
+
+/**
+ * Returns whether the area has more than one process for the two agencies that most often disagree.
+ * @param {RecordView} view
+ */
+async function isKindNeeded({record, schemas: {raised}}) {
+  const parties = (raised.properties.parties.items?.oneOf ?? []).slice(0, 2).map(choice => choice.enum[0]);
+  try {
+    await record.add('raised', {parties});
+    return false;
+  } catch (error) {
+    if (needsKind(error))
+      return true;
+    throw error;
+  }
+}
+
+/**
+ * @param {RecordView} view
+ * @param {AreaRecord} record
+ * @param {Fields} given
+ */
+async function raise(view, record, {risk, parties = [], ...fields}) {
+  const all = [...new Set([fields.by ?? [], parties].flat())].map(String);
+  // The answer is about now, whenever the disagreement was raised.
+  const addRisk = (/** @type {AreaRecord} */ to) => String(risk) in view.schemas ? to.add(String(risk), view.author) : to;
+  try {
+    return await addRisk(await record.add('raised', {...fields, ...all.length > 0 ? {parties: all} : {}, ...view.author}));
+  } catch (error) {
+    if (!(error instanceof Rejected))
+      throw error;
+    // An emergency is shown even while another answer is wrong or missing.
+    const danger = dangerIn(await (await addRisk(record)).evaluate());
+    throw new Rejected({
+      error: needsKind(error) ? {...error.details, message: 'Select one, because more than one process could apply', remedy: ''} : error.details,
+      danger: danger ? {says: danger.headline, do: danger.steps.map(step => step.do)} : error.danger,
+    });
+  }
+}
+
+/**
+ * @param {RecordView} view
+ * @returns {Promise<import('../records/types').Form>}
+ */
+export async function firstForm(view) {
+  const {properties} = view.schemas.raised;
+  const kind = await isKindNeeded(view) ? ['kind'] : [];
+  const {'earlier-about': about, 'earlier-kind': earlierKind} = view.answers;
+  const {reason, ...asked} = properties;
+  return {
+    title: 'Describe the disagreement',
+    intro: [reminder()],
+    schema: {title: view.schemas.raised.title, required: ['risk', 'by', 'parties', ...kind, 'at'], properties: {risk: RISK, ...asked,
+      parties: {...properties.parties, title: 'Who do they disagree with?'}, at: {...properties.at, title: 'When was it raised?'}, reason}},
+    main: ['risk', 'by', 'parties', 'about', ...kind, 'at', 'challenge', 'wanted'],
+    values: about ? {about, ...earlierKind ? {kind: earlierKind} : {}} : {at: view.tools.now().slice(0, 10)},
+    button: 'Show what happens next',
+    apply: (record, fields) => raise(view, record, fields),
+  };
+}
+
+/**
+ * Returns what a step's form starts with: the agency whose turn it is, and for an escalation the challenge so far.
+ * @param {RecordView} view
+ * @param {string} type
+ * @returns {Fields}
+ */
+function likelyValues({events}, type) {
+  const challenges = events.filter(event => event.type === 'raised' || event.type === 'escalated');
+  /** @param {string} name */
+  const latest = name => challenges.filter(event => name in event).at(-1)?.[name];
+  const by = challenges.at(-1)?.by;
+  const others = (latest('parties') ?? []).filter((/** @type {string} */ party) => party !== by);
+  const values = type === 'escalated' ? {by, challenge: latest('challenge'), wanted: latest('wanted')}
+    : type === 'responded' && by && others.length === 1 ? {by: others[0]} : {};
+  return Object.fromEntries(Object.entries(values).filter(([, value]) => value !== undefined));
+}
+
+/**
+ * @param {RecordView} view
+ * @param {import('../records/types').NextStep} step
+ * @param {string} title
+ */
+export function openStep(view, {act, schema}, title) {
+  const began = view.evaluation.result.dispute?.result.visits.at(-1)?.entered?.slice(0, 16) ?? null;
+  const form = view.formFor(act, {schema, title, intro: [reminder()], values: likelyValues(view, act),
+    confirmation: `Recorded: ${schema.title}`, main: ['at', 'by', 'response', 'outcome', 'challenge', 'wanted']});
+  view.openForm({...form, async apply(record, fields) {
+    const {error} = notBefore({at: fields.at ? String(fields.at) : null, note: null, error: null}, began, 'this stage began');
+    // A risk is never refused for its date.
+    if (error && !act.includes('risk'))
+      throw new Rejected({error: {code: 'impossible-time', message: error, at: {path: 'at'}}});
+    return form.apply(record, fields);
+  }});
+}
