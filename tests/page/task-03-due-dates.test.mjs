@@ -1,0 +1,122 @@
+// SPDX-License-Identifier: LGPL-2.1-or-later
+/* eslint-env node, browser */
+// Due dates after a referral. Today is Thursday 24 December 2026. 25 and 28 December and 1 January are bank holidays.
+import assert from 'node:assert/strict';
+import {after, before, test} from 'node:test';
+import {answered, chooseArea, press, saved, start} from './browser.mjs';
+import {task} from './task.mjs';
+
+let pages;
+before(async () => {
+  pages = await start();
+});
+after(() => pages.close());
+
+const rows = (page, name) => page.getByRole('region', {name, exact: true}).locator('ol > li').allInnerTexts();
+const dates = page => page.getByRole('region', {name: 'All due dates'}).locator('li p > strong:first-child').allInnerTexts();
+const errors = page => page.locator('.govuk-error-summary li').allInnerTexts();
+
+async function send(page, when, button = 'Show the due dates') {
+  await page.getByLabel('When?').fill(when);
+  await press(page, button);
+}
+
+async function reopen(page, json) {
+  await page.setInputFiles('#saved', {name: 'saved.json', mimeType: 'application/json', buffer: Buffer.from(JSON.stringify(json))});
+  await page.getByRole('heading', {name: 'Work out due dates'}).waitFor();
+  await answered(page);
+  return page;
+}
+
+task('due dates after a referral', () => pages, async ({open, check}) => {
+  const page = await open();
+  await page.getByRole('link', {name: 'Work out due dates'}).click();
+  await page.getByLabel('Referral received').check();
+  await chooseArea(page, 'Kent');
+  await check('due-first');
+  await send(page, '21/12/2026');
+  assert.deepEqual(await dates(page), ['Tuesday 22 December 2026', 'Thursday 25 February 2027']);
+  assert.match((await rows(page, 'All due dates'))[0], /Overdue\s+Decision on a referral\s+1 working day after Monday 21 December[^]*Who: the local authority/);
+  assert.match(await page.innerText('#answer'), /referral/);
+  await check('due-dates');
+  await page.getByText('How this date was counted').last().click();
+  await page.getByText('bank holiday: Christmas Day').waitFor();
+
+  await press(page, 'Record as done: Decision on a referral');
+  await send(page, '18/12/2026', 'Add to the record');
+  assert.match((await errors(page))[0], /Friday 18 December 2026 is before the timescale started/);
+  await check('due-form');
+  await send(page, 'yesterday', 'Add to the record');
+  assert.match((await rows(page, 'Done'))[0], /Decision on a referral Done late\s+Done on Wednesday 23 December 2026/);
+
+  await page.getByText('Record something else that happened').click();
+  await press(page, 'Strategy discussion held');
+  await send(page, '23/12/2026', 'Add to the record');
+  assert.deepEqual(await dates(page), ['Now', 'Monday 18 January 2027', 'Thursday 25 February 2027']);
+  await press(page, 'Record as done: Initial child protection conference');
+  await press(page, 'Add to the record');
+  assert.match((await rows(page, 'Done')).at(-1), /conference Done on time/);
+  assert.deepEqual(await dates(page), ['Tuesday 12 January 2027', 'Thursday 25 February 2027', 'Wednesday 24 March 2027']);
+  await check('due-done');
+
+  const calendar = await saved(page, page.getByRole('button', {name: 'Add to my calendar'}));
+  assert.match(calendar.name, /^due-dates-.*2026-12-24.*\.ics$/);
+  assert.deepEqual([...calendar.text.matchAll(/DTSTART[^:]*:(\d{8})/g)].map(found => found[1]).sort(), ['20270112', '20270225', '20270324']);
+  const record = JSON.parse((await saved(page, page.getByRole('button', {name: 'Save record'}))).text);
+  assert.deepEqual([record.area, ...record.events.map(({type, at}) => `${type} ${at}`)], ['kent', 'referral-received 2026-12-21',
+    'referral-decided 2026-12-23', 'strategy-discussion 2026-12-23', 'initial-conference-held 2026-12-24']);
+  const later = await reopen(await open('', {now: new Date('2027-01-14T10:00:00Z')}), record);
+  assert.match((await rows(later, 'All due dates'))[0], /^Tuesday 12 January 2027 Overdue/);
+});
+
+task('other events and single timescales', () => pages, async ({open, check}) => {
+  const page = await open('#due');
+  await press(page, 'Show the due dates');
+  assert.deepEqual(await errors(page), ['Select what happened', 'Enter when it happened']);
+  await page.getByLabel('Something else').check();
+  await page.getByLabel('Which timescale').selectOption('missing-from-school');
+  await send(page, '1/12/2026');
+  assert.match(await page.innerText('#q-clock-error'), /counts school days.*Ask the school/);
+  await page.getByLabel('Which timescale').selectOption('police-protection');
+  await send(page, '24/12/2026');
+  assert.match(await page.innerText('#q-when-error'), /This timescale is in hours. Include the time/);
+  await send(page, '24/12/2026 04:30');
+  assert.deepEqual(await dates(page), ['Sunday 27 December 2026 at 04:30']);
+  await check('due-single');
+  await send(page, '31 Feb');
+  assert.match((await errors(page))[0], /“31 Feb” is not a valid date/);
+  assert.equal(await page.locator('.sg-answer').count(), 0);
+
+  await page.getByLabel('Another event').check();
+  await page.getByLabel('Which event?').selectOption({label: 'The first day of absence'});
+  await send(page, '23/12/2026');
+  assert.match((await errors(page))[0], /counts school days/);
+  await page.getByLabel('Which event?').selectOption({label: 'The child was found or returned'});
+  await send(page, '23/12/2026');
+  assert.match((await errors(page))[0], /Include the time/);
+  await send(page, '23/12/2026 22:00');
+  assert.ok((await dates(page)).includes('Saturday 26 December 2026 at 22:00'));
+});
+
+test('a serious incident begins with the notification', async () => {
+  const page = await pages.open('#due');
+  await page.getByLabel('The council became aware of a serious incident').check();
+  await send(page, 'today');
+  assert.equal(await page.innerText('#answer'), 'Notify the national panel by Tue 5 Jan 2027');
+  assert.match(await page.innerText('.sg-answer__when'), /^By Tue 5 Jan 2027/);
+  assert.match(await page.innerText('.sg-steps'), /rapid review[^]*by Tue 19 Jan 2027 if the panel is notified today/);
+  assert.match((await rows(page, 'All due dates'))[0], /^Tuesday 5 January 2027\s+Notification of a serious incident/);
+});
+
+test('files that the earlier screen saved', async () => {
+  const openOld = async answers => reopen(await pages.open(''), {'safeguard-page': 1, 'version': '1.2.0', 'screen': 'due',
+    'saved': '2026-12-22T09:00', answers, 'record': null, 'headline': null});
+  let page = await openOld({event: 'referral-received', when: 'yesterday', area: 'leeds'});
+  assert.deepEqual(await dates(page), ['Tuesday 22 December 2026', 'Thursday 25 February 2027']);
+  assert.match(await page.innerText('.sg-of'), /Leeds$/);
+  page = await openOld({event: 'else', clock: 'core-group', when: '24/12/2026'});
+  await page.locator('#answer').waitFor();
+  assert.deepEqual(await dates(page), ['Tuesday 12 January 2027']);
+  page = await openOld({event: 'strategy-discussion', when: '31/02/2026'});
+  assert.deepEqual([await page.getByLabel('Strategy discussion held').isChecked(), await page.inputValue('#q-when')], [true, '31/02/2026']);
+});
