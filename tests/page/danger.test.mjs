@@ -45,7 +45,10 @@ const FIELDS = {
     await page.getByRole('button', {name: 'Continue'}).click();
     return '#q-at';
   },
-  disagreement: async () => '#q-raised',
+  disagreement: async page => {
+    await page.getByRole('button', {name: 'Continue'}).click();
+    return '#q-challenge';
+  },
   who: async page => {
     await page.check('#q-wanted-q-does');
     return '#q-who';
@@ -107,7 +110,7 @@ test('beside an error, and in a saved file', async () => {
   const page = await pages.open('#due');
   await page.check('#q-event-q-referral-received');
   await page.fill('#q-when', '31/02/2026 child in danger now');
-  await page.locator('#q-when').blur();
+  await page.keyboard.press('Enter');
   await page.locator('.govuk-error-message').getByText('is not a valid date').waitFor();
   await isTold(page);
   const again = await pages.open('');

@@ -30,7 +30,7 @@ const SCREENS = {
   '#due': async page => {
     await page.check('#q-event-q-strategy-discussion');
     await page.fill('#q-when', 'today');
-    await page.locator('#q-when').blur();
+    await page.getByRole('button', {name: 'Show the due dates'}).click();
     await page.locator('#answer').waitFor();
   },
   '#incident': async page => {
@@ -40,8 +40,9 @@ const SCREENS = {
     await page.locator('.govuk-error-message').getByText('“31/02/2026” is not a valid date. Enter a date like 24/12/2026.').waitFor();
   },
   '#disagreement/islington': async page => {
-    await page.fill('#q-raised', '1 March 2027');
-    await page.locator('#q-raised').blur();
+    await page.getByRole('button', {name: 'Continue'}).click();
+    await page.fill('#q-at', '1 March 2027');
+    await page.getByRole('button', {name: 'Show what happens next'}).click();
     await page.locator('.govuk-error-message').getByText('Monday 1 March 2027 is in the future. Check the date.').waitFor();
   },
   '#who/salford': async page => {

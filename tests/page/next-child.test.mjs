@@ -15,7 +15,6 @@ after(() => pages.close());
 const FIELDS = {
   concern: ['#q-known', 'She is neglected at home'],
   due: ['#q-when', '21/12/2026'],
-  disagreement: ['#q-raised', '21/12/2026'],
 };
 
 const press = async (page, name) => {

@@ -30,8 +30,8 @@ test('"today" is the same day when the tab stays open past midnight', async () =
   await page.locator('#q-when-note').waitFor();
   await page.evaluate(() => window.passTime(24 * 60 * 60 * 1000));
   await page.check('#q-event-q-referral-received');
-  await page.locator('#answer').waitFor();
-  assert.equal(await page.innerText('#q-when-note'), 'Thursday 24 December 2026');
+  await page.getByRole('button', {name: 'Show the due dates'}).click();
+  await page.getByText('1 working day after Thursday 24 December 2026').waitFor();
 });
 
 test('the case record and paper have each answer, and the sources', async () => {

@@ -4,7 +4,7 @@
 import assert from 'node:assert/strict';
 import {execFileSync} from 'node:child_process';
 import {after, before, test} from 'node:test';
-import {answered, chooseArea, press, saved, start} from './browser.mjs';
+import {answered, chooseArea, leaveAndReturn, press, saved, start} from './browser.mjs';
 import {task} from './task.mjs';
 
 let pages;
@@ -137,6 +137,19 @@ test('a risk to the child comes first, even before the other questions are answe
   await describe(other, {risk: 'Yes, but it is not an emergency'});
   await press(other, 'Show what happens next');
   assert.match(await other.innerText('#answer'), /senior managers today/);
+});
+
+test('one disagreement is not shown for the next', async () => {
+  const page = await begin('leeds');
+  await describe(page);
+  await press(page, 'Show what happens next');
+  await leaveAndReturn(page);
+  await page.getByRole('heading', {name: 'Is this about the same disagreement?'}).waitFor();
+  assert.doesNotMatch(await page.innerText('main'), /referral was closed/);
+  await press(page, 'No, start again');
+  await press(page, 'Continue');
+  assert.match(await page.innerText('.sg-of'), /Leeds$/);
+  assert.equal(await page.getByLabel('What do you disagree with').inputValue(), '');
 });
 
 test('files that the earlier screen saved', async () => {
