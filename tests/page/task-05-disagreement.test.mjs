@@ -159,6 +159,7 @@ test('files that the earlier screen saved', async () => {
   assert.match(await currentStage(page), /^Stage 2[^]*Suggested date: Wed 30 Dec 2026/);
   assert.match(await page.innerText('main'), /should get help.*A school, college or nursery.*Children’s social care.*Still to be recorded: responded/);
   page = await reopen(file({...who, raised: 'child in danger now'}));
-  assert.match(await page.getByLabel('What is it about?').inputValue(), /should get help.*A school, college or nursery.*child in danger now/);
+  assert.match(await page.getByLabel('What is it about?').inputValue(), /should get help.*A school, college or nursery/);
+  assert.equal(await page.getByLabel('When was it raised?').inputValue(), 'child in danger now');
   await page.locator('#danger').getByText('999').first().waitFor();
 });

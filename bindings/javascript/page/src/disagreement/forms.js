@@ -82,7 +82,8 @@ async function raise(view, record, {risk, parties = [], ...fields}) {
 export async function firstForm(view) {
   const {properties} = view.schemas.raised;
   const kind = await isKindNeeded(view) ? ['kind'] : [];
-  const {'earlier-about': about, 'earlier-kind': earlierKind} = view.answers;
+  // These are from a file that was saved before the date had been entered.
+  const earlier = ['about', 'kind', 'at'].filter(name => `earlier-${name}` in view.answers).map(name => [name, view.answers[`earlier-${name}`]]);
   const {reason, ...asked} = properties;
   return {
     title: 'Describe the disagreement',
@@ -90,7 +91,7 @@ export async function firstForm(view) {
     schema: {title: view.schemas.raised.title, required: ['risk', 'by', 'parties', ...kind, 'at'], properties: {risk: RISK, ...asked,
       parties: {...properties.parties, title: 'Who do they disagree with?'}, at: {...properties.at, title: 'When was it raised?'}, reason}},
     main: ['risk', 'by', 'parties', 'about', ...kind, 'at', 'challenge', 'wanted'],
-    values: about ? {about, ...earlierKind ? {kind: earlierKind} : {}} : {at: view.tools.now().slice(0, 10)},
+    values: {at: view.tools.now().slice(0, 10), ...Object.fromEntries(earlier)},
     button: 'Show what happens next',
     apply: (record, fields) => raise(view, record, fields),
   };

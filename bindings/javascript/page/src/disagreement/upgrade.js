@@ -34,7 +34,7 @@ async function readSteps(answers, tools) {
     const {at} = notBefore(await readDay(date, tools), steps.at(-1)?.at ?? null, '');
     if (at && steps.length === index)
       steps.push({type, at});
-    else if (date || index > 0)
+    else if (index > 0)
       undated.push(`Still to be recorded: ${type}${date ? ` (${date})` : ''}`);
   }
   return {steps, undated};
@@ -56,5 +56,5 @@ export async function upgrade(answers, tools) {
   for (const {type, at} of steps)
     record = await record.add(type, {at, ...type === 'raised' ? {kind, ...about ? {about} : {}} : {}});
   return {area: answers.area ?? '', record: record.text,
-    ...steps.length === 0 ? {'earlier-about': about, 'earlier-kind': subject?.kind ?? ''} : {}};
+    ...steps.length === 0 ? {'earlier-about': about, 'earlier-kind': subject?.kind ?? '', 'earlier-at': answers.raised ?? ''} : {}};
 }

@@ -76,7 +76,7 @@ export function typedValue(name, property, value) {
   if (Array.isArray(value))
     return property.items?.oneOf ? value : value.join('\n');
   if (property.format === 'date')
-    return typedDay(String(value));
+    return /^\d{4}-\d\d-\d\d/.test(String(value)) ? typedDay(String(value)) : String(value);
   return name in HUNDREDTHS && typeof value === 'number' ? (value / 100).toFixed(value % 100 === 0 ? 0 : 2) : String(value);
 }
 
