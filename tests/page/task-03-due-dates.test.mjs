@@ -61,7 +61,9 @@ task('due dates after a referral', () => pages, async ({open, check}) => {
 
   const calendar = await saved(page, page.getByRole('button', {name: 'Add to my calendar'}));
   assert.match(calendar.name, /^due-dates-.*2026-12-24.*\.ics$/);
-  assert.deepEqual([...calendar.text.matchAll(/DTSTART[^:]*:(\d{8})/g)].map(found => found[1]).sort(), ['20270112', '20270225', '20270324']);
+  // A step that was done cancels its earlier entry.
+  assert.deepEqual(calendar.text.split('BEGIN:VEVENT').slice(1).map(entry => `${/DTSTART[^:]*:(\d{8})/.exec(entry)[1]}${entry.includes('STATUS:CANCELLED') ? ' done' : ''}`)
+    .sort(), ['20261222 done', '20270112', '20270118 done', '20270225', '20270324']);
   const record = JSON.parse((await saved(page, page.getByRole('button', {name: 'Save record'}))).text);
   assert.deepEqual([record.area, ...record.events.map(({type, at}) => `${type} ${at}`)], ['kent', 'referral-received 2026-12-21',
     'referral-decided 2026-12-23', 'strategy-discussion 2026-12-23', 'initial-conference-held 2026-12-24']);
@@ -106,6 +108,14 @@ test('a serious incident begins with the notification', async () => {
   assert.match(await page.innerText('.sg-answer__when'), /^By Tue 5 Jan 2027/);
   assert.match(await page.innerText('.sg-steps'), /rapid review[^]*by Tue 19 Jan 2027 if the panel is notified today/);
   assert.match((await rows(page, 'All due dates'))[0], /^Tuesday 5 January 2027\s+Notification of a serious incident/);
+});
+
+test('a record from the concern screen shows its danger and its due dates', async () => {
+  const record = JSON.stringify({'safeguard-record': 1, 'kind': 'concern', 'id': 'c-1', 'area': 'kent', 'events': [
+    {'id': 'a', 'type': 'facts', 'at': '2026-12-24', 'immediate-danger': 'yes'}, {id: 'b', type: 'referral-received', at: '2026-12-24'}]});
+  const page = await reopen(await pages.open(''), {'safeguard-page': 1, 'screen': 'due', 'answers': {area: 'kent', record}});
+  assert.match(await page.innerText('#danger'), /Call 999/);
+  assert.ok((await dates(page)).includes('Tuesday 29 December 2026'));
 });
 
 test('files that the earlier screen saved', async () => {

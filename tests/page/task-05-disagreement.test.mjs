@@ -137,6 +137,9 @@ test('a risk to the child comes first, even before the other questions are answe
   await describe(other, {risk: 'Yes, but it is not an emergency'});
   await press(other, 'Show what happens next');
   assert.match(await other.innerText('#answer'), /senior managers today/);
+  await press(other, 'Record that the risk has ended');
+  await press(other, 'Add to the record');
+  assert.match(await other.innerText('#answer'), /stage 1 of 4/);
 });
 
 test('one disagreement is not shown for the next', async () => {

@@ -64,7 +64,7 @@ export function challengeOf(view) {
   const table = view.evaluation.tables.find(({id}) => id === 'stages');
   const rows = [...table?.rows ?? []].reverse();
   const letter = view.documents.find(({name}) => name === 'escalation');
-  return !table || rows.length === 0 && !letter ? null : element('section', {'class': 'sg-narrow sg-challenge', 'aria-labelledby': 'challenge'},
+  return !table || rows.length === 0 && !letter ? null : element('section', {'class': 'sg-challenge', 'aria-labelledby': 'challenge'},
     element('h2', {class: 'govuk-heading-m', id: 'challenge'}, 'The written challenge'),
     letter ? element('div', {class: 'sg-screen'}, paragraph('The Word file is a confidential draft. Check it, and send it securely.'),
       button('Save the written challenge as a Word file', () => view.run(() => saveDocument(view, letter)))) : null,

@@ -68,8 +68,7 @@ export const disagreement = {
   first: firstForm,
   sections: view => ({
     answer: answerOf(view),
-    beside: [stagesOf(view), paragraph(CHILD_FIRST, 'sg-note'),
-      numbers.policy ? paragraph(`Local escalation policy: ${numbers.policy}`) : null, stepsOf(view)],
-    below: [challengeOf(view)],
+    beside: [paragraph(CHILD_FIRST, 'sg-note'), stagesOf(view),
+      numbers.policy ? paragraph(`Local escalation policy: ${numbers.policy}`) : null, stepsOf(view), challengeOf(view)],
   }),
 };
