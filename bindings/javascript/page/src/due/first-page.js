@@ -2,7 +2,7 @@
 /* eslint-env browser */
 // Asks what happened and when. An event starts a record. A single timescale is answered here, without one.
 import {answerCard} from '../answer.js';
-import {areaQuestion} from '../area.js';
+import {areaQuestion, areaSettled} from '../area.js';
 import {markOutOfDate} from '../busy.js';
 import {idOf} from '../choice.js';
 import {cleanText} from '../danger.js';
@@ -96,7 +96,7 @@ export async function firstPage(tools, answers, created) {
     fields.clock.node.hidden = answers.event !== SINGLE;
     const {note} = await readWhen();
     await clicked();
-    for (const question of questions)
+    for (const question of questions.filter(({id}) => id !== 'area'))
       fields[question.id].show({...question, error: errors[question.id], ...question.id === 'when' ? {note} : {}});
   }
 
@@ -107,12 +107,12 @@ export async function firstPage(tools, answers, created) {
     show().catch(tools.fail);
   }
 
-  /** @param {typeof errors} found by question */
-  async function report(found) {
+  /** @param {typeof errors} found by question @param {import('../error-summary.js').Problem[]} [others] */
+  async function report(found, others = []) {
     errors = found;
     more.open ||= Boolean(errors.reference);
     await show();
-    showErrors(Object.entries(errors).flatMap(([id, text]) => text ? [{text, field: idOf(id)}] : []));
+    showErrors([...Object.entries(errors).flatMap(([id, text]) => text ? [{text, field: idOf(id)}] : []), ...others]);
   }
 
   /** @param {Timescale} timescale @param {string} at */
@@ -130,12 +130,13 @@ export async function firstPage(tools, answers, created) {
   }
 
   async function send() {
+    const areaProblems = await areaSettled(form);
     const {at, error} = await readWhen();
     const [start, timescale] = [chosenStart(), chosenTimescale()];
     const chooser = answers.event === SINGLE ? 'clock' : answers.event === ANOTHER ? ANOTHER : 'event';
     const missing = start || timescale ? null : chooser === 'clock' ? 'Select a timescale' : 'Select what happened';
-    if (missing || !at)
-      return report({[chooser]: missing, when: at ? null : error ?? 'Enter when it happened'});
+    if (missing || !at || areaProblems.length > 0)
+      return report({[chooser]: missing, when: at ? null : error ?? 'Enter when it happened'}, areaProblems);
     try {
       return await (start ? startRecord(start, at) : timescale && showTimescale(timescale, at));
     } catch (rejected) {
