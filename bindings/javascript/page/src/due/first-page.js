@@ -10,7 +10,7 @@ import {answeredDay, readDay} from '../days.js';
 import {details, element} from '../elements.js';
 import {showErrors} from '../error-summary.js';
 import {makeField} from '../fields.js';
-import {clicksIn} from '../guide.js';
+import {clicksIn} from '../clicks.js';
 import {AreaRecord, Rejected} from '../records/area-record.js';
 import {createRecord, RECORD_QUESTIONS} from '../records/new-record.js';
 import {savedFilesField} from '../records/saved-files-field.js';
