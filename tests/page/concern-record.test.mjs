@@ -132,3 +132,21 @@ test('an older file keeps the date of its note, and a fact that these rules do n
   assert.deepEqual(entries(record), [{type: 'note', text: NEGLECT}, {type: 'note', text: 'locked in a shed'},
     {type: 'facts', reporter: 'nurse', 'immediate-danger': 'no', disabled: 'yes'}, {type: 'note-reviewed', note: 'e1', neglect: 'rejected'}]);
 });
+
+test('a step that is recorded with the due dates is still there on the concern screen', async () => {
+  const page = await pages.open('#concern/kent');
+  const press = async name => {
+    await page.getByRole('button', {name, exact: true}).click();
+    await answered(page);
+  };
+  await type(page, '#q-known', NEGLECT);
+  await press('Work out the due dates');
+  await page.getByText('Record something else that happened').click();
+  await press('Referral received');
+  await press('Add to the record');
+  await page.getByRole('region', {name: 'All due dates'}).getByText('Tuesday 29 December 2026').first().waitFor();
+  await page.goBack();
+  await press('Yes, the same child');
+  assert.equal(await page.inputValue('#q-known'), NEGLECT);
+  assert.deepEqual((await savedRecord(page)).events.map(event => event.type), ['note', 'referral-received']);
+});
