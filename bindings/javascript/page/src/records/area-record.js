@@ -86,12 +86,13 @@ export class AreaRecord {
 
   /**
    * The events with corrections applied. A stored true or false becomes "yes" or "no", as in the schemas.
+   * The module returns amounts as BigInts, which become numbers.
    * @returns {Promise<StoredEvent[]>}
    */
   async currentEvents() {
     const {current_events: events} = await this.#ask('open', {current: true, compact: true});
     return events.map((/** @type {StoredEvent} */ event) => Object.fromEntries(Object.entries(event)
-      .map(([name, value]) => [name, typeof value === 'boolean' ? value ? 'yes' : 'no' : value])));
+      .map(([name, value]) => [name, typeof value === 'boolean' ? value ? 'yes' : 'no' : typeof value === 'bigint' ? Number(value) : value])));
   }
 
   /** @param {string} type @returns {Promise<Schema>} */
@@ -135,18 +136,21 @@ export class AreaRecord {
     return this.#ask('evaluate', {'with-checklist': true, 'with-tables': true, ...options});
   }
 
-  /** @returns {Promise<import('./types').DocumentInfo[]>} */
-  async documents() {
-    return (await this.#ask('document', {})).documents;
+  /**
+   * @param {string} [at] the date that the documents are for. The default is now
+   * @returns {Promise<import('./types').DocumentInfo[]>}
+   */
+  async documents(at) {
+    return (await this.#ask('document', {at})).documents.map((/** @type {object} */ info) => ({...info, at}));
   }
 
   /**
    * Returns a Word file in base64.
-   * @param {{name: string, to?: string | null}} document
+   * @param {{name: string, to?: string | null, at?: string}} document
    * @returns {Promise<string>}
    */
-  async document({name, to}) {
-    return (await this.#ask('document', {document: {name, format: 'docx', ...to ? {to} : {}}})).content;
+  async document({name, to, at}) {
+    return (await this.#ask('document', {at, document: {name, format: 'docx', ...to ? {to} : {}}})).content;
   }
 
   /** @param {string} verb @param {object} request */

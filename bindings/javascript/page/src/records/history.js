@@ -61,13 +61,19 @@ export function openCorrection(view, event) {
   });
 }
 
-/** @param {RecordView} view @param {StoredEvent} event */
-function entry(view, event) {
+/**
+ * @param {RecordView} view
+ * @param {StoredEvent} event
+ * @param {Map<string, number>} seen counts the titles so far, so that each button has its own name
+ */
+function entry(view, event, seen) {
   const title = eventTitle(view, event);
+  const count = (seen.get(title) ?? 0) + 1;
+  seen.set(title, count);
   return element('li', {}, element('div', {}, element('strong', {}, title),
     ...describeEvent(view, event).map(line => element('span', {class: 'sg-small sg-typed'}, line))),
   element('button', {type: 'button', class: 'sg-link sg-screen', click: () => openCorrection(view, event)},
-    'Change', element('span', {class: 'govuk-visually-hidden'}, ` ${title}`)));
+    'Change', element('span', {class: 'govuk-visually-hidden'}, ` ${title}${count > 1 ? ` (${count})` : ''}`)));
 }
 
 /** @param {RecordView} view */
@@ -90,9 +96,10 @@ function corrections(view) {
  */
 export function historyOf(view) {
   const events = [...view.events].reverse();
-  const list = element('ul', {class: 'sg-entries govuk-body'}, ...events.slice(0, FIRST).map(event => entry(view, event)));
+  const seen = new Map();
+  const list = element('ul', {class: 'sg-entries govuk-body'}, ...events.slice(0, FIRST).map(event => entry(view, event, seen)));
   const all = events.length <= FIRST ? null : button(`Show all ${events.length.toLocaleString('en-GB')} entries`, () => {
-    list.append(...events.slice(FIRST).map(event => entry(view, event)));
+    list.append(...events.slice(FIRST).map(event => entry(view, event, seen)));
     list.children[FIRST].querySelector('button')?.focus();
     all?.remove();
   });

@@ -48,7 +48,7 @@ export async function saveCalendar(records, tools) {
  * @param {import('./types').DocumentInfo} info
  */
 export async function saveDocument({record, tools}, info) {
-  saveBase64(fileName([info.name, info.to_name, record.id], 'docx', tools), await record.document(info), WORD);
+  saveBase64(fileName([info.name, info.to_name, info.at ? `to ${info.at}` : null, record.id], 'docx', tools), await record.document(info), WORD);
 }
 
 /**

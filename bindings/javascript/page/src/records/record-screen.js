@@ -117,6 +117,8 @@ function show(screen, tools, answers, earlier) {
       record: view.record, tools, typed: current.typed,
       edited: () => drafts.get(answers) === current && unsaved.add(answers),
       dangerFound: screen.isAboutChild ? found => tools.showDanger(mostCertain([danger, found])) : undefined,
+      remedyFor: rejected => screen.remedyFor?.(rejected, view),
+      open: next => drafts.get(answers) === current && showForm(view, next),
       done(record, text) {
         if (isFormSent || drafts.get(answers) !== current)
           return;
@@ -148,7 +150,7 @@ function show(screen, tools, answers, earlier) {
   /** @param {AreaRecord} record @returns {Promise<RecordView>} */
   async function viewOf(record) {
     const [evaluation, events, schemas, documents] = await Promise.all(
-      [record.evaluate(), record.currentEvents(), record.describeAll(), record.documents()]);
+      [screen.evaluate?.(record, answers) ?? record.evaluate(), record.currentEvents(), record.describeAll(), record.documents()]);
     const author = cleanText(String(answers.author ?? ''));
     /** @type {RecordView} */
     const view = {
@@ -157,6 +159,7 @@ function show(screen, tools, answers, earlier) {
       formFor: (type, options = {}) => formFor(view, type, options),
       openForm: form => showForm(view, form),
       openStep: (type, options = {}) => showForm(view, formFor(view, type, options)),
+      redraw: draw,
       async update(changed, text) {
         store(changed, text);
         await draw();

@@ -16,9 +16,15 @@ const PARAGRAPHS = ['challenge', 'comment', 'evidence', 'note', 'outcome', 'reas
  * @type {Record<string, {words: RegExp, unit: string, example: string, write(number: number): string}>}
  */
 const HUNDREDTHS = {
-  'pence': {words: /,? in pence/, unit: 'in pounds', example: '1,250.50', write: pence => pounds(pence)},
+  'pence': {words: /,? in pence( \(.*\))?/, unit: 'in pounds', example: '1,250.50', write: pence => pounds(pence)},
   'basis-points': {words: /,? in hundredths of a per cent/, unit: 'as a percentage', example: '2.5', write: points => `${points / 100}%`},
 };
+
+/**
+ * A form with several amounts ends each of their names in "-pence".
+ * @param {string} name
+ */
+const unitOf = name => HUNDREDTHS[name.endsWith('-pence') ? 'pence' : name];
 
 /** @param {string} text */
 export const capitalised = text => text.charAt(0).toUpperCase() + text.slice(1);
@@ -32,7 +38,7 @@ const optionsOf = property => (property.oneOf ?? property.items?.oneOf)?.map(cho
   ({value: choice.enum[0], label: capitalised(choice.title), hint: choice.description}));
 
 /** @param {string} name @param {Property} property */
-export const labelOf = (name, {title}) => title.replace(HUNDREDTHS[name]?.words ?? '', '');
+export const labelOf = (name, {title}) => title.replace(unitOf(name)?.words ?? '', '');
 
 /**
  * @param {string} name
@@ -46,7 +52,7 @@ export function questionFor(name, property, isRequired, value) {
   const kept = [value ?? []].flat().map(String).filter(one => one !== '' && !offered?.some(option => option.value === one));
   const options = offered && [...offered, ...kept.map(one => ({value: one, label: one}))];
   const isYesOrNo = options?.some(option => option.value === 'yes');
-  const unit = HUNDREDTHS[name];
+  const unit = unitOf(name);
   const ask = `${labelOf(name, property)}${unit ? ` (${unit.unit}${isRequired ? '' : ', optional'})` : isRequired || isYesOrNo ? '' : ' (optional)'}`;
   /** @param {string} [extra] */
   const hint = extra => [property.description, extra].filter(Boolean).join(' ') || null;
@@ -77,7 +83,7 @@ export function typedValue(name, property, value) {
     return property.items?.oneOf ? value : value.join('\n');
   if (property.format === 'date')
     return /^\d{4}-\d\d-\d\d/.test(String(value)) ? typedDay(String(value)) : String(value);
-  return name in HUNDREDTHS && typeof value === 'number' ? (value / 100).toFixed(value % 100 === 0 ? 0 : 2) : String(value);
+  return unitOf(name) && typeof value === 'number' ? (value / 100).toFixed(value % 100 === 0 ? 0 : 2) : String(value);
 }
 
 /**
@@ -89,8 +95,8 @@ export function typedValue(name, property, value) {
 export function valueInWords(name, property, value) {
   if (property.format === 'date')
     return dayInWords(String(value), 'short');
-  if (name in HUNDREDTHS)
-    return HUNDREDTHS[name].write(Number(value));
+  if (unitOf(name))
+    return unitOf(name).write(Number(value));
   const options = optionsOf(property);
   return [value].flat().map(one => options?.find(option => option.value === one)?.label ?? one).join('; ');
 }
@@ -104,7 +110,7 @@ export function valueInWords(name, property, value) {
  * @returns {Reading}
  */
 function readNumber(name, {minimum = -Infinity, maximum = Infinity}, text) {
-  const unit = HUNDREDTHS[name];
+  const unit = unitOf(name);
   const [, sign, whole, fraction = ''] = /^(-?)(\d{1,3}(?:,\d{3})+|\d+)(?:\.(\d\d?))?$/.exec(text.replace(/[£%\s]/g, '')) ?? [];
   const value = Number(`${sign}${whole?.replaceAll(',', '')}${unit ? fraction.padEnd(2, '0') : ''}`);
   const write = unit?.write ?? String;

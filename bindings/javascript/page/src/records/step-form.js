@@ -8,6 +8,7 @@ import {dangerIn} from '../danger.js';
 import {button, details, element} from '../elements.js';
 import {showErrors} from '../error-summary.js';
 import {makeField} from '../fields.js';
+import {describeError} from '../files.js';
 import {Rejected} from './area-record.js';
 import {capitalised, labelOf, questionFor, readField, typedValue} from './step-fields.js';
 
@@ -43,8 +44,22 @@ function arrange({schema, values = {}, main}) {
 /**
  * Returns the library's reason without the ids of the event and the field, which the form shows in words.
  * @param {Rejected} rejected
+ * @param {string} [remedy] replaces the library's
  */
-const reasonOf = rejected => capitalised(rejected.message.replace(/^in the event '[^']*'(, field '[^']*')?: /, ''));
+export const reasonOf = (rejected, remedy) => capitalised((remedy ? describeError({...rejected.details, remedy}) : rejected.message)
+  .replace(/^in the event '[^']*'( \([^)]*\))?(, field '[^']*')?: /, '').replace(/^the event '[^']*'( \([^)]*\))? would/, 'another entry would'));
+
+/**
+ * Returns the fields in order, with those of each group side by side under its legend.
+ * @param {string[]} names
+ * @param {Form['groups']} groups
+ * @param {(name: string) => Node | undefined} nodeOf
+ */
+function grouped(names, groups, nodeOf) {
+  return [...new Set(names.map(name => groups?.find(group => name in group.labels) ?? name))].flatMap(one => typeof one === 'string' ? nodeOf(one) ?? []
+    : element('fieldset', {class: 'govuk-fieldset sg-group'}, element('legend', {class: 'govuk-fieldset__legend govuk-fieldset__legend--m'}, one.legend),
+      element('div', {class: 'sg-group__fields'}, ...Object.keys(one.labels).map(nodeOf))));
+}
 
 /** @param {Record<string, Reading>} readings @returns {Fields} */
 const fieldsOf = readings => Object.fromEntries(Object.entries(readings).flatMap(([name, {value}]) => value === undefined ? [] : [[name, value]]));
@@ -59,16 +74,20 @@ const fieldsOf = readings => Object.fromEntries(Object.entries(readings).flatMap
  * @param {(danger: import('../types').Summary | null) => void} [use.dangerFound] is called before the form is sent
  * @param {(record: AreaRecord, confirmation: string) => void} use.done
  * @param {() => void} [use.cancel]
+ * @param {(form: Form) => void} [use.open] shows the form that follows this one
+ * @param {(rejected: Rejected) => string | undefined} [use.remedyFor]
  */
-export function stepForm(form, {record, tools, typed, edited, dangerFound, done, cancel}) {
+export function stepForm(form, {record, tools, typed, edited, dangerFound, done, cancel, open, remedyFor}) {
   const {schema} = form;
   const {shown, more} = arrange(form);
   const questions = new Map([...shown, ...more].map(name =>
     [name, questionFor(name, schema.properties[name], schema.required.includes(name), form.values?.[name])]));
+  for (const [name, ask] of (form.groups ?? []).flatMap(group => Object.entries(group.labels)))
+    Object.assign(questions.get(name) ?? {}, {ask, hint: null});
   const fields = new Map([...questions].map(([name, question]) => [name, makeField(question, typed, changed)]));
   /** @param {string[]} names */
-  const nodes = names => names.flatMap(name => fields.get(name)?.node ?? []);
-  const rest = more.length > 0 ? details('More details', ...nodes(more)) : null;
+  const nodes = names => grouped(names, form.groups, name => fields.get(name)?.node);
+  const rest = more.length > 0 ? details(form.moreLabel ?? 'More details', ...nodes(more)) : null;
   const buttons = element('div', {class: 'sg-buttons'}, element('button', {type: 'submit', class: 'govuk-button'}, form.button ?? 'Add to the record'),
     ...(form.others ?? []).map(other => button(other.button, () => submit(other).catch(tools.fail))),
     cancel ? button('Cancel', cancel) : null);
@@ -148,12 +167,15 @@ export function stepForm(form, {record, tools, typed, edited, dangerFound, done,
     if (Object.values(found).some(Boolean))
       return refuse(readings, found);
     try {
+      if (form.next)
+        return open?.(await form.next(fieldsOf(readings)));
       return done(await apply(record, fieldsOf(readings)), confirmation ?? `Recorded: ${form.title}`);
     } catch (error) {
       if (!(error instanceof Rejected))
         throw error;
       const field = error.field?.split(/[.[]/)[0] ?? '';
-      return questions.has(field) ? refuse(readings, {[field]: reasonOf(error)}) : refuse(readings, {}, [reasonOf(error)]);
+      const reason = reasonOf(error, remedyFor?.(error));
+      return questions.has(field) ? refuse(readings, {[field]: reason}) : refuse(readings, {}, [reason]);
     }
   }
 

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: LGPL-2.1-or-later
 import type {Answers, ScreenType, Summary, Tools} from '../types';
-import type {AreaRecord} from './area-record.js';
+import type {AreaRecord, Rejected} from './area-record.js';
 
 export type Value = string | number | string[];
 export type Fields = Record<string, Value>;
@@ -95,6 +95,8 @@ export interface DocumentInfo {
   to: string | null;
   to_name: string | null;
   confidential: boolean;
+  /** The date that the document is for, if it is not now. */
+  at?: string;
 }
 
 /** The answer to `record-evaluate`. */
@@ -116,6 +118,12 @@ export interface Form {
   values?: Fields;
   /** The fields to show first, in order. Other optional fields are under "More details". */
   main?: string[];
+  /** Replaces "More details". */
+  moreLabel?: string;
+  /** Fields to show side by side, each with a short label. */
+  groups?: {legend: string; labels: Record<string, string>}[];
+  /** Returns a form to show next, instead of calling `apply`. */
+  next?(fields: Fields): Promise<Form>;
   /** Whether `at` can be a later date than today. */
   mayBeFuture?: boolean;
   button?: string;
@@ -149,6 +157,8 @@ export interface RecordView {
   openStep(type: string, options?: StepOptions): void;
   /** Replaces the record without a form. */
   update(record: AreaRecord, confirmation: string): Promise<void>;
+  /** Works out the answer again, after a change to `answers`. */
+  redraw(): Promise<void>;
   /** Runs what a button does, and shows a rejection in the error summary. */
   run(act: () => Promise<void> | void): Promise<void>;
 }
@@ -178,6 +188,10 @@ export interface RecordScreen extends Pick<ScreenType, 'subject' | 'accepts' | '
   isAboutChild?: boolean;
   /** Schemas that replace the library's in every form and in the history. */
   schemas?(view: RecordView): Record<string, Schema>;
+  /** Replaces the usual evaluation, which is for the present time. */
+  evaluate?(record: AreaRecord, answers: Answers): Promise<Evaluation>;
+  /** Returns advice for a form's error, to replace the library's. */
+  remedyFor?(rejected: Rejected, view: RecordView): string | undefined;
   /** The form for a record that has no events yet. */
   first?(view: RecordView): Form | Promise<Form>;
   sections(view: RecordView): Sections | Promise<Sections>;

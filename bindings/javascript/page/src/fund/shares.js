@@ -1,0 +1,67 @@
+// SPDX-License-Identifier: LGPL-2.1-or-later
+/* eslint-env browser */
+// Next year's shares. A proposal can be tried any number of times before it is added to the record.
+import {markOutOfDate} from '../busy.js';
+import {button, element, paragraph} from '../elements.js';
+import {showErrors} from '../error-summary.js';
+import {stepForm} from '../records/step-form.js';
+import {remedyFor} from './entries.js';
+import {pastYearEnd, shownYear, statementOf} from './statement.js';
+import {tableOf} from './tables.js';
+import {problem} from './totals-forms.js';
+
+/** @typedef {import('../records/types').RecordView} RecordView */
+
+const TYPE = 'budget-proposed';
+
+/** @param {import('../records/types').Evaluation} evaluation */
+function proposalIn({statement, tables}) {
+  const {headline, method, rule} = /** @type {import('./statement.js').Statement} */ (statement).shares;
+  const table = tables.find(one => one.id === 'shares');
+  return headline === null ? [] : [element('p', {class: 'govuk-body govuk-!-font-weight-bold', tabindex: -1}, headline),
+    ...table ? [tableOf(table, 'title-shares', {without: ['difference_percent']}), paragraph(`${method} ${rule}`)] : []];
+}
+
+/** @param {RecordView} view @returns {import('../records/types').Form} */
+function proposalForm(view) {
+  const {title, properties} = view.schemas[TYPE];
+  return {
+    title,
+    schema: {title, required: [], properties: {
+      'pence': {...properties.pence, title: 'New total'}, 'basis-points': {...properties['basis-points'], title: 'Uplift'}}},
+    groups: [{legend: 'Enter a new total or an uplift', labels: {'pence': 'New total (£)', 'basis-points': 'Uplift (%)'}}],
+    button: 'Work out the shares',
+    async apply(record, fields) {
+      const given = Object.keys(fields).length;
+      if (given !== 1)
+        throw problem(`Enter a new total or an uplift${given > 1 ? ', but not both' : ''}`, 'pence');
+      return record.add(TYPE, {...fields, at: shownYear(view).until, year: statementOf(view).shares.year, ...view.author});
+    },
+  };
+}
+
+/** @param {RecordView} view */
+export function sharesOf(view) {
+  const {record, tools} = view;
+  const {year} = statementOf(view).shares;
+  const result = element('div', {}, ...proposalIn(view.evaluation));
+
+  /** @param {import('../records/area-record.js').AreaRecord} proposed */
+  async function show(proposed) {
+    showErrors([]);
+    markOutOfDate(result, true);
+    const evaluation = await proposed.evaluate({'with-statement': true, 'at': pastYearEnd(view)}).finally(() => markOutOfDate(result, false));
+    const isDivided = evaluation.tables.some(table => table.id === 'shares');
+    result.replaceChildren(...proposalIn(evaluation), isDivided ? element('div', {class: 'sg-screen'},
+      paragraph('To include these shares in the files that you save, add them to the record.'),
+      button('Add these shares to the record', () => view.run(() => view.update(proposed, `Recorded: proposed shares for ${year}`)))) : '');
+    result.querySelector('p')?.focus();
+  }
+
+  const form = stepForm(proposalForm(view), {record, tools, typed: {}, edited() {}, remedyFor: rejected => remedyFor(rejected, view),
+    done: proposed => view.run(() => show(proposed))});
+  form.ready.catch(tools.fail);
+  form.node.classList.add('sg-screen');
+  return element('div', {id: 'fund-shares', class: 'sg-narrow sg-fund__section'},
+    element('h2', {class: 'govuk-heading-m', id: 'title-shares'}, `Shares for ${year}`), form.node, result);
+}

@@ -1,0 +1,214 @@
+// SPDX-License-Identifier: LGPL-2.1-or-later
+/* eslint-env browser */
+// The two forms that take a whole year's figures. People enter totals, and the record gets an entry for each total that changed.
+import {paragraph} from '../elements.js';
+import {Rejected} from '../records/area-record.js';
+import {capitalised, pounds} from '../records/step-fields.js';
+import {amountIn, shownYear, statementOf} from './statement.js';
+
+/** @typedef {import('../records/area-record.js').AreaRecord} AreaRecord */
+/** @typedef {import('../records/types').Fields} Fields */
+/** @typedef {import('../records/types').Form} Form */
+/** @typedef {import('../records/types').RecordView} RecordView */
+/** @typedef {import('./statement.js').Year} Year */
+
+/**
+ * @typedef {object} Column
+ * @property {string} type of its events
+ * @property {string} label
+ * @property {string} recorded the id of the statement's column
+ * @property {boolean} [replaces] a new event replaces the amount, instead of adding to it
+ */
+/** @typedef {{key: string, noun: string, table: 'partners' | 'spending', columns: Column[]}} Grid `key` is the field that names a row */
+/** @typedef {{name: string, id: string | null, title: string}} Row a row without an id is named by the user */
+
+/** @type {Grid} */
+const CONTRIBUTIONS = {key: 'from', noun: 'contributor', table: 'partners',
+  columns: [{type: 'pledged', label: 'Promised', recorded: 'promised'}, {type: 'received', label: 'Paid so far', recorded: 'paid'}]};
+/** @type {Grid} */
+const SPENDING = {key: 'heading', noun: 'heading', table: 'spending',
+  columns: [{type: 'budgeted', label: 'Budget', recorded: 'budgeted', replaces: true}, {type: 'spent', label: 'Spent so far', recorded: 'pence'}]};
+const OWN_ROWS = 3;
+const BROUGHT_FORWARD = 'brought-forward-pence';
+
+/** @param {string} message @param {string} [path] the field */
+export const problem = (message, path) => new Rejected({error: {code: 'form', message, at: {path}}});
+
+/** @param {Row} row @param {Column} column */
+const fieldOf = (row, column) => `${row.name}-${column.type}-pence`;
+
+/**
+ * Marks the entries that were made from totals, which these forms may correct later.
+ * @param {{year: string}} year
+ */
+export const sourceOf = ({year}) => `totals-${year}`;
+
+/** @param {RecordView} view @param {Grid} grid @returns {Row[]} */
+function rowsOf(view, {key, noun, columns}) {
+  const known = view.schemas[columns[1].type].properties[key].oneOf ?? [];
+  return [...known.map((choice, index) => ({name: `row${index}`, id: choice.enum[0], title: capitalised(choice.title)})),
+    ...Array.from({length: OWN_ROWS}, (_, index) => ({name: `own${index}`, id: null, title: `Other ${noun} ${index + 1}`}))];
+}
+
+/** @param {RecordView} view @param {Grid} grid @param {Row} row @param {Column} column */
+const recordedIn = (view, grid, row, column) => row.id === null ? null : amountIn(statementOf(view).tables[grid.table], row.id, column.recorded);
+
+/**
+ * @param {RecordView} view
+ * @param {Grid} grid
+ * @returns {Required<Pick<Form, 'values' | 'main' | 'groups' | 'moreLabel'>> & {properties: Form['schema']['properties']}}
+ */
+function layOut(view, grid) {
+  const rows = rowsOf(view, grid);
+  const cells = rows.flatMap(row => grid.columns.map(column => ({row, column, name: fieldOf(row, column), recorded: recordedIn(view, grid, row, column)})));
+  return {
+    properties: Object.fromEntries(rows.flatMap(row => [
+      ...row.id === null ? [[row.name, {type: 'string', title: `${row.title}, name`}]] : [],
+      ...grid.columns.map(column => [fieldOf(row, column),
+        {...view.schemas[column.type].properties.pence, minimum: 0, title: `${row.title}, ${column.label.toLowerCase()}`}])])),
+    values: Object.fromEntries(cells.flatMap(({name, recorded}) => recorded === null || recorded < 0 ? [] : [[name, recorded]])),
+    main: cells.filter(({row}) => row.id !== null).map(({name}) => name),
+    groups: rows.map(row => ({legend: row.title, labels: Object.fromEntries([...row.id === null ? [[row.name, 'Name']] : [],
+      ...grid.columns.map(column => [fieldOf(row, column), `${column.label} (£)`])])})),
+    moreLabel: `Add other ${grid.noun}s`,
+  };
+}
+
+/**
+ * Lowers a total by correcting the entries that it came from. A single payment is never changed.
+ * @param {RecordView} view
+ * @param {AreaRecord} record
+ * @param {import('../records/types').StoredEvent[]} entries
+ * @param {number} excess
+ */
+async function lower(view, record, entries, excess) {
+  const reason = 'A lower total was entered';
+  for (const entry of [...entries].reverse()) {
+    if (excess <= 0)
+      break;
+    const rest = Number(entry.pence) - excess;
+    record = await (rest > 0 ? record.correct(entry.id, reason, {...view.author, pence: rest}) : record.retract(entry.id, reason, view.author));
+    excess = -rest;
+  }
+  if (excess > 0)
+    throw problem(`The separate entries add up to ${pounds(excess)} more than this. Change them under “What has been recorded”`);
+  return record;
+}
+
+/**
+ * @param {RecordView} view
+ * @param {AreaRecord} record
+ * @param {Year} year
+ * @param {string} type
+ * @param {Fields} fields
+ */
+const add = (view, record, year, type, fields) => record.add(type,
+  {at: year.until, source: sourceOf(year), ...'year' in view.schemas[type].properties ? {year: year.year} : {}, ...view.author, ...fields});
+
+/**
+ * @param {RecordView} view
+ * @param {AreaRecord} record
+ * @param {{grid: Grid, row: Row, column: Column, year: Year, name: string, total: number}} cell `name` is for the event
+ */
+function enterTotal(view, record, {grid, row, column, year, name, total}) {
+  const change = total - (recordedIn(view, grid, row, column) ?? 0);
+  if (change === 0)
+    return record;
+  if (change > 0 || column.replaces && total > 0)
+    return add(view, record, year, column.type, {[grid.key]: name, pence: column.replaces ? total : change});
+  if (column.replaces)
+    throw problem('Enter more than £0, or remove the budget under “What has been recorded”');
+  const names = [name, row.title.toLowerCase()];
+  return lower(view, record, view.events.filter(event => event.type === column.type && event.source === sourceOf(year)
+    && names.includes(event[grid.key]?.toLowerCase())), -change);
+}
+
+/**
+ * @param {RecordView} view
+ * @param {AreaRecord} record
+ * @param {Grid} grid
+ * @param {Year} year
+ * @param {Fields} fields
+ */
+async function enterTotals(view, record, grid, year, fields) {
+  for (const row of rowsOf(view, grid)) {
+    const name = row.id ?? fields[row.name];
+    const filled = grid.columns.filter(column => fieldOf(row, column) in fields);
+    if (row.id === null && name === undefined && filled.length > 0)
+      throw problem(`Enter the name of the ${grid.noun}`, row.name);
+    if (row.id === null && name !== undefined && filled.length === 0)
+      throw problem('Enter an amount', fieldOf(row, grid.columns[0]));
+    for (const column of grid.columns) {
+      const field = fieldOf(row, column);
+      if (!(field in fields) && (recordedIn(view, grid, row, column) ?? 0) > 0)
+        throw problem('Enter an amount, or 0 to remove it', field);
+      try {
+        record = field in fields ? await enterTotal(view, record, {grid, row, column, year, name: String(name), total: Number(fields[field])}) : record;
+      } catch (error) {
+        if (error instanceof Rejected)
+          error.field = error.field === grid.key && row.id === null ? row.name : field;
+        throw error;
+      }
+    }
+  }
+  return record;
+}
+
+/**
+ * The form for the money brought forward and each partner's contribution. For a new record, it also asks for the year.
+ * @param {RecordView} view
+ * @returns {Form}
+ */
+export function contributionsForm(view) {
+  const {years, tables, uncarried} = statementOf(view);
+  const isFirst = view.record.revision === 0;
+  const {properties, values, main, ...layout} = layOut(view, CONTRIBUTIONS);
+  const brought = amountIn(tables.totals, 'brought-forward');
+  const title = isFirst ? 'What has each partner put in?' : `Contributions for ${shownYear(view).year}`;
+  return {
+    ...layout,
+    title,
+    intro: [paragraph('Enter totals for the year, in pounds. Leave out anything that you do not know.')],
+    schema: {title, required: isFirst ? ['year'] : [], properties: {
+      ...isFirst ? {year: {...view.schemas.pledged.properties.year, oneOf: years.map(({year}) => ({enum: [year], title: year}))}} : {},
+      [BROUGHT_FORWARD]: {...view.schemas['carried-forward'].properties.pence, title: 'Money brought forward',
+        description: uncarried ?? 'What was left at the end of the year before.'},
+      ...properties}},
+    values: {...values, year: shownYear(view).year, ...brought === null ? {} : {[BROUGHT_FORWARD]: brought}},
+    main: ['year', BROUGHT_FORWARD, ...main],
+    button: isFirst ? 'Continue' : 'Update the contributions',
+    async apply(before, fields) {
+      const year = years.find(one => one.year === fields.year) ?? shownYear(view);
+      // The ledger adds each year's balance to those before it.
+      const pence = Number(fields[BROUGHT_FORWARD] ?? brought ?? 0) - (brought ?? 0);
+      const earlier = view.events.filter(event => event.type === 'carried-forward' && event.source === sourceOf(year)).at(-1);
+      const corrected = pence + Number(earlier?.pence ?? 0);
+      const reason = 'A different total was entered';
+      const carried = pence === 0 ? before
+        : !earlier ? await add(view, before, year, 'carried-forward', {year: year.previous, pence})
+          : await (corrected === 0 ? before.retract(earlier.id, reason, view.author) : before.correct(earlier.id, reason, {...view.author, pence: corrected}));
+      const record = await enterTotals(view, carried, CONTRIBUTIONS, year, fields);
+      if (record.revision === 0)
+        throw problem('Enter at least one amount, or open your spreadsheet');
+      return record;
+    },
+  };
+}
+
+/**
+ * The form for the budget and the spending under every heading.
+ * @param {RecordView} view
+ * @returns {Form}
+ */
+export function spendingForm(view) {
+  const {properties, ...layout} = layOut(view, SPENDING);
+  const title = `Budget and spending for ${shownYear(view).year}`;
+  return {
+    ...layout,
+    title,
+    intro: [paragraph('Enter totals for the year, in pounds. Leave out any heading that you do not use. You can add your own at the end.')],
+    schema: {title, required: [], properties},
+    button: 'See what is left',
+    apply: (record, fields) => enterTotals(view, record, SPENDING, shownYear(view), fields),
+  };
+}
