@@ -103,8 +103,8 @@ export async function firstPage(tools, answers, created) {
   /** @param {string} id @param {string | string[]} value */
   function changed(id, value) {
     answers[id] = value;
-    answer.replaceChildren();
-    show().catch(tools.fail);
+    // Removing the answer can scroll the page, which would move the button away from a click that has begun.
+    clicked().then(() => answer.replaceChildren()).then(show).catch(tools.fail);
   }
 
   /** @param {typeof errors} found by question @param {import('../error-summary.js').Problem[]} [others] */
