@@ -50,8 +50,8 @@ function stepsOf(view) {
 function answerOf({evaluation, tools}) {
   const {summary} = evaluation;
   const {closed, stage, by_reference: policy} = evaluation.result.dispute?.result ?? {};
-  const hasStrip = !summary.steps.some(step => step.due) && !closed && (stage || policy);
-  return answerCard(hasStrip ? {...summary, strip: summary.short} : summary, evaluation, tools.old());
+  const isUndated = !summary.steps.some(step => step.due) && (stage || policy);
+  return answerCard({...summary, strip: closed ? 'Closed' : isUndated ? summary.short : undefined}, evaluation, tools.old());
 }
 
 /** @type {import('../records/types').RecordScreen} */
