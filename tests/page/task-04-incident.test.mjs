@@ -164,6 +164,11 @@ test('the record continues to a local review and its actions', async () => {
   await record(page, 'Record: Complete action A1: Brief all staff');
   assert.match(await item(page, 'Moderate action A1'), /To do/);
   await checkScreen(page, 'incident-local-review-dark');
+  await page.emulateMedia({media: 'print'});
+  await page.evaluate(() => dispatchEvent(new Event('beforeprint')));
+  const paper = await page.innerText('.sg-checklist');
+  assert.match(paper, /The local review is published\s+Later Due Thu 24 Jun 2027/, 'paper has the folded steps');
+  assert.doesNotMatch(paper, /^Record$/m);
 });
 
 test('danger shows before the form is sent, and the date of awareness can wait', async () => {

@@ -15,6 +15,7 @@ import {showAllRows} from './long-table.js';
 import {startNavigation, visit} from './navigation.js';
 import {isAnswersFile} from './office/office.js';
 import {openSavedFile} from './open-saved.js';
+import {unfoldChecklist} from './records/checklist.js';
 import {useStoredRules} from './rules/copy.js';
 import {askIfSame, hasCase, nextCase} from './same-case.js';
 import {screens} from './screens.js';
@@ -333,6 +334,7 @@ function listen() {
   addEventListener('beforeprint', () => {
     byId('printed').textContent = `Printed on ${dayInWords(now())}`;
     showAllRows();
+    unfoldChecklist();
   });
   for (const event of ['input', 'change'])
     document.addEventListener(event, () => {

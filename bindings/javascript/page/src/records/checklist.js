@@ -88,3 +88,9 @@ export function checklistOf(view, {items = view.evaluation.checklist, open = ite
       return folded.length > 0 ? details(`${title} (${folded.length})`, ...bySection(folded, open)) : null;
     }));
 }
+
+/** Paper has every step. */
+export function unfoldChecklist() {
+  for (const folded of document.querySelectorAll('.sg-checklist details'))
+    folded.setAttribute('open', '');
+}
