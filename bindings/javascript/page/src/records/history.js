@@ -45,7 +45,7 @@ export function openCorrection(view, event) {
   /** @param {string} name @param {import('./types').Value | undefined} value */
   const isSame = (name, value) => JSON.stringify(value) === JSON.stringify(
     properties[name].format === 'date' ? event[name]?.slice(0, 16) : event[name]);
-  view.openForm({
+  view.openForm(view.correctionFor(event) ?? {
     title: `Correct: ${title}`,
     schema: {title, required: [...required, WHY], properties: {...properties,
       [WHY]: {type: 'string', title: 'Why are you changing this?', description: 'The record keeps the earlier entry and your reason.'}}},

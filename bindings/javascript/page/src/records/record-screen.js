@@ -4,8 +4,9 @@
 // A file in ../screens says what is particular to one kind. `RecordScreen` in types.d.ts describes that.
 import {answerCard, restsOn} from '../answer.js';
 import {markOutOfDate} from '../busy.js';
+import {clicksIn} from '../clicks.js';
 import {cleanText, dangerIn, mostCertain} from '../danger.js';
-import {button, element, paragraph} from '../elements.js';
+import {button, details, element, paragraph} from '../elements.js';
 import {showErrors} from '../error-summary.js';
 import {isUnsaved, mayDelete, unsaved} from '../guide.js';
 import {enterForm, goBack} from '../navigation.js';
@@ -54,6 +55,20 @@ function formFor(view, type, {schema = view.schemas[type], fixed = {}, values, .
 }
 
 /**
+ * Replaces content without moving the control with an id on the screen, or losing the focus.
+ * @param {string} id
+ * @param {() => void} replace
+ */
+function keepingPlace(id, replace) {
+  const top = () => document.getElementById(id)?.getBoundingClientRect().top ?? 0;
+  const before = top();
+  const focused = document.activeElement?.id;
+  replace();
+  (document.getElementById(focused ?? '') ?? document.getElementById(id))?.focus({preventScroll: true});
+  scrollBy(0, top() - before);
+}
+
+/**
  * @param {RecordScreen} screen
  * @param {Tools} tools
  * @param {Answers} answers `record` is the text of the record
@@ -74,6 +89,10 @@ function show(screen, tools, answers, earlier) {
   let confirmation = '';
   let isFormSent = false;
   let wasUnsaved = isUnsaved(answers);
+  let edits = Promise.resolve();
+  /** @type {string | null} the control whose change is being shown */
+  let editedId = null;
+  const clicked = clicksIn(node);
 
   /** @param {string} title @param {boolean} canStartAgain @param {...(Node | null)} content */
   function turnTo(title, canStartAgain, ...content) {
@@ -81,8 +100,14 @@ function show(screen, tools, answers, earlier) {
     showErrors([]);
     heading.textContent = title;
     again.hidden = !canStartAgain;
-    page.replaceChildren(...content.flatMap(one => one ?? []));
-    if (node.isConnected) {
+    const replace = () => page.replaceChildren(...content.flatMap(one => one ?? []));
+    const id = editedId;
+    editedId = null;
+    if (id)
+      keepingPlace(id, replace);
+    else
+      replace();
+    if (node.isConnected && !id) {
       document.title = `${title} - Safeguard`;
       heading.focus();
       scrollTo(0, 0);
@@ -103,6 +128,24 @@ function show(screen, tools, answers, earlier) {
   /** @type {RecordView['run']} */
   const run = act => Promise.resolve().then(act).catch(error => error instanceof Rejected
     ? showErrors([{text: capitalised(error.message)}]) : tools.fail(error));
+
+  /** @type {RecordView['edit']} */
+  function edit(change, id) {
+    const mine = ++latest;
+    editedId = id;
+    markOutOfDate(page, true);
+    // These would act on the record as it was before the change.
+    for (const one of page.querySelectorAll('button'))
+      one.inert = true;
+    edits = edits.then(() => run(async () => {
+      try {
+        store(await change(await loadRecord(tools, answers)));
+      } finally {
+        if (mine === latest)
+          await draw();
+      }
+    }));
+  }
 
   /** @param {RecordView} view @param {Form} form */
   function showForm(view, form) {
@@ -154,7 +197,8 @@ function show(screen, tools, answers, earlier) {
     const author = cleanText(String(answers.author ?? ''));
     /** @type {RecordView} */
     const view = {
-      tools, answers, record, evaluation, events, schemas, documents, run,
+      tools, answers, record, evaluation, events, schemas, documents, run, edit,
+      correctionFor: event => screen.correction?.(view, event) ?? null,
       author: author ? {'recorded-by': author} : {},
       formFor: (type, options = {}) => formFor(view, type, options),
       openForm: form => showForm(view, form),
@@ -192,7 +236,7 @@ function show(screen, tools, answers, earlier) {
   }
 
   /** @param {RecordView} view @param {import('./types').Sections} sections */
-  function showRecord(view, {answer, beside = [], below = []}) {
+  function showRecord(view, {answer, beside = [], below = [], isHistoryFolded}) {
     const {record, evaluation} = view;
     const {summary} = evaluation;
     const changed = earlier !== null && earlier !== summary.headline
@@ -203,7 +247,8 @@ function show(screen, tools, answers, earlier) {
       element('div', {class: beside.some(Boolean) ? 'sg-two' : 'sg-narrow'},
         element('div', {}, summary.danger ? null : answer ?? answerCard(summary, evaluation, tools.old()), actions(view)),
         element('div', {}, ...beside)),
-      ...below, element('div', {class: 'sg-narrow'}, historyOf(view), restsOn(evaluation)));
+      ...below, element('div', {class: 'sg-narrow'}, isHistoryFolded ? details('Show every entry and correction', historyOf(view)) : historyOf(view),
+        restsOn(evaluation)));
     tools.say([confirmation, summary.danger ? '' : summary.headline].filter(Boolean).join('. '));
     confirmation = '';
     earlier = null;
@@ -244,6 +289,8 @@ function show(screen, tools, answers, earlier) {
       const view = await viewOf(await loadRecord(tools, answers));
       const form = drafts.get(answers)?.form ?? (view.record.revision === 0 ? await screen.first?.(view) : null);
       const sections = form ? {} : await screen.sections(view);
+      if (editedId)
+        await clicked();
       if (mine !== latest)
         return;
       tools.showDanger(dangerIn(view.evaluation));

@@ -102,9 +102,20 @@ export function stepForm(form, {record, tools, typed, edited, dangerFound, done,
   let latest = 0;
   let isSending = false;
 
+  /** @param {string} name */
+  function isAsked(name) {
+    const [other, value] = form.askedIf?.[name] ?? [];
+    return other === undefined || typed[other] === value;
+  }
+
+  function reveal() {
+    for (const name of Object.keys(form.askedIf ?? {}))
+      fields.get(name)?.node.toggleAttribute('hidden', !isAsked(name));
+  }
+
   async function read() {
     return Object.fromEntries(await Promise.all([...questions.keys()].map(async name => [name,
-      await readField(name, schema.properties[name], typed[name], tools, name !== 'at' || Boolean(form.mayBeFuture))])));
+      await readField(name, schema.properties[name], isAsked(name) ? typed[name] : undefined, tools, name !== 'at' || Boolean(form.mayBeFuture))])));
   }
 
   /** @param {Record<string, Reading>} readings */
@@ -139,6 +150,7 @@ export function stepForm(form, {record, tools, typed, edited, dangerFound, done,
   /** @param {string} name @param {string | string[]} value */
   function changed(name, value) {
     typed[name] = value;
+    reveal();
     edited();
     preview().catch(tools.fail);
   }
@@ -161,7 +173,7 @@ export function stepForm(form, {record, tools, typed, edited, dangerFound, done,
   async function send({apply, confirmation, needs}) {
     const readings = await read();
     const found = Object.fromEntries((needs ?? [...questions.keys()]).map(name => {
-      const isMissing = readings[name].value === undefined && schema.required.includes(name);
+      const isMissing = readings[name].value === undefined && schema.required.includes(name) && isAsked(name);
       return [name, readings[name].error ?? (isMissing ? questions.get(name)?.options ? 'Select an answer' : 'Enter an answer' : null)];
     }));
     if (Object.values(found).some(Boolean))
@@ -195,6 +207,7 @@ export function stepForm(form, {record, tools, typed, edited, dangerFound, done,
     await send(action).finally(() => setSending(false));
   }
 
+  reveal();
   return {node, ready: preview(), close() {
     latest++;
   }};

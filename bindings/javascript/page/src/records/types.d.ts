@@ -124,6 +124,8 @@ export interface Form {
   groups?: {legend: string; labels: Record<string, string>}[];
   /** Returns a form to show next, instead of calling `apply`. */
   next?(fields: Fields): Promise<Form>;
+  /** Fields that are asked only if another field has a value, as [field, value]. */
+  askedIf?: Record<string, [string, string]>;
   /** Whether `at` can be a later date than today. */
   mayBeFuture?: boolean;
   button?: string;
@@ -159,6 +161,13 @@ export interface RecordView {
   update(record: AreaRecord, confirmation: string): Promise<void>;
   /** Works out the answer again, after a change to `answers`. */
   redraw(): Promise<void>;
+  /**
+   * Changes the record from a control on the page, such as a checkbox. Changes are made in order, each to the latest record.
+   * The control with this id keeps the focus and its place on the screen.
+   */
+  edit(change: (record: AreaRecord) => Promise<AreaRecord>, id: string): void;
+  /** The screen's own form for correcting an event, if it has one. */
+  correctionFor(event: StoredEvent): Form | null;
   /** Runs what a button does, and shows a rejection in the error summary. */
   run(act: () => Promise<void> | void): Promise<void>;
 }
@@ -169,6 +178,8 @@ export interface Sections {
   /** To the right of the answer on a desktop, and below it on a phone. */
   beside?: (Node | null)[];
   below?: (Node | null)[];
+  /** For a screen that already shows its events in its own way. */
+  isHistoryFolded?: boolean;
 }
 
 /** What is particular to the screen for one kind of record. */
@@ -192,6 +203,8 @@ export interface RecordScreen extends Pick<ScreenType, 'subject' | 'accepts' | '
   evaluate?(record: AreaRecord, answers: Answers): Promise<Evaluation>;
   /** Returns advice for a form's error, to replace the library's. */
   remedyFor?(rejected: Rejected, view: RecordView): string | undefined;
+  /** Replaces the usual form for correcting an event, unless it returns null. */
+  correction?(view: RecordView, event: StoredEvent): Form | null;
   /** The form for a record that has no events yet. */
   first?(view: RecordView): Form | Promise<Form>;
   sections(view: RecordView): Sections | Promise<Sections>;
