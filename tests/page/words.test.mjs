@@ -85,9 +85,8 @@ test('who decides, and what a group does', async () => {
   await page.emulateMedia({media: 'print'});
   assert.match(plain(await page.locator('main').innerText()), /Information entered Which area is your partnership in\? Salford .* Duties due in the next 12 months Based on: /);
   await page.emulateMedia({media: null});
-  await page.check('#q-wanted-q-meeting');
-  await page.selectOption('#q-body', 'executive');
-  await page.getByText('Who is attending?').waitFor();
+  await page.getByRole('link', {name: 'Check whether a meeting was quorate'}).click();
+  await page.getByRole('heading', {name: 'Check a meeting and its votes'}).waitFor();
   assert.deepEqual(page.troubles, []);
 });
 

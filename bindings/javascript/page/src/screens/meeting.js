@@ -1,5 +1,46 @@
 // SPDX-License-Identifier: LGPL-2.1-or-later
-import {documentsOf, nextStepsOf} from '../records/parts.js';
+/* eslint-env browser */
+import {button, details, element, paragraph} from '../elements.js';
+import {meetingCards, quorumStatus} from '../meeting-answer.js';
+import {attendanceOf} from '../meeting-attendance.js';
+import {groupForm, timedForm, voteForm} from '../meeting-forms.js';
+import {saveDocument} from '../records/parts.js';
+
+/** @typedef {import('../records/types').RecordView} RecordView */
+
+const TIMED = ['item', 'arrived', 'left'];
+
+/** @param {RecordView} view */
+function answer(view) {
+  const {meeting, next_steps: steps} = view.evaluation.result;
+  const old = view.tools.old();
+  return element('div', {}, ...meetingCards(view), old ? paragraph(old) : null, element('div', {class: 'sg-buttons'},
+    meeting ? null : button('Say which group met', () => view.openForm(groupForm(view))),
+    steps.some(step => step.act === 'vote') ? button('Add a vote', () => view.openForm(voteForm(view))) : null,
+    ...view.documents.map(info => button(`Save the ${info.title.toLowerCase()} in Word`, () => view.run(() => saveDocument(view, info))))));
+}
+
+/**
+ * On a phone, the answer is above the attendance list and out of sight.
+ * @param {RecordView} view
+ */
+function statusLine(view) {
+  const {words, look} = quorumStatus(view.evaluation.result.meeting);
+  return element('p', {class: `govuk-body sg-peek sg-peek--${look}`}, `${words}. `, element('a', {class: 'govuk-link', href: '#answer', click: event => {
+    event.preventDefault();
+    document.getElementById('answer')?.focus();
+  }}, 'See the answer'));
+}
+
+/** @param {RecordView} view */
+function otherSteps(view) {
+  const {next_steps: steps, votes} = view.evaluation.result;
+  const forms = [...steps.filter(step => TIMED.includes(step.act)).map(step => timedForm(view, step)),
+    ...votes.length > 0 ? [view.formFor('signed-off')] : []];
+  return forms.length === 0 ? null : element('div', {class: 'sg-screen'}, details('Agenda items, arrivals, departures and sign-off',
+    element('ul', {class: 'govuk-list govuk-list--spaced'}, ...forms.map(form => element('li', {},
+      element('button', {type: 'button', class: 'sg-link', click: () => view.openForm(form)}, form.title))))));
+}
 
 /** @type {import('../records/types').RecordScreen} */
 export const meeting = {
@@ -8,6 +49,11 @@ export const meeting = {
   name: 'Meeting',
   intro: ['Find out whether a meeting was quorate and whether each vote passed. Then save the minutes.'],
   areaLabel: 'Which area is your partnership in?',
-  first: view => view.formFor('opened', {button: 'Continue'}),
-  sections: view => ({beside: [nextStepsOf(view), documentsOf(view)]}),
+  first: groupForm,
+  correction: (view, event) => event.type === 'opened' ? groupForm(view) : event.type === 'vote' ? voteForm(view, event) : null,
+  sections: view => ({
+    answer: answer(view),
+    beside: [view.evaluation.result.meeting ? element('div', {}, attendanceOf(view), statusLine(view)) : null, otherSteps(view)],
+    isHistoryFolded: true,
+  }),
 };

@@ -12,7 +12,6 @@ const WANTED = [
   {value: 'decides', label: 'Who makes a decision'},
   {value: 'does', label: 'What a group or person does'},
   {value: 'year', label: 'Duties due in the next 12 months'},
-  {value: 'meeting', label: 'Whether a meeting is quorate'},
 ];
 
 /** @param {string} text */
@@ -34,16 +33,17 @@ const card = (title, ...inside) => element('section', {class: 'sg-answer sg-answ
 const lapsed = answer => answer.lapsed ? [paragraph(answer.lapsed.says)] : [];
 
 // These errors mean that this page lacks a rule. The partnership's own documents may still have one.
+// Their messages list ids, so they are not shown.
 const NOT_INCLUDED = ['section-absent', 'unknown-matter'];
 
 /** @param {any} error */
 const failure = error => NOT_INCLUDED.includes(error.code)
-  ? [card('This page does not include a rule about this. Ask the partnership’s business unit.', paragraph(sentence(error.message)))]
+  ? [card('This page does not include a rule about this. Ask the partnership’s business unit.')]
   : [card('This page cannot give an answer.', paragraph(sentence(describeError(error))))];
 
-/** @param {string} typed @param {string | null} nearest */
+/** @param {string} typed @param {string | undefined} nearest a name */
 const unknown = (typed, nearest) => [card(`No group or role called “${typed}” was found.`, paragraph(nearest
-  ? `Did you mean ${nearest.replaceAll('-', ' ')}?` : 'Try a different name, or ask the partnership’s business unit.'))];
+  ? `Did you mean ${nearest}?` : 'Try a different name, or ask the partnership’s business unit.'))];
 
 /**
  * What can be decided, as a choice. What is only ever notified is not decided: it says so.
@@ -51,8 +51,8 @@ const unknown = (typed, nearest) => [card(`No group or role called “${typed}�
  */
 function mattersOf(decisions) {
   const options = new Map();
-  for (const {matter, act, words} of decisions.filter(one => one.matter)) {
-    const label = sentence(matter.replaceAll('-', ' ')).slice(0, -1);
+  for (const {matter, matter_name: name, act, words} of decisions.filter(one => one.matter)) {
+    const label = sentence(name.replace(/^the /, '')).slice(0, -1);
     options.set(matter, act === 'notify' && !options.has(matter) ? sentence(words).slice(0, -1) : label);
   }
   return [...options].map(([value, label]) => ({value, label})).sort((a, b) => a.label.localeCompare(b.label));
@@ -86,8 +86,10 @@ async function does(common, answers, tools) {
   if (!String(answers.who ?? '').trim())
     return {questions, more: []};
   const answer = await tools.ask({verb: 'who', ...common, who: answers.who});
-  if (answer.error?.code === 'unknown-body')
-    return {questions, more: unknown(String(answers.who).trim(), answer.error.nearest)};
+  if (answer.error?.code === 'unknown-body') {
+    const nearest = answer.error.nearest ? await tools.ask({verb: 'who', ...common, who: answer.error.nearest}) : null;
+    return {questions, more: unknown(String(answers.who).trim(), nearest?.who?.name)};
+  }
   if (answer.error)
     return {questions, more: failure(answer.error)};
   const {who} = answer;
@@ -107,10 +109,8 @@ async function year(common, name, tools) {
   const answer = await tools.ask({verb: 'duties', ...common, from, to});
   if (answer.error)
     return {questions: [], more: failure(answer.error)};
-  const {bodies = []} = await tools.ask({verb: 'who', ...common});
   /** @param {any} entry */
-  const how = ({holder, limit}) => holder ? `${sentence(limit)} Who: ${
-    bodies.find((/** @type {any} */ body) => body.id === holder)?.name ?? holder.replaceAll('-', ' ')}` : sentence(limit);
+  const how = ({holder_name: holder, limit}) => holder ? `${sentence(limit)} Who: ${holder}` : sentence(limit);
   /** @type {any[]} */
   const all = [...answer.entries, ...answer.undated];
   // A duty that repeats is listed once if its dates are not known.
@@ -124,32 +124,9 @@ async function year(common, name, tools) {
     ...list('Duties without a due date', undated, entry => `${sentence(entry.name)} ${how(entry)}`))]};
 }
 
-/** @param {any} common @param {import('../types').Answers} answers @param {import('../types').Tools} tools @returns {Promise<Found>} */
-async function meeting(common, answers, tools) {
-  const all = await tools.ask({verb: 'who', ...common});
-  if (all.error)
-    return {questions: [], more: failure(all.error)};
-  const bodies = all.bodies ?? [];
-  const body = bodies.find((/** @type {any} */ one) => one.id === answers.body);
-  /** @type {Question[]} */
-  const questions = [{id: 'body', kind: 'list', ask: 'Which group is meeting?', options: [{value: '', label: 'Select an option'},
-    ...bodies.map((/** @type {any} */ one) => ({value: one.id, label: one.name}))]}];
-  if (!body)
-    return {questions, more: []};
-  const seats = body.seats.map((/** @type {any} */ seat) => ({value: seat.id, label: seat.name}));
-  if (seats.length > 0)
-    questions.push({id: `there-${body.id}`, kind: 'boxes', ask: 'Who is attending?', groups: [{name: 'Select each member who is present', options: seats}]});
-  const there = answers[`there-${body.id}`];
-  const answer = await tools.ask({verb: 'meeting', policy: common.policy, model: true, input: {body: body.id, at: common.on,
-    present: (Array.isArray(there) ? there : []).map((role, index) => ({person: `p${index + 1}`, role}))}});
-  if (answer.error)
-    return {questions, more: failure(answer.error)};
-  return {questions, policy: answer.policy, more: [card(answer.summary.headline,
-    ...answer.summary.notices.map((/** @type {string} */ notice) => paragraph(notice)),
-    ...list('What to do', answer.summary.steps, step => [step.do, step.who && `Who: ${step.who}`].filter(Boolean).join(' ')),
-    ...answer.summary.why ? [paragraph(`Why: ${answer.summary.why}`)] : [],
-    ...answer.summary.rule ? [paragraph(`Rule: ${answer.summary.rule}`)] : [])]};
-}
+/** @param {import('../types').Answers} answers */
+const meetingLink = ({area}) => element('p', {class: 'govuk-body sg-screen'},
+  element('a', {class: 'govuk-link', href: area ? `#meeting/${area}` : '#meeting'}, 'Check whether a meeting was quorate'));
 
 /** @type {import('../types').Guide} */
 export const who = {
@@ -161,9 +138,8 @@ export const who = {
     const common = {policy: answers.area || 'england', model: true, on: tools.now().slice(0, 10)};
     const found = answers.wanted === 'decides' ? await decides(common, answers, tools)
       : answers.wanted === 'does' ? await does(common, answers, tools)
-      : answers.wanted === 'year' ? await year(common, name, tools)
-      : answers.wanted === 'meeting' ? await meeting(common, answers, tools) : {questions: [], more: []};
-    return {ruling: null, more: found.more, policy: found.policy, questions: [
+      : answers.wanted === 'year' ? await year(common, name, tools) : {questions: [], more: []};
+    return {ruling: null, more: [...found.more, meetingLink(answers)], policy: found.policy, questions: [
       areaQuestion(tools, null, 'Which area is your partnership in?'),
       {id: 'wanted', kind: 'choice', ask: 'What do you want to know?', options: WANTED},
       ...found.questions,

@@ -1,0 +1,119 @@
+// SPDX-License-Identifier: LGPL-2.1-or-later
+/* eslint-env browser */
+// The answer about a meeting: one card for the quorum, and one for each vote.
+import {stepList, urgency} from './answer.js';
+import {dayInWords} from './days.js';
+import {element, paragraph} from './elements.js';
+import {groupForm, voteForm} from './meeting-forms.js';
+import {capitalised} from './records/step-fields.js';
+
+/** @typedef {import('./records/types').RecordView} RecordView */
+/** @typedef {{summary: import('./types').Summary, result: any, findings: {code: string, severity: string, message: string}[], clocks: any[]}} Part */
+/** @typedef {{words: string, look: string}} Status */
+
+/** @type {Record<string, Status>} */
+const QUORUM = {
+  'yes': {words: 'Quorate', look: 'next'},
+  'no': {words: 'Not quorate', look: 'today'},
+  'chair-decides': {words: 'The chair decides', look: 'today'},
+  'undetermined': {words: 'Quorum not known yet', look: 'open'},
+  'undecided': {words: 'Quorum not known', look: 'open'},
+};
+
+/** @type {Record<string, Status>} */
+const OUTCOME = {
+  'carried': {words: 'Passed', look: 'next'},
+  'not-carried': {words: 'Not passed', look: 'today'},
+  'referred': {words: 'Not passed', look: 'today'},
+  'undetermined': {words: 'Not confirmed', look: 'open'},
+  'undecided': {words: 'Outcome not known', look: 'open'},
+};
+
+/** @param {Status} status @param {Part} part */
+const qualified = ({words, look}, {summary}) => ({look, words: summary.basis === 'model' && look !== 'open' ? `${words} under a suggested rule` : words});
+
+/** @param {Part} meeting */
+export const quorumStatus = meeting => qualified(QUORUM[meeting.result.quorate], meeting);
+
+/**
+ * Returns the warnings that a summary does not give. The first finding is its headline.
+ * @param {Part} part
+ */
+const warningsOf = ({findings, summary}) => findings.slice(1)
+  .filter(({severity, message}) => ['advice', 'breach'].includes(severity) && !summary.notices.includes(message)).map(({message}) => message);
+
+/** @param {string} name @param {string | null} text */
+const fact = (name, text) => text ? element('div', {}, element('dt', {}, capitalised(name)), element('dd', {}, text)) : null;
+
+/** @param {string} label @param {string} name @param {() => void} press */
+const link = (label, name, press) => element('button', {type: 'button', class: 'sg-link', click: press, 'aria-label': `${label}${name}`}, label);
+
+/**
+ * @param {string} id of the headline
+ * @param {Status} status
+ * @param {import('./types').Summary} summary
+ * @param {string[]} notices
+ * @param {(Node | null)[]} links
+ */
+function card(id, {words, look}, summary, notices, links) {
+  return element('section', {class: `sg-answer sg-answer--${look} sg-meeting-card`, 'aria-labelledby': `${id}-status`},
+    element('p', {class: 'sg-answer__when', id: `${id}-status`}, words),
+    element('div', {class: 'sg-answer__body'},
+      element('h2', {class: 'sg-do govuk-body', id, tabindex: -1}, summary.headline),
+      ...[...new Set(notices)].map(notice => paragraph(capitalised(notice))),
+      summary.steps.length > 0 ? stepList(summary) : null,
+      element('dl', {class: 'sg-facts govuk-body'}, ...summary.rows.map(row => fact(row.name, row.text)), fact('Rule', summary.rule)),
+      element('p', {class: 'govuk-body sg-screen sg-meeting-card__links'}, ...links)));
+}
+
+/**
+ * The record's headline is about the quorum, unless a vote is more urgent. It also asks for any missing attendance.
+ * @param {RecordView} view
+ * @param {Part} meeting
+ */
+function quorumCard(view, meeting) {
+  const {summary, result} = view.evaluation;
+  const headline = summary.rows.find(row => row.name === 'quorum')?.text ?? summary.headline;
+  const ofVotes = new Set(result.votes.flatMap((/** @type {Part} */ vote) => vote.summary.notices));
+  const notices = [...summary.notices.filter(notice => !ofVotes.has(notice)), ...meeting.summary.notices, ...warningsOf(meeting)];
+  // Without a quorum, the summary cites the document that describes the group.
+  const rule = meeting.findings[0].code === 'quorum-not-held' ? null : meeting.summary.rule;
+  return card('answer', quorumStatus(meeting), {...meeting.summary, headline, rule}, notices,
+    [link('Change the group or date', '', () => view.openForm(groupForm(view)))]);
+}
+
+/**
+ * @param {RecordView} view
+ * @param {Part} vote
+ * @param {number} index
+ */
+function voteCard(view, vote, index) {
+  const {checklist, result} = view.evaluation;
+  const id = checklist.filter(item => item.act === 'vote')[index].subject;
+  const event = view.events.find(one => one.id === id);
+  const signOff = checklist.find(item => item.act === 'signed-off' && item.subject === id);
+  const isUnlisted = vote.findings.some(finding => finding.code === 'decision-not-listed');
+  const name = `Vote ${index + 1}: ${isUnlisted ? capitalised(event?.decision) : vote.result.name}`;
+  const outcome = qualified(OUTCOME[vote.result.outcome], vote);
+  // A due date matters more than the outcome.
+  const {words, look} = vote.summary.urgency === 'next' ? outcome : {words: urgency(vote.summary, vote.clocks).words, look: 'today'};
+  const notices = [...vote.summary.notices.filter(notice => !result.meeting?.summary.notices.includes(notice)), ...warningsOf(vote)];
+  const rows = [...vote.summary.rows, ...signOff?.done ? [{name: 'Signed off', text: `By ${signOff.who} on ${dayInWords(signOff.done, 'short')}`}] : []];
+  return card(`vote-${index + 1}`, {words: `${name}. ${words}`, look}, {...vote.summary, rows}, notices, [
+    link('Change this vote', `. ${name}`, () => view.openForm(voteForm(view, event))),
+    signOff?.state === 'due' ? link('Record the sign-off', `. ${name}`, () => view.openStep('signed-off', {fixed: {vote: String(id)},
+      values: {by: view.schemas['signed-off'].properties.by.oneOf?.find(choice => choice.title === signOff.who)?.enum[0] ?? ''}})) : null,
+  ]);
+}
+
+/**
+ * Returns the cards. A vote with a due date comes first.
+ * @param {RecordView} view
+ */
+export function meetingCards(view) {
+  /** @type {{meeting?: Part, votes?: Part[]}} */
+  const {meeting, votes = []} = /** @type {object} */ (view.evaluation.result);
+  const cards = votes.map((vote, index) => ({isUrgent: vote.summary.urgency !== 'next', node: voteCard(view, vote, index)}));
+  return [...cards.filter(one => one.isUrgent).map(one => one.node), meeting ? quorumCard(view, meeting) : null,
+    ...cards.filter(one => !one.isUrgent).map(one => one.node)];
+}
