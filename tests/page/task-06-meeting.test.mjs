@@ -59,7 +59,7 @@ async function minutes(page) {
   return execFileSync(process.env.PYTHON ?? 'python3', ['-c', READ_WORD, await download.path()], {encoding: 'utf8'});
 }
 
-task('the quorum, the budget and the minutes', () => pages, async ({open, check}) => {
+task('the quorum, the budget and the minutes', () => pages, async ({open, check, size}) => {
   const page = await open();
   await page.getByRole('link', {name: 'Check a meeting and its votes'}).click();
   await chooseArea(page, 'Leeds');
@@ -70,6 +70,8 @@ task('the quorum, the budget and the minutes', () => pages, async ({open, check}
   assert.doesNotMatch(await page.locator('main').textContent(), /not quorate|not met|did not attend/i);
   await check('meeting-no-attendance');
 
+  if (size === 'phone')
+    await press(page, 'Tick who attended');
   await toggle(page, COUNCIL, HEALTH, 'The independent scrutineer');
   assert.deepEqual(await statuses(page), ['Not quorate under a suggested rule']);
   assert.match(await card(page, 0), /Tue 15 Dec 2026\. The police did not attend[^]*Suggestion: all 3 partners attend/);
@@ -81,7 +83,7 @@ task('the quorum, the budget and the minutes', () => pages, async ({open, check}
   await box(page, 'The health partner').check();
   await check('meeting-vote');
   await press(page, 'Add the vote');
-  assert.deepEqual(await statuses(page), ['Not quorate under a suggested rule', `Vote 1: ${BUDGET}. Not confirmed`]);
+  assert.deepEqual(await statuses(page), ['Not quorate under a suggested rule', 'Not confirmed']);
   assert.match(await card(page, 1), /not quorate[^]*for the police, but their attendance is not recorded[^]*health partner declared a conflict/);
   await check('meeting-not-quorate');
 
@@ -93,7 +95,7 @@ task('the quorum, the budget and the minutes', () => pages, async ({open, check}
   assert.ok(await box(page, POLICE).evaluate(input => input === document.activeElement));
   assert.ok(Math.abs((await box(page, POLICE).boundingBox()).y - y) < 2, 'the box stays where it was');
   await toggle(page, 'The independent scrutineer');
-  assert.deepEqual(await statuses(page), ['Quorate under a suggested rule', `Vote 1: ${BUDGET}. Passed under a suggested rule`]);
+  assert.deepEqual(await statuses(page), ['Quorate under a suggested rule', 'Passed under a suggested rule']);
   assert.doesNotMatch(await card(page, 1), /attendance is not recorded/);
   await check('meeting-passed');
 
@@ -139,7 +141,7 @@ test('departures, substitutes, other votes, sign-off and a wrong date', async ()
     await page.getByLabel('At what time?').fill(time);
     await press(page, 'Add the vote');
   }
-  assert.deepEqual((await statuses(page)).slice(1), [`Vote 1: ${BUDGET}. Passed under a suggested rule`, 'Vote 2: The training plan. Not confirmed']);
+  assert.deepEqual((await statuses(page)).slice(1), ['Passed under a suggested rule', 'Not confirmed']);
   await press(page, `Record the sign-off. Vote 1: ${BUDGET}`);
   await press(page, 'Add to the record');
   assert.match(await card(page, 1), /By the lead safeguarding partners on Thu 24 Dec 2026/);

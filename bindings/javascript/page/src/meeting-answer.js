@@ -9,7 +9,7 @@ import {capitalised} from './records/step-fields.js';
 
 /** @typedef {import('./records/types').RecordView} RecordView */
 /** @typedef {{summary: import('./types').Summary, result: any, findings: {code: string, severity: string, message: string}[], clocks: any[]}} Part */
-/** @typedef {{words: string, look: string}} Status */
+/** @typedef {{words: string, look: string, subject?: string}} Status */
 
 /** @type {Record<string, Status>} */
 const QUORUM = {
@@ -29,6 +29,9 @@ const OUTCOME = {
   'undecided': {words: 'Outcome not known', look: 'open'},
 };
 
+// A summary gives these findings as steps.
+const STEPS = ['sign-off-needed', 'vote-duty-stands'];
+
 /** @param {Status} status @param {Part} part */
 const qualified = ({words, look}, {summary}) => ({look, words: summary.basis === 'model' && look !== 'open' ? `${words} under a suggested rule` : words});
 
@@ -39,8 +42,8 @@ export const quorumStatus = meeting => qualified(QUORUM[meeting.result.quorate],
  * Returns the warnings that a summary does not give. The first finding is its headline.
  * @param {Part} part
  */
-const warningsOf = ({findings, summary}) => findings.slice(1)
-  .filter(({severity, message}) => ['advice', 'breach'].includes(severity) && !summary.notices.includes(message)).map(({message}) => message);
+const warningsOf = ({findings, summary}) => findings.slice(1).filter(({code, severity, message}) =>
+  ['advice', 'breach'].includes(severity) && !STEPS.includes(code) && !summary.notices.includes(message)).map(({message}) => message);
 
 /** @param {string} name @param {string | null} text */
 const fact = (name, text) => text ? element('div', {}, element('dt', {}, capitalised(name)), element('dd', {}, text)) : null;
@@ -55,10 +58,11 @@ const link = (label, name, press) => element('button', {type: 'button', class: '
  * @param {string[]} notices
  * @param {(Node | null)[]} links
  */
-function card(id, {words, look}, summary, notices, links) {
-  return element('section', {class: `sg-answer sg-answer--${look} sg-meeting-card`, 'aria-labelledby': `${id}-status`},
+function card(id, {words, look, subject}, summary, notices, links) {
+  return element('section', {class: `sg-answer sg-answer--${look} sg-meeting-card`, 'aria-labelledby': `${id}-${subject ? 'subject' : 'status'}`},
     element('p', {class: 'sg-answer__when', id: `${id}-status`}, words),
     element('div', {class: 'sg-answer__body'},
+      subject ? element('p', {class: 'govuk-body govuk-!-margin-bottom-2', id: `${id}-subject`}, subject) : null,
       element('h2', {class: 'sg-do govuk-body', id, tabindex: -1}, summary.headline),
       ...[...new Set(notices)].map(notice => paragraph(capitalised(notice))),
       summary.steps.length > 0 ? stepList(summary) : null,
@@ -97,9 +101,10 @@ function voteCard(view, vote, index) {
   const outcome = qualified(OUTCOME[vote.result.outcome], vote);
   // A due date matters more than the outcome.
   const {words, look} = vote.summary.urgency === 'next' ? outcome : {words: urgency(vote.summary, vote.clocks).words, look: 'today'};
-  const notices = [...vote.summary.notices.filter(notice => !result.meeting?.summary.notices.includes(notice)), ...warningsOf(vote)];
+  const notices = [...vote.summary.notices.filter(notice => !result.meeting?.summary.notices.includes(notice)), ...warningsOf(vote)]
+    .map(notice => notice.replace(`${vote.result.name}: `, ''));
   const rows = [...vote.summary.rows, ...signOff?.done ? [{name: 'Signed off', text: `By ${signOff.who} on ${dayInWords(signOff.done, 'short')}`}] : []];
-  return card(`vote-${index + 1}`, {words: `${name}. ${words}`, look}, {...vote.summary, rows}, notices, [
+  return card(`vote-${index + 1}`, {words, look, subject: name}, {...vote.summary, rows}, notices, [
     link('Change this vote', `. ${name}`, () => view.openForm(voteForm(view, event))),
     signOff?.state === 'due' ? link('Record the sign-off', `. ${name}`, () => view.openStep('signed-off', {fixed: {vote: String(id)},
       values: {by: view.schemas['signed-off'].properties.by.oneOf?.find(choice => choice.title === signOff.who)?.enum[0] ?? ''}})) : null,

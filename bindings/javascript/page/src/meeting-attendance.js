@@ -95,7 +95,7 @@ export function attendanceOf(view) {
   const hint = members.length === 0 ? 'This page does not include the members of this group. Add each person who attended.'
     : `Tick everyone who attended.${members.some(member => member.suggested) ? ' These members are a suggestion, and your group may have others.' : ''}`;
   return element('section', {class: 'sg-attendance', 'aria-labelledby': 'attendance'},
-    element('h2', {class: 'govuk-heading-m govuk-!-margin-bottom-1', id: 'attendance'}, 'Who attended?'),
+    element('h2', {class: 'govuk-heading-m govuk-!-margin-bottom-1', id: 'attendance', tabindex: -1}, 'Who attended?'),
     element('p', {class: 'govuk-hint'}, hint),
     group(view, 'Members', members.filter(member => member.counts)),
     group(view, 'Others, who do not count towards a quorum', members.filter(member => !member.counts)),

@@ -243,7 +243,8 @@ function show(screen, tools, answers, earlier) {
       ? paragraph(`The answer has changed since you saved this file. The previous answer was: ${earlier}`, 'sg-note') : null;
     turnTo(screen.title, true,
       paragraph(`${screen.name} ${record.id}, ${record.areaName}`, 'sg-of'),
-      confirmation ? paragraph(confirmation, 'sg-done') : null, changed,
+      // Removing the last confirmation would move the control that is being used.
+      confirmation ? paragraph(confirmation, 'sg-done') : editedId ? page.querySelector('.sg-done') : null, changed,
       element('div', {class: beside.some(Boolean) ? 'sg-two' : 'sg-narrow'},
         element('div', {}, summary.danger ? null : answer ?? answerCard(summary, evaluation, tools.old()), actions(view)),
         element('div', {}, ...beside)),

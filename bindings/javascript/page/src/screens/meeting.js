@@ -11,17 +11,28 @@ import {saveDocument} from '../records/parts.js';
 const TIMED = ['item', 'arrived', 'left'];
 
 /** @param {RecordView} view */
+const hasAttendance = view => view.events.some(event => event.type === 'attended');
+
+/** On a phone, the attendance list is below the answer and out of sight. */
+const attendanceButton = () => element('button', {type: 'button', class: 'govuk-button sg-to-attendance', click() {
+  const heading = document.getElementById('attendance');
+  heading?.focus();
+  heading?.scrollIntoView();
+}}, 'Tick who attended');
+
+/** @param {RecordView} view */
 function answer(view) {
   const {meeting, next_steps: steps} = view.evaluation.result;
   const old = view.tools.old();
   return element('div', {}, ...meetingCards(view), old ? paragraph(old) : null, element('div', {class: 'sg-buttons'},
     meeting ? null : button('Say which group met', () => view.openForm(groupForm(view))),
+    meeting && !hasAttendance(view) ? attendanceButton() : null,
     steps.some(step => step.act === 'vote') ? button('Add a vote', () => view.openForm(voteForm(view))) : null,
     ...view.documents.map(info => button(`Save the ${info.title.toLowerCase()} in Word`, () => view.run(() => saveDocument(view, info))))));
 }
 
 /**
- * On a phone, the answer is above the attendance list and out of sight.
+ * Repeats the answer on a phone, while the attendance list fills the screen.
  * @param {RecordView} view
  */
 function statusLine(view) {
@@ -53,7 +64,8 @@ export const meeting = {
   correction: (view, event) => event.type === 'opened' ? groupForm(view) : event.type === 'vote' ? voteForm(view, event) : null,
   sections: view => ({
     answer: answer(view),
-    beside: [view.evaluation.result.meeting ? element('div', {}, attendanceOf(view), statusLine(view)) : null, otherSteps(view)],
+    beside: [view.evaluation.result.meeting ? element('div', {}, attendanceOf(view), hasAttendance(view) ? statusLine(view) : null) : null,
+      otherSteps(view)],
     isHistoryFolded: true,
   }),
 };
