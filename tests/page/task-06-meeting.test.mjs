@@ -188,6 +188,10 @@ test('other areas and groups, and a vote with a due date', async () => {
     assert.match(await card(page, 0), /Thu 24 Dec 2026\. The council did not attend/, group);
   }
   await press(page, 'Add a vote');
+  await page.getByLabel('Something else').check();
+  await page.getByLabel('Describe the decision').fill('do not notify');
+  await press(page, 'Add the vote');
+  assert.match(await page.locator('.govuk-error-summary').innerText(), /too similar to “Whether to notify a serious incident”/);
   await page.getByLabel('Whether to notify a serious incident').check();
   await castVotes(page, 'Absent', 'For', 'For');
   await press(page, 'Add the vote');

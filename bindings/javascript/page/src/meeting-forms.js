@@ -63,6 +63,22 @@ const withUnlisted = (property, title) => ({...property, oneOf: [...property.one
 const isListed = (property, value) => Boolean(property.oneOf?.some(choice => choice.enum[0] === value));
 
 /**
+ * Returns a handler for a typed name that the library rejects. The library's own message gives ids.
+ * @param {string} listField
+ * @param {Property} list
+ * @param {string} nameField
+ * @param {boolean} isTyped
+ * @returns {(error: unknown) => never}
+ */
+const blameName = (listField, list, nameField, isTyped) => error => {
+  if (!isTyped || !(error instanceof Rejected) || error.field !== listField)
+    throw error;
+  const similar = list.oneOf?.find(choice => choice.enum[0] === error.details.nearest)?.title;
+  throw rejection(nameField, similar ? `This is too similar to “${similar}”. Select that from the list, or use different words`
+    : 'This page has no rule for this. Select the nearest one from the list, or use different words');
+};
+
+/**
  * Corrects the group and the date. Everything that was recorded for the old date moves to the new one.
  * @param {RecordView} view
  * @param {StoredEvent} opened
@@ -99,7 +115,8 @@ export function groupForm(view) {
     confirmation: 'Saved the group and the date',
     async apply(record, {name, ...fields}) {
       const given = {...fields, body: fields.body === UNLISTED ? name : fields.body};
-      return opened ? correctMeeting(view, opened, given) : record.add('opened', {...given, ...view.author});
+      return (opened ? correctMeeting(view, opened, given) : record.add('opened', {...given, ...view.author}))
+        .catch(blameName('body', body, 'name', name !== undefined));
     },
   };
 }
@@ -134,10 +151,11 @@ export function voteForm(view, event) {
     async apply(record, {subject, time: typed, ...fields}) {
       const given = {...fields, decision: fields.decision === UNLISTED ? subject : fields.decision,
         at: event && typed === (time || undefined) ? event.at : await atTime(view, typed)};
+      const blame = blameName('decision', decision, 'subject', subject !== undefined);
       if (!event)
-        return record.add('vote', {...given, ...view.author});
+        return record.add('vote', {...given, ...view.author}).catch(blame);
       const changes = changesTo(event, Object.keys(properties), given);
-      return Object.keys(changes).length === 0 ? record : record.correct(event.id, 'The vote was changed', {...changes, ...view.author});
+      return Object.keys(changes).length === 0 ? record : record.correct(event.id, 'The vote was changed', {...changes, ...view.author}).catch(blame);
     },
     others: event && [{button: 'Remove this vote', needs: [], confirmation: 'Removed the vote', async apply(record) {
       let changed = record;

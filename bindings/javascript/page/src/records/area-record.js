@@ -11,7 +11,7 @@ const END = ']}';
 
 /** A request that the library rejected. The rejected fields can still report danger. */
 export class Rejected extends Error {
-  /** @param {{error: {code: string, message: string, remedy?: string, at?: {path?: string}}, danger?: {says: string, do: string[]}}} answer */
+  /** @param {{error: {code: string, message: string, remedy?: string, nearest?: string | null, at?: {path?: string}}, danger?: {says: string, do: string[]}}} answer */
   constructor({error, danger}) {
     super(describeError(error));
     this.code = error.code;
