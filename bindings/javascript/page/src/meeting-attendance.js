@@ -96,7 +96,7 @@ export function attendanceOf(view) {
     : `Tick everyone who attended.${members.some(member => member.suggested) ? ' These members are a suggestion, and your group may have others.' : ''}`;
   return element('section', {class: 'sg-attendance', 'aria-labelledby': 'attendance'},
     element('h2', {class: 'govuk-heading-m govuk-!-margin-bottom-1', id: 'attendance', tabindex: -1}, 'Who attended?'),
-    element('p', {class: 'govuk-hint'}, hint),
+    element('p', {class: 'govuk-hint sg-screen'}, hint),
     group(view, 'Members', members.filter(member => member.counts)),
     group(view, 'Others, who do not count towards a quorum', members.filter(member => !member.counts)),
     ...others.length === 0 ? [] : [element('h3', {class: 'govuk-heading-s'}, 'Also attended'),
