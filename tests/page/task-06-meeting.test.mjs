@@ -43,7 +43,8 @@ async function chooseMeeting(page, group, date) {
 
 async function begin(page, area, group, date) {
   await page.getByRole('link', {name: 'Check a meeting and its votes'}).click();
-  await chooseArea(page, area);
+  if (area)
+    await chooseArea(page, area);
   await press(page, 'Continue');
   await chooseMeeting(page, group, date);
 }
