@@ -6,7 +6,7 @@ import {CHILD_FIRST, firstForm, openStep, schemas} from '../disagreement/forms.j
 import {challengeOf, stagesOf} from '../disagreement/stages.js';
 import {upgrade} from '../disagreement/upgrade.js';
 import {button, element, paragraph} from '../elements.js';
-import {numbers} from '../numbers.js';
+import {copyDetails} from '../rules/copy.js';
 import {otherSteps} from '../records/history.js';
 
 /** @typedef {import('../records/types').RecordView} RecordView */
@@ -69,6 +69,6 @@ export const disagreement = {
   sections: view => ({
     answer: answerOf(view),
     beside: [paragraph(CHILD_FIRST, 'sg-note'), stagesOf(view),
-      numbers.policy ? paragraph(`Local escalation policy: ${numbers.policy}`) : null, stepsOf(view), challengeOf(view)],
+      copyDetails.policy ? paragraph(`Local escalation policy: ${copyDetails.policy}`) : null, stepsOf(view), challengeOf(view)],
   }),
 };

@@ -6,7 +6,7 @@ import {doneSteps, dueDates} from '../due/dates.js';
 import {addEvent, upgrade} from '../due/events.js';
 import {firstPage} from '../due/first-page.js';
 import {details, element, paragraph} from '../elements.js';
-import {numbers} from '../numbers.js';
+import {ownOfficer} from '../rules/in-use.js';
 import {Rejected} from '../records/area-record.js';
 
 /** @typedef {import('../records/types').Clock} Clock */
@@ -71,8 +71,8 @@ async function sections(view) {
   const [starts, {clocks, result}] = await Promise.all([view.record.starts(),
     view.record.evaluate({'explain': true, 'with-checklist': false, 'with-tables': false})]);
   const open = result.due.map(clock => clocks.find(one => isSame(clock, one)) ?? clock);
-  const needsOfficer = numbers.officer && view.events.some(event => event.type === 'allegation-known');
-  return {beside: [needsOfficer ? paragraph(`Designated officer: ${numbers.officer}`) : null,
+  const needsOfficer = ownOfficer(view.record.area) && view.events.some(event => event.type === 'allegation-known');
+  return {beside: [needsOfficer ? paragraph(`Designated officer: ${ownOfficer(view.record.area)}`) : null,
     dueDates(open, clock => doneButton(view, starts, clock)), doneSteps(clocks), otherEvents(view, starts)]};
 }
 
