@@ -65,6 +65,20 @@ async function checkAnswers(page) {
   await follow(page, 'Get advice on a concern about a child');
   await page.getByLabel('What do you know?').fill(NOTE);
   await page.locator('.sg-answer').getByText(/01632\s960002/).first().waitFor({state: 'attached'});
+
+  await follow(page, 'Safeguard');
+  await follow(page, 'Resolve a professional disagreement');
+  await press(page, 'Continue');
+  await page.getByLabel('No', {exact: true}).check();
+  await page.getByLabel('Who raised it?').selectOption('school');
+  await page.getByRole('checkbox', {name: 'Children\'s social care'}).check();
+  await page.getByLabel('What is it about?').fill('A closed referral');
+  await page.getByLabel('When was it raised?').fill('22/12/2026');
+  await press(page, 'Show what happens next');
+  // 4 working days, without Christmas Day and the bank holiday on 28 December. The model would suggest 24 December.
+  const stage = await page.innerText('[aria-current=step]');
+  assert.match(stage, /Wed 30 Dec 2026/);
+  assert.doesNotMatch(stage, /suggest/i);
   await line(page).getByText(IN_USE).waitFor();
 }
 
