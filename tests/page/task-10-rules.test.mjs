@@ -79,6 +79,18 @@ async function checkAnswers(page) {
   const stage = await page.innerText('[aria-current=step]');
   assert.match(stage, /Wed 30 Dec 2026/);
   assert.doesNotMatch(stage, /suggest/i);
+
+  await follow(page, 'Safeguard');
+  await follow(page, 'Check a meeting and its votes');
+  await press(page, 'Continue');
+  await page.getByLabel('Which group met?').selectOption({label: 'The executive'});
+  await page.getByLabel('When did it meet?').fill('15/12/2026');
+  await press(page, 'Continue');
+  for (const name of ['The council\'s delegated safeguarding partner', 'The delegated safeguarding partner for health'])
+    await page.getByRole('checkbox', {name, exact: true}).check();
+  await answered(page);
+  // The model would need the police too.
+  assert.deepEqual(await page.locator('.sg-answer__when').allInnerTexts(), ['Quorate']);
   await line(page).getByText(IN_USE).waitFor();
 }
 
