@@ -93,6 +93,9 @@ task('other events and single timescales', () => pages, async ({open, check}) =>
   await page.getByLabel('Which event?').selectOption({label: 'The first day of absence'});
   await send(page, '23/12/2026');
   assert.match((await errors(page))[0], /counts school days/);
+  await page.getByLabel('Which event?').selectOption({label: 'Placement made'});
+  await send(page, '23/12/2026');
+  assert.deepEqual(await dates(page), ['Wednesday 30 December 2026']);
   await page.getByLabel('Which event?').selectOption({label: 'The child was found or returned'});
   await send(page, '23/12/2026');
   assert.match((await errors(page))[0], /Include the time/);

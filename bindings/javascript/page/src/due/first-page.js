@@ -115,8 +115,8 @@ export async function firstPage(tools, answers, created) {
     showErrors([...Object.entries(errors).flatMap(([id, text]) => text ? [{text, field: idOf(id)}] : []), ...others]);
   }
 
-  /** @param {Timescale} timescale @param {string} at */
-  async function showTimescale({id}, at) {
+  /** @param {string} id @param {string} at */
+  async function showTimescale(id, at) {
     const result = await countTimescale(tools, area(), id, at);
     await report({});
     answer.replaceChildren(answerCard(result.summary, result, tools.old()), dueDates(result.clocks));
@@ -126,7 +126,12 @@ export async function firstPage(tools, answers, created) {
   /** @param {Start} start @param {string} at */
   async function startRecord(start, at) {
     const author = cleanText(String(answers.author ?? ''));
-    created(await addEvent(await createRecord(tools, 'concern', answers), start, {at, ...author ? {'recorded-by': author} : {}}, tools));
+    const record = await addEvent(await createRecord(tools, 'concern', answers), start, {at, ...author ? {'recorded-by': author} : {}}, tools);
+    // In a record, an event such as a placement counts only after an earlier step. Its timescale can still be counted alone.
+    if (!start.usual && (await record.evaluate()).result.due.length === 0)
+      await showTimescale(start.timescales[0], at);
+    else
+      created(record);
   }
 
   async function send() {
@@ -138,7 +143,7 @@ export async function firstPage(tools, answers, created) {
     if (missing || !at || areaProblems.length > 0)
       return report({[chooser]: missing, when: at ? null : error ?? 'Enter when it happened'}, areaProblems);
     try {
-      return await (start ? startRecord(start, at) : timescale && showTimescale(timescale, at));
+      return await (start ? startRecord(start, at) : timescale && showTimescale(timescale.id, at));
     } catch (rejected) {
       if (!(rejected instanceof Rejected))
         throw rejected;
