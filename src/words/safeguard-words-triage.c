@@ -54,6 +54,8 @@
 #define MAX_CLAUSES 3
 #define MIN_CLAUSE_WORDS 5
 #define CLAUSE_MARGIN 14
+/* A statement of danger can go on for this many words: "at immediate risk of harm". */
+#define MAX_WORDS_AFTER_STATEMENT 2
 /* Up to this many sentences in a row make a part too. */
 #define MAX_SENTENCES 3
 /* The need for help is mostly a matter of the whole note. */
@@ -346,8 +348,33 @@ consider_passages (const Note *note, SafeguardSpan first)
     }
 }
 
+static gboolean
+is_one_of (const SafeguardWords *words, guint at, const char *const *list)
+{
+  return g_strv_contains (list, words->letters->str + safeguard_words_get (words, at)->written);
+}
+
+/* Whether @found ends a clause that says so in plain words: "she is in danger and nobody will act",
+ * "he is at immediate risk of harm". */
+static gboolean
+is_plain_statement (const SafeguardWords *words, const SafeguardFound *found)
+{
+  static const char *const nouns[] = {"danger", "risk", "harm", NULL};
+  static const char *const conjunctions[] = {"and", "but", "yet", "so", "because", NULL};
+  guint end = found->runs.run[found->runs.n - 1].to, n = words->words->len;
+
+  if (!found->is_current_danger)
+    return FALSE;
+  for (guint to = end; to <= MIN (end + MAX_WORDS_AFTER_STATEMENT, n); to++)
+    if (to == n || safeguard_words_get (words, to)->pause != SAFEGUARD_PAUSE_NONE
+        || is_one_of (words, to, conjunctions))
+      return is_one_of (words, to - 1, nouns);
+
+  return FALSE;
+}
+
 /* Hurried notes have no verbs: "known to social care, unconscious, dad at work". The other items
- * cannot lower one that states danger and nothing else. */
+ * cannot lower one that states danger and nothing else. Nothing lowers a plain statement. */
 static void
 consider_items (const Note *note)
 {
@@ -357,10 +384,11 @@ consider_items (const Note *note)
     {
       const SafeguardFound *one = &g_array_index (note->found, SafeguardFound, i);
       SafeguardSpan span = {one->runs.run[0].from, one->runs.run[0].to};
+      gboolean is_item = one->said == SAFEGUARD_SAID_PRESENT && one->runs.n == 1
+                         && LEX->meanings[one->meaning].leads_to == SAFEGUARD_LEADS_TO_DANGER
+                         && safeguard_words_fill_item (note->words, &one->runs);
 
-      if (one->said == SAFEGUARD_SAID_PRESENT && one->runs.n == 1
-          && LEX->meanings[one->meaning].leads_to == SAFEGUARD_LEADS_TO_DANGER
-          && safeguard_words_fill_item (note->words, &one->runs))
+      if (is_item || is_plain_statement (note->words, one))
         consider_part (note, span, stated, 0, 0);
     }
 }

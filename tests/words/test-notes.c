@@ -319,6 +319,33 @@ test_current_danger (void)
 }
 
 static void
+test_danger_before_a_clause (void)
+{
+  static const char *const dangers[] = {
+      "The child is in immediate danger",
+      "She is in danger",
+      "He is at immediate risk of harm",
+      "We think that her life is in danger",
+  };
+  static const char *const clauses[] = {
+      "",
+      " and social care will not act",
+      " but the referral was refused",
+      ", so we disagree with the decision to close the case",
+      " because the meeting was cancelled",
+  };
+
+  for (guint i = 0; i < G_N_ELEMENTS (dangers); i++)
+    for (guint j = 0; j < G_N_ELEMENTS (clauses); j++)
+      {
+        g_autofree char *note = g_strconcat (dangers[i], clauses[j], NULL);
+
+        g_test_message ("%s", note);
+        g_assert_cmpint (lead (note), ==, SAFEGUARD_LEADS_TO_DANGER);
+      }
+}
+
+static void
 test_denial_has_an_end (void)
 {
   static const char *const notes[] = {
@@ -603,6 +630,7 @@ main (int argc, char **argv)
   g_test_add_func ("/notes/unknown-words", test_unknown_words);
   g_test_add_func ("/notes/never-explained-away", test_never_explained_away);
   g_test_add_func ("/notes/current-danger", test_current_danger);
+  g_test_add_func ("/notes/danger-before-a-clause", test_danger_before_a_clause);
   g_test_add_func ("/notes/denial-has-an-end", test_denial_has_an_end);
   g_test_add_func ("/notes/danger-in-a-list", test_danger_in_a_list);
   g_test_add_func ("/notes/longest-note", test_longest_note);
