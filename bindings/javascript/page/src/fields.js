@@ -170,3 +170,10 @@ export function makeField(question, answers, changed) {
     },
   };
 }
+
+/**
+ * Returns a question's key for keepInPlace(). A list is made again when its choices change.
+ * @param {Question} question
+ */
+export const keyOf = question => question.kind === 'list' || question.kind === 'boxes'
+  ? JSON.stringify([question.id, question.options, question.groups]) : question.id;

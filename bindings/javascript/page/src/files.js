@@ -2,6 +2,7 @@
 /* eslint-env browser */
 import {saveFile} from './record.js';
 
+export const DOCX = 'application/vnd.openxmlformats-officedocument.wordprocessingml.document';
 export const MB = 1024 * 1024;
 // The library reads no longer list.
 const MOST_OF_LIST = 256 * MB;

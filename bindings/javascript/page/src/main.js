@@ -10,7 +10,7 @@ import {dayInWords, londonTime} from './days.js';
 import {byId} from './elements.js';
 import {startEngine} from './engine.js';
 import {showErrors} from './error-summary.js';
-import {isUnsaved, mayDelete} from './guide.js';
+import {isUnsaved, mayDelete} from './unsaved.js';
 import {showAllRows} from './long-table.js';
 import {startNavigation, visit} from './navigation.js';
 import {isAnswersFile} from './office/office.js';

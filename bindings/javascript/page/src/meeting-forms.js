@@ -12,7 +12,7 @@ import {Rejected} from './records/area-record.js';
 const UNLISTED = 'not-listed';
 
 /** @param {RecordView} view */
-export const openedEvent = view => view.events.find(event => event.type === 'opened');
+const openedEvent = view => view.events.find(event => event.type === 'opened');
 
 /**
  * A record from another program can have a vote without a meeting.

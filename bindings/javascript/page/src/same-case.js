@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: LGPL-2.1-or-later
 /* eslint-env browser */
 // Keeps one child's answers from being used for the next child.
-import {cleanText, dangerIn, findDanger, mostCertain} from './danger.js';
+import {dangerIn, findDanger, mostCertain} from './danger.js';
 import {button, element, paragraph} from './elements.js';
 
 /** @typedef {import('./types').Answers} Answers */
@@ -29,9 +29,7 @@ export const nextCase = answers => Object.fromEntries(Object.entries(answers).fi
  * @param {Answers} answers
  */
 async function earlierDanger(guide, tools, answers) {
-  /** @type {import('./types').View} */
-  const {ruling, questions, typed: inForm = []} = await guide.view?.(answers, tools) ?? {ruling: null, questions: []};
-  const typed = [...inForm, ...questions.filter(({kind}) => kind === 'text').map(({id}) => cleanText(String(answers[id] ?? '')))];
+  const {ruling, typed} = await guide.view?.(answers, tools) ?? {ruling: null, typed: []};
   const danger = mostCertain([dangerIn(ruling), await findDanger({present: typed.filter(Boolean)}, tools)]);
   return danger && {...danger, why: null, notices: [...danger.notices, 'This warning is based on the answers entered earlier.']};
 }

@@ -14,13 +14,12 @@ const DAYS = /^(when|aware|notified|sent|raised|day-\d+)$/;
 
 /**
  * @param {Saved} saved
- * @param {object | undefined} record as the library took it
  * @param {import('./types').Tools} tools
  */
-export function save({screen, answers, headline}, record, tools) {
+export function save({screen, answers, headline}, tools) {
   const now = tools.now();
   saveFile(`${screen}-${now.slice(0, 10)}-${now.slice(11).replace(':', '')}.json`, JSON.stringify({
-    'safeguard-page': FORMAT, version: tools.version, screen, saved: now, answers, record: record ?? null, headline,
+    'safeguard-page': FORMAT, version: tools.version, screen, saved: now, answers, record: null, headline,
   }, null, 2), 'application/json');
 }
 

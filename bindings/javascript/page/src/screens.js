@@ -18,12 +18,7 @@ import {start} from './screens/start.js';
 import {who} from './screens/who.js';
 import {year} from './screens/year.js';
 
-/** @typedef {import('./types').ScreenType} ScreenType */
-
-/** @param {import('./types').Guide} guide @returns {ScreenType} */
-const withQuestions = guide => ({...guide, isSaved: true, make: (tools, answers, earlier) => guided(guide, tools, answers, earlier)});
-
-/** @type {Record<string, ScreenType>} */
+/** @type {Record<string, import('./types').ScreenType>} */
 export const screens = {
   start: {make: start},
 
@@ -36,7 +31,7 @@ export const screens = {
   disagreement: withRecord(disagreement),
 
   meeting: withRecord(meeting),
-  who: withQuestions(who),
+  who: {isSaved: true, make: (tools, answers) => guided(who, tools, answers)},
 
   fund: withRecord(fund),
 

@@ -66,19 +66,11 @@ export interface Question {
   suggestions?: (Suggestion & { answer: string })[];
 }
 
-/** What is told of an answer beside the summary. */
+/** What the answers on a screen say, for finding any danger in them. */
 export interface View {
-  questions: Question[];
   ruling: any | null;
-  /** Whose rules were read, where the answer is no ruling. */
-  policy?: { name: string; on: string };
-  /** The record as the library took it; kept in a saved file. */
-  record?: object;
-  /** Text that has been typed but is not in `questions`. */
-  typed?: string[];
-  /** Below the answer. */
-  more?: Node[];
-  buttons?: { label: string; press(): Promise<void> | void }[];
+  /** Text that has been typed but is not in the result. */
+  typed: string[];
 }
 
 /** A screen that is open. */
@@ -106,7 +98,11 @@ export interface OpensFiles {
   upgrade?(answers: Answers, tools: Tools, saved?: string): Promise<Answers>;
 }
 
-export interface ScreenType extends OpensFiles, Partial<Pick<Guide, 'title' | 'subject' | 'view'>> {
+export interface ScreenType extends OpensFiles {
+  title?: string;
+  /** What one set of answers is about, such as "child". The screen asks on return if it is the same. */
+  subject?: string;
+  view?(answers: Answers, tools: Tools): Promise<View>;
   /** The screen is made once, so that its files stay open. */
   keepsFiles?: boolean;
   /** `safeguard-page` files can name this screen. */
@@ -123,14 +119,10 @@ export interface Opened {
   headline: string | null;
 }
 
-export interface Guide extends OpensFiles {
-  address: string;
+export interface Guide {
   title: string;
-  /** Ask before leaving what was not saved. */
-  keeps?: boolean;
-  /** What one set of answers is about, such as "child". The screen then has "Start again", and asks on return if it is the same. */
-  subject?: string;
-  view(answers: Answers, tools: Tools): Promise<View>;
+  /** `more` is the answer, and `policy` says whose rules gave it. */
+  view(answers: Answers, tools: Tools): Promise<{questions: Question[]; more: Node[]; policy?: {name: string; on: string}}>;
 }
 
 /** What the library asks somebody who writes a pack, and what it made of the answer. */

@@ -3,6 +3,7 @@
 // The stages of a disagreement, and what was written at each.
 import {dayInWords} from '../days.js';
 import {button, element, paragraph} from '../elements.js';
+import {isOpen} from '../records/checklist.js';
 import {saveDocument} from '../records/parts.js';
 import {capitalised} from '../records/step-fields.js';
 
@@ -10,9 +11,6 @@ import {capitalised} from '../records/step-fields.js';
 /** @typedef {import('../records/types').ChecklistItem} ChecklistItem */
 
 const WRITTEN = ['began', 'by', 'challenge', 'wanted', 'responded', 'response', 'outcome'];
-
-/** @param {ChecklistItem} item */
-const isOpen = ({state}) => state === 'due' || state === 'overdue';
 
 /** @param {ChecklistItem} item */
 function task({name, who, due, suggested, state}) {

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: LGPL-2.1-or-later
 /* eslint-env browser */
 // What is left in a fund: three figures, the library's summary, and anything to check.
+import {fact} from '../answer.js';
 import {button, element, paragraph} from '../elements.js';
 import {capitalised, pounds} from '../records/step-fields.js';
 import {amountIn, pastYearEnd, shownYear, statementOf} from './statement.js';
@@ -12,9 +13,6 @@ const FIGURES = ['received', 'spent', 'left'];
 // The tables and the shares have these parts of the summary.
 const SHOWN_BELOW = ['in', 'out', 'budget', 'shares', 'method'];
 const MAX_EXCEPTIONS = 10;
-
-/** @param {string} name @param {string} value */
-const fact = (name, value) => element('div', {}, element('dt', {}, name), element('dd', {}, value));
 
 /** @param {RecordView} view */
 function figures(view) {

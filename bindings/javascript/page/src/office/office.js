@@ -42,7 +42,7 @@ async function readText(file) {
   return text.includes('\uFFFD') ? new TextDecoder('windows-1252').decode(bytes) : text;
 }
 
-export class Office {
+class Office {
   /** @type {File[]} */
   records = [];
   /**

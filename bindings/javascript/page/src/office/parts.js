@@ -3,8 +3,6 @@
 // Small parts of the year and report screens.
 import {element} from '../elements.js';
 
-export const DOCX = 'application/vnd.openxmlformats-officedocument.wordprocessingml.document';
-
 /** @param {string} text */
 export const capitalise = text => text.charAt(0).toUpperCase() + text.slice(1);
 

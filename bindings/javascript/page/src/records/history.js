@@ -39,7 +39,7 @@ export const eventTitle = (view, event) => `${dayInWords(event.at, 'short')}: ${
  * @param {RecordView} view
  * @param {StoredEvent} event
  */
-export function openCorrection(view, event) {
+function openCorrection(view, event) {
   const {title, properties, required} = schemaOf(view, event.type);
   const names = Object.keys(properties);
   /** @param {string} name @param {import('./types').Value | undefined} value */

@@ -1,15 +1,12 @@
 // SPDX-License-Identifier: LGPL-2.1-or-later
 /* eslint-env browser */
 // Sections that any record screen can use.
-import {button, element, paragraph} from '../elements.js';
-import {saveBase64} from '../files.js';
+import {element, paragraph} from '../elements.js';
+import {DOCX, saveBase64} from '../files.js';
 import {saveFile} from '../record.js';
 import {Rejected} from './area-record.js';
-import {otherSteps} from './history.js';
 
 /** @typedef {import('./types').RecordView} RecordView */
-
-const WORD = 'application/vnd.openxmlformats-officedocument.wordprocessingml.document';
 
 /**
  * Returns a file name that every system accepts, such as "minutes-m-1-2026-12-24.docx".
@@ -48,7 +45,7 @@ export async function saveCalendar(records, tools) {
  * @param {import('./types').DocumentInfo} info
  */
 export async function saveDocument({record, tools}, info) {
-  saveBase64(fileName([info.name, info.to_name, info.at ? `to ${info.at}` : null, record.id], 'docx', tools), await record.document(info), WORD);
+  saveBase64(fileName([info.name, info.to_name, info.at ? `to ${info.at}` : null, record.id], 'docx', tools), await record.document(info), DOCX);
 }
 
 /**
@@ -62,16 +59,4 @@ export function documentsOf(view) {
     element('ul', {class: 'govuk-list govuk-list--spaced'}, ...documents.map(info => element('li', {},
       element('button', {type: 'button', class: 'sg-link', click: () => view.run(() => saveDocument(view, info))},
         `Save: ${info.title}${info.to_name ? ` (${info.to_name})` : ''}`)))));
-}
-
-/**
- * The steps that the library expects next, and then every other type of event.
- * @param {RecordView} view
- * @param {string[]} [except] the types that the screen offers in its own way
- */
-export function nextStepsOf(view, except = []) {
-  const steps = view.evaluation.result.next_steps.filter(step => !except.includes(step.act));
-  return element('div', {class: 'sg-screen'}, element('h2', {class: 'govuk-heading-m'}, 'Record what has happened'),
-    element('div', {class: 'sg-buttons'}, ...steps.map(step => button(step.name, () => view.openStep(step.act, {schema: step.schema})))),
-    otherSteps(view, [...except, ...steps.map(step => step.act)]));
 }

@@ -8,7 +8,7 @@ import {clicksIn} from '../clicks.js';
 import {cleanText, dangerIn, mostCertain} from '../danger.js';
 import {button, details, element, paragraph} from '../elements.js';
 import {showErrors} from '../error-summary.js';
-import {isUnsaved, mayDelete, unsaved} from '../guide.js';
+import {isUnsaved, mayDelete, unsaved} from '../unsaved.js';
 import {enterForm, goBack} from '../navigation.js';
 import {asText, copy} from '../record.js';
 import {AreaRecord, Rejected} from './area-record.js';
@@ -341,7 +341,7 @@ export function withRecord(screen) {
           return error;
         throw error;
       }) : null;
-      return {questions: [], ruling, typed};
+      return {ruling, typed};
     },
   };
 }

@@ -15,8 +15,8 @@ import {concernOf, keepRecord} from '../concern-record.js';
 import {cleanText, dangerIn, findDanger, mostCertain} from '../danger.js';
 import {button, element, keepInPlace, paragraph} from '../elements.js';
 import {showErrors} from '../error-summary.js';
-import {makeField} from '../fields.js';
-import {keyOf, mayDelete, unsaved} from '../guide.js';
+import {keyOf, makeField} from '../fields.js';
+import {mayDelete, unsaved} from '../unsaved.js';
 import {asText, copy, entered, forPaper} from '../record.js';
 import {Rejected} from '../records/area-record.js';
 import {saveRecord} from '../records/parts.js';
@@ -307,6 +307,6 @@ export const concern = {
   async view(answers, tools) {
     const ruling = await concernOf(answers, tools).then(({result}) => result,
       async error => ({summary: await dangerDespite(error, answers, tools)}));
-    return {questions: [], ruling, typed: [textOf(answers, 'reference'), textOf(answers, 'author'), ...typedInForm(answers).map(cleanText)]};
+    return {ruling, typed: [textOf(answers, 'reference'), textOf(answers, 'author'), ...typedInForm(answers).map(cleanText)]};
   },
 };

@@ -4,14 +4,14 @@ import {cleanText} from '../danger.js';
 import {button, element, keepInPlace, paragraph} from '../elements.js';
 import {describeError} from '../files.js';
 import {clicksIn} from '../clicks.js';
-import {unsaved} from '../guide.js';
+import {unsaved} from '../unsaved.js';
 import {noteOf, packField} from '../pack-fields.js';
 import {isOpen, packResult} from '../pack-result.js';
 import {save} from '../saved.js';
 
 /** @typedef {import('../types').PackScreen} PackScreen */
 
-export const PACK = 'pack';
+const PACK = 'pack';
 const TITLE = 'Describe your whole document';
 // Words that somebody said are the document's, and of no child, are kept among the answers under this.
 export const QUOTED = 'meaning:';
@@ -110,7 +110,7 @@ export function pack(tools, answers, watch) {
       element('nav', {class: 'sg-screen', 'aria-labelledby': 'parts'},
         element('h2', {class: 'govuk-heading-m', id: 'parts'}, 'Sections'), list,
         button('Save and come back later', () => {
-          save({screen: PACK, answers, headline: null}, undefined, tools);
+          save({screen: PACK, answers, headline: null}, tools);
           unsaved.delete(answers);
         }),
         paragraph('To continue later, open the saved file from the start page or drop it here.'))));

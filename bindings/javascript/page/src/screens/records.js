@@ -6,7 +6,7 @@ import {dangerIn, mostCertain} from '../danger.js';
 import {dayInWords} from '../days.js';
 import {button, element, paragraph} from '../elements.js';
 import {showErrors} from '../error-summary.js';
-import {isUnsaved} from '../guide.js';
+import {isUnsaved} from '../unsaved.js';
 import {count} from '../long-table.js';
 import {Rejected} from '../records/area-record.js';
 import {saveCalendar} from '../records/parts.js';

@@ -3,10 +3,10 @@
 // The draft of the yearly report, from the same files as the year screen.
 import {button, details, element, paragraph} from '../elements.js';
 import {makeField} from '../fields.js';
-import {describeError, saveBase64} from '../files.js';
+import {DOCX, describeError, saveBase64} from '../files.js';
 import {fileField} from '../office/files-panel.js';
 import {office} from '../office/office.js';
-import {DOCX, capitalise, fill, jumpLink, labelled, subheading} from '../office/parts.js';
+import {capitalise, fill, jumpLink, labelled, subheading} from '../office/parts.js';
 import {preview} from '../office/preview.js';
 import {givenAnswers, questionsForm} from '../office/questions.js';
 import {missingSections, publicationChecks} from '../office/report-result.js';

@@ -6,7 +6,7 @@ import {button, details, element, paragraph} from '../elements.js';
 import {showErrors} from '../error-summary.js';
 import {makeField} from '../fields.js';
 import {ending, MB} from '../files.js';
-import {unsaved} from '../guide.js';
+import {unsaved} from '../unsaved.js';
 import {enterForm, goBack} from '../navigation.js';
 import {textOf} from '../open-saved.js';
 import {copyDetails, saveCopy, savePack} from '../rules/copy.js';

@@ -130,7 +130,6 @@ const meetingLink = ({area}) => element('p', {class: 'govuk-body sg-screen'},
 
 /** @type {import('../types').Guide} */
 export const who = {
-  address: 'who',
   title: 'Check roles and responsibilities',
   async view(answers, tools) {
     const area = tools.areas.find(one => one.value === answers.area)?.label;
@@ -139,7 +138,7 @@ export const who = {
     const found = answers.wanted === 'decides' ? await decides(common, answers, tools)
       : answers.wanted === 'does' ? await does(common, answers, tools)
       : answers.wanted === 'year' ? await year(common, name, tools) : {questions: [], more: []};
-    return {ruling: null, more: [...found.more, meetingLink(answers)], policy: found.policy, questions: [
+    return {more: [...found.more, meetingLink(answers)], policy: found.policy, questions: [
       areaQuestion(tools, null, 'Which area is your partnership in?'),
       {id: 'wanted', kind: 'choice', ask: 'What do you want to know?', options: WANTED},
       ...found.questions,

@@ -2,9 +2,9 @@
 /* eslint-env browser */
 // Overdue and upcoming work in the business unit's files.
 import {button, details, element} from '../elements.js';
-import {saveBase64, saveWorkbook} from '../files.js';
+import {DOCX, saveBase64, saveWorkbook} from '../files.js';
 import {office} from '../office/office.js';
-import {DOCX, fill, labelled} from '../office/parts.js';
+import {fill, labelled} from '../office/parts.js';
 import {givenAnswers, questionsForm} from '../office/questions.js';
 import {areaField, officeScreen} from '../office/screen.js';
 import {fullTable} from '../office/table.js';
