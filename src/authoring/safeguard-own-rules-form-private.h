@@ -92,6 +92,8 @@ void safeguard_own_form_write_json (SafeguardOwnForm *self, SafeguardJson *build
 /* Makes @text, which may be NULL, last as long as the form. */
 const char *safeguard_own_form_take (SafeguardOwnForm *self, char *text);
 const char *safeguard_own_form_capitalise (SafeguardOwnForm *self, const char *text);
+/* A pack need not name a timescale or a stage, so the default is the id of @rule in words. */
+const char *safeguard_own_form_name_rule (SafeguardOwnForm *self, const SafeguardRule *rule);
 /* "1 April 2026" */
 const char *safeguard_own_form_format_date (SafeguardOwnForm *self, SafeguardDayNumber date);
 /* @rule on one line, without its citation and the keys in @without, and with @more keys. */

@@ -69,6 +69,16 @@ safeguard_own_form_capitalise (SafeguardOwnForm *self, const char *text)
 }
 
 const char *
+safeguard_own_form_name_rule (SafeguardOwnForm *self, const SafeguardRule *rule)
+{
+  const char *name = safeguard_node_say (rule->node, "name");
+
+  return name != NULL
+             ? name
+             : safeguard_own_form_take (self, g_strdelimit (g_strdup (rule->id), "-", ' '));
+}
+
+const char *
 safeguard_own_form_format_date (SafeguardOwnForm *self, SafeguardDayNumber date)
 {
   return safeguard_own_form_take (self, safeguard_day_number_to_text (date)) + strlen ("Mon ");

@@ -64,7 +64,7 @@ add_review_step (SafeguardOwnForm *self, const SafeguardRule *rule)
   const char *id = PRINT ("limit-%s", rule->id);
   gboolean is_national = safeguard_own_is_national (rule->pack);
 
-  safeguard_own_form_add_row (self, id, safeguard_node_say (rule->node, "name"), rule->pack);
+  safeguard_own_form_add_row (self, id, safeguard_own_form_name_rule (self, rule), rule->pack);
 
   const char *limit
       = ASK (id, "Time allowed",
@@ -178,7 +178,7 @@ add_stage (SafeguardOwnForm *self, Process *process, guint number)
   const SafeguardRule *timescale = stage != NULL ? find_timescale (process, stage) : NULL;
   const char *id = PRINT ("%s-stage-%u", process->key, number);
   const char *label = PRINT ("Stage %u", number);
-  const char *current_name = stage != NULL ? safeguard_node_say (stage->node, "name") : label;
+  const char *current_name = stage != NULL ? safeguard_own_form_name_rule (self, stage) : label;
   const char *current_limit
       = timescale != NULL ? safeguard_node_say (timescale->node, "limit") : NO_LIMIT;
   gboolean is_from_start

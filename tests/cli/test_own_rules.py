@@ -155,6 +155,14 @@ class OwnRulesTest(CommandTest):
         limits = self.limits(HAND_WRITTEN, answer['pack'])
         self.assertEqual([limits['agency-returns'], limits['model-stage-2']], ['8 working days', '4 working days'])
 
+    def test_a_file_need_not_name_its_timescales_or_stages(self):
+        text = HAND_WRITTEN.replace('{agency-returns: 8 working days}', '{first-look: {limit: 2 working days, '
+                                    'starts: notification-sent, stage: rapid-review}}')
+        text += 'escalation: {ladders: {between-partners: {stages: {chief-officers: {}}}}}\n'
+        found = rows(self.ask({'verb': 'policy-adopt', 'input-text': text}))
+        self.assertEqual(found['limit-first-look']['label'], 'First look')
+        self.assertEqual(found['partners-stage-1']['lines'][0], 'chief officers')
+
     def test_a_file_with_an_error_is_not_used(self):
         for text in ('', 'a: [', HAND_WRITTEN.replace('8 working', '30 working')):
             answer = self.ask({'verb': 'policy-adopt', 'input-text': text})
