@@ -446,6 +446,20 @@ replace_with (SafeguardSummary *summary, SafeguardSummaryParts *parts)
       safeguard_summary_add_notice (parts, *notice);
 }
 
+/* Whether the journey's @summary is more urgent than @parts, and would not push aside a referral.
+ * A step that is for now still leads once some facts are known, if they call for no action. */
+static gboolean
+is_more_urgent (const Progress *progress,
+                SafeguardSummary *summary,
+                const SafeguardSummaryParts *parts)
+{
+  SafeguardUrgency urgency = safeguard_summary_get_urgency (summary);
+
+  return urgency > parts->urgency
+         && (progress->is_discussed || safeguard_summary_get_action (summary) > parts->action
+             || (urgency == SAFEGUARD_URGENCY_NOW && parts->action <= SAFEGUARD_ACTION_RECORD));
+}
+
 void
 safeguard_concern_progress_summarise (const SafeguardContext *context,
                                       SafeguardResult *result,
@@ -469,9 +483,7 @@ safeguard_concern_progress_summarise (const SafeguardContext *context,
       remove_timescale_names (progress->journey, parts);
       move_on (advice, summary, parts);
     }
-  else if (safeguard_summary_is_danger (summary)
-           || ((progress->is_discussed || safeguard_summary_get_action (summary) > parts->action)
-               && safeguard_summary_get_urgency (summary) > parts->urgency))
+  else if (safeguard_summary_is_danger (summary) || is_more_urgent (progress, summary, parts))
     {
       remove_timescale_names (progress->journey, parts);
       lead_with (summary, parts);

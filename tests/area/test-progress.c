@@ -313,6 +313,30 @@ test_steps_without_facts (void)
     }
 }
 
+static void
+test_facts_do_not_lower_a_step (void)
+{
+  static const char *const facts[]
+      = {"'reporter': <'social-worker'>", "'immediate-danger': <false>"};
+
+  for (guint i = 0; i < G_N_ELEMENTS (facts); i++)
+    {
+      g_autoptr (SafeguardAreaRecord) record = safeguard_area_create (area, "concern", NULL, NULL);
+
+      add (record, "child-death-known", 1, NULL);
+
+      g_autoptr (SafeguardSummary) before = summarise (record);
+
+      add (record, "facts", 1, facts[i]);
+
+      g_autoptr (SafeguardSummary) after = summarise (record);
+
+      g_assert_cmpint (safeguard_summary_get_urgency (after), ==, SAFEGUARD_URGENCY_NOW);
+      g_assert_cmpstr (safeguard_summary_get_headline (after), ==,
+                       safeguard_summary_get_headline (before));
+    }
+}
+
 int
 main (int argc, char **argv)
 {
@@ -326,6 +350,7 @@ main (int argc, char **argv)
   g_test_add_func ("/area/progress/still-urgent", test_still_urgent);
   g_test_add_func ("/area/progress/referral-alone", test_referral_alone);
   g_test_add_func ("/area/progress/steps-without-facts", test_steps_without_facts);
+  g_test_add_func ("/area/progress/facts-do-not-lower-a-step", test_facts_do_not_lower_a_step);
   g_test_add_func ("/area/progress/same-as-journey", test_same_as_journey);
   g_test_add_func ("/area/progress/review-headline", test_review_headline);
   g_test_add_func ("/area/progress/dispute-at-risk", test_dispute_at_risk);
