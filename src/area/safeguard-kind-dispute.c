@@ -388,11 +388,11 @@ evaluate (const SafeguardContext *context, SafeguardResult *result, GError **err
   if (dispute == NULL)
     return FALSE;
   for (guint i = 0; i < events->len; i++)
-    if (!is_description (events->pdata[i]))
-      {
+    {
+      if (!is_description (events->pdata[i]))
         safeguard_acts_count (result, dispute, events->pdata[i]);
-        count_described_danger (dispute, events->pdata[i], texts);
-      }
+      count_described_danger (dispute, events->pdata[i], texts);
+    }
 
   SafeguardDisputeRuling *ruling
       = safeguard_dispute_ruling_new (dispute->escalation, dispute, context->at);

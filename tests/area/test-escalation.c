@@ -252,6 +252,21 @@ test_danger_in_words (void)
     }
 }
 
+/* A file that was converted before the dispute was raised has only a description. */
+static void
+test_danger_in_description (void)
+{
+  static const char stored[]
+      = "{\"safeguard-record\": 1, \"kind\": \"dispute\", \"id\": \"d-1\", \"area\": \"kent\", "
+        "\"events\": [{\"id\": \"e1\", \"type\": \"described\", \"at\": \"2026-12-21\", "
+        "\"about\": \"The baby is home alone\"}]}";
+  g_autoptr (GDateTime) now = g_date_time_new_utc (2027, 2, 1, 12, 0, 0);
+  g_autoptr (SafeguardArea) area = safeguard_area_open_full ("kent", catalogue, now, NULL);
+  g_autoptr (SafeguardAreaRecord) record = safeguard_area_load (area, stored, NULL, NULL);
+
+  g_assert_true (is_danger_on (record, "2026-12-22"));
+}
+
 static void
 test_text_is_not_in_errors (void)
 {
@@ -336,6 +351,7 @@ main (int argc, char **argv)
   g_test_add_func ("/escalation/retraction", test_retraction);
   g_test_add_func ("/escalation/danger", test_danger);
   g_test_add_func ("/escalation/danger-in-words", test_danger_in_words);
+  g_test_add_func ("/escalation/danger-in-description", test_danger_in_description);
   g_test_add_func ("/escalation/text-is-not-in-errors", test_text_is_not_in_errors);
   g_test_add_func ("/escalation/any-events", test_any_events);
   g_test_add_func ("/escalation/year", test_year);
