@@ -37,6 +37,7 @@ task('several saved records give one list of what is due', () => pages, async ({
     fileOf('incident.json', recordOf('incident', 'R-7', 'leeds', [AWARE, DEATH])),
     fileOf('referral.json', recordOf('concern', 'C-2', 'kent', [{type: 'referral-received', at: '2026-12-21'}])),
     fileOf('fund.json', recordOf('fund', 'F-1', 'york', [RECEIVED])),
+    fileOf('same-reference.json', recordOf('concern', 'F-1', 'york', [{'type': 'facts', 'at': '2026-12-21', 'signs-of-harm': 'no'}])),
     fileOf('other.json', {name: 'not a record'}),
   ]);
   // 1, 5 and 45 working days after Monday 21 December, with three bank holidays.

@@ -28,13 +28,27 @@ export function fileName(parts, ending, tools) {
 export const saveRecord = (record, tools) => saveFile(fileName([record.kind, record.id], 'json', tools), `${record.text}\n`, 'application/json');
 
 /**
+ * Returns the stored records, each with a different id. People use one reference for a child's concern and disagreement.
+ * @param {import('./area-record.js').AreaRecord[]} records
+ */
+function withDistinctIds(records) {
+  const used = new Set();
+  return records.map(record => {
+    let {id} = record;
+    for (let number = 2; used.has(id); number++)
+      id = `${record.id.slice(0, 60)}-${number}`;
+    used.add(id);
+    return {...JSON.parse(record.text), id};
+  });
+}
+
+/**
  * Saves the due dates of records as a calendar file.
  * @param {import('./area-record.js').AreaRecord[]} records
  * @param {import('../types').Tools} tools
  */
 export async function saveCalendar(records, tools) {
-  const diary = await tools.ask({verb: 'diary', at: tools.now(), stamp: tools.now(), icalendar: true,
-    inputs: records.map(record => JSON.parse(record.text))});
+  const diary = await tools.ask({verb: 'diary', at: tools.now(), stamp: tools.now(), icalendar: true, inputs: withDistinctIds(records)});
   if (diary.error)
     throw new Rejected(diary);
   saveFile(fileName(['due-dates', records.length === 1 ? records[0].id : null], 'ics', tools), diary.icalendar, 'text/calendar');
