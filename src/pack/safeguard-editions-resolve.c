@@ -58,8 +58,13 @@ describe_nearest (const SafeguardEditions *self, const char *area, SafeguardDayN
   if (after != NULL)
     {
       g_autofree char *from = safeguard_day_number_to_text (safeguard_pack_get_from (after));
-      g_string_append_printf (text, "%s'%s' starts on %s", before != NULL ? ", " : "",
-                              safeguard_pack_get_id (after), from);
+
+      /* A mistyped year leads here, and a practitioner does not know the id of a pack. */
+      if (before == NULL && strcmp (area, NATIONAL) == 0)
+        g_string_append_printf (text, "the earliest guidance included starts on %s", from);
+      else
+        g_string_append_printf (text, "%s'%s' starts on %s", before != NULL ? ", " : "",
+                                safeguard_pack_get_id (after), from);
     }
 
   if (text->len == 0)

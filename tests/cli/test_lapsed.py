@@ -63,7 +63,7 @@ class LapsedTest(CommandTest):
             with self.subTest(area=area):
                 _, _, err = self.run_command('assess', '--policy', area, '--on', '2009-05-01',
                                              concern)
-                self.assertIn("'england-2010' starts on Thu 1 Apr 2010", ' '.join(err.split()))
+                self.assertIn('the earliest guidance included starts on Thu 1 Apr 2010', ' '.join(err.split()))
 
     def test_an_old_front_door_is_shown_as_old(self):
         *doors, emergency, night = self.answer('policy', 'show', 'stockport', *TODAY, '--lapsed',
