@@ -110,6 +110,84 @@ test('danger in any of several records comes first', async () => {
   assert.match(await page.innerText('#urgent > li >> nth=0'), /R-9/);
 });
 
+test('the 999 line is red while any open record has danger', async () => {
+  const page = await pages.open();
+  const isRed = () => page.locator('#loud').isVisible();
+  const back = async () => {
+    await page.goBack();
+    await page.locator('#due-dates').waitFor();
+    await answered(page);
+  };
+  const inDanger = id => fileOf(`${id}.json`, recordOf('incident', id, 'leeds', [AWARE, {type: 'immediate-risk', at: '2026-12-23'}]));
+  await choose(page, [fileOf('safe.json', recordOf('incident', 'R-1', 'leeds', [AWARE])), inDanger('R-9')]);
+  await page.getByRole('button', {name: 'Incident R-1'}).first().click();
+  await page.getByRole('button', {name: 'Save record'}).waitFor();
+  assert.equal(await isRed(), true, 'another record does not answer it');
+  await back();
+  await press(page, 'Incident R-9');
+  await press(page, /^Change Wed 23 Dec 2026/);
+  await page.fill('#q-correction-reason', 'Entered on the wrong record');
+  await press(page, 'Remove this entry');
+  assert.equal(await isRed(), false, 'the list does not keep danger that was removed');
+  await back();
+  await choose(page, inDanger('R-8'));
+  await press(page, 'Incident R-8');
+  await back();
+  await press(page, 'Close these records');
+  assert.equal(await isRed(), false, 'a closed record is on no screen');
+  await page.click('.sg-head__name');
+  await page.getByRole('link', {name: 'Respond to a serious incident'}).click();
+  await page.getByRole('button', {name: 'Continue'}).waitFor();
+  assert.deepEqual(page.troubles, []);
+});
+
+test('Back asks before it deletes what was entered in a form', async () => {
+  const page = await pages.open();
+  await choose(page, fileOf('incident.json', recordOf('incident', 'R-1', 'leeds', [AWARE])));
+  await page.evaluate(() => {
+    window.asked = 0;
+    window.confirm = () => ++window.asked > 1;
+  });
+  const record = page.getByRole('button', {name: 'Save record'});
+  await press(page, 'Add a note');
+  await page.goBack();
+  await record.waitFor();
+  assert.equal(await page.evaluate(() => window.asked), 0, 'nothing was entered');
+  await press(page, 'Add a note');
+  await page.fill('#q-text', 'Her brother is not breathing');
+  await page.goBack();
+  await page.waitForFunction(() => window.asked === 1);
+  await page.locator('#loud').waitFor();
+  assert.equal(await page.inputValue('#q-text'), 'Her brother is not breathing');
+  await page.getByRole('link', {name: 'Back', exact: true}).click();
+  await record.waitFor();
+  assert.equal(await page.evaluate(() => window.asked), 2);
+});
+
+test('two children in one minute do not replace each other in a calendar', async () => {
+  const page = await pages.open('#due');
+  const uids = [];
+  for (const child of ['first', 'second']) {
+    await page.getByLabel('Referral received').check();
+    await page.fill('#q-when', '21/12/2005');
+    await press(page, 'Show the due dates');
+    assert.match(await page.innerText('#errors'), /Check the year/, child);
+    await page.fill('#q-when', '21/12/2026');
+    await press(page, 'Show the due dates');
+    uids.push(...(await saved(page, page.getByRole('button', {name: 'Add to my calendar'}))).text.match(/^UID:.*/gm));
+    await press(page, 'Start again');
+  }
+  assert.equal(new Set(uids).size, 4);
+});
+
+test('a concern that an older version saved is in the list, with its danger', async () => {
+  const page = await pages.open();
+  await choose(page, [fileOf('fund.json', recordOf('fund', 'F-1', 'york', [RECEIVED])), fileOf('old.json',
+    {'safeguard-page': 1, screen: 'concern', saved: '2026-12-23T14:13', answers: {'fact:immediate-danger': 'yes', area: 'kent'}})]);
+  assert.match(await page.innerText('#urgent'), /Concern.*Kent.*999/s);
+  assert.equal(await page.innerText('#errors'), '');
+});
+
 test('a record opens as an editor saved it, or the error names the file', async () => {
   const text = JSON.stringify(recordOf('fund', 'F-1', 'york', [RECEIVED]), null, 2).replaceAll('\n', '\r\n');
   for (const encoding of ['utf8', 'utf16le']) {

@@ -3,6 +3,7 @@
 // opened. So a stored event never changes, and somebody who changes their mind before saving leaves no trail.
 import {FACT, forgetChanges, givenFacts, listOf, noteOf, textOf} from './concern-answers.js';
 import {AreaRecord, Rejected} from './records/area-record.js';
+import {defaultReference} from './records/reference.js';
 import {capitalised, readField} from './records/step-fields.js';
 
 /** @typedef {import('./types').Answers} Answers */
@@ -259,7 +260,7 @@ export async function concernOf(answers, tools, cache = new Map()) {
   const state = await stateOf(answers, tools);
   const mine = ++state.builds;
   const given = {...answers};
-  const reference = state.reference || tools.now().replace('T', '-').replace(':', '');
+  const reference = state.reference || defaultReference(answers, tools.now());
   const concern = await build(given, state.kept, reference, tools, cache);
   if (mine !== state.builds || state.text !== answers.record)
     return concern;

@@ -102,6 +102,8 @@ export async function readDay(typed, tools, mayBeFuture = false) {
   const {at, code} = await askDate(text, now, tools, mayBeFuture);
   if (code === 'impossible-time' && /(^|\D)\d[:.]\d\d$/.test(text))
     return {at: null, note: null, error: `Include am or pm in the time. Enter “${text} am” or “${text} pm”`};
+  if (code === 'no-edition')
+    return {at: null, note: null, error: `“${text}” is earlier than any rules that this page includes. Check the year.`};
   if (at === null)
     return {at: null, note: null, error: `“${text}” is not a valid date. Enter a date like 24/12/2026.`};
   if (!mayBeFuture && at > now.slice(0, at.length))

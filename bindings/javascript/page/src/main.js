@@ -5,6 +5,7 @@
 import {ageOf} from './age.js';
 import {areaInLink, listAreas} from './area.js';
 import {displayDanger} from './danger-display.js';
+import {rememberDanger, rememberedDangers} from './danger-memory.js';
 import {cleanText, findDanger, mostCertain} from './danger.js';
 import {dayInWords, londonTime} from './days.js';
 import {byId} from './elements.js';
@@ -43,17 +44,12 @@ const answers = new Map();
 const withFiles = new Map();
 /** @type {{typed: Summary | null, answered: Summary | null}} */
 const danger = {typed: null, answered: null};
-/**
- * Danger stays until it is answered on the screen that reported it.
- * @type {Map<string, Summary>}
- */
-const inDanger = new Map();
 /** @type {Screen | null} */
 let open = null;
 let shown = '';
 
 function showDanger() {
-  displayDanger(mostCertain([danger.answered, danger.typed]), [...inDanger.values()].reverse());
+  displayDanger(mostCertain([danger.answered, danger.typed]), rememberedDangers([...answers.values(), ...listedAnswers()]));
   open?.dangerTyped?.(danger.typed !== null);
 }
 
@@ -91,10 +87,12 @@ const tools = {
   },
   showDanger: summary => {
     danger.answered = summary;
-    if (summary)
-      inDanger.set(shown, summary);
-    else
-      inDanger.delete(shown);
+    // The list of records remembers the danger in each record itself.
+    if (shown !== 'records') {
+      const given = answers.get(shown) ?? {};
+      answers.set(shown, given);
+      rememberDanger(given, shown, summary);
+    }
     showDanger();
   },
   checkFields,
@@ -104,11 +102,15 @@ const tools = {
   startAgain: () => {
     const ended = answers.get(shown) ?? {};
     // A concern and its due dates share their answers.
-    for (const address of [...answers.keys()].filter(one => one === shown || answers.get(one) === ended)) {
+    for (const address of [...answers.keys()].filter(one => one === shown || answers.get(one) === ended))
       answers.set(address, nextCase(ended));
-      inDanger.delete(address);
-    }
     display(shown);
+  },
+  closeCases: cases => {
+    for (const [address, given] of answers) {
+      if (cases.includes(given))
+        answers.delete(address);
+    }
   },
   go,
   openSaved,
@@ -263,6 +265,15 @@ function go(address, given, earlier = null) {
   display(address, () => make(address, earlier));
 }
 
+/** @param {File} file */
+async function openForList(file) {
+  const opened = await openSavedFile(file, screens, tools);
+  // A concern that an older version saved has only answers. Its record is made when they are evaluated.
+  if (typeof opened !== 'string' && !opened.answers.record && screens[opened.screen].kind)
+    await screens[opened.screen].view?.(opened.answers, tools);
+  return typeof opened === 'string' ? opened : {...opened, name: screens[opened.screen].recordName ?? 'Record'};
+}
+
 /**
  * One file opens its own screen. Several are added to the list of what is due.
  * @param {File[]} files
@@ -273,7 +284,7 @@ async function openSaved(files) {
     return;
   }
   if (files.length > 1 || shown === 'records') {
-    addToList(files, file => openSavedFile(file, screens, tools));
+    addToList(files, openForList);
     go('records');
     return;
   }

@@ -91,6 +91,8 @@ export interface Screen {
 export interface OpensFiles {
   /** The kind of stored record that opens on this screen. The first screen that accepts a record gets it. */
   kind?: string;
+  /** What the screen calls its record, such as "Disagreement". */
+  recordName?: string;
   accepts?(record: AreaRecord): boolean;
   /** Returns the answers for a record. Their member `record` must always be its current text. */
   open?(record: AreaRecord, tools: Tools): Promise<Answers>;
@@ -176,6 +178,8 @@ export interface Tools {
   say(text: string): void;
   /** Deletes the case on the open screen. */
   startAgain(): void;
+  /** Removes these cases from every screen that has them. */
+  closeCases(cases: Answers[]): void;
   /** Shows another screen. `answers` replace those that it has. */
   go(address: string, answers?: Answers): void;
   openSaved(files: File[]): Promise<void>;

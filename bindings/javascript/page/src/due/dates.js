@@ -3,6 +3,7 @@
 // The list of due dates.
 import {dayInWords} from '../days.js';
 import {details, element, paragraph} from '../elements.js';
+import {capitalised} from '../records/step-fields.js';
 
 /** @typedef {import('../records/types').Clock} Clock */
 /** @typedef {(clock: Clock) => Node | null} Action */
@@ -43,7 +44,7 @@ function openStep(clock, action) {
   return element('li', {},
     element('p', {class: 'sg-due__date'}, element('strong', {}, clock.due ? dayInWords(clock.due) : 'Now'), ' ', tag(clock)),
     element('span', {}, clock.name),
-    small(`${counted(clock)}${clock.overdue && clock.left ? `. ${clock.left}` : ''}`),
+    small(`${counted(clock)}${clock.overdue && clock.left ? `. ${capitalised(clock.left)}` : ''}`),
     clock.holder_name ? small(`Who: ${clock.holder_name}`) : null,
     action(clock), workings(clock));
 }

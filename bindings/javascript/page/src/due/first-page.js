@@ -52,7 +52,8 @@ function questionsFor(tools, {starts, timescales}) {
   const option = ({type, title}) => ({value: type, label: title});
   return [
     {id: 'event', kind: 'choice', ask: 'What happened?', options: [...starts.filter(start => start.usual).map(option),
-      {value: ANOTHER, label: 'Another event'}, {value: SINGLE, label: 'Something else', hint: 'Count any one timescale from a date'}]},
+      {value: ANOTHER, label: 'Another event', hint: 'Choose from a longer list'},
+      {value: SINGLE, label: 'Something else', hint: 'Count any one timescale from a date'}]},
     {id: ANOTHER, kind: 'list', ask: 'Which event?', options: [NOT_CHOSEN, ...starts.filter(start => !start.usual).map(option)]},
     {id: 'clock', kind: 'list', ask: 'Which timescale do you need?',
       options: [NOT_CHOSEN, ...timescales.map(({id, name}) => ({value: id, label: name})).sort((a, b) => a.label.localeCompare(b.label))]},

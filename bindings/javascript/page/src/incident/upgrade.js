@@ -3,6 +3,7 @@
 import {cleanText} from '../danger.js';
 import {notBefore, readDay} from '../days.js';
 import {AreaRecord} from '../records/area-record.js';
+import {defaultReference} from '../records/reference.js';
 
 /** @typedef {import('../types').Answers} Answers */
 
@@ -45,7 +46,7 @@ export async function upgrade(answers, tools, saved) {
   const area = String(answers.area ?? '');
   const at = (await readDay(saved, tools)).at ?? tools.now();
   const facts = factsIn(answers);
-  let record = await AreaRecord.create(tools, area || 'england', 'incident', at.replace('T', '-').replace(':', ''));
+  let record = await AreaRecord.create(tools, area || 'england', 'incident', defaultReference(answers, at));
   if (Object.keys(facts).length > 0)
     record = await record.add('facts', {...facts, at});
   /** @type {string | null} */

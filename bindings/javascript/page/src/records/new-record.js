@@ -9,6 +9,7 @@ import {element, paragraph} from '../elements.js';
 import {showErrors} from '../error-summary.js';
 import {makeField} from '../fields.js';
 import {AreaRecord, Rejected} from './area-record.js';
+import {defaultReference} from './reference.js';
 import {savedFilesField} from './saved-files-field.js';
 import {capitalised} from './step-fields.js';
 
@@ -25,7 +26,7 @@ export const RECORD_QUESTIONS = [
  * @param {import('../types').Answers} answers
  */
 export function createRecord(tools, kind, answers) {
-  const reference = cleanText(String(answers.reference ?? '')) || tools.now().replace('T', '-').replace(':', '');
+  const reference = cleanText(String(answers.reference ?? '')) || defaultReference(answers, tools.now());
   return AreaRecord.create(tools, String(answers.area || 'england'), kind, reference);
 }
 

@@ -26,12 +26,25 @@ import {initialAnswers, stepForm} from './step-form.js';
 
 // The library dates these from the moment when they are entered, so that the latest one counts.
 const UNDATED = ['facts', 'note', 'note-reviewed'];
+const NOT_ADDED = 'What you entered has not been added to the record. Are you sure you want to go back and delete it?';
 
 /**
  * The form that is open on a record. It is shown again after a visit to another screen.
- * @type {WeakMap<Answers, {form: Form, typed: Answers}>}
+ * @type {WeakMap<Answers, {form: Form, typed: Answers, isFollowUp: boolean}>}
  */
 const drafts = new WeakMap();
+
+/**
+ * Returns whether closing a form would lose something that was entered in it, or in the form before it.
+ * @param {NonNullable<ReturnType<typeof drafts.get>>} draft
+ */
+function hasEntries({form, typed, isFollowUp}) {
+  // The last words that were typed have not been reported yet.
+  if (document.activeElement?.matches('textarea, input[type=text]'))
+    document.activeElement.dispatchEvent(new Event('change'));
+  const initial = initialAnswers(form);
+  return isFollowUp || Object.keys(typed).some(name => String(typed[name]).trim() !== String(initial[name] ?? '').trim());
+}
 
 /** @param {Tools} tools @param {Answers} answers */
 export const loadRecord = (tools, answers) => AreaRecord.load(tools, JSON.parse(String(answers.record)).area, String(answers.record));
@@ -147,10 +160,11 @@ function show(screen, tools, answers, earlier) {
     }));
   }
 
-  /** @param {RecordView} view @param {Form} form */
-  function showForm(view, form) {
+  /** @param {RecordView} view @param {Form} form @param {boolean} [isFollowUp] whether it continues another form */
+  function showForm(view, form, isFollowUp = false) {
     const draft = drafts.get(answers)?.form === form ? drafts.get(answers) : null;
-    const current = draft ?? {form, typed: initialAnswers(form)};
+    const current = draft ?? {form, typed: initialAnswers(form), isFollowUp};
+    let isCancelled = false;
     const isFirst = view.record.revision === 0;
     const danger = dangerIn(view.evaluation);
     drafts.set(answers, current);
@@ -161,7 +175,7 @@ function show(screen, tools, answers, earlier) {
       edited: () => drafts.get(answers) === current && unsaved.add(answers),
       dangerFound: screen.isAboutChild ? found => tools.showDanger(mostCertain([danger, found])) : undefined,
       remedyFor: rejected => screen.remedyFor?.(rejected, view),
-      open: next => drafts.get(answers) === current && showForm(view, next),
+      open: next => drafts.get(answers) === current && showForm(view, next, true),
       done(record, text) {
         if (isFormSent || drafts.get(answers) !== current)
           return;
@@ -172,11 +186,16 @@ function show(screen, tools, answers, earlier) {
         goBack();
       },
       cancel: isFirst ? undefined : () => {
+        isCancelled = true;
         markOutOfDate(page, true);
         goBack();
       },
     });
-    enterForm(() => {
+    enterForm(function goneBack() {
+      if (!isFormSent && !isCancelled && hasEntries(current) && !confirm(NOT_ADDED)) {
+        enterForm(goneBack);
+        return;
+      }
       opened.close();
       drafts.delete(answers);
       if (!wasUnsaved)
@@ -332,6 +351,7 @@ export function withRecord(screen) {
   const {title, kind, subject, accepts, upgrade} = screen;
   return {
     title, kind, subject, accepts, upgrade,
+    recordName: screen.name,
     isSaved: upgrade !== undefined,
     make: (tools, answers, earlier) => show(screen, tools, answers, earlier),
     async view(answers, tools) {

@@ -296,6 +296,7 @@ export const concern = {
   title: TITLE,
   subject: 'child',
   kind: 'concern',
+  recordName: 'Concern',
   isSaved: true,
   make: show,
   hasRead: (answers, text) => notesRead.get(answers) === text,

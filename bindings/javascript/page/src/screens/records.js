@@ -2,6 +2,7 @@
 /* eslint-env browser */
 // One list of what is due across several saved records.
 import {markOutOfDate} from '../busy.js';
+import {rememberDanger} from '../danger-memory.js';
 import {dangerIn, mostCertain} from '../danger.js';
 import {dayInWords} from '../days.js';
 import {button, element, paragraph} from '../elements.js';
@@ -12,9 +13,8 @@ import {Rejected} from '../records/area-record.js';
 import {saveCalendar} from '../records/parts.js';
 import {loadRecord} from '../records/record-screen.js';
 import {savedFilesField} from '../records/saved-files-field.js';
-import {capitalised} from '../records/step-fields.js';
 
-/** @typedef {import('../types').Opened & {file: string}} Listed */
+/** @typedef {import('../types').Opened & {name: string, file: string}} Listed */
 /** @typedef {import('../records/area-record.js').AreaRecord} AreaRecord */
 /** @typedef {{listed: Listed, record: AreaRecord, summary: import('../types').Summary, due: import('../records/types').Clock[]}} Row */
 
@@ -23,7 +23,7 @@ const MAX_FILES = 1000;
 
 /** @type {Listed[]} */
 let listed = [];
-/** @type {{file: File, read(file: File): Promise<import('../types').Opened | string>}[]} */
+/** @type {{file: File, read(file: File): Promise<Omit<Listed, 'file'> | string>}[]} */
 const waiting = [];
 
 export const listedAnswers = () => listed.map(one => one.answers);
@@ -97,8 +97,8 @@ export function records(tools) {
   let latest = 0;
 
   /** @param {Row} row @param {string} [about] */
-  const link = ({listed: {screen, answers}, record}, about) => element('button',
-    {type: 'button', class: 'sg-link', click: () => tools.go(screen, answers)}, `${capitalised(record.kind)} ${record.id}`,
+  const link = ({listed: {screen, answers, name}, record}, about) => element('button',
+    {type: 'button', class: 'sg-link', click: () => tools.go(screen, answers)}, `${name} ${record.id}`,
     about ? element('span', {class: 'govuk-visually-hidden'}, `: ${about}`) : null);
 
   /** @param {Row} row */
@@ -119,6 +119,7 @@ export function records(tools) {
   function closeAll() {
     if (listedAnswers().some(isUnsaved) && !confirm('Some records have changes that you have not saved. Are you sure you want to close them?'))
       return;
+    tools.closeCases(listedAnswers());
     listed = [];
     draw().catch(tools.fail);
   }
@@ -162,6 +163,7 @@ export function records(tools) {
         errors.push(`“${one.file}” is not in the list: ${error.message}`);
         dangers.push(dangerIn(error));
       }
+      rememberDanger(one.answers, 'records', dangers.at(-1) ?? null);
       if (mine !== latest)
         return;
     }
