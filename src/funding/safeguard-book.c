@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "safeguard-book-private.h"
 
+#include "safeguard-fund-ruling-private.h"
 #include "safeguard-nearest-private.h"
 #include "safeguard-plans-private.h"
 
@@ -477,14 +478,34 @@ safeguard_book_take (SafeguardBook *self, SafeguardFundAct *act, GError **error)
 
 /* --- cover */
 
+/* A balance that is carried forward from a year with no income or spending recorded is money that
+ * the fund started with. Any other balance is already in the bank account. */
+static gint64
+get_opening_balance (const SafeguardBook *self)
+{
+  gint64 sum = 0;
+
+  for (guint i = 0; i < self->carried->len; i++)
+    {
+      const SafeguardYearValue *carried = &g_array_index (self->carried, SafeguardYearValue, i);
+
+      if (safeguard_statement_get_total (self, SAFEGUARD_ACCOUNT_INCOME, carried->year) == 0
+          && safeguard_statement_get_total (self, SAFEGUARD_ACCOUNT_EXPENDITURE, carried->year)
+                 == 0)
+        sum += carried->value;
+    }
+
+  return sum;
+}
+
 SafeguardCover
 safeguard_book_get_cover (const SafeguardBook *self, SafeguardDayNumber day)
 {
   /* What is committed and not spent stands in the memorandum account beside each commitment. */
-  SafeguardCover cover
-      = {.held = safeguard_ledger_get_balance (self->ledger, self->bank),
-         .committed = safeguard_ledger_get_balance (self->ledger, self->commitments),
-         .put_by = safeguard_ledger_get_reserved (self->ledger, day)};
+  SafeguardCover cover = {
+      .held = safeguard_ledger_get_balance (self->ledger, self->bank) + get_opening_balance (self),
+      .committed = safeguard_ledger_get_balance (self->ledger, self->commitments),
+      .put_by = safeguard_ledger_get_reserved (self->ledger, day)};
   gint year = day != 0 ? safeguard_day_number_get_financial_year (day) : 0;
 
   for (guint i = 0; i < self->funding->reserves->len; i++)

@@ -200,7 +200,7 @@ safeguard_fund_get_id (SafeguardFund *self)
  * safeguard_fund_get_held:
  * @self: a fund
  *
- * Gets what the fund holds, in pence: all that was received and not paid.
+ * Gets the money in the fund, in pence: any opening balance, plus income, less spending.
  *
  * Returns: the pence; below nothing where more was paid than received
  *

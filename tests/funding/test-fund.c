@@ -191,6 +191,14 @@ static const Told told[] = {
      "pledged 2012-04-01 - - | {\"from\": \"health\", \"pence\": 50000}\n" CASE FIVE DECIDED SIGNED
          COMMIT,
      {"commitment-rests-on-promises", "contribution-outstanding", "!fund-over-committed"}},
+    {"committed from an opening balance",
+     "carried-forward 2012-03-31 - - | {\"year\": \"2011-12\", \"pence\": 50000}\n" CASE FIVE
+         DECIDED SIGNED COMMIT,
+     {"!fund-over-committed", "!commitment-rests-on-promises"}},
+    {"committed more than an opening balance",
+     "carried-forward 2012-03-31 - - | {\"year\": \"2011-12\", \"pence\": 49999}\n" CASE FIVE
+         DECIDED SIGNED COMMIT,
+     {"fund-over-committed"}},
     {"more carried forward than there is",
      HAS "carried-forward 2013-03-31 - - | {\"year\": \"2012-13\", \"pence\": 100001}\n",
      {"carried-forward-too-much"}},
