@@ -24,10 +24,12 @@ set_headline (SafeguardFundRuling *self, SafeguardSummaryParts *out)
   g_autofree char *expenditure = safeguard_pence_to_text (spent);
   g_autofree char *rest = safeguard_pence_to_text (ABS (left));
 
-  out->headline = safeguard_phrase_fill (in == 0 && spent == 0 ? "summary-fund-empty"
-                                         : left == 0           ? "summary-fund-spent"
-                                         : left > 0            ? "summary-fund-left"
-                                                               : "summary-fund-short",
+  out->headline = safeguard_phrase_fill (in == 0 && spent == 0    ? "summary-fund-empty"
+                                         : spent == 0 && left > 0 ? "summary-fund-no-spending"
+                                         : in == 0 && left < 0    ? "summary-fund-no-income"
+                                         : left == 0              ? "summary-fund-spent"
+                                         : left > 0               ? "summary-fund-left"
+                                                                  : "summary-fund-short",
                                          "year", year, "income", income, "expenditure", expenditure,
                                          "rest", rest, (char *)NULL);
   if (in != 0 || spent != 0)
