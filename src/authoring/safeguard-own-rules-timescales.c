@@ -190,10 +190,10 @@ add_stage (SafeguardOwnForm *self, Process *process, guint number)
                               : stage != NULL   ? stage->pack
                                                 : NULL);
 
-  const char *name = ASK (PRINT ("%s-name", id), "Who is responsible at this stage?",
-                          "For example, team managers.", current_name, safeguard_reply_read_text,
-                          .remedy = "Give each stage a different name, with at least one letter.",
-                          .hides_reason = TRUE);
+  const char *name
+      = ASK (PRINT ("%s-name", id), "Who is responsible at this stage?",
+             "For example, team managers.", current_name, safeguard_reply_read_text,
+             .remedy = "Give the stage a name that starts with a letter.", .hides_reason = TRUE);
   const char *limit = ASK (PRINT ("%s-limit", id), "Time allowed",
                            "For example, 3 working days, 24 hours or no limit.", current_limit,
                            read_stage_limit, .remedy = "Give a different timescale.");
@@ -208,12 +208,15 @@ add_stage (SafeguardOwnForm *self, Process *process, guint number)
   name = name != NULL ? name : current_name;
   safeguard_own_form_show (self, name);
   safeguard_own_form_show (self, safeguard_own_form_capitalise (self, in_words));
-  g_string_append_printf (process->rewritten, "\n      - %s: %s", QUOTE (name), in_words);
+  /* Stored disagreements name a stage by its id, so a new name must not change that. */
+  g_string_append_printf (process->rewritten, "\n      - {id: %s, name: %s, limit: %s}",
+                          QUOTE (stage != NULL ? stage->id : PRINT ("stage-%u", number)),
+                          QUOTE (name), QUOTE (in_words));
   if (limit != NULL && timescale != NULL)
     g_string_append_printf (process->limits, "  %s: %s\n", timescale->id, limit);
 }
 
-/* A new limit alone leaves the stages as they are, so stored disagreements still name them. */
+/* A new limit alone leaves the other rules of the stages as they are. */
 static void
 add_process (SafeguardOwnForm *self, Process process)
 {

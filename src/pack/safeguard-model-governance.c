@@ -10,13 +10,14 @@ typedef struct
   SafeguardModelFit *fit;
   gboolean adopted;
   /* Borrowed ids from the area's own packs. */
-  GHashTable *bodies;  /* id -> the node in the highest layer */
-  GHashTable *off;     /* groups that are switched off */
-  GHashTable *seats;   /* ids of members */
-  GHashTable *seated;  /* groups that have a member */
-  GHashTable *quorums; /* groups whose quorum has rows or is switched off */
-  GHashTable *matters; /* what the rights are about */
-  GHashTable *sets;    /* of expectations */
+  GHashTable *bodies;    /* id -> the node in the highest layer */
+  GHashTable *off;       /* groups that are switched off */
+  GHashTable *published; /* groups that an edition defines, not just an overlay */
+  GHashTable *seats;     /* ids of members */
+  GHashTable *seated;    /* groups that have a member */
+  GHashTable *quorums;   /* groups whose quorum has rows or is switched off */
+  GHashTable *matters;   /* what the rights are about */
+  GHashTable *sets;      /* of expectations */
   gboolean has_grades;
 } Own;
 
@@ -51,8 +52,9 @@ read_quorum (Own *own, const char *body, const SafeguardNode *quorum)
 }
 
 static void
-read_layer (Own *own, const SafeguardNode *governance)
+read_layer (Own *own, const SafeguardPack *pack)
 {
+  const SafeguardNode *governance = safeguard_pack_find (pack, "governance");
   const SafeguardNode *rule;
 
   for (rule = first_of (governance, "bodies"); rule != NULL; rule = rule->next)
@@ -61,6 +63,8 @@ read_layer (Own *own, const SafeguardNode *governance)
       if (*id_of (rule) == '\0')
         continue;
       g_hash_table_insert (own->bodies, (char *)id_of (rule), (gpointer)rule);
+      if (!safeguard_pack_is_overlay (pack))
+        g_hash_table_add (own->published, (char *)id_of (rule));
       if (safeguard_node_get (rule, "off") != NULL)
         g_hash_table_add (own->off, (char *)id_of (rule));
       else
@@ -137,12 +141,12 @@ add_quorums (Own *own, SafeguardNode *governance)
     }
 }
 
-/* A partnership that adopts the model can rename a group and keep the rest of it. */
+/* An overlay can change the name or quorum of a model group and keep the rest of it. */
 static gboolean
 is_replaced (const Own *own, const char *body)
 {
   return g_hash_table_contains (own->off, body)
-         || (!own->adopted && g_hash_table_contains (own->bodies, body));
+         || (!own->adopted && g_hash_table_contains (own->published, body));
 }
 
 static void
@@ -255,8 +259,8 @@ safeguard_model_fit_governance (SafeguardModelFit *self)
   SafeguardNode *governance = safeguard_model_find (self, "governance");
   Own own
       = {.fit = self, .adopted = safeguard_model_find_local (self, "adopts.model", NULL) != NULL};
-  GHashTable **sets[]
-      = {&own.bodies, &own.off, &own.seats, &own.seated, &own.quorums, &own.matters, &own.sets};
+  GHashTable **sets[] = {&own.bodies, &own.off,     &own.published, &own.seats,
+                         &own.seated, &own.quorums, &own.matters,   &own.sets};
 
   if (governance == NULL || safeguard_model_find_local (self, "governance", NULL) == NULL)
     return;
@@ -267,7 +271,7 @@ safeguard_model_fit_governance (SafeguardModelFit *self)
       const SafeguardPack *pack = safeguard_layers_get_pack (self->layers, i);
 
       if (safeguard_pack_get_basis (pack) != SAFEGUARD_BASIS_GUIDANCE)
-        read_layer (&own, safeguard_pack_find (pack, "governance"));
+        read_layer (&own, pack);
     }
   fit_groups (&own, governance);
   fit_counting (&own);

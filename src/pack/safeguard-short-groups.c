@@ -175,7 +175,7 @@ check_spelling (SafeguardShort *self, const SafeguardNode *group, const char *pa
         id);
 }
 
-/* Without adoption, the model gives a group its name and kind but none of its rules. */
+/* Without adoption, the model gives a group its name and kind. Its rules remain suggestions. */
 static void
 describe_new (SafeguardShort *self, SafeguardNode *group, const char *path)
 {

@@ -19,10 +19,15 @@ typedef struct
   SafeguardNode *stages; /* in their long form */
 } Process;
 
-/* "Team managers: 3 working days"; or NULL for a stage in the long form. */
+/* The timescale in "Team managers: 3 working days", or in a stage with an `id`, a `name` and a
+ * `limit`. NULL for a stage in the long form. */
 static const SafeguardNode *
 get_short (const SafeguardNode *stage)
 {
+  if (stage->n_children == 3 && safeguard_node_say (stage, "id") != NULL
+      && safeguard_node_say (stage, "name") != NULL && safeguard_node_say (stage, "limit") != NULL)
+    return safeguard_node_get (stage, "limit");
+
   return stage->kind == SAFEGUARD_NODE_MAP && stage->n_children == 1
                  && stage->first->kind == SAFEGUARD_NODE_SCALAR
                  && !g_str_equal (stage->first->key, "id")
@@ -30,13 +35,21 @@ get_short (const SafeguardNode *stage)
              : NULL;
 }
 
+/* @written is the result of get_short(). */
+static const char *
+get_name (const SafeguardNode *written)
+{
+  return written->parent->n_children == 1 ? written->key
+                                          : safeguard_node_say (written->parent, "name");
+}
+
 static char *
 make_stage_id (const SafeguardNode *stage)
 {
   const char *id = safeguard_node_say (stage, "id");
 
-  return get_short (stage) != NULL ? safeguard_short_make_id (stage->first->key)
-                                   : g_strdup (id != NULL ? id : "");
+  return id == NULL && get_short (stage) != NULL ? safeguard_short_make_id (stage->first->key)
+                                                 : g_strdup (id != NULL ? id : "");
 }
 
 static SafeguardNode *
@@ -69,10 +82,11 @@ name_holder (const char *written)
 
 /* The first stage is for those who disagree. (transfer full) */
 static char *
-add_holder (Process *self, const SafeguardNode *written, const char *id)
+add_holder (Process *self, const SafeguardNode *written)
 {
-  const char *known = safeguard_short_find_actor (self->overlay, written->key);
-  g_autofree char *name = name_holder (written->key);
+  g_autofree char *id = safeguard_short_make_id (get_name (written));
+  const char *known = safeguard_short_find_actor (self->overlay, get_name (written));
+  g_autofree char *name = name_holder (get_name (written));
 
   if (self->stages->n_children == 1)
     return NULL;
@@ -94,7 +108,8 @@ add_timescale (Process *self,
   g_autofree char *limit = g_strndup (
       written->text, strlen (written->text) - (from_start ? strlen (FROM_THE_START) : 0));
   g_autofree char *id = g_strconcat (self->id, "-", stage_id, NULL);
-  g_autofree char *name = g_strdup_printf ("Stage %u, %s", self->stages->n_children, written->key);
+  g_autofree char *name
+      = g_strdup_printf ("Stage %u, %s", self->stages->n_children, get_name (written));
   g_autofree char *entered = g_strconcat ("entered-", stage_id, NULL);
   g_autofree char *left = g_strconcat ("left-", stage_id, NULL);
   SafeguardNode *timescale
@@ -131,9 +146,9 @@ add_stage (Process *self, const SafeguardNode *item)
     safeguard_short_inherit (self->overlay, stage, item, NULL);
   else
     {
-      g_autofree char *holder = add_holder (self, written, id);
+      g_autofree char *holder = add_holder (self, written);
 
-      add_text (self, stage, "name", written->key);
+      add_text (self, stage, "name", get_name (written));
       add_text (self, stage, "do",
                 next != NULL ? "discuss the concern, and record what you agree"
                              : "decide, and record the decision");
@@ -218,11 +233,14 @@ check_stages (SafeguardShort *self, const SafeguardNode *list)
 
   SAFEGUARD_NODE_FOREACH (item, list)
     {
+      const SafeguardNode *written = get_short (item);
       g_autofree char *id = make_stage_id (item);
+      g_autofree char *holder
+          = written != NULL ? safeguard_short_make_id (get_name (written)) : NULL;
 
       if (!safeguard_short_count (self, item))
         return FALSE;
-      if (wrong == NULL && *id == '\0')
+      if (wrong == NULL && (*id == '\0' || g_strcmp0 (holder, "") == 0))
         wrong = item;
     }
   if (wrong != NULL)

@@ -131,13 +131,25 @@ tell_lapsed (SafeguardLayers *layers)
                        ended, on));
 }
 
+static gboolean
+has_overlay (const SafeguardLayers *layers)
+{
+  for (guint i = 0; i < safeguard_layers_get_n_packs (layers); i++)
+    if (safeguard_pack_is_overlay (safeguard_layers_get_pack (layers, i)))
+      return TRUE;
+
+  return FALSE;
+}
+
 /* @why: what is said of an area that is held. */
 static void
 tell_national (SafeguardLayers *layers, const char *area, const char *why)
 {
   g_autofree char *name = safeguard_area_to_name (area);
   char *notice
-      = safeguard_layers_wants_model (layers) && why == NULL
+      = safeguard_layers_wants_model (layers) && why == NULL && has_overlay (layers)
+            ? g_strdup_printf ("libsafeguard includes only some of %s's own rules.", name)
+        : safeguard_layers_wants_model (layers) && why == NULL
             ? g_strdup_printf ("libsafeguard does not include %s's own arrangements.", name)
         : safeguard_layers_wants_model (layers) ? g_strdup_printf ("%s.", why)
         : why != NULL ? g_strdup_printf ("%s. This answer uses the national rules.", why)

@@ -103,6 +103,35 @@ class OwnRulesTest(CommandTest):
                 self.assertEqual([one['stages'][1]['name'] for one in shown['ladders'] if one['kind'] == kind],
                                  ['Directors'])
 
+    def evaluate(self, kind, events, pack, **more):
+        record = {'safeguard-record': 1, 'kind': kind, 'id': 'r-1', 'area': 'rutland',
+                  'events': [{'id': f'e{n}', **event} for n, event in enumerate(events, 1)]}
+        return self.ask({'verb': 'record-evaluate', 'policy': 'rutland', 'now': '2026-12-01T09:00', 'today': None,
+                         'input': record, **more}, pack)['result']
+
+    def test_a_saved_dispute_keeps_its_stage_when_stages_are_renamed_or_added(self):
+        for scope in ('model', 'changes'):
+            before = self.show('rutland', self.adopt({'adopts': scope})['pack'])['ladders'][0]['stages']
+            pack = self.adopt({'adopts': scope, 'practitioners-stages': '5', 'practitioners-stage-2-name': 'Heads',
+                               'practitioners-stage-5-name': 'Directors'})['pack']
+            after = self.show('rutland', pack)['ladders'][0]['stages']
+            self.assertEqual([one['id'] for one in after], [one['id'] for one in before] + ['stage-5'])
+            self.assertEqual([after[1]['name'], after[4]['name']], ['Heads', 'Directors'])
+            result = self.evaluate('dispute', [
+                {'type': 'raised', 'at': '2026-11-26', 'by': 'school', 'parties': ['school', 'local-authority']},
+                {'type': 'escalated', 'at': '2026-11-30', 'by': 'school', 'to': before[1]['id']}], pack)
+            self.assertEqual(result['dispute']['result']['stage'], before[1]['id'])
+            self.assertEqual([one['due'] for one in result['due']], ['2026-12-03'])
+        self.assertEqual(problems(self.adopt({'practitioners-stage-2-name': '???'})), ['practitioners-stage-2-name'])
+
+    def test_a_changed_group_keeps_the_suggested_members(self):
+        events = [{'type': 'opened', 'at': '2026-11-30', 'body': 'executive'}]
+        before, after = (
+            self.evaluate('meeting', events, self.adopt({'adopts': 'changes', **changes})['pack'])['members']
+            for changes in ({}, {'group-executive-quorum': 'two partners'}))
+        self.assertEqual(after, before)
+        self.assertTrue(any(member['suggested'] for member in after))
+
     def test_a_wrong_answer_is_reported_and_left_out(self):
         shares = {'local-authority-share': '50%', 'health-share': '30%'}
         for changes, key in (

@@ -144,7 +144,10 @@ test('text stays text, and a copy can be changed, saved again and emptied', asyn
   await page.getByText('More details for the copy').click();
   await page.getByLabel('Which team is responsible').fill(AWKWARD);
   await change(page, 'Children\'s social care out of hours', {'Phone number': '01632 960002'});
+  const warns = () => page.evaluate(() => !dispatchEvent(new Event('beforeunload', {cancelable: true})));
+  assert.equal(await warns(), true, 'closing the tab would lose the rules');
   const first = await saved(page, named(page, 'Save a copy with our rules'));
+  assert.equal(await warns(), false);
 
   await openCopy(page, 'first.html', first.text, '#about');
   assert.ok((await line(page).innerText()).includes(`adopted by ${AWKWARD} on`));
