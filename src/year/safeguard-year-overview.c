@@ -168,6 +168,23 @@ add_incidents (const SafeguardYearAsked *asked, GPtrArray *alerts)
     g_ptr_array_insert (alerts, (gint)first, most_urgent);
 }
 
+/* These are in neither list, however long they have been open. */
+static void
+add_undated_actions (const SafeguardYearAsked *asked, GPtrArray *caveats)
+{
+  g_autoptr (GPtrArray) actions = safeguard_year_select_open_actions (asked);
+  g_autoptr (GPtrArray) names = g_ptr_array_new ();
+
+  for (guint i = 0; i < actions->len; i++)
+    {
+      const SafeguardYearAction *action = actions->pdata[i];
+
+      if (action->due == 0)
+        g_ptr_array_add (names, (char *)safeguard_year_name (action->title, action->ref));
+    }
+  safeguard_year_tell_some (caveats, "Open actions with no due date, so not counted", names);
+}
+
 void
 safeguard_year_write_overview (const SafeguardYearAsked *asked, SafeguardJson *builder)
 {
@@ -191,6 +208,7 @@ safeguard_year_write_overview (const SafeguardYearAsked *asked, SafeguardJson *b
   gboolean are_dates_clear
       = caveats->len == n_omissions && safeguard_year_are_actions_understood (asked->records);
 
+  add_undated_actions (asked, caveats);
   if (asked->records->actions->len == 0)
     g_ptr_array_add (caveats, g_strdup ("No actions were found in the files."));
   safeguard_year_add_lapsed_rules (asked, notices);

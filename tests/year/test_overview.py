@@ -31,6 +31,13 @@ class Overview(Folder):
         self.assertEqual([count for count, _, _ in self.figures()], [None, None, None])
         self.assertEqual(self.year()['overview']['headline'], 'It is not known whether anything is overdue')
 
+    def test_an_open_action_with_no_due_date_is_named(self):
+        self.write(HEADINGS + LATER + 'A1,Write the guide,Police,asap,Open\nA2,Send it,Police,,Open\n'
+                   'A3,Print it,Police,,Done\n')
+        caveats = ' '.join(self.year()['overview']['caveats'])
+        self.assertEqual([title in caveats for title in ('Write the guide', 'Send it', 'Print it', 'conference')],
+                         [True, True, False, False])
+
     def test_a_guess_is_provisional_and_has_examples(self):
         self.write('Ref,Action,Owner,Yak\nB1,Write the plan,Police,31/10/2025\nB2,Send it,Police,30/11/2025\n')
         self.write('Ant,Bee,Cat\nx,y,z\nu,v,w\n', 'other.csv')
