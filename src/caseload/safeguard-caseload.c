@@ -502,7 +502,7 @@ name_earlier_referrals (SafeguardDayNumber from)
   g_autofree char *when = is_april ? safeguard_financial_year_to_text (year - 1)
                                    : safeguard_day_number_to_text (from);
 
-  return g_strdup_printf ("%s %s (so \"Referred again\" is too low)",
+  return g_strdup_printf ("%s %s (so \"Referred again\" may be too low)",
                           is_april ? "referrals in" : "referrals from the 12 months before", when);
 }
 

@@ -121,7 +121,7 @@ class BehindTest(unittest.TestCase):
             self.assertNotIn('K-', self.ask(name, '--publish', '--by', 'Child ID', *form))
         out = self.ask(name, '--publish', '--year', '2023-12-15')
         self.assertIn('Sat 1 Apr 2023 to Fri 15 Dec 2023', out.splitlines()[0])
-        self.assertIn('is too low', ' '.join(out.split()))
+        self.assertIn('may be too low', ' '.join(out.split()))
 
     def test_several_periods_share_the_sheets(self):
         periods = '2023-24 Q4', '2023-24', '2023-24 Q2'
