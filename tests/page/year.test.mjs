@@ -80,6 +80,22 @@ test('five questions are asked at a time, and skipped ones come last', async () 
   assert.deepEqual(await asked(), [...names.filter(name => !first.includes(name)), ...first.slice(0, 3)]);
 });
 
+test('closing the tab or the files warns about answers that are not saved', async () => {
+  const page = await opened([await pages.file('log.csv', UNCLEAR)]);
+  const warns = () => page.evaluate(() => !dispatchEvent(new Event('beforeunload', {cancelable: true})));
+  assert.equal(await warns(), false);
+  await page.getByRole('radio').first().check();
+  await page.click('text=Use these answers');
+  await answered(page);
+  assert.equal(await warns(), true);
+  await page.evaluate(() => {
+    window.confirm = () => false;
+  });
+  await page.click('text=Close these files');
+  await press(page, 'Save your answers');
+  assert.equal(await warns(), false);
+});
+
 test('files that are dropped on the first page find their screen', async () => {
   const page = await pages.open('', {now: NOW});
   await page.evaluate(text => {

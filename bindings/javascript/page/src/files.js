@@ -21,8 +21,9 @@ export const describeError = ({message, remedy}) => [/[.?]$/.test(message) ? mes
  * What is wrong with a file before anybody reads it.
  * @param {File} file
  * @param {boolean} [withXml]
+ * @param {string} [types] the types of file to suggest
  */
-export async function refusal(file, withXml = true) {
+export async function refusal(file, withXml = true, types = withXml ? 'Excel, CSV or XML' : 'Excel or CSV') {
   const first = new Uint8Array(await file.slice(0, 8).arrayBuffer());
   const isOld = first[0] === 0xd0 && first[1] === 0xcf;
   if (file.size === 0)
@@ -32,7 +33,7 @@ export async function refusal(file, withXml = true) {
   if (isOld || ending(file.name) === 'xls')
     return `“${file.name}” is in an old Excel format. Save it as an .xlsx file, then try again.`;
   if (!['xlsx', 'ods', 'csv', 'tsv', 'txt', ...withXml ? ['xml'] : []].includes(ending(file.name)))
-    return `“${file.name}” is not a supported type of file. Choose an ${withXml ? 'Excel, CSV or XML' : 'Excel or CSV'} file.`;
+    return `“${file.name}” is not a supported type of file. Choose an ${types} file.`;
   if (file.size > MOST_OF_LIST && ending(file.name) !== 'xml')
     return `“${file.name}” must be no larger than ${MOST_OF_LIST / MB} MB. Split it into smaller files.`;
   return null;

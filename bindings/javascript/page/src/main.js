@@ -14,7 +14,7 @@ import {showErrors} from './error-summary.js';
 import {isUnsaved, mayDelete} from './unsaved.js';
 import {showAllRows} from './long-table.js';
 import {startNavigation, visit} from './navigation.js';
-import {isAnswersFile} from './office/office.js';
+import {isAnswersFile, office} from './office/office.js';
 import {openSavedFile} from './open-saved.js';
 import {unfoldChecklist} from './records/checklist.js';
 import {useStoredRules} from './rules/copy.js';
@@ -339,7 +339,7 @@ function listen() {
     // Words that are still being typed have not been stored yet.
     if (document.activeElement?.matches('textarea, input[type=text]'))
       document.activeElement.dispatchEvent(new Event('change'));
-    if ([...answers.values(), ...listedAnswers()].some(isUnsaved))
+    if ([...answers.values(), ...listedAnswers()].some(isUnsaved) || office.hasUnsavedAnswers())
       event.preventDefault();
   });
   addEventListener('beforeprint', () => {

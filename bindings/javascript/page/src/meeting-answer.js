@@ -64,7 +64,7 @@ function card(id, {words, look, subject}, summary, notices, links) {
     element('div', {class: 'sg-answer__body'},
       subject ? element('p', {class: 'govuk-body govuk-!-margin-bottom-2', id: `${id}-subject`}, subject) : null,
       element('h2', {class: 'sg-do govuk-body', id, tabindex: -1}, summary.headline),
-      ...[...new Set(notices)].map(notice => paragraph(capitalised(notice))),
+      ...[...new Set(notices)].map(notice => paragraph(notice.startsWith('libsafeguard') ? notice : capitalised(notice))),
       summary.steps.length > 0 ? stepList(summary) : null,
       element('dl', {class: 'sg-facts govuk-body'}, ...summary.rows.map(row => fact(row.name, row.text)), fact('Rule', summary.rule)),
       element('p', {class: 'govuk-body sg-screen sg-meeting-card__links'}, ...links)));

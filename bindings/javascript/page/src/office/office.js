@@ -23,7 +23,7 @@ export const isAnswersFile = file => /^safeguard-year[-\d ()]*\.txt$/i.test(file
  */
 async function copyOf(file) {
   try {
-    const error = DOCUMENTS.includes(ending(file.name)) ? null : await refusal(file);
+    const error = DOCUMENTS.includes(ending(file.name)) ? null : await refusal(file, true, 'Excel, CSV or Word');
     return error ?? new File([await file.arrayBuffer()], file.name);
   } catch (error) {
     if (!(error instanceof DOMException))
@@ -67,6 +67,8 @@ class Office {
    * @type {string[]}
    */
   skipped = [];
+  /** Whether an answer was given after the answers were last saved. */
+  hasNewAnswers = false;
   /** The choices on the two screens. An empty date means today. */
   chosen = {on: '', owner: '', group: '', table: 'actions', year: ''};
 
@@ -102,6 +104,10 @@ class Office {
     this.returns = this.returns.filter(file => file.name !== name);
     this.unread = this.unread.filter(other => other !== name);
     this.savedAnswers.delete(name);
+  }
+
+  hasUnsavedAnswers() {
+    return this.hasNewAnswers && this.answers.length > 0;
   }
 
   close() {

@@ -60,6 +60,7 @@ export function questionsForm(questions, effect, changed) {
       else
         office.answers.push({line: question.lines[position], about: describe(question), choice: capitalise(question.choices[position])});
     }
+    office.hasNewAnswers ||= chosen.some(Boolean);
     changed();
   };
   return element('section', {class: 'sg-office__questions sg-screen', 'aria-labelledby': 'questions'},
@@ -88,5 +89,8 @@ export function givenAnswers(today, changed) {
   return element('div', {class: 'sg-note sg-screen'},
     paragraph('Save your answers, and open them with your files next time. You will not be asked again.'),
     details('Check or change your answers', element('ul', {class: 'govuk-list sg-office__rows'}, ...rows)),
-    button('Save your answers', () => saveFile(`safeguard-year-${today}.txt`, office.answersText(), 'text/plain')));
+    button('Save your answers', () => {
+      saveFile(`safeguard-year-${today}.txt`, office.answersText(), 'text/plain');
+      office.hasNewAnswers = false;
+    }));
 }

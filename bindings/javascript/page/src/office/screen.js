@@ -88,6 +88,8 @@ export function officeScreen(tools, makeView) {
   }
 
   function closeFiles() {
+    if (office.hasUnsavedAnswers() && !confirm('You have not saved your answers about these files. Are you sure you want to close them?'))
+      return;
     office.close();
     view.makeFields();
     refresh(true);
