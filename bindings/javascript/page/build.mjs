@@ -33,7 +33,7 @@ async function bundle(entry, options) {
 /** @param {string} module */
 async function workerOf(module) {
   const text = await bundle('worker.js', {
-    loader: {'.wasm': 'binary', '.gz': 'binary', '.txt': 'text'},
+    loader: {'.wasm': 'binary', '.gz': 'base64', '.txt': 'text'},
     plugins: [{name: 'module', setup(made) {
       made.onResolve({filter: /web\/index\.mjs$/}, () => ({path: resolve(module)}));
     }}],

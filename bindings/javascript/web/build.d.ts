@@ -3,8 +3,8 @@
 /** Defined when the package is built. */
 declare const LIBRARY_VERSION: string;
 declare module '*.wasm.gz' {
-  const data: Uint8Array;
-  export default data;
+  const base64: string;
+  export default base64;
 }
 declare module '*.txt' {
   const text: string;
