@@ -579,6 +579,8 @@ export interface YearOptions {
   /** Adds the agenda for `group` as a Word file, as `docx`. */
   docx?: boolean;
   workbook?: boolean;
+  /** Adds the fund's totals as the events of a fund record, as `fund_events`. */
+  'fund-events'?: boolean;
 }
 
 export interface YearTable {
@@ -637,6 +639,11 @@ export interface Year {
   provisional_tables: string[];
   /** The files, sheets and rows that were not read. */
   not_read: {place: string | null; reason: string; may_hide_actions: boolean}[];
+  /** The financial year of `fund_events`. */
+  fund_year?: string;
+  fund_events?: {type: string; at: string; pence: bigint; from?: string; heading?: string; year?: string}[];
+  /** The reason why `fund_events` is empty, if the totals could not be worked out. */
+  no_fund_events?: string;
   csv?: string;
   html?: string;
   /** The agenda as a Word file in base64, if requested. */

@@ -78,4 +78,6 @@ safeguard_year_write_fund_events (const SafeguardYearAsked *asked, SafeguardJson
   if (!fund->is_too_large)
     write_events (&events, fund, year);
   safeguard_json_end_array (json);
+  if (fund->is_too_large)
+    safeguard_json_add_text (json, "no_fund_events", SAFEGUARD_YEAR_TOO_LARGE);
 }

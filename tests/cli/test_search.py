@@ -101,7 +101,8 @@ class SearchTest(CommandTest):
         for keys, query, expected in (
                 (area('essex'), 'out of hours', '0345 606 1212'), (area('essex'), 'phone number', '0345 603 7627'),
                 (area('barnsley'), 'emergency duty team', '01226 787789'), (area('barnsley'), 'office hours', FINDER),
-                (area('Watford'), 'telephone', FINDER), (NO_AREA, 'out of hours', FINDER),
+                (area('Watford'), 'telephone', '0300 123 4043'), (area('Watford'), 'out of hours', FINDER),
+                (NO_AREA, 'out of hours', FINDER),
                 (NO_AREA, '0345 606 1212', '0345 606 1212'), (NO_AREA, '03456061212', '0345 606 1212'),
                 (NO_AREA, 'Colchester out of hours', '0345 606 1212')):
             with self.subTest((keys, query)):

@@ -66,7 +66,7 @@ const SCREENS = {
   },
   '#pack/leeds': async page => {
     await page.getByRole('button', {name: 'Check and use your rules'}).click();
-    await page.getByRole('heading', {name: 'What to do next'}).waitFor();
+    await page.getByRole('heading', {name: 'Your answers'}).waitFor();
   },
   '#caseload': async page => {
     await page.click('text=Try it with example data');

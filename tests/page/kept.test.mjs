@@ -12,7 +12,7 @@ before(async () => {
 });
 after(() => pages.close());
 
-const SCREENS = ['', '#concern', '#due', '#incident', '#disagreement', '#caseload', '#who', '#about'];
+const SCREENS = ['', '#concern', '#due', '#incident', '#disagreement', '#meeting', '#fund', '#caseload', '#who', '#rules', '#about'];
 const MARKUP = '<img src=x onerror="window.ran=1"><b>bold</b>';
 
 const keepsNothing = async page => {
@@ -35,7 +35,7 @@ test('no request, no storage, no address with data', async () => {
     await keepsNothing(page);
     assert.equal(new URL(page.url()).hash, screen);
     for (const address of await page.locator('a').evaluateAll(links => links.map(link => link.getAttribute('href'))))
-      assert.match(address, /^(#[a-z]*|tel:\d+|https:\/\/www\.gov\.uk\/report-child-abuse-to-local-council)$/);
+      assert.match(address, /^(#[a-z]*|#q-[a-z-]+|tel:\d+|https:\/\/www\.gov\.uk\/report-child-abuse-to-local-council)$/);
   }
 });
 

@@ -72,7 +72,7 @@ async function readPackAnswers(text, tools) {
  */
 export async function openSavedFile(file, screens, tools) {
   if (file.size > MAX_MB * 1024 * 1024)
-    return `“${file.name}” is larger than ${MAX_MB} MB, so it was not saved from this page.`;
+    return `“${file.name}” was not saved from this page. It is larger than ${MAX_MB} MB.`;
   const text = await textOf(file);
   const json = parseJson(text);
   try {

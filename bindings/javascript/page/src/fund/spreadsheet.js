@@ -71,6 +71,8 @@ async function spreadsheetForm(view, files, answers) {
       next: fields => spreadsheetForm(view, files, [...answers, ...questions.map((one, index) => one.lines[Number(fields[`question${index}`])])])};
   }
   view.tools.closeYear();
+  if (year.no_fund_events)
+    throw problem(year.no_fund_events);
   if (!hasFigures)
     throw problem('No contributions or spending were found. The spreadsheet needs a row of headings, such as Date, Description, Money in and Money out');
   return {title, schema: {title, properties: {}, required: []}, button: 'Use these figures',
