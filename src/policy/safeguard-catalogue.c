@@ -134,10 +134,8 @@ read_bundled (const char *name, SafeguardIssueLog *log)
   g_autofree char *path = g_strconcat (BUNDLED "/", name, NULL);
   g_autoptr (GBytes) bytes = g_resource_lookup_data (safeguard_packs_get_resource (), path,
                                                      G_RESOURCE_LOOKUP_FLAGS_NONE, NULL);
-  gsize length;
-  const char *text = g_bytes_get_data (bytes, &length);
 
-  return safeguard_pack_read (name, text, length, log);
+  return safeguard_pack_read_bytes (name, bytes, log);
 }
 
 /* In the order of the alphabet. The images are of all packs or of none, and are asked first: among
