@@ -30,15 +30,25 @@ async function bundle(entry, options) {
   return inPage(made.outputFiles[0].text);
 }
 
-/** @param {string} module */
-async function workerOf(module) {
+/**
+ * The worker's script is kept apart from the module, so that the worker can start while the browser is still reading the module.
+ * @param {string} module
+ * @param {string} version
+ */
+async function workerOf(module, version) {
+  const packed = /"(H4sI[^"]+)"/.exec(await readFile(module, 'utf8'))?.[1];
+  if (!packed)
+    throw new Error(`${module} does not contain the WebAssembly module. Use the package's inline.mjs`);
   const text = await bundle('worker.js', {
-    loader: {'.wasm': 'binary', '.gz': 'base64', '.txt': 'text'},
+    keepNames: true,
+    define: {'LIBRARY_VERSION': JSON.stringify(version), 'import.meta.url': '""'},
     plugins: [{name: 'module', setup(made) {
-      made.onResolve({filter: /web\/index\.mjs$/}, () => ({path: resolve(module)}));
+      made.onResolve({filter: /\/safeguard-web\.mjs$/}, () => ({path: resolve(dirname(module), 'safeguard-web.mjs')}));
     }}],
   });
-  return `<script type="text/plain" id="worker">${text}</script>`;
+  return `<script type="text/plain" id="worker">${text}</script>
+<script>${await bundle('first-worker.js', {})}</script>
+<script type="text/plain" id="module">${packed}</script>`;
 }
 
 /**
@@ -76,7 +86,7 @@ const parts = {
   style: styles + own,
   start: inPage(await read('src/start.js')),
   licences: await licences(module),
-  worker: module ? await workerOf(module) : '',
+  worker: module ? await workerOf(module, version) : '',
   main: await bundle('main.js', {define: {VERSION: JSON.stringify(version)}}),
 };
 const page = (await read('page.html')).replace(/\{\{(\w+)\}\}/g, (_, name) => parts[name]);

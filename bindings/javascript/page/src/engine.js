@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: LGPL-2.1-or-later
 /* eslint-env browser */
+import {newWorker} from './new-worker.js';
 
 /**
  * One worker with the library in it, which answers one message after the other.
@@ -7,12 +8,8 @@
  * @param {() => void} ended is told when it stops by itself
  */
 function startWorker(packs, ended) {
-  const text = document.getElementById('worker')?.textContent;
-  if (!text)
-    throw new Error('this copy of the page was built without the library');
-  const address = URL.createObjectURL(new Blob([text], {type: 'text/javascript'}));
-  const worker = new Worker(address);
-  worker.postMessage({packs});
+  const {worker, address} = newWorker();
+  worker.postMessage({packs, module: document.getElementById('module')?.textContent});
   let number = 0;
   /** @type {Map<number, {done(answer: any): void, failed(error: Error): void, progress?(read: number, all: number): void}>} */
   const waiting = new Map();

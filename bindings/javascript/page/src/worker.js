@@ -1,12 +1,14 @@
 // SPDX-License-Identifier: LGPL-2.1-or-later
 /* eslint-env worker */
 // The only file that knows the WebAssembly module.
+import {parts} from '../../web/engine.mjs';
 import {open} from '../../web/index.mjs';
+import {unpack} from '../../web/unpack.mjs';
 
 /** @type {ReturnType<typeof open> | null} */
 let builtIn = null;
 /**
- * The rules in use. The first message to a worker always gives its packs.
+ * The rules in use. The first message to a worker always gives the module and the packs.
  * @type {ReturnType<typeof open>}
  */
 let inUse;
@@ -40,8 +42,10 @@ function answerOf(call) {
   }
 }
 
-self.onmessage = async ({data: {number, request, verb, files, options, packs, isBuiltIn}}) => {
+self.onmessage = async ({data: {number, request, verb, files, options, packs, module, isBuiltIn}}) => {
   try {
+    if (module)
+      parts.wasm = () => unpack(module);
     if (packs) {
       await usePacks(packs);
       self.postMessage({number});
