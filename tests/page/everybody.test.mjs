@@ -3,7 +3,7 @@
 // The page for those who use a keyboard, a small screen, paper, an old copy or an old browser.
 import assert from 'node:assert/strict';
 import {after, before, test} from 'node:test';
-import {AXE, WITH_MODULE, answered, leaveAndReturn, resize, start, type} from './browser.mjs';
+import {AXE, WITH_MODULE, answered, leaveAndReturn, press, resize, start, type} from './browser.mjs';
 
 let pages;
 before(async () => {
@@ -45,6 +45,18 @@ const SCREENS = {
     await page.getByRole('button', {name: 'Show what happens next'}).click();
     await page.locator('.govuk-error-message').getByText('Monday 1 March 2027 is in the future. Check the date.').waitFor();
   },
+  '#meeting/leeds': async page => {
+    await press(page, 'Continue');
+    await page.getByLabel('Which group met?').selectOption({label: 'The executive'});
+    await page.getByLabel('When did it meet?').fill('1 December 2026');
+    await press(page, 'Continue');
+    await page.getByRole('checkbox').first().click();
+  },
+  '#fund/rutland': async page => {
+    await press(page, 'Continue');
+    await page.getByLabel('Money brought forward').waitFor();
+  },
+  '#rules': async () => {},
   '#who/salford': async page => {
     await page.check('#q-wanted-q-year');
     await page.locator('#answer').waitFor();

@@ -9,7 +9,7 @@ if has_node and chromium.found()
     'PYTHON': python.full_path(),
   }
   test('page', node, args: files('run.mjs'), depends: safeguard_cli, env: page_env,
-    suite: ['page', 'screens', 'extended'], timeout: 1200,
+    suite: ['page', 'screens', 'extended'], timeout: 2400,
     priority: 100) # the longest test starts first
   test('page-tracker', node, args: [files('run.mjs'), 'tracker.test.mjs'], depends: libsafeguard, env: page_env,
     suite: ['page', 'extended'], timeout: 300)
