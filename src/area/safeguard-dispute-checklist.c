@@ -158,8 +158,10 @@ add_risk (const SafeguardDisputeLog *log, GPtrArray *out)
   g_ptr_array_add (
       out, safeguard_checklist_item_new (&(SafeguardItemParts){
                .id = log->is_danger ? "immediate-risk" : SAFEGUARD_EVENT_AT_RISK,
-               .name = log->is_danger ? "Call 999 now. A child is at immediate risk"
-                                      : "Agree today how to keep the child safe",
+               .name = log->is_danger_suggested ? "If a child is at immediate risk, call 999 now. "
+                                                  "The words in the record suggest this"
+                       : log->is_danger         ? "Call 999 now. A child is at immediate risk"
+                                                : "Agree today how to keep the child safe",
                .section = "The child",
                .state = SAFEGUARD_ITEM_STATE_DUE,
                .who = "anyone involved",

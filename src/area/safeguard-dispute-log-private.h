@@ -64,6 +64,7 @@ typedef struct
   const char *parties; /* their names; or NULL */
   const char *goes_to; /* where it must go, if no escalation process covers it; or NULL */
   gboolean is_danger, is_at_risk;
+  gboolean is_danger_suggested; /* only words suggest it, and nobody has confirmed it */
   SafeguardDisputeTurn turn;
   const char *who;    /* whose turn it is; NULL if it is nobody's */
   const char *action; /* what they need to do, such as "respond to the school" */

@@ -438,6 +438,7 @@ safeguard_dispute_log_new (SafeguardResult *result)
   self->outcome = ruling->progress->outcome;
   self->closed = self->outcome != NULL ? ruling->progress->closed.day : 0;
   self->is_danger = ruling->progress->risk;
+  self->is_danger_suggested = self->is_danger && SAFEGUARD_RULING (dispute)->assumes;
   self->is_at_risk = ruling->progress->at_risk;
   self->goes_to = dispute->ladder->goes_to;
   self->parties = keep (self, name_parties (&reader));

@@ -44,7 +44,9 @@ add_notices (SafeguardComposer *self, const SafeguardDisputeLog *log)
 {
   static const char *const known[] = {"resolved", "decided", "withdrawn", NULL};
 
-  if (log->is_danger || log->is_at_risk)
+  if (log->is_danger_suggested)
+    safeguard_paper_add_notice (self->paper, safeguard_composer_text (self, "suggested-danger"));
+  else if (log->is_danger || log->is_at_risk)
     safeguard_paper_add_notice (
         self->paper, safeguard_composer_text (self, log->is_danger ? "danger" : "at-risk"));
   if (log->outcome != NULL)

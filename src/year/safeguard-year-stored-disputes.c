@@ -4,11 +4,14 @@
 #include "safeguard-year-area-records-private.h"
 
 #define DANGER "A child is at immediate risk"
+#define SUGGESTED_DANGER "A child may be at immediate risk"
 #define AT_RISK "A child is at risk"
 
 static char *
 make_note (const SafeguardDisputeLog *log)
 {
+  if (log->is_danger_suggested)
+    return g_strdup (SUGGESTED_DANGER);
   if (log->is_danger || log->is_at_risk)
     return g_strdup (log->is_danger ? DANGER : AT_RISK);
 
@@ -67,6 +70,7 @@ safeguard_year_tell_disputed_risks (const SafeguardYearAsked *asked,
                                     GPtrArray *lines)
 {
   g_autoptr (GPtrArray) in_danger = g_ptr_array_new (), at_risk = g_ptr_array_new ();
+  g_autoptr (GPtrArray) suggested = g_ptr_array_new ();
   const GArray *disputes = asked->records->disputes;
 
   for (guint i = 0; i < disputes->len; i++)
@@ -77,10 +81,16 @@ safeguard_year_tell_disputed_risks (const SafeguardYearAsked *asked,
                 ? safeguard_dispute_log_new_on (dispute->record, asked->on, NULL)
                 : NULL;
 
-      if (log != NULL && (log->is_danger || log->is_at_risk))
+      if (log != NULL && log->is_danger_suggested)
+        g_ptr_array_add (suggested, (gpointer)dispute->ref);
+      else if (log != NULL && (log->is_danger || log->is_at_risk))
         g_ptr_array_add (log->is_danger ? in_danger : at_risk, (gpointer)dispute->ref);
     }
   safeguard_year_tell_some (dangers, "Call 999 if nobody has. " DANGER " in these disputes",
                             in_danger);
+  safeguard_year_tell_some (
+      dangers,
+      "Check now, and call 999 if a child is in danger. The words in these disputes suggest it",
+      suggested);
   safeguard_year_tell_some (lines, "Escalate today. " AT_RISK " in these disputes", at_risk);
 }

@@ -207,6 +207,13 @@ class Errors(DocumentTest):
                 {'id': 'e2', 'type': 'immediate-risk', 'at': '2027-03-01', 'by': 'school'}]}))
         self.assertTrue(self.answer('document', record, *AT)['summary']['danger'])
 
+    def test_danger_that_only_words_suggest_is_not_stated_as_a_fact(self):
+        record = self.file('d.json', json.dumps({
+            'safeguard-record': 1, 'kind': 'dispute', 'id': 'd', 'area': 'leeds', 'events': [
+                {'id': 'e1', 'type': 'raised', 'at': '2027-02-26', 'by': 'school',
+                 'parties': ['school', 'local-authority'], 'challenge': 'He is being strangled now'}]}))
+        self.assertRegex(all_text(self.make('escalation', record, *AT)), 'may be at immediate risk. If so, call 999')
+
 
 class Wording(DocumentTest):
     def overlay(self, **documents):

@@ -187,6 +187,17 @@ class StoredRecordsTest(unittest.TestCase):
         (row,) = rows(run(sheet, '--policy', 'stockport', on='2025-12-31'), 'disputes')
         self.assertIn('Greater Manchester Escalation Policy', row['note'])
 
+    def test_danger_that_only_words_suggest_is_not_stated_as_a_fact(self):
+        raised = {'kind': 'between-practitioners', 'parties': ['police', 'health']}
+        answer = run({
+            'a.json': record('dispute', 'D1', ('raised', ON, {**raised, 'challenge': 'He is being strangled now'})),
+            'b.json': record('dispute', 'D2', ('raised', ON, raised), ('immediate-risk', ON))})
+        self.assertEqual({row['ref']: row['note'] for row in rows(answer, 'disputes')},
+                         {'D1': 'A child may be at immediate risk', 'D2': 'A child is at immediate risk'})
+        confirmed, suggested = answer['overview']['dangers']
+        self.assertRegex(confirmed, '999.*: D2')
+        self.assertRegex(suggested, '999 if a child is in danger.*: D1')
+
     def test_danger_in_a_stored_incident_is_shown(self):
         answer = run({'a.json': record('incident', 'RR1', ('authority-aware', ON), ('immediate-risk', ON))})
         self.assertRegex(' '.join(answer['summary']['lines']), 'Call 999.*RR1')
