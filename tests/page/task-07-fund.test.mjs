@@ -73,7 +73,7 @@ task('a business manager enters figures from paper', () => pages, async ({open, 
   await check('fund-contributions');
   await fill(page, 'Health', {Paid: '30,000'});
   await press(page, 'Continue');
-  assert.deepEqual(await figures(page), ['£151,500.50', 'Not recorded', '£161,500.50']);
+  assert.deepEqual(await figures(page), ['£10,000', '£151,500.50', 'Not recorded', '£161,500.50']);
 
   await press(page, 'Enter the budget and spending');
   await fill(page, 'Staffing', {Budget: '150,000', Spent: '100,000'});
@@ -84,7 +84,7 @@ task('a business manager enters figures from paper', () => pages, async ({open, 
   await check('fund-spending');
   await press(page, 'See what is left');
   // 10,000 + 151,500.50 - 112,750.25
-  assert.deepEqual(await figures(page), ['£151,500.50', '£112,750.25', '£48,750.25']);
+  assert.deepEqual(await figures(page), ['£10,000', '£151,500.50', '£112,750.25', '£48,750.25']);
   assert.deepEqual(await rows(page, 'spending'), [['Staffing', '£150,000', '£100,000', '£50,000'], ['Reviews', '£20,000', 'None recorded', '£20,000'],
     ['Training', '£10,000', '£12,500.25', '-£2,500.25'], ['Room <b>hire</b>', '£500', '£250', '£250'], ['Total', '£180,500', '£112,750.25', '£67,749.75']]);
   assert.deepEqual((await rows(page, 'partners')).slice(1, 4), [['Health', '£60,000', '£30,000', '£30,000'],
@@ -102,7 +102,7 @@ task('a business manager enters figures from paper', () => pages, async ({open, 
   await page.getByLabel('Amount').fill('1,000');
   await check('fund-payment');
   await press(page, 'Add to the record');
-  assert.deepEqual(await totals(page), {'Brought forward': '£10,000', 'Committed but not yet spent': '£3,000', 'Left after commitments': '£44,750.25',
+  assert.deepEqual(await totals(page), {'Committed but not yet spent': '£3,000', 'Left after commitments': '£44,750.25',
     'Promised but not yet received': '£50,000', 'Spending budget left': '£66,749.75'});
 
   await page.getByLabel('Uplift').fill('2');
@@ -136,13 +136,13 @@ test('totals can be raised and lowered, and in April the balance is brought forw
   const page = await pages.open('', {now: APRIL, colorScheme: 'dark'});
   await openRecord(page, recordOf([{type: 'carried-forward', at: '2026-04-01', year: '2025-26', pence: 100000},
     {type: 'received', at: '2026-05-01', from: 'police', pence: 2000000}, {type: 'spent', at: '2026-06-01', heading: 'training', pence: 500000}]));
-  assert.deepEqual(await figures(page), ['£20,000', '£5,000', '£16,000']);
+  assert.deepEqual(await figures(page), ['£1,000', '£20,000', '£5,000', '£16,000']);
   assert.match(await page.innerText('#screen'), /To start 2027-28/);
   for (const [total, left] of [['7,000', '£14,000'], ['6,000', '£15,000']]) {
     await press(page, 'Budget and spending');
     await fill(page, 'Training', {Budget: '8,000', Spent: total});
     await press(page, 'See what is left');
-    assert.equal((await figures(page))[2], left);
+    assert.equal((await figures(page))[3], left);
   }
   await press(page, 'Budget and spending');
   await fill(page, 'Training', {Spent: '4,000'});
@@ -159,7 +159,7 @@ test('totals can be raised and lowered, and in April the balance is brought forw
   await press(page, 'Contributions');
   await page.getByLabel('Money brought forward').fill('15,000');
   await press(page, 'Update the contributions');
-  assert.deepEqual(await figures(page), ['Not recorded', 'Not recorded', '£15,000']);
+  assert.deepEqual(await figures(page), ['£15,000', 'Not recorded', 'Not recorded', '£15,000']);
   assert.doesNotMatch(await page.innerText('.sg-answer'), /ended with/);
   await checkScreen(page, 'fund-april');
   assert.deepEqual(page.troubles, []);
@@ -183,7 +183,7 @@ test('errors are in pounds and say what to do', async () => {
   await page.getByLabel('Amount (in pounds)').fill('4,000');
   await page.getByLabel('Reason').fill('Typo');
   await press(page, 'Add to the record');
-  assert.deepEqual(await figures(page), ['Not recorded', '£4,100', '£4,100']);
+  assert.deepEqual(await figures(page), ['Not recorded', 'Not recorded', '£4,100', '£4,100']);
   assert.match(await page.innerText('.sg-fund__figures'), /Overspent/);
   await assertPlain(page);
 
@@ -222,7 +222,7 @@ test('a spreadsheet is used only after its guesses are confirmed', async () => {
   await checkScreen(page, 'fund-spreadsheet');
   await press(page, 'Use these figures');
   // 1,000 + 20,000 - 450.50 - 49.50 - 300
-  assert.deepEqual(await figures(page), ['£20,000', '£800', '£20,200']);
+  assert.deepEqual(await figures(page), ['£1,000', '£20,000', '£800', '£20,200']);
   assert.deepEqual((await rows(page, 'spending')).map(row => [row[0], row[2]]), [['Training', '£500'], ['Venues and events', '£300'], ['Total', '£800']]);
 
   await press(page, 'Start again');
@@ -231,7 +231,7 @@ test('a spreadsheet is used only after its guesses are confirmed', async () => {
   await choose(fileOf('budget.csv', ['Heading;Budget;Actual', 'Income', 'Council contribution;1000;900', 'Training;100;50',
     'Expenditure', 'Training;500;200', 'Total expenditure;500;200'].join('\n')));
   await press(page, 'Use these figures');
-  assert.deepEqual(await figures(page), ['£950', '£200', '£750']);
+  assert.deepEqual(await figures(page), ['Not recorded', '£950', '£200', '£750']);
 
   await press(page, 'Start again');
   await press(page, 'Continue');
@@ -239,6 +239,6 @@ test('a spreadsheet is used only after its guesses are confirmed', async () => {
   await choose(fileOf('fund.jsonl', '{"type": "received", "at": "2026-04-10", "from": "police", "pence": 12345}\n'
     + '{"type": "spent", "at": "2026-06-10", "heading": "Training", "pence": 45}\n'));
   await press(page, 'Use these entries');
-  assert.deepEqual(await figures(page), ['£123.45', '£0.45', '£123']);
+  assert.deepEqual(await figures(page), ['Not recorded', '£123.45', '£0.45', '£123']);
   assert.deepEqual(page.troubles, []);
 });

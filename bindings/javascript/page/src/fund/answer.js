@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: LGPL-2.1-or-later
 /* eslint-env browser */
-// What is left in a fund: three figures, the library's summary, and anything to check.
+// What is left in a fund: the main figures, the library's summary, and anything to check.
 import {fact} from '../answer.js';
 import {button, element, paragraph} from '../elements.js';
 import {capitalised, pounds} from '../records/step-fields.js';
@@ -9,7 +9,7 @@ import {spendingForm} from './totals-forms.js';
 
 /** @typedef {import('../records/types').RecordView} RecordView */
 
-const FIGURES = ['received', 'spent', 'left'];
+const FIGURES = ['brought-forward', 'received', 'spent', 'left'];
 // The tables and the shares have these parts of the summary.
 const SHOWN_BELOW = ['in', 'out', 'budget', 'shares', 'method'];
 const MAX_EXCEPTIONS = 10;
@@ -17,12 +17,13 @@ const MAX_EXCEPTIONS = 10;
 /** @param {RecordView} view */
 function figures(view) {
   const {totals} = statementOf(view).tables;
-  const [received, spent, left] = FIGURES.map(id => amountIn(totals, id));
+  const [brought, received, spent, left] = FIGURES.map(id => amountIn(totals, id));
   const isOverspent = left !== null && left < 0;
   /** @param {number | null} pence @param {string} label */
   const figure = (pence, label) => element('li', {}, element('span', {}, label), ' ',
     element('b', {class: pence === null && 'sg-fund__unknown'}, pence === null ? 'Not recorded' : pounds(pence)));
-  return element('ul', {class: 'sg-fund__figures govuk-body'}, figure(received, 'Received'), figure(spent, 'Spent'),
+  return element('ul', {class: 'sg-fund__figures govuk-body'},
+    figure(brought, 'Brought forward'), figure(received, 'Received'), figure(spent, 'Spent'),
     figure(isOverspent ? -left : left, isOverspent ? 'Overspent' : spent === null && left !== null ? 'Left before any spending' : 'Left'));
 }
 
