@@ -30,6 +30,20 @@ class YearTest(unittest.TestCase):
     def setUpClass(cls):
         cls.year = safeguard.Year(OFFICE, on=DAY)
 
+    def test_a_ledger_as_the_events_of_a_fund(self):
+        def read(*rows):
+            ledger = '\n'.join(('Date,Agency,Budget line,Money in,Money out', *rows))
+            return safeguard.Year({'ledger.csv': ledger.encode()}, on=DAY, fund_events=True).answer
+
+        answer = read('01/05/2025,Police,Contribution,200,', '01/06/2025,,Training,,50.25', '02/06/2025,,Training,,10')
+        self.assertEqual(answer['fund_year'], '2025-26')
+        self.assertEqual([(event['type'], event['pence']) for event in answer['fund_events']],
+                         [('received', 20000), ('spent', 6025)])
+        self.assertNotIn('no_fund_events', answer)
+        answer = read(*(f'0{day}/05/2025,Police,Contribution,50000000000000000,' for day in (1, 2)))
+        self.assertEqual(answer['fund_events'], [])
+        self.assertIn('too large', answer['no_fund_events'])
+
     def test_questions_are_answered_without_a_file(self):
         files = {'a.csv': b'Ref,Action,Owner,Zebra,Yak\nB1,Write the plan,Police,01/09/2025,31/10/2025\n'
                           b'B2,Send it,Police,02/09/2025,30/11/2025\n'}
