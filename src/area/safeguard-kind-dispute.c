@@ -347,8 +347,9 @@ count_described_danger (SafeguardDispute *dispute, SafeguardEvent *event, GPtrAr
 static void
 assume_danger (const SafeguardContext *context, SafeguardDisputeRuling *ruling, GPtrArray *texts)
 {
-  const GPtrArray *events = safeguard_history_get_events (context->history);
+  g_autoptr (GPtrArray) events = safeguard_history_sort_events (context->history);
   const SafeguardProcedure *procedure = SAFEGUARD_PROCEEDING_RULING (ruling)->procedure;
+  gboolean is_confirmed = FALSE;
 
   for (guint i = 0; i < events->len; i++)
     {
@@ -360,11 +361,13 @@ assume_danger (const SafeguardContext *context, SafeguardDisputeRuling *ruling, 
                                   ? safeguard_procedure_get_act (procedure, (guint)act)->role
                                   : SAFEGUARD_ACT_PLAIN;
 
-      if (words == NULL && role == SAFEGUARD_ACT_RISK)
-        return;
+      if (role == SAFEGUARD_ACT_RISK_ENDS || (words == NULL && role == SAFEGUARD_ACT_RISK))
+        is_confirmed = role == SAFEGUARD_ACT_RISK;
       if (words != NULL && role != SAFEGUARD_ACT_ESCALATES)
         g_ptr_array_add (texts, (gpointer)words);
     }
+  if (is_confirmed)
+    return;
 
   SafeguardCatalogue *catalogue = safeguard_area_peek_catalogue (context->area);
   SafeguardCatalogue *newest = safeguard_catalogue_peek_newest (catalogue);

@@ -191,9 +191,13 @@ class StoredRecordsTest(unittest.TestCase):
         raised = {'kind': 'between-practitioners', 'parties': ['police', 'health']}
         answer = run({
             'a.json': record('dispute', 'D1', ('raised', ON, {**raised, 'challenge': 'He is being strangled now'})),
-            'b.json': record('dispute', 'D2', ('raised', ON, raised), ('immediate-risk', ON))})
+            'b.json': record('dispute', 'D2', ('raised', ON, raised), ('immediate-risk', ON)),
+            'c.json': record('dispute', 'D3', ('raised', '2026-12-17', raised), ('immediate-risk', '2026-12-17'),
+                             ('immediate-risk-ended', '2026-12-18'),
+                             ('escalated', ON, {'challenge': 'He is being strangled now'}))})
         self.assertEqual({row['ref']: row['note'] for row in rows(answer, 'disputes')},
-                         {'D1': 'A child may be at immediate risk', 'D2': 'A child is at immediate risk'})
+                         {'D1': 'A child may be at immediate risk', 'D2': 'A child is at immediate risk',
+                          'D3': 'A child may be at immediate risk'})
         confirmed, suggested = answer['overview']['dangers']
         self.assertRegex(confirmed, '999.*: D2')
         self.assertRegex(suggested, '999 if a child is in danger.*: D1')
