@@ -478,21 +478,30 @@ safeguard_book_take (SafeguardBook *self, SafeguardFundAct *act, GError **error)
 
 /* --- cover */
 
-/* A balance that is carried forward from a year with no income or spending recorded is money that
- * the fund started with. Any other balance is already in the bank account. */
+/* A surplus that is carried forward from a year with no income recorded is money that the fund
+ * started with. Any other surplus is already in the bank account. */
 static gint64
 get_opening_balance (const SafeguardBook *self)
 {
+  gint first = G_MAXINT, last = 0;
   gint64 sum = 0;
 
   for (guint i = 0; i < self->carried->len; i++)
     {
-      const SafeguardYearValue *carried = &g_array_index (self->carried, SafeguardYearValue, i);
+      first = MIN (first, g_array_index (self->carried, SafeguardYearValue, i).year);
+      last = MAX (last, g_array_index (self->carried, SafeguardYearValue, i).year);
+    }
+  for (gint year = first; year <= last; year++)
+    {
+      if (safeguard_statement_get_total (self, SAFEGUARD_ACCOUNT_INCOME, year) != 0)
+        continue;
 
-      if (safeguard_statement_get_total (self, SAFEGUARD_ACCOUNT_INCOME, carried->year) == 0
-          && safeguard_statement_get_total (self, SAFEGUARD_ACCOUNT_EXPENDITURE, carried->year)
-                 == 0)
-        sum += carried->value;
+      gint64 carried = safeguard_statement_get_carried (self, year);
+      gint64 spent = safeguard_statement_get_total (self, SAFEGUARD_ACCOUNT_EXPENDITURE, year);
+
+      /* The surplus is what was left after the year's spending. */
+      if (carried > 0 || spent == 0)
+        sum += carried + spent;
     }
 
   return sum;

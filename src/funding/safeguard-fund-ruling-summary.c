@@ -27,6 +27,7 @@ set_headline (SafeguardFundRuling *self, SafeguardSummaryParts *out)
   out->headline = safeguard_phrase_fill (in == 0 && spent == 0    ? "summary-fund-empty"
                                          : spent == 0 && left > 0 ? "summary-fund-no-spending"
                                          : in == 0 && left < 0    ? "summary-fund-no-income"
+                                         : in == 0 && left > 0    ? "summary-fund-no-income-left"
                                          : left == 0              ? "summary-fund-spent"
                                          : left > 0               ? "summary-fund-left"
                                                                   : "summary-fund-short",

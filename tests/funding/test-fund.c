@@ -195,6 +195,11 @@ static const Told told[] = {
      "carried-forward 2012-03-31 - - | {\"year\": \"2011-12\", \"pence\": 50000}\n" CASE FIVE
          DECIDED SIGNED COMMIT,
      {"!fund-over-committed", "!commitment-rests-on-promises"}},
+    {"committed from an opening balance, with a late payment in its year",
+     "carried-forward 2012-03-31 - - | {\"year\": \"2011-12\", \"pence\": 50000}\n"
+     "spent 2012-03-31 - - | {\"heading\": \"work-of-the-board\", \"pence\": 1000}\n" CASE FIVE
+         DECIDED SIGNED COMMIT,
+     {"!fund-over-committed"}},
     {"committed more than an opening balance",
      "carried-forward 2012-03-31 - - | {\"year\": \"2011-12\", \"pence\": 49999}\n" CASE FIVE
          DECIDED SIGNED COMMIT,
