@@ -18,5 +18,9 @@ export function newWorker() {
 }
 
 export function startSpareWorker() {
-  page.safeguardSpareWorker = newWorker();
+  const spare = page.safeguardSpareWorker = newWorker();
+  // Nothing is listening for its errors yet. A new worker will report the same error.
+  spare.worker.onerror = () => {
+    delete page.safeguardSpareWorker;
+  };
 }
