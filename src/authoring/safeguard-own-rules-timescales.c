@@ -169,8 +169,29 @@ can_name (const SafeguardRule *timescale)
          != NULL;
 }
 
+/* A stage that can go straight to a later one keeps that shortcut, if the later stage remains. */
 static void
-add_stage (SafeguardOwnForm *self, Process *process, guint number)
+write_shortcuts (SafeguardOwnForm *self, Process *process, guint number, guint n_stages)
+{
+  const SafeguardRule *stages = (const SafeguardRule *)(gconstpointer)process->stages->data;
+  guint n_kept = MIN (n_stages, process->stages->len);
+  const SafeguardNode *leads_to
+      = number < n_kept ? safeguard_node_get (stages[number - 1].node, "leads-to") : NULL;
+  g_autoptr (GString) shortcuts = g_string_new (NULL);
+
+  if (leads_to == NULL)
+    return;
+  for (guint later = number + 1; later < n_kept; later++)
+    SAFEGUARD_NODE_FOREACH (to, leads_to)
+      if (g_strcmp0 (to->text, stages[later].id) == 0)
+        g_string_append_printf (shortcuts, ", %s", QUOTE (to->text));
+  if (shortcuts->len > 0)
+    g_string_append_printf (process->rewritten, ", leads-to: [%s%s]", QUOTE (stages[number].id),
+                            shortcuts->str);
+}
+
+static void
+add_stage (SafeguardOwnForm *self, Process *process, guint number, guint n_stages)
 {
   const SafeguardRule *stage = number <= process->stages->len
                                    ? &g_array_index (process->stages, SafeguardRule, number - 1)
@@ -209,9 +230,11 @@ add_stage (SafeguardOwnForm *self, Process *process, guint number)
   safeguard_own_form_show (self, name);
   safeguard_own_form_show (self, safeguard_own_form_capitalise (self, in_words));
   /* Stored disagreements name a stage by its id, so a new name must not change that. */
-  g_string_append_printf (process->rewritten, "\n      - {id: %s, name: %s, limit: %s}",
+  g_string_append_printf (process->rewritten, "\n      - {id: %s, name: %s, limit: %s",
                           QUOTE (stage != NULL ? stage->id : PRINT ("stage-%u", number)),
                           QUOTE (name), QUOTE (in_words));
+  write_shortcuts (self, process, number, n_stages);
+  g_string_append_c (process->rewritten, '}');
   if (limit != NULL && timescale != NULL)
     g_string_append_printf (process->limits, "  %s: %s\n", timescale->id, limit);
 }
@@ -241,7 +264,7 @@ add_process (SafeguardOwnForm *self, Process process)
 
   safeguard_own_form_show (self, PRINT ("%u", n));
   for (guint number = 1; number <= n; number++)
-    add_stage (self, &process, number);
+    add_stage (self, &process, number, n);
   if (process.must_rewrite)
     safeguard_own_form_write (self, SAFEGUARD_OWN_LADDERS,
                               PRINT ("    %s:%s", process.id, rewritten->str));

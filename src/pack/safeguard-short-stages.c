@@ -20,11 +20,13 @@ typedef struct
 } Process;
 
 /* The timescale in "Team managers: 3 working days", or in a stage with an `id`, a `name` and a
- * `limit`. NULL for a stage in the long form. */
+ * `limit`, which may also have `leads-to`. NULL for a stage in the long form. */
 static const SafeguardNode *
 get_short (const SafeguardNode *stage)
 {
-  if (stage->n_children == 3 && safeguard_node_say (stage, "id") != NULL
+  guint n_keys = safeguard_node_get (stage, "leads-to") != NULL ? 4 : 3;
+
+  if (stage->n_children == n_keys && safeguard_node_say (stage, "id") != NULL
       && safeguard_node_say (stage, "name") != NULL && safeguard_node_say (stage, "limit") != NULL)
     return safeguard_node_get (stage, "limit");
 
@@ -136,6 +138,7 @@ add_stage (Process *self, const SafeguardNode *item)
 {
   const SafeguardNode *written = get_short (item);
   const SafeguardNode *cite = safeguard_node_get (item, "cite");
+  const SafeguardNode *leads_to = safeguard_node_get (item, "leads-to");
   g_autofree char *id = make_stage_id (item);
   g_autofree char *next = item->next != NULL ? make_stage_id (item->next) : NULL;
   SafeguardNode *stage
@@ -154,6 +157,8 @@ add_stage (Process *self, const SafeguardNode *item)
                              : "decide, and record the decision");
       add_text (self, stage, "holder", holder != NULL ? holder : "parties");
       add_timescale (self, stage, written, holder, next == NULL);
+      if (leads_to != NULL && leads_to != written)
+        safeguard_amendment_set (self->pack, stage, "leads-to", leads_to);
     }
   if (written == NULL && cite != NULL)
     safeguard_amendment_set (self->pack, stage, "cite", cite);

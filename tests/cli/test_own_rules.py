@@ -124,6 +124,12 @@ class OwnRulesTest(CommandTest):
             self.assertEqual([one['due'] for one in result['due']], ['2026-12-03'])
         self.assertEqual(problems(self.adopt({'practitioners-stage-2-name': '???'})), ['practitioners-stage-2-name'])
 
+    def test_a_renamed_stage_keeps_the_shortcut_to_senior_managers(self):
+        for n_stages, expected in (('4', 2), ('3', 2), ('2', 1)):
+            pack = self.adopt({'practitioners-stages': n_stages, 'practitioners-stage-2-name': 'Heads'})['pack']
+            stages = self.show('rutland', pack)['ladders'][0]['stages']
+            self.assertEqual(stages[0]['leads_to'], [one['id'] for one in stages[1:1 + expected]])
+
     def test_a_changed_group_keeps_the_suggested_members(self):
         events = [{'type': 'opened', 'at': '2026-11-30', 'body': 'executive'}]
         before, after = (
