@@ -90,24 +90,18 @@ const RULES = ['wcag2a', 'wcag2aa', 'wcag21a', 'wcag21aa', 'wcag22aa', 'best-pra
 const problems = (page, runOnly) => page.evaluate(async only => (await window.axe.run(document, {runOnly: only})).violations
   .map(one => `${one.id}: ${one.nodes.map(node => node.html).join(' ')}`), runOnly);
 
-for (const [screen, fill] of Object.entries(SCREENS)) {
-  test(`axe finds nothing: ${screen || 'first page'}`, async () => {
-    const page = await pages.open(screen, {bypassCSP: true});
-    await page.locator('h1').first().waitFor();
-    await fill(page);
-    await answered(page);
-    for (const details of await page.locator('details').all())
-      await details.evaluate(one => one.setAttribute('open', ''));
-    await page.addScriptTag({path: AXE});
-    // A desk, a phone, and the desk at 400 %.
-    for (const [width, height] of [[1280, 900], [390, 844], [320, 256]]) {
-      await resize(page, width, height);
-      assert.deepEqual(await problems(page, RULES), [], `${width} wide`);
-      assert.ok(await page.evaluate(() => document.documentElement.scrollWidth <= innerWidth), `${width}: scrolls sideways`);
-    }
-    await page.emulateMedia({colorScheme: 'dark'});
-    assert.deepEqual(await problems(page, ['color-contrast']), [], 'dark');
-  });
+async function checkWithAxe(page) {
+  for (const details of await page.locator('details').all())
+    await details.evaluate(one => one.setAttribute('open', ''));
+  await page.addScriptTag({path: AXE});
+  // A desk, a phone, and the desk at 400 %.
+  for (const [width, height] of [[1280, 900], [390, 844], [320, 256]]) {
+    await resize(page, width, height);
+    assert.deepEqual(await problems(page, RULES), [], `${width} wide`);
+    assert.ok(await page.evaluate(() => document.documentElement.scrollWidth <= innerWidth), `${width}: scrolls sideways`);
+  }
+  await page.emulateMedia({colorScheme: 'dark'});
+  assert.deepEqual(await problems(page, ['color-contrast']), [], 'dark');
 }
 
 /** What has the focus: null once the page is left. */
@@ -124,20 +118,28 @@ function focused() {
   return {name: named.textContent.trim(), isSeen};
 }
 
+async function checkKeyboard(page) {
+  for (const [width, height] of [[390, 844], [320, 256]]) {
+    await resize(page, width, height);
+    await page.locator('*').evaluateAll(all => all.forEach(one => delete one.wasReached));
+    await page.focus('#skip');
+    const stops = [];
+    for (let stop; (stop = await page.evaluate(focused)) !== null; await page.keyboard.press('Tab'))
+      stops.push(stop);
+    assert.deepEqual(stops.filter(({name, isSeen}) => name === '' || !isSeen), [], `${width} wide`);
+    assert.equal(stops.at(-1).name, 'About this page and its limits');
+  }
+}
+
+// Opening and filling in a screen takes longer than checking it, so the two checks share a page.
 for (const [screen, fill] of Object.entries(SCREENS)) {
-  test(`each stop of the keyboard has a name and is seen: ${screen || 'first page'}`, async () => {
-    for (const [width, height] of [[390, 844], [320, 256]]) {
-      const page = await pages.open(screen);
-      await resize(page, width, height);
-      await fill(page);
-      await answered(page);
-      await page.focus('#skip');
-      const stops = [];
-      for (let stop; (stop = await page.evaluate(focused)) !== null; await page.keyboard.press('Tab'))
-        stops.push(stop);
-      assert.deepEqual(stops.filter(({name, isSeen}) => name === '' || !isSeen), [], `${width} wide`);
-      assert.equal(stops.at(-1).name, 'About this page and its limits');
-    }
+  test(screen || 'first page', async context => {
+    const page = await pages.open(screen, {bypassCSP: true});
+    await page.locator('h1').first().waitFor();
+    await fill(page);
+    await answered(page);
+    await context.test('each stop of the keyboard has a name and is seen', () => checkKeyboard(page));
+    await context.test('axe finds nothing', () => checkWithAxe(page));
   });
 }
 

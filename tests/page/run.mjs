@@ -25,5 +25,5 @@ if (!existsSync(packages)) {
 const named = process.argv.slice(2);
 const all = readdirSync(here).filter(name => name.endsWith('.test.mjs') && name !== 'tracker.test.mjs');
 const files = (named.length > 0 ? named : all).map(name => here + name);
-const {status} = spawnSync(process.execPath, ['--test', '--test-concurrency=1', ...files], {stdio: 'inherit'});
+const {status} = spawnSync(process.execPath, ['--test', '--test-concurrency=2', ...files], {stdio: 'inherit'});
 process.exit(status ?? 1);
