@@ -436,8 +436,8 @@ move_on (SafeguardLevelRuling *advice, SafeguardSummary *summary, SafeguardSumma
 static void
 replace_with (SafeguardSummary *summary, SafeguardSummaryParts *parts)
 {
-  g_ptr_array_set_size (parts->steps, 0);
-  g_ptr_array_set_size (parts->rows, 0);
+  safeguard_summary_keep_steps (parts, 0);
+  safeguard_summary_remove_rows (parts);
   lead_with (summary, parts);
   parts->action = safeguard_summary_get_action (summary);
   for (const char *const *notice = safeguard_summary_get_notices (summary); *notice != NULL;

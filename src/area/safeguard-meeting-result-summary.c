@@ -82,16 +82,6 @@ add_row (SafeguardSummaryParts *parts, SafeguardSummary *vote, guint number, gbo
   safeguard_summary_add_row (parts, name, text->str);
 }
 
-static void
-remove_rows (SafeguardSummaryParts *parts)
-{
-  while (parts->rows != NULL && parts->rows->len > 0)
-    {
-      g_free (g_ptr_array_remove_index (parts->rows, 0));
-      g_free (g_ptr_array_remove_index (parts->row_names, 0));
-    }
-}
-
 /* The first vote on whether to notify a serious incident, or NULL. */
 static SafeguardVoteRuling *
 find_urgent (const GPtrArray *votes)
@@ -109,7 +99,7 @@ add_votes (SafeguardSummaryParts *parts, const GPtrArray *votes, SafeguardMeetin
   SafeguardVoteRuling *urgent = find_urgent (votes);
 
   if (meeting == NULL)
-    remove_rows (parts);
+    safeguard_summary_remove_rows (parts);
   else if (urgent != NULL)
     safeguard_summary_add_row (parts, "quorum", parts->headline);
   for (guint i = 0; i < votes->len; i++)

@@ -68,6 +68,7 @@ void safeguard_summary_set_headline (SafeguardSummaryParts *self,
                                      const char *brief);
 /* Adds a row that is shown after the steps, such as "level" or "vote". @name is in lower case. */
 void safeguard_summary_add_row (SafeguardSummaryParts *self, const char *name, const char *text);
+void safeguard_summary_remove_rows (SafeguardSummaryParts *self);
 /* Sets the line that says whose rule the answer uses, from the rule's @citations: "Leeds's own
  * rule:
  * @says." @says has no capital or full stop. If it is NULL, the line names the document. A

@@ -16,6 +16,16 @@ safeguard_summary_add_row (SafeguardSummaryParts *self, const char *name, const 
   g_ptr_array_add (self->rows, g_strdup (text));
 }
 
+void
+safeguard_summary_remove_rows (SafeguardSummaryParts *self)
+{
+  while (self->rows != NULL && self->rows->len > 0)
+    {
+      g_free (g_ptr_array_remove_index (self->rows, 0));
+      g_free (g_ptr_array_remove_index (self->row_names, 0));
+    }
+}
+
 char *
 safeguard_summary_say_whose (const SafeguardLayers *layers)
 {
