@@ -14,6 +14,8 @@ const source = fileURLToPath(new URL('../../bindings/javascript/page/', import.m
 export const packages = createRequire(join(source, 'package.json'));
 const {chromium} = packages('playwright-core');
 export const AXE = packages.resolve('axe-core/axe.min.js');
+// Debian's modules, such as openpyxl, belong to this Python. Another one may be first on the path.
+export const PYTHON = process.env.PYTHON ?? '/usr/bin/python3';
 export const NOW = new Date('2026-12-24T05:40:00Z');
 
 /** The page with the module inside, if it is to be tested; else one is built that the command answers. */

@@ -5,7 +5,7 @@
 import assert from 'node:assert/strict';
 import {execFileSync} from 'node:child_process';
 import {after, before, test} from 'node:test';
-import {answered, chooseArea, press, saved, start} from './browser.mjs';
+import {PYTHON, answered, chooseArea, press, saved, start} from './browser.mjs';
 import {checkScreen, task} from './task.mjs';
 
 let pages;
@@ -53,7 +53,7 @@ async function reopen(page, text) {
 async function wordText(page, name) {
   const [download] = await Promise.all([page.waitForEvent('download'), buttonOf(page, name).click()]);
   const read = 'import sys, zipfile; sys.stdout.buffer.write(zipfile.ZipFile(sys.argv[1]).read("word/document.xml"))';
-  const xml = execFileSync(process.env.PYTHON ?? 'python3', ['-c', read, await download.path()], {encoding: 'utf8'});
+  const xml = execFileSync(PYTHON, ['-c', read, await download.path()], {encoding: 'utf8'});
   return `${download.suggestedFilename()} ${xml.replace(/<\/w:p>/g, ' ').replace(/<[^>]+>/g, '')}`;
 }
 

@@ -4,7 +4,7 @@
 import assert from 'node:assert/strict';
 import {execFileSync} from 'node:child_process';
 import {after, before, test} from 'node:test';
-import {answered, chooseArea, leaveAndReturn, press, saved, start} from './browser.mjs';
+import {PYTHON, answered, chooseArea, leaveAndReturn, press, saved, start} from './browser.mjs';
 import {task} from './task.mjs';
 
 let pages;
@@ -82,7 +82,7 @@ task('a school disagrees with social care', () => pages, async ({open, check}) =
   assert.match(await written(page), /Stage 2[^]*declined early help[^]*Stage 1[^]*Early help can meet the need/);
   const [letter] = await Promise.all([page.waitForEvent('download'), press(page, 'Save the written challenge as a Word file')]);
   assert.match(letter.suggestedFilename(), /^escalation-.*2026-12-24.*\.docx$/);
-  const text = execFileSync(process.env.PYTHON ?? 'python3', ['-c', READ_WORD, await letter.path()], {encoding: 'utf8'});
+  const text = execFileSync(PYTHON, ['-c', READ_WORD, await letter.path()], {encoding: 'utf8'});
   for (const part of ['The family has declined early help.', 'An assessment.', 'Early help can meet the need.', '31 Dec'])
     assert.ok(text.includes(part), part);
 

@@ -5,7 +5,7 @@
 import assert from 'node:assert/strict';
 import {execFileSync} from 'node:child_process';
 import {after, before, test} from 'node:test';
-import {answered, chooseArea, press, saved, start} from './browser.mjs';
+import {PYTHON, answered, chooseArea, press, saved, start} from './browser.mjs';
 import {task} from './task.mjs';
 
 const COUNCIL = 'The council\'s delegated safeguarding partner';
@@ -57,7 +57,7 @@ async function castVotes(page, ...ballots) {
 async function minutes(page) {
   const [download] = await Promise.all([page.waitForEvent('download'), press(page, 'Save the minutes in Word')]);
   assert.match(download.suggestedFilename(), /^minutes-.*2026-12-\d\d.*\.docx$/);
-  return execFileSync(process.env.PYTHON ?? 'python3', ['-c', READ_WORD, await download.path()], {encoding: 'utf8'});
+  return execFileSync(PYTHON, ['-c', READ_WORD, await download.path()], {encoding: 'utf8'});
 }
 
 task('the quorum, the budget and the minutes', () => pages, async ({open, check, size}) => {

@@ -6,11 +6,10 @@ import {execFileSync} from 'node:child_process';
 import {readFileSync} from 'node:fs';
 import {after, before, test} from 'node:test';
 import {fileURLToPath} from 'node:url';
-import {answered, chooseArea, press, saved, start} from './browser.mjs';
+import {PYTHON, answered, chooseArea, press, saved, start} from './browser.mjs';
 import {checkScreen, task} from './task.mjs';
 
 const CELLS = fileURLToPath(new URL('cells.py', import.meta.url));
-const PYTHON = process.env.PYTHON ?? 'python3';
 const READ_WORD = 'import sys, zipfile; print(zipfile.ZipFile(sys.argv[1]).read("word/document.xml").decode())';
 const APRIL = new Date('2027-04-12T09:00:00Z');
 

@@ -4,7 +4,7 @@
 import assert from 'node:assert/strict';
 import {execFileSync} from 'node:child_process';
 import {after, before} from 'node:test';
-import {answered, chooseArea, press, saved, start} from './browser.mjs';
+import {PYTHON, answered, chooseArea, press, saved, start} from './browser.mjs';
 import {task} from './task.mjs';
 
 const file = (name, text) => ({name, mimeType: 'text/plain', buffer: Buffer.from(text)});
@@ -106,7 +106,7 @@ task('what is overdue, and the yearly report', () => pages, async ({open, check}
 
   const [word] = await Promise.all([page.waitForEvent('download'), press(page, 'Save the Word draft')]);
   assert.equal(word.suggestedFilename(), 'yearly-report-2025-26.docx');
-  const body = execFileSync(process.env.PYTHON ?? 'python3', ['-c', WORD_TEXT, await word.path()], {encoding: 'utf8'});
+  const body = execFileSync(PYTHON, ['-c', WORD_TEXT, await word.path()], {encoding: 'utf8'});
   for (const text of ['We <i>listened</i> to children', '£4,700.50', 'Heron project'])
     assert.ok(body.includes(text), text);
   assert.ok(!body.includes('SI-9'));
