@@ -10,7 +10,7 @@ const TITLE = 'What do you need to do?';
 /** @type {{name: string, links: Link[]}[]} */
 const SUBJECTS = [
   {name: 'Thresholds', links: [
-    {address: 'concern', title: 'Get advice on a concern about a child', says: 'What to do now, whom to call and the level of need'},
+    {address: 'concern', title: 'Get advice on a concern about a child', says: 'What to do now, who to call and the level of need'},
     {address: 'due', title: 'Work out due dates', says: 'After a referral, a strategy discussion or a conference'},
   ]},
   {name: 'Rapid reviews', links: [
