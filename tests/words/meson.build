@@ -11,5 +11,6 @@ test('words-notes',
   executable('test-notes', 'test-notes.c', include_directories: test_inc, dependencies: internal_dep),
   env: notes_env, suite: ['unit', 'words'], protocol: 'tap')
 if meson.can_run_host_binaries()
-  test('words-learned', python, args: [points_script, 'check', learn_inputs], suite: ['unit', 'words'], timeout: 300)
+  test('words-learned', python, args: [points_script, 'check', learn_inputs], suite: ['unit', 'words', 'training'],
+    timeout: 300)
 endif
