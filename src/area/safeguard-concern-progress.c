@@ -447,7 +447,7 @@ replace_with (SafeguardSummary *summary, SafeguardSummaryParts *parts)
 }
 
 /* Whether the journey's @summary is more urgent than @parts, and would not push aside a referral.
- * A step that is for now still leads once some facts are known, if they call for no action. */
+ */
 static gboolean
 is_more_urgent (const Progress *progress,
                 SafeguardSummary *summary,
@@ -457,7 +457,8 @@ is_more_urgent (const Progress *progress,
 
   return urgency > parts->urgency
          && (progress->is_discussed || safeguard_summary_get_action (summary) > parts->action
-             || (urgency == SAFEGUARD_URGENCY_NOW && parts->action <= SAFEGUARD_ACTION_RECORD));
+             || (urgency >= SAFEGUARD_URGENCY_TODAY
+                 && parts->action < SAFEGUARD_ACTION_REFER_TODAY));
 }
 
 void
@@ -487,6 +488,14 @@ safeguard_concern_progress_summarise (const SafeguardContext *context,
     {
       remove_timescale_names (progress->journey, parts);
       lead_with (summary, parts);
+      parts->action = MAX (parts->action, safeguard_summary_get_action (summary));
+    }
+  else if (safeguard_summary_get_urgency (summary) >= SAFEGUARD_URGENCY_TODAY)
+    {
+      /* The facts give the headline, but they must not hide a step that cannot wait. */
+      remove_timescale_names (progress->journey, parts);
+      insert_steps (summary, parts->steps->len, parts);
+      parts->urgency = MAX (parts->urgency, safeguard_summary_get_urgency (summary));
       parts->action = MAX (parts->action, safeguard_summary_get_action (summary));
     }
 }

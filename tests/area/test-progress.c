@@ -338,6 +338,56 @@ test_facts_do_not_lower_a_step (void)
     }
 }
 
+static gboolean
+has_step (SafeguardSummary *summary, SafeguardSummaryStep *wanted)
+{
+  GListModel *steps = safeguard_summary_get_steps (summary);
+
+  for (guint i = 0; i < g_list_model_get_n_items (steps); i++)
+    {
+      g_autoptr (SafeguardSummaryStep) step = g_list_model_get_item (steps, i);
+
+      if (g_str_equal (safeguard_summary_step_get_act (step),
+                       safeguard_summary_step_get_act (wanted)))
+        return TRUE;
+    }
+
+  return FALSE;
+}
+
+static void
+test_needs_do_not_hide_a_step (void)
+{
+  static const char *const events[] = {"strategy-discussion", "child-death-known",
+                                       "allegation-known", "risk-to-unborn-child-known"};
+  static const char *const facts[] = {"'young-carer': <true>", "'disabled': <true>",
+                                      "'signs-of-harm': <false>", "'neglect': <true>", HARM};
+
+  for (guint i = 0; i < G_N_ELEMENTS (events); i++)
+    for (guint j = 0; j < G_N_ELEMENTS (facts); j++)
+      {
+        g_autoptr (SafeguardAreaRecord) record
+            = safeguard_area_create (area, "concern", NULL, NULL);
+
+        g_test_message ("%s, then %s", events[i], facts[j]);
+        add (record, events[i], 1, NULL);
+
+        g_autoptr (SafeguardSummary) before = summarise (record);
+        g_autoptr (SafeguardSummaryStep) first
+            = g_list_model_get_item (safeguard_summary_get_steps (before), 0);
+
+        add (record, "facts", 2, facts[j]);
+
+        g_autoptr (SafeguardSummary) after = summarise (record);
+
+        g_assert_cmpint (safeguard_summary_get_urgency (after), >=,
+                         safeguard_summary_get_urgency (before));
+        g_assert_cmpint (safeguard_summary_get_action (after), >=,
+                         safeguard_summary_get_action (before));
+        g_assert_true (has_step (after, first));
+      }
+}
+
 int
 main (int argc, char **argv)
 {
@@ -352,6 +402,7 @@ main (int argc, char **argv)
   g_test_add_func ("/area/progress/referral-alone", test_referral_alone);
   g_test_add_func ("/area/progress/steps-without-facts", test_steps_without_facts);
   g_test_add_func ("/area/progress/facts-do-not-lower-a-step", test_facts_do_not_lower_a_step);
+  g_test_add_func ("/area/progress/needs-do-not-hide-a-step", test_needs_do_not_hide_a_step);
   g_test_add_func ("/area/progress/same-as-journey", test_same_as_journey);
   g_test_add_func ("/area/progress/review-headline", test_review_headline);
   g_test_add_func ("/area/progress/dispute-at-risk", test_dispute_at_risk);
