@@ -7,6 +7,7 @@
 #include "safeguard-concern-events-private.h"
 #include "safeguard-event-types-private.h"
 #include "safeguard-result-private.h"
+#include "safeguard-text-danger-private.h"
 
 static gboolean
 is_judgement (const char *type)
@@ -124,6 +125,13 @@ evaluate (const SafeguardContext *context, SafeguardResult *result, GError **err
 }
 
 static void
+summarise (const SafeguardContext *context, SafeguardResult *result, SafeguardSummaryParts *parts)
+{
+  safeguard_concern_progress_summarise (context, result, parts);
+  safeguard_text_danger_add_notice (context, parts);
+}
+
+static void
 add_steps (const SafeguardContext *context, SafeguardResult *result, GPtrArray *out)
 {
   SafeguardLevelRuling *ruling = safeguard_result_get_concern (result);
@@ -141,7 +149,7 @@ const SafeguardKind safeguard_kind_concern = {
     .complete = safeguard_case_events_complete,
     .check = check,
     .evaluate = evaluate,
-    .summarise = safeguard_concern_progress_summarise,
+    .summarise = summarise,
     .add_steps = add_steps,
     .add_checklist = safeguard_concern_add_checklist,
     .convert = safeguard_concern_convert,

@@ -20,6 +20,7 @@
 /* Keeps the description from a converted file that has no events. It is not a step. */
 #define DESCRIBED "described"
 #define IMMEDIATE_RISK_ENDED "immediate-risk-ended"
+#define RISK_NOT_KNOWN "risk-not-known"
 #define USUAL_PROCESS "between-practitioners"
 
 /* These fields of "raised" decide the process. Only a converted file has a note. */
@@ -244,6 +245,9 @@ describe_act (SafeguardDispute *dispute, const SafeguardActRule *act)
   if (act->role == SAFEGUARD_ACT_BEGINS)
     add_head_fields (fields, dispute->escalation);
   add_stage_fields (fields, act);
+  if (act->role == SAFEGUARD_ACT_BEGINS)
+    safeguard_fields_add (fields, RISK_NOT_KNOWN, "Is it still unclear whether a child is at risk?",
+                          SAFEGUARD_FIELD_BOOLEAN);
   put_usual_agencies_first (safeguard_fields_find (fields, "by"));
   put_usual_agencies_first (safeguard_fields_find (fields, "parties"));
   if (act->role == SAFEGUARD_ACT_RISK || act->role == SAFEGUARD_ACT_ESCALATES
@@ -428,12 +432,56 @@ add_turn (SafeguardResult *result, SafeguardSummaryParts *parts)
   safeguard_summary_add_row (parts, "next", text);
 }
 
+/* Whether the person who raised it was not sure about the risk, and nothing has settled that. */
+static gboolean
+is_risk_unknown (const SafeguardContext *context, SafeguardResult *result)
+{
+  const SafeguardProgress *progress
+      = SAFEGUARD_PROCEEDING_RULING (safeguard_result_get_dispute (result))->progress;
+  const GPtrArray *events = safeguard_history_get_events (context->history);
+  gboolean is_unknown = FALSE;
+
+  if (progress->outcome != NULL || progress->risk || progress->at_risk)
+    return FALSE;
+  for (guint i = 0; i < events->len; i++)
+    {
+      if (g_strcmp0 (safeguard_event_peek_particular (events->pdata[i], RISK_NOT_KNOWN), "true")
+          == 0)
+        is_unknown = TRUE;
+      if (strcmp (safeguard_event_get_event_type (events->pdata[i]), SAFEGUARD_EVENT_AT_RISK_ENDED)
+          == 0)
+        is_unknown = FALSE;
+    }
+
+  return is_unknown;
+}
+
+static void
+ask_about_risk (const SafeguardContext *context, SafeguardSummaryParts *parts)
+{
+  g_autofree char *headline = g_steal_pointer (&parts->headline);
+
+  parts->headline = g_strconcat ("Find out today whether a child is at risk. ", headline, NULL);
+  g_free (parts->brief);
+  parts->brief = g_strdup ("Today: find out whether a child is at risk");
+  parts->urgency = MAX (parts->urgency, SAFEGUARD_URGENCY_TODAY);
+  g_ptr_array_insert (parts->steps, 0,
+                      safeguard_summary_step_new (
+                          "Talk to your safeguarding lead. If a child is at risk, record that and "
+                          "escalate today. If not, correct the entry that says it is unclear.",
+                          "whoever raised the disagreement", safeguard_phrase ("summary-today"),
+                          context->at.day, NULL));
+}
+
 static void
 summarise (const SafeguardContext *context, SafeguardResult *result, SafeguardSummaryParts *parts)
 {
   if (safeguard_result_get_dispute (result) != NULL)
     {
       add_turn (result, parts);
+      if (is_risk_unknown (context, result))
+        ask_about_risk (context, parts);
+      safeguard_text_danger_add_notice (context, parts);
       return;
     }
   parts->urgency = SAFEGUARD_URGENCY_NEXT;

@@ -2,6 +2,7 @@
 /* Warns about danger that is described in the free text of an event. */
 #include "safeguard-text-danger-private.h"
 
+#include "safeguard-acts-private.h"
 #include "safeguard-words-private.h"
 
 gboolean
@@ -25,9 +26,12 @@ safeguard_text_describes_danger (const char *text)
 static const char *
 find_field (SafeguardEvent *event)
 {
-  static const char *const fields[]
-      = {"challenge", "wanted", "response", "outcome", "summary", "comment"};
+  static const char *const fields[] = {"challenge", "wanted", "response", "outcome", "summary",
+                                       "comment",   "about",  "reason",   "what",    "action"};
 
+  /* This event confirms the danger, and a later one ends it. */
+  if (g_str_equal (safeguard_event_get_event_type (event), SAFEGUARD_EVENT_IMMEDIATE_RISK))
+    return NULL;
   for (guint i = 0; i < G_N_ELEMENTS (fields); i++)
     {
       const char *text = safeguard_event_peek_particular (event, fields[i]);
@@ -44,7 +48,9 @@ safeguard_text_danger_add_notice (const SafeguardContext *context, SafeguardSumm
 {
   const GPtrArray *events = safeguard_history_get_events (context->history);
 
-  for (guint i = events->len; !parts->danger && i-- > 0;)
+  if (parts->danger && !parts->provisional)
+    return;
+  for (guint i = events->len; i-- > 0;)
     {
       const char *field = find_field (events->pdata[i]);
 

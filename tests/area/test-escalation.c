@@ -267,6 +267,36 @@ test_danger_in_description (void)
   g_assert_true (is_danger_on (record, "2026-12-22"));
 }
 
+static guint
+count_steps (const char *fields, const char *later_event)
+{
+  g_autoptr (SafeguardAreaRecord) record = create ("kent");
+
+  add (record, "raised", "2026-12-21", fields);
+  add (record, later_event, "2026-12-22", "");
+
+  g_autoptr (SafeguardResult) result = evaluate (record, "2026-12-22");
+  g_autoptr (SafeguardSummary) summary = safeguard_ruling_get_summary (SAFEGUARD_RULING (result));
+
+  return g_list_model_get_n_items (safeguard_summary_get_steps (summary));
+}
+
+static void
+test_risk_not_known (void)
+{
+  static const struct
+  {
+    const char *event;
+    guint n_extra_steps;
+  } rows[]
+      = {{"responded", 1}, {"escalated", 1}, {"at-risk", 0}, {"at-risk-ended", 0}, {"resolved", 0}};
+
+  for (guint i = 0; i < G_N_ELEMENTS (rows); i++)
+    g_assert_cmpuint (count_steps (TWO_PARTIES ", 'risk-not-known': <true>", rows[i].event), ==,
+                      count_steps (TWO_PARTIES ", 'risk-not-known': <false>", rows[i].event)
+                          + rows[i].n_extra_steps);
+}
+
 static void
 test_text_is_not_in_errors (void)
 {
@@ -352,6 +382,7 @@ main (int argc, char **argv)
   g_test_add_func ("/escalation/danger", test_danger);
   g_test_add_func ("/escalation/danger-in-words", test_danger_in_words);
   g_test_add_func ("/escalation/danger-in-description", test_danger_in_description);
+  g_test_add_func ("/escalation/risk-not-known", test_risk_not_known);
   g_test_add_func ("/escalation/text-is-not-in-errors", test_text_is_not_in_errors);
   g_test_add_func ("/escalation/any-events", test_any_events);
   g_test_add_func ("/escalation/year", test_year);

@@ -166,3 +166,18 @@ test('files that the earlier screen saved', async () => {
   assert.equal(await page.getByLabel('When was it raised?').inputValue(), 'child in danger now');
   await page.locator('#danger').getByText('999').first().waitFor();
 });
+
+test('not being sure about the risk is recorded, and has to be settled today', async () => {
+  const page = await begin('kent');
+  await describe(page, {risk: 'Not sure'});
+  await page.getByLabel('When was it raised?').fill('today');
+  await press(page, 'Show what happens next');
+  const {text} = await saved(page, page.getByRole('button', {name: 'Save record'}));
+  assert.equal(JSON.parse(text).events[0]['risk-not-known'], true);
+  assert.match(await page.innerText('#answer'), /today.*at risk/);
+  await press(page, /^Change Thu 24 Dec 2026/);
+  await page.getByRole('radio', {name: 'No', exact: true}).check();
+  await page.fill('#q-correction-reason', 'Checked with the safeguarding lead');
+  await press(page, 'Save the correction');
+  assert.doesNotMatch(await page.innerText('#answer'), /at risk/);
+});

@@ -254,6 +254,19 @@ class Warnings(unittest.TestCase):
         self.assertEqual(self.count_notices('The child is not breathing'),
                          self.count_notices('Attendance has fallen') + 1)
 
+    def test_danger_in_a_reason_gives_a_notice(self):
+        def count(kind, events, reason):
+            record = LEEDS.create(kind)
+            for event in events[:-1]:
+                record.add(event, at='2026-12-21')
+            record.add(events[-1], at='2026-12-21', reason=reason)
+            return len(record.evaluate().summary.notices)
+
+        for kind, events in [('concern', ['referral-received']), ('incident', ['authority-aware']),
+                             ('dispute', ['at-risk', 'at-risk-ended'])]:
+            self.assertEqual(count(kind, events, 'Her brother is not breathing'),
+                             count(kind, events, 'Attendance has fallen') + 1, kind)
+
     def test_an_overdue_action_is_not_left_out_for_later_ones(self):
         record = make_incident('2026-12-14')
         for i, due in enumerate(['2027-01-20'] * 5 + ['2026-12-16']):

@@ -13,12 +13,14 @@ import {Rejected} from '../records/area-record.js';
 
 export const CHILD_FIRST = 'A disagreement never holds up help for the child.';
 
+const RISK_NOT_KNOWN = 'risk-not-known';
+
 /** @type {Property} */
 const RISK = {type: 'string', title: 'Is a child at risk?', oneOf: [
   {enum: ['immediate-risk'], title: 'Yes, and it is an emergency'},
   {enum: ['at-risk'], title: 'Yes, but it is not an emergency'},
   {enum: ['not-at-risk'], title: 'No'},
-  {enum: ['not-known'], title: 'Not sure', description: 'Talk to your safeguarding lead today'},
+  {enum: ['not-known'], title: 'Not sure'},
 ]};
 
 const reminder = () => paragraph(CHILD_FIRST, 'sg-note');
@@ -59,6 +61,8 @@ async function isKindNeeded({record, schemas: {raised}}) {
  */
 async function raise(view, record, {risk, parties = [], ...fields}) {
   const all = [...new Set([fields.by ?? [], parties].flat())].map(String);
+  if (risk === 'not-known')
+    fields[RISK_NOT_KNOWN] = 'yes';
   // The answer is about now, whenever the disagreement was raised.
   const addRisk = (/** @type {AreaRecord} */ to) => String(risk) in view.schemas ? to.add(String(risk), view.author) : to;
   try {
@@ -85,6 +89,7 @@ export async function firstForm(view) {
   // These are from a file that was saved before the date had been entered.
   const earlier = ['about', 'kind', 'at'].filter(name => `earlier-${name}` in view.answers).map(name => [name, view.answers[`earlier-${name}`]]);
   const {reason, ...asked} = properties;
+  delete asked[RISK_NOT_KNOWN];
   return {
     title: 'Describe the disagreement',
     intro: [reminder()],
