@@ -150,3 +150,40 @@ test('a step that is recorded with the due dates is still there on the concern s
   assert.equal(await page.inputValue('#q-known'), NEGLECT);
   assert.deepEqual((await savedRecord(page)).events.map(event => event.type), ['note', 'referral-received']);
 });
+
+test('typing over a saved concern does not put it in the next child’s file unseen', async () => {
+  const page = await pages.open('#concern');
+  await type(page, '#q-known', NEGLECT);
+  await type(page, '#q-reference', 'A-1');
+  await savedRecord(page);
+  await type(page, '#q-known', `${NEGLECT} at weekends`);
+  assert.equal(await page.locator('#replaced-notes').count(), 0, 'the earlier words are still in the note');
+  await type(page, '#q-known', 'He is often late');
+  assert.ok((await page.innerText('#replaced-notes')).includes(NEGLECT));
+  await type(page, '#q-reference', 'B-2');
+  await page.evaluate(() => {
+    window.confirm = question => !(window.asked = question);
+  });
+  await page.getByRole('button', {name: 'Save record'}).click();
+  assert.match(await (await page.waitForFunction(() => window.asked)).jsonValue(), /B-2.*A-1/);
+  assert.equal(await page.getByText('Saved to your downloads').count(), 0);
+});
+
+test('danger that is typed just before leaving turns the 999 line red', async () => {
+  const page = await pages.open('#concern');
+  await page.locator('#q-known').evaluate((field, text) => {
+    field.value = text;
+    field.dispatchEvent(new Event('change'));
+    document.querySelector('.sg-head__name').click();
+  }, DANGER);
+  await page.locator('#saved').waitFor();
+  await page.locator('#loud').waitFor();
+});
+
+test('an older file keeps a meaning that was chosen for a line, and what was ruled out', async () => {
+  const page = await openFile(await pages.open(''), {'safeguard-page': 1, screen: 'concern',
+    answers: {'known': 'DA\nused to care for mum', 'meaning:DA': 'drug abuse', 'now:used to care for mum': 'no'},
+    record: {present: ['drug abuse', 'used to care for mum'], absent: ['young-carer']}});
+  assert.deepEqual(entries(await savedRecord(page)),
+    [{type: 'note', text: 'DA\nused to care for mum'}, {type: 'note', text: 'drug abuse'}, {'type': 'facts', 'young-carer': 'no'}]);
+});

@@ -113,18 +113,19 @@ export function forgetChanges(answers) {
 
 /**
  * Updates the answers of a concern that version 1.2 saved. That version asked about each line of the note, and its saved
- * record has the facts that the person confirmed in that way.
+ * record has the facts that the person confirmed, ruled out or chose as the meaning of a line.
  * @param {Answers} answers
- * @param {unknown} present the facts and the lines in the saved record
+ * @param {{present?: unknown, absent?: unknown}} record the facts and the lines in the saved record
  * @returns {Answers}
  */
-export function upgradeAnswers(answers, present) {
+export function upgradeAnswers(answers, {present, absent}) {
   const aboutLines = Object.keys(answers).filter(id => /^(sign|now|meaning):/.test(id));
   if (aboutLines.length === 0)
     return answers;
-  const words = new Set([...noteOf(answers).split('\n').map(line => line.trim()), ...aboutLines.map(id => answers[id])]);
-  const confirmed = (Array.isArray(present) ? present : [])
-    .filter(one => typeof one === 'string' && !words.has(one) && !listOf(answers.signs).includes(one));
+  const words = new Set(noteOf(answers).split('\n').map(line => line.trim()));
+  /** @param {unknown} facts @param {string} answer */
+  const answered = (facts, answer) => (Array.isArray(facts) ? facts : [])
+    .filter(one => typeof one === 'string' && !words.has(one) && !listOf(answers.signs).includes(one)).map(fact => [FACT + fact, answer]);
   return Object.fromEntries([...Object.entries(answers).filter(([id]) => !aboutLines.includes(id)),
-    ...confirmed.map(fact => [FACT + fact, 'yes'])]);
+    ...answered(absent, 'no'), ...answered(present, 'yes')]);
 }

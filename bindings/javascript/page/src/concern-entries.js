@@ -64,6 +64,21 @@ export const earlierNotes = ({events}) => events.filter(event => event.type === 
     element('span', {class: 'sg-line sg-typed'}, String(note.text ?? ''))));
 
 /**
+ * A record keeps the words of a note that was changed or deleted. Whoever saves it needs to see that they are there.
+ * @param {Concern} concern
+ * @param {Entries} entries
+ */
+export function replacedNotes({record, note}, {events}) {
+  const current = [note.text, ...events.map(event => String(event.text ?? ''))];
+  const texts = [...new Set(record.events.filter(event => event.type === 'note').map(event => String(event.text ?? '').trim()))]
+    .filter(text => !current.some(shown => shown.includes(text)));
+  return texts.length === 0 ? '' : element('div', {class: 'sg-note govuk-body', id: 'replaced-notes'},
+    element('strong', {}, 'The saved file will also contain this earlier wording'),
+    ...texts.map(text => element('span', {class: 'sg-line sg-typed'}, `“${text}”`)),
+    element('span', {class: 'sg-line'}, 'If it is about a different child, or must not be in the file, select “Start again”.'));
+}
+
+/**
  * @param {import('./records/types').NextStep} step
  * @param {Concern} concern
  * @returns {Form}

@@ -45,7 +45,7 @@ export async function readSaved(name, saved, screens, tools) {
   if (!screens.includes(saved?.screen) || !areAnswers(saved.answers))
     return `“${name}” was not saved from this page. Choose a record that you saved here, which ends in .json.`;
   const hasDay = /^\d{4}-\d\d-\d\dT\d\d:\d\d$/.test(saved.saved) && !Number.isNaN(Date.parse(saved.saved));
-  const answers = saved.screen === 'concern' ? upgradeAnswers(saved.answers, saved.record?.present) : saved.answers;
+  const answers = saved.screen === 'concern' ? upgradeAnswers(saved.answers, saved.record ?? {}) : saved.answers;
   return {
     screen: saved.screen,
     answers: Object.fromEntries(await Promise.all(Object.entries(answers).map(async ([id, value]) =>

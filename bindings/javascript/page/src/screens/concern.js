@@ -9,9 +9,10 @@ import {idOf} from '../choice.js';
 import {clicksIn} from '../clicks.js';
 import {givenFacts, listOf, noteOf, storeAnswer, textOf} from '../concern-answers.js';
 import {NO_ANSWER, concernCard, furtherContacts, levelOf, startCard} from '../concern-card.js';
-import {earlierNotes, entriesOf, entriesSection, entryRows, typedInForm} from '../concern-entries.js';
+import {earlierNotes, entriesOf, entriesSection, entryRows, replacedNotes, typedInForm} from '../concern-entries.js';
 import {concernQuestions, plainQuestions, recordQuestions, shownAnswers} from '../concern-questions.js';
 import {concernOf, keepRecord} from '../concern-record.js';
+import {rememberDanger} from '../danger-memory.js';
 import {cleanText, dangerIn, findDanger, mostCertain} from '../danger.js';
 import {button, element, keepInPlace, paragraph} from '../elements.js';
 import {showErrors} from '../error-summary.js';
@@ -55,6 +56,14 @@ function recordRows({record}) {
   return [['Reference', record.id], ['Recorded by', authors.join('; ') || 'Not given']];
 }
 
+/**
+ * A new reference on a saved record may mean that somebody has typed over the last child's concern.
+ * @param {Concern} concern
+ */
+const isSameChild = ({record, keptRecord}) => !keptRecord || keptRecord.id === record.id
+  || confirm(`${record.id} will include everything that was recorded as ${keptRecord.id}. Is it about the same child? `
+    + 'If not, select Cancel and then “Start again”.');
+
 /** @param {Record<string, string>} errors */
 const problemsOf = errors => Object.entries(errors).map(([id, text]) => ({text, field: idOf(id)}));
 
@@ -94,7 +103,7 @@ function show(tools, answers, earlier) {
   let acting = Promise.resolve();
 
   const [first, rest, details] = [0, 1, 2].map(() => questionList(shown, changed, () => listOf(answers.signs).length > 0));
-  const [notes, card, grounds, paper] = [0, 1, 2, 3].map(() => element('div', {}));
+  const [notes, replaced, card, grounds, paper] = [0, 1, 2, 3, 4].map(() => element('div', {}));
   const finished = paragraph('There are no more questions. You can still add to your note.');
   const status = element('div', {role: 'status'});
   const pointer = answerPointer(tools);
@@ -104,7 +113,7 @@ function show(tools, answers, earlier) {
     update().catch(tools.fail);
   }});
   const keep = element('div', {class: 'sg-screen sg-keep', hidden: true},
-    element('h2', {class: 'govuk-heading-m'}, 'Keep a record'), details.node,
+    element('h2', {class: 'govuk-heading-m'}, 'Keep a record'), details.node, replaced,
     element('div', {class: 'sg-buttons'},
       button('Save record', () => withRecord(save), true),
       button('Copy for the case record', () => withRecord(concern => copy(asText(TITLE, rows, concern.result, tools,
@@ -171,7 +180,9 @@ function show(tools, answers, earlier) {
     const problems = [...areaProblems, ...problemsOf(concern.errors), entries.unfinished() ?? []].flat();
     if (problems.length === 0 && !concern.result.form.started)
       problems.push({text: `${START} first`, field: idOf('known')});
-    return problems.length > 0 ? showErrors(problems) : act(concern);
+    if (problems.length > 0)
+      return showErrors(problems);
+    return isSameChild(concern) ? act(concern) : undefined;
   }
 
   /**
@@ -230,6 +241,7 @@ function show(tools, answers, earlier) {
     showErrors(problemsOf(concern.errors), {focus: false});
     showQuestions(values, questions, concern.errors);
     notes.replaceChildren(...earlierNotes(others));
+    replaced.replaceChildren(replacedNotes(concern, others));
     entries.show(concern, others);
     const hasAnswer = showAnswer(concern);
     const wasOpen = grounds.querySelector('details[open]') !== null;
@@ -266,15 +278,23 @@ function show(tools, answers, earlier) {
     markOutOfDate(card, true);
     /** @type {() => Concern | null} */
     let draw;
+    /** @type {import('../types').Summary | null} */
+    let danger;
     try {
       const concern = await concernOf(answers, tools, cache);
       const others = await entriesOf(concern);
+      danger = dangerIn(concern.result);
       draw = () => (showConcern(concern, others), concern);
     } catch (error) {
-      const danger = await dangerDespite(error, answers, tools);
+      danger = await dangerDespite(error, answers, tools);
       draw = () => (showRejected(/** @type {Rejected} */ (error), danger), null);
     }
     await clicked();
+    // The last words before somebody left the screen must still turn the 999 line red.
+    if (mine === latest && isClosed && danger) {
+      rememberDanger(answers, 'concern', danger);
+      tools.checkFields().catch(tools.fail);
+    }
     if (mine !== latest || isClosed)
       return undefined;
     markOutOfDate(card, false);
