@@ -87,7 +87,7 @@ test('copied, saved, and opened again', async () => {
   for (const part of ['Thursday 24 December 2026 at 05:40', 'Leeds', 'Note: marks on his arm', headline, 'Leeds, as read in 2026'])
     assert.ok(copied.includes(part), `${part} in\n${copied}`);
   const [download] = await Promise.all([page.waitForEvent('download'), page.click('text=Save record')]);
-  assert.equal(download.suggestedFilename(), 'concern-2026-12-24-0540.json');
+  assert.match(download.suggestedFilename(), /^concern-2026-12-24-0540-[0-9a-f]{6}\.json$/);
   const saved = JSON.parse(await readFile(await download.path(), 'utf8'));
   assert.deepEqual(saved.events.map(event => event.text), ['marks on his arm']);
   const older = {'safeguard-page': 1, screen: 'concern', answers: {known: 'marks on his arm'}};

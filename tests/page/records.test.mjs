@@ -164,10 +164,12 @@ test('Back asks before it deletes what was entered in a form', async () => {
   assert.equal(await page.evaluate(() => window.asked), 2);
 });
 
-test('two children in one minute do not replace each other in a calendar', async () => {
+test('children in one minute do not replace each other in a calendar', async () => {
   const page = await pages.open('#due');
   const uids = [];
-  for (const child of ['first', 'second']) {
+  for (const child of ['first', 'second', 'in a new tab']) {
+    if (child === 'in a new tab')
+      await pages.open('#due');
     await page.getByLabel('Referral received').check();
     await page.fill('#q-when', '21/12/2005');
     await press(page, 'Show the due dates');
@@ -177,7 +179,7 @@ test('two children in one minute do not replace each other in a calendar', async
     uids.push(...(await saved(page, page.getByRole('button', {name: 'Add to my calendar'}))).text.match(/^UID:.*/gm));
     await press(page, 'Start again');
   }
-  assert.equal(new Set(uids).size, 4);
+  assert.equal(new Set(uids).size, 6);
 });
 
 test('a concern that an older version saved is in the list, with its danger', async () => {
@@ -217,4 +219,35 @@ test('an old answer is marked as out of date until the new one is there', async 
   await page.check('#q-fact-immediate-danger-q-no');
   await answered(page);
   assert.deepEqual([await page.evaluate(() => window.marked), await page.locator('.sg-stale').count()], [true, 0]);
+});
+
+test('the list keeps naming the files that it could not read, and those that may be copies', async () => {
+  const page = await pages.open();
+  await choose(page, [fileOf('mine.json', recordOf('incident', 'R-7', 'leeds', [AWARE, DEATH])),
+    fileOf('yours.json', recordOf('incident', 'R-7', 'leeds', [AWARE, {type: 'notification-sent', at: '2026-12-22'}])),
+    fileOf('fund.json', recordOf('fund', 'F-1', 'york', [RECEIVED])),
+    fileOf('damaged.json', recordOf('incident', 'R-9', 'atlantis', [{type: 'immediate-risk', at: '2026-12-23'}]))]);
+  await press(page, 'Fund F-1');
+  await page.goBack();
+  await page.locator('#due-dates').waitFor();
+  await answered(page);
+  assert.match(await page.innerText('#errors'), /damaged\.json.*999/);
+  assert.deepEqual((await page.locator('#screen .sg-note').allInnerTexts()).map(text => text.match(/\w+\.json/g)),
+    [['damaged.json'], ['mine.json', 'yours.json']]);
+});
+
+test('whoever continues a record can give their name, and printing shows every entry', async () => {
+  const page = await pages.open();
+  const notes = Array.from({length: 30}, (_, index) => ({type: 'note', at: '2026-12-22', text: `Update ${index}`}));
+  await choose(page, fileOf('incident.json', recordOf('incident', 'R-1', 'leeds', [AWARE, ...notes])));
+  await page.getByText('Add your name to new entries').click();
+  await page.fill('#q-author', 'Business manager');
+  await press(page, 'Add a note');
+  await page.fill('#q-text', 'Room booked');
+  await press(page, 'Add to the record');
+  const {text} = await saved(page, page.getByRole('button', {name: 'Save record'}));
+  assert.equal(JSON.parse(text).events.at(-1)['recorded-by'], 'Business manager');
+  await page.evaluate(() => dispatchEvent(new Event('beforeprint')));
+  await page.emulateMedia({media: 'print'});
+  assert.match(await page.innerText('#screen'), /Update 29.*Update 0.*Based on: /s);
 });

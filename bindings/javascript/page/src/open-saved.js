@@ -46,7 +46,8 @@ async function readRecord(name, text, area, screens, tools) {
   if (!found)
     return `“${name}” is a kind of record that this page cannot show: ${record.kind}.`;
   const [screen, type] = found;
-  const answers = await type.open?.(record, tools) ?? {area: record.area === 'england' ? '' : record.area, record: record.text};
+  const answers = await type.open?.(record, tools)
+    ?? {area: record.area === 'england' ? '' : record.area, author: tools.session.author, record: record.text};
   return {screen, answers, headline: null};
 }
 
@@ -83,12 +84,13 @@ export async function openSavedFile(file, screens, tools) {
     const saved = await readSaved(file.name, json, Object.keys(screens).filter(name => screens[name].isSaved), tools);
     if (typeof saved === 'string')
       return saved;
-    return {...saved, answers: await screens[saved.screen].upgrade?.(saved.answers, tools, json.saved) ?? saved.answers};
+    return {...saved, isConverted: true, answers: await screens[saved.screen].upgrade?.(saved.answers, tools, json.saved) ?? saved.answers};
   } catch (error) {
     if (!(error instanceof Rejected))
       throw error;
-    return error.code === 'newer-format'
+    const problem = error.code === 'newer-format'
       ? `“${file.name}” was saved by a newer version of this page. Ask whoever provided this page for the latest version.`
       : `“${file.name}” cannot be opened: ${error.message}`;
+    return error.danger ? `“${file.name}” may report danger. ${error.danger.says} ${problem}` : problem;
   }
 }

@@ -73,7 +73,7 @@ export function asText(title, rows, ruling, tools, contacts = []) {
     ...summary.why ? [`Why: ${summary.reason ?? summary.why}`] : [],
     ...summary.rule ? [`Rule: ${summary.rule}`] : [],
     '',
-    restsOn(ruling, tools),
+    basedOn(ruling, tools),
     'This answer uses the rules that this page included on that date. It does not replace professional judgement.',
     '',
   ].join('\n');
@@ -82,7 +82,7 @@ export function asText(title, rows, ruling, tools, contacts = []) {
 /** @typedef {{policy: {name: string, on: string}, findings?: any[]}} Grounds */
 
 /** @param {Grounds} grounds @param {import('./types').Tools} tools */
-const restsOn = ({policy, findings}, tools) => [`Based on: ${policy.name}, as in force on ${dayInWords(policy.on)}.`,
+export const basedOn = ({policy, findings}, tools) => [`Based on: ${policy.name}, as in force on ${dayInWords(policy.on)}.`,
   sourcesOf(findings), `Safeguard ${tools.version}.`].filter(Boolean).join(' ');
 
 /**
@@ -97,7 +97,7 @@ export function forPaper(rows, grounds, tools) {
     element('table', {class: 'govuk-table'}, element('tbody', {}, ...rows.map(([name, value]) =>
       element('tr', {class: 'govuk-table__row'}, element('th', {scope: 'row', class: 'govuk-table__header'}, name),
         element('td', {class: 'govuk-table__cell sg-typed'}, value))))),
-    element('p', {class: 'govuk-body'}, restsOn(grounds, tools)),
+    element('p', {class: 'govuk-body'}, basedOn(grounds, tools)),
     element('p', {class: 'govuk-body'}, 'This answer uses the rules that this page included on that date. It does not replace '
       + 'professional judgement. If you made a different decision, record your reasons here:'));
 }

@@ -119,6 +119,8 @@ export interface Opened {
   screen: string;
   answers: Answers;
   headline: string | null;
+  /** The file had answers instead of a record. */
+  isConverted?: boolean;
 }
 
 export interface Guide {

@@ -10,6 +10,7 @@ import {labelOf, valueInWords} from './step-fields.js';
 /** @typedef {import('./types').StoredEvent} StoredEvent */
 
 const FIRST = 25;
+const SHOW_ALL = 'show-all-entries';
 const WHY = 'correction-reason';
 
 /**
@@ -100,11 +101,15 @@ export function historyOf(view) {
   const list = element('ul', {class: 'sg-entries govuk-body'}, ...events.slice(0, FIRST).map(event => entry(view, event, seen)));
   const all = events.length <= FIRST ? null : button(`Show all ${events.length.toLocaleString('en-GB')} entries`, () => {
     list.append(...events.slice(FIRST).map(event => entry(view, event, seen)));
-    list.children[FIRST].querySelector('button')?.focus();
+    list.children[FIRST].querySelector('button')?.focus({preventScroll: true});
     all?.remove();
   });
+  all?.setAttribute('id', SHOW_ALL);
   return element('div', {}, element('h2', {class: 'govuk-heading-m'}, 'What has been recorded'), list, all, corrections(view));
 }
+
+/** A printed record must have every entry. */
+export const showAllEntries = () => document.getElementById(SHOW_ALL)?.click();
 
 /**
  * Every other type of event that the record accepts.

@@ -5,7 +5,7 @@ import {areaQuestion, areaSettled} from '../area.js';
 import {markOutOfDate} from '../busy.js';
 import {idOf} from '../choice.js';
 import {cleanText} from '../danger.js';
-import {element, paragraph} from '../elements.js';
+import {details, element, paragraph} from '../elements.js';
 import {showErrors} from '../error-summary.js';
 import {makeField} from '../fields.js';
 import {AreaRecord, Rejected} from './area-record.js';
@@ -18,6 +18,17 @@ export const RECORD_QUESTIONS = [
   {id: 'reference', kind: 'text', ask: 'Your reference (optional)', hint: 'It appears in file names and calendars, so do not use a person’s name.'},
   {id: 'author', kind: 'text', ask: 'Your name or role (optional)', hint: 'The record shows who made each entry.'},
 ];
+
+/**
+ * Somebody else may continue a record, so its page lets them give their own name.
+ * @param {import('../types').Answers} answers
+ */
+export function authorField(answers) {
+  const field = makeField(RECORD_QUESTIONS[1], answers, (id, value) => {
+    answers[id] = value;
+  });
+  return details(answers.author ? 'Change the name on new entries' : 'Add your name to new entries', field.node);
+}
 
 /**
  * Returns an empty record. Without a reference, it is named after the time.

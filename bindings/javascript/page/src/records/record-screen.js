@@ -10,10 +10,10 @@ import {button, details, element, paragraph} from '../elements.js';
 import {showErrors} from '../error-summary.js';
 import {isUnsaved, mayDelete, unsaved} from '../unsaved.js';
 import {enterForm, goBack} from '../navigation.js';
-import {asText, copy} from '../record.js';
+import {asText, basedOn, copy} from '../record.js';
 import {AreaRecord, Rejected} from './area-record.js';
 import {describeEvent, eventTitle, historyOf} from './history.js';
-import {newRecordForm} from './new-record.js';
+import {authorField, newRecordForm} from './new-record.js';
 import {saveCalendar, saveRecord} from './parts.js';
 import {capitalised} from './step-fields.js';
 import {initialAnswers, stepForm} from './step-form.js';
@@ -142,14 +142,18 @@ function show(screen, tools, answers, earlier) {
   const run = act => Promise.resolve().then(act).catch(error => error instanceof Rejected
     ? showErrors([{text: capitalised(error.message)}]) : tools.fail(error));
 
+  /** Until the page is drawn again, they would act on the record as it was before a change. */
+  function disableButtons() {
+    for (const one of page.querySelectorAll('button'))
+      one.inert = true;
+  }
+
   /** @type {RecordView['edit']} */
   function edit(change, id) {
     const mine = ++latest;
     editedId = id;
     markOutOfDate(page, true);
-    // These would act on the record as it was before the change.
-    for (const one of page.querySelectorAll('button'))
-      one.inert = true;
+    disableButtons();
     edits = edits.then(() => run(async () => {
       try {
         store(await change(await loadRecord(tools, answers)));
@@ -213,18 +217,22 @@ function show(screen, tools, answers, earlier) {
   async function viewOf(record) {
     const [evaluation, events, schemas, documents] = await Promise.all(
       [screen.evaluate?.(record, answers) ?? record.evaluate(), record.currentEvents(), record.describeAll(), record.documents()]);
-    const author = cleanText(String(answers.author ?? ''));
     /** @type {RecordView} */
     const view = {
       tools, answers, record, evaluation, events, schemas, documents, run, edit,
       correctionFor: event => screen.correction?.(view, event) ?? null,
-      author: author ? {'recorded-by': author} : {},
+      /** @returns {import('./types').Fields} */
+      get author() {
+        const author = cleanText(String(answers.author ?? ''));
+        return author ? {'recorded-by': author} : {};
+      },
       formFor: (type, options = {}) => formFor(view, type, options),
       openForm: form => showForm(view, form),
       openStep: (type, options = {}) => showForm(view, formFor(view, type, options)),
       redraw: draw,
       async update(changed, text) {
         store(changed, text);
+        disableButtons();
         await draw();
       },
     };
@@ -251,7 +259,7 @@ function show(screen, tools, answers, earlier) {
       }, true),
       evaluation.result.due.some(clock => clock.due) ? button('Add to my calendar', () => run(() => saveCalendar([record], tools))) : null,
       screen.isAboutChild ? button('Copy for the case record', () => run(() => copy(text(), copied))) : null,
-      button('Print', () => window.print())), state, copied);
+      button('Print', () => window.print())), state, copied, authorField(answers));
   }
 
   /** @param {RecordView} view @param {import('./types').Sections} sections */
@@ -268,7 +276,7 @@ function show(screen, tools, answers, earlier) {
         element('div', {}, summary.danger ? null : answer ?? answerCard(summary, evaluation, tools.old()), actions(view)),
         element('div', {}, ...beside)),
       ...below, element('div', {class: 'sg-narrow'}, isHistoryFolded ? details('Show every entry and correction', historyOf(view)) : historyOf(view),
-        restsOn(evaluation)));
+        restsOn(evaluation), paragraph(basedOn(evaluation, tools), 'sg-onlyprint')));
     tools.say([confirmation, summary.danger ? '' : summary.headline].filter(Boolean).join('. '));
     confirmation = '';
     earlier = null;

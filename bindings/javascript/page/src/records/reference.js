@@ -1,13 +1,12 @@
 // SPDX-License-Identifier: LGPL-2.1-or-later
+/* eslint-env browser */
 // Names a record that has no reference. Calendars identify a record by its name, so two cases must not share one.
 
-/** @type {Map<string, number>} how many cases were named in each minute */
-const counts = new Map();
 /** @type {WeakMap<import('../types').Answers, string>} */
 const references = new WeakMap();
 
 /**
- * Returns a name such as "2026-12-24-1430". A second case in the same minute is "2026-12-24-1430-2".
+ * Returns a name such as "2026-12-24-1430-3f9a0c". The ending is random, because a colleague may start a case in the same minute.
  * @param {import('../types').Answers} answers
  * @param {string} at
  */
@@ -16,9 +15,8 @@ export function defaultReference(answers, at) {
   const known = references.get(answers);
   if (known?.startsWith(minute))
     return known;
-  const count = (counts.get(minute) ?? 0) + 1;
-  const reference = count === 1 ? minute : `${minute}-${count}`;
-  counts.set(minute, count);
+  const ending = Array.from(crypto.getRandomValues(new Uint8Array(3)), byte => byte.toString(16).padStart(2, '0')).join('');
+  const reference = `${minute}-${ending}`;
   references.set(answers, reference);
   return reference;
 }

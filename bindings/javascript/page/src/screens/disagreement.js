@@ -7,6 +7,7 @@ import {challengeOf, stagesOf} from '../disagreement/stages.js';
 import {upgrade} from '../disagreement/upgrade.js';
 import {button, element, paragraph} from '../elements.js';
 import {copyDetails} from '../rules/copy.js';
+import {rulesInUse} from '../rules/in-use.js';
 import {otherSteps} from '../records/history.js';
 
 /** @typedef {import('../records/types').RecordView} RecordView */
@@ -69,6 +70,7 @@ export const disagreement = {
   sections: view => ({
     answer: answerOf(view),
     beside: [paragraph(CHILD_FIRST, 'sg-note'), stagesOf(view),
-      copyDetails.policy ? paragraph(`Local escalation policy: ${copyDetails.policy}`) : null, stepsOf(view), challengeOf(view)],
+      copyDetails.policy && rulesInUse()?.area === view.record.area ? paragraph(`Local escalation policy: ${copyDetails.policy}`) : null,
+      stepsOf(view), challengeOf(view)],
   }),
 };

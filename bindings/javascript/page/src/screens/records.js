@@ -25,6 +25,8 @@ const MAX_FILES = 1000;
 let listed = [];
 /** @type {{file: File, read(file: File): Promise<Omit<Listed, 'file'> | string>}[]} */
 const waiting = [];
+/** @type {Map<string, string>} why each file could not be opened, by its name */
+const unread = new Map();
 
 export const listedAnswers = () => listed.map(one => one.answers);
 
@@ -67,14 +69,34 @@ async function readWaiting() {
     return {...found, errors: [`You can open up to ${count(MAX_FILES)} records at a time. Choose fewer files.`]};
   for (const {file, read} of files) {
     const opened = await read(file);
+    unread.delete(file.name);
     if (typeof opened === 'string')
-      found.errors.push(opened);
+      unread.set(file.name, opened);
     else if (!opened.answers.record)
       found.errors.push(`“${file.name}” is not a record with due dates. Open it by itself from the start page.`);
     else
       found.notes.push(...[keepLatest({...opened, file: file.name}) ?? []].flat());
   }
   return found;
+}
+
+/**
+ * Returns a warning for each set of files that may be copies of one case. An older copy can list a finished step as overdue.
+ * @param {Row[]} rows
+ */
+function possibleCopies(rows) {
+  /** @type {Map<string, string[]>} */
+  const files = new Map();
+  /** @param {Row} row */
+  const group = ({record}) => `${record.kind} ${record.area}`;
+  // A converted file had no reference, so it could be any record of its kind and area.
+  const withConverted = new Set(rows.filter(row => row.listed.isConverted).map(group));
+  for (const row of rows) {
+    const key = withConverted.has(group(row)) ? group(row) : `${group(row)} ${row.record.id}`;
+    files.set(key, [...files.get(key) ?? [], `“${row.listed.file}”`]);
+  }
+  return [...files.values()].filter(names => names.length > 1).map(names =>
+    `These files may be different copies of one case, so check any step that is shown as due: ${names.join(', ')}.`);
 }
 
 /** @param {number} number @param {string} one @param {string} many */
@@ -121,11 +143,12 @@ export function records(tools) {
       return;
     tools.closeCases(listedAnswers());
     listed = [];
+    unread.clear();
     draw().catch(tools.fail);
   }
 
-  /** @param {Row[]} rows */
-  function results(rows) {
+  /** @param {Row[]} rows @param {string[]} missing the names of the files that could not be read */
+  function results(rows, missing) {
     // A step without a fixed date is one that cannot wait.
     const due = rows.flatMap(row => row.due.map(clock => ({row, clock})))
       .sort((a, b) => (a.clock.due ?? '').localeCompare(b.clock.due ?? ''));
@@ -134,6 +157,8 @@ export function records(tools) {
     return [
       element('p', {class: 'govuk-body-l', id: 'answer'}, `${counted(due.length, 'step is', 'steps are')} due in `
         + `${counted(rows.length, 'record', 'records')}. ${overdue > 0 ? counted(overdue, 'is', 'are') : 'None is'} overdue.`),
+      ...[...missing.length > 0 ? [`More may be due in the files that could not be read: ${missing.map(name => `“${name}”`).join(', ')}.`] : [],
+        ...possibleCopies(rows)].map(text => paragraph(text, 'sg-note')),
       element('div', {class: 'sg-buttons'},
         due.some(({clock}) => clock.due) ? button('Add to my calendar', () => saveCalendar(rows.map(row => row.record), tools).catch(tools.fail)) : null,
         button('Print', () => window.print()), button('Close these records', closeAll)),
@@ -150,6 +175,8 @@ export function records(tools) {
     /** @type {Row[]} */
     const rows = [];
     const dangers = [];
+    const missing = [...unread.keys()];
+    errors.push(...unread.values());
     for (const one of listed) {
       try {
         const record = await loadRecord(tools, one.answers);
@@ -161,6 +188,7 @@ export function records(tools) {
           throw error;
         // One record that cannot be read must not hide the others.
         errors.push(`“${one.file}” is not in the list: ${error.message}`);
+        missing.push(one.file);
         dangers.push(dangerIn(error));
       }
       rememberDanger(one.answers, 'records', dangers.at(-1) ?? null);
@@ -168,10 +196,13 @@ export function records(tools) {
         return;
     }
     markOutOfDate(page, false);
-    page.replaceChildren(...rows.length > 0 ? results(rows) : [paragraph('Open the records that you saved from this page to see what is due.')],
+    page.replaceChildren(...rows.length > 0 ? results(rows, missing) : [paragraph('Open the records that you saved from this page to see what is due.')],
       ...notes.map(note => paragraph(note)), savedFilesField(tools, rows.length > 0 ? 'Add more records' : 'Choose your saved records'));
     tools.showDanger(mostCertain(dangers));
     showErrors(errors.map(text => ({text})));
+    // Without a list, there is no button that would close these.
+    if (rows.length === 0)
+      unread.clear();
   }
 
   return {node, title: TITLE, ready: Promise.resolve(), enter: () => draw().catch(tools.fail), close() {
