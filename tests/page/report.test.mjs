@@ -117,3 +117,14 @@ test('a file that holds no records is refused', async () => {
   const page = await opened([file('notes.csv', 'Zebra,Yak\n1,2\n')]);
   assert.match(await page.innerText('#errors'), /no table has recognised headings/i);
 });
+
+test('danger in a record is shown even if the report cannot be made', async () => {
+  const page = await opened(RECORDS);
+  await page.fill('#q-year', 'soon');
+  await page.locator('#q-year-error').waitFor();
+  assert.equal(await page.evaluate(() => document.activeElement.id), 'q-year', 'the error does not interrupt typing');
+  await page.setInputFiles('#files', file('dispute.json', JSON.stringify({'safeguard-record': 1, kind: 'dispute', id: 'd-7', area: 'leeds', events: [
+    {id: 'e1', type: 'raised', at: '2026-04-13', parties: ['school', 'local-authority']}, {id: 'e2', type: 'immediate-risk', at: '2026-04-13'}]})));
+  await answered(page);
+  assert.match(await page.innerText('#danger'), /Call 999.*d-7/);
+});

@@ -126,6 +126,19 @@ test('danger in a saved record raises the red card on both screens', async () =>
   await page.getByRole('button', {name: 'Draft the yearly report'}).click();
   await page.locator('#preview').waitFor();
   assert.match(await page.innerText('#danger'), /Call 999.*d-7/);
+  await page.getByRole('button', {name: 'Close these files'}).click();
+  await page.locator('#loud').waitFor({state: 'hidden'});
+});
+
+test('the partnership’s area does not follow a child from elsewhere', async () => {
+  const page = await pages.open('#year/leeds');
+  await page.setInputFiles('#files', FILES);
+  await answered(page);
+  await page.evaluate(() => location.assign('#concern/kent'));
+  await page.locator('#q-known').waitFor();
+  await page.goBack();
+  await page.locator('.sg-big').waitFor();
+  assert.equal(await page.inputValue('#q-area'), 'Leeds');
 });
 
 test('files that have no records are told', async () => {

@@ -17,6 +17,7 @@ import {startNavigation, visit} from './navigation.js';
 import {isAnswersFile, office} from './office/office.js';
 import {openSavedFile} from './open-saved.js';
 import {unfoldChecklist} from './records/checklist.js';
+import {showAllEntries} from './records/history.js';
 import {useStoredRules} from './rules/copy.js';
 import {askIfSame, hasCase, nextCase} from './same-case.js';
 import {screens} from './screens.js';
@@ -29,6 +30,8 @@ import {isPackFile} from './screens/rules.js';
 /** @typedef {import('./types').Summary} Summary */
 
 const START = 'start';
+// These screens show the same files.
+const OFFICE_SCREENS = ['year', 'report'];
 const STOPPED = 'Sorry, there is a problem with this page. Your answers are still on the screen. Copy them, then reload the page. '
   + 'If a child may be at risk, do not wait for this page.';
 
@@ -71,6 +74,7 @@ const tools = {
     // These screens have answers from the earlier rules.
     engine.stop();
     withFiles.clear();
+    office.area = null;
   },
   caseload: engine.caseload,
   stop: engine.stop,
@@ -89,9 +93,10 @@ const tools = {
     danger.answered = summary;
     // The list of records remembers the danger in each record itself.
     if (shown !== 'records') {
-      const given = answers.get(shown) ?? {};
-      answers.set(shown, given);
-      rememberDanger(given, shown, summary);
+      const address = OFFICE_SCREENS.includes(shown) ? OFFICE_SCREENS[0] : shown;
+      const given = answers.get(address) ?? {};
+      answers.set(address, given);
+      rememberDanger(given, address, summary);
     }
     showDanger();
   },
@@ -235,6 +240,8 @@ function showLinked(name, area, reporter) {
   leave();
   if (area !== null)
     tools.session.area = area;
+  if (area !== null && OFFICE_SCREENS.includes(address))
+    office.area = area;
   const given = type.keepsFiles || address === START ? {} : answersOf(address);
   if (area === '' && !hasCase(given))
     delete given.area;
@@ -345,6 +352,7 @@ function listen() {
   addEventListener('beforeprint', () => {
     byId('printed').textContent = `Printed on ${dayInWords(now())}`;
     showAllRows();
+    showAllEntries();
     unfoldChecklist();
   });
   for (const event of ['input', 'change'])

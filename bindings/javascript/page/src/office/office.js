@@ -69,6 +69,8 @@ class Office {
   skipped = [];
   /** Whether an answer was given after the answers were last saved. */
   hasNewAnswers = false;
+  /** @type {string | null} the area of the partnership, once it has been chosen or used */
+  area = null;
   /** The choices on the two screens. An empty date means today. */
   chosen = {on: '', owner: '', group: '', table: 'actions', year: ''};
 

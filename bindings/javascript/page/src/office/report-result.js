@@ -35,6 +35,7 @@ function approvals(labels, changed) {
   const approve = () => {
     office.answers.push(...labels.filter((_, index) => boxes[index].checked)
       .map(label => ({line: label.approve_with, about: `Publish “${label.text}”?`, choice: 'Yes'})));
+    office.hasNewAnswers ||= boxes.some(box => box.checked);
     changed();
   };
   return details(`Approve ${labels.length === 1 ? '1 label' : `${labels.length} labels`} for publication`,

@@ -7,6 +7,7 @@ import {button, element, paragraph} from '../elements.js';
 import {showErrors} from '../error-summary.js';
 import {makeField} from '../fields.js';
 import {describeError} from '../files.js';
+import {rulesInUse} from '../rules/in-use.js';
 import {filesPanel} from './files-panel.js';
 import {office} from './office.js';
 import {capitalise} from './parts.js';
@@ -32,13 +33,19 @@ function describeProblem(error) {
 }
 
 /**
+ * Returns the partnership's area. Opening the record of a child from elsewhere does not change it.
+ * @param {import('../types').Tools} tools
+ */
+export const officeArea = tools => office.area ?? tools.areas.find(({value}) => value === rulesInUse()?.area)?.value ?? tools.session.area;
+
+/**
  * @param {import('../types').Tools} tools
  * @param {() => void} changed
  */
 export function areaField(tools, changed) {
   const question = areaQuestion(tools, null, 'Which council’s area does your partnership cover?');
-  const field = makeField(question, {area: tools.session.area}, (_, value) => {
-    tools.session.area = String(value);
+  const field = makeField(question, {area: officeArea(tools)}, (_, value) => {
+    office.area = tools.session.area = String(value);
     changed();
   });
   field.show(question);
@@ -102,6 +109,7 @@ export function officeScreen(tools, makeView) {
     const problems = refusals.map(text => ({text, field: 'files'}));
     let answer = null;
     if (office.records.length > 0) {
+      office.area = officeArea(tools);
       files.update();
       if (hasAnswer) {
         markOutOfDate(node, true);
@@ -123,6 +131,8 @@ export function officeScreen(tools, makeView) {
     if (answer?.error) {
       files.expand();
       problems.push({text: describeProblem(answer.error), field: view.markField?.(answer.error) ?? 'files'});
+      if (isOpen && answer.dangerInFiles)
+        tools.showDanger(answer.dangerInFiles);
     } else if (isOpen) {
       tools.showDanger(answer && view.danger(answer));
       tools.say(heading.textContent ?? '');
@@ -131,8 +141,9 @@ export function officeScreen(tools, makeView) {
       heading.focus();
       scrollTo(0, 0);
     }
+    const isTyping = document.activeElement?.matches('input[type=text]');
     if (isOpen)
-      showProblems(problems, focus || problems.length > 0);
+      showProblems(problems, focus || problems.length > 0 && !isTyping);
   }
 
   /** @param {File[]} given @param {boolean} [areReturns] */

@@ -10,12 +10,12 @@ import {capitalise, fill, jumpLink, labelled, subheading} from '../office/parts.
 import {preview} from '../office/preview.js';
 import {givenAnswers, questionsForm} from '../office/questions.js';
 import {missingSections, publicationChecks} from '../office/report-result.js';
-import {areaField, officeScreen} from '../office/screen.js';
+import {areaField, officeArea, officeScreen} from '../office/screen.js';
 import {dangerOf} from '../office/year-result.js';
 import {saveFile} from '../record.js';
 
 /** @typedef {import('../../../../node/index').Report} Report */
-/** @typedef {{report: Report, position: import('../../../../node/index').Year | null}} Draft */
+/** @typedef {{report: Report, position: import('../../../../node/index').Year | null, unchecked?: string}} Draft */
 
 /** @type {import('../types').Question} */
 const YEAR = {id: 'year', kind: 'text', ask: 'Which year is the report for?',
@@ -27,13 +27,15 @@ const YEAR = {id: 'year', kind: 'text', ask: 'Which year is the report for?',
  * @returns {Promise<Draft | {error: object}>}
  */
 async function ask(tools) {
-  const common = {on: tools.now().slice(0, 10), unread: office.unread, ...tools.session.area ? {policy: tools.session.area} : {}};
+  const common = {on: tools.now().slice(0, 10), unread: office.unread, ...officeArea(tools) ? {policy: officeArea(tools)} : {}};
   const [report, position] = await Promise.all([
     tools.report([...office.files(), ...office.returns], {...common, year: office.chosen.year.trim() || null,
       returns: office.returns.map(file => file.name), html: true, docx: true, csv: true}),
     tools.year(office.files(), common)]);
+  if (report.error)
+    return {...report, dangerInFiles: position.error ? null : dangerOf(position)};
   // Some files are enough for a report, but have nothing that the year can use.
-  return report.error ? report : {report, position: position.error ? null : position};
+  return position.error ? {report, position: null, unchecked: describeError(position.error)} : {report, position};
 }
 
 /**
@@ -110,9 +112,10 @@ export const report = tools => officeScreen(tools, ({refresh, add}) => {
         [top, checks, pages].forEach(part => fill(part));
         return null;
       }
-      const {report: answer, position} = draft;
+      const {report: answer, position, unchecked} = draft;
       const name = `yearly-report-${answer.year}`;
       fill(top, ...answer.notices.map(notice => paragraph(notice)),
+        unchecked ? paragraph(`These files could not be checked for overdue work or guessed columns: ${unchecked}`, 'sg-screen') : null,
         element('div', {class: 'sg-buttons sg-screen'},
           button('Save the Word draft', () => saveBase64(`${name}.docx`, answer.docx ?? '', DOCX), true),
           position && button('See what is overdue', () => tools.go('year'))),

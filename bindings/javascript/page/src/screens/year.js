@@ -6,7 +6,7 @@ import {DOCX, saveBase64, saveWorkbook} from '../files.js';
 import {office} from '../office/office.js';
 import {fill, labelled} from '../office/parts.js';
 import {givenAnswers, questionsForm} from '../office/questions.js';
-import {areaField, officeScreen} from '../office/screen.js';
+import {areaField, officeArea, officeScreen} from '../office/screen.js';
 import {fullTable} from '../office/table.js';
 import {dangerOf, listsOf, overviewOf} from '../office/year-result.js';
 import {saveFile} from '../record.js';
@@ -24,7 +24,7 @@ const today = tools => tools.now().slice(0, 10);
  */
 function ask(tools, more = {}) {
   const {on, owner, group} = office.chosen;
-  const options = Object.entries({on: on || today(tools), policy: tools.session.area, owner, group}).filter(([, value]) => value);
+  const options = Object.entries({on: on || today(tools), policy: officeArea(tools), owner, group}).filter(([, value]) => value);
   return tools.year(office.files(), {...Object.fromEntries(options), unread: office.unread, ...more});
 }
 
