@@ -458,6 +458,21 @@ safeguard_interview_suggest (SafeguardInterview *self, const SafeguardNode *ques
   return g_string_free (text, FALSE);
 }
 
+/* England and the regions have bundled packs too. An area with an installed pack may be new. */
+static gboolean
+is_council (const SafeguardInterview *interview, const char *area)
+{
+  if (safeguard_authorities_has (area))
+    return TRUE;
+
+  g_autoptr (SafeguardPolicy) policy
+      = safeguard_catalogue_get_best (interview->catalogue, area, interview->today, FALSE, NULL);
+
+  return policy != NULL
+         && !safeguard_pack_is_bundled (
+             safeguard_layers_get_own (safeguard_policy_peek_layers (policy)));
+}
+
 void
 safeguard_reply_read_council (const SafeguardInterview *interview,
                               SafeguardReply *reply,
@@ -466,8 +481,11 @@ safeguard_reply_read_council (const SafeguardInterview *interview,
   const char *area = safeguard_catalogue_find_area (interview->catalogue, text);
   g_autofree char *name = area != NULL ? safeguard_area_to_name (area) : NULL;
 
-  if (area != NULL)
+  if (area != NULL && is_council (interview, area))
     safeguard_reply_take (reply, area, name);
+  else if (area != NULL)
+    safeguard_reply_refuse (reply, "%s is not a single council. Give the name of your council.",
+                            name);
   else
     safeguard_reply_refuse (reply, "That is not the name of a council in England. Check the "
                                    "spelling. A new area needs a full pack instead of the model.");

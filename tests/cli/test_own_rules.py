@@ -164,6 +164,13 @@ class OwnRulesTest(CommandTest):
         for order in (both, both[::-1]):
             self.assertEqual(problems(self.adopt(dict(order))), [order[1][0]])
 
+    def test_the_area_must_be_a_council(self):
+        for area in ('London', 'Sussex', 'england', 'Greater Manchester', 'pan-cheshire'):
+            answer = self.adopt({'area': area})
+            self.assertEqual([problems(answer), answer['problems'], answer['pack']], [['area'], [], None], area)
+        self.assertEqual([self.adopt({'area': area})['area'] for area in ('City of London', 'Watford')],
+                         ['city-of-london', 'hertfordshire'])
+
     def test_text_stays_text(self):
         answer = self.adopt({'adopted-by': AWKWARD, 'level-2-name': AWKWARD, 'group-executive-name': AWKWARD,
                              'practitioners-stage-2-name': 'one\ntwo: 3', 'new-group-1-name': AWKWARD})
