@@ -339,42 +339,106 @@ reject_row (OwnRules *self, const char *key, const GError *error)
                                       : describe_issue (self, issue, blamed->remedy)));
 }
 
-/* Tries the rows one by one, in the order of the answers, so that the later of two answers that
+typedef struct
+{
+  const char *subject;
+  const char *id;
+  const char *key; /* of its first changed question */
+} ChangedRow;
+
+static gboolean
+can_load (OwnRules *self, GError **error)
+{
+  fill_in (self);
+
+  g_autoptr (SafeguardLayers) layers = load (self, error);
+
+  return layers != NULL;
+}
+
+/* Uses all of @rows apart from the one at @except, or none of them if they do not load together. */
+static gboolean
+try_together (OwnRules *self, const GArray *rows, guint except)
+{
+  for (guint i = 0; i < rows->len; i++)
+    if (i != except)
+      g_hash_table_remove (self->form.left_out, g_array_index (rows, ChangedRow, i).id);
+  if (can_load (self, NULL))
+    return TRUE;
+  for (guint i = 0; i < rows->len; i++)
+    g_hash_table_add (self->form.left_out, (char *)g_array_index (rows, ChangedRow, i).id);
+
+  return FALSE;
+}
+
+/* Tries each of @rows that is still left out. Returns whether any of them could be used. */
+static gboolean
+try_each (OwnRules *self, const GArray *rows, gboolean should_reject)
+{
+  gboolean is_any_used = FALSE;
+
+  for (guint i = 0; i < rows->len; i++)
+    {
+      const ChangedRow *row = &g_array_index (rows, ChangedRow, i);
+      g_autoptr (GError) error = NULL;
+
+      if (!g_hash_table_remove (self->form.left_out, row->id))
+        continue;
+      if (can_load (self, &error))
+        {
+          is_any_used = TRUE;
+          continue;
+        }
+      if (should_reject)
+        reject_row (self, row->key, error);
+      g_hash_table_add (self->form.left_out, (char *)row->id);
+    }
+
+  return is_any_used;
+}
+
+/* Some answers are valid only together, as when two levels swap names. So this tries all of a
+ * subject's @rows, then all but one, and only then one at a time. The later of two answers that
  * conflict is rejected. */
+static void
+try_subject (OwnRules *self, const GArray *rows)
+{
+  gboolean is_settled = rows->len == 1;
+
+  for (guint except = rows->len + 1; !is_settled && except-- > 0;)
+    is_settled = try_together (self, rows, except);
+  while (!is_settled)
+    is_settled = !try_each (self, rows, FALSE);
+  try_each (self, rows, TRUE);
+}
+
 static void
 leave_out_rejected (OwnRules *self)
 {
-  g_autoptr (GPtrArray) keys = g_ptr_array_new ();
-  g_autoptr (GPtrArray) ids = g_ptr_array_new ();
+  /* The changed rows of each subject. The subject with the latest answer comes last. */
+  g_autoptr (GPtrArray) subjects = g_ptr_array_new_with_free_func ((GDestroyNotify)g_array_unref);
 
   SAFEGUARD_NODE_FOREACH (answer, self->answers)
     {
       SafeguardOwnRow *row = NULL;
       const SafeguardOwnQuestion *question
           = safeguard_own_form_find (&self->form, answer->key, &row);
+      GArray *rows = NULL;
 
-      if (question != NULL && question->is_changed && !g_str_equal (row->subject, "Adoption")
-          && g_hash_table_add (self->form.left_out, (char *)row->id))
-        {
-          g_ptr_array_add (keys, (char *)question->key);
-          g_ptr_array_add (ids, (char *)row->id);
-        }
+      if (question == NULL || !question->is_changed || g_str_equal (row->subject, "Adoption")
+          || !g_hash_table_add (self->form.left_out, (char *)row->id))
+        continue;
+      for (guint i = 0; rows == NULL && i < subjects->len; i++)
+        if (g_str_equal (g_array_index ((GArray *)subjects->pdata[i], ChangedRow, 0).subject,
+                         row->subject))
+          rows = g_ptr_array_steal_index (subjects, i);
+      if (rows == NULL)
+        rows = g_array_new (FALSE, FALSE, sizeof (ChangedRow));
+      g_array_append_vals (rows, &(ChangedRow){row->subject, row->id, question->key}, 1);
+      g_ptr_array_add (subjects, rows);
     }
-  for (guint i = 0; i < ids->len; i++)
-    {
-      g_autoptr (GError) error = NULL;
-
-      g_hash_table_remove (self->form.left_out, ids->pdata[i]);
-      fill_in (self);
-
-      g_autoptr (SafeguardLayers) layers = load (self, &error);
-
-      if (layers == NULL)
-        {
-          reject_row (self, keys->pdata[i], error);
-          g_hash_table_add (self->form.left_out, ids->pdata[i]);
-        }
-    }
+  for (guint i = 0; i < subjects->len; i++)
+    try_subject (self, subjects->pdata[i]);
   fill_in (self);
 }
 

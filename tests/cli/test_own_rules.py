@@ -171,6 +171,16 @@ class OwnRulesTest(CommandTest):
         self.assertEqual([self.adopt({'area': area})['area'] for area in ('City of London', 'Watford')],
                          ['city-of-london', 'hertfordshire'])
 
+    def test_answers_that_depend_on_each_other_survive_a_wrong_answer(self):
+        quorum = {'group-executive-quorum': 'blah'}
+        for second, wrong in (('Targeted', quorum), ('Universal', quorum), ('Universal', {'level-3-name': '?'}),
+                              ('Targeted', {'level-3-name': '?', 'level-4-name': '!'})):
+            with self.subTest(second=second, wrong=wrong):
+                answer = self.adopt({'level-1-name': 'Early help', 'level-2-name': second, **wrong})
+                self.assertEqual(problems(answer), list(wrong))
+                self.assertEqual(list(yaml.safe_load(answer['pack'])['thresholds']['levels']),
+                                 ['Early help', second, 'Child in need', 'Child protection'])
+
     def test_text_stays_text(self):
         answer = self.adopt({'adopted-by': AWKWARD, 'level-2-name': AWKWARD, 'group-executive-name': AWKWARD,
                              'practitioners-stage-2-name': 'one\ntwo: 3', 'new-group-1-name': AWKWARD})
