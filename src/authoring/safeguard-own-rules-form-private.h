@@ -56,6 +56,7 @@ typedef struct
   SafeguardLayers *after;       /* the rules with the changes, once those have loaded */
   const char *subject;
   GPtrArray *rows;
+  GPtrArray *warnings; /* about the rules in the rows */
   GString *parts[SAFEGUARD_OWN_N_PARTS];
 } SafeguardOwnForm;
 
@@ -76,6 +77,8 @@ void safeguard_own_form_add_row (SafeguardOwnForm *self,
                                  const SafeguardPack *pack);
 /* Adds a line to the last row. */
 void safeguard_own_form_show (SafeguardOwnForm *self, const char *line);
+/* Adds a warning, and shows it in @row too. */
+void safeguard_own_form_warn (SafeguardOwnForm *self, SafeguardOwnRow *row, const char *warning);
 /* Adds @question to the last row. Returns the new value, or NULL if the answer is missing, invalid
  * or the same as the current value. */
 const char *safeguard_own_form_ask (SafeguardOwnForm *self, SafeguardOwnQuestion question);

@@ -27,6 +27,7 @@ safeguard_own_form_init (SafeguardOwnForm *self,
       .typed = g_hash_table_new (g_str_hash, g_str_equal),
       .left_out = g_hash_table_new (g_str_hash, g_str_equal),
       .rows = g_ptr_array_new_with_free_func (free_row),
+      .warnings = g_ptr_array_new (),
   };
   for (guint i = 0; i < SAFEGUARD_OWN_N_PARTS; i++)
     self->parts[i] = g_string_new (NULL);
@@ -43,6 +44,7 @@ safeguard_own_form_clear (SafeguardOwnForm *self)
     g_string_free (self->parts[i], TRUE);
   g_clear_pointer (&self->before, safeguard_layers_unref);
   g_clear_pointer (&self->after, safeguard_layers_unref);
+  g_ptr_array_unref (self->warnings);
   g_ptr_array_unref (self->rows);
   g_hash_table_unref (self->left_out);
   g_hash_table_unref (self->typed);
@@ -170,6 +172,13 @@ void
 safeguard_own_form_show (SafeguardOwnForm *self, const char *line)
 {
   g_ptr_array_add (get_last_row (self)->lines, (char *)line);
+}
+
+void
+safeguard_own_form_warn (SafeguardOwnForm *self, SafeguardOwnRow *row, const char *warning)
+{
+  g_ptr_array_add (row->lines, (char *)warning);
+  g_ptr_array_add (self->warnings, (char *)warning);
 }
 
 void

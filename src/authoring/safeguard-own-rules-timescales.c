@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "safeguard-bundled-model-private.h"
+#include "safeguard-limit-private.h"
 
 #define PRINT(...) SAFEGUARD_OWN_PRINT (self, __VA_ARGS__)
 #define QUOTE(text) SAFEGUARD_OWN_QUOTE (self, text)
@@ -41,7 +42,67 @@ write_limit (SafeguardOwnForm *self, const char *id, const char *limit)
   safeguard_own_form_write (self, SAFEGUARD_OWN_TIMESCALES, PRINT ("  %s: %s", id, limit));
 }
 
+static const SafeguardNode *
+find_model_timescale (const char *id)
+{
+  return safeguard_node_get (
+      safeguard_pack_find (safeguard_bundled_model_get (SAFEGUARD_MODEL_YEAR), "timescales"), id);
+}
+
 /* --- rapid reviews */
+
+typedef struct
+{
+  SafeguardOwnRow *row;
+  const char *starts;
+  const char *limit; /* with any change */
+  guint64 hours;     /* the length of that limit */
+  guint64 rank;      /* a step with a lower rank is done first */
+} Step;
+
+/* G_MAXUINT64 if the limit has no length. */
+static guint64
+count_hours (const char *text)
+{
+  SafeguardLimit limit;
+
+  return safeguard_limit_parse (text, &limit) ? safeguard_limit_estimate_hours (&limit)
+                                              : G_MAXUINT64;
+}
+
+/* The model's steps keep the model's order, whatever limits a partnership's file gives them. */
+static guint64
+rank_step (const SafeguardRule *rule)
+{
+  const char *usual = safeguard_node_say (find_model_timescale (rule->id), "limit");
+
+  if (g_str_equal (rule->id, "rapid-review"))
+    return G_MAXUINT64;
+
+  return count_hours (usual != NULL ? usual : safeguard_node_say (rule->node, "limit"));
+}
+
+/* This is only a warning, so that the steps can be changed one at a time and in any order. */
+static void
+check_order (SafeguardOwnForm *self, const GArray *steps, const Step *step)
+{
+  const Step *soonest = step;
+
+  for (guint i = 0; i < steps->len; i++)
+    {
+      const Step *later = &g_array_index (steps, Step, i);
+
+      if (later->rank > step->rank && later->hours < soonest->hours
+          && g_str_equal (later->starts, step->starts))
+        soonest = later;
+    }
+  if (soonest != step)
+    safeguard_own_form_warn (self, step->row,
+                             PRINT ("“%s” (%s) is due after “%s” (%s), but needs to be done first. "
+                                    "Change one of these timescales.",
+                                    step->row->label, step->limit, soonest->row->label,
+                                    soonest->limit));
+}
 
 static const char *
 describe_start (const SafeguardRule *rule)
@@ -54,7 +115,7 @@ describe_start (const SafeguardRule *rule)
 }
 
 static void
-add_review_step (SafeguardOwnForm *self, const SafeguardRule *rule)
+add_review_step (SafeguardOwnForm *self, GArray *steps, const SafeguardRule *rule)
 {
   const char *current = rule != NULL ? safeguard_node_say (rule->node, "limit") : NULL;
 
@@ -71,16 +132,18 @@ add_review_step (SafeguardOwnForm *self, const SafeguardRule *rule)
              is_national ? "You can allow less time than the national rule, but not more."
                          : "For example, 8 working days.",
              current, read_limit,
-             .remedy
-             = is_national
-                   ? "Allow no more time than the national rule, and no less than any earlier step."
-                   : "This step cannot end after the rapid review is due. Allow less time.",
+             .remedy = is_national
+                           ? "Allow no more time than the national rule."
+                           : "This step cannot end after the rapid review is due. Allow less time.",
              .hides_reason = !is_national);
+  const char *applies = limit != NULL ? limit : current;
+  Step step = {self->rows->pdata[self->rows->len - 1], safeguard_node_say (rule->node, "starts"),
+               applies, count_hours (applies), rank_step (rule)};
 
-  safeguard_own_form_show (self,
-                           PRINT ("%s%s", limit != NULL ? limit : current, describe_start (rule)));
-  if (limit != NULL && g_str_equal (rule->id, "rapid-review"))
-    safeguard_own_form_show (self, "Check that the steps above still fit.");
+  safeguard_own_form_show (self, PRINT ("%s%s", applies, describe_start (rule)));
+  if (step.starts != NULL && step.hours != G_MAXUINT64
+      && g_strcmp0 (safeguard_node_say (rule->node, "direction"), "before") != 0)
+    g_array_append_val (steps, step);
   if (limit != NULL)
     write_limit (self, rule->id, limit);
 }
@@ -89,18 +152,21 @@ void
 safeguard_own_form_add_reviews (SafeguardOwnForm *self)
 {
   g_autoptr (GArray) rules = safeguard_layers_collect (self->before, "timescales", NULL);
+  g_autoptr (GArray) steps = g_array_new (FALSE, FALSE, sizeof (Step));
 
   self->subject = "Rapid reviews";
-  add_review_step (self, safeguard_own_find_rule (rules, "notify-panel"));
+  add_review_step (self, steps, safeguard_own_find_rule (rules, "notify-panel"));
   for (guint i = 0; i < rules->len; i++)
     {
       const SafeguardRule *rule = &g_array_index (rules, SafeguardRule, i);
 
       if (g_strcmp0 (safeguard_node_say (rule->node, "stage"), "rapid-review") == 0
           && !g_str_equal (rule->id, "rapid-review"))
-        add_review_step (self, rule);
+        add_review_step (self, steps, rule);
     }
-  add_review_step (self, safeguard_own_find_rule (rules, "rapid-review"));
+  add_review_step (self, steps, safeguard_own_find_rule (rules, "rapid-review"));
+  for (guint i = 0; i < steps->len; i++)
+    check_order (self, steps, &g_array_index (steps, Step, i));
 }
 
 /* --- escalation */
@@ -163,10 +229,7 @@ can_name (const SafeguardRule *timescale)
   if (!safeguard_own_is_model (timescale->pack))
     return !safeguard_pack_is_overlay (timescale->pack);
 
-  return safeguard_node_get (
-             safeguard_pack_find (safeguard_bundled_model_get (SAFEGUARD_MODEL_YEAR), "timescales"),
-             timescale->id)
-         != NULL;
+  return find_model_timescale (timescale->id) != NULL;
 }
 
 /* A stage that can go straight to a later one keeps that shortcut, if the later stage remains. */

@@ -290,6 +290,7 @@ fill_in (OwnRules *self)
   gpointer key, problem;
 
   g_ptr_array_set_size (form->rows, 0);
+  g_ptr_array_set_size (form->warnings, 0);
   for (guint i = 0; i < SAFEGUARD_OWN_N_PARTS; i++)
     g_string_truncate (form->parts[i], 0);
   if (self->file == NULL && !ask_adoption (self))
@@ -482,6 +483,7 @@ apply_answers (OwnRules *self)
   if (form->after != NULL)
     {
       fill_in (self);
+      g_ptr_array_extend (self->warnings, form->warnings, NULL, NULL);
       return;
     }
   g_ptr_array_add (self->problems,

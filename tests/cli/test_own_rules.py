@@ -26,6 +26,10 @@ def problems(answer):
     return [one['key'] for row in rows(answer).values() for one in row['questions'] if one['problem']]
 
 
+def warned(answer):
+    return [key for key, row in rows(answer).items() if set(row['lines']) & set(answer['warnings'])]
+
+
 class OwnRulesTest(CommandTest):
     def ask(self, request, *packs):
         options = [word for n, text in enumerate(packs) for word in ('--packs', self.file(f'{n}.yaml', text))]
@@ -180,6 +184,21 @@ class OwnRulesTest(CommandTest):
                 self.assertEqual(problems(answer), list(wrong))
                 self.assertEqual(list(yaml.safe_load(answer['pack'])['thresholds']['levels']),
                                  ['Early help', second, 'Child in need', 'Child protection'])
+
+    def test_review_steps_that_are_out_of_order_get_a_warning(self):
+        # The model's steps are due on days 1, 10, 12 and 14 of 15.
+        asked, returns, meeting, sign_off, review = (f'limit-{step}' for step in (
+            'agencies-asked', 'agency-returns', 'rapid-review-meeting', 'rapid-review-sign-off', 'rapid-review'))
+        for scope in ('model', 'changes'):
+            for changes, late in (({}, []), ({asked: '14'}, [asked]), ({meeting: '1 week'}, [returns]),
+                                  ({review: '5'}, [returns, meeting, sign_off]),
+                                  ({review: '5', returns: '3'}, [meeting, sign_off]),
+                                  ({review: '5', returns: '3', meeting: '5', sign_off: '5'}, [])):
+                with self.subTest(scope=scope, changes=changes):
+                    answer = self.adopt({'adopts': scope, **changes})
+                    self.assertEqual([problems(answer), warned(answer)], [[], late])
+        answer = self.ask({'verb': 'policy-adopt', 'input-text': HAND_WRITTEN.replace('8 working', '13 working')})
+        self.assertEqual(warned(answer), [returns])
 
     def test_text_stays_text(self):
         answer = self.adopt({'adopted-by': AWKWARD, 'level-2-name': AWKWARD, 'group-executive-name': AWKWARD,
