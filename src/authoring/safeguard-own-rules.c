@@ -20,6 +20,8 @@
 
 /* The overlay keeps the answers under this key, so that it can be opened and changed again. */
 #define ANSWERS "x-answers"
+/* The id of the partnership's own pack, in an overlay that has only the changes to it. */
+#define CHANGES_TO "x-changes-to"
 #define MAX_FILE_PROBLEMS 10
 
 typedef struct
@@ -37,6 +39,7 @@ typedef struct
   const char *overlay;          /* NULL if there is none */
   GPtrArray *problems;          /* that belong to no question */
   GPtrArray *warnings;
+  const SafeguardNode *saved_changes; /* an overlay that was opened without its pack; or NULL */
 } OwnRules;
 
 static void
@@ -235,8 +238,9 @@ write_overlay (OwnRules *self)
           headings[i], parts[i]->str);
   if (self->file != NULL && text->len == length)
     return NULL;
-  if (self->file == NULL)
-    write_answers (self, text);
+  if (self->file != NULL)
+    g_string_append_printf (text, CHANGES_TO ": %s\n", QUOTE (safeguard_pack_get_id (self->file)));
+  write_answers (self, text);
 
   return PRINT ("%s", text->str);
 }
@@ -576,6 +580,23 @@ write_strings (SafeguardJson *builder, const char *name, const GPtrArray *string
 }
 
 static void
+write_saved_changes (OwnRules *self, SafeguardJson *builder)
+{
+  safeguard_json_set_name (builder, "saved_changes");
+  safeguard_json_begin_object (builder);
+  safeguard_json_add_text (
+      builder, "file",
+      PRINT ("%s-changes.yaml", safeguard_node_say (self->saved_changes, CHANGES_TO)));
+  safeguard_json_set_name (builder, "answers");
+  safeguard_json_begin_object (builder);
+  SAFEGUARD_NODE_FOREACH (answer, self->answers)
+    if (answer->text != NULL)
+      safeguard_json_add_text (builder, answer->key, answer->text);
+  safeguard_json_end_object (builder);
+  safeguard_json_end_object (builder);
+}
+
+static void
 write_json (OwnRules *self, SafeguardJson *builder)
 {
   gboolean is_usable = self->form.after != NULL;
@@ -588,13 +609,16 @@ write_json (OwnRules *self, SafeguardJson *builder)
   safeguard_json_add_text (builder, "pack", self->overlay);
   write_strings (builder, "problems", self->problems);
   write_strings (builder, "warnings", self->warnings);
+  if (self->saved_changes != NULL)
+    write_saved_changes (self, builder);
   safeguard_own_form_write_json (&self->form, builder);
   safeguard_headline_keep (
       builder, NULL, is_usable ? describe_use (self) : "These rules cannot be used yet.", NULL);
 }
 
-/* Writes the answer if @file is exactly what its stored answers give. A file that someone has
- * edited is used as it is, so that the edits are not lost. */
+/* Writes the answer if @file is exactly what its stored answers give, or has only the changes to
+ * another pack. Any other file that someone has edited is used as it is, so that the edits are not
+ * lost. */
 static gboolean
 write_stored (SafeguardCatalogue *catalogue,
               const SafeguardPackText *file,
@@ -614,6 +638,14 @@ write_stored (SafeguardCatalogue *catalogue,
   g_auto (OwnRules) rules;
 
   own_rules_init (&rules, catalogue, answers, today);
+  if (safeguard_node_say (root, CHANGES_TO) != NULL)
+    {
+      rules.saved_changes = root;
+      g_ptr_array_add (rules.problems, (char *)"This file has only your changes. Open it together "
+                                               "with the rules file that you changed.");
+      write_json (&rules, builder);
+      return TRUE;
+    }
   apply_answers (&rules);
 
   g_autoptr (SafeguardDocument) written

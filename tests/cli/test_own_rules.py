@@ -200,6 +200,16 @@ class OwnRulesTest(CommandTest):
         answer = self.ask({'verb': 'policy-adopt', 'input-text': HAND_WRITTEN.replace('8 working', '13 working')})
         self.assertEqual(warned(answer), [returns])
 
+    def test_a_file_of_changes_gives_back_the_answers_that_were_used(self):
+        request = {'verb': 'policy-adopt', 'input-text': HAND_WRITTEN}
+        first = self.ask({**request, 'answers': {'by-day': '01632 960001', 'limit-rapid-review': '16'}})
+        alone = self.ask({**request, 'input-text': first['pack']})
+        self.assertEqual([alone['area'], len(alone['problems'])], [None, 1])
+        self.assertEqual(alone['saved_changes'], {'file': first['file'],
+                                                  'answers': {'by-day': '01632 960001', 'checked': '1 Dec 2026'}})
+        again = self.ask({**request, 'answers': alone['saved_changes']['answers'], 'today': '2027-06-01'})
+        self.assertEqual(again['pack'], first['pack'])
+
     def test_text_stays_text(self):
         answer = self.adopt({'adopted-by': AWKWARD, 'level-2-name': AWKWARD, 'group-executive-name': AWKWARD,
                              'practitioners-stage-2-name': 'one\ntwo: 3', 'new-group-1-name': AWKWARD})

@@ -25,6 +25,7 @@ const line = page => page.getByRole('region', {name: 'Rules in use'});
 const errors = page => page.locator('.govuk-error-summary');
 const changeLink = (page, name) => page.getByRole('button', {name: `Change ${name}`});
 const rowText = (page, name) => page.locator('dl > div', {has: changeLink(page, name)}).innerText();
+const warns = page => page.evaluate(() => !dispatchEvent(new Event('beforeunload', {cancelable: true})));
 const policyOf = html => /<meta http-equiv="Content-Security-Policy" content="([^"]*)"/.exec(html)[1];
 
 async function follow(page, name) {
@@ -144,10 +145,9 @@ test('text stays text, and a copy can be changed, saved again and emptied', asyn
   await page.getByText('More details for the copy').click();
   await page.getByLabel('Which team is responsible').fill(AWKWARD);
   await change(page, 'Children\'s social care out of hours', {'Phone number': '01632 960002'});
-  const warns = () => page.evaluate(() => !dispatchEvent(new Event('beforeunload', {cancelable: true})));
-  assert.equal(await warns(), true, 'closing the tab would lose the rules');
+  assert.equal(await warns(page), true, 'closing the tab would lose the rules');
   const first = await saved(page, named(page, 'Save a copy with our rules'));
-  assert.equal(await warns(), false);
+  assert.equal(await warns(page), false);
 
   await openCopy(page, 'first.html', first.text, '#about');
   assert.ok((await line(page).innerText()).includes(`adopted by ${AWKWARD} on`));
@@ -206,6 +206,43 @@ test('files of rules and of answers open, or say what is wrong', async () => {
   await follow(page, 'Safeguard');
   await page.setInputFiles('#saved', await pages.file('kirklees.yml', readFileSync(new URL('../../examples/overlay/kirklees-numbers.yaml', import.meta.url))));
   await line(page).getByText('Using Kirklees').waitFor();
+});
+
+test('a hand-written file and its changes are saved, and open together again', async () => {
+  const night = 'Children\'s social care out of hours';
+  const page = await pages.open('#rules');
+  await openRules(page, 'ours.yaml', EXAMPLE);
+  await change(page, night, {'Phone number': '01632 960002'});
+  const base = await saved(page, named(page, 'Save the rules as a file'));
+  assert.equal(await warns(page), true, 'the phone number is not in that file');
+  const changes = await saved(page, named(page, 'Save our changes as a file'));
+  assert.equal(await warns(page), false);
+
+  const fresh = await pages.open('#rules');
+  const choose = async files => {
+    await fresh.getByLabel('Open a rules file').setInputFiles(await Promise.all(files.map(({name, text}) => pages.file(name, text))));
+    await answered(fresh);
+  };
+  const other = {name: 'other.yaml', text: EXAMPLE.replace('id: rutland-arrangements', 'id: rutland-other')};
+  for (const files of [[changes], [other, changes], [other, base]]) {
+    await choose(files);
+    assert.deepEqual([await errors(fresh).getByRole('link').count(), await line(fresh).count()], [1, 0]);
+  }
+  for (const choices of [[[base, changes]], [[changes, base]], [[base], [changes]]]) {
+    for (const files of choices)
+      await choose(files);
+    assert.match(await rowText(fresh, 'Collect the agencies'), /8 working days/);
+    assert.match(await rowText(fresh, night), /01632 960002/);
+    assert.equal(await fresh.getByText('by hand').count(), 0);
+    await press(fresh, 'Remove our rules');
+  }
+
+  await choose([base, {name: 'rejected.yaml', text: `${changes.text}  limit-rapid-review: "16"\n`}]);
+  await fresh.getByText('by hand').waitFor();
+  await line(fresh).getByText('Some changes could not be used').waitFor();
+  await openCopy(fresh, 'rejected.html', (await saved(fresh, named(fresh, 'Save a copy with our rules'))).text, '#rules');
+  assert.match(await rowText(fresh, night), /01632 960002/);
+  assert.doesNotMatch(await line(fresh).innerText(), /could not/);
 });
 
 test('open files are answered again when the rules change', async () => {

@@ -3,7 +3,8 @@
 // Saves a copy of this page with a partnership's rules inside, and reads them when the copy is opened.
 import {byId, element} from '../elements.js';
 import {saveFile} from '../record.js';
-import {packsOf, readRules, showRulesLine, useRules} from './in-use.js';
+import {readRuleFiles} from './files.js';
+import {packsOf, showRulesLine, useRules} from './in-use.js';
 
 /** @typedef {import('../types').Tools} Tools */
 
@@ -28,8 +29,9 @@ export function savePack({name, text}, tools) {
 /** @param {import('./types').Rules} rules */
 export function saveCopy(rules) {
   const copy = /** @type {HTMLElement} */ (original.cloneNode(true));
-  // An overlay that the library wrote has its own answers inside it.
-  const stored = {file: packsOf(rules)[0], answers: rules.base ? rules.answers : undefined, ...copyDetails};
+  // An overlay that the library wrote has its own answers inside it, apart from any that were rejected.
+  const [file, changes] = packsOf(rules);
+  const stored = {file, changes, ...copyDetails};
   // Without "<", no text can end the script element or start a comment.
   /** @type {HTMLElement} */ (copy.querySelector('#stored-rules')).textContent = JSON.stringify(stored).replaceAll('<', '\\u003c');
   copy.querySelector('#starting')?.setAttribute('hidden', '');
@@ -42,13 +44,11 @@ export function saveCopy(rules) {
  * @returns {Promise<string | null>} why the rules cannot be used
  */
 async function load(tools, json) {
-  const {file, answers, policy, keeper} = JSON.parse(json);
+  const {file, changes, policy, keeper} = JSON.parse(json);
   Object.assign(copyDetails, {policy, keeper});
-  const rules = await readRules(tools, {name: file.name, text: file.text}, answers);
-  const problem = rules.problems[0] ?? rules.subjects.flatMap(({rows}) => rows).flatMap(({questions}) => questions)
-    .find(question => question.problem)?.problem;
-  if (problem)
-    return problem;
+  const rules = await readRuleFiles(tools, changes ? [file, changes] : [file]);
+  if (Array.isArray(rules))
+    return rules[0];
   await useRules(tools, rules);
   return null;
 }

@@ -59,5 +59,7 @@ export async function useRules(tools, rules) {
   if (rules?.area && areas.some(({value}) => value === rules.area))
     session.area = rules.area;
   inUse = rules;
-  showRulesLine(rules ? [`${rules.says} `, element('a', {class: 'govuk-link sg-screen', href: '#rules'}, 'See these rules')] : []);
+  const hasRejected = rules?.subjects.some(({rows}) => rows.some(({questions}) => questions.some(({problem}) => problem)));
+  showRulesLine(rules ? [`${rules.says} `, hasRejected ? 'Some changes could not be used. ' : '',
+    element('a', {class: 'govuk-link sg-screen', href: '#rules'}, 'See these rules')] : []);
 }

@@ -34,5 +34,6 @@ export interface Rules {
   warnings: string[];
   subjects: {title: string; rows: RuleRow[]}[];
   answers: Record<string, string>;
+  saved_changes?: {file: string; answers: Record<string, string>};
   base: PackFile | null;
 }

@@ -10,6 +10,7 @@ import {unsaved} from '../unsaved.js';
 import {enterForm, goBack} from '../navigation.js';
 import {textOf} from '../open-saved.js';
 import {copyDetails, saveCopy, savePack} from '../rules/copy.js';
+import {readRuleFiles} from '../rules/files.js';
 import {ruleForm} from '../rules/form.js';
 import {packsOf, readRules, rulesInUse, useRules} from '../rules/in-use.js';
 import {changeId, ruleLines, rulesSummary} from '../rules/summary.js';
@@ -27,6 +28,11 @@ const COPY_QUESTIONS = /** @type {const} */ ([
 
 /** @param {File} file */
 export const isPackFile = file => ['yaml', 'yml'].includes(ending(file.name));
+
+/** @param {File} file */
+const fileProblems = file => !isPackFile(file) ? [`“${file.name}” is not a rules file. Choose a file that ends in .yaml.`]
+  : file.size === 0 ? [`“${file.name}” is empty. Choose a different file.`]
+    : file.size > MAX_MB * MB ? [`“${file.name}” is larger than ${MAX_MB} MB, so it is not a rules file.`] : [];
 
 /** @param {string} text */
 const subheading = text => element('h2', {class: 'govuk-heading-m'}, text);
@@ -122,18 +128,16 @@ export function rules(tools, answers) {
   }
 
   /** @param {File[]} files */
-  async function open([file, ...others]) {
-    if (!isPackFile(file) && ['json', 'answers'].includes(ending(file.name))) {
-      await tools.openSaved([file, ...others]);
+  async function open(files) {
+    if (['json', 'answers'].includes(ending(files[0].name))) {
+      await tools.openSaved(files);
       return;
     }
-    const problem = others.length > 0 ? 'Choose one rules file at a time.'
-      : !isPackFile(file) ? `“${file.name}” is not a rules file. Choose a file that ends in .yaml.`
-        : file.size === 0 ? `“${file.name}” is empty. Choose a different file.`
-          : file.size > MAX_MB * MB ? `“${file.name}” is larger than ${MAX_MB} MB, so it is not a rules file.` : null;
-    const next = problem ? null : await readRules(tools, {name: file.name, text: await textOf(file)});
-    if (!next?.area) {
-      showErrors((next?.problems.map(text => `“${file.name}” cannot be used. ${text}`) ?? [problem ?? '']).map(text => ({text, field: 'rules-file'})));
+    const problems = files.flatMap(fileProblems);
+    const next = problems.length > 0 ? problems
+      : await readRuleFiles(tools, await Promise.all(files.map(async file => ({name: file.name, text: await textOf(file)}))), rulesInUse()?.base);
+    if (Array.isArray(next)) {
+      showErrors(next.map(text => ({text, field: 'rules-file'})));
       return;
     }
     if (unsaved.has(answers) && !confirm('You have not saved your changes. Are you sure you want to replace them with this file?'))
@@ -145,7 +149,7 @@ export function rules(tools, answers) {
 
   function otherWays() {
     const input = element('input', {'class': 'govuk-file-upload', 'id': 'rules-file', 'type': 'file', 'accept': '.yaml,.yml,.json,.answers',
-      'aria-describedby': 'rules-file-hint', 'change'() {
+      'multiple': true, 'aria-describedby': 'rules-file-hint', 'change'() {
         const files = [...input.files ?? []];
         // Otherwise the browser would not report the same file a second time.
         input.value = '';
@@ -154,7 +158,8 @@ export function rules(tools, answers) {
       }});
     return element('div', {class: 'sg-narrow sg-screen govuk-!-margin-top-6'}, subheading('Other ways to add rules'),
       element('div', {class: 'govuk-form-group'}, element('label', {class: 'govuk-label', for: input.id}, 'Open a rules file'),
-        element('div', {id: 'rules-file-hint', class: 'govuk-hint'}, 'A file that you saved here, or one from your IT team'), input),
+        element('div', {id: 'rules-file-hint', class: 'govuk-hint'},
+          'A file that you saved here, or one from your IT team. If your changes are in a second file, choose both.'), input),
       element('p', {class: 'govuk-body'}, 'If your arrangements are very different from the model, ',
         element('a', {class: 'govuk-link', href: '#pack'}, 'answer questions about your whole document'), '.'));
   }
@@ -170,7 +175,8 @@ export function rules(tools, answers) {
     /** @param {import('../rules/types').PackFile} pack */
     const fileButton = pack => button(current.base && pack !== current.base ? 'Save our changes as a file' : 'Save the rules as a file', () => {
       savePack(pack, tools);
-      unsaved.delete(answers);
+      if (pack !== current.base || current.pack === null)
+        unsaved.delete(answers);
     });
     return element('div', {class: 'sg-narrow sg-screen'},
       element('p', {class: 'govuk-body-l'}, 'Change only what differs. Each change applies at once.'),
