@@ -12,6 +12,9 @@
 #define ASK(...) safeguard_own_form_ask (self, (SafeguardOwnQuestion){__VA_ARGS__})
 
 #define NO_LIMIT "no limit"
+#define BECOMES_OWN                                                                                \
+  "the whole process becomes your own. Each stage then has only the timescale listed for it, and " \
+  "any suggested dates become deadlines."
 
 /* A number alone is in working days, as nearly all of these timescales are. */
 static void
@@ -181,6 +184,7 @@ typedef struct
   GString *rewritten; /* all the stages in the short form */
   GString *limits;    /* only the changed timescales */
   gboolean must_rewrite;
+  gboolean has_suggested_dates;
 } Process;
 
 static guint
@@ -232,25 +236,24 @@ can_name (const SafeguardRule *timescale)
   return find_model_timescale (timescale->id) != NULL;
 }
 
-/* A stage that can go straight to a later one keeps that shortcut, if the later stage remains. */
+/* A stage keeps its routes to the stages that remain. By default it leads only to the next. */
 static void
-write_shortcuts (SafeguardOwnForm *self, Process *process, guint number, guint n_stages)
+write_routes (SafeguardOwnForm *self, Process *process, guint number, guint n_stages)
 {
   const SafeguardRule *stages = (const SafeguardRule *)(gconstpointer)process->stages->data;
   guint n_kept = MIN (n_stages, process->stages->len);
-  const SafeguardNode *leads_to
-      = number < n_kept ? safeguard_node_get (stages[number - 1].node, "leads-to") : NULL;
-  g_autoptr (GString) shortcuts = g_string_new (NULL);
+  g_autofree const char **leads_to
+      = number < n_kept ? safeguard_node_as_texts (
+            safeguard_node_get (stages[number - 1].node, "leads-to"), NULL)
+                        : NULL;
+  g_autoptr (GString) routes = g_string_new (NULL);
 
-  if (leads_to == NULL)
-    return;
-  for (guint later = number + 1; later < n_kept; later++)
-    SAFEGUARD_NODE_FOREACH (to, leads_to)
-      if (g_strcmp0 (to->text, stages[later].id) == 0)
-        g_string_append_printf (shortcuts, ", %s", QUOTE (to->text));
-  if (shortcuts->len > 0)
-    g_string_append_printf (process->rewritten, ", leads-to: [%s%s]", QUOTE (stages[number].id),
-                            shortcuts->str);
+  for (guint i = 0; leads_to != NULL && leads_to[i] != NULL; i++)
+    for (guint kept = 0; kept < n_kept; kept++)
+      if (g_str_equal (leads_to[i], stages[kept].id))
+        g_string_append_printf (routes, "%s%s", routes->len > 0 ? ", " : "", QUOTE (leads_to[i]));
+  if (routes->len > 0 && !g_str_equal (routes->str, QUOTE (stages[number].id)))
+    g_string_append_printf (process->rewritten, ", leads-to: [%s]", routes->str);
 }
 
 static void
@@ -265,6 +268,7 @@ add_stage (SafeguardOwnForm *self, Process *process, guint number, guint n_stage
   const char *current_name = stage != NULL ? safeguard_own_form_name_rule (self, stage) : label;
   const char *current_limit
       = timescale != NULL ? safeguard_node_say (timescale->node, "limit") : NO_LIMIT;
+  gboolean can_change_alone = timescale != NULL && can_name (timescale);
   gboolean is_from_start
       = number > 1 && timescale != NULL
         && g_strcmp0 (safeguard_node_say (timescale->node, "starts"), "raised") == 0;
@@ -276,19 +280,23 @@ add_stage (SafeguardOwnForm *self, Process *process, guint number, guint n_stage
 
   const char *name
       = ASK (PRINT ("%s-name", id), "Who is responsible at this stage?",
-             "For example, team managers.", current_name, safeguard_reply_read_text,
+             "For example, team managers. If you change this, " BECOMES_OWN, current_name,
+             safeguard_reply_read_text,
              .remedy = "Give the stage a name that starts with a letter.", .hides_reason = TRUE);
-  const char *limit = ASK (PRINT ("%s-limit", id), "Time allowed",
-                           "For example, 3 working days, 24 hours or no limit.", current_limit,
-                           read_stage_limit, .remedy = "Give a different timescale.");
+  const char *limit
+      = ASK (PRINT ("%s-limit", id), "Time allowed",
+             PRINT ("For example, 3 working days, 24 hours or no limit. If you %s, " BECOMES_OWN,
+                    can_change_alone ? "remove the limit" : "change this"),
+             current_limit, read_stage_limit, .remedy = "Give a different timescale.");
   const char *in_words = limit != NULL ? limit : current_limit;
 
   if (is_from_start && !g_str_equal (in_words, NO_LIMIT))
     in_words = PRINT ("%s from the start", in_words);
   process->must_rewrite
-      |= name != NULL
-         || (limit != NULL
-             && (timescale == NULL || !can_name (timescale) || g_str_equal (limit, NO_LIMIT)));
+      |= name != NULL || (limit != NULL && (!can_change_alone || g_str_equal (limit, NO_LIMIT)));
+  process->has_suggested_dates
+      |= limit == NULL && timescale != NULL
+         && g_strcmp0 (safeguard_node_say (timescale->node, "proposed"), "true") == 0;
   name = name != NULL ? name : current_name;
   safeguard_own_form_show (self, name);
   safeguard_own_form_show (self, safeguard_own_form_capitalise (self, in_words));
@@ -296,10 +304,32 @@ add_stage (SafeguardOwnForm *self, Process *process, guint number, guint n_stage
   g_string_append_printf (process->rewritten, "\n      - {id: %s, name: %s, limit: %s",
                           QUOTE (stage != NULL ? stage->id : PRINT ("stage-%u", number)),
                           QUOTE (name), QUOTE (in_words));
-  write_shortcuts (self, process, number, n_stages);
+  write_routes (self, process, number, n_stages);
   g_string_append_c (process->rewritten, '}');
   if (limit != NULL && timescale != NULL)
     g_string_append_printf (process->limits, "  %s: %s\n", timescale->id, limit);
+}
+
+/* The model is used for a whole process or not at all, so no row from @first_row on is the model's
+ * any more. */
+static void
+replace_process (SafeguardOwnForm *self, const Process *process, guint first_row)
+{
+  safeguard_own_form_write (self, SAFEGUARD_OWN_LADDERS,
+                            PRINT ("    %s:%s", process->id, process->rewritten->str));
+  for (guint i = first_row; i < self->rows->len; i++)
+    {
+      SafeguardOwnRow *row = self->rows->pdata[i];
+
+      if (g_strcmp0 (row->origin, "local") != 0)
+        row->origin = "changed";
+    }
+  if (process->has_suggested_dates)
+    safeguard_own_form_warn (
+        self, self->rows->pdata[first_row],
+        PRINT ("%s: the whole process is now your own. The suggested dates of its stages are now "
+               "deadlines, and can be overdue. Check the time allowed at each stage.",
+               process->title));
 }
 
 /* A new limit alone leaves the other rules of the stages as they are. */
@@ -312,15 +342,18 @@ add_process (SafeguardOwnForm *self, Process process)
   g_autoptr (GString) limits = process.limits = g_string_new (NULL);
   const char *key = PRINT ("%s-stages", process.key);
   const char *current = PRINT ("%u", stages->len);
+  guint first_row = self->rows->len;
 
   self->subject = process.title;
   safeguard_own_form_add_row (self, key, "Number of stages",
                               stages->len > 0 ? g_array_index (stages, SafeguardRule, 0).pack
                                               : NULL);
-  process.must_rewrite = ASK (key, "How many stages are there?",
-                              "Check who is responsible at each stage afterwards.", current,
-                              safeguard_own_read_length, .remedy = "Check the names of the stages.")
-                         != NULL;
+  process.must_rewrite
+      = ASK (key, "How many stages are there?",
+             "If you change this, " BECOMES_OWN
+             " Check who is responsible at each stage afterwards.",
+             current, safeguard_own_read_length, .remedy = "Check the names of the stages.")
+        != NULL;
 
   guint n = process.must_rewrite ? (guint)safeguard_own_form_find (self, key, NULL)->number
                                  : stages->len;
@@ -329,8 +362,7 @@ add_process (SafeguardOwnForm *self, Process process)
   for (guint number = 1; number <= n; number++)
     add_stage (self, &process, number, n);
   if (process.must_rewrite)
-    safeguard_own_form_write (self, SAFEGUARD_OWN_LADDERS,
-                              PRINT ("    %s:%s", process.id, rewritten->str));
+    replace_process (self, &process, first_row);
   else
     g_string_append (self->parts[SAFEGUARD_OWN_TIMESCALES], limits->str);
 }

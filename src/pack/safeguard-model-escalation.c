@@ -7,6 +7,7 @@
 
 /* The stage that ends a process that is only partly included. */
 #define LATER_STAGES "later-stages"
+#define AT_RISK "model-child-at-risk"
 
 typedef struct
 {
@@ -237,6 +238,39 @@ suggest_date (Process *process, guint position)
   add_clock (local, own, clocks, &id);
 }
 
+/* A partnership that writes its own stages keeps the date for a child at risk, unless it has one.
+ */
+static void
+suggest_at_risk_date (Process *process)
+{
+  const SafeguardRule *first = &g_array_index (process->own, SafeguardRule, 0);
+  SafeguardAmendment *local;
+
+  if (!safeguard_pack_is_overlay (first->pack) || has_clock (first, AT_RISK)
+      || safeguard_model_find (process->fit, "timescales." AT_RISK) == NULL)
+    return;
+  for (guint i = 0; i < process->timescales->len; i++)
+    {
+      const SafeguardRule *timescale = &g_array_index (process->timescales, SafeguardRule, i);
+
+      for (guint j = 0; j < process->own->len; j++)
+        if (has_clock (&g_array_index (process->own, SafeguardRule, j), timescale->id)
+            && g_strcmp0 (safeguard_node_say (timescale->node, "starts"), "at-risk") == 0)
+          return;
+    }
+
+  SafeguardNode *stage = amend_stage (process, first, &local);
+  SafeguardNode *clocks = (SafeguardNode *)safeguard_node_get (stage, "clocks");
+  const char *only = safeguard_node_say (stage, "clocks");
+
+  if (clocks == NULL || clocks->kind == SAFEGUARD_NODE_SCALAR)
+    clocks = safeguard_amendment_add (local, stage, "clocks", SAFEGUARD_NODE_LIST, stage);
+  if (only != NULL)
+    safeguard_amendment_add_text (local, clocks, NULL, only);
+  if (clocks->kind == SAFEGUARD_NODE_LIST)
+    safeguard_amendment_add_text (local, clocks, NULL, AT_RISK);
+}
+
 /* --- the later stages */
 
 static void
@@ -313,6 +347,7 @@ fit_process (SafeguardModelFit *self, SafeguardNode *ladder)
       else
         suggest_date (&process, i);
     }
+  suggest_at_risk_date (&process);
   if (later == own->len)
     {
       safeguard_amendment_drop (self->model, ladder);

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 /* The short form of an escalation process: a list of stages such as
- * `- Team managers: 3 working days`. It replaces the whole process of any layer below. */
+ * `- Team managers: 3 working days`. It replaces the whole process of any layer below, but a
+ * stage that gives the id of an existing stage keeps that stage's details. */
 #include "safeguard-short-private.h"
 
 #include <string.h>
@@ -10,6 +11,7 @@
 
 #define LADDERS "escalation/ladders"
 #define FROM_THE_START " from the start"
+#define LATER_STAGES "later-stages"
 
 typedef struct
 {
@@ -17,6 +19,10 @@ typedef struct
   SafeguardAmendment *pack; /* that gets the process: the adopted model, or else the overlay */
   const char *id;
   SafeguardNode *stages; /* in their long form */
+  /* The process that is replaced: in the layers below, and in the model. Each may be NULL. */
+  const SafeguardNode *below;
+  const SafeguardNode *model;
+  gboolean is_adopted; /* whether @model is the adopted copy */
 } Process;
 
 /* The timescale in "Team managers: 3 working days", or in a stage with an `id`, a `name` and a
@@ -66,10 +72,180 @@ add_list (Process *self, SafeguardNode *map, const char *key)
   return safeguard_amendment_add (self->pack, map, key, SAFEGUARD_NODE_LIST, map);
 }
 
-/* "Team managers" as "the team managers". An abbreviation or a title keeps its capitals. */
+/* --- what a stage keeps */
+
+static const SafeguardNode *
+find_stage (const SafeguardNode *ladder, const char *id)
+{
+  return safeguard_node_find_rule (safeguard_node_get (ladder, "stages"), id);
+}
+
+/* The existing stage that @item names by its id; or NULL. */
+static const SafeguardNode *
+find_base (Process *self, const SafeguardNode *item)
+{
+  const char *id = safeguard_node_say (item, "id");
+
+  if (id == NULL)
+    return NULL;
+
+  g_autofree char *path = g_strconcat (LADDERS "/", self->id, "/stages/", id, NULL);
+  const SafeguardNode *below = safeguard_short_find_below (self->overlay, path);
+
+  return below != NULL ? below : find_stage (self->model, id);
+}
+
+/* Whether @node is from a model that has not been adopted. The area's own rule cannot cite that. */
+static gboolean
+is_suggestion (Process *self, const SafeguardNode *node)
+{
+  return !self->is_adopted && self->model != NULL && node->document == self->model->document;
+}
+
+/* Copies @key from @base, which may be NULL, to @rule. */
+static void
+keep (Process *self, SafeguardNode *rule, const SafeguardNode *base, const char *key)
+{
+  const SafeguardNode *value = safeguard_node_get (base, key);
+
+  if (value == NULL || (is_suggestion (self, value) && g_str_equal (key, "cite")))
+    return;
+  safeguard_amendment_set (self->pack, rule, key, value);
+  if (is_suggestion (self, value))
+    safeguard_short_claim (self->overlay, (SafeguardNode *)safeguard_node_get (rule, key), rule);
+}
+
+static void
+keep_source (Process *self, SafeguardNode *rule, const SafeguardNode *base)
+{
+  static const char *const keys[] = {"cite", "note", "verified", "because"};
+
+  for (guint i = 0; i < G_N_ELEMENTS (keys); i++)
+    keep (self, rule, base, keys[i]);
+}
+
+static void
+keep_holder (Process *self, SafeguardNode *stage, const SafeguardNode *base)
+{
+  const char *id = safeguard_node_say (base, "holder");
+  const SafeguardNode *actor
+      = id != NULL && is_suggestion (self, base)
+            ? safeguard_node_get (safeguard_short_find_model (self->overlay, "actors"), id)
+            : NULL;
+  const char *known = actor != NULL ? safeguard_short_find_actor (self->overlay, id) : NULL;
+
+  keep (self, stage, base, "holder");
+  if (known != NULL)
+    add_text (self, stage, "holder", known);
+  else if (actor != NULL)
+    safeguard_short_add_actor (self->overlay, id, safeguard_node_say (actor, "name"), stage);
+}
+
+/* The ids under @key in @rule, which may be NULL. (transfer container) */
+static const char **
+list_ids (const SafeguardNode *rule, const char *key)
+{
+  const SafeguardNode *value = safeguard_node_get (rule, key);
+  const char **ids = g_new0 (const char *, value != NULL ? value->n_children + 2 : 1);
+  guint n = 0;
+
+  ids[0] = safeguard_node_say (rule, key);
+  if (value != NULL)
+    SAFEGUARD_NODE_FOREACH (item, value)
+      if (item->text != NULL)
+        ids[n++] = item->text;
+
+  return ids;
+}
+
+/* Adds @id to the list under @key in @stage, which may have one id or none instead. */
+static void
+append_id (Process *self, SafeguardNode *stage, const char *key, const char *id)
+{
+  g_autofree const char **ids = list_ids (stage, key);
+
+  if (g_strv_contains (ids, id))
+    return;
+
+  SafeguardNode *list = add_list (self, stage, key);
+
+  for (guint i = 0; ids[i] != NULL; i++)
+    add_text (self, list, NULL, ids[i]);
+  add_text (self, list, NULL, id);
+}
+
+static void
+add_other_name (Process *self, SafeguardNode *stage, const SafeguardNode *list, const char *name)
+{
+  SAFEGUARD_NODE_FOREACH (item, list)
+    {
+      g_autofree char *id = make_stage_id (item);
+
+      if (g_str_equal (id, name))
+        return;
+    }
+  append_id (self, stage, "also", name);
+}
+
+/* Stored records may use a stage's other names, or the placeholder that it took the place of. */
+static void
+keep_other_names (Process *self,
+                  SafeguardNode *stage,
+                  const SafeguardNode *base,
+                  const SafeguardNode *list)
+{
+  g_autofree const char **names = list_ids (base, "also");
+  g_autofree char *number = g_strdup_printf ("stage-%u", self->stages->n_children);
+  const SafeguardNode *later = find_stage (self->below, LATER_STAGES);
+
+  for (guint i = 0; names[i] != NULL; i++)
+    if (!g_str_has_prefix (names[i], "stage-")
+        || base != find_stage (self->model, safeguard_short_get_id (base))
+        || g_str_equal (names[i], number))
+      add_other_name (self, stage, list, names[i]);
+  if (later != NULL && later->parent->n_children == self->stages->n_children)
+    add_other_name (self, stage, list, LATER_STAGES);
+}
+
+static const SafeguardNode *
+find_timescale_below (Process *self, const char *id)
+{
+  g_autofree char *path = g_strconcat ("timescales/", id, NULL);
+
+  return safeguard_short_find_below (self->overlay, path);
+}
+
+static gboolean
+has_same (const SafeguardNode *a, const SafeguardNode *b, const char *key)
+{
+  return g_strcmp0 (safeguard_node_say (a, key), safeguard_node_say (b, key)) == 0;
+}
+
+/* A limit that the area already had at the stage @base is still from the same document. */
+static void
+keep_timescale_source (Process *self, SafeguardNode *timescale, const SafeguardNode *base)
+{
+  g_autofree const char **clocks = list_ids (base, "clocks");
+
+  for (guint i = 0; clocks[i] != NULL; i++)
+    {
+      const SafeguardNode *old = find_timescale_below (self, clocks[i]);
+
+      if (has_same (old, timescale, "limit") && has_same (old, timescale, "starts"))
+        keep_source (self, timescale, old);
+    }
+}
+
+/* --- the stages */
+
+/* "Team managers" as "the team managers", and "A director" as "a director". An abbreviation or a
+ * title keeps its capitals. */
 static char *
 name_holder (const char *written)
 {
+  if (g_ascii_strncasecmp (written, "a ", 2) == 0 || g_ascii_strncasecmp (written, "an ", 3) == 0)
+    return g_strconcat ("a", written + 1, NULL);
+
   const char *bare = g_ascii_strncasecmp (written, "the ", 4) == 0 ? written + 4 : written;
   char *name = g_strconcat ("the ", bare, NULL);
   gboolean has_capitals = FALSE;
@@ -82,36 +258,36 @@ name_holder (const char *written)
   return name;
 }
 
-/* The first stage is for those who disagree. (transfer full) */
-static char *
-add_holder (Process *self, const SafeguardNode *written)
+/* The first stage is for those who disagree. */
+static void
+add_holder (Process *self, SafeguardNode *stage, const SafeguardNode *written)
 {
   g_autofree char *id = safeguard_short_make_id (get_name (written));
-  const char *known = safeguard_short_find_actor (self->overlay, get_name (written));
+  const char *known = self->stages->n_children == 1
+                          ? "parties"
+                          : safeguard_short_find_actor (self->overlay, get_name (written));
   g_autofree char *name = name_holder (get_name (written));
 
-  if (self->stages->n_children == 1)
-    return NULL;
   if (known == NULL)
     safeguard_short_add_actor (self->overlay, id, name, written);
-
-  return g_strdup (known != NULL ? known : id);
+  add_text (self, stage, "holder", known != NULL ? known : id);
 }
 
-static void
-add_timescale (Process *self,
-               SafeguardNode *stage,
-               const SafeguardNode *written,
-               const char *holder,
-               gboolean is_last)
+static SafeguardNode *
+add_timescale (Process *self, SafeguardNode *stage, const SafeguardNode *written, gboolean is_last)
 {
+  const char *holder = safeguard_node_say (stage, "holder");
   const char *stage_id = safeguard_short_get_id (stage);
   gboolean from_start = g_str_has_suffix (written->text, FROM_THE_START);
   g_autofree char *limit = g_strndup (
       written->text, strlen (written->text) - (from_start ? strlen (FROM_THE_START) : 0));
   g_autofree char *id = g_strconcat (self->id, "-", stage_id, NULL);
-  g_autofree char *name
-      = g_strdup_printf ("Stage %u, %s", self->stages->n_children, get_name (written));
+  const char *who = get_name (written);
+  gboolean has_article = g_str_has_prefix (who, "The ") || g_str_has_prefix (who, "A ")
+                         || g_str_has_prefix (who, "An ");
+  g_autofree char *name = g_strdup_printf ("%s the disagreement at stage %u (%c%s)",
+                                           is_last ? "Decide" : "Resolve", self->stages->n_children,
+                                           has_article ? g_ascii_tolower (*who) : *who, who + 1);
   g_autofree char *entered = g_strconcat ("entered-", stage_id, NULL);
   g_autofree char *left = g_strconcat ("left-", stage_id, NULL);
   SafeguardNode *timescale
@@ -123,47 +299,68 @@ add_timescale (Process *self,
   add_text (self, timescale, SAFEGUARD_SHORT_MARK, "stage");
   add_text (self, timescale, "name", name);
   add_text (self, timescale, "limit", g_str_equal (limit, "no limit") ? "none" : limit);
-  add_text (self, timescale, "starts", from_start || holder == NULL ? "raised" : entered);
+  add_text (self, timescale, "starts",
+            from_start || self->stages->n_children == 1 ? "raised" : entered);
   add_text (self, met_by, NULL, "resolved");
   add_text (self, met_by, NULL, "withdrawn");
   add_text (self, met_by, NULL, is_last ? "decided" : left);
-  if (holder != NULL)
+  if (holder != NULL && !g_str_equal (holder, "parties"))
     add_text (self, timescale, "holder", holder);
   safeguard_short_cite (self->overlay, timescale, written);
   add_text (self, add_list (self, stage, "clocks"), NULL, id);
+
+  return timescale;
+}
+
+static void
+expand_stage (Process *self, SafeguardNode *stage, const SafeguardNode *written)
+{
+  const SafeguardNode *item = written->parent, *base = find_base (self, item);
+  gboolean is_last = item->next == NULL;
+  gboolean is_same = base != NULL && has_same (base, item, "name");
+
+  add_text (self, stage, "name", get_name (written));
+  add_text (self, stage, "do",
+            is_last ? "decide, and record the decision"
+                    : "discuss the concern, and record what you agree");
+  /* Only the last stage decides, so the instruction changes if the last stage does. */
+  if (is_last == (safeguard_node_get (base, "leads-to") == NULL))
+    {
+      keep (self, stage, base, "do");
+      keep (self, stage, base, "optional");
+    }
+  keep (self, stage, base, "when");
+  keep (self, stage, base, "first-when");
+  keep_other_names (self, stage, base, item->parent);
+  if (is_same)
+    keep_source (self, stage, base);
+  if (is_same && safeguard_node_get (base, "holder") != NULL)
+    keep_holder (self, stage, base);
+  else
+    add_holder (self, stage, written);
+  keep_timescale_source (self, add_timescale (self, stage, written, is_last), base);
+  if (item->n_children > 1)
+    keep (self, stage, item, "leads-to");
 }
 
 static void
 add_stage (Process *self, const SafeguardNode *item)
 {
   const SafeguardNode *written = get_short (item);
-  const SafeguardNode *cite = safeguard_node_get (item, "cite");
-  const SafeguardNode *leads_to = safeguard_node_get (item, "leads-to");
   g_autofree char *id = make_stage_id (item);
   g_autofree char *next = item->next != NULL ? make_stage_id (item->next) : NULL;
   SafeguardNode *stage
       = safeguard_amendment_add (self->pack, self->stages, NULL, SAFEGUARD_NODE_MAP, item);
 
   add_text (self, stage, "id", id);
-  if (written == NULL)
-    safeguard_short_inherit (self->overlay, stage, item, NULL);
+  safeguard_short_cite (self->overlay, stage, item);
+  if (written != NULL)
+    expand_stage (self, stage, written);
   else
     {
-      g_autofree char *holder = add_holder (self, written);
-
-      add_text (self, stage, "name", get_name (written));
-      add_text (self, stage, "do",
-                next != NULL ? "discuss the concern, and record what you agree"
-                             : "decide, and record the decision");
-      add_text (self, stage, "holder", holder != NULL ? holder : "parties");
-      add_timescale (self, stage, written, holder, next == NULL);
-      if (leads_to != NULL && leads_to != written)
-        safeguard_amendment_set (self->pack, stage, "leads-to", leads_to);
+      safeguard_short_inherit (self->overlay, stage, item, NULL);
+      keep (self, stage, item, "cite");
     }
-  if (written == NULL && cite != NULL)
-    safeguard_amendment_set (self->pack, stage, "cite", cite);
-  else
-    safeguard_short_cite (self->overlay, stage, item);
   if (safeguard_node_get (stage, "leads-to") != NULL || safeguard_node_get (stage, "final") != NULL)
     return;
   if (next != NULL)
@@ -172,41 +369,90 @@ add_stage (Process *self, const SafeguardNode *item)
     add_text (self, stage, "final", "true")->quoted = FALSE;
 }
 
-/* Whether a timescale of the adopted model starts at any stage, as that for a child at risk does.
- */
+/* --- the process */
+
+/* The date for a child at risk applies at every stage, so it outlasts the stages of @ladder.
+ * Returns whether there is one. */
 static gboolean
-is_for_any_stage (SafeguardShort *self, const char *id)
+keep_at_risk_dates (Process *self, const SafeguardNode *ladder)
 {
-  g_autofree char *path = g_strconcat ("timescales/", id, NULL);
-  const char *starts = safeguard_node_say (safeguard_short_find_adopted (self, path), "starts");
+  const SafeguardNode *stages = safeguard_node_get (ladder, "stages");
+  gboolean is_kept = FALSE;
 
-  return starts != NULL && !g_str_equal (starts, "raised")
-         && !g_str_has_prefix (starts, "entered-");
+  if (stages == NULL)
+    return FALSE;
+  SAFEGUARD_NODE_FOREACH (stage, stages)
+    {
+      g_autofree const char **clocks = list_ids (stage, "clocks");
+
+      for (guint i = 0; clocks[i] != NULL; i++)
+        {
+          g_autofree char *path = g_strconcat ("timescales/", clocks[i], NULL);
+          const SafeguardNode *old = safeguard_short_find (self->overlay, path);
+
+          if (g_strcmp0 (safeguard_node_say (old, "starts"), "at-risk") != 0)
+            continue;
+          is_kept = TRUE;
+          append_id (self, (SafeguardNode *)self->stages->first, "clocks", clocks[i]);
+          /* A timescale below is dropped with its process. */
+          if (ladder == self->below && old == find_timescale_below (self, clocks[i]))
+            {
+              SafeguardNode *copy = safeguard_short_add_rule (self->overlay->own, "timescales",
+                                                              clocks[i], self->stages);
+
+              safeguard_short_inherit (self->overlay, copy, old, NULL);
+              keep (self, copy, old, "cite");
+            }
+        }
+    }
+
+  return is_kept;
 }
 
+/* Keeps the acts of @old whose stage was kept by its id in @list. The decision is kept only if it
+ * is still at the last stage. */
 static void
-keep_other_timescales (Process *self, const SafeguardNode *adopted)
+keep_acts (Process *self,
+           SafeguardNode *ladder,
+           const SafeguardNode *old,
+           const SafeguardNode *list)
 {
-  const SafeguardNode *stages = safeguard_node_get (adopted, "stages");
-  const SafeguardNode *before
-      = stages != NULL ? safeguard_node_get (stages->first, "clocks") : NULL;
-  SafeguardNode *first = (SafeguardNode *)self->stages->first;
+  const SafeguardNode *acts = safeguard_node_get (old, "acts");
+  g_autofree char *path = g_strconcat (LADDERS "/", self->id, "/acts", NULL);
 
-  if (before == NULL)
+  if (acts == NULL)
     return;
-  SAFEGUARD_NODE_FOREACH (clock, before)
-    if (clock->text != NULL && is_for_any_stage (self->overlay, clock->text))
-      {
-        SafeguardNode *clocks = (SafeguardNode *)safeguard_node_get (first, "clocks");
+  SAFEGUARD_NODE_FOREACH (base, acts)
+    {
+      const char *id = safeguard_short_get_id (base), *stage = safeguard_node_say (base, "stage");
+      const SafeguardNode *item = stage != NULL ? safeguard_node_find_rule (list, stage) : NULL;
 
-        if (clocks == NULL)
-          clocks = add_list (self, first, "clocks");
-        if (clocks->kind == SAFEGUARD_NODE_LIST)
-          add_text (self, clocks, NULL, clock->text);
-      }
+      if (id == NULL || item == NULL || (g_str_equal (id, "decided") && item->next != NULL)
+          || safeguard_node_find_rule (safeguard_node_get (ladder, "acts"), id) != NULL)
+        continue;
+
+      SafeguardNode *act = safeguard_short_add_rule (self->pack, path, id, ladder);
+
+      SAFEGUARD_NODE_FOREACH (value, base)
+        keep (self, act, base, value->key);
+    }
 }
 
-/* The adopted model's acts can still be recorded, but its stages are gone. */
+/* The gaps of the old process are dropped with it, so what was kept from it cannot name them. */
+static void
+drop_old_gaps (Process *self, const SafeguardNode *node)
+{
+  const char *gap = safeguard_node_say (node, "gap");
+  g_autofree char *path = gap != NULL ? g_strconcat ("gaps/", gap, NULL) : NULL;
+
+  if (path != NULL && safeguard_node_get (node, "gap")->document != self->stages->document
+      && safeguard_short_find (self->overlay, path) == NULL)
+    safeguard_amendment_drop_key (self->pack, (SafeguardNode *)node, "gap");
+  SAFEGUARD_NODE_FOREACH (child, node)
+    drop_old_gaps (self, child);
+}
+
+/* The adopted model's other acts can still be recorded, but their stages are gone. */
 static void
 add_acts (Process *self, SafeguardNode *ladder, const SafeguardNode *adopted)
 {
@@ -265,7 +511,12 @@ expand_process (SafeguardShort *self, SafeguardNode *written, const SafeguardNod
   g_autofree char *path = g_strconcat (LADDERS "/", written->key, NULL);
   const SafeguardNode *adopted = safeguard_short_find_adopted (self, path);
   const SafeguardNode *cite = safeguard_node_get (written, "cite");
-  Process process = {self, adopted != NULL ? self->adopted : self->own, written->key, NULL};
+  Process process = {.overlay = self,
+                     .pack = adopted != NULL ? self->adopted : self->own,
+                     .id = written->key,
+                     .below = safeguard_short_find_below (self, path),
+                     .model = adopted != NULL ? adopted : safeguard_short_find_model (self, path),
+                     .is_adopted = adopted != NULL};
   SafeguardNode *ladder;
 
   safeguard_amendment_drop (self->own, written);
@@ -273,7 +524,7 @@ expand_process (SafeguardShort *self, SafeguardNode *written, const SafeguardNod
     return;
   ladder = safeguard_short_add_rule (process.pack, LADDERS, written->key, written);
   safeguard_short_inherit (self, ladder, written, NULL);
-  safeguard_short_inherit (self, ladder, safeguard_short_find_below (self, path), replaced);
+  safeguard_short_inherit (self, ladder, process.below, replaced);
   safeguard_short_inherit (self, ladder, safeguard_short_find_model (self, path), replaced);
   if (cite != NULL)
     safeguard_amendment_set (process.pack, ladder, "cite", cite);
@@ -282,9 +533,13 @@ expand_process (SafeguardShort *self, SafeguardNode *written, const SafeguardNod
   process.stages = add_list (&process, ladder, "stages");
   SAFEGUARD_NODE_FOREACH (item, list)
     add_stage (&process, item);
-  keep_other_timescales (&process, adopted);
+  if (!keep_at_risk_dates (&process, process.below))
+    keep_at_risk_dates (&process, adopted);
+  keep_acts (&process, ladder, process.below, list);
+  keep_acts (&process, ladder, process.model, list);
   add_acts (&process, ladder, adopted);
   safeguard_short_replace_below (self, path);
+  drop_old_gaps (&process, ladder);
 }
 
 /* The list of stages, if the process has any short form; otherwise NULL. */

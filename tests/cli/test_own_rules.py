@@ -8,6 +8,7 @@ import yaml
 from command import CommandTest
 
 ADOPTION = {'area': 'Rutland', 'adopted-by': 'the executive', 'first-day': '1 April 2026'}
+RENAMED = {'practitioners-stage-3-name': 'Service leads'}
 AWKWARD = '</script><!-- "a" \'b\' {{x}} $& - c: [d, #e] \\n 😀'
 HAND_WRITTEN = '''safeguard-pack: 1
 id: rutland-arrangements
@@ -209,6 +210,64 @@ class OwnRulesTest(CommandTest):
                                                   'answers': {'by-day': '01632 960001', 'checked': '1 Dec 2026'}})
         again = self.ask({**request, 'answers': alone['saved_changes']['answers'], 'today': '2027-06-01'})
         self.assertEqual(again['pack'], first['pack'])
+
+    def dispute(self, events, *packs, area='rutland'):
+        raised = {'type': 'raised', 'parties': ['school', 'local-authority']}
+        record = {'safeguard-record': 1, 'kind': 'dispute', 'id': 'r-1', 'area': area, 'events': [
+            {'id': f'e{n}', 'at': '2026-12-01', 'by': 'school', **event} for n, event in enumerate([raised, *events])]}
+        return self.ask({'verb': 'record-evaluate', 'policy': area, 'now': '2026-12-01T09:00', 'today': None,
+                         'input': record}, *packs)
+
+    def test_the_form_says_when_a_whole_process_becomes_the_areas_own(self):
+        for scope, changes, origins, warnings in (
+                ('changes', RENAMED, ['changed'] * 4, ['practitioners-stages']),
+                ('model', RENAMED, ['changed'] * 4, []),
+                ('changes', {'practitioners-stage-3-limit': '4'}, ['model', 'model', 'changed', 'model'], [])):
+            answer = self.adopt({'adopts': scope, **changes})
+            self.assertEqual([rows(answer)[f'practitioners-stage-{n}']['origin'] for n in range(1, 5)], origins)
+            self.assertEqual([warned(answer), rows(answer)['partners-stage-1']['origin']], [warnings, 'model'])
+
+    def test_new_stages_keep_the_date_for_a_child_at_risk(self):
+        for scope, basis in (('changes', 'model'), ('model', 'local')):
+            for changes in (RENAMED, {'practitioners-stages': '2'}, {'practitioners-stage-1-limit': 'none'}):
+                for before in ([], [{'type': 'escalated'}]):
+                    with self.subTest(scope=scope, changes=changes, before=before):
+                        pack = self.adopt({'adopts': scope, **changes})['pack']
+                        first = self.dispute([*before, {'type': 'at-risk'}], pack)['result']['due'][0]
+                        self.assertEqual([first['id'], first['due'], first['basis']],
+                                         ['model-child-at-risk', '2026-12-01', basis])
+
+    def test_new_stages_keep_the_areas_own_date_for_a_child_at_risk(self):
+        text = HAND_WRITTEN.replace('agency-returns: 8 working days',
+                                    'urgent: {limit: at once, starts: at-risk, met-by: at-risk-ended}')
+        text += ('escalation: {ladders: {between-practitioners: {stages: ['
+                 '{id: workers, holder: parties, leads-to: heads, clocks: urgent}, {id: heads, holder: parties}]}}}')
+        answer = self.ask({'verb': 'policy-adopt', 'input-text': text,
+                           'answers': {'practitioners-stage-2-name': 'Directors'}})
+        due = self.dispute([{'type': 'at-risk'}], text, answer['pack'])['result']['due']
+        self.assertEqual([one['id'] for one in due if one['due'] == '2026-12-01'], ['urgent'])
+
+    def test_renaming_a_stage_leaves_the_others_as_they_were(self):
+        for scope in ('model', 'changes'):
+            for area, holder, act, edition in (
+                    ('east-sussex', 'those who disagree', 'Work together to resolve the disagreement.', 'sussex-2025'),
+                    ('rutland', 'the line managers', 'Discuss the concern, and confirm the outcome in writing.',
+                     'model-2026-adopted' if scope == 'model' else 'rutland-own-rules')):
+                with self.subTest(area=area, scope=scope):
+                    pack = self.adopt({'area': area, 'adopts': scope, **RENAMED})['pack']
+                    answer = self.dispute([{'type': 'escalated'}], pack, area=area)
+                    self.assertEqual([one['holder_name'] for one in answer['result']['due']], [holder])
+                    self.assertEqual(answer['summary']['steps'][0]['do'], act)
+                    self.assertRegex(answer['summary']['headline'], '^Resolve .* by Fri 4 Dec 2026')
+                    process, = (one for one in self.show(area, pack)['ladders']
+                                if one['kind'] == 'between-practitioners')
+                    self.assertEqual([one['edition'] for one in process['stages'][1]['citations']], [edition])
+
+    def test_a_renamed_stage_has_its_new_holder_and_its_old_names(self):
+        pack = self.adopt({'area': 'leeds', 'practitioners-stage-3-name': 'A director'})['pack']
+        for name in ('later-stages', 'senior-managers'):
+            answer = self.dispute([{'type': 'escalated'}, {'type': 'escalated', 'to': name}], pack, area='leeds')
+            self.assertEqual([one['holder_name'] for one in answer['result']['due']], ['a director'])
 
     def test_text_stays_text(self):
         answer = self.adopt({'adopted-by': AWKWARD, 'level-2-name': AWKWARD, 'group-executive-name': AWKWARD,
