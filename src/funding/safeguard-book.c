@@ -478,13 +478,12 @@ safeguard_book_take (SafeguardBook *self, SafeguardFundAct *act, GError **error)
 
 /* --- cover */
 
-/* A surplus that is carried forward from a year with no income recorded is money that the fund
- * started with. Any other surplus is already in the bank account. */
+/* The part of the total brought forward that the recorded income and spending do not explain. */
 static gint64
 get_opening_balance (const SafeguardBook *self)
 {
   gint first = G_MAXINT, last = 0;
-  gint64 sum = 0;
+  gint64 opening = 0;
 
   for (guint i = 0; i < self->carried->len; i++)
     {
@@ -493,18 +492,23 @@ get_opening_balance (const SafeguardBook *self)
     }
   for (gint year = first; year <= last; year++)
     {
-      if (safeguard_statement_get_total (self, SAFEGUARD_ACCOUNT_INCOME, year) != 0)
+      gint64 carried = safeguard_statement_get_carried (self, year);
+      SafeguardAccountKind source
+          = carried > 0 ? SAFEGUARD_ACCOUNT_INCOME : SAFEGUARD_ACCOUNT_EXPENDITURE;
+
+      /* This could be the year's own result, even if a late entry has changed that since. */
+      if (carried == 0 || ABS (carried) <= safeguard_statement_get_total (self, source, year))
         continue;
 
-      gint64 carried = safeguard_statement_get_carried (self, year);
-      gint64 spent = safeguard_statement_get_total (self, SAFEGUARD_ACCOUNT_EXPENDITURE, year);
+      gint64 recorded = safeguard_ledger_get_balance_after (
+          self->ledger, self->bank, safeguard_ledger_first_quarter (year) + 3);
+      gint64 unexplained = safeguard_statement_get_brought (self, year + 1) - recorded;
 
-      /* The surplus is what was left after the year's spending. */
-      if (carried > 0 || spent == 0)
-        sum += carried + spent;
+      /* Carrying forward only part of a surplus or an overspend does not remove the rest. */
+      opening = carried > 0 ? MAX (opening, unexplained) : MIN (opening, unexplained);
     }
 
-  return sum;
+  return opening;
 }
 
 SafeguardCover

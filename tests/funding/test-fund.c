@@ -562,6 +562,92 @@ test_rejected_event_adds_no_name (void)
   g_assert_cmpint (safeguard_fund_ruling_get_expenditure_total (ruling), ==, 7);
 }
 
+typedef struct
+{
+  int received, spent, carried;
+} YearFigures;
+
+#define N_YEARS 4
+
+/* The first of @years is 2012-13. */
+static void
+assert_held (SafeguardFunding *funding, const YearFigures *years, gint64 expected)
+{
+  g_autoptr (GString) lines = g_string_new (NULL);
+
+  for (int i = 0; i < N_YEARS; i++)
+    {
+      if (years[i].received != 0)
+        g_string_append_printf (lines,
+                                "received %d-06-01 - - | {\"from\": \"police\", \"pence\": %d}\n",
+                                2012 + i, years[i].received);
+      if (years[i].spent != 0)
+        g_string_append_printf (
+            lines, "spent %d-07-01 - - | {\"heading\": \"work-of-the-board\", \"pence\": %d}\n",
+            2012 + i, years[i].spent);
+      if (years[i].carried != 0)
+        g_string_append_printf (
+            lines, "carried-forward %d-04-01 - - | {\"year\": \"%d-%d\", \"pence\": %d}\n",
+            2013 + i, 2012 + i, 13 + i, years[i].carried);
+    }
+
+  g_autoptr (SafeguardFund) fund = fund_with (funding, lines->str);
+
+  g_assert_cmpint (safeguard_fund_get_held (fund), ==, expected);
+}
+
+static void
+test_opening_balance (void)
+{
+  static const struct
+  {
+    YearFigures years[N_YEARS];
+    gint64 held;
+  } cases[] = {
+      {{{10000, 0, 0}, {0, 0, 10000}}, 10000},
+      {{{10000, 0, 0}, {0, 4000, 6000}}, 6000},
+      {{{10000, 0, 0}, {0, 0, 3000}}, 10000},
+      {{{1, 0, 50000}}, 50000},
+      {{{0, 0, 1000}, {0, 0, -300}}, 700},
+      /* An invoice arrived after the surplus was carried forward. */
+      {{{1000, 100, 1000}}, 900},
+  };
+  g_autoptr (SafeguardPolicy) policy = NULL;
+  SafeguardFunding *funding = funding_of ("stockport", "2012-04-01", &policy);
+
+  for (guint i = 0; i < G_N_ELEMENTS (cases); i++)
+    assert_held (funding, cases[i].years, cases[i].held);
+}
+
+/* A year carries forward nothing, half of its result, all of it, or all that is still uncarried. */
+static void
+test_carrying_makes_no_money (void)
+{
+  g_autoptr (GRand) random = g_rand_new_with_seed (2012);
+  g_autoptr (SafeguardPolicy) policy = NULL;
+  SafeguardFunding *funding = funding_of ("stockport", "2012-04-01", &policy);
+
+  for (guint run = 0; run < 500; run++)
+    {
+      int held = g_rand_boolean (random) ? g_rand_int_range (random, -5000, 5000) : 0;
+      int brought = held;
+      YearFigures years[N_YEARS] = {{0, 0, held}};
+
+      for (guint i = 1; i < N_YEARS; i++)
+        {
+          int received = g_rand_boolean (random) ? g_rand_int_range (random, 1, 9000) : 0;
+          int spent = g_rand_boolean (random) ? g_rand_int_range (random, 1, 9000) : 0;
+          int net = received - spent;
+          const int choices[] = {0, net / 2, net, held + net - brought};
+
+          years[i] = (YearFigures){received, spent, choices[g_rand_int_range (random, 0, 4)]};
+          held += net;
+          brought += years[i].carried;
+        }
+      assert_held (funding, years, held);
+    }
+}
+
 int
 main (int argc, char **argv)
 {
@@ -578,6 +664,8 @@ main (int argc, char **argv)
   g_test_add_func ("/funding/fund/a-misfit", test_a_misfit);
   g_test_add_func ("/funding/fund/recorded-later-is-hidden", test_recorded_later_is_hidden);
   g_test_add_func ("/funding/fund/rejected-event-adds-no-name", test_rejected_event_adds_no_name);
+  g_test_add_func ("/funding/fund/opening-balance", test_opening_balance);
+  g_test_add_func ("/funding/fund/carrying-makes-no-money", test_carrying_makes_no_money);
 
   return g_test_run ();
 }
