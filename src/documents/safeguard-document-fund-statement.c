@@ -80,10 +80,14 @@ add_findings (SafeguardComposer *self, const SafeguardOutlook *outlook, Safeguar
 }
 
 static void
-add_amount (SafeguardComposer *self, SafeguardListing *table, const char *id, gint64 pence)
+add_amount (SafeguardComposer *self,
+            SafeguardListing *table,
+            const char *id,
+            gboolean is_known,
+            gint64 pence)
 {
   safeguard_listing_put_text (table, safeguard_composer_text (self, id));
-  put_pence (table, TRUE, pence);
+  put_pence (table, is_known, pence);
 }
 
 static void
@@ -99,6 +103,8 @@ add_summary (SafeguardComposer *self, SafeguardFundRuling *statement)
   gint64 income = safeguard_fund_ruling_get_income_total (statement);
   gint64 spent = safeguard_fund_ruling_get_expenditure_total (statement);
   gint64 committed = safeguard_book_get_cover (statement->book, statement->day).committed;
+  gint64 balance;
+  gboolean is_known = safeguard_statement_get_balance (statement->book, statement->year, &balance);
   gboolean has_ended = statement->day >= safeguard_financial_year_end (statement->year);
 
   safeguard_paper_add_paragraph (
@@ -110,11 +116,13 @@ add_summary (SafeguardComposer *self, SafeguardFundRuling *statement)
           safeguard_composer_date (self, statement->day)));
   safeguard_composer_add_heading (self, 1, "summary");
   if (brought != 0)
-    add_amount (self, table, "brought-forward", brought);
-  add_amount (self, table, "income", income);
-  add_amount (self, table, "spending", spent);
-  add_amount (self, table, "balance", brought + income - spent);
+    add_amount (self, table, "brought-forward", TRUE, brought);
+  add_amount (self, table, "income", is_known, income);
+  add_amount (self, table, "spending", TRUE, spent);
+  add_amount (self, table, "balance", is_known, balance);
   safeguard_paper_take_table_with_total (self->paper, table);
+  if (!is_known)
+    safeguard_paper_add_paragraph (self->paper, safeguard_composer_text (self, "balance-prompt"));
   if (committed > 0)
     safeguard_paper_add_paragraph (
         self->paper, safeguard_composer_fill (self, "committed", "amount",

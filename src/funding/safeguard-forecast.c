@@ -215,6 +215,12 @@ report_balance (SafeguardOutlook *self)
   g_autofree char *spent = safeguard_pence_to_text (forecast->spending);
   g_autofree char *rest = safeguard_pence_to_text (ABS (forecast->balance));
 
+  if (forecast->income == 0 && !safeguard_statement_has_brought (self->book, self->year))
+    {
+      safeguard_outlook_report (self, FORECAST, "forecast-balance-unknown", NULL, "end", end,
+                                "spent", spent);
+      return;
+    }
   safeguard_outlook_report (self, FORECAST,
                             forecast->balance < 0 ? "forecast-shortfall" : "forecast-balance", NULL,
                             "end", end, "income", income, "spent", spent, "pence", rest);

@@ -60,6 +60,12 @@ safeguard_statement_get_budget (const SafeguardBook *book, guint heading, gint y
 /* What was carried out of the year, and into it. */
 gint64 safeguard_statement_get_carried (const SafeguardBook *book, gint year);
 gint64 safeguard_statement_get_brought (const SafeguardBook *book, gint year);
+/* Whether anything is recorded, even if it adds up to 0. */
+gboolean safeguard_statement_has_brought (const SafeguardBook *book, gint year);
+gboolean
+safeguard_statement_has_movement (const SafeguardBook *book, SafeguardAccountKind kind, gint year);
+/* What is left. FALSE if that is not known, because the year has no income or balance recorded. */
+gboolean safeguard_statement_get_balance (const SafeguardBook *book, gint year, gint64 *pence);
 /* The index of prices; 0: none is recorded. */
 gint64 safeguard_statement_get_index (const SafeguardBook *book, gint year);
 /* The heading's part of the total, in hundredths of a per cent: by the largest remainder, so that

@@ -11,29 +11,57 @@
 #define MAX_CONTRIBUTORS 20
 #define MAX_UNPAID 4
 
+static const char *
+choose_headline (gint64 in, gint64 spent, gint64 left, gboolean is_known)
+{
+  if (in == 0 && spent == 0)
+    return "summary-fund-empty";
+  if (!is_known)
+    return "summary-fund-unknown";
+  if (left == 0)
+    return "summary-fund-spent";
+  if (in == 0)
+    return left > 0 ? "summary-fund-no-income-left" : "summary-fund-no-income";
+  if (left < 0)
+    return "summary-fund-short";
+
+  return spent == 0 ? "summary-fund-no-spending" : "summary-fund-left";
+}
+
+static char *
+describe_brought (gint64 pence)
+{
+  g_autofree char *amount = safeguard_pence_to_text (ABS (pence));
+
+  return pence == 0
+             ? g_strdup ("")
+             : g_strdup_printf ("%s%s brought forward, ", amount, pence < 0 ? " overspend" : "");
+}
+
 static void
 set_headline (SafeguardFundRuling *self, SafeguardSummaryParts *out)
 {
   gint64 in = safeguard_fund_ruling_get_income_total (self);
   gint64 spent = safeguard_fund_ruling_get_expenditure_total (self);
-  gint64 left = safeguard_fund_ruling_get_brought_forward (self) + in - spent;
+  gint64 left;
+  gboolean is_known = safeguard_statement_get_balance (self->book, self->year, &left);
   gboolean is_running = self->day >= safeguard_financial_year_begin (self->year)
                         && self->day < safeguard_financial_year_end (self->year);
   g_autofree char *year = g_strconcat (self->year_text, is_running ? " so far" : "", NULL);
   g_autofree char *income = safeguard_pence_to_text (in);
   g_autofree char *expenditure = safeguard_pence_to_text (spent);
   g_autofree char *rest = safeguard_pence_to_text (ABS (left));
+  g_autofree char *brought = describe_brought (safeguard_fund_ruling_get_brought_forward (self));
 
-  out->headline = safeguard_phrase_fill (in == 0 && spent == 0    ? "summary-fund-empty"
-                                         : spent == 0 && left > 0 ? "summary-fund-no-spending"
-                                         : in == 0 && left < 0    ? "summary-fund-no-income"
-                                         : in == 0 && left > 0    ? "summary-fund-no-income-left"
-                                         : left == 0              ? "summary-fund-spent"
-                                         : left > 0               ? "summary-fund-left"
-                                                                  : "summary-fund-short",
-                                         "year", year, "income", income, "expenditure", expenditure,
-                                         "rest", rest, (char *)NULL);
-  if (in != 0 || spent != 0)
+  out->headline = safeguard_phrase_fill (choose_headline (in, spent, left, is_known), "year", year,
+                                         "brought", brought, "income", income, "expenditure",
+                                         expenditure, "rest", rest, (char *)NULL);
+  if (!is_known && spent != 0)
+    {
+      out->brief = g_strdup_printf ("%s: balance not known", self->year_text);
+      safeguard_summary_add_notice (out, safeguard_phrase ("summary-fund-enter-income"));
+    }
+  else if (in != 0 || spent != 0)
     out->brief = g_strdup_printf ("%s: %s %s", self->year_text, left == 0 ? "nothing" : rest,
                                   left < 0 ? "overspent" : "left");
 }

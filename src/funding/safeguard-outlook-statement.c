@@ -35,34 +35,21 @@ put_name (SafeguardListing *table, const char *id, const char *name)
   safeguard_listing_put_text (table, text);
 }
 
-static gboolean
-has_movement (const SafeguardBook *book, SafeguardAccountKind kind, gint year)
-{
-  for (guint i = 0; i < book->funding->headings->len; i++)
-    for (guint quarter = 0; quarter < 4; quarter++)
-      if (safeguard_funding_get_heading (book->funding, i)->kind == kind
-          && safeguard_statement_get_quarter (book, i, year, quarter) != 0)
-        return TRUE;
-
-  return FALSE;
-}
-
 static Amount
 get_total (const SafeguardBook *book, SafeguardAccountKind kind, gint year)
 {
-  return (Amount){has_movement (book, kind, year),
+  return (Amount){safeguard_statement_has_movement (book, kind, year),
                   safeguard_statement_get_total (book, kind, year)};
 }
 
 static Amount
 get_balance (const SafeguardBook *book, gint year)
 {
-  gint64 brought = safeguard_statement_get_brought (book, year);
-  Amount received = get_total (book, SAFEGUARD_ACCOUNT_INCOME, year);
-  Amount spent = get_total (book, SAFEGUARD_ACCOUNT_EXPENDITURE, year);
+  Amount balance;
 
-  return (Amount){brought != 0 || received.is_known || spent.is_known,
-                  brought + received.pence - spent.pence};
+  balance.is_known = safeguard_statement_get_balance (book, year, &balance.pence);
+
+  return balance;
 }
 
 /* --- tables */
@@ -98,7 +85,8 @@ list_totals (const SafeguardOutlook *self)
   Amount left = get_balance (book, self->year);
 
   put_total (table, "brought-forward", "Brought forward",
-             unless_zero (safeguard_statement_get_brought (book, self->year)));
+             (Amount){safeguard_statement_has_brought (book, self->year),
+                      safeguard_statement_get_brought (book, self->year)});
   put_total (table, "received", "Received", get_total (book, SAFEGUARD_ACCOUNT_INCOME, self->year));
   put_total (table, "spent", "Spent", get_total (book, SAFEGUARD_ACCOUNT_EXPENDITURE, self->year));
   put_total (table, "left", "Left", left);
@@ -252,8 +240,8 @@ has_figures (const SafeguardBook *book, gint year)
     if (g_array_index (book->budgets, SafeguardBudget, i).year == year)
       return TRUE;
 
-  return has_movement (book, SAFEGUARD_ACCOUNT_INCOME, year)
-         || has_movement (book, SAFEGUARD_ACCOUNT_EXPENDITURE, year)
+  return safeguard_statement_has_movement (book, SAFEGUARD_ACCOUNT_INCOME, year)
+         || safeguard_statement_has_movement (book, SAFEGUARD_ACCOUNT_EXPENDITURE, year)
          || safeguard_statement_get_carried (book, year - 1) != 0;
 }
 
@@ -294,9 +282,10 @@ describe_uncarried (const SafeguardOutlook *self)
   g_autofree char *balance = safeguard_pence_to_text (ABS (before.pence));
   g_autofree char *carried = safeguard_pence_to_text (brought);
 
-  return g_strdup_printf ("%s ended with %s %s, but the amount brought forward is %s.", year,
-                          balance, before.pence < 0 ? "overspent" : "left",
-                          brought != 0 ? carried : "not recorded");
+  return g_strdup_printf (
+      "%s ended with %s %s, but the amount brought forward is %s.", year, balance,
+      before.pence < 0 ? "overspent" : "left",
+      safeguard_statement_has_brought (self->book, self->year) ? carried : "not recorded");
 }
 
 static void

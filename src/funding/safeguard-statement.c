@@ -92,6 +92,39 @@ safeguard_statement_get_brought (const SafeguardBook *book, gint year)
   return sum;
 }
 
+gboolean
+safeguard_statement_has_movement (const SafeguardBook *book, SafeguardAccountKind kind, gint year)
+{
+  for (guint i = 0; i < book->funding->headings->len; i++)
+    for (guint quarter = 0; quarter < 4; quarter++)
+      if (safeguard_funding_get_heading (book->funding, i)->kind == kind
+          && safeguard_statement_get_quarter (book, i, year, quarter) != 0)
+        return TRUE;
+
+  return FALSE;
+}
+
+gboolean
+safeguard_statement_has_brought (const SafeguardBook *book, gint year)
+{
+  for (guint i = 0; i < book->carried->len; i++)
+    if (g_array_index (book->carried, SafeguardYearValue, i).year < year)
+      return TRUE;
+
+  return FALSE;
+}
+
+gboolean
+safeguard_statement_get_balance (const SafeguardBook *book, gint year, gint64 *pence)
+{
+  *pence = safeguard_statement_get_brought (book, year)
+           + safeguard_statement_get_total (book, SAFEGUARD_ACCOUNT_INCOME, year)
+           - safeguard_statement_get_total (book, SAFEGUARD_ACCOUNT_EXPENDITURE, year);
+
+  return safeguard_statement_has_brought (book, year)
+         || safeguard_statement_has_movement (book, SAFEGUARD_ACCOUNT_INCOME, year);
+}
+
 gint64
 safeguard_statement_get_index (const SafeguardBook *book, gint year)
 {

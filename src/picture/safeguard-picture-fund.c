@@ -164,10 +164,15 @@ say_answer (SafeguardFundRuling *self)
 {
   gint64 in = safeguard_fund_ruling_get_income_total (self);
   gint64 out = safeguard_fund_ruling_get_expenditure_total (self);
-  gint64 left = safeguard_fund_ruling_get_brought_forward (self) + in - out;
+  gint64 left;
+  gboolean is_known = safeguard_statement_get_balance (self->book, self->year, &left);
   g_autofree char *came = safeguard_pence_to_text (in);
   g_autofree char *went = safeguard_pence_to_text (out);
   g_autofree char *rest = left != 0 ? safeguard_pence_to_text (ABS (left)) : g_strdup ("nothing");
+
+  if (!is_known)
+    return g_strdup_printf ("The fund in %s: no income recorded, spending %s, balance not known",
+                            safeguard_fund_ruling_get_year (self), went);
 
   return g_strdup_printf ("The fund in %s: income %s, spending %s, %s %s",
                           safeguard_fund_ruling_get_year (self), came, went, rest,

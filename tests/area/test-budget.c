@@ -231,6 +231,21 @@ test_brought_forward (void)
 }
 
 static void
+test_unknown_balance (void)
+{
+  g_autoptr (SafeguardAreaRecord) record = create ("rutland", NOW);
+  SafeguardResult *result
+      = apply (record, "budgeted heading=staffing pence=900; spent heading=staffing pence=100");
+
+  g_assert_true (has (result, "forecast-balance-unknown"));
+  g_assert_false (has (result, "forecast-shortfall"));
+  /* These add up to a balance that is known to be 0. */
+  result = apply (record,
+                  "carried-forward year=2024-25 pence=50; carried-forward year=2025-26 pence=-50");
+  g_assert_true (has (result, "forecast-shortfall"));
+}
+
+static void
 test_too_little_data (void)
 {
   g_autoptr (SafeguardAreaRecord) record = create ("rutland", "2026-06-25T12:00:00");
@@ -538,6 +553,7 @@ main (int argc, char **argv)
   g_test_init (&argc, &argv, NULL);
   g_test_add_func ("/area/budget/forecast", test_forecast);
   g_test_add_func ("/area/budget/brought-forward", test_brought_forward);
+  g_test_add_func ("/area/budget/unknown-balance", test_unknown_balance);
   g_test_add_func ("/area/budget/too-little-data", test_too_little_data);
   g_test_add_func ("/area/budget/budget-of-subtotal", test_budget_of_subtotal);
   g_test_add_func ("/area/budget/years", test_years);

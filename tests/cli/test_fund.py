@@ -66,7 +66,8 @@ class Fund(CommandTest):
         early = self.file('early.json', json.dumps({'entries': [
             {'type': 'carried-forward', 'at': '2017-04-01', 'year': '2016-17', 'pence': 5000},
             {'type': 'spent', 'at': '2017-05-02', 'heading': 'staffing', 'pence': 1250}]}))
-        self.assertIn('no income recorded, £12.50 spent, £37.50 left', self.text('fund', 'statement', *YEAR, early))
+        self.assertIn('£50 brought forward, no income recorded, £12.50 spent, £37.50 left',
+                      self.text('fund', 'statement', *YEAR, early))
         nothing = self.file('nothing.json', '{"entries": []}')
         self.assertIn('no income or spending', self.text('fund', 'statement', *YEAR, nothing))
         self.assertIn('nothing that an auditor', self.text('fund', 'check', *YEAR, nothing))

@@ -182,7 +182,16 @@ test('errors are in pounds and say what to do', async () => {
   await page.getByLabel('Amount (in pounds)').fill('4,000');
   await page.getByLabel('Reason').fill('Typo');
   await press(page, 'Add to the record');
-  assert.deepEqual(await figures(page), ['Not recorded', 'Not recorded', '£4,100', '£4,100']);
+  assert.deepEqual(await figures(page), ['Not recorded', 'Not recorded', '£4,100', 'Not known']);
+  assert.doesNotMatch(await page.innerText('.sg-answer'), /overspent/i);
+  assert.match(await page.innerText('.sg-answer'), /enter the contributions received/);
+  const statement = execFileSync(PYTHON, ['-c', READ_WORD, (await download(page, /^Save: .*statement/i)).path]).toString();
+  assert.match(statement, /The balance is not known/);
+  assert.doesNotMatch(statement, /-£4,100/);
+  await press(page, 'Contributions');
+  await fill(page, 'Health', {Paid: '100'});
+  await press(page, 'Update the contributions');
+  assert.deepEqual(await figures(page), ['Not recorded', '£100', '£4,100', '£4,000']);
   assert.match(await page.innerText('.sg-fund__figures'), /Overspent/);
   await assertPlain(page);
 

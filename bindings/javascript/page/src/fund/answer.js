@@ -19,12 +19,12 @@ function figures(view) {
   const {totals} = statementOf(view).tables;
   const [brought, received, spent, left] = FIGURES.map(id => amountIn(totals, id));
   const isOverspent = left !== null && left < 0;
-  /** @param {number | null} pence @param {string} label */
-  const figure = (pence, label) => element('li', {}, element('span', {}, label), ' ',
-    element('b', {class: pence === null && 'sg-fund__unknown'}, pence === null ? 'Not recorded' : pounds(pence)));
+  /** @param {number | null} pence @param {string} label @param {string} [unknown] */
+  const figure = (pence, label, unknown = 'Not recorded') => element('li', {}, element('span', {}, label), ' ',
+    element('b', {class: pence === null && 'sg-fund__unknown'}, pence === null ? unknown : pounds(pence)));
   return element('ul', {class: 'sg-fund__figures govuk-body'},
     figure(brought, 'Brought forward'), figure(received, 'Received'), figure(spent, 'Spent'),
-    figure(isOverspent ? -left : left, isOverspent ? 'Overspent' : spent === null && left !== null ? 'Left before any spending' : 'Left'));
+    figure(isOverspent ? -left : left, isOverspent ? 'Overspent' : spent === null && left !== null ? 'Left before any spending' : 'Left', 'Not known'));
 }
 
 /** @param {RecordView} view */
@@ -33,7 +33,7 @@ function otherTotals(view) {
   const budget = amountIn(spending, null, 'difference');
   return element('dl', {class: 'sg-fund__totals govuk-body'},
     ...totals.rows.filter(row => !FIGURES.includes(String(row.id)))
-      .map(row => fact(String(row.name), row.pence === null ? 'Not recorded' : pounds(Number(row.pence)))),
+      .map(row => fact(String(row.name), row.pence === null ? 'Not known' : pounds(Number(row.pence)))),
     budget === null ? null : fact(budget < 0 ? 'Over the spending budget by' : 'Spending budget left', pounds(Math.abs(budget))));
 }
 
