@@ -34,6 +34,19 @@ name_income (const char *purpose)
   return g_strconcat (purpose, strstr (lower, "income") != NULL ? "" : " (income)", (char *)NULL);
 }
 
+/* A record has no negative payments, so a net refund goes on the other side of the accounts. */
+static void
+write_reversed (const Events *self, const GArray *sums, const char *type, const char *suffix)
+{
+  for (guint i = 0; i < sums->len; i++)
+    {
+      const SafeguardYearSum *sum = &g_array_index (sums, SafeguardYearSum, i);
+      g_autofree char *name = g_strconcat (sum->name, suffix, (char *)NULL);
+
+      write_event (self, type, "heading", name, -MIN (sum->pence, 0));
+    }
+}
+
 static void
 write_events (const Events *self, const SafeguardYearFund *fund, gint year)
 {
@@ -46,21 +59,24 @@ write_events (const Events *self, const SafeguardYearFund *fund, gint year)
 
       if (sum->agency != NULL && sum->agency->has_agreed)
         write_event (self, "pledged", "from", sum->name, sum->agency->agreed);
-      write_event (self, "received", "from", sum->name, sum->pence);
+      write_event (self, "received", "from", sum->name, MAX (sum->pence, 0));
     }
   for (guint i = 0; i < fund->income->len; i++)
     {
       const SafeguardYearSum *sum = &g_array_index (fund->income, SafeguardYearSum, i);
       g_autofree char *name = name_income (sum->name);
 
-      write_event (self, "received", "heading", name, sum->pence);
+      write_event (self, "received", "heading", name, MAX (sum->pence, 0));
     }
   for (guint i = 0; i < fund->spending->len; i++)
     {
       const SafeguardYearSum *sum = &g_array_index (fund->spending, SafeguardYearSum, i);
 
-      write_event (self, "spent", "heading", sum->name, sum->pence);
+      write_event (self, "spent", "heading", sum->name, MAX (sum->pence, 0));
     }
+  write_reversed (self, fund->contributions, "spent", " (repaid)");
+  write_reversed (self, fund->income, "spent", " (repaid)");
+  write_reversed (self, fund->spending, "received", " (refund)");
 }
 
 void

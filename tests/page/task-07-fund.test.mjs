@@ -244,6 +244,14 @@ test('a spreadsheet is used only after its guesses are confirmed', async () => {
   await press(page, 'Start again');
   await press(page, 'Continue');
   await page.getByText('Open a spreadsheet instead').click();
+  await choose(fileOf('refunds.csv', ['Date,Agency,Budget line,Money in,Money out', '01/05/2026,Police,Contribution,1000,',
+    '02/05/2026,Health,Contribution,-30,', '01/06/2026,,Training,,-50', '02/06/2026,,Venues,,200'].join('\n')));
+  await press(page, 'Use these figures');
+  assert.deepEqual(await figures(page), ['Not recorded', '£1,050', '£230', '£820']);
+
+  await press(page, 'Start again');
+  await press(page, 'Continue');
+  await page.getByText('Open a spreadsheet instead').click();
   await choose(fileOf('fund.jsonl', '{"type": "received", "at": "2026-04-10", "from": "police", "pence": 12345}\n'
     + '{"type": "spent", "at": "2026-06-10", "heading": "Training", "pence": 45}\n'));
   await press(page, 'Use these entries');

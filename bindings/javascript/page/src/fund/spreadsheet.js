@@ -76,7 +76,8 @@ async function spreadsheetForm(view, files, answers) {
   if (!hasFigures)
     throw problem('No contributions or spending were found. The spreadsheet needs a row of headings, such as Date, Description, Money in and Money out');
   return {title, schema: {title, properties: {}, required: []}, button: 'Use these figures',
-    intro: [figuresIn(year), paragraph('Only these totals are copied. You can add the budget for each heading afterwards.')],
+    intro: [figuresIn(year), paragraph('Only these totals are copied. A negative spending total becomes income, and a negative income total becomes spending. '
+      + 'You can add the budget for each heading afterwards.')],
     async apply(record) {
       for (const {type, pence, ...fields} of year.fund_events) {
         record = await record.add(type, {...fields, pence: Number(pence), source: sourceOf({year: year.fund_year}), ...view.author}).catch(error => {
