@@ -44,13 +44,21 @@ function proposalForm(view) {
 export function sharesOf(view) {
   const {record, tools} = view;
   const {year} = statementOf(view).shares;
-  const result = element('div', {}, ...proposalIn(view.evaluation));
+  const recorded = proposalIn(view.evaluation);
+  if (recorded.length > 0)
+    recorded.unshift(element('h3', {class: 'govuk-heading-s'}, 'The proposal in the record'));
+  const result = element('div', {}, ...recorded);
+  let isEdited = false;
+  let latest = record;
 
   /** @param {import('../records/area-record.js').AreaRecord} proposed */
   async function show(proposed) {
+    latest = proposed;
     showErrors([]);
     markOutOfDate(result, true);
     const evaluation = await proposed.evaluate({'with-statement': true, 'at': pastYearEnd(view)}).finally(() => markOutOfDate(result, false));
+    if (isEdited || proposed !== latest)
+      return;
     const isDivided = evaluation.tables.some(table => table.id === 'shares');
     result.replaceChildren(...proposalIn(evaluation), isDivided ? element('div', {class: 'sg-screen'},
       paragraph('To include these shares in the files that you save, add them to the record.'),
@@ -58,8 +66,20 @@ export function sharesOf(view) {
     result.querySelector('p')?.focus();
   }
 
-  const form = stepForm(proposalForm(view), {record, tools, typed: {}, edited() {}, remedyFor: rejected => remedyFor(rejected, view),
+  const proposal = proposalForm(view);
+  /** @type {typeof proposal.apply} */
+  const apply = (before, fields) => {
+    isEdited = false;
+    latest = before;
+    return proposal.apply(before, fields);
+  };
+  const form = stepForm({...proposal, apply}, {record, tools, typed: {}, edited() {}, remedyFor: rejected => remedyFor(rejected, view),
     done: proposed => view.run(() => show(proposed))});
+  // The form reports an edit only after a pause, which would leave time to add the old shares.
+  form.node.addEventListener('input', () => {
+    isEdited = true;
+    result.replaceChildren(...recorded);
+  });
   form.ready.catch(tools.fail);
   form.node.classList.add('sg-screen');
   return element('div', {id: 'fund-shares', class: 'sg-narrow sg-fund__section'},
