@@ -166,6 +166,20 @@ test('totals can be raised and lowered, and in April the balance is brought forw
   assert.deepEqual(page.troubles, []);
 });
 
+test('a budget of 0 removes the budget for that year only', async () => {
+  const page = await pages.open();
+  const budget = {type: 'budgeted', heading: 'training'};
+  await openRecord(page, recordOf([{...budget, at: '2026-03-01', pence: 10000}, {...budget, at: '2026-03-02', year: '2026-27', pence: 20000},
+    {...budget, at: '2026-05-01', pence: 30000}, {type: 'spent', at: '2026-06-01', heading: 'reviews', pence: 500}]));
+  await press(page, /^Budget and spending/);
+  await fill(page, 'Training', {Budget: '0'});
+  await press(page, 'See what is left');
+  assert.deepEqual((await rows(page, 'spending')).map(row => row[0]), ['Reviews', 'Total']);
+  await page.getByLabel('Financial year').selectOption('2025-26');
+  await press(page, 'Show the year');
+  assert.deepEqual((await rows(page, 'spending'))[0].slice(0, 2), ['Training', '£100']);
+});
+
 test('errors are in pounds and say what to do', async () => {
   const page = await pages.open();
   await openRecord(page, recordOf([{type: 'spent', at: '2026-06-01', heading: 'training', pence: 500000},

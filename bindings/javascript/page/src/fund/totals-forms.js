@@ -4,7 +4,7 @@
 import {paragraph} from '../elements.js';
 import {Rejected} from '../records/area-record.js';
 import {capitalised, pounds} from '../records/step-fields.js';
-import {amountIn, shownYear, statementOf} from './statement.js';
+import {amountIn, pastYearEnd, shownYear, statementOf} from './statement.js';
 
 /** @typedef {import('../records/area-record.js').AreaRecord} AreaRecord */
 /** @typedef {import('../records/types').Fields} Fields */
@@ -75,6 +75,25 @@ function layOut(view, grid) {
 }
 
 /**
+ * Removes all of a heading's budgets for the year, because otherwise an earlier one would apply again.
+ * @param {RecordView} view
+ * @param {AreaRecord} record
+ * @param {import('../records/types').StoredEvent[]} budgets the heading's entries for every year
+ * @param {Year} year
+ * @param {string} heading
+ */
+async function removeBudget(view, record, budgets, {year, until}, heading) {
+  const start = `${year.slice(0, 4)}-04-01`;
+  for (const budget of budgets.filter(one => one.year ? one.year === year : one.at >= start && one.at.slice(0, 10) <= until))
+    record = await record.retract(budget.id, 'The budget was removed', view.author);
+  // An entry from another program may spell the heading or the year differently.
+  const {statement} = await record.evaluate({'with-statement': true, 'at': pastYearEnd(view)});
+  if (amountIn(statement.tables.spending, heading, 'budgeted') !== null)
+    throw problem('Remove this budget under “What has been recorded”');
+  return record;
+}
+
+/**
  * Lowers a total by correcting the entries that it came from. A single payment is never changed.
  * @param {RecordView} view
  * @param {AreaRecord} record
@@ -116,11 +135,10 @@ function enterTotal(view, record, {grid, row, column, year, name, total}) {
     return record;
   if (change > 0 || column.replaces && total > 0)
     return add(view, record, year, column.type, {[grid.key]: name, pence: column.replaces ? total : change});
-  if (column.replaces)
-    throw problem('Enter more than £0, or remove the budget under “What has been recorded”');
   const names = [name, row.title.toLowerCase()];
-  return lower(view, record, view.events.filter(event => event.type === column.type && event.source === sourceOf(year)
-    && names.includes(event[grid.key]?.toLowerCase())), -change);
+  const entries = view.events.filter(event => event.type === column.type && names.includes(event[grid.key]?.toLowerCase()));
+  return column.replaces ? removeBudget(view, record, entries, year, name)
+    : lower(view, record, entries.filter(event => event.source === sourceOf(year)), -change);
 }
 
 /**
