@@ -11,6 +11,7 @@ typedef struct
   GPtrArray *movements; /* borrowed, in order */
   GArray *answers;      /* of SafeguardQuorate; one more than @movements */
   gboolean varies;
+  SafeguardMeeting *ticked; /* borrowed, from copy_with_ticks(); NULL if there are no answers */
 } Timeline;
 
 static SafeguardMoment
@@ -21,10 +22,10 @@ get_tick (const SafeguardMeeting *meeting, guint n)
 }
 
 /* Events at the same time count in the order of the record, so the copy has a second for each. */
-static void
-judge_timeline (Timeline *self, SafeguardMeeting *meeting)
+static SafeguardMeeting *
+copy_with_ticks (const Timeline *self, SafeguardMeeting *meeting)
 {
-  g_autoptr (SafeguardMeeting) copy = SAFEGUARD_MEETING (
+  SafeguardMeeting *copy = SAFEGUARD_MEETING (
       G_TYPE_INSTANCE_GET_CLASS (meeting, SAFEGUARD_TYPE_RECORD, SafeguardRecordClass)
           ->copy_as_known (SAFEGUARD_RECORD (meeting), NULL));
 
@@ -38,34 +39,50 @@ judge_timeline (Timeline *self, SafeguardMeeting *meeting)
 
       safeguard_record_store (SAFEGUARD_RECORD (copy), event);
     }
+
+  return copy;
+}
+
+static void
+judge_timeline (Timeline *self, SafeguardMeeting *ticked)
+{
+  self->ticked = ticked;
   for (guint i = 0; i <= self->movements->len; i++)
     {
-      SafeguardMoment tick = get_tick (meeting, i);
+      SafeguardMoment tick = get_tick (ticked, i);
       SafeguardQuorumAnswer judged;
 
-      safeguard_quorum_judge (copy, &tick, &judged);
+      safeguard_quorum_judge (ticked, &tick, &judged);
       safeguard_quorum_answer_clear (&judged);
       g_array_append_val (self->answers, judged.answer);
       self->varies |= judged.answer != g_array_index (self->answers, SafeguardQuorate, 0);
     }
 }
 
-/* The quorum after @n_before movements. A vote that has no time, or that was entered on another
- * day, could have been taken at any point. */
-static SafeguardQuorate
-find_quorum (const Timeline *self, SafeguardEvent *vote, guint n_before)
+/* A vote that has no time, or that was entered on another day, could have been taken at any point.
+ */
+static gboolean
+is_order_known (const Timeline *self, SafeguardEvent *vote)
 {
   const SafeguardMoment *at = safeguard_event_peek_moment (vote);
 
-  if (self->answers->len == 0)
-    return SAFEGUARD_QUORATE_UNDETERMINED;
-  for (guint i = 0; self->varies && i < self->movements->len; i++)
+  for (guint i = 0; i < self->movements->len; i++)
     {
       const SafeguardMoment *moved = safeguard_event_peek_moment (self->movements->pdata[i]);
 
       if (!at->has_time || !moved->has_time || moved->day != at->day)
-        return SAFEGUARD_QUORATE_UNDETERMINED;
+        return FALSE;
     }
+
+  return TRUE;
+}
+
+/* The quorum after @n_before movements. */
+static SafeguardQuorate
+find_quorum (const Timeline *self, SafeguardEvent *vote, guint n_before)
+{
+  if (self->answers->len == 0 || (self->varies && !is_order_known (self, vote)))
+    return SAFEGUARD_QUORATE_UNDETERMINED;
 
   return g_array_index (self->answers, SafeguardQuorate, n_before);
 }
@@ -131,18 +148,35 @@ is_counted_movement (SafeguardMeeting *meeting, SafeguardEvent *event)
          && safeguard_record_has_id (SAFEGUARD_RECORD (meeting), safeguard_event_get_id (event));
 }
 
-/* The ids of the agencies, seats and roles of those who attended. (transfer container) */
+/* Who was there after @n_before movements, or NULL if that is not known. (transfer full) */
+static SafeguardRoll *
+call_roll (const Timeline *self, SafeguardEvent *vote, guint n_before)
+{
+  if (self->ticked == NULL || !is_order_known (self, vote))
+    return NULL;
+
+  SafeguardMoment tick = get_tick (self->ticked, n_before);
+
+  return safeguard_roll_new (self->ticked, &tick);
+}
+
+/* The ids of the agencies, seats and roles of the members and substitutes who are there. Without a
+ * @roll, any part of the meeting counts. (transfer container) */
 static GHashTable *
-list_represented (const SafeguardMeeting *meeting)
+list_represented (const SafeguardMeeting *meeting, const SafeguardRoll *roll)
 {
   GHashTable *ids = g_hash_table_new (g_str_hash, g_str_equal);
 
-  for (guint i = 0; meeting != NULL && i < meeting->attendees->len; i++)
+  for (guint i = 0; i < meeting->attendees->len; i++)
     {
       const SafeguardAttendee *attendee = meeting->attendees->pdata[i];
       const char *own[] = {safeguard_attendee_get_agency (attendee), attendee->role,
                            attendee->seat != NULL ? attendee->seat->id : NULL};
 
+      if (attendee->as == SAFEGUARD_PRESENCE_OBSERVER || attendee->as == SAFEGUARD_PRESENCE_ADVISER
+          || (roll != NULL
+              && safeguard_roll_get_standing (roll, attendee) == SAFEGUARD_STANDING_NOT_THERE))
+        continue;
       for (guint j = 0; j < G_N_ELEMENTS (own); j++)
         if (own[j] != NULL)
           g_hash_table_add (ids, (gpointer)own[j]);
@@ -173,8 +207,8 @@ safeguard_meeting_add_votes (const SafeguardContext *context,
   g_autoptr (GArray) answers = g_array_new (FALSE, FALSE, sizeof (SafeguardQuorate));
   g_autoptr (GPtrArray) votes = g_ptr_array_new_with_free_func (g_object_unref);
   g_autoptr (GHashTable) by_id = g_hash_table_new (g_str_hash, g_str_equal);
-  g_autoptr (GHashTable) represented = list_represented (meeting);
-  Timeline timeline = {movements, answers, FALSE};
+  g_autoptr (SafeguardMeeting) ticked = NULL;
+  Timeline timeline = {movements, answers, FALSE, NULL};
   gboolean has_attendance
       = safeguard_meeting_events_find (events, SAFEGUARD_MEETING_ATTENDED) != NULL;
 
@@ -183,7 +217,10 @@ safeguard_meeting_add_votes (const SafeguardContext *context,
       g_ptr_array_add (movements, events->pdata[i]);
   if (meeting != NULL && has_attendance && movements->len <= SAFEGUARD_MEETING_MAX_ENTRIES
       && safeguard_meeting_events_find (events, SAFEGUARD_MEETING_VOTE) != NULL)
-    judge_timeline (&timeline, meeting);
+    {
+      ticked = copy_with_ticks (&timeline, meeting);
+      judge_timeline (&timeline, ticked);
+    }
   for (guint i = 0, n_before = 0; i < events->len; i++)
     {
       SafeguardEvent *event = events->pdata[i];
@@ -203,7 +240,12 @@ safeguard_meeting_add_votes (const SafeguardContext *context,
       if (meeting == NULL)
         continue;
       if (has_attendance)
-        mark_not_attending (vote, represented);
+        {
+          g_autoptr (SafeguardRoll) roll = call_roll (&timeline, event, n_before);
+          g_autoptr (GHashTable) represented = list_represented (meeting, roll);
+
+          mark_not_attending (vote, represented);
+        }
       vote->is_quorum_suggested = safeguard_meeting_is_suggested (meeting);
       /* A vote that is entered later must not move the due date for notifying. */
       vote->day = MIN (safeguard_event_peek_moment (event)->day, meeting->moment.day);

@@ -85,7 +85,7 @@ task('the quorum, the budget and the minutes', () => pages, async ({open, check,
   await check('meeting-vote');
   await press(page, 'Add the vote');
   assert.deepEqual(await statuses(page), ['Not quorate under a suggested rule', 'Not confirmed']);
-  assert.match(await card(page, 1), /not quorate[^]*for the police, but their attendance is not recorded[^]*health partner declared a conflict/);
+  assert.match(await card(page, 1), /not quorate[^]*for the police, but they are not recorded as attending[^]*health partner declared a conflict/);
   await check('meeting-not-quorate');
 
   await box(page, POLICE).scrollIntoViewIfNeeded();
@@ -97,7 +97,7 @@ task('the quorum, the budget and the minutes', () => pages, async ({open, check,
   assert.ok(Math.abs((await box(page, POLICE).boundingBox()).y - y) < 2, 'the box stays where it was');
   await toggle(page, 'The independent scrutineer');
   assert.deepEqual(await statuses(page), ['Quorate under a suggested rule', 'Passed under a suggested rule']);
-  assert.doesNotMatch(await card(page, 1), /attendance is not recorded/);
+  assert.doesNotMatch(await card(page, 1), /not recorded as attending/);
   await check('meeting-passed');
 
   const text = await minutes(page);
