@@ -45,6 +45,17 @@ add_returns (const SafeguardRapidReview *self, SafeguardReviewRuling *review)
     }
 }
 
+/* An owner could be a child's relative, so a clock names only an agency or role in the policy. */
+static const char *
+name_owner (SafeguardReviewRuling *review, const char *owner)
+{
+  const SafeguardActors *actors
+      = safeguard_procedure_peek_actors (SAFEGUARD_PROCEEDING_RULING (review)->procedure);
+  const char *id = owner != NULL ? safeguard_actors_find_called (actors, owner, NULL) : NULL;
+
+  return id != NULL ? safeguard_actors_name (actors, id) : NULL;
+}
+
 /* The words of an action may name a child, so its clock has a number instead. */
 static void
 add_actions (const SafeguardRapidReview *self, SafeguardReviewRuling *review)
@@ -68,7 +79,7 @@ add_actions (const SafeguardRapidReview *self, SafeguardReviewRuling *review)
               .name = name,
               .starts = SAFEGUARD_EVENT_ACTION_AGREED,
               .met_by = SAFEGUARD_EVENT_IMMEDIATE_ACTION_DONE,
-              .owner = action->who,
+              .owner = name_owner (review, action->who),
               .agreed = safeguard_event_peek_moment (action->agreed)->day,
               .due = action->due,
               .done = action->done != NULL ? safeguard_event_peek_moment (action->done)->day : 0});

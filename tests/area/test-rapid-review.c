@@ -768,6 +768,17 @@ test_agreed_actions_are_due (void)
 
   g_assert_nonnull (strstr (calendar, "SUMMARY:Agreed immediate action 2"));
   g_assert_null (strstr (calendar, "cousins"));
+
+  add (record, "immediate-action-determined", "2026-12-15",
+       "'action': <'Stay'>, 'owner': <'The aunt'>, 'due': <'2026-12-17'>");
+  add (record, "immediate-action-determined", "2026-12-15",
+       "'action': <'Check'>, 'owner': <'police'>, 'due': <'2026-12-17'>");
+
+  g_autofree char *with_owners = write_calendar (record, "2026-12-16");
+
+  g_assert_nonnull (strstr (with_owners, "SUMMARY:Agreed immediate action 3"));
+  g_assert_null (strstr (with_owners, "aunt"));
+  g_assert_nonnull (strstr (with_owners, "CATEGORIES:the police"));
 }
 
 static void
