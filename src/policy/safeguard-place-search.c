@@ -257,7 +257,7 @@ search (SafeguardPlaceSearch *self, const char *query)
   gboolean is_ambiguous = self->suggestions->len > 1 || has_namesake (spellings[0]);
 
   suggest_parts (self, name);
-  if (is_ambiguous)
+  if (is_ambiguous && self->suggestions->len > 1)
     {
       self->status = SAFEGUARD_PLACE_AMBIGUOUS;
       self->says = safeguard_phrase_fill ("place-ambiguous", "place", get_label (self, 0), "other",
