@@ -604,7 +604,7 @@ export interface YearQuestion {
   affects: number;
   /** Up to three values from the column, if the question is about a column. */
   samples: string[];
-  /** The table's first headings, if the question is about a whole table. */
+  /** The table's first headings, if the question is about a table whose type was guessed. */
   headings: string[];
 }
 

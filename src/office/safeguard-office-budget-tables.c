@@ -624,8 +624,7 @@ take_tables (const Block *block, const GPtrArray *titles)
         continue;
 
       g_autoptr (SafeguardOfficeTable) table = make_table (block, columns, left, right, titles);
-      const char *mapped
-          = safeguard_office_get_mapped (self, "table", safeguard_office_name_table (self, table));
+      const char *mapped = safeguard_office_get_mapped_table (self, table);
 
       if ((mapped == NULL || strcmp (mapped, "fund") == 0) && is_budget (block, table))
         {

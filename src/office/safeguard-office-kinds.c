@@ -433,8 +433,7 @@ safeguard_office_recognise (SafeguardOffice *self,
                             const GPtrArray *sample)
 {
   const GPtrArray *kinds = safeguard_office_get_kinds ();
-  const char *mapped
-      = safeguard_office_get_mapped (self, "table", safeguard_office_name_table (self, table));
+  const char *mapped = safeguard_office_get_mapped_table (self, table);
   g_autoptr (GArray) trials = g_array_new (FALSE, FALSE, sizeof (Trial));
 
   g_array_set_clear_func (trials, clear_trial);

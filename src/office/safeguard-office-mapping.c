@@ -67,6 +67,26 @@ safeguard_office_name_table (SafeguardOffice *self, const SafeguardOfficeTable *
   return join_sorted (self, keys);
 }
 
+const char *
+safeguard_office_digest_table (SafeguardOffice *self, const SafeguardOfficeTable *table)
+{
+  g_autofree char *digest = g_compute_checksum_for_string (
+      G_CHECKSUM_SHA256, safeguard_office_name_table (self, table), -1);
+
+  return safeguard_office_print (self, "%.10s", digest);
+}
+
+const char *
+safeguard_office_get_mapped_table (SafeguardOffice *self, const SafeguardOfficeTable *table)
+{
+  const char *kind
+      = safeguard_office_get_mapped (self, "table", safeguard_office_name_table (self, table));
+
+  return kind != NULL ? kind
+                      : safeguard_office_get_mapped (self, "table",
+                                                     safeguard_office_digest_table (self, table));
+}
+
 /* The name of a column in every table of a kind. */
 static const char *
 name_generally (SafeguardOffice *self,

@@ -307,6 +307,12 @@ safeguard_office_get_mapped (SafeguardOffice *self, const char *verb, const char
 GPtrArray *safeguard_office_list_mapped (SafeguardOffice *self, const char *verb);
 /* By which a line names a table: its headings, in whatever order. */
 const char *safeguard_office_name_table (SafeguardOffice *self, const SafeguardOfficeTable *table);
+/* A name for the table that does not repeat its first row. */
+const char *safeguard_office_digest_table (SafeguardOffice *self,
+                                           const SafeguardOfficeTable *table);
+/* The kind that the mapping gives the table under either name, or NULL. */
+const char *safeguard_office_get_mapped_table (SafeguardOffice *self,
+                                               const SafeguardOfficeTable *table);
 /* The name of a column in a line. It includes the table's headings if the column's heading could
  * mean something else in another table. */
 const char *safeguard_office_name_column (SafeguardOffice *self,

@@ -404,8 +404,12 @@ safeguard_office_ask_kind (SafeguardOffice *self, const SafeguardOfficeTable *ta
 {
   const GPtrArray *kinds = safeguard_office_get_kinds ();
   g_autoptr (GPtrArray) answers = g_ptr_array_new ();
+  /* An unrecognised table may have no headings, so its first row could be about a child. */
+  gboolean has_headings = table->kind != NULL;
   const char *subject
-      = safeguard_office_print (self, "table %s", safeguard_office_name_table (self, table));
+      = safeguard_office_print (self, "table %s",
+                                has_headings ? safeguard_office_name_table (self, table)
+                                             : safeguard_office_digest_table (self, table));
   const char *asks = "What does this table contain?";
 
   if (table->kind != NULL)
@@ -429,7 +433,7 @@ safeguard_office_ask_kind (SafeguardOffice *self, const SafeguardOfficeTable *ta
   SafeguardYearQuestion *question
       = safeguard_office_ask (self, safeguard_office_table_place (table, NULL), asks, answers);
 
-  question->headings = list_headings (self, table);
+  question->headings = has_headings ? list_headings (self, table) : NULL;
   add_affected (question, table, table->rows->len, FALSE);
 }
 

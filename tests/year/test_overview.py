@@ -43,7 +43,16 @@ class Overview(Folder):
         self.write('Ant,Bee,Cat\nx,y,z\nu,v,w\n', 'other.csv')
         self.assertEqual(self.figures()[0], (2, True, ['B1', 'B2']))
         self.assertEqual({one['file']: (one['samples'], one['headings']) for one in self.year()['questions']},
-                         {'log.csv': (['31/10/2025', '30/11/2025'], []), 'other.csv': ([], ['Ant', 'Bee', 'Cat'])})
+                         {'log.csv': (['31/10/2025', '30/11/2025'], []), 'other.csv': ([], [])})
+
+    def test_the_first_row_of_an_unrecognised_table_is_not_repeated(self):
+        self.write(HEADINGS + LATER)
+        self.write('Zebra,Neglect,Elm,Open\nYak,Abuse,Oak,Open\nGnu,Neglect,Ash,Closed\n', 'list.csv')
+        answer = self.year()
+        self.assertNotIn('zebra', str(answer).lower())
+        for line in (answer['questions'][0]['lines'][-1], 'table elm, neglect, open, zebra = nothing'):
+            self.write(line + '\n', 'safeguard-year.txt')
+            self.assertEqual(self.year()['questions'], [])
 
 
 if __name__ == '__main__':
