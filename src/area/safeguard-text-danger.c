@@ -60,10 +60,11 @@ safeguard_text_danger_add_notice (const SafeguardContext *context, SafeguardSumm
       g_autofree char *day
           = safeguard_day_number_to_text (safeguard_event_peek_moment (events->pdata[i])->day);
 
-      g_ptr_array_insert (parts->notices, 0,
-                          g_strdup_printf ("The '%s' recorded on %s may describe immediate danger. "
-                                           "If a child is in danger now, call 999.",
-                                           field, day));
+      g_ptr_array_insert (
+          parts->notices, 0,
+          g_strdup_printf ("An entry dated %s may describe immediate danger, in its '%s' field. "
+                           "If a child is in danger now, call 999.",
+                           day, field));
       return;
     }
 }
