@@ -136,7 +136,7 @@ test('the partnership’s area does not follow a child from elsewhere', async ()
   await answered(page);
   await page.evaluate(() => location.assign('#concern/kent'));
   await page.locator('#q-known').waitFor();
-  await page.goBack();
+  await page.evaluate(() => location.assign('#year'));
   await page.locator('.sg-big').waitFor();
   assert.equal(await page.inputValue('#q-area'), 'Leeds');
 });

@@ -33,7 +33,7 @@ function describeProblem(error) {
 }
 
 /**
- * Returns the partnership's area. Opening the record of a child from elsewhere does not change it.
+ * Returns the partnership's area. Without open files or own rules, this is the area that was last used on any screen.
  * @param {import('../types').Tools} tools
  */
 export const officeArea = tools => office.area ?? tools.areas.find(({value}) => value === rulesInUse()?.area)?.value ?? tools.session.area;
