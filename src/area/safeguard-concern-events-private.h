@@ -54,3 +54,8 @@ void safeguard_concern_add_checklist (const SafeguardContext *context,
 /* --- safeguard-concern-convert.c */
 
 gboolean safeguard_concern_convert (SafeguardAreaRecord *record, const char *text, GError **error);
+
+/* The hook add_findings() of a concern. */
+void safeguard_concern_add_date_findings (const SafeguardContext *context,
+                                          SafeguardResult *result,
+                                          GPtrArray *out);

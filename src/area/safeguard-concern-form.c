@@ -269,11 +269,15 @@ write_level (const Form *self, SafeguardJson *json)
 {
   SafeguardAudience audience = safeguard_level_ruling_get_audience (self->ruling);
   g_autofree char *name = safeguard_level_ruling_name_level (self->ruling);
+  g_autofree char *detail = NULL;
+  g_autofree char *heading = safeguard_level_ruling_make_heading (self->ruling, &detail);
   g_autofree char *judged = name_judged_level (self->ruling);
 
   safeguard_json_set_name (json, "level");
   safeguard_json_begin_object (json);
   safeguard_json_add_text (json, "name", name);
+  safeguard_json_add_text (json, "heading", heading);
+  safeguard_json_add_text (json, "detail", detail);
   safeguard_json_add_text (json, "judged", judged);
   safeguard_json_add_boolean (json, "first",
                               audience == SAFEGUARD_AUDIENCE_SOCIAL_WORKER

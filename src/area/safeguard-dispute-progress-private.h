@@ -3,8 +3,11 @@
 
 #include "safeguard-result-private.h"
 
-/* The hooks add_checklist() and add_tables() of a dispute. */
+/* The hooks add_findings(), add_checklist() and add_tables() of a dispute. */
 
+void safeguard_dispute_add_date_findings (const SafeguardContext *context,
+                                          SafeguardResult *result,
+                                          GPtrArray *out);
 void safeguard_dispute_add_checklist (const SafeguardContext *context,
                                       SafeguardResult *result,
                                       GPtrArray *out);

@@ -119,6 +119,8 @@ reword_as (GError **error, const char *path, const char *message, gboolean names
       = safeguard_issue_new (code, SAFEGUARD_ISSUE_SEVERITY_ERROR, &place, nearest, message);
 
   safeguard_issue_set_remedy (reworded, remedy);
+  if (strcmp (message, safeguard_issue_get_message (issue)) == 0)
+    safeguard_issue_set_brief (reworded, safeguard_issue_peek_brief (issue));
   if (names_field)
     safeguard_issue_set_names_field (reworded);
   g_clear_error (error);
@@ -157,12 +159,15 @@ safeguard_error_name_event (GError **error, const char *type, const char *id)
 
   const char *field = safeguard_issue_get_path (issue);
   g_autoptr (GString) message = g_string_new ("in the event");
+  const char *known = safeguard_issue_peek_brief (issue);
+  g_autofree char *brief = g_strdup (known != NULL ? known : safeguard_issue_get_message (issue));
 
   append_name (message, type, id);
   if (field != NULL)
     g_string_append_printf (message, ", field '%s'", field);
   g_string_append_printf (message, ": %s", safeguard_issue_get_message (issue));
   reword_as (error, field, message->str, TRUE);
+  safeguard_issue_set_brief (peek_issue (error), brief);
 
   return FALSE;
 }
@@ -212,6 +217,7 @@ safeguard_error_blame_other_event (GError **error, SafeguardEvent *other)
   g_string_append (message, " would no longer be valid");
   reword (error, NULL, message->str);
   safeguard_error_set_remedy (error, "Correct or retract that event first.");
+  safeguard_issue_set_brief (peek_issue (error), "another entry would no longer be valid");
 
   return FALSE;
 }

@@ -22,6 +22,7 @@ typedef struct
 {
   char *name;
   char *title;
+  const char *label; /* static: the title without its unit; or NULL */
   char *description; /* or NULL */
   SafeguardFieldType type;
   gboolean is_required;

@@ -29,6 +29,8 @@ write_field (const SafeguardField *field, SafeguardJson *json)
   safeguard_json_set_name (json, field->name);
   safeguard_json_begin_object (json);
   safeguard_json_add_text (json, "title", field->title);
+  if (field->label != NULL)
+    safeguard_json_add_text (json, "x-label", field->label);
   if (field->description != NULL)
     safeguard_json_add_text (json, "description", field->description);
   if (field->preset != NULL)

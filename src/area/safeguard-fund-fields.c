@@ -162,10 +162,11 @@ static const struct
   const char *name, *title;
   SafeguardFieldType type;
   void (*offer) (const Form *form, SafeguardField *field);
+  const char *label;
 } keys[] = {
     {"from", "Who is it from?", SAFEGUARD_FIELD_CHOICE, offer_contributors},
     {"heading", "Under which heading?", SAFEGUARD_FIELD_CHOICE, offer_headings},
-    {"pence", "Amount in pence", SAFEGUARD_FIELD_INTEGER, NULL},
+    {"pence", "Amount in pence", SAFEGUARD_FIELD_INTEGER, NULL, "Amount"},
     {"year", "For which financial year?", SAFEGUARD_FIELD_CHOICE, offer_years},
     {"years", "For how many years?", SAFEGUARD_FIELD_INTEGER, NULL},
     {"reserve", "Which reserve?", SAFEGUARD_FIELD_CHOICE, offer_reserves},
@@ -175,7 +176,7 @@ static const struct
     {"answer", "Did it pass the test?", SAFEGUARD_FIELD_ANSWER, offer_yes_or_no},
     {"reason", "Reason", SAFEGUARD_FIELD_TEXT, NULL},
     {"index", "Price index", SAFEGUARD_FIELD_INTEGER, NULL},
-    {"basis-points", "Uplift in hundredths of a per cent", SAFEGUARD_FIELD_INTEGER, NULL},
+    {"basis-points", "Uplift in hundredths of a per cent", SAFEGUARD_FIELD_INTEGER, NULL, "Uplift"},
     {"clause", "Which rule allows this?", SAFEGUARD_FIELD_CHOICE, offer_clauses},
     {"by", "Who did this?", SAFEGUARD_FIELD_CHOICE, offer_actors},
     {"case", "Id of the business case", SAFEGUARD_FIELD_TEXT, NULL},
@@ -187,10 +188,14 @@ static const struct
 };
 
 /* In these events, "Amount" could be misunderstood. */
-static const char *const amount_titles[SAFEGUARD_FUND_N_TYPES] = {
-    [SAFEGUARD_FUND_BUDGET_PROPOSED] = "New total in pence (or give an uplift)",
-    [SAFEGUARD_FUND_CUT_NOTIFIED] = "New contribution for the year, in pence",
-    [SAFEGUARD_FUND_REVIEW_STARTED] = "Estimated total cost in pence",
+static const struct
+{
+  const char *title, *label;
+} amounts[SAFEGUARD_FUND_N_TYPES] = {
+    [SAFEGUARD_FUND_BUDGET_PROPOSED] = {"New total in pence (or give an uplift)", "New total"},
+    [SAFEGUARD_FUND_CUT_NOTIFIED]
+    = {"New contribution for the year, in pence", "New contribution for the year"},
+    [SAFEGUARD_FUND_REVIEW_STARTED] = {"Estimated total cost in pence", "Estimated total cost"},
 };
 
 static SafeguardField *
@@ -199,10 +204,11 @@ add_field (const Form *form, SafeguardFields *fields, const char *name)
   for (guint i = 0; i < G_N_ELEMENTS (keys); i++)
     if (strcmp (keys[i].name, name) == 0)
       {
-        const char *title = strcmp (name, "pence") == 0 ? amount_titles[form->type] : NULL;
+        const char *title = strcmp (name, "pence") == 0 ? amounts[form->type].title : NULL;
         SafeguardField *field = safeguard_fields_add (
             fields, name, title != NULL ? title : keys[i].title, keys[i].type);
 
+        field->label = title != NULL ? amounts[form->type].label : keys[i].label;
         field->is_open = keys[i].type == SAFEGUARD_FIELD_CHOICE;
         safeguard_fund_key_get_range (form->type, name, &field->min, &field->max);
         if (keys[i].offer != NULL)

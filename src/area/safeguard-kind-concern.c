@@ -150,6 +150,7 @@ const SafeguardKind safeguard_kind_concern = {
     .check = check,
     .evaluate = evaluate,
     .summarise = summarise,
+    .add_findings = safeguard_concern_add_date_findings,
     .add_steps = add_steps,
     .add_checklist = safeguard_concern_add_checklist,
     .convert = safeguard_concern_convert,

@@ -719,6 +719,7 @@ const SafeguardKind safeguard_kind_dispute = {
     .check = check,
     .evaluate = evaluate,
     .summarise = summarise,
+    .add_findings = safeguard_dispute_add_date_findings,
     .add_steps = add_steps,
     .add_checklist = safeguard_dispute_add_checklist,
     .add_tables = safeguard_dispute_add_tables,

@@ -18,3 +18,7 @@ void safeguard_error_set_remedy (GError **error, const char *remedy);
 const char *safeguard_issue_peek_own_remedy (SafeguardIssue *self);
 /* Before the issue is shared: its message names the field, so its text leaves out the path. */
 void safeguard_issue_set_names_field (SafeguardIssue *self);
+/* The message without the ids of an event and its field, for a form to show beside that field. It
+ * is NULL unless it was set, which must be before the issue is shared. */
+void safeguard_issue_set_brief (SafeguardIssue *self, const char *brief);
+const char *safeguard_issue_peek_brief (SafeguardIssue *self);

@@ -29,6 +29,7 @@ struct _SafeguardIssue
   char *path;
   char *nearest;
   char *remedy; /* NULL: that of the code */
+  char *brief;
   gboolean hides_words;
   gboolean names_field;
 };
@@ -51,6 +52,7 @@ safeguard_issue_finalize (GObject *object)
   g_free (self->path);
   g_free (self->nearest);
   g_free (self->remedy);
+  g_free (self->brief);
 
   G_OBJECT_CLASS (safeguard_issue_parent_class)->finalize (object);
 }
@@ -105,6 +107,7 @@ safeguard_issue_new_at (SafeguardIssue *issue, const SafeguardPlace *place)
       = safeguard_issue_new (issue->code, issue->severity, place, issue->nearest, issue->message);
 
   self->remedy = g_strdup (issue->remedy);
+  self->brief = g_strdup (issue->brief);
   self->hides_words = issue->hides_words;
 
   return self;
@@ -121,6 +124,19 @@ const char *
 safeguard_issue_peek_own_remedy (SafeguardIssue *self)
 {
   return self->remedy;
+}
+
+void
+safeguard_issue_set_brief (SafeguardIssue *self, const char *brief)
+{
+  g_free (self->brief);
+  self->brief = g_strdup (brief);
+}
+
+const char *
+safeguard_issue_peek_brief (SafeguardIssue *self)
+{
+  return self->brief;
 }
 
 void

@@ -5,8 +5,8 @@
 
 /* What a ruling remarks on a clock besides its state. */
 
-char *
-safeguard_clock_find_early (SafeguardClock *self, char **began)
+SafeguardEvent *
+safeguard_clock_find_early (SafeguardClock *self, SafeguardMoment *began)
 {
   const SafeguardCircumstances *circumstances = self->circumstances;
 
@@ -17,18 +17,15 @@ safeguard_clock_find_early (SafeguardClock *self, char **began)
       || self->rule->repeats.kind != SAFEGUARD_REPEATS_NEVER)
     return NULL;
 
+  *began = self->began;
   for (guint i = 0; i < circumstances->events->len; i++)
     {
       SafeguardEvent *event = g_ptr_array_index (circumstances->events, i);
       const char *type = safeguard_event_get_event_type (event);
 
       if (g_strv_contains ((const char *const *)self->rule->met_by, type)
-          && safeguard_moment_compare (safeguard_event_peek_moment (event), &self->began) < 0)
-        {
-          *began = safeguard_moment_to_iso (&self->began);
-          return g_strdup_printf ("%s is recorded on %s", type,
-                                  safeguard_event_get_when_text (event));
-        }
+          && safeguard_moment_compare (safeguard_event_peek_moment (event), began) < 0)
+        return event;
     }
 
   return NULL;

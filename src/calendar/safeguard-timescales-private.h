@@ -137,9 +137,9 @@ const char *safeguard_clock_peek_note (SafeguardClock *self);
 const char *safeguard_clock_peek_at_once (SafeguardClock *self, const char **by);
 /* Writes it as the member "at_once"; nothing where there is nothing to tell. */
 void safeguard_clock_write_at_once (SafeguardClock *self, SafeguardJson *builder);
-/* "notification-sent on 2019-10-01": what would meet the clock, recorded for a moment before it
- * began, which @began gets in ISO 8601; NULL if nothing is. (transfer full). */
-char *safeguard_clock_find_early (SafeguardClock *self, char **began);
+/* An event that would meet the clock but is dated before its start, or NULL. Borrowed. If there is
+ * one, @began is set to that start. */
+SafeguardEvent *safeguard_clock_find_early (SafeguardClock *self, SafeguardMoment *began);
 /* Whether a pause at that moment found the clock running: it stopped it, or is told as one that no
  * source allows. */
 gboolean safeguard_clock_ran_at (const SafeguardClock *self, const SafeguardMoment *moment);

@@ -167,6 +167,8 @@ write_issue (SafeguardIssue *issue, SafeguardJson *builder)
   safeguard_json_add_nick (builder, "severity", SAFEGUARD_TYPE_ISSUE_SEVERITY,
                            (int)safeguard_issue_get_severity (issue));
   safeguard_json_add_text (builder, "message", safeguard_issue_get_message (issue));
+  if (safeguard_issue_peek_brief (issue) != NULL)
+    safeguard_json_add_text (builder, "brief", safeguard_issue_peek_brief (issue));
   safeguard_json_add_text (builder, "source", safeguard_issue_get_source (issue));
   write_place (issue, builder);
   safeguard_json_add_text (builder, "remedy", safeguard_issue_get_remedy (issue));

@@ -11,3 +11,8 @@ char *safeguard_clock_name_due (SafeguardClock *clock);
 void safeguard_clocks_add_findings (GListModel *clocks, GPtrArray *findings);
 /* The points that documents leave open about the @clocks: adds SafeguardGap, each id once. */
 void safeguard_clocks_add_undecided (SafeguardLayers *layers, GListModel *clocks, GPtrArray *out);
+/* Says that @event does not meet a timescale, because it is dated before @start. One of the two
+ * dates is probably wrong. (transfer full) */
+SafeguardFinding *safeguard_finding_new_early (const char *timescale,
+                                               SafeguardEvent *event,
+                                               const SafeguardMoment *start);

@@ -373,18 +373,31 @@ add_looser_findings (SafeguardClock *clock, GPtrArray *findings)
     }
 }
 
-/* What would meet the clock is recorded for a day before it began: probably one of the two dates is
- * wrong. It is not counted, and not passed over in silence. */
+SafeguardFinding *
+safeguard_finding_new_early (const char *timescale,
+                             SafeguardEvent *event,
+                             const SafeguardMoment *start)
+{
+  g_autofree char *early
+      = g_strdup_printf ("%s is recorded on %s", safeguard_event_get_event_type (event),
+                         safeguard_event_get_when_text (event));
+  g_autofree char *began = safeguard_moment_to_iso (start);
+  g_autofree char *when = safeguard_moment_to_text (safeguard_event_peek_moment (event));
+  g_autofree char *since = safeguard_moment_to_text (start);
+
+  return safeguard_finding_new ("event-before-start", NULL, NULL, "name", timescale, "event", early,
+                                "started", began, "when", when, "since", since, NULL);
+}
+
 static void
 add_early_finding (SafeguardClock *clock, GPtrArray *findings)
 {
-  g_autofree char *began = NULL;
-  g_autofree char *early = safeguard_clock_find_early (clock, &began);
+  SafeguardMoment start;
+  SafeguardEvent *event = safeguard_clock_find_early (clock, &start);
 
-  if (early != NULL)
-    g_ptr_array_add (findings, safeguard_finding_new ("event-before-start", NULL, NULL, "name",
-                                                      safeguard_clock_get_name (clock), "event",
-                                                      early, "started", began, NULL));
+  if (event != NULL)
+    g_ptr_array_add (findings,
+                     safeguard_finding_new_early (safeguard_clock_get_name (clock), event, &start));
 }
 
 static void

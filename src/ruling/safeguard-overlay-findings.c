@@ -77,8 +77,22 @@ safeguard_ruling_list_decided (const SafeguardLayers *layers,
   return out;
 }
 
+static char *
+join_titles (const SafeguardLayers *layers, const char *const *ids)
+{
+  GString *titles = g_string_new (NULL);
+
+  for (guint i = 0; ids[i] != NULL; i++)
+    g_string_append_printf (titles, "%s%s", i > 0 ? "; " : "",
+                            safeguard_ruling_find_pack_title (layers, ids[i]));
+
+  return g_string_free (titles, FALSE);
+}
+
 void
-safeguard_ruling_add_decided_findings (GPtrArray *decided, GPtrArray *findings)
+safeguard_ruling_add_decided_findings (const SafeguardLayers *layers,
+                                       GPtrArray *decided,
+                                       GPtrArray *findings)
 {
   for (guint i = 0; i < decided->len; i++)
     {
@@ -87,6 +101,10 @@ safeguard_ruling_add_decided_findings (GPtrArray *decided, GPtrArray *findings)
       g_autofree char *when = safeguard_local_decision_get_day_text (decision);
       g_autofree char *overruled
           = g_strjoinv (", ", (char **)safeguard_local_decision_get_overruled (decision));
+      g_autofree char *other_titles
+          = join_titles (layers, safeguard_local_decision_get_overruled (decision));
+      const char *title = safeguard_ruling_find_pack_title (
+          layers, safeguard_local_decision_get_edition (decision));
       GListModel *citations = safeguard_local_decision_get_citations (decision);
 
       g_ptr_array_add (
@@ -98,13 +116,14 @@ safeguard_ruling_add_decided_findings (GPtrArray *decided, GPtrArray *findings)
                         safeguard_local_decision_get_answer (decision), "by",
                         safeguard_local_decision_get_by (decision), "when", when, "because",
                         safeguard_local_decision_get_because (decision), "edition",
-                        safeguard_local_decision_get_edition (decision), NULL));
+                        safeguard_local_decision_get_edition (decision), "title", title, NULL));
       if (*overruled != '\0')
         g_ptr_array_add (
-            findings, safeguard_finding_new ("decision-overruled", citations, NULL, "gap",
-                                             safeguard_local_decision_get_gap (decision), "edition",
-                                             safeguard_local_decision_get_edition (decision),
-                                             "others", overruled, NULL));
+            findings,
+            safeguard_finding_new ("decision-overruled", citations, NULL, "gap",
+                                   safeguard_local_decision_get_gap (decision), "edition",
+                                   safeguard_local_decision_get_edition (decision), "others",
+                                   overruled, "title", title, "other-titles", other_titles, NULL));
     }
 }
 
@@ -135,8 +154,11 @@ safeguard_ruling_add_replaced_findings (const SafeguardLayers *layers,
       const SafeguardReplaced *rule = g_ptr_array_index (replaced, i);
 
       if (g_hash_table_contains (cited, rule->path) || safeguard_path_is_in (rule->path, sections))
-        g_ptr_array_add (findings, safeguard_finding_new ("rule-replaced", rule->citations, NULL,
-                                                          "edition", rule->edition, "row",
-                                                          rule->path, "other", rule->below, NULL));
+        g_ptr_array_add (
+            findings, safeguard_finding_new (
+                          "rule-replaced", rule->citations, NULL, "edition", rule->edition, "row",
+                          rule->path, "other", rule->below, "title",
+                          safeguard_ruling_find_pack_title (layers, rule->edition), "other-title",
+                          safeguard_ruling_find_pack_title (layers, rule->below), NULL));
     }
 }

@@ -7,6 +7,9 @@
  * work out the rest for that. Borrowed. */
 GPtrArray *safeguard_ruling_peek_own_findings (SafeguardRuling *self);
 
+/* The title of the pack with @id. Returns @id if none of the layers has it. */
+const char *safeguard_ruling_find_pack_title (const SafeguardLayers *layers, const char *id);
+
 /* What every ruling says after its own findings: the duties and breaches of its @clocks (a list of
  * SafeguardClock), the layers that are not held, what rests on unread sources. */
 void safeguard_ruling_add_common_findings (const SafeguardLayers *layers,
@@ -21,7 +24,9 @@ GPtrArray *safeguard_ruling_list_decided (const SafeguardLayers *layers,
                                           GListModel *clocks,
                                           GPtrArray *findings,
                                           GPtrArray *gaps);
-void safeguard_ruling_add_decided_findings (GPtrArray *decided, GPtrArray *findings);
+void safeguard_ruling_add_decided_findings (const SafeguardLayers *layers,
+                                            GPtrArray *decided,
+                                            GPtrArray *findings);
 /* Rules of an overlay that stand in place of another's, among those cited and those in @sections.
  */
 void safeguard_ruling_add_replaced_findings (const SafeguardLayers *layers,

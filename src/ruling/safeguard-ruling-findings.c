@@ -13,9 +13,8 @@ get_title (const SafeguardPack *pack)
   return title != NULL ? title : safeguard_pack_get_id (pack);
 }
 
-/* Returns @id if none of the layers has it. */
-static const char *
-find_title (const SafeguardLayers *layers, const char *id)
+const char *
+safeguard_ruling_find_pack_title (const SafeguardLayers *layers, const char *id)
 {
   for (guint i = 0; i < safeguard_layers_get_n_packs (layers); i++)
     if (g_strcmp0 (safeguard_pack_get_id (safeguard_layers_get_pack (layers, i)), id) == 0)
@@ -68,9 +67,10 @@ add_switched_off (const SafeguardLayers *layers, GPtrArray *findings)
       g_autoptr (GListModel) citations
           = safeguard_list_new_single (SAFEGUARD_TYPE_CITATION, safeguard_citation_new (&fields));
 
-      g_ptr_array_add (findings, safeguard_finding_new ("rule-switched-off", citations, NULL,
-                                                        "edition", fields.edition, "row", rule->id,
-                                                        "reason", rule->reason, NULL));
+      g_ptr_array_add (findings,
+                       safeguard_finding_new ("rule-switched-off", citations, NULL, "edition",
+                                              fields.edition, "row", rule->id, "reason",
+                                              rule->reason, "title", get_title (rule->pack), NULL));
     }
 }
 
@@ -118,11 +118,11 @@ add_carried_over (const SafeguardLayers *layers, const SafeguardPack *pack, GPtr
   const char *edition = safeguard_pack_get_carries_over (pack, &because);
 
   if (edition != NULL)
-    g_ptr_array_add (findings, safeguard_finding_new ("rules-carried-over", NULL, NULL, "edition",
-                                                      safeguard_pack_get_id (pack), "other",
-                                                      edition, "reason", because, "title",
-                                                      get_title (pack), "other-title",
-                                                      find_title (layers, edition), (char *)NULL));
+    g_ptr_array_add (
+        findings, safeguard_finding_new (
+                      "rules-carried-over", NULL, NULL, "edition", safeguard_pack_get_id (pack),
+                      "other", edition, "reason", because, "title", get_title (pack), "other-title",
+                      safeguard_ruling_find_pack_title (layers, edition), (char *)NULL));
 }
 
 /* A newer document than the edition of the day, which is not held. One whose days are over is there

@@ -403,7 +403,8 @@ make_findings (SafeguardRuling *self)
   GPtrArray *findings = g_ptr_array_copy (safeguard_ruling_peek_own_findings (self),
                                           safeguard_list_copy_object, NULL);
 
-  safeguard_ruling_add_decided_findings (safeguard_list_peek_all (peek_decided (self)), findings);
+  safeguard_ruling_add_decided_findings (self->layers,
+                                         safeguard_list_peek_all (peek_decided (self)), findings);
   safeguard_ruling_add_common_findings (self->layers, sections_of (self), peek_clocks (self),
                                         findings);
   safeguard_old_text_add_finding (self->layers, is_dispute ? escalation : sections_of (self),

@@ -344,7 +344,8 @@ describe_unnumbered (SafeguardThresholds *thresholds,
                      const SafeguardNode *levels,
                      const SafeguardNode *definitions,
                      const Placing *placing,
-                     GString *row)
+                     GString *row,
+                     gsize *heading_end)
 {
   const char *duty = placing->duty;
   g_autoptr (GString) names = g_string_new (NULL);
@@ -367,6 +368,7 @@ describe_unnumbered (SafeguardThresholds *thresholds,
       = safeguard_phrase_fill ("level-could-be", "level", names->str, (char *)NULL);
 
   g_string_append (row, text);
+  *heading_end = row->len;
   if (placing->status != NULL)
     {
       append_criteria (row, FALSE, placing->status);
@@ -382,7 +384,8 @@ static void
 describe_national (SafeguardLevelRuling *self,
                    const Placing *placing,
                    const char *whose,
-                   GString *row)
+                   GString *row,
+                   gsize *heading_end)
 {
   const char *duty = placing->duty;
   g_autofree char *check = safeguard_phrase_fill ("level-check-name", "whose", whose, (char *)NULL);
@@ -391,6 +394,8 @@ describe_national (SafeguardLevelRuling *self,
   append_criteria (row, TRUE,
                    placing->status != NULL ? placing->status
                                            : safeguard_level_get_criteria (NULL, duty));
+  if (*heading_end == 0)
+    *heading_end = row->len;
   if (placing->status == NULL)
     append_assessment (row,
                        g_strcmp0 (match_duty (self), duty) == 0
@@ -401,13 +406,14 @@ describe_national (SafeguardLevelRuling *self,
 
 /* Returns whether the row names a level that matches the advice. */
 static gboolean
-describe (SafeguardLevelRuling *self, const Placing *placing, GString *row)
+describe (SafeguardLevelRuling *self, const Placing *placing, GString *row, gsize *heading_end)
 {
   SafeguardThresholds *thresholds = self->thresholds;
   const SafeguardNode *definitions;
   const SafeguardNode *unnumbered = safeguard_thresholds_find_unnumbered (thresholds, &definitions);
 
   append_names (self, placing, row);
+  *heading_end = row->len;
   if (row->len > 0 && placing->is_unmapped)
     {
       g_string_append (row, ". ");
@@ -420,13 +426,14 @@ describe (SafeguardLevelRuling *self, const Placing *placing, GString *row)
   else if (placing->reached != NULL)
     describe_reached (self, placing, row);
   else if (unnumbered != NULL && placing->duty != NULL)
-    describe_unnumbered (thresholds, unnumbered, definitions, placing, row);
+    describe_unnumbered (thresholds, unnumbered, definitions, placing, row, heading_end);
 
   SafeguardLevel *least = row->len == 0 ? find_least (self) : NULL;
 
   if (least != NULL)
     {
       append_name (row, thresholds, "level-is-at-least", least);
+      *heading_end = row->len;
       append_criteria (row, thresholds->suggested,
                        safeguard_level_get_criteria (least, SAFEGUARD_DUTY_UNIVERSAL));
     }
@@ -434,16 +441,16 @@ describe (SafeguardLevelRuling *self, const Placing *placing, GString *row)
   return row->len > 0;
 }
 
-/* Returns whether the row names a level. */
+/* Returns whether the row names a level. @heading_end is set if the row has more than a heading. */
 static gboolean
-add_row (SafeguardLevelRuling *self,
-         const Placing *placing,
-         const char *whose,
-         SafeguardSummaryParts *out)
+write_row (SafeguardLevelRuling *self,
+           const Placing *placing,
+           const char *whose,
+           GString *row,
+           gsize *heading_end)
 {
   SafeguardThresholds *thresholds = self->thresholds;
   const SafeguardNode *definitions;
-  g_autoptr (GString) row = g_string_new (NULL);
 
   if (g_list_model_get_n_items (thresholds->levels) == 0
       && safeguard_thresholds_find_unnumbered (thresholds, &definitions) == NULL)
@@ -453,19 +460,54 @@ add_row (SafeguardLevelRuling *self,
 
       /* England as a whole has no levels to be missing. */
       if (safeguard_layers_get_called (thresholds->layers) != NULL)
-        safeguard_summary_add_row (out, "level", text);
+        g_string_append (row, text);
       return FALSE;
     }
 
-  gboolean is_named = describe (self, placing, row);
+  gboolean is_named = describe (self, placing, row, heading_end);
 
   if (!is_named && placing->duty != NULL)
-    describe_national (self, placing, whose, row);
+    describe_national (self, placing, whose, row, heading_end);
   else if (!is_named)
     g_string_append (row, safeguard_phrase ("level-not-known"));
-  safeguard_summary_add_row (out, "level", row->str);
 
   return is_named;
+}
+
+/* Returns whether the row names a level. */
+static gboolean
+add_row (SafeguardLevelRuling *self,
+         const Placing *placing,
+         const char *whose,
+         SafeguardSummaryParts *out)
+{
+  g_autoptr (GString) row = g_string_new (NULL);
+  gsize heading_end = 0;
+  gboolean is_named = write_row (self, placing, whose, row, &heading_end);
+
+  if (row->len > 0)
+    safeguard_summary_add_row (out, "level", row->str);
+
+  return is_named;
+}
+
+char *
+safeguard_level_ruling_make_heading (SafeguardLevelRuling *self, char **detail)
+{
+  Placing placing = place (self);
+  g_autofree char *whose = safeguard_summary_say_whose (self->thresholds->layers);
+  g_autoptr (GString) row = g_string_new (NULL);
+  gsize end = 0;
+
+  write_row (self, &placing, whose, row, &end);
+  if (end == 0)
+    end = row->len;
+
+  const char *rest = row->str + end + strspn (row->str + end, ".: ");
+
+  *detail = *rest != '\0' ? safeguard_summary_make_sentence (rest) : NULL;
+
+  return end > 0 ? g_strndup (row->str, end) : NULL;
 }
 
 char *

@@ -107,6 +107,8 @@ const SafeguardRoute *safeguard_level_ruling_peek_level_route (SafeguardLevelRul
 /* The words that the row "level" starts with, such as "At least level 2: Additional Support".
  * (transfer full); NULL if it names no numbered level. */
 char *safeguard_level_ruling_name_level (SafeguardLevelRuling *self);
+/* The row "level" as a heading and the @detail under it. (transfer full); either may be NULL. */
+char *safeguard_level_ruling_make_heading (SafeguardLevelRuling *self, char **detail);
 /* "Level 3: Intensive Support". (transfer full) */
 char *safeguard_level_ruling_name_one_level (SafeguardLevelRuling *self, SafeguardLevel *level);
 /* Adds the row "level", and the line that says whose rule decided the advice. */

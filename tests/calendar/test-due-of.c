@@ -98,14 +98,15 @@ test_met (void)
 
   assert_states (set, rows, G_N_ELEMENTS (rows));
 
-  char *began = NULL;
+  SafeguardMoment began;
   g_autoptr (SafeguardClock) early = clock_of (
       set, "agencies", "authority-told=2019-10-07 partners-told=2019-10-09 returned=2019-10-04",
       "2019-10-24");
-  g_autofree char *text = safeguard_clock_find_early (early, &began);
-  g_assert_cmpstr (text, ==, "returned is recorded on 2019-10-04");
-  g_assert_cmpstr (began, ==, "2019-10-07");
-  g_free (began);
+  SafeguardEvent *event = safeguard_clock_find_early (early, &began);
+  g_autofree char *start = safeguard_moment_to_iso (&began);
+  g_assert_cmpstr (safeguard_event_get_event_type (event), ==, "returned");
+  g_assert_cmpstr (safeguard_event_get_when_text (event), ==, "2019-10-04");
+  g_assert_cmpstr (start, ==, "2019-10-07");
 
   g_autoptr (SafeguardClock) between = clock_of (
       set, "review", "authority-told=2019-10-07 partners-told=2019-10-09 reviewed=2019-10-08",

@@ -47,6 +47,8 @@ test('door-form', python, args: [files('test_form.py'), safeguard_cli],
   env: {'PYTHONDONTWRITEBYTECODE': '1'}, suite: ['door', 'many-questions'], timeout: 120)
 test('door-concern-form', python, args: [files('test_concern_form.py'), safeguard_cli],
   env: {'PYTHONDONTWRITEBYTECODE': '1'}, suite: 'door', timeout: 120)
+test('door-step-forms', python, args: [files('test_step_forms.py'), safeguard_cli],
+  env: {'PYTHONDONTWRITEBYTECODE': '1'}, suite: 'door', timeout: 120)
 test('door-worries', python, args: [files('test_worries.py'), safeguard_cli],
   env: {'PYTHONDONTWRITEBYTECODE': '1', 'SAFEGUARD_SOURCE_ROOT': meson.project_source_root()},
   suite: ['door', 'many-questions'], timeout: 120)

@@ -120,10 +120,21 @@ class ConcernFormTest(unittest.TestCase):
     def test_the_level(self):
         judgement = ('judgement', {'level': '3', 'by': 'social worker', 'reason': 'Several needs'})
         form = self.form(role('social-worker'), NEGLECT, judgement)
+        self.assertRegex(form['level'].pop('detail'), r'^[A-Z].*\.$')
         self.assertEqual(form['level'], {'name': 'Could be level 4: Specialist Support', 'first': True,
+                                         'heading': 'Could be level 4: Specialist Support',
                                          'judged': 'Level 3: Intensive Support'})
         self.assertTrue(form['decides'])
         self.assertFalse(self.form(role('teacher'), NEGLECT)['level']['first'])
+
+    def test_every_kind_of_level_has_a_heading(self):
+        for area in 'kent', 'leeds', 'rutland', 'stockport', 'east-sussex':
+            for event in NEGLECT, ('facts', {'young-carer': 'yes'}), ('facts', {'immediate-danger': 'no'}):
+                result = self.evaluate(area, role('social-worker'), event)
+                level = result['form']['level']
+                row = next(row['text'] for row in result['summary']['rows'] if row['name'] == 'level')
+                self.assertTrue(row.startswith(level['heading']), (row, level))
+                self.assertTrue(level['detail'] or row.rstrip('.') == level['heading'].rstrip('.'), (row, level))
 
     def test_every_role_in_the_schema_is_accepted(self):
         record = self.ask('open', 'kent', kind='concern')['record']

@@ -44,7 +44,7 @@ task('due dates after a referral', () => pages, async ({open, check}) => {
 
   await press(page, 'Record as done: Decision on a referral');
   await send(page, '18/12/2026', 'Add to the record');
-  assert.match((await errors(page))[0], /Friday 18 December 2026 is before the timescale started/);
+  assert.match((await errors(page))[0], /Fri 18 Dec 2026 does not count, because the timescale started on Mon 21 Dec 2026/);
   await check('due-form');
   await send(page, 'yesterday', 'Add to the record');
   assert.match((await rows(page, 'Done'))[0], /Decision on a referral Done late\s+Done on Wednesday 23 December 2026/);
@@ -132,4 +132,24 @@ test('files that the earlier screen saved', async () => {
   assert.deepEqual(await dates(page), ['Tuesday 12 January 2027']);
   page = await openOld({event: 'strategy-discussion', when: '31/02/2026'});
   assert.deepEqual([await page.getByLabel('Strategy discussion held').isChecked(), await page.inputValue('#q-when')], [true, '31/02/2026']);
+});
+
+async function afterReferral() {
+  const page = await pages.open('');
+  await page.getByRole('link', {name: 'Work out due dates'}).click();
+  await page.getByLabel('Referral received').check();
+  await send(page, '21/12/2026');
+  return page;
+}
+
+test('a correction that makes a step too early is queried, and can be kept', async () => {
+  const page = await afterReferral();
+  await press(page, 'Record as done: Decision on a referral');
+  await send(page, '22/12/2026', 'Add to the record');
+  await page.getByRole('button', {name: /^Change.*Referral received/}).click();
+  await page.getByLabel('Why are you changing this?').fill('Wrong date');
+  await send(page, '23/12/2026', 'Save the correction');
+  assert.match(await page.innerText('#q-at-error'), /Tue 22 Dec 2026.*Wed 23 Dec 2026/);
+  await press(page, 'Save the correction');
+  assert.equal((await dates(page))[0], 'Thursday 24 December 2026');
 });

@@ -68,7 +68,7 @@ task('a school disagrees with social care', () => pages, async ({open, check}) =
   await page.getByLabel('What was the response?').fill('Early help can meet the need.');
   await page.getByLabel('When?').fill('21/12/2026');
   await press(page, 'Add to the record');
-  assert.match(await page.innerText('#q-at-error'), /is before this stage began on Tuesday 22 December 2026/);
+  assert.match(await page.innerText('#q-at-error'), /Mon 21 Dec 2026 is before its stage began on Tue 22 Dec 2026/);
   await page.getByLabel('When?').fill('yesterday');
   await press(page, 'Add to the record');
   assert.match(await currentStage(page), /Resolve or escalate: the school/);

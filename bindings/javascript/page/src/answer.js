@@ -150,14 +150,6 @@ export function sourcesOf(findings = []) {
 }
 
 /**
- * Returns a finding's message. A few name a pack by its id, which only the author of the pack would know.
- * @param {{message: string, citations?: {edition?: string, document: string}[]}} finding
- * @param {string[]} packs
- */
-const findingText = ({message, citations = []}, packs) => message.replace(/[a-z0-9]+(?:-[a-z0-9]+)+/g, word =>
-  packs.includes(word) ? citations.find(place => place.edition === word)?.document ?? 'a set of rules in use' : word);
-
-/**
  * The rest of the ruling, for whoever asks for more.
  * @param {any} ruling
  */
@@ -166,7 +158,7 @@ export function restsOn(ruling) {
   const all = details('What this answer is based on',
     paragraph(`${ruling.policy.name}, as in force on ${dayInWords(ruling.policy.on)}.`),
     element('ul', {class: 'govuk-list govuk-list--bullet'},
-      ...(ruling.findings ?? []).map((/** @type {any} */ finding) => element('li', {}, findingText(finding, ruling.policy.layers ?? [])))),
+      ...(ruling.findings ?? []).map((/** @type {any} */ finding) => element('li', {}, finding.message))),
     sources && paragraph(sources));
   all.classList.add('sg-screen');
   return all;

@@ -39,15 +39,12 @@ export function startCard(headline, form, old) {
  * @param {string} areaName
  */
 export function levelOf({summary, form: {level}}, areaName) {
-  const text = summary.rows.find(row => row.name === 'level')?.text;
-  if (!level.first || !text)
+  if (!level.first || !summary.rows.some(row => row.name === 'level'))
     return null;
-  const name = level.name && text.startsWith(level.name) ? level.name : text.split(/(?<=\.) /)[0];
-  const rest = text.slice(name.length).replace(/^[.:]? ?/, '');
   return element('div', {class: 'sg-level govuk-body', id: 'level'},
     element('span', {class: 'sg-small'}, `Level of need in ${areaName}`),
-    element('strong', {class: 'sg-level__name'}, name),
-    rest ? element('span', {class: 'sg-small'}, rest.charAt(0).toUpperCase() + rest.slice(1)) : null,
+    element('strong', {class: 'sg-level__name'}, level.heading),
+    level.detail ? element('span', {class: 'sg-small'}, level.detail) : null,
     level.judged ? element('span', {class: 'sg-line'}, 'Recorded judgement: ', element('strong', {}, level.judged)) : null);
 }
 

@@ -13,7 +13,7 @@ export interface ConcernForm {
   contradicted: string[];
   signs: {fact: string; name: string; group: string}[];
   contacts: {now: string; lead: string | null; others: string[]};
-  level: {name: string | null; judged: string | null; first: boolean};
+  level: {heading: string | null; detail: string | null; judged: string | null; first: boolean};
 }
 
 export interface ConcernResult extends Evaluation {

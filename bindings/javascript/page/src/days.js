@@ -112,14 +112,11 @@ export async function readDay(typed, tools, mayBeFuture = false) {
 }
 
 /**
- * A day that cannot be before another; if it is, it does not count until somebody has put it right.
- * @param {Awaited<ReturnType<typeof readDay>>} day
+ * Version 1.2 left out a step that was dated before the previous one, so its files are read in the same way.
+ * @param {string | null} at
  * @param {string | null} earlier
- * @param {string} what happened on the earlier day
- * @returns {Awaited<ReturnType<typeof readDay>>}
  */
-export function notBefore(day, earlier, what) {
-  const length = Math.min(day.at?.length ?? 0, earlier?.length ?? 0);
-  return day.at && earlier && day.at.slice(0, length) < earlier.slice(0, length)
-    ? {at: null, note: null, error: `${dayInWords(day.at)} is before ${what} on ${dayInWords(earlier)}. Check the date.`} : day;
+export function notBefore(at, earlier) {
+  const length = Math.min(at?.length ?? 0, earlier?.length ?? 0);
+  return at && earlier && at.slice(0, length) < earlier.slice(0, length) ? null : at;
 }

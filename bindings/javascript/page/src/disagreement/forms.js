@@ -2,7 +2,6 @@
 /* eslint-env browser */
 // The forms of a disagreement: raising it, and each step afterwards.
 import {dangerIn} from '../danger.js';
-import {notBefore} from '../days.js';
 import {paragraph} from '../elements.js';
 import {Rejected} from '../records/area-record.js';
 
@@ -73,7 +72,7 @@ async function raise(view, record, {risk, parties = [], ...fields}) {
     // An emergency is shown even while another answer is wrong or missing.
     const danger = dangerIn(await (await addRisk(record)).evaluate());
     throw new Rejected({
-      error: needsKind(error) ? {...error.details, message: 'Select one, because more than one process could apply', remedy: ''} : error.details,
+      error: needsKind(error) ? {...error.details, brief: 'Select one, because more than one process could apply', remedy: ''} : error.details,
       danger: danger ? {says: danger.headline, do: danger.steps.map(step => step.do)} : error.danger,
     });
   }
@@ -125,14 +124,6 @@ function likelyValues({events}, type) {
  * @param {string} title
  */
 export function openStep(view, {act, schema}, title) {
-  const began = view.evaluation.result.dispute?.result.visits.at(-1)?.entered?.slice(0, 16) ?? null;
-  const form = view.formFor(act, {schema, title, intro: [reminder()], values: likelyValues(view, act),
+  view.openStep(act, {schema, title, intro: [reminder()], values: likelyValues(view, act),
     confirmation: `Recorded: ${schema.title}`, main: ['at', 'by', 'response', 'outcome', 'challenge', 'wanted']});
-  view.openForm({...form, async apply(record, fields) {
-    const {error} = notBefore({at: fields.at ? String(fields.at) : null, note: null, error: null}, began, 'this stage began');
-    // A risk is never refused for its date.
-    if (error && !act.includes('risk'))
-      throw new Rejected({error: {code: 'impossible-time', message: error, at: {path: 'at'}}});
-    return form.apply(record, fields);
-  }});
 }

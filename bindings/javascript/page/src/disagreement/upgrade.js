@@ -31,7 +31,7 @@ async function readSteps(answers, tools) {
   const steps = [];
   const undated = [];
   for (const [index, {type, date}] of typed.entries()) {
-    const {at} = notBefore(await readDay(date, tools), steps.at(-1)?.at ?? null, '');
+    const at = notBefore((await readDay(date, tools)).at, steps.at(-1)?.at ?? null);
     if (at && steps.length === index)
       steps.push({type, at});
     else if (index > 0)

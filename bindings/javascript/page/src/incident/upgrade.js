@@ -53,7 +53,7 @@ export async function upgrade(answers, tools, saved) {
   let previous = null;
   for (const [id, type, question] of DATES) {
     const typed = cleanText(String(answers[id] ?? ''));
-    previous = notBefore(await readDay(typed, tools), previous, '').at;
+    previous = notBefore((await readDay(typed, tools)).at, previous);
     if (previous)
       record = await record.add(type, {at: previous});
     else if (typed)

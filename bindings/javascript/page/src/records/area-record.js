@@ -11,13 +11,24 @@ const END = ']}';
 
 /** A request that the library rejected. The rejected fields can still report danger. */
 export class Rejected extends Error {
-  /** @param {{error: {code: string, message: string, remedy?: string, nearest?: string | null, at?: {path?: string}}, danger?: {says: string, do: string[]}}} answer */
+  /** @param {{error: {code: string, message: string, brief?: string, remedy?: string, nearest?: string | null, at?: {path?: string}}, danger?: {says: string, do: string[]}}} answer */
   constructor({error, danger}) {
     super(describeError(error));
     this.code = error.code;
     this.field = error.at?.path ?? null;
     this.details = error;
     this.danger = danger;
+  }
+}
+
+/**
+ * The app asks for pounds, so a field's title must not say "in pence".
+ * @param {{schema?: Schema, schemas?: Record<string, Schema>, result?: {next_steps: {schema: Schema}[]}}} answer
+ */
+function dropUnits({schema, schemas = {}, result}) {
+  for (const one of [schema, ...Object.values(schemas), ...result?.next_steps.map(step => step.schema) ?? []]) {
+    for (const property of Object.values(one?.properties ?? {}))
+      property.title = property['x-label'] ?? property.title;
   }
 }
 
@@ -30,6 +41,7 @@ async function ask(library, verb, request) {
   const answer = await library.ask({verb: `record-${verb}`, now: library.now(), ...request});
   if (answer.error)
     throw new Rejected(answer);
+  dropUnits(answer);
   return answer;
 }
 

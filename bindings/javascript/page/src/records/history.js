@@ -3,7 +3,7 @@
 // What has been recorded, and the form that corrects it.
 import {dayInWords} from '../days.js';
 import {button, details, element} from '../elements.js';
-import {labelOf, valueInWords} from './step-fields.js';
+import {valueInWords} from './step-fields.js';
 
 /** @typedef {import('./types').RecordView} RecordView */
 /** @typedef {import('./types').Schema} Schema */
@@ -28,7 +28,7 @@ const schemaOf = (view, type) => view.schemas[type] ?? {title: type.replaceAll('
  */
 export function describeEvent(view, event) {
   const lines = Object.entries(schemaOf(view, event.type).properties).filter(([name]) => name !== 'at' && name in event)
-    .map(([name, property]) => `${labelOf(name, property).replace(/[^?]$/, '$&:')} ${valueInWords(name, property, event[name])}`);
+    .map(([name, property]) => `${property.title.replace(/[^?]$/, '$&:')} ${valueInWords(name, property, event[name])}`);
   return [...lines, ...event['recorded-by'] ? [`Entered by: ${event['recorded-by']}`] : []];
 }
 

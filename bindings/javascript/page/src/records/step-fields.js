@@ -13,11 +13,11 @@ const PARAGRAPHS = ['challenge', 'comment', 'evidence', 'note', 'outcome', 'reas
 
 /**
  * The library counts these in hundredths, and people do not.
- * @type {Record<string, {words: RegExp, unit: string, example: string, write(number: number): string}>}
+ * @type {Record<string, {unit: string, example: string, write(number: number): string}>}
  */
 const HUNDREDTHS = {
-  'pence': {words: /,? in pence( \(.*\))?/, unit: 'in pounds', example: '1,250.50', write: pence => pounds(pence)},
-  'basis-points': {words: /,? in hundredths of a per cent/, unit: 'as a percentage', example: '2.5', write: points => `${points / 100}%`},
+  'pence': {unit: 'in pounds', example: '1,250.50', write: pence => pounds(pence)},
+  'basis-points': {unit: 'as a percentage', example: '2.5', write: points => `${points / 100}%`},
 };
 
 /**
@@ -37,9 +37,6 @@ export const pounds = pence => (Number(pence) / 100).toLocaleString('en-GB',
 const optionsOf = property => (property.oneOf ?? property.items?.oneOf)?.map(choice =>
   ({value: choice.enum[0], label: capitalised(choice.title), hint: choice.description}));
 
-/** @param {string} name @param {Property} property */
-export const labelOf = (name, {title}) => title.replace(unitOf(name)?.words ?? '', '');
-
 /**
  * @param {string} name
  * @param {Property} property
@@ -53,7 +50,7 @@ export function questionFor(name, property, isRequired, value) {
   const options = offered && [...offered, ...kept.map(one => ({value: one, label: one}))];
   const isYesOrNo = options?.some(option => option.value === 'yes');
   const unit = unitOf(name);
-  const ask = `${labelOf(name, property)}${unit ? ` (${unit.unit}${isRequired ? '' : ', optional'})` : isRequired || isYesOrNo ? '' : ' (optional)'}`;
+  const ask = `${property.title}${unit ? ` (${unit.unit}${isRequired ? '' : ', optional'})` : isRequired || isYesOrNo ? '' : ' (optional)'}`;
   /** @param {string} [extra] */
   const hint = extra => [property.description, extra].filter(Boolean).join(' ') || null;
   if (options && property.type === 'array')

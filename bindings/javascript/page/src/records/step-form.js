@@ -10,7 +10,8 @@ import {showErrors} from '../error-summary.js';
 import {makeField} from '../fields.js';
 import {describeError} from '../files.js';
 import {Rejected} from './area-record.js';
-import {capitalised, labelOf, questionFor, readField, typedValue} from './step-fields.js';
+import {newDateWarning} from './date-warnings.js';
+import {capitalised, questionFor, readField, typedValue} from './step-fields.js';
 
 /** @typedef {import('./area-record.js').AreaRecord} AreaRecord */
 /** @typedef {import('./types').Form} Form */
@@ -46,8 +47,7 @@ function arrange({schema, values = {}, main}) {
  * @param {Rejected} rejected
  * @param {string} [remedy] replaces the library's
  */
-export const reasonOf = (rejected, remedy) => capitalised((remedy ? describeError({...rejected.details, remedy}) : rejected.message)
-  .replace(/^in the event '[^']*'( \([^)]*\))?(, field '[^']*')?: /, '').replace(/^the event '[^']*'( \([^)]*\))? would/, 'another entry would'));
+export const reasonOf = ({details: error}, remedy) => capitalised(describeError({message: error.brief ?? error.message, remedy: remedy ?? error.remedy}));
 
 /**
  * Returns the fields in order, with those of each group side by side under its legend.
@@ -88,7 +88,8 @@ export function stepForm(form, {record, tools, typed, edited, dangerFound, done,
   /** @param {string[]} names */
   const nodes = names => grouped(names, form.groups, name => fields.get(name)?.node);
   const rest = more.length > 0 ? details(form.moreLabel ?? 'More details', ...nodes(more)) : null;
-  const buttons = element('div', {class: 'sg-buttons'}, element('button', {type: 'submit', class: 'govuk-button'}, form.button ?? 'Add to the record'),
+  const label = form.button ?? 'Add to the record';
+  const buttons = element('div', {class: 'sg-buttons'}, element('button', {type: 'submit', class: 'govuk-button'}, label),
     ...(form.others ?? []).map(other => button(other.button, () => submit(other).catch(tools.fail))),
     cancel ? button('Cancel', cancel) : null);
   const progress = element('div', {});
@@ -101,6 +102,7 @@ export function stepForm(form, {record, tools, typed, edited, dangerFound, done,
   let errors = {};
   let latest = 0;
   let isSending = false;
+  let shownWarning = '';
 
   /** @param {string} name */
   function isAsked(name) {
@@ -166,7 +168,7 @@ export function stepForm(form, {record, tools, typed, edited, dangerFound, done,
     if (rest && more.some(name => errors[name]))
       rest.open = true;
     showErrors([...general.map(text => ({text})), ...Object.entries(errors).flatMap(([name, error]) =>
-      error ? [{text: `${labelOf(name, schema.properties[name]).replace(/[^?]$/, '$&:')} ${error}`, field: idOf(name)}] : [])]);
+      error ? [{text: `${schema.properties[name].title.replace(/[^?]$/, '$&:')} ${error}`, field: idOf(name)}] : [])]);
   }
 
   /** @param {Pick<Form, 'apply' | 'confirmation'> & {needs?: string[]}} action */
@@ -181,7 +183,13 @@ export function stepForm(form, {record, tools, typed, edited, dangerFound, done,
     try {
       if (form.next)
         return open?.(await form.next(fieldsOf(readings)));
-      return done(await apply(record, fieldsOf(readings)), confirmation ?? `Recorded: ${form.title}`);
+      const changedRecord = await apply(record, fieldsOf(readings));
+      const warning = !needs && questions.has('at') ? await newDateWarning(record, changedRecord) : undefined;
+      if (warning && warning !== shownWarning) {
+        shownWarning = warning;
+        return refuse(readings, {at: `${warning} If they are right, select “${label}” again.`});
+      }
+      return done(changedRecord, confirmation ?? `Recorded: ${form.title}`);
     } catch (error) {
       if (!(error instanceof Rejected))
         throw error;

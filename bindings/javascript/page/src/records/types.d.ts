@@ -21,6 +21,8 @@ export interface Choice {
 /** One field of a step's schema. */
 export interface Property {
   title: string;
+  /** The title without its unit. */
+  'x-label'?: string;
   description?: string;
   type: 'string' | 'integer' | 'array';
   format?: 'date';
@@ -104,6 +106,7 @@ export interface Evaluation {
   summary: Summary;
   policy: {name: string; on: string};
   result: {due: Clock[]; next_steps: NextStep[]; provisional: boolean; [kind: string]: any};
+  findings: {code: string; message: string}[];
   clocks: Clock[];
   checklist: ChecklistItem[];
   tables: Table[];

@@ -1,13 +1,12 @@
 // SPDX-License-Identifier: LGPL-2.1-or-later
 /* eslint-env browser */
 // The due dates in a child's case, from a concern record.
-import {dayInWords, notBefore} from '../days.js';
+import {dayInWords} from '../days.js';
 import {doneSteps, dueDates} from '../due/dates.js';
 import {addEvent, upgrade} from '../due/events.js';
 import {firstPage} from '../due/first-page.js';
 import {details, element, paragraph} from '../elements.js';
 import {ownOfficer} from '../rules/in-use.js';
-import {Rejected} from '../records/area-record.js';
 
 /** @typedef {import('../records/types').Clock} Clock */
 /** @typedef {import('../records/types').RecordView} RecordView */
@@ -31,13 +30,7 @@ function openEvent(view, starts, type, clock) {
   view.openStep(type, {
     main: ['at'],
     intro: clock?.due ? [paragraph(`${clock.name}: due ${dayInWords(clock.due)}.`)] : [],
-    async apply(record, fields) {
-      const {error} = notBefore({at: fields.at ? String(fields.at) : null, note: null, error: null},
-        clock?.started?.slice(0, 16) ?? null, 'the timescale started');
-      if (error)
-        throw new Rejected({error: {code: 'impossible-time', message: error, at: {path: 'at'}}});
-      return addEvent(record, start, {...fields, ...view.author}, view.tools);
-    },
+    apply: (record, fields) => addEvent(record, start, {...fields, ...view.author}, view.tools),
   });
 }
 

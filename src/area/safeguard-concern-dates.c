@@ -1,0 +1,56 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Finds the steps of a concern whose dates may be typos. A case can go through the same steps more
+ * than once, so an early date is reported only if it was entered after the timescale's start. */
+#include "safeguard-concern-events-private.h"
+
+#include "safeguard-clock-findings-private.h"
+#include "safeguard-clock-private.h"
+#include "safeguard-result-private.h"
+
+static SafeguardEvent *
+find_early_step (const GPtrArray *events, SafeguardClock *clock)
+{
+  SafeguardEvent *early = NULL;
+
+  for (guint i = events->len; i-- > 0;)
+    {
+      const char *type = safeguard_event_get_event_type (events->pdata[i]);
+      int order = safeguard_moment_compare (safeguard_event_peek_moment (events->pdata[i]),
+                                            &clock->started);
+
+      if (order == 0 && g_strv_contains ((const char *const *)clock->rule->start.events, type))
+        return early;
+      if (order < 0 && early == NULL
+          && g_strv_contains ((const char *const *)clock->rule->met_by, type))
+        early = events->pdata[i];
+    }
+
+  return NULL;
+}
+
+void
+safeguard_concern_add_date_findings (const SafeguardContext *context,
+                                     SafeguardResult *result,
+                                     GPtrArray *out)
+{
+  g_autoptr (GPtrArray) due = safeguard_result_list_due (result);
+
+  g_ptr_array_set_free_func (due, g_object_unref);
+  for (guint i = 0; i < due->len; i++)
+    {
+      SafeguardClock *clock = due->pdata[i];
+      SafeguardMoment start;
+
+      /* A clock that knows of the step gives the finding itself. */
+      if (clock->rule->before || clock->rule->start.events == NULL
+          || safeguard_clock_find_early (clock, &start) != NULL)
+        continue;
+
+      SafeguardEvent *step
+          = find_early_step (safeguard_history_get_events (context->history), clock);
+
+      if (step != NULL)
+        g_ptr_array_add (out, safeguard_finding_new_early (safeguard_clock_get_name (clock), step,
+                                                           &clock->started));
+    }
+}
