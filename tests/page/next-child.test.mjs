@@ -113,3 +113,18 @@ test('unsaved answers stay if the person does not agree to delete them', async (
   await press(page, 'Yes, the same child');
   assert.equal(await page.inputValue('#q-known'), FIELDS.concern[1]);
 });
+
+test('printing asks whether a new reference is the same child', async () => {
+  const page = await pages.open('#concern', {});
+  await type(page, '#q-known', 'She is neglected at home');
+  await savedRecord(page);
+  await type(page, '#q-reference', 'C-2');
+  await page.evaluate(() => {
+    window.calls = [];
+    window.confirm = () => window.calls.push('confirm') > 1;
+    window.print = () => window.calls.push('print');
+  });
+  await press(page, 'Print');
+  await press(page, 'Print');
+  assert.deepEqual(await page.evaluate(() => window.calls), ['confirm', 'confirm', 'print']);
+});

@@ -3,7 +3,7 @@
 // Due dates after a referral. Today is Thursday 24 December 2026. 25 and 28 December and 1 January are bank holidays.
 import assert from 'node:assert/strict';
 import {after, before, test} from 'node:test';
-import {answered, chooseArea, press, saved, start} from './browser.mjs';
+import {answered, chooseArea, press, saved, start, type} from './browser.mjs';
 import {task} from './task.mjs';
 
 let pages;
@@ -152,4 +152,43 @@ test('a correction that makes a step too early is queried, and can be kept', asy
   assert.match(await page.innerText('#q-at-error'), /Tue 22 Dec 2026.*Wed 23 Dec 2026/);
   await press(page, 'Save the correction');
   assert.equal((await dates(page))[0], 'Thursday 24 December 2026');
+});
+
+test('Back returns to the first form, and then to the start page', async () => {
+  const page = await afterReferral();
+  const back = page.locator('#back a');
+  await press(page, 'Record as done: Decision on a referral');
+  await back.click();
+  await page.getByRole('region', {name: 'All due dates'}).waitFor();
+  await back.click();
+  assert.equal(await page.inputValue('#q-when'), '21/12/2026');
+  await send(page, '22/12/2026');
+  assert.equal((await dates(page))[0], 'Wednesday 23 December 2026');
+  await page.goBack();
+  await page.locator('#q-when').waitFor();
+  await back.click();
+  await page.getByRole('link', {name: 'Work out due dates'}).waitFor();
+});
+
+test('Back keeps a record that has further steps', async () => {
+  const page = await afterReferral();
+  await press(page, 'Record as done: Decision on a referral');
+  await press(page, 'Add to the record');
+  await page.locator('#back a').click();
+  await page.getByRole('link', {name: 'Work out due dates'}).click();
+  await press(page, 'Yes, the same child');
+  assert.equal((await rows(page, 'Done')).length, 1);
+});
+
+test('the area can be corrected without losing an entry', async () => {
+  const page = await afterReferral();
+  const save = async () => JSON.parse((await saved(page, page.getByRole('button', {name: 'Save record'}))).text);
+  const first = await save();
+  await page.getByText('Change the area').click();
+  await type(page, '#q-area', 'Nowhere at all');
+  await press(page, 'Use this area');
+  assert.equal((await errors(page)).length, 1);
+  await chooseArea(page, 'Kent');
+  await press(page, 'Use this area');
+  assert.deepEqual(await save(), {...first, area: 'kent'});
 });

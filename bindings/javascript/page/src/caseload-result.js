@@ -10,10 +10,7 @@ import {laterSaver} from './caseload-save.js';
 import {trend} from './caseload-trend.js';
 import {showErrors} from './error-summary.js';
 import {saveWorkbook} from './files.js';
-import {count} from './long-table.js';
-
-/** @param {number} number @param {string} one @param {string} many */
-const counted = (number, one, many) => `${count(number)} ${number === 1 ? one : many}`;
+import {count, counted} from './long-table.js';
 
 /**
  * A link to a list below.

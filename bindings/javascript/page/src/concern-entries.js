@@ -110,10 +110,11 @@ function withOwnIds(form) {
  * @param {Answers} answers
  * @param {object} screen
  * @param {() => Promise<Concern>} screen.current returns the concern with the latest answers
+ * @param {(concern: Concern) => boolean} screen.isSameChild
  * @param {() => void} screen.edited
  * @param {(concern: Concern, record: import('./records/area-record.js').AreaRecord) => void} screen.changed
  */
-export function entriesSection(tools, answers, {current, edited, changed}) {
+export function entriesSection(tools, answers, {current, isSameChild, edited, changed}) {
   const offers = element('div', {class: 'sg-buttons'});
   const done = element('p', {class: 'govuk-body sg-done', tabindex: -1, hidden: true});
   const place = element('div', {class: 'sg-inline-form', id: 'entry-form', tabindex: -1, hidden: true});
@@ -147,6 +148,8 @@ export function entriesSection(tools, answers, {current, edited, changed}) {
     const made = opened = stepForm({...form, apply: onLatest(form.apply), others: form.others?.map(other => ({...other, apply: onLatest(other.apply)}))}, {
       record: concern.record, tools, typed, edited,
       done(record, confirmation) {
+        if (!isSameChild(latest))
+          return;
         close();
         done.textContent = confirmation;
         done.hidden = false;

@@ -17,8 +17,6 @@ import {capitalised, readField} from './records/step-fields.js';
 
 const NO_NOTE = {id: null, text: ''};
 const TOO_LONG = 'This note is too long, so none of it has been read. Shorten it.';
-// The library always writes these members first.
-const HEADER = /^\{"safeguard-record":\d+,"kind":"concern","id":"(?:[^"\\]|\\.)*","area":"[^"]*"/;
 
 /**
  * `text` is what this module last put in `answers.record`. Any other text there comes from a file or from another screen.
@@ -90,8 +88,7 @@ async function stateOf(answers, tools) {
 async function begin(tools, kept, area, reference, cache) {
   if (kept?.area === area && kept.id === reference)
     return kept;
-  const empty = await once(cache, `empty ${area} ${reference}`, () => AreaRecord.create(tools, area, 'concern', reference));
-  return kept ? AreaRecord.load(tools, area, kept.text.replace(HEADER, () => HEADER.exec(empty.text)?.[0] ?? '')) : empty;
+  return kept?.movedTo(area, reference) ?? once(cache, `empty ${area} ${reference}`, () => AreaRecord.create(tools, area, 'concern', reference));
 }
 
 /**

@@ -10,6 +10,9 @@ const STEP = 2000;
 /** @param {number} number */
 export const count = number => number.toLocaleString('en-GB');
 
+/** @param {number} number @param {string} one @param {string} many */
+export const counted = (number, one, many) => `${count(number)} ${number === 1 ? one : many}`;
+
 /** @param {string} text loses control and direction characters, as in the library's own CSV files */
 const neutralise = text => text.replace(/\p{Bidi_Control}/gu, '').replace(/[\v\f\u0085\u2028\u2029]/g, ' ')
   .replace(/(?![\t\r\n])\p{Cc}/gu, '?').replace(/[\uFFFE\uFFFF]/g, '\uFFFD');

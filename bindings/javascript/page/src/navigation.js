@@ -2,11 +2,14 @@
 /* eslint-env browser */
 // The browser's history and the Back link. The history has only the names of screens, never an answer.
 
-/** @typedef {{previous: string | null, isForm: boolean}} Entry `previous` is null if the app was opened here */
+/** @typedef {{previous: string | null, isForm: boolean, isAnswer?: boolean}} Entry `previous` is null if the app was opened here */
 
 let current = '';
 /** @type {(() => void) | null} */
 let onFormClosed = null;
+/** @type {(() => boolean) | null} */
+let onAnswerLeft = null;
+let isOnAnswer = false;
 let isGoingBack = false;
 
 const link = () => /** @type {HTMLElement} */ (document.querySelector('#back a'));
@@ -23,6 +26,7 @@ function push(state, hash = current) {
 function arrive() {
   current = location.hash;
   isGoingBack = false;
+  isOnAnswer = entry().isAnswer === true;
   link().textContent = entry().previous ? 'Back' : 'Back to start page';
 }
 
@@ -32,7 +36,7 @@ function arrive() {
  */
 export function visit(address) {
   const hash = address && `#${address}`;
-  onFormClosed = null;
+  onFormClosed = onAnswerLeft = null;
   if (hash !== current || entry().isForm)
     push({previous: current, isForm: false}, hash);
 }
@@ -47,6 +51,16 @@ export function enterForm(closed) {
     push({previous: current, isForm: true});
 }
 
+/**
+ * Gives an answer its own entry, so that Back returns to the questions on the same screen.
+ * @param {() => boolean} left shows the questions, or returns false if Back should leave the screen instead
+ */
+export function enterAnswer(left) {
+  onAnswerLeft = left;
+  if (!isOnAnswer)
+    push({previous: current, isForm: false, isAnswer: true});
+}
+
 export function goBack() {
   // A double click must not go back twice.
   if (!isGoingBack)
@@ -56,28 +70,36 @@ export function goBack() {
 
 /** @param {() => void} show shows the screen that the address names */
 export function startNavigation(show) {
-  history.replaceState({...entry(), isForm: false}, '');
-  arrive();
-  addEventListener('popstate', () => {
-    const isSameScreen = location.hash === current;
-    const closed = onFormClosed;
-    // A link makes an entry without a state.
-    if (history.state === null)
-      history.replaceState({previous: current, isForm: false}, '');
-    onFormClosed = null;
-    arrive();
-    if (isSameScreen)
-      closed?.();
-    else
-      show();
-  });
-  link().addEventListener('click', event => {
-    event.preventDefault();
+  const leave = () => {
     if (entry().previous !== null) {
       goBack();
       return;
     }
     visit('');
     show();
+  };
+  history.replaceState({...entry(), isForm: false}, '');
+  arrive();
+  addEventListener('popstate', () => {
+    const isSameScreen = location.hash === current;
+    const closed = onFormClosed;
+    const hasLeftAnswer = isOnAnswer && history.state !== null && !entry().isForm && !entry().isAnswer;
+    // A link makes an entry without a state.
+    if (history.state === null)
+      history.replaceState({previous: current, isForm: false}, '');
+    onFormClosed = null;
+    arrive();
+    if (!isSameScreen) {
+      onAnswerLeft = null;
+      show();
+    } else if (!hasLeftAnswer) {
+      closed?.();
+    } else if (!onAnswerLeft?.()) {
+      leave();
+    }
+  });
+  link().addEventListener('click', event => {
+    event.preventDefault();
+    leave();
   });
 }

@@ -3,9 +3,6 @@
 // Small parts of the year and report screens.
 import {element} from '../elements.js';
 
-/** @param {string} text */
-export const capitalise = text => text.charAt(0).toUpperCase() + text.slice(1);
-
 /** @param {string} text @param {string} [id] */
 export const subheading = (text, id) => element('h2', {class: 'govuk-heading-m', id, tabindex: id ? -1 : null}, text);
 

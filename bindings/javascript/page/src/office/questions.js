@@ -5,7 +5,7 @@ import {choice} from '../choice.js';
 import {button, details, element, paragraph} from '../elements.js';
 import {saveFile} from '../record.js';
 import {office} from './office.js';
-import {capitalise} from './parts.js';
+import {capitalised} from '../records/step-fields.js';
 
 /** @typedef {import('../../../../node/index').YearQuestion} Question */
 
@@ -28,7 +28,7 @@ function hintOf({place, samples, headings}) {
  * @param {(position: string) => void} changed gets the position of the choice, or an empty string
  */
 function questionField(question, id, changed) {
-  const options = question.choices.map((label, position) => ({value: String(position), label: capitalise(label)}));
+  const options = question.choices.map((label, position) => ({value: String(position), label: capitalised(label)}));
   const hint = hintOf(question);
   if (options.length <= MAX_RADIOS)
     return element('div', {class: 'govuk-form-group'}, choice({id, ask: question.asks, hint, options}, undefined, changed, 's'));
@@ -58,7 +58,7 @@ export function questionsForm(questions, effect, changed) {
       if (chosen[index] === '')
         office.skipped.push(describe(question));
       else
-        office.answers.push({line: question.lines[position], about: describe(question), choice: capitalise(question.choices[position])});
+        office.answers.push({line: question.lines[position], about: describe(question), choice: capitalised(question.choices[position])});
     }
     office.hasNewAnswers ||= chosen.some(Boolean);
     changed();

@@ -3,14 +3,15 @@
 // What the yearly report still needs, and what to check before it is published.
 import {button, details, element, paragraph} from '../elements.js';
 import {office} from './office.js';
-import {bullets, capitalise, subheading} from './parts.js';
+import {bullets, subheading} from './parts.js';
+import {capitalised} from '../records/step-fields.js';
 
 /** @typedef {import('../../../../node/index').Report} Report */
 
 /** @param {import('../../../../node/index').ReportPart} section */
 const missingSection = ({title, missing, owed_by: from, asked_by: requiredBy}) => element('li', {}, element('span', {},
   element('strong', {}, title), ' ', requiredBy ? element('span', {class: 'sg-tag'}, 'Required') : null,
-  element('span', {class: 'sg-of'}, `${capitalise(missing ?? '')}.`)),
+  element('span', {class: 'sg-of'}, `${capitalised(missing ?? '')}.`)),
   element('span', {class: 'sg-office__from'}, from ? `From: ${from}` : ''));
 
 /** @param {Report} answer */

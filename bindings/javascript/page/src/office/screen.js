@@ -10,7 +10,7 @@ import {describeError} from '../files.js';
 import {rulesInUse} from '../rules/in-use.js';
 import {filesPanel} from './files-panel.js';
 import {office} from './office.js';
-import {capitalise} from './parts.js';
+import {capitalised} from '../records/step-fields.js';
 
 /**
  * @typedef {object} View
@@ -29,7 +29,7 @@ import {capitalise} from './parts.js';
 /** @param {{source?: string | null, message: string, remedy?: string | null}} error */
 function describeProblem(error) {
   const isAboutFile = [...office.records, ...office.returns].some(file => file.name === error.source);
-  return isAboutFile ? `“${error.source}” could not be read: ${describeError(error)}` : capitalise(describeError(error));
+  return isAboutFile ? `“${error.source}” could not be read: ${describeError(error)}` : capitalised(describeError(error));
 }
 
 /**

@@ -8,6 +8,8 @@ import {describeError} from '../files.js';
 /** @typedef {import('./types').StoredEvent} StoredEvent */
 
 const END = ']}';
+// The library always writes these members first.
+const HEADER = /^\{"safeguard-record":\d+,"kind":"\w+","id":"(?:[^"\\]|\\.)*","area":"[^"]*"/;
 
 /** A request that the library rejected. The rejected fields can still report danger. */
 export class Rejected extends Error {
@@ -86,6 +88,16 @@ export class AreaRecord {
    */
   static async load(library, area, text, kind) {
     return new AreaRecord(library, await ask(library, 'open', {policy: area, kind, 'input-text': text, compact: true}));
+  }
+
+  /**
+   * Returns the same events under another area or id.
+   * @param {string} area
+   * @param {string} [id]
+   */
+  async movedTo(area, id = this.id) {
+    const empty = await AreaRecord.create(this.#library, area, this.kind, id);
+    return AreaRecord.load(this.#library, area, this.text.replace(HEADER, () => HEADER.exec(empty.text)?.[0] ?? ''));
   }
 
   /**

@@ -9,9 +9,10 @@ import {cleanText, dangerIn, mostCertain} from '../danger.js';
 import {button, details, element, paragraph} from '../elements.js';
 import {showErrors} from '../error-summary.js';
 import {isUnsaved, mayDelete, unsaved} from '../unsaved.js';
-import {enterForm, goBack} from '../navigation.js';
+import {enterAnswer, enterForm, goBack} from '../navigation.js';
 import {asText, basedOn, copy} from '../record.js';
 import {AreaRecord, Rejected} from './area-record.js';
+import {changeArea} from './change-area.js';
 import {describeEvent, eventTitle, historyOf} from './history.js';
 import {authorField, newRecordForm} from './new-record.js';
 import {saveCalendar, saveRecord} from './parts.js';
@@ -259,7 +260,7 @@ function show(screen, tools, answers, earlier) {
       }, true),
       evaluation.result.due.some(clock => clock.due) ? button('Add to my calendar', () => run(() => saveCalendar([record], tools))) : null,
       screen.isAboutChild ? button('Copy for the case record', () => run(() => copy(text(), copied))) : null,
-      button('Print', () => window.print())), state, copied, authorField(answers));
+      button('Print', () => window.print())), state, copied, authorField(answers), changeArea(view, screen.areaLabel));
   }
 
   /** @param {RecordView} view @param {import('./types').Sections} sections */
@@ -289,6 +290,14 @@ function show(screen, tools, answers, earlier) {
       if (mine !== latest)
         return;
       answers.record = record.text;
+      enterAnswer(() => {
+        // The first page can make this record again, but not one that has changed since.
+        if (!node.isConnected || answers.record !== record.text)
+          return false;
+        delete answers.record;
+        draw().catch(tools.fail);
+        return true;
+      });
       draw().catch(tools.fail);
     });
     if (mine !== latest)

@@ -107,7 +107,7 @@ function show(tools, answers, earlier) {
   const finished = paragraph('There are no more questions. You can still add to your note.');
   const status = element('div', {role: 'status'});
   const pointer = answerPointer(tools);
-  const entries = entriesSection(tools, answers, {current, edited: () => unsaved.add(answers), changed(concern, record) {
+  const entries = entriesSection(tools, answers, {current, isSameChild, edited: () => unsaved.add(answers), changed(concern, record) {
     keepRecord(answers, concern, record);
     unsaved.add(answers);
     update().catch(tools.fail);
@@ -118,7 +118,7 @@ function show(tools, answers, earlier) {
       button('Save record', () => withRecord(save), true),
       button('Copy for the case record', () => withRecord(concern => copy(asText(TITLE, rows, concern.result, tools,
         furtherContacts(concern.result)), status))),
-      button('Print', () => update().then(() => window.print()).catch(tools.fail)),
+      button('Print', () => print().catch(tools.fail)),
       button('Work out the due dates', () => withRecord(concern => {
         keepRecord(answers, concern);
         tools.go('due', answers);
@@ -163,6 +163,13 @@ function show(tools, answers, earlier) {
     status.replaceChildren(paragraph('Saved to your downloads. To continue later, open that file from the start page. Keep it secure. '
       + 'This page has not contacted anyone.'));
     await update();
+  }
+
+  /** The page can be printed even if it has no record. */
+  async function print() {
+    const concern = await update();
+    if (concern === null || isSameChild(concern ?? await current()))
+      window.print();
   }
 
   /**

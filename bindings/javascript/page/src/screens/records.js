@@ -8,7 +8,7 @@ import {dayInWords} from '../days.js';
 import {button, element, paragraph} from '../elements.js';
 import {showErrors} from '../error-summary.js';
 import {isUnsaved} from '../unsaved.js';
-import {count} from '../long-table.js';
+import {count, counted} from '../long-table.js';
 import {Rejected} from '../records/area-record.js';
 import {saveCalendar} from '../records/parts.js';
 import {loadRecord} from '../records/record-screen.js';
@@ -98,9 +98,6 @@ function possibleCopies(rows) {
   return [...files.values()].filter(names => names.length > 1).map(names =>
     `These files may be different copies of one case, so check any step that is shown as due: ${names.join(', ')}.`);
 }
-
-/** @param {number} number @param {string} one @param {string} many */
-const counted = (number, one, many) => `${count(number)} ${number === 1 ? one : many}`;
 
 /** @param {import('../records/types').Clock} clock */
 function stateOf({overdue, state, left}) {

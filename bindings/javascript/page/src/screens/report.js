@@ -6,7 +6,8 @@ import {makeField} from '../fields.js';
 import {DOCX, describeError, saveBase64} from '../files.js';
 import {fileField} from '../office/files-panel.js';
 import {office} from '../office/office.js';
-import {capitalise, fill, jumpLink, labelled, subheading} from '../office/parts.js';
+import {fill, jumpLink, labelled, subheading} from '../office/parts.js';
+import {capitalised} from '../records/step-fields.js';
 import {preview} from '../office/preview.js';
 import {givenAnswers, questionsForm} from '../office/questions.js';
 import {missingSections, publicationChecks} from '../office/report-result.js';
@@ -102,7 +103,7 @@ export const report = tools => officeScreen(tools, ({refresh, add}) => {
       if (error.code !== 'impossible-date' || error.source)
         return null;
       settings.open = true;
-      year.show({...YEAR, error: capitalise(describeError(error))});
+      year.show({...YEAR, error: capitalised(describeError(error))});
       return 'q-year';
     },
     /** @param {Draft | null} draft */
