@@ -3,6 +3,7 @@
 
 #include <string.h>
 
+#include "safeguard-document-lazy-private.h"
 #include "safeguard-document-private.h"
 
 /* To be counted up whenever a record changes. Read in the other order of bytes it is another
@@ -311,6 +312,7 @@ complete (SafeguardDocument *self, const char *key)
 void
 safeguard_document_complete_section (SafeguardDocument *self, const char *key)
 {
+  safeguard_document_parse_deferred (self, key);
   if (self->image != NULL && !g_atomic_pointer_get (&self->completed))
     complete (self, key);
 }
@@ -318,6 +320,7 @@ safeguard_document_complete_section (SafeguardDocument *self, const char *key)
 void
 safeguard_document_complete (SafeguardDocument *self)
 {
+  safeguard_document_parse_deferred (self, NULL);
   if (self->image == NULL || !g_once_init_enter (&self->completed))
     return;
   complete (self, NULL);

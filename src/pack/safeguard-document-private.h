@@ -24,6 +24,7 @@ struct _SafeguardDocument
   /* Of a record: map -> the first of its values that say nothing, chained by their next. They are
    * left out, and still their keys are looked at; NULL: there are none. */
   GHashTable *left_out;
+  GArray *deferred; /* see safeguard_document_read_lazily(); or NULL */
   /* Of a document that came from an image, see safeguard_document_begin_image(). */
   GVariant *image; /* which holds its texts; else NULL */
   gsize *sections; /* for each child of the root, the nodes below it; 0 until they are filled */

@@ -99,6 +99,7 @@ safeguard_document_unref (SafeguardDocument *self)
       g_free (GSIZE_TO_POINTER (self->sections[i]));
   g_clear_pointer (&self->blocks, g_ptr_array_unref);
   g_clear_pointer (&self->left_out, g_hash_table_unref);
+  g_clear_pointer (&self->deferred, g_array_unref);
   g_clear_pointer (&self->image, g_variant_unref);
   g_free (self->sections);
   g_free (self);

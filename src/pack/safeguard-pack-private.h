@@ -18,9 +18,10 @@ typedef struct
 
 SafeguardPack *
 safeguard_pack_read (const char *name, const char *text, gsize length, SafeguardIssueLog *log);
-/* Keeps @bytes, and calculates the digest only if it is needed. Most bundled packs are never used,
- * and their digests would take a quarter of the time that WebAssembly needs to load them. */
-SafeguardPack *safeguard_pack_read_bytes (const char *name, GBytes *bytes, SafeguardIssueLog *log);
+/* For a bundled pack that has no image. Most are never used, so this keeps @bytes, and parses the
+ * rules and calculates the digest only when they are needed. */
+SafeguardPack *
+safeguard_pack_read_bundled (const char *name, GBytes *bytes, SafeguardIssueLog *log);
 /* The same for a pack that never was a text. Its digest is that of its name, so no ruling by it is
  * to leave the library. */
 SafeguardPack *safeguard_pack_read_document (SafeguardDocument *document, SafeguardIssueLog *log);

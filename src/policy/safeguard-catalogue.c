@@ -135,7 +135,7 @@ read_bundled (const char *name, SafeguardIssueLog *log)
   g_autoptr (GBytes) bytes = g_resource_lookup_data (safeguard_packs_get_resource (), path,
                                                      G_RESOURCE_LOOKUP_FLAGS_NONE, NULL);
 
-  return safeguard_pack_read_bytes (name, bytes, log);
+  return safeguard_pack_read_bundled (name, bytes, log);
 }
 
 /* In the order of the alphabet. The images are of all packs or of none, and are asked first: among

@@ -3,6 +3,7 @@
 
 #include "safeguard-digest-private.h"
 #include "safeguard-document-image-private.h"
+#include "safeguard-document-lazy-private.h"
 #include "safeguard-document-private.h"
 #include "safeguard-images.h"
 #include "safeguard-packs.h"
@@ -28,6 +29,7 @@ assert_same (const SafeguardNode *a, const SafeguardNode *b)
     {
       g_assert_nonnull (child);
       g_assert_true (own->parent == a);
+      g_assert_true (child->parent == b && child->document == b->document);
       assert_same (own, child);
       child = child->next;
     }
@@ -146,6 +148,31 @@ check_bundled (GVariant *images, const char *folder, const char *name)
   g_autoptr (SafeguardDocument) taken = safeguard_document_from_image (name, image, digest);
   g_assert_nonnull (taken);
   assert_same (safeguard_document_get_root (read), safeguard_document_get_root (taken));
+
+  g_autoptr (SafeguardDocument) lazy
+      = safeguard_document_read_lazily (name, text, (const char *const[]){NULL}, NULL);
+  g_assert_nonnull (lazy);
+  safeguard_document_complete (lazy);
+  assert_same (safeguard_document_get_root (read), safeguard_document_get_root (lazy));
+}
+
+static void
+test_lazy (void)
+{
+  g_autofree char *word = g_strnfill (1000, 'x');
+  g_autofree char *text
+      = g_strdup_printf ("a:\n  x: %s\nb:\n- %s\n# c\nc:\n  y: %s", word, word, word);
+  g_autoptr (GBytes) bytes = g_bytes_new (text, strlen (text));
+  g_autoptr (SafeguardDocument) whole = read_text (text);
+  g_autoptr (SafeguardDocument) lazy
+      = safeguard_document_read_lazily ("a.yaml", bytes, (const char *const[]){"a", NULL}, NULL);
+
+  assert_same (safeguard_node_get (whole->root, "a"), safeguard_node_get (lazy->root, "a"));
+  safeguard_document_complete_section (lazy, "b");
+  assert_same (safeguard_node_get (whole->root, "b"), safeguard_node_get (lazy->root, "b"));
+  g_assert_null (safeguard_node_get (lazy->root, "c")->first);
+  safeguard_document_complete (lazy);
+  assert_same (whole->root, lazy->root);
 }
 
 /* What the library says does not depend on whether it was built with images. */
@@ -184,6 +211,7 @@ main (int argc, char **argv)
   g_test_add_func ("/document-image/switched-off", test_switched_off);
   g_test_add_func ("/document-image/unfit", test_unfit);
   g_test_add_func ("/document-image/complete", test_complete);
+  g_test_add_func ("/document-image/lazy", test_lazy);
   g_test_add_func ("/document-image/bundled", test_bundled);
 
   return g_test_run ();
