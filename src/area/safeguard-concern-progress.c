@@ -461,6 +461,32 @@ is_more_urgent (const Progress *progress,
                  && parts->action < SAFEGUARD_ACTION_REFER_TODAY));
 }
 
+static const char *
+missing_stop (const char *text)
+{
+  return g_str_has_suffix (text, ".") || g_str_has_suffix (text, "?") ? "" : ".";
+}
+
+/* The journey's @summary sets the urgency, so the headline needs it as well as the advice about the
+ * facts. That advice stays first unless the journey's step cannot wait. */
+static void
+join_with (SafeguardSummary *summary, SafeguardSummaryParts *parts)
+{
+  gboolean leads = safeguard_summary_get_urgency (summary) >= SAFEGUARD_URGENCY_TODAY;
+  g_autofree char *own = g_steal_pointer (&parts->headline);
+  const char *first = leads ? safeguard_summary_get_headline (summary) : own;
+  const char *second = leads ? own : safeguard_summary_get_headline (summary);
+
+  parts->headline
+      = g_strconcat (first, missing_stop (first), " ", second, missing_stop (second), NULL);
+  set_text (&parts->brief, safeguard_summary_get_short (summary));
+  parts->urgency = safeguard_summary_get_urgency (summary);
+  parts->conditional = parts->conditional && !leads;
+  insert_steps (summary, leads ? 0 : parts->steps->len, parts);
+  if (leads)
+    safeguard_summary_sort_steps (parts);
+}
+
 void
 safeguard_concern_progress_summarise (const SafeguardContext *context,
                                       SafeguardResult *result,
@@ -490,12 +516,16 @@ safeguard_concern_progress_summarise (const SafeguardContext *context,
       lead_with (summary, parts);
       parts->action = MAX (parts->action, safeguard_summary_get_action (summary));
     }
+  else if (safeguard_summary_get_urgency (summary) > parts->urgency)
+    {
+      remove_timescale_names (progress->journey, parts);
+      join_with (summary, parts);
+    }
   else if (safeguard_summary_get_urgency (summary) >= SAFEGUARD_URGENCY_TODAY)
     {
       /* The facts give the headline, but they must not hide a step that cannot wait. */
       remove_timescale_names (progress->journey, parts);
       insert_steps (summary, parts->steps->len, parts);
-      parts->urgency = MAX (parts->urgency, safeguard_summary_get_urgency (summary));
       parts->action = MAX (parts->action, safeguard_summary_get_action (summary));
     }
 }

@@ -590,9 +590,10 @@ test_steps (void)
     }
 }
 
-/* Returns whether the request could be compared. */
+/* Returns whether the request could be compared. @due is what the record's progress adds to the
+ * headline, or NULL. */
 static gboolean
-check_conversion (const char *name, const char *day, const char *input)
+check_conversion (const char *name, const char *day, const char *input, const char *due)
 {
   g_autoptr (JsonNode) answer = assess (name, day, input);
 
@@ -617,9 +618,10 @@ check_conversion (const char *name, const char *day, const char *input)
     }
 
   g_autoptr (SafeguardSummary) summary = summarise (record);
+  g_autofree char *headline
+      = g_strconcat (get_text (get_member (answer, "summary"), "headline"), due, NULL);
 
-  g_assert_cmpstr (safeguard_summary_get_headline (summary), ==,
-                   get_text (get_member (answer, "summary"), "headline"));
+  g_assert_cmpstr (safeguard_summary_get_headline (summary), ==, headline);
   g_assert_cmpuint (g_list_model_get_n_items (safeguard_summary_get_questions (summary)), ==,
                     json_array_get_length (json_node_get_array (
                         get_member (get_member (answer, "summary"), "questions"))));
@@ -650,16 +652,19 @@ test_conversion (void)
   g_assert_true (g_file_get_contents (
       g_test_get_filename (G_TEST_DIST, "../../examples/files/concern.json", NULL), &example, NULL,
       NULL));
-  g_assert_true (check_conversion ("stockport", "2019-10-07", example));
-  g_assert_true (check_conversion (
-      "leeds", TODAY,
-      "{\"present\": [\"" BRUISE "\"], \"rejected\": [\"domestic-abuse\"], \"reporter\": \"GP\"}"));
+  g_assert_true (check_conversion ("stockport", "2019-10-07", example,
+                                   ". Decide on the referral by Tue 8 Oct 2019."));
+  g_assert_true (check_conversion ("leeds", TODAY,
+                                   "{\"present\": [\"" BRUISE
+                                   "\"], \"rejected\": [\"domestic-abuse\"], \"reporter\": \"GP\"}",
+                                   NULL));
   g_assert_true (check_conversion (
       "leeds", TODAY,
       "{\"present\": [\"domestic-abuse\"], \"events\": {\"domestic-abuse\": \"2026-12-01\"}, "
       "\"judgements\": "
       "[{\"duty\": \"early-help\", \"signs\": [\"domestic-abuse\"], \"by\": \"social-worker\", "
-      "\"when\": \"2026-12-03\", \"reason\": \"Assessed\"}]}"));
+      "\"when\": \"2026-12-03\", \"reason\": \"Assessed\"}]}",
+      NULL));
   for (guint i = 0; i < G_N_ELEMENTS (files); i++)
     {
       g_autoptr (JsonParser) parser = json_parser_new ();
@@ -684,7 +689,7 @@ test_conversion (void)
           g_autofree char *text = json_to_string (input, FALSE);
           g_autofree char *day = find_last_date (text, get_text (request, "on"));
 
-          n += check_conversion (get_text (request, "policy"), day, text);
+          n += check_conversion (get_text (request, "policy"), day, text, NULL);
         }
     }
   g_assert_cmpuint (n, >=, 10);

@@ -388,6 +388,113 @@ test_needs_do_not_hide_a_step (void)
       }
 }
 
+static void
+test_headline_keeps_urgent_step (void)
+{
+  static const struct
+  {
+    const char *events[3], *fact;
+    SafeguardUrgency urgency;
+    SafeguardAction action;
+  } rows[] = {
+      {{"referral-received", "referral-decided"},
+       "'young-carer': <true>",
+       SAFEGUARD_URGENCY_BY,
+       SAFEGUARD_ACTION_CHILD_IN_NEED},
+      {{"child-death-known"},
+       "'neglect': <true>",
+       SAFEGUARD_URGENCY_NOW,
+       SAFEGUARD_ACTION_REFER_TODAY},
+  };
+
+  for (guint i = 0; i < G_N_ELEMENTS (rows); i++)
+    {
+      g_autoptr (SafeguardAreaRecord) record = safeguard_area_create (area, "concern", NULL, NULL);
+
+      for (const char *const *type = rows[i].events; *type != NULL; type++)
+        add (record, *type, 2, NULL);
+
+      g_autoptr (SafeguardSummary) before = summarise (record);
+
+      add (record, "facts", 3, rows[i].fact);
+
+      g_autoptr (SafeguardSummary) after = summarise (record);
+
+      g_assert_cmpint (safeguard_summary_get_urgency (after), ==, rows[i].urgency);
+      g_assert_cmpint (safeguard_summary_get_action (after), ==, rows[i].action);
+      g_assert_nonnull (
+          strstr (safeguard_summary_get_headline (after), safeguard_summary_get_headline (before)));
+    }
+}
+
+static void
+add_random_facts (SafeguardAreaRecord *record, GRand *random)
+{
+  static const char *const facts[] = {"young-carer",
+                                      "disabled",
+                                      "privately-fostered",
+                                      "additional-need",
+                                      "bullying",
+                                      "parent-in-prison",
+                                      "significant-welfare-concern",
+                                      "homeless-at-16-or-17",
+                                      "neglect",
+                                      "domestic-abuse",
+                                      "self-harm",
+                                      "suicidal",
+                                      "goes-missing",
+                                      "sexual-abuse",
+                                      "significant-harm",
+                                      "access-refused",
+                                      "immediate-danger"};
+  g_autoptr (SafeguardSummary) before = summarise (record);
+
+  for (guint i = 0; i < 3; i++)
+    {
+      g_autofree char *fact = g_strdup_printf (
+          "'%s': <true>", facts[g_rand_int_range (random, 0, G_N_ELEMENTS (facts))]);
+
+      g_test_message ("then %s", fact);
+      add (record, "facts", 3, fact);
+
+      g_autoptr (SafeguardSummary) after = summarise (record);
+
+      g_assert_cmpint (safeguard_summary_get_urgency (after), >=,
+                       safeguard_summary_get_urgency (before));
+      g_set_object (&before, after);
+    }
+}
+
+/* Each stage is tried alone, and after each part of the usual route. */
+static void
+test_facts_never_lower_urgency (void)
+{
+  static const char *const route[]
+      = {"referral-received", "referral-decided", "strategy-discussion", "initial-conference-held"};
+  g_autoptr (SafeguardPolicy) policy = safeguard_area_find_policy (area, NULL, NULL);
+  SafeguardJourneys *journeys = safeguard_policy_get_journeys (policy, NULL);
+  g_autoptr (GRand) random = g_rand_new_with_seed (1989);
+  guint n_tried = 0;
+
+  for (const char *const *type = safeguard_journeys_get_events (journeys); *type != NULL; type++)
+    for (guint n = 0; n <= G_N_ELEMENTS (route); n++)
+      {
+        g_autoptr (SafeguardAreaRecord) record
+            = safeguard_area_create (area, "concern", NULL, NULL);
+        g_autofree char *schema = safeguard_area_record_describe (record, *type, NULL);
+
+        if (schema == NULL)
+          continue;
+        g_test_message ("%s after %u steps", *type, n);
+        for (guint i = 0; i < n; i++)
+          add (record, route[i], 2, NULL);
+        add (record, *type, g_rand_int_range (random, 2, 4), NULL);
+        add_random_facts (record, random);
+        n_tried++;
+      }
+  g_assert_cmpuint (n_tried, >, 100);
+}
+
 int
 main (int argc, char **argv)
 {
@@ -403,6 +510,8 @@ main (int argc, char **argv)
   g_test_add_func ("/area/progress/steps-without-facts", test_steps_without_facts);
   g_test_add_func ("/area/progress/facts-do-not-lower-a-step", test_facts_do_not_lower_a_step);
   g_test_add_func ("/area/progress/needs-do-not-hide-a-step", test_needs_do_not_hide_a_step);
+  g_test_add_func ("/area/progress/headline-keeps-urgent-step", test_headline_keeps_urgent_step);
+  g_test_add_func ("/area/progress/facts-never-lower-urgency", test_facts_never_lower_urgency);
   g_test_add_func ("/area/progress/same-as-journey", test_same_as_journey);
   g_test_add_func ("/area/progress/review-headline", test_review_headline);
   g_test_add_func ("/area/progress/dispute-at-risk", test_dispute_at_risk);
