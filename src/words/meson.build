@@ -9,6 +9,7 @@ words_sources = files(
   'safeguard-words-quote.c',
   'safeguard-words-signs.c',
   'safeguard-words-text.c',
+  'safeguard-words-things.c',
   'safeguard-words-traits.c',
   'safeguard-words-triage.c',
   'safeguard-words.c',
