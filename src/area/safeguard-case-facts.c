@@ -8,6 +8,7 @@
 #include "safeguard-policy-private.h"
 #include "safeguard-reporter-private.h"
 #include "safeguard-result-private.h"
+#include "safeguard-text-danger-private.h"
 #include "safeguard-whole-number-private.h"
 
 #define TITLE "Record what is known"
@@ -116,8 +117,10 @@ safeguard_facts_event_describe_step (SafeguardResult *result)
   const GPtrArray *events = safeguard_history_get_events (result->context.history);
   g_autoptr (GListModel) questions = safeguard_ruling_get_questions (SAFEGUARD_RULING (result));
   SafeguardFields *fields = safeguard_fields_new (SAFEGUARD_EVENT_FACTS, TITLE);
-  int fact;
+  int fact = safeguard_vocabulary_find (vocabulary, SAFEGUARD_FACT_DANGER);
 
+  if (fact != SAFEGUARD_NO_FACT && safeguard_text_danger_is_unchecked (&result->context))
+    add_field (fields, vocabulary, (guint)fact);
   for (guint i = 0; i < g_list_model_get_n_items (questions); i++)
     {
       const char *id = safeguard_question_get_fact (safeguard_list_peek (questions, i));

@@ -11,6 +11,7 @@
 #include "safeguard-phrase-private.h"
 #include "safeguard-result-private.h"
 #include "safeguard-stored-note-private.h"
+#include "safeguard-text-danger-private.h"
 
 typedef struct
 {
@@ -136,20 +137,23 @@ notes_point_to (const SafeguardNotes *notes, const char *fact)
   return strcmp (fact, SAFEGUARD_FACT_DANGER) == 0 && notes->hint == SAFEGUARD_LEADS_TO_DANGER;
 }
 
-/* A "no" does not cancel a note, because it may be older than the note. */
+/* A "no" does not cancel a note or a step's reason, because it may be older than they are. */
 static void
-write_contradicted (const Form *self, SafeguardJson *json)
+write_contradicted (const Form *self, const SafeguardContext *context, SafeguardJson *json)
 {
   const SafeguardNotes *notes = SAFEGUARD_RULING (self->ruling)->notes;
 
   safeguard_json_begin_list (json, "contradicted");
-  for (guint i = 0; notes != NULL && i < safeguard_vocabulary_get_n_facts (self->vocabulary); i++)
+  for (guint i = 0; i < safeguard_vocabulary_get_n_facts (self->vocabulary); i++)
     {
       const char *id = safeguard_vocabulary_get_ids (self->vocabulary)[i];
 
-      if (self->is_reviewable[i]
-          && safeguard_facts_get_flag (get_confirmed (self), i) == SAFEGUARD_TRUTH_ABSENT
-          && notes_point_to (notes, id))
+      if (!is_flag (self, i)
+          || safeguard_facts_get_flag (get_confirmed (self), i) != SAFEGUARD_TRUTH_ABSENT)
+        continue;
+      if ((notes != NULL && self->is_reviewable[i] && notes_point_to (notes, id))
+          || (strcmp (id, SAFEGUARD_FACT_DANGER) == 0
+              && safeguard_text_danger_is_unchecked (context)))
         safeguard_json_put_text (json, id);
     }
   safeguard_json_end_array (json);
@@ -325,7 +329,7 @@ safeguard_concern_form_write (SafeguardResult *result, SafeguardJson *json)
     if (is_type (events->pdata[i], SAFEGUARD_EVENT_NOTE))
       write_note (&self, events->pdata[i], json);
   safeguard_json_end_array (json);
-  write_contradicted (&self, json);
+  write_contradicted (&self, &result->context, json);
   write_signs (&self, json);
   write_contacts (&self, json);
   write_level (&self, json);

@@ -128,7 +128,7 @@ static void
 summarise (const SafeguardContext *context, SafeguardResult *result, SafeguardSummaryParts *parts)
 {
   safeguard_concern_progress_summarise (context, result, parts);
-  safeguard_text_danger_add_notice (context, parts);
+  safeguard_text_danger_summarise (context, parts);
 }
 
 static void

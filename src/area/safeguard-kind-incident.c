@@ -412,7 +412,7 @@ summarise (const SafeguardContext *context, SafeguardResult *result, SafeguardSu
   if (safeguard_rapid_review_is_used (context))
     safeguard_rapid_review_summarise (result, parts);
   warn_of_impossible_dates (context, parts);
-  safeguard_text_danger_add_notice (context, parts);
+  safeguard_text_danger_summarise (context, parts);
   if (safeguard_history_get_events (context->history)->len == 0)
     safeguard_summary_add_notice (
         parts, "Record when the local authority became aware of the incident, and what is known.");

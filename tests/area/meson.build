@@ -27,6 +27,9 @@ test('area-record-schema', python, args: [files('test_record_schema.py'), meson.
 test('area-progress',
   executable('test-area-progress', 'test-progress.c', dependencies: safeguard_dep),
   suite: ['unit', 'area'], protocol: 'tap', timeout: 120)
+test('area-text-danger',
+  executable('test-area-text-danger', 'test-text-danger.c', dependencies: safeguard_dep),
+  suite: ['unit', 'area'], protocol: 'tap', timeout: 120)
 test('area-rapid-review',
   executable('test-area-rapid-review', 'test-rapid-review.c', dependencies: [safeguard_dep, json_dep]),
   suite: ['unit', 'area'], protocol: 'tap', timeout: 120)

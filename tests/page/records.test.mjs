@@ -251,3 +251,20 @@ test('whoever continues a record can give their name, and printing shows every e
   await page.emulateMedia({media: 'print'});
   assert.match(await page.innerText('#screen'), /Update 29.*Update 0.*Based on: /s);
 });
+
+test('danger in the reason for a step is listed as urgent until somebody checks it', async () => {
+  const page = await pages.open();
+  const events = [{'type': 'facts', 'at': '2026-12-24', 'immediate-danger': 'no', 'young-carer': 'yes'},
+    {type: 'referral-received', at: '2026-12-24', reason: 'Her brother is not breathing'}];
+  await choose(page, [fileOf('concern.json', recordOf('concern', 'C-2', 'kent', events)),
+    fileOf('fund.json', recordOf('fund', 'F-1', 'york', [RECEIVED]))]);
+  assert.match(await page.innerText('#urgent'), /C-2.*999/s);
+  await page.locator('#urgent button').click();
+  await answered(page);
+  const no = page.locator('input[name$="immediate-danger"][value="no"]');
+  assert.equal(await no.isChecked(), false);
+  await no.check();
+  await answered(page);
+  await page.getByRole('link', {name: 'Back', exact: true}).click();
+  await page.locator('#other-records').getByText('C-2').waitFor();
+});

@@ -1,0 +1,70 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Danger in the reason for a step is urgent until somebody has checked it. */
+#include <safeguard/safeguard.h>
+
+#define WORDS "{'at': <'2026-06-02'>, 'reason': <'Her brother is not breathing'>}"
+#define ANSWER(day, answer) "{'at': <'2026-06-0" day "'>, 'immediate-danger': <'" answer "'>}"
+
+static SafeguardArea *area;
+
+static gboolean
+is_urgent_after (SafeguardAreaRecord *record, const char *type, const char *fields)
+{
+  g_autoptr (GError) error = NULL;
+
+  safeguard_area_record_add (record, type, g_variant_new_parsed (fields), &error);
+  g_assert_no_error (error);
+
+  g_autoptr (SafeguardResult) result = safeguard_area_record_evaluate (record, NULL, NULL, NULL);
+  g_autoptr (SafeguardSummary) summary = safeguard_ruling_get_summary (SAFEGUARD_RULING (result));
+
+  g_assert_false (safeguard_summary_is_danger (summary));
+
+  return safeguard_summary_get_urgency (summary) == SAFEGUARD_URGENCY_NOW;
+}
+
+static void
+test_until_answered (void)
+{
+  static const char *const rows[][2]
+      = {{"concern", "referral-received"}, {"incident", "authority-aware"}};
+
+  for (guint i = 0; i < G_N_ELEMENTS (rows); i++)
+    {
+      g_autoptr (SafeguardAreaRecord) record = safeguard_area_create (area, rows[i][0], NULL, NULL);
+
+      g_assert_false (is_urgent_after (record, "facts", ANSWER ("2", "no")));
+      g_assert_true (is_urgent_after (record, rows[i][1], WORDS));
+      g_assert_true (is_urgent_after (record, "facts", ANSWER ("1", "no")));
+      g_assert_true (is_urgent_after (record, "facts", ANSWER ("2", "unknown")));
+      g_assert_false (is_urgent_after (record, "facts", "{'immediate-danger': <false>}"));
+    }
+}
+
+static void
+test_until_ended (void)
+{
+  g_autoptr (SafeguardAreaRecord) record = safeguard_area_create (area, "incident", NULL, NULL);
+
+  g_assert_true (is_urgent_after (record, "authority-aware", WORDS));
+  g_assert_false (is_urgent_after (record, "immediate-risk-ended", WORDS));
+  g_assert_true (is_urgent_after (record, "notification-sent", WORDS));
+}
+
+int
+main (int argc, char **argv)
+{
+  g_test_init (&argc, &argv, NULL);
+
+  g_autoptr (GDateTime) now = g_date_time_new_utc (2026, 6, 2, 12, 0, 0);
+
+  area = safeguard_area_open_full ("leeds", NULL, now, NULL);
+  g_test_add_func ("/area/text-danger/until-answered", test_until_answered);
+  g_test_add_func ("/area/text-danger/until-ended", test_until_ended);
+
+  int status = g_test_run ();
+
+  g_object_unref (area);
+
+  return status;
+}
