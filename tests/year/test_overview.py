@@ -45,6 +45,12 @@ class Overview(Folder):
         self.assertEqual({one['file']: (one['samples'], one['headings']) for one in self.year()['questions']},
                          {'log.csv': (['31/10/2025', '30/11/2025'], []), 'other.csv': ([], [])})
 
+    def test_a_question_about_a_guessed_table_has_its_headings(self):
+        self.write('Description,Lead,Date,Status\nWrite the plan,Police,31/10/2025,Open\n'
+                   'Send it,Police,30/11/2025,Closed\n', 'other.csv')
+        self.assertEqual([one['headings'] for one in self.year()['questions'] if one['lines'][0].startswith('table ')],
+                         [['Description', 'Lead', 'Date', 'Status']])
+
     def test_the_first_row_of_an_unrecognised_table_is_not_repeated(self):
         self.write(HEADINGS + LATER)
         self.write('Zebra,Neglect,Elm,Open\nYak,Abuse,Oak,Open\nGnu,Neglect,Ash,Closed\n', 'list.csv')
