@@ -20,8 +20,6 @@
 
 /* The overlay keeps the answers under this key, so that it can be opened and changed again. */
 #define ANSWERS "x-answers"
-/* The id of the partnership's own pack, in an overlay that has only the changes to it. */
-#define CHANGES_TO "x-changes-to"
 #define MAX_FILE_PROBLEMS 10
 
 typedef struct
@@ -239,7 +237,8 @@ write_overlay (OwnRules *self)
   if (self->file != NULL && text->len == length)
     return NULL;
   if (self->file != NULL)
-    g_string_append_printf (text, CHANGES_TO ": %s\n", QUOTE (safeguard_pack_get_id (self->file)));
+    g_string_append_printf (text, SAFEGUARD_PACK_CHANGES_TO ": %s\n",
+                            QUOTE (safeguard_pack_get_id (self->file)));
   write_answers (self, text);
 
   return PRINT ("%s", text->str);
@@ -586,7 +585,8 @@ write_saved_changes (OwnRules *self, SafeguardJson *builder)
   safeguard_json_begin_object (builder);
   safeguard_json_add_text (
       builder, "file",
-      PRINT ("%s-changes.yaml", safeguard_node_say (self->saved_changes, CHANGES_TO)));
+      PRINT ("%s-changes.yaml",
+             safeguard_node_say (self->saved_changes, SAFEGUARD_PACK_CHANGES_TO)));
   safeguard_json_set_name (builder, "answers");
   safeguard_json_begin_object (builder);
   SAFEGUARD_NODE_FOREACH (answer, self->answers)
@@ -638,7 +638,7 @@ write_stored (SafeguardCatalogue *catalogue,
   g_auto (OwnRules) rules;
 
   own_rules_init (&rules, catalogue, answers, today);
-  if (safeguard_node_say (root, CHANGES_TO) != NULL)
+  if (safeguard_node_say (root, SAFEGUARD_PACK_CHANGES_TO) != NULL)
     {
       rules.saved_changes = root;
       g_ptr_array_add (rules.problems, (char *)"This file has only your changes. Open it together "

@@ -4,6 +4,9 @@
 #include "safeguard-editions-private.h"
 #include "safeguard-layers-private.h"
 
+/* The id of the partnership's own pack, in an overlay that has only the changes to it. */
+#define SAFEGUARD_PACK_CHANGES_TO "x-changes-to"
+
 /* `adopts` in an overlay makes the model arrangements, or an expired edition, the area's own. */
 
 /* The value of @key under `adopts`; or NULL. */

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "safeguard-editions-private.h"
 
+#include "safeguard-adopts-private.h"
 #include <string.h>
 
 #include "safeguard-nearest-private.h"
@@ -179,6 +180,23 @@ take_out (SafeguardEditions *self, SafeguardPack *pack)
     g_ptr_array_remove (area->overlays, pack);
 }
 
+/* A file of changes applies after the overlay that it changes, whichever is read first. */
+static void
+add_overlay (GPtrArray *overlays, SafeguardPack *pack)
+{
+  guint n = overlays->len;
+
+  g_ptr_array_add (overlays, safeguard_pack_ref (pack));
+  for (guint i = 0; n > 0; n--)
+    if (g_strcmp0 (safeguard_node_say (safeguard_pack_get_root (overlays->pdata[i]),
+                                       SAFEGUARD_PACK_CHANGES_TO),
+                   safeguard_pack_get_id (pack))
+        == 0)
+      g_ptr_array_add (overlays, g_ptr_array_steal_index (overlays, i));
+    else
+      i++;
+}
+
 static void
 put_in (SafeguardEditions *self, SafeguardPack *pack)
 {
@@ -189,8 +207,8 @@ put_in (SafeguardEditions *self, SafeguardPack *pack)
   g_hash_table_replace (self->ids, g_strdup (safeguard_pack_get_id (pack)), pack);
   if (safeguard_pack_is_overlay (pack))
     {
-      g_ptr_array_add (area->overlays, safeguard_pack_ref (pack));
-      g_ptr_array_add (self->added, safeguard_pack_ref (pack));
+      add_overlay (area->overlays, pack);
+      add_overlay (self->added, pack);
       return;
     }
 
