@@ -12,9 +12,7 @@
 #define ASK(...) safeguard_own_form_ask (self, (SafeguardOwnQuestion){__VA_ARGS__})
 
 #define NO_LIMIT "no limit"
-#define BECOMES_OWN                                                                                \
-  "the whole process becomes your own. Each stage then has only the timescale listed for it, and " \
-  "any suggested dates become deadlines."
+#define BECOMES_OWN "the whole process becomes your own, and any suggested dates become deadlines."
 
 /* A number alone is in working days, as nearly all of these timescales are. */
 static void

@@ -5,6 +5,8 @@
 
 #include <string.h>
 
+#include "safeguard-short-private.h"
+
 /* The stage that ends a process that is only partly included. */
 #define LATER_STAGES "later-stages"
 #define AT_RISK "model-child-at-risk"
@@ -214,6 +216,8 @@ suggest_date (Process *process, guint position)
   g_autofree char *entered = g_strconcat ("entered-", stage->id, NULL);
   const SafeguardNode *like_id = safeguard_node_get (like, "id");
   const char *name = safeguard_node_say (stage->node, "name");
+  g_autofree char *title = safeguard_short_name_timescale (
+      position + 1, name != NULL ? name : stage->id, position + 1 == process->own->len);
   SafeguardNode id = *like_id;
 
   /* No timescale can start from a stage with an id such as "step1.1". */
@@ -227,7 +231,7 @@ suggest_date (Process *process, guint position)
 
   replace_stage (model, timescale, like_id->text, stage->id);
   set_text (model, timescale, "starts", like_id, entered);
-  set_text (model, timescale, "name", like_id, name != NULL ? name : stage->id);
+  set_text (model, timescale, "name", like_id, title);
   safeguard_amendment_drop_key (model, timescale, "holder");
   if (own_limit != NULL)
     safeguard_amendment_set (model, timescale, "limit", own_limit);
@@ -238,15 +242,14 @@ suggest_date (Process *process, guint position)
   add_clock (local, own, clocks, &id);
 }
 
-/* A partnership that writes its own stages keeps the date for a child at risk, unless it has one.
- */
+/* An area with its own stages gets the model's date for a child at risk, unless it has one. */
 static void
 suggest_at_risk_date (Process *process)
 {
   const SafeguardRule *first = &g_array_index (process->own, SafeguardRule, 0);
   SafeguardAmendment *local;
 
-  if (!safeguard_pack_is_overlay (first->pack) || has_clock (first, AT_RISK)
+  if (has_clock (first, AT_RISK)
       || safeguard_model_find (process->fit, "timescales." AT_RISK) == NULL)
     return;
   for (guint i = 0; i < process->timescales->len; i++)

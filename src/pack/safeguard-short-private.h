@@ -61,6 +61,12 @@ void safeguard_short_inherit (SafeguardShort *self,
 void safeguard_short_claim (SafeguardShort *self, SafeguardNode *copy, const SafeguardNode *at);
 /* Drops the unit at @path from the local layers below, with its gaps and its timescales. */
 void safeguard_short_replace_below (SafeguardShort *self, const char *path);
+/* The same, apart from the timescales whose paths are in @kept, and the gaps about a path in it. */
+void safeguard_short_replace_below_except (SafeguardShort *self,
+                                           const char *path,
+                                           const GPtrArray *kept);
+/* The name of the timescale for stage @number, which is called @who. (transfer full) */
+char *safeguard_short_name_timescale (guint number, const char *who, gboolean is_last);
 
 /* The id of the actor that has @name as its id or as one of its names; or NULL. */
 const char *safeguard_short_find_actor (SafeguardShort *self, const char *name);

@@ -23,6 +23,7 @@ typedef struct
   const SafeguardNode *below;
   const SafeguardNode *model;
   gboolean is_adopted; /* whether @model is the adopted copy */
+  GPtrArray *kept;     /* the paths of the parts below that still apply */
 } Process;
 
 /* The timescale in "Team managers: 3 working days", or in a stage with an `id`, a `name` and a
@@ -236,6 +237,76 @@ keep_timescale_source (Process *self, SafeguardNode *timescale, const SafeguardN
     }
 }
 
+/* Keeps the gaps about the stage or act @id. A gap's path can leave out the @section. */
+static void
+keep_gaps (Process *self, const char *section, const char *id)
+{
+  g_ptr_array_add (self->kept, g_strjoin ("/", LADDERS, self->id, id, NULL));
+  g_ptr_array_add (self->kept, g_strjoin ("/", LADDERS, self->id, section, id, NULL));
+}
+
+/* Whether another stage has the timescale @id, as well as @base. */
+static gboolean
+is_shared (const SafeguardNode *base, const char *id)
+{
+  SAFEGUARD_NODE_FOREACH (stage, base->parent)
+    {
+      g_autofree const char **clocks = list_ids (stage, "clocks");
+
+      if (stage != base && g_strv_contains (clocks, id))
+        return TRUE;
+    }
+
+  return FALSE;
+}
+
+/* Whether @node waits for a stage that is in @old but not in @list. */
+static gboolean
+needs_removed_stage (const SafeguardNode *node, const SafeguardNode *old, const SafeguardNode *list)
+{
+  if (node->text != NULL
+      && (g_str_has_prefix (node->text, "entered-") || g_str_has_prefix (node->text, "left-")))
+    {
+      const char *id = strchr (node->text, '-') + 1;
+
+      return safeguard_node_find_rule (old, id) != NULL
+             && safeguard_node_find_rule (list, id) == NULL;
+    }
+  SAFEGUARD_NODE_FOREACH (child, node)
+    if (needs_removed_stage (child, old, list))
+      return TRUE;
+
+  return FALSE;
+}
+
+/* The limit in @list replaces only the first timescale that limits @base and no other stage. */
+static void
+keep_other_timescales (Process *self,
+                       SafeguardNode *stage,
+                       const SafeguardNode *base,
+                       const SafeguardNode *list)
+{
+  g_autofree const char **clocks = list_ids (base, "clocks");
+  gboolean is_replaced = FALSE;
+
+  for (guint i = 0; clocks[i] != NULL; i++)
+    {
+      const SafeguardNode *old = find_timescale_below (self, clocks[i]);
+      const char *limit = safeguard_node_say (old, "limit");
+
+      if (old == NULL || g_strcmp0 (limit, "none") == 0
+          || g_strcmp0 (safeguard_node_say (old, "starts"), "at-risk") == 0)
+        continue;
+      if (!is_replaced && limit != NULL && !is_shared (base, clocks[i]))
+        is_replaced = TRUE;
+      else if (!needs_removed_stage (old, base->parent, list))
+        {
+          append_id (self, stage, "clocks", clocks[i]);
+          g_ptr_array_add (self->kept, g_strconcat ("timescales/", clocks[i], NULL));
+        }
+    }
+}
+
 /* --- the stages */
 
 /* "Team managers" as "the team managers", and "A director" as "a director". An abbreviation or a
@@ -273,6 +344,20 @@ add_holder (Process *self, SafeguardNode *stage, const SafeguardNode *written)
   add_text (self, stage, "holder", known != NULL ? known : id);
 }
 
+char *
+safeguard_short_name_timescale (guint number, const char *who, gboolean is_last)
+{
+  gboolean has_article = g_str_has_prefix (who, "The ") || g_str_has_prefix (who, "A ")
+                         || g_str_has_prefix (who, "An ");
+  g_autofree char *name = g_strdup (who);
+
+  if (has_article)
+    *name = g_ascii_tolower (*name);
+
+  return g_strdup_printf ("%s the disagreement at stage %u (%s)", is_last ? "Decide" : "Resolve",
+                          number, name);
+}
+
 static SafeguardNode *
 add_timescale (Process *self, SafeguardNode *stage, const SafeguardNode *written, gboolean is_last)
 {
@@ -282,12 +367,8 @@ add_timescale (Process *self, SafeguardNode *stage, const SafeguardNode *written
   g_autofree char *limit = g_strndup (
       written->text, strlen (written->text) - (from_start ? strlen (FROM_THE_START) : 0));
   g_autofree char *id = g_strconcat (self->id, "-", stage_id, NULL);
-  const char *who = get_name (written);
-  gboolean has_article = g_str_has_prefix (who, "The ") || g_str_has_prefix (who, "A ")
-                         || g_str_has_prefix (who, "An ");
-  g_autofree char *name = g_strdup_printf ("%s the disagreement at stage %u (%c%s)",
-                                           is_last ? "Decide" : "Resolve", self->stages->n_children,
-                                           has_article ? g_ascii_tolower (*who) : *who, who + 1);
+  g_autofree char *name
+      = safeguard_short_name_timescale (self->stages->n_children, get_name (written), is_last);
   g_autofree char *entered = g_strconcat ("entered-", stage_id, NULL);
   g_autofree char *left = g_strconcat ("left-", stage_id, NULL);
   SafeguardNode *timescale
@@ -333,12 +414,21 @@ expand_stage (Process *self, SafeguardNode *stage, const SafeguardNode *written)
   keep (self, stage, base, "first-when");
   keep_other_names (self, stage, base, item->parent);
   if (is_same)
-    keep_source (self, stage, base);
+    {
+      keep_source (self, stage, base);
+      keep (self, stage, base, "gap");
+      keep_gaps (self, "stages", safeguard_short_get_id (stage));
+    }
   if (is_same && safeguard_node_get (base, "holder") != NULL)
     keep_holder (self, stage, base);
   else
     add_holder (self, stage, written);
   keep_timescale_source (self, add_timescale (self, stage, written, is_last), base);
+  if (base != NULL)
+    {
+      keep_other_timescales (self, stage, base, item->parent);
+      g_ptr_array_add (self->kept, g_strconcat (LADDERS "/", self->id, NULL));
+    }
   if (item->n_children > 1)
     keep (self, stage, item, "leads-to");
 }
@@ -435,10 +525,11 @@ keep_acts (Process *self,
 
       SAFEGUARD_NODE_FOREACH (value, base)
         keep (self, act, base, value->key);
+      keep_gaps (self, "acts", id);
     }
 }
 
-/* The gaps of the old process are dropped with it, so what was kept from it cannot name them. */
+/* What was kept from the old process cannot name a gap that was dropped. */
 static void
 drop_old_gaps (Process *self, const SafeguardNode *node)
 {
@@ -511,12 +602,14 @@ expand_process (SafeguardShort *self, SafeguardNode *written, const SafeguardNod
   g_autofree char *path = g_strconcat (LADDERS "/", written->key, NULL);
   const SafeguardNode *adopted = safeguard_short_find_adopted (self, path);
   const SafeguardNode *cite = safeguard_node_get (written, "cite");
+  g_autoptr (GPtrArray) kept = g_ptr_array_new_with_free_func (g_free);
   Process process = {.overlay = self,
                      .pack = adopted != NULL ? self->adopted : self->own,
                      .id = written->key,
                      .below = safeguard_short_find_below (self, path),
                      .model = adopted != NULL ? adopted : safeguard_short_find_model (self, path),
-                     .is_adopted = adopted != NULL};
+                     .is_adopted = adopted != NULL,
+                     .kept = kept};
   SafeguardNode *ladder;
 
   safeguard_amendment_drop (self->own, written);
@@ -538,7 +631,7 @@ expand_process (SafeguardShort *self, SafeguardNode *written, const SafeguardNod
   keep_acts (&process, ladder, process.below, list);
   keep_acts (&process, ladder, process.model, list);
   add_acts (&process, ladder, adopted);
-  safeguard_short_replace_below (self, path);
+  safeguard_short_replace_below_except (self, path, kept);
   drop_old_gaps (&process, ladder);
 }
 

@@ -214,8 +214,25 @@ drop_mentions (SafeguardAmendment *pack, const SafeguardNode *node, const char *
     drop_mentions (pack, child, id);
 }
 
+/* Whether @path is in @kept, or inside a part of @unit that is. */
+static gboolean
+is_kept (const GPtrArray *kept, const char *unit, const char *path)
+{
+  for (guint i = 0; kept != NULL && i < kept->len; i++)
+    {
+      const char *part = kept->pdata[i];
+
+      if (g_str_equal (path, part)
+          || (!g_str_equal (part, unit) && g_str_has_prefix (path, part)
+              && path[strlen (part)] == '/'))
+        return TRUE;
+    }
+
+  return FALSE;
+}
+
 static void
-drop_unit (SafeguardAmendment *pack, const char *path)
+drop_unit (SafeguardAmendment *pack, const char *path, const GPtrArray *kept)
 {
   SafeguardNode *unit = find_in (pack, path);
   const SafeguardNode *gaps = find_in (pack, "gaps"), *timescales = find_in (pack, "timescales");
@@ -232,8 +249,10 @@ drop_unit (SafeguardAmendment *pack, const char *path)
     SAFEGUARD_NODE_FOREACH (timescale, timescales)
       {
         const char *id = safeguard_short_get_id (timescale);
+        g_autofree char *where = g_strconcat ("timescales/", id, NULL);
 
-        if (id != NULL && g_hash_table_contains (own, id) && !g_hash_table_contains (others, id))
+        if (id != NULL && g_hash_table_contains (own, id) && !g_hash_table_contains (others, id)
+            && !is_kept (kept, path, where))
           {
             drop_summaries (pack, id);
             safeguard_amendment_drop (pack, (SafeguardNode *)timescale);
@@ -244,7 +263,8 @@ drop_unit (SafeguardAmendment *pack, const char *path)
       {
         const char *where = safeguard_node_say (gap, "where");
 
-        if (where != NULL && (g_str_equal (where, path) || g_str_has_prefix (where, inside)))
+        if (where != NULL && (g_str_equal (where, path) || g_str_has_prefix (where, inside))
+            && !is_kept (kept, path, where))
           {
             drop_mentions (pack, safeguard_amendment_get_root (pack), safeguard_short_get_id (gap));
             safeguard_amendment_drop (pack, (SafeguardNode *)gap);
@@ -255,6 +275,12 @@ drop_unit (SafeguardAmendment *pack, const char *path)
 void
 safeguard_short_replace_below (SafeguardShort *self, const char *path)
 {
+  safeguard_short_replace_below_except (self, path, NULL);
+}
+
+void
+safeguard_short_replace_below_except (SafeguardShort *self, const char *path, const GPtrArray *kept)
+{
   for (guint i = 0; i < self->layer; i++)
     {
       SafeguardPack *pack = safeguard_layers_get_pack (self->layers, i);
@@ -264,7 +290,7 @@ safeguard_short_replace_below (SafeguardShort *self, const char *path)
         continue;
       if (self->amended[i] == NULL)
         self->amended[i] = safeguard_amendment_new (pack);
-      drop_unit (self->amended[i], path);
+      drop_unit (self->amended[i], path, kept);
     }
 }
 

@@ -269,6 +269,45 @@ class OwnRulesTest(CommandTest):
             answer = self.dispute([{'type': 'escalated'}, {'type': 'escalated', 'to': name}], pack, area='leeds')
             self.assertEqual([one['holder_name'] for one in answer['result']['due']], ['a director'])
 
+    def test_included_stages_have_a_date_for_a_child_at_risk(self):
+        for area in ('east-sussex', 'wakefield', 'leeds'):
+            for packs, basis in (([], 'model'), ([self.adopt({'area': area})['pack']], 'local')):
+                for before in ([], [{'type': 'escalated'}]):
+                    first = self.dispute([*before, {'type': 'at-risk'}], *packs, area=area)['result']['due'][0]
+                    self.assertEqual([first['id'], first['due'], first['basis']],
+                                     ['model-child-at-risk', '2026-12-01', basis])
+
+    def test_an_adopted_date_for_an_included_stage_says_what_to_do(self):
+        answer = self.dispute([{'type': 'escalated'}], self.adopt({'area': 'east-sussex'})['pack'], area='east-sussex')
+        self.assertRegex(answer['summary']['headline'], '^Resolve .* by Fri 4 Dec 2026')
+
+    def test_a_renamed_stage_keeps_its_other_timescales(self):
+        text = HAND_WRITTEN.replace('agency-returns: 8 working days', (
+            'agree: {limit: 5 working days, starts: raised, met-by: resolved}, '
+            'write: {limit: 1 working day, starts: raised, met-by: [resolved, entered-chiefs]}'))
+        text += ('escalation: {ladders: {between-practitioners: {stages: ['
+                 '{id: workers, holder: parties, leads-to: heads, clocks: [agree, write]}, '
+                 '{id: heads, holder: parties, leads-to: chiefs}, {id: chiefs, holder: parties}]}}}')
+        for changes, dates in (({'practitioners-stage-1-name': 'Staff'}, ['2026-12-02', '2026-12-08']),
+                               ({'practitioners-stages': '2'}, ['2026-12-08'])):
+            pack = self.ask({'verb': 'policy-adopt', 'input-text': text, 'answers': changes})['pack']
+            self.assertEqual([one['due'] for one in self.dispute([], text, pack)['result']['due']], dates)
+
+    def test_renaming_a_stage_keeps_the_gaps_of_the_others(self):
+        def gaps(pack):
+            return {one['id'] for one in self.show('stockport', pack)['gaps']}
+
+        for stage, dropped in (('1', set()), ('2', {'full-partnership-not-constituted'})):
+            adoption = {'area': 'Stockport', 'expired-edition': 'adopt'}
+            answer = self.adopt({**adoption, f'partners-stage-{stage}-name': 'Directors'})
+            self.assertEqual(problems(answer), [])
+            self.assertEqual(gaps(self.adopt(adoption)['pack']) - gaps(answer['pack']), dropped)
+
+    def test_changes_apply_last_even_if_they_are_read_first(self):
+        pack = self.ask({'verb': 'policy-adopt', 'input-text': HAND_WRITTEN,
+                         'answers': {'limit-agency-returns': '6'}})['pack']
+        self.assertEqual(self.limits(pack, HAND_WRITTEN)['agency-returns'], '6 working days')
+
     def test_text_stays_text(self):
         answer = self.adopt({'adopted-by': AWKWARD, 'level-2-name': AWKWARD, 'group-executive-name': AWKWARD,
                              'practitioners-stage-2-name': 'one\ntwo: 3', 'new-group-1-name': AWKWARD})
