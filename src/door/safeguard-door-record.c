@@ -505,9 +505,14 @@ write_statement (SafeguardResult *result,
     return TRUE;
 
   g_autoptr (SafeguardOutlook) outlook = safeguard_outlook_new (fund, NULL);
+  const GPtrArray *stored = safeguard_history_get_events (result->context.history);
+  g_autoptr (GPtrArray) events = g_ptr_array_new_full (stored->len, g_object_unref);
 
+  for (guint i = 0; i < stored->len; i++)
+    g_ptr_array_add (events, safeguard_event_for_rules (stored->pdata[i]));
   safeguard_json_set_name (json, "statement");
-  safeguard_outlook_write_statement (outlook, json);
+  if (!safeguard_outlook_write_statement (outlook, events, json, error))
+    return FALSE;
 
   return !with_workbook
          || safeguard_door_add_workbook (safeguard_outlook_make_workbook (outlook, error), json);

@@ -166,10 +166,12 @@ safeguard_book_take_correction (SafeguardBook *self, SafeguardFundAct *act, GErr
 
   g_autofree char *when = safeguard_day_number_to_text (act->moment.day);
   g_autofree char *pence = safeguard_pence_to_text (act->pence);
-  safeguard_book_except (self, safeguard_fund_act_get_year (act),
-                         safeguard_finding_new ("entry-corrected", NULL, NULL, "what", act->target,
-                                                "when", when, "pence", pence, "reason", act->reason,
-                                                NULL));
+  safeguard_book_except (
+      self, safeguard_fund_act_get_year (act),
+      safeguard_finding_about (act->target,
+                               safeguard_finding_new ("entry-corrected", NULL, NULL, "what",
+                                                      act->target, "when", when, "pence", pence,
+                                                      "reason", act->reason, NULL)));
 
   return TRUE;
 }

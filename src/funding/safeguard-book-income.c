@@ -75,6 +75,11 @@ take_pledge (SafeguardBook *self, SafeguardFundAct *act, GError **error)
   if (!safeguard_book_move (self, act, clause, self->promised[act->contributor], self->promises,
                             pence, error))
     return FALSE;
+  if (act->pence == 0)
+    {
+      safeguard_book_add_zero (self, act, -1);
+      return TRUE;
+    }
   for (gint year = first; year < first + act->years; year++)
     {
       SafeguardPromise *promise = safeguard_book_get_promise (self, act->contributor, year);
@@ -122,6 +127,11 @@ take_receipt (SafeguardBook *self, SafeguardFundAct *act, GError **error)
   if (!safeguard_book_move (self, act, clause, self->bank, self->heading_accounts[heading],
                             act->pence, error))
     return FALSE;
+  if (act->pence == 0)
+    {
+      safeguard_book_add_zero (self, act, heading);
+      return TRUE;
+    }
   if (act->contributor < 0)
     return TRUE;
 

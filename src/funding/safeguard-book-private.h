@@ -89,6 +89,21 @@ typedef struct
   gint64 pence; /* for each; -1: the undertaking does not say */
 } SafeguardUndertaking;
 
+typedef enum
+{
+  SAFEGUARD_ZERO_HEADING, /* received or spent under a heading */
+  SAFEGUARD_ZERO_PLEDGED, /* by a contributor */
+  SAFEGUARD_ZERO_PAID,    /* by a contributor */
+} SafeguardZeroKind;
+
+/* An amount that was recorded as 0. */
+typedef struct
+{
+  SafeguardZeroKind kind;
+  guint index; /* of the heading or contributor */
+  gint year;
+} SafeguardZero;
+
 struct _SafeguardBook
 {
   SafeguardFunding *funding;
@@ -104,7 +119,9 @@ struct _SafeguardBook
   GPtrArray *cases;         /* of SafeguardSpendingCase */
   GPtrArray *commitments_made;
   GArray *budgets;
-  GArray *carried; /* of SafeguardYearValue */
+  GArray *carried;   /* of SafeguardYearValue */
+  GArray *surpluses; /* of SafeguardYearValue: as each was when it was last carried forward */
+  GArray *zeros;     /* of SafeguardZero */
   GArray *indices;
   GArray *uplifts;
   GArray *undertakings;     /* of SafeguardUndertaking */
@@ -196,6 +213,10 @@ gboolean safeguard_book_take_ruling (SafeguardBook *self, const SafeguardFundAct
 gboolean safeguard_book_is_about (const SafeguardBook *self,
                                   const SafeguardFundAct *act,
                                   const char *subject);
+/* Notes a pledge, a receipt or spending of 0. @heading is -1 for a pledge. */
+void safeguard_book_add_zero (SafeguardBook *self, const SafeguardFundAct *act, int heading);
+gboolean
+safeguard_book_has_zero (const SafeguardBook *self, SafeguardZeroKind kind, guint index, gint year);
 gboolean safeguard_book_take_income (SafeguardBook *self, SafeguardFundAct *act, GError **error);
 gboolean safeguard_book_take_spending (SafeguardBook *self, SafeguardFundAct *act, GError **error);
 SafeguardSpendingCase *

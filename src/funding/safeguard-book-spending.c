@@ -57,8 +57,9 @@ safeguard_book_except_act (SafeguardBook *self,
 
   safeguard_book_except (
       self, safeguard_fund_act_get_year (act),
-      safeguard_finding_new (code, safeguard_funding_cite (self->funding, clause), NULL, "what",
-                             what, "when", when, "other", other, NULL));
+      safeguard_finding_about (
+          act->id, safeguard_finding_new (code, safeguard_funding_cite (self->funding, clause),
+                                          NULL, "what", what, "when", when, "other", other, NULL)));
 }
 
 /* --- the business case */
@@ -179,9 +180,11 @@ safeguard_book_find_failed (const SafeguardBook *self, const SafeguardFundAct *a
   g_autofree char *what = safeguard_fund_act_describe (act);
 
   for (guint i = 0; failed[i] != NULL; i++)
-    g_ptr_array_add (findings, safeguard_finding_new ("spending-test-not-met", tests->citations,
-                                                      NULL, "what", what, "test", failed[i], "ask",
-                                                      ask_of (tests, failed[i]), NULL));
+    g_ptr_array_add (findings,
+                     safeguard_finding_about (
+                         act->id, safeguard_finding_new ("spending-test-not-met", tests->citations,
+                                                         NULL, "what", what, "test", failed[i],
+                                                         "ask", ask_of (tests, failed[i]), NULL)));
 
   return findings;
 }
@@ -197,10 +200,12 @@ except_tests (SafeguardBook *self, const SafeguardFundAct *act, SafeguardSpendin
   gint year = safeguard_fund_act_get_year (act);
 
   for (guint i = 0; unanswered[i] != NULL; i++)
-    safeguard_book_except (self, year,
-                           safeguard_finding_new ("spending-test-not-applied", citations, NULL,
-                                                  "what", what, "test", unanswered[i], "ask",
-                                                  ask_of (tests, unanswered[i]), NULL));
+    safeguard_book_except (
+        self, year,
+        safeguard_finding_about (
+            act->id, safeguard_finding_new ("spending-test-not-applied", citations, NULL, "what",
+                                            what, "test", unanswered[i], "ask",
+                                            ask_of (tests, unanswered[i]), NULL)));
   for (guint i = 0; i < failed->len; i++)
     safeguard_book_except (self, year, g_object_ref (g_ptr_array_index (failed, i)));
 }
@@ -394,6 +399,11 @@ take_payment (SafeguardBook *self, SafeguardFundAct *act, GError **error)
                             safeguard_funding_get_heading (self->funding, (guint)heading)->id,
                             self->heading_accounts[heading], self->bank, act->pence, error))
     return FALSE;
+  if (act->pence == 0)
+    {
+      safeguard_book_add_zero (self, act, heading);
+      return TRUE;
+    }
   except_payment (self, act, found, rest);
   if (found != NULL)
     {

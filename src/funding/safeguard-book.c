@@ -151,6 +151,8 @@ safeguard_book_new (SafeguardFunding *funding)
   self->receipts = g_array_new (FALSE, TRUE, sizeof (SafeguardReceipts));
   self->budgets = g_array_new (FALSE, TRUE, sizeof (SafeguardBudget));
   self->carried = g_array_new (FALSE, TRUE, sizeof (SafeguardYearValue));
+  self->surpluses = g_array_new (FALSE, TRUE, sizeof (SafeguardYearValue));
+  self->zeros = g_array_new (FALSE, TRUE, sizeof (SafeguardZero));
   self->indices = g_array_new (FALSE, TRUE, sizeof (SafeguardYearValue));
   self->uplifts = g_array_new (FALSE, TRUE, sizeof (SafeguardYearValue));
   self->undertakings = g_array_new (FALSE, TRUE, sizeof (SafeguardUndertaking));
@@ -172,9 +174,9 @@ safeguard_book_new (SafeguardFunding *funding)
 void
 safeguard_book_free (SafeguardBook *self)
 {
-  GArray *arrays[]
-      = {self->promises_by_year, self->budgets, self->carried, self->indices, self->uplifts,
-         self->undertakings,     self->talks,   self->tallies, self->receipts};
+  GArray *arrays[] = {self->promises_by_year, self->budgets,      self->carried, self->indices,
+                      self->uplifts,          self->undertakings, self->talks,   self->tallies,
+                      self->receipts,         self->surpluses,    self->zeros};
   GPtrArray *lists[] = {self->cases, self->commitments_made, self->acts, self->exceptions};
 
   for (guint i = 0; i < G_N_ELEMENTS (arrays); i++)
@@ -266,9 +268,11 @@ safeguard_book_remember (SafeguardBook *self,
       g_autofree char *what = safeguard_fund_act_describe (act);
       g_autofree char *when = safeguard_day_number_to_text (act->moment.day);
 
-      safeguard_book_except (self, safeguard_fund_act_get_year (act),
-                             safeguard_finding_new ("entry-without-clause", NULL, NULL, "what",
-                                                    what, "when", when, NULL));
+      safeguard_book_except (
+          self, safeguard_fund_act_get_year (act),
+          safeguard_finding_about (act->id,
+                                   safeguard_finding_new ("entry-without-clause", NULL, NULL,
+                                                          "what", what, "when", when, NULL)));
     }
 }
 
@@ -286,8 +290,11 @@ safeguard_book_move (SafeguardBook *self,
   SafeguardEntryHead head = head_of (self, act, allows);
   guint32 entry;
 
-  if (!check_clause (self, act, error)
-      || !safeguard_ledger_post (self->ledger, &head, postings, 2, &entry, error))
+  if (!check_clause (self, act, error))
+    return FALSE;
+  if (pence == 0)
+    return safeguard_ledger_check_head (self->ledger, &head, error);
+  if (!safeguard_ledger_post (self->ledger, &head, postings, 2, &entry, error))
     return FALSE;
   safeguard_book_remember (self, act, entry, allows);
 
@@ -371,19 +378,14 @@ take_carried (SafeguardBook *self, SafeguardFundAct *act, GError **error)
                                     : self->funding->overspend == SAFEGUARD_OVERSPEND_CARRIED;
   SafeguardYearValue carried = {act->year, act->pence};
 
-  if (act->pence == 0)
-    {
-      g_autoptr (SafeguardIssue) issue = safeguard_issue_new_advised (
-          SAFEGUARD_ERROR_OUT_OF_RANGE, NULL, "there is nothing to carry forward",
-          "Check the year and the amount.");
-
-      safeguard_error_set_issue (error, issue);
-      return FALSE;
-    }
   if (!safeguard_book_move (self, act, allowed ? "year-end" : NULL, self->result,
                             self->carried_forward, act->pence, error))
     return FALSE;
   g_array_append_val (self->carried, carried);
+  set_year_value (
+      self->surpluses, act->year,
+      safeguard_statement_get_total (self, SAFEGUARD_ACCOUNT_INCOME, act->year)
+          - safeguard_statement_get_total (self, SAFEGUARD_ACCOUNT_EXPENDITURE, act->year));
 
   return TRUE;
 }
@@ -478,6 +480,26 @@ safeguard_book_take (SafeguardBook *self, SafeguardFundAct *act, GError **error)
 
 /* --- cover */
 
+/* Whether @carried could be the result of @year alone, even if a late entry has changed that since.
+ * The first amount often includes an opening balance, so it must also fit the records of its time.
+ */
+static gboolean
+could_be_own_result (const SafeguardBook *self, gint year, gint64 carried, gboolean is_first)
+{
+  SafeguardAccountKind source
+      = carried > 0 ? SAFEGUARD_ACCOUNT_INCOME : SAFEGUARD_ACCOUNT_EXPENDITURE;
+
+  for (guint i = 0; is_first && i < self->surpluses->len; i++)
+    {
+      const SafeguardYearValue *then = &g_array_index (self->surpluses, SafeguardYearValue, i);
+
+      if (then->year == year && (carried > 0 ? carried > then->value : carried < then->value))
+        return FALSE;
+    }
+
+  return ABS (carried) <= safeguard_statement_get_total (self, source, year);
+}
+
 /* The part of the total brought forward that the recorded income and spending do not explain. */
 static gint64
 get_opening_balance (const SafeguardBook *self)
@@ -493,11 +515,8 @@ get_opening_balance (const SafeguardBook *self)
   for (gint year = first; year <= last; year++)
     {
       gint64 carried = safeguard_statement_get_carried (self, year);
-      SafeguardAccountKind source
-          = carried > 0 ? SAFEGUARD_ACCOUNT_INCOME : SAFEGUARD_ACCOUNT_EXPENDITURE;
 
-      /* This could be the year's own result, even if a late entry has changed that since. */
-      if (carried == 0 || ABS (carried) <= safeguard_statement_get_total (self, source, year))
+      if (carried == 0 || could_be_own_result (self, year, carried, year == first))
         continue;
 
       gint64 recorded = safeguard_ledger_get_balance_after (

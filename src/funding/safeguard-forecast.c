@@ -215,7 +215,8 @@ report_balance (SafeguardOutlook *self)
   g_autofree char *spent = safeguard_pence_to_text (forecast->spending);
   g_autofree char *rest = safeguard_pence_to_text (ABS (forecast->balance));
 
-  if (forecast->income == 0 && !safeguard_statement_has_brought (self->book, self->year))
+  if (forecast->income == 0 && !safeguard_statement_has_brought (self->book, self->year)
+      && !safeguard_statement_has_movement (self->book, SAFEGUARD_ACCOUNT_INCOME, self->year))
     {
       safeguard_outlook_report (self, FORECAST, "forecast-balance-unknown", NULL, "end", end,
                                 "spent", spent);

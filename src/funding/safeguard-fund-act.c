@@ -117,9 +117,19 @@ safeguard_fund_type_list_keys (SafeguardFundType type)
 static gint64
 get_min_pence (SafeguardFundType type)
 {
-  return type == SAFEGUARD_FUND_CARRIED_FORWARD                                    ? G_MININT64
-         : type == SAFEGUARD_FUND_CORRECTED || type == SAFEGUARD_FUND_CUT_NOTIFIED ? 0
-                                                                                   : 1;
+  switch (type)
+    {
+    case SAFEGUARD_FUND_CARRIED_FORWARD:
+      return G_MININT64;
+    case SAFEGUARD_FUND_PLEDGED:
+    case SAFEGUARD_FUND_RECEIVED:
+    case SAFEGUARD_FUND_SPENT:
+    case SAFEGUARD_FUND_CORRECTED:
+    case SAFEGUARD_FUND_CUT_NOTIFIED:
+      return 0;
+    default:
+      return 1;
+    }
 }
 
 gboolean

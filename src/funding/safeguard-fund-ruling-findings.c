@@ -36,8 +36,11 @@ add_year_end (SafeguardFundRuling *self, GPtrArray *out)
 
   if (left == 0 || (runs && carried == 0))
     return;
-  if ((surplus > 0 && carried > surplus) || (surplus < 0 && carried < surplus)
-      || (surplus == 0 && carried != 0))
+  if (surplus < 0
+      && !safeguard_statement_has_movement (self->book, SAFEGUARD_ACCOUNT_INCOME, self->year))
+    code = "income-not-recorded";
+  else if ((surplus > 0 && carried > surplus) || (surplus < 0 && carried < surplus)
+           || (surplus == 0 && carried != 0))
     code = "carried-forward-too-much";
   else if (surplus > 0)
     code = self->funding->carries_underspend ? "underspend-to-carry" : "underspend-undecided";
@@ -186,8 +189,10 @@ add_commitments (SafeguardFundRuling *self, GPtrArray *out)
       g_autofree char *pence = safeguard_pence_to_text (rest);
 
       if (rest > 0)
-        g_ptr_array_add (out, safeguard_finding_new ("commitment-outstanding", NULL, NULL, "what",
-                                                     commitment->id, "pence", pence, NULL));
+        g_ptr_array_add (out, safeguard_finding_about (
+                                  commitment->id, safeguard_finding_new (
+                                                      "commitment-outstanding", NULL, NULL, "what",
+                                                      commitment->id, "pence", pence, NULL)));
     }
 }
 
@@ -266,9 +271,7 @@ safeguard_fund_ruling_add_findings (SafeguardRuling *ruling, GPtrArray *out)
   add_standstill (self, out);
   safeguard_fund_ruling_add_promises (self, out);
   for (guint i = 0; i < self->misfits->len; i++)
-    g_ptr_array_add (out, safeguard_finding_new ("fund-event-misfits", NULL, NULL, "what",
-                                                 (const char *)g_ptr_array_index (self->misfits, i),
-                                                 NULL));
+    g_ptr_array_add (out, g_object_ref (self->misfits->pdata[i]));
   add_entries (self, out);
   safeguard_started_clocks_add_failures (&self->clocks, out);
 }

@@ -11,7 +11,7 @@ struct _SafeguardFundRuling
 
   SafeguardFunding *funding;
   char *year_text;
-  GPtrArray *misfits; /* of text: events that did not fit what is left of the record */
+  GPtrArray *misfits; /* of findings: events that did not fit what is left of the record */
   SafeguardStartedClocks clocks;
   SafeguardBook *book; /* as of the moment that the ruling speaks for */
   gint year;

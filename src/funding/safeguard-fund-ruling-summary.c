@@ -12,20 +12,20 @@
 #define MAX_UNPAID 4
 
 static const char *
-choose_headline (gint64 in, gint64 spent, gint64 left, gboolean is_known)
+choose_headline (gboolean has_income, gboolean has_spending, gint64 left, gboolean is_known)
 {
-  if (in == 0 && spent == 0)
+  if (!has_income && !has_spending)
     return "summary-fund-empty";
   if (!is_known)
     return "summary-fund-unknown";
-  if (left == 0)
+  if (left == 0 && has_spending)
     return "summary-fund-spent";
-  if (in == 0)
+  if (!has_income)
     return left > 0 ? "summary-fund-no-income-left" : "summary-fund-no-income";
   if (left < 0)
     return "summary-fund-short";
 
-  return spent == 0 ? "summary-fund-no-spending" : "summary-fund-left";
+  return !has_spending ? "summary-fund-no-spending" : "summary-fund-left";
 }
 
 static char *
@@ -43,6 +43,10 @@ set_headline (SafeguardFundRuling *self, SafeguardSummaryParts *out)
 {
   gint64 in = safeguard_fund_ruling_get_income_total (self);
   gint64 spent = safeguard_fund_ruling_get_expenditure_total (self);
+  gboolean has_income
+      = safeguard_statement_has_movement (self->book, SAFEGUARD_ACCOUNT_INCOME, self->year);
+  gboolean has_spending
+      = safeguard_statement_has_movement (self->book, SAFEGUARD_ACCOUNT_EXPENDITURE, self->year);
   gint64 left;
   gboolean is_known = safeguard_statement_get_balance (self->book, self->year, &left);
   gboolean is_running = self->day >= safeguard_financial_year_begin (self->year)
@@ -53,15 +57,15 @@ set_headline (SafeguardFundRuling *self, SafeguardSummaryParts *out)
   g_autofree char *rest = safeguard_pence_to_text (ABS (left));
   g_autofree char *brought = describe_brought (safeguard_fund_ruling_get_brought_forward (self));
 
-  out->headline = safeguard_phrase_fill (choose_headline (in, spent, left, is_known), "year", year,
-                                         "brought", brought, "income", income, "expenditure",
-                                         expenditure, "rest", rest, (char *)NULL);
-  if (!is_known && spent != 0)
+  out->headline = safeguard_phrase_fill (choose_headline (has_income, has_spending, left, is_known),
+                                         "year", year, "brought", brought, "income", income,
+                                         "expenditure", expenditure, "rest", rest, (char *)NULL);
+  if (!is_known && has_spending)
     {
       out->brief = g_strdup_printf ("%s: balance not known", self->year_text);
       safeguard_summary_add_notice (out, safeguard_phrase ("summary-fund-enter-income"));
     }
-  else if (in != 0 || spent != 0)
+  else if (has_income || has_spending)
     out->brief = g_strdup_printf ("%s: %s %s", self->year_text, left == 0 ? "nothing" : rest,
                                   left < 0 ? "overspent" : "left");
 }

@@ -87,7 +87,14 @@ replay (SafeguardFundRuling *self, SafeguardFund *fund, const SafeguardMoment *a
       if (act->type != SAFEGUARD_FUND_DUE && safeguard_moment_compare (&act->moment, at) > 0)
         continue;
       if (!safeguard_book_take (book, act, NULL))
-        g_ptr_array_add (self->misfits, safeguard_fund_act_describe (act));
+        {
+          g_autofree char *what = safeguard_fund_act_describe (act);
+
+          g_ptr_array_add (
+              self->misfits,
+              safeguard_finding_about (act->id, safeguard_finding_new ("fund-event-misfits", NULL,
+                                                                       NULL, "what", what, NULL)));
+        }
     }
 
   return book;
@@ -106,7 +113,7 @@ safeguard_fund_ruling_new (SafeguardFunding *funding,
   self->year = year;
   self->year_text = safeguard_financial_year_to_text (year);
   self->day = at.day;
-  self->misfits = g_ptr_array_new_with_free_func (g_free);
+  self->misfits = g_ptr_array_new_with_free_func (g_object_unref);
   /* Where nothing is to be left out the fund's own book is the answer. */
   self->book = at.day == 0 || fund->book->latest < at.day ? safeguard_book_snapshot (fund->book)
                                                           : replay (self, fund, &at);

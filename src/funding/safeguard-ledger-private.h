@@ -98,6 +98,10 @@ gboolean safeguard_ledger_post (SafeguardLedger *self,
                                 guint n_postings,
                                 guint32 *entry,
                                 GError **error);
+/* Whether an entry with @head could be posted. */
+gboolean safeguard_ledger_check_head (const SafeguardLedger *self,
+                                      const SafeguardEntryHead *head,
+                                      GError **error);
 guint32 safeguard_ledger_get_n_entries (const SafeguardLedger *self);
 SafeguardEntryHead safeguard_ledger_get_head (const SafeguardLedger *self, guint32 entry);
 guint safeguard_ledger_get_n_postings (const SafeguardLedger *self, guint32 entry);

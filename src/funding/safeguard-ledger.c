@@ -194,6 +194,16 @@ check_head (const SafeguardLedger *self,
   return TRUE;
 }
 
+gboolean
+safeguard_ledger_check_head (const SafeguardLedger *self,
+                             const SafeguardEntryHead *head,
+                             GError **error)
+{
+  guint quarter;
+
+  return check_head (self, head, &quarter, error);
+}
+
 static void
 make_room (SafeguardLedger *self, guint n_postings)
 {

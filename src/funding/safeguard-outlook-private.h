@@ -167,8 +167,12 @@ void safeguard_outlook_summarise (const SafeguardOutlook *self,
 /* Adds each SafeguardListing that has rows. */
 void safeguard_outlook_add_tables (const SafeguardOutlook *self, GPtrArray *out);
 
-/* Writes the object `statement` of the request record-evaluate. */
-void safeguard_outlook_write_statement (const SafeguardOutlook *self, SafeguardJson *json);
+/* Writes the object `statement` of the request record-evaluate. @events are the record's, as
+ * corrected. */
+gboolean safeguard_outlook_write_statement (const SafeguardOutlook *self,
+                                            const GPtrArray *events,
+                                            SafeguardJson *json,
+                                            GError **error);
 /* The statement's tables and the budget's tables, with a sheet for each. (transfer full) */
 GBytes *safeguard_outlook_make_workbook (const SafeguardOutlook *self, GError **error);
 

@@ -14,12 +14,6 @@ typedef struct
   gint64 pence;
 } Amount;
 
-static Amount
-unless_zero (gint64 pence)
-{
-  return (Amount){pence != 0, pence};
-}
-
 static void
 put_amount (SafeguardListing *table, Amount amount)
 {
@@ -65,7 +59,7 @@ static void
 put_if_any (SafeguardListing *table, const char *id, const char *name, gint64 pence)
 {
   if (pence != 0)
-    put_total (table, id, name, unless_zero (pence));
+    put_total (table, id, name, (Amount){TRUE, pence});
 }
 
 static SafeguardListing *
@@ -124,9 +118,11 @@ list_headings (const SafeguardOutlook *self, SafeguardAccountKind kind)
   for (guint i = 0; i < self->funding->headings->len; i++)
     {
       const SafeguardHeading *heading = safeguard_funding_get_heading (self->funding, i);
+      gboolean has_zero
+          = safeguard_book_has_zero (self->book, SAFEGUARD_ZERO_HEADING, i, self->year);
 
       if (heading->is_group || heading->kind != kind
-          || !safeguard_statement_shows (self->book, i, self->year))
+          || !(has_zero || safeguard_statement_shows (self->book, i, self->year)))
         continue;
 
       gint64 pence = safeguard_statement_get_heading (self->book, i, self->year), budget;
@@ -134,7 +130,7 @@ list_headings (const SafeguardOutlook *self, SafeguardAccountKind kind)
 
       put_name (table, heading->id, heading->name);
       put_amount (table, (Amount){has_budget, budget});
-      put_amount (table, unless_zero (pence));
+      put_amount (table, (Amount){has_zero || pence != 0, pence});
       put_amount (table, (Amount){has_budget, safeguard_pence_add (budget, -pence)});
       budgets
           = (Amount){budgets.is_known && has_budget, safeguard_pence_add (budgets.pence, budget)};
@@ -163,30 +159,37 @@ list_partners (const SafeguardOutlook *self)
   SafeguardListing *table = safeguard_listing_new ("partners", "Contributions by partner", columns);
   g_autofree SafeguardContribution *all = safeguard_contributions_new (self->book, self->year);
   gint64 promised = 0, paid = 0, owed = 0;
-  gboolean have_all_promised = TRUE;
+  gboolean have_all_promised = TRUE, has_any_paid = FALSE;
 
   for (guint i = 0; i < self->funding->contributors->len; i++)
     {
       const SafeguardContributor *who = safeguard_funding_get_contributor (self->funding, i);
       gint64 pledged = all[i].promise != NULL ? all[i].promise->pledged : 0;
       gint64 outstanding = pledged > 0 ? safeguard_promise_outstanding (all[i].promise) : 0;
+      gboolean has_pledged
+          = pledged != 0
+            || safeguard_book_has_zero (self->book, SAFEGUARD_ZERO_PLEDGED, i, self->year);
+      gboolean has_paid
+          = all[i].paid != 0
+            || safeguard_book_has_zero (self->book, SAFEGUARD_ZERO_PAID, i, self->year);
 
-      if (pledged == 0 && all[i].paid == 0)
+      if (!has_pledged && !has_paid)
         continue;
       put_name (table, who->id, who->name);
-      put_amount (table, unless_zero (pledged));
-      put_amount (table, unless_zero (all[i].paid));
-      put_amount (table, (Amount){pledged > 0, outstanding});
+      put_amount (table, (Amount){has_pledged, pledged});
+      put_amount (table, (Amount){has_paid, all[i].paid});
+      put_amount (table, (Amount){has_pledged, outstanding});
       promised = safeguard_pence_add (promised, pledged);
       paid = safeguard_pence_add (paid, all[i].paid);
       owed = safeguard_pence_add (owed, outstanding);
-      have_all_promised &= pledged > 0;
+      have_all_promised &= has_pledged;
+      has_any_paid |= has_paid;
     }
   if (safeguard_listing_get_n_rows (table) == 0)
     return table;
   put_name (table, NULL, "Total");
   put_amount (table, (Amount){have_all_promised, promised});
-  put_amount (table, unless_zero (paid));
+  put_amount (table, (Amount){has_any_paid, paid});
   put_amount (table, (Amount){have_all_promised, owed});
 
   return table;
@@ -239,10 +242,15 @@ has_figures (const SafeguardBook *book, gint year)
   for (guint i = 0; i < book->budgets->len; i++)
     if (g_array_index (book->budgets, SafeguardBudget, i).year == year)
       return TRUE;
+  for (guint i = 0; i < book->zeros->len; i++)
+    if (g_array_index (book->zeros, SafeguardZero, i).year == year)
+      return TRUE;
+  for (guint i = 0; i < book->carried->len; i++)
+    if (g_array_index (book->carried, SafeguardYearValue, i).year == year - 1)
+      return TRUE;
 
   return safeguard_statement_has_movement (book, SAFEGUARD_ACCOUNT_INCOME, year)
-         || safeguard_statement_has_movement (book, SAFEGUARD_ACCOUNT_EXPENDITURE, year)
-         || safeguard_statement_get_carried (book, year - 1) != 0;
+         || safeguard_statement_has_movement (book, SAFEGUARD_ACCOUNT_EXPENDITURE, year);
 }
 
 static void
@@ -309,14 +317,72 @@ write_shares (const SafeguardOutlook *self, SafeguardJson *json)
   safeguard_json_end_object (json);
 }
 
-void
-safeguard_outlook_write_statement (const SafeguardOutlook *self, SafeguardJson *json)
+/* The id of the heading or contributor whose row has the amount of @act; or NULL. */
+static const char *
+find_row (const SafeguardFunding *funding, const SafeguardFundAct *act)
+{
+  if (act->type == SAFEGUARD_FUND_BUDGETED || act->type == SAFEGUARD_FUND_SPENT)
+    return safeguard_funding_get_heading (funding, (guint)act->heading)->id;
+  if (act->contributor < 0
+      || (act->type != SAFEGUARD_FUND_PLEDGED && act->type != SAFEGUARD_FUND_RECEIVED))
+    return NULL;
+
+  const SafeguardContributor *who
+      = safeguard_funding_get_contributor (funding, (guint)act->contributor);
+
+  return act->heading < 0 || act->heading == who->heading ? who->id : NULL;
+}
+
+static gboolean
+write_entries (const SafeguardOutlook *self,
+               const GPtrArray *events,
+               SafeguardJson *json,
+               GError **error)
+{
+  g_autoptr (SafeguardFunding) funding = g_object_ref (self->statement->funding);
+
+  safeguard_json_begin_list (json, "entries");
+  for (guint i = 0; i < events->len; i++)
+    {
+      if (safeguard_moment_compare (safeguard_event_peek_moment (events->pdata[i]),
+                                    &SAFEGUARD_RULING (self->statement)->at)
+          > 0)
+        continue;
+
+      g_autoptr (SafeguardFundAct) act
+          = safeguard_fund_act_read (&funding, events->pdata[i], error);
+
+      if (act == NULL)
+        return FALSE;
+
+      const char *row = find_row (funding, act);
+      gint first = safeguard_fund_act_get_year (act);
+
+      if (row == NULL || self->year < first || self->year >= first + act->years)
+        continue;
+      safeguard_json_begin_object (json);
+      safeguard_json_add_text (json, "event", act->id);
+      safeguard_json_add_text (json, "row", row);
+      safeguard_json_end_object (json);
+    }
+  safeguard_json_end_array (json);
+
+  return TRUE;
+}
+
+gboolean
+safeguard_outlook_write_statement (const SafeguardOutlook *self,
+                                   const GPtrArray *events,
+                                   SafeguardJson *json,
+                                   GError **error)
 {
   g_autoptr (GPtrArray) tables = list_tables (self);
   g_autofree char *uncarried = describe_uncarried (self);
 
   safeguard_json_begin_object (json);
   write_years (self, json);
+  if (!write_entries (self, events, json, error))
+    return FALSE;
   safeguard_json_add_text (json, "uncarried", uncarried);
   safeguard_json_set_name (json, "tables");
   safeguard_json_begin_object (json);
@@ -330,4 +396,6 @@ safeguard_outlook_write_statement (const SafeguardOutlook *self, SafeguardJson *
   safeguard_json_end_object (json);
   write_shares (self, json);
   safeguard_json_end_object (json);
+
+  return TRUE;
 }

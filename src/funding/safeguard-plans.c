@@ -248,11 +248,14 @@ safeguard_plans_add (SafeguardBook *book, SafeguardFundAct *act, guint32 first_e
     case SAFEGUARD_FUND_RESERVATION_POSTED:
     case SAFEGUARD_FUND_CORRECTED:
     case SAFEGUARD_FUND_ENTRY:
+      /* Spending of 0 makes no entry. */
+      if (first_entry == safeguard_ledger_get_n_entries (book->ledger))
+        break;
       add_to_months (book, act, first_entry);
       safeguard_plans_add_review_cost (self, act->review, act->pence);
       break;
     case SAFEGUARD_FUND_PLEDGED:
-      for (gint i = 0; i < act->years; i++)
+      for (gint i = 0; act->pence > 0 && i < act->years; i++)
         keep_if_latest (self, act, safeguard_fund_act_get_year (act) + i);
       break;
     case SAFEGUARD_FUND_BUDGETED:

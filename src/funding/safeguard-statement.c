@@ -98,7 +98,8 @@ safeguard_statement_has_movement (const SafeguardBook *book, SafeguardAccountKin
   for (guint i = 0; i < book->funding->headings->len; i++)
     for (guint quarter = 0; quarter < 4; quarter++)
       if (safeguard_funding_get_heading (book->funding, i)->kind == kind
-          && safeguard_statement_get_quarter (book, i, year, quarter) != 0)
+          && (safeguard_statement_get_quarter (book, i, year, quarter) != 0
+              || safeguard_book_has_zero (book, SAFEGUARD_ZERO_HEADING, i, year)))
         return TRUE;
 
   return FALSE;

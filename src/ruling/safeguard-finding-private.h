@@ -19,6 +19,9 @@ SafeguardFinding *safeguard_finding_new (const char *code,
                                          GListModel *citations,
                                          const char *const *facts,
                                          ...) G_GNUC_NULL_TERMINATED;
+/* Says which event a new finding is about, and returns the finding. @event is an id, or NULL. The
+ * template must have the form "subject: detail". */
+SafeguardFinding *safeguard_finding_about (const char *event, SafeguardFinding *self);
 void safeguard_finding_write (gpointer finding, SafeguardJson *builder);
 /* Marks a new finding as depending on a note that nobody has confirmed. It is then not verified. */
 void safeguard_finding_make_provisional (SafeguardFinding *self);

@@ -7,6 +7,8 @@
 #include "safeguard-list-private.h"
 #include "safeguard-phrase-private.h"
 
+#include <string.h>
+
 /**
  * SafeguardFinding:
  *
@@ -28,6 +30,7 @@ struct _SafeguardFinding
   char *message;
   char **arguments; /* names and texts by turns, in one block */
   char **facts;
+  char *event; /* the id of the event that it is about; or NULL */
   GListModel *citations;
   gboolean is_provisional;
 };
@@ -54,6 +57,7 @@ safeguard_finding_finalize (GObject *object)
 
   g_free (self->message);
   g_free (self->arguments);
+  g_free (self->event);
   g_strfreev (self->facts);
   g_clear_object (&self->citations);
 
@@ -109,6 +113,14 @@ safeguard_finding_new (const char *code, GListModel *citations, const char *cons
   self->facts = g_strdupv ((char **)(facts != NULL ? facts : no_facts));
   self->citations = citations != NULL ? g_object_ref (citations)
                                       : safeguard_list_new_empty (SAFEGUARD_TYPE_CITATION);
+
+  return self;
+}
+
+SafeguardFinding *
+safeguard_finding_about (const char *event, SafeguardFinding *self)
+{
+  self->event = g_strdup (event);
 
   return self;
 }
@@ -280,6 +292,20 @@ write_arguments (SafeguardFinding *self, SafeguardJson *builder)
   safeguard_json_end_object (builder);
 }
 
+static void
+write_event (SafeguardFinding *self, SafeguardJson *builder)
+{
+  const char *colon = strchr (self->entry->template_text, ':');
+
+  g_return_if_fail (colon != NULL);
+
+  g_autofree char *detail
+      = safeguard_template_fill (colon + 1, (const char *const *)self->arguments);
+
+  safeguard_json_add_text (builder, "event", self->event);
+  safeguard_json_add_text (builder, "detail", g_strchug (detail));
+}
+
 void
 safeguard_finding_write (gpointer finding, SafeguardJson *builder)
 {
@@ -290,6 +316,8 @@ safeguard_finding_write (gpointer finding, SafeguardJson *builder)
   safeguard_json_add_nick (builder, "severity", SAFEGUARD_TYPE_FINDING_SEVERITY,
                            (int)safeguard_finding_get_severity (self));
   safeguard_json_add_text (builder, "message", self->message);
+  if (self->event != NULL)
+    write_event (self, builder);
   safeguard_json_set_name (builder, "args");
   write_arguments (self, builder);
   safeguard_json_add_texts (builder, "facts", (const char *const *)self->facts);

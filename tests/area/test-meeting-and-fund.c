@@ -417,7 +417,9 @@ test_fund_corrections (void)
   assert_rejected (record, "received pence=1", SAFEGUARD_ERROR_MISSING_KEY, "from");
   assert_rejected (record, "paid commitment=c9 pence=1", SAFEGUARD_ERROR_UNKNOWN_ENTRY,
                    "commitment");
-  assert_rejected (record, "spent heading=training pence=0", SAFEGUARD_ERROR_OUT_OF_RANGE, "pence");
+  assert_rejected (record, "spent heading=training pence=-1", SAFEGUARD_ERROR_OUT_OF_RANGE,
+                   "pence");
+  assert_rejected (record, "paid heading=training pence=0", SAFEGUARD_ERROR_OUT_OF_RANGE, "pence");
   apply (record, "waived from=health pence=300; corrected entry=e1 pence=400 reason=typo");
   assert_rejected (record, "correct:e3 pence=299", SAFEGUARD_ERROR_OUT_OF_RANGE, "waived");
 

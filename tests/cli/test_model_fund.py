@@ -138,6 +138,64 @@ rules:
                          [('printing', 200)])
 
 
+class StoredRecord(CommandTest):
+    def evaluate(self, *events, now='2026-12-26'):
+        record = {'safeguard-record': 1, 'kind': 'fund', 'id': 'f', 'area': 'rutland',
+                  'events': [{'id': f'e{n}', **one} for n, one in enumerate(events, 1)]}
+        request = {'safeguard-request': 1, 'verb': 'record-evaluate', 'policy': 'rutland', 'now': f'{now}T12:00',
+                   'input': record, 'with-statement': True}
+        return json.loads(self.text('serve', given=json.dumps(request).encode()))
+
+    def column(self, answer, table='totals', column='pence'):
+        return [row[column] for row in answer['statement']['tables'][table]['rows']]
+
+    def test_the_entries_of_a_year_have_their_rows(self):
+        answer = self.evaluate(event('budgeted', 1, at='2026-03-31', heading='training'),
+                               event('budgeted', 2, at='2026-03-31', heading='Room Hire', year='2026/2027'),
+                               event('budgeted', 3, at='2026-04-01', heading='Training'),
+                               event('budgeted', 4, heading='training', year='2027-28'),
+                               received('the council', 5), received('police', 6, heading='Course fees'))
+        self.assertEqual({one['event']: one['row'] for one in answer['statement']['entries']},
+                         {'e2': 'room-hire', 'e3': 'training', 'e5': 'local-authority'})
+
+    def test_a_finding_names_its_event(self):
+        answer = self.evaluate(event('committed', 500, heading='training'), event('spent', 9, heading='training'),
+                               event('corrected', 8, entry='e2', reason='Invoice: wrong'),
+                               event('paid', 1, at='2026-05-01', commitment='e1'))
+        found = [one for one in answer['findings'] if 'event' in one]
+        self.assertEqual({one['code']: one['event'] for one in found},
+                         {'fund-over-committed': 'e1', 'commitment-outstanding': 'e1', 'entry-corrected': 'e2',
+                          'paid-before-commitment': 'e4'})
+        for one in found:
+            self.assertEqual(one['detail'], one['message'].split(': ', 1)[1])
+            self.assertNotRegex(one['detail'], r'\be\d')
+
+    def test_zero_is_a_known_amount(self):
+        spent = event('spent', 0, heading='training')
+        for zero, totals in ((event('carried-forward', 0, year='2025-26'), [0, None, None, 0]),
+                             (received('police', 0), [None, 0, None, 0]), (spent, [None, None, 0, None])):
+            self.assertEqual(self.column(self.evaluate(zero)), totals)
+        answer = self.evaluate(spent, received('police', 0), event('pledged', 0, **{'from': 'health'}))
+        self.assertEqual(self.column(answer, 'spending'), [0, 0])
+        self.assertEqual(self.column(answer, 'partners', 'promised'), [0, None, None])
+        self.assertEqual(self.column(answer, 'partners', 'paid'), [None, 0, 0])
+        lock = {'type': 'period-locked', 'at': '2026-07-01', 'period': '2026-27-q1'}
+        self.assertEqual(self.evaluate(lock, spent)['error']['code'], 'period-locked')
+
+    def test_an_overspend_needs_recorded_income(self):
+        for income, code in (([], 'income-not-recorded'), ([received('police', 0)], 'overspend-to-carry')):
+            answer = self.evaluate(event('spent', 50, heading='training'), *income, now='2027-03-31')
+            self.assertEqual([one['code'] for one in answer['result']['fund']['result']['exceptions']], [code])
+
+    def test_the_manuals_example_of_an_opening_balance(self):
+        year = [received('police', 10000, at='2025-06-01'), event('spent', 9000, at='2025-07-01', heading='training')]
+        invoice = event('spent', 300, at='2026-03-01', heading='training')
+        for carried, late, held in ((1000, [], 1000), (6000, [], 6000), (400, [], 1000), (1000, [invoice], 700)):
+            answer = self.evaluate(*year, event('carried-forward', carried, year='2025-26'), *late)
+            self.assertEqual([self.column(answer)[3], answer['result']['fund']['result']['cover']['held']],
+                             [carried, held])
+
+
 class Shares(CommandTest):
     def overlay(self, lines):
         return self.file('own.yaml', OVERLAY + ''.join(f'\n    {line}' for line in lines) + '\n')

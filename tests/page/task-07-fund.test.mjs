@@ -87,7 +87,7 @@ task('a business manager enters figures from paper', () => pages, async ({open, 
   assert.deepEqual(await rows(page, 'spending'), [['Staffing', '£150,000', '£100,000', '£50,000'], ['Reviews', '£20,000', 'None recorded', '£20,000'],
     ['Training', '£10,000', '£12,500.25', '-£2,500.25'], ['Room <b>hire</b>', '£500', '£250', '£250'], ['Total', '£180,500', '£112,750.25', '£67,749.75']]);
   assert.deepEqual((await rows(page, 'partners')).slice(1, 4), [['Health', '£60,000', '£30,000', '£30,000'],
-    ['The police', '£20,000', 'None recorded', '£20,000'], ['Probation', 'Not known', '£1,500.50', 'Not known']]);
+    ['The police', '£20,000', '£0', '£20,000'], ['Probation', 'Not known', '£1,500.50', 'Not known']]);
   const [spent, budget] = await page.locator('#fund-spending .sg-bar').first().locator('span').evaluateAll(bars => bars.map(bar => bar.offsetWidth));
   assert.ok(Math.abs(spent - budget * 100 / 150) <= 1, `${spent} of ${budget}`);
   assert.match(await page.innerText('#fund-exceptions'), /Training: £2,500.25 over/);
@@ -130,7 +130,7 @@ task('a business manager enters figures from paper', () => pages, async ({open, 
   const statement = await download(page, /^Save: .*statement/i);
   assert.match(execFileSync(PYTHON, ['-c', READ_WORD, statement.path]).toString(), /£47,750\.25/);
   const record = await saved(page, page.getByRole('button', {name: 'Save record'}));
-  assert.deepEqual(JSON.parse(record.text).events.filter(event => event.type === 'received').map(event => event.pence), [12000000, 3000000, 150050]);
+  assert.deepEqual(JSON.parse(record.text).events.filter(event => event.type === 'received').map(event => event.pence), [12000000, 3000000, 0, 150050]);
 });
 
 test('totals can be raised and lowered, and in April the balance is brought forward once', async () => {
@@ -169,7 +169,7 @@ test('totals can be raised and lowered, and in April the balance is brought forw
 test('a budget of 0 removes the budget for that year only', async () => {
   const page = await pages.open();
   const budget = {type: 'budgeted', heading: 'training'};
-  await openRecord(page, recordOf([{...budget, at: '2026-03-01', pence: 10000}, {...budget, at: '2026-03-02', year: '2026-27', pence: 20000},
+  await openRecord(page, recordOf([{...budget, at: '2026-03-01', pence: 10000}, {...budget, at: '2026-03-02', year: '2026/2027', pence: 20000},
     {...budget, at: '2026-05-01', pence: 30000}, {type: 'spent', at: '2026-06-01', heading: 'reviews', pence: 500}]));
   await press(page, /^Budget and spending/);
   await fill(page, 'Training', {Budget: '0'});
@@ -178,6 +178,21 @@ test('a budget of 0 removes the budget for that year only', async () => {
   await page.getByLabel('Financial year').selectOption('2025-26');
   await press(page, 'Show the year');
   assert.deepEqual((await rows(page, 'spending'))[0].slice(0, 2), ['Training', '£100']);
+});
+
+test('a typed 0 is shown as £0', async () => {
+  const page = await pages.open();
+  await begin(page, 'Rutland');
+  await page.getByLabel('Money brought forward').fill('0');
+  await fill(page, 'Health', {Paid: '0'});
+  await press(page, 'Continue');
+  assert.deepEqual(await figures(page), ['£0', '£0', 'Not recorded', '£0']);
+  for (const total of ['50', '0']) {
+    await press(page, /^Budget and spending/);
+    await fill(page, 'Training', {Spent: total});
+    await press(page, 'See what is left');
+    assert.equal((await figures(page))[2], `£${total}`);
+  }
 });
 
 test('errors are in pounds and say what to do', async () => {

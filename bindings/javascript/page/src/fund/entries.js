@@ -42,7 +42,7 @@ export function schemasWithoutIds(view) {
   const describe = describerOf(view);
   const events = [...view.events].reverse();
   const references = Object.entries(REFERENCES).map(([name, {title, type}]) => ({name, title,
-    oneOf: events.filter(event => type ? event.type === type : 'pence' in event).map(event => ({enum: /** @type {[string]} */ ([event.id]),
+    oneOf: events.filter(event => type ? event.type === type : Boolean(event.pence)).map(event => ({enum: /** @type {[string]} */ ([event.id]),
       title: type ? describe(event) : `${view.schemas[event.type]?.title}: ${describe(event)}`}))}));
   /** @param {Schema} schema @returns {Schema} */
   const reword = schema => {
@@ -66,10 +66,9 @@ export function schemasWithoutIds(view) {
 export function findingsWithoutIds(view) {
   const describe = describerOf(view);
   const byId = new Map(view.events.map(event => [event.id, event]));
-  return view.evaluation.findings.map((/** @type {{message: string, args: Record<string, string>}} */ finding) => {
-    const event = byId.get(finding.args.what?.split(' ').pop() ?? '');
-    const named = [finding.args.when && `${finding.args.what}, ${finding.args.when}`, finding.args.what].find(text => text && finding.message.startsWith(text));
-    return event && named ? {...finding, message: describe(event) + finding.message.slice(named.length)} : finding;
+  return view.evaluation.findings.map((/** @type {{event?: string, detail?: string}} */ finding) => {
+    const event = finding.event && byId.get(finding.event);
+    return event ? {...finding, message: `${describe(event)}: ${finding.detail}`} : finding;
   });
 }
 

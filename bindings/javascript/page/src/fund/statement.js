@@ -7,6 +7,7 @@
 /**
  * @typedef {object} Statement
  * @property {Year[]} years the latest is first
+ * @property {{event: string, row: string}[]} entries the events that belong to the year
  * @property {string | null} uncarried
  * @property {Record<'totals' | 'spending' | 'partners' | 'income', Table>} tables
  * @property {{year: string, headline: string | null, method: string | null, rule: string}} shares

@@ -4,7 +4,7 @@
 import {paragraph} from '../elements.js';
 import {Rejected} from '../records/area-record.js';
 import {capitalised, pounds} from '../records/step-fields.js';
-import {amountIn, pastYearEnd, shownYear, statementOf} from './statement.js';
+import {amountIn, shownYear, statementOf} from './statement.js';
 
 /** @typedef {import('../records/area-record.js').AreaRecord} AreaRecord */
 /** @typedef {import('../records/types').Fields} Fields */
@@ -78,18 +78,11 @@ function layOut(view, grid) {
  * Removes all of a heading's budgets for the year, because otherwise an earlier one would apply again.
  * @param {RecordView} view
  * @param {AreaRecord} record
- * @param {import('../records/types').StoredEvent[]} budgets the heading's entries for every year
- * @param {Year} year
- * @param {string} heading
+ * @param {import('../records/types').StoredEvent[]} budgets
  */
-async function removeBudget(view, record, budgets, {year, until}, heading) {
-  const start = `${year.slice(0, 4)}-04-01`;
-  for (const budget of budgets.filter(one => one.year ? one.year === year : one.at >= start && one.at.slice(0, 10) <= until))
+async function removeBudget(view, record, budgets) {
+  for (const budget of budgets)
     record = await record.retract(budget.id, 'The budget was removed', view.author);
-  // An entry from another program may spell the heading or the year differently.
-  const {statement} = await record.evaluate({'with-statement': true, 'at': pastYearEnd(view)});
-  if (amountIn(statement.tables.spending, heading, 'budgeted') !== null)
-    throw problem('Remove this budget under “What has been recorded”');
   return record;
 }
 
@@ -106,7 +99,7 @@ async function lower(view, record, entries, excess) {
     if (excess <= 0)
       break;
     const rest = Number(entry.pence) - excess;
-    record = await (rest > 0 ? record.correct(entry.id, reason, {...view.author, pence: rest}) : record.retract(entry.id, reason, view.author));
+    record = await (rest >= 0 ? record.correct(entry.id, reason, {...view.author, pence: rest}) : record.retract(entry.id, reason, view.author));
     excess = -rest;
   }
   if (excess > 0)
@@ -130,14 +123,15 @@ const add = (view, record, year, type, fields) => record.add(type,
  * @param {{grid: Grid, row: Row, column: Column, year: Year, name: string, total: number}} cell `name` is for the event
  */
 function enterTotal(view, record, {grid, row, column, year, name, total}) {
-  const change = total - (recordedIn(view, grid, row, column) ?? 0);
-  if (change === 0)
+  const recorded = recordedIn(view, grid, row, column);
+  const change = total - (recorded ?? 0);
+  if (total === recorded)
     return record;
-  if (change > 0 || column.replaces && total > 0)
+  if (column.replaces ? total > 0 : change >= 0)
     return add(view, record, year, column.type, {[grid.key]: name, pence: column.replaces ? total : change});
-  const names = [name, row.title.toLowerCase()];
-  const entries = view.events.filter(event => event.type === column.type && names.includes(event[grid.key]?.toLowerCase()));
-  return column.replaces ? removeBudget(view, record, entries, year, name)
+  const ids = new Set(statementOf(view).entries.filter(entry => entry.row === row.id).map(entry => entry.event));
+  const entries = view.events.filter(event => event.type === column.type && ids.has(event.id));
+  return column.replaces ? removeBudget(view, record, entries)
     : lower(view, record, entries.filter(event => event.source === sourceOf(year)), -change);
 }
 
@@ -159,7 +153,7 @@ async function enterTotals(view, record, grid, year, fields) {
     for (const column of grid.columns) {
       const field = fieldOf(row, column);
       if (!(field in fields) && (recordedIn(view, grid, row, column) ?? 0) > 0)
-        throw problem('Enter an amount, or 0 to remove it', field);
+        throw problem('Enter an amount, or 0 if there is none', field);
       try {
         record = field in fields ? await enterTotal(view, record, {grid, row, column, year, name: String(name), total: Number(fields[field])}) : record;
       } catch (error) {
@@ -202,9 +196,9 @@ export function contributionsForm(view) {
       const earlier = view.events.filter(event => event.type === 'carried-forward' && event.source === sourceOf(year)).at(-1);
       const corrected = pence + Number(earlier?.pence ?? 0);
       const reason = 'A different total was entered';
-      const carried = pence === 0 ? before
+      const carried = !(BROUGHT_FORWARD in fields) || Number(fields[BROUGHT_FORWARD]) === brought ? before
         : !earlier ? await add(view, before, year, 'carried-forward', {year: year.previous, pence})
-          : await (corrected === 0 ? before.retract(earlier.id, reason, view.author) : before.correct(earlier.id, reason, {...view.author, pence: corrected}));
+          : await before.correct(earlier.id, reason, {...view.author, pence: corrected});
       const record = await enterTotals(view, carried, CONTRIBUTIONS, year, fields);
       if (record.revision === 0)
         throw problem('Enter at least one amount, or open your spreadsheet');
