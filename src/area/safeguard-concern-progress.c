@@ -363,6 +363,13 @@ is_for_now (gconstpointer step, gconstpointer unused)
          == 0;
 }
 
+/* Puts the steps for now first. GLib's sort keeps the order of the others. */
+static int
+compare_for_now (gconstpointer a, gconstpointer b)
+{
+  return is_for_now (*(gpointer const *)b, NULL) - is_for_now (*(gpointer const *)a, NULL);
+}
+
 /* Removes the steps that lead up to the discussion, including the referrer's. */
 static void
 remove_done (SafeguardDuty *duty, SafeguardSummaryParts *parts)
@@ -521,11 +528,12 @@ safeguard_concern_progress_summarise (const SafeguardContext *context,
       remove_timescale_names (progress->journey, parts);
       join_with (summary, parts);
     }
-  else if (safeguard_summary_get_urgency (summary) >= SAFEGUARD_URGENCY_TODAY)
+  else if (safeguard_summary_get_urgency (summary) >= SAFEGUARD_URGENCY_BY)
     {
-      /* The facts give the headline, but they must not hide a step that cannot wait. */
+      /* The facts give the headline, but they must not hide a step that is due. */
       remove_timescale_names (progress->journey, parts);
       insert_steps (summary, parts->steps->len, parts);
+      g_ptr_array_sort (parts->steps, compare_for_now);
       parts->action = MAX (parts->action, safeguard_summary_get_action (summary));
     }
 }

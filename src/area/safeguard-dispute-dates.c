@@ -16,7 +16,7 @@ add_finding (const SafeguardActRule *act,
   g_autofree char *since = safeguard_moment_to_text (began);
 
   g_ptr_array_add (out, safeguard_finding_new ("event-before-stage", NULL, NULL, "act", act->name,
-                                               "when", when, "since", since, NULL));
+                                               "when", when, "since", since, (char *)NULL));
 }
 
 void

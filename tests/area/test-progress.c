@@ -356,7 +356,7 @@ has_step (SafeguardSummary *summary, SafeguardSummaryStep *wanted)
 }
 
 static void
-test_needs_do_not_hide_a_step (void)
+test_needs_do_not_hide_a_step (gconstpointer day)
 {
   static const char *const events[] = {"strategy-discussion", "child-death-known",
                                        "allegation-known", "risk-to-unborn-child-known"};
@@ -370,13 +370,13 @@ test_needs_do_not_hide_a_step (void)
             = safeguard_area_create (area, "concern", NULL, NULL);
 
         g_test_message ("%s, then %s", events[i], facts[j]);
-        add (record, events[i], 1, NULL);
+        add (record, events[i], GPOINTER_TO_INT (day), NULL);
 
         g_autoptr (SafeguardSummary) before = summarise (record);
         g_autoptr (SafeguardSummaryStep) first
             = g_list_model_get_item (safeguard_summary_get_steps (before), 0);
 
-        add (record, "facts", 2, facts[j]);
+        add (record, "facts", MAX (2, GPOINTER_TO_INT (day)), facts[j]);
 
         g_autoptr (SafeguardSummary) after = summarise (record);
 
@@ -509,7 +509,10 @@ main (int argc, char **argv)
   g_test_add_func ("/area/progress/referral-alone", test_referral_alone);
   g_test_add_func ("/area/progress/steps-without-facts", test_steps_without_facts);
   g_test_add_func ("/area/progress/facts-do-not-lower-a-step", test_facts_do_not_lower_a_step);
-  g_test_add_func ("/area/progress/needs-do-not-hide-a-step", test_needs_do_not_hide_a_step);
+  g_test_add_data_func ("/area/progress/needs-do-not-hide-a-step", GINT_TO_POINTER (1),
+                        test_needs_do_not_hide_a_step);
+  g_test_add_data_func ("/area/progress/needs-do-not-hide-a-new-step", GINT_TO_POINTER (3),
+                        test_needs_do_not_hide_a_step);
   g_test_add_func ("/area/progress/headline-keeps-urgent-step", test_headline_keeps_urgent_step);
   g_test_add_func ("/area/progress/facts-never-lower-urgency", test_facts_never_lower_urgency);
   g_test_add_func ("/area/progress/same-as-journey", test_same_as_journey);

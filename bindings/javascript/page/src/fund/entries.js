@@ -66,7 +66,7 @@ export function schemasWithoutIds(view) {
 export function findingsWithoutIds(view) {
   const describe = describerOf(view);
   const byId = new Map(view.events.map(event => [event.id, event]));
-  return view.evaluation.findings.map((/** @type {{event?: string, detail?: string}} */ finding) => {
+  return view.evaluation.findings.map(finding => {
     const event = finding.event && byId.get(finding.event);
     return event ? {...finding, message: `${describe(event)}: ${finding.detail}`} : finding;
   });

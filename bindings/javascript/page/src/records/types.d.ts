@@ -106,7 +106,7 @@ export interface Evaluation {
   summary: Summary;
   policy: {name: string; on: string};
   result: {due: Clock[]; next_steps: NextStep[]; provisional: boolean; [kind: string]: any};
-  findings: {code: string; message: string}[];
+  findings: {code: string; message: string; event?: string; detail?: string}[];
   clocks: Clock[];
   checklist: ChecklistItem[];
   tables: Table[];
