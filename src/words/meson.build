@@ -9,7 +9,6 @@ words_sources = files(
   'safeguard-words-quote.c',
   'safeguard-words-signs.c',
   'safeguard-words-text.c',
-  'safeguard-words-things.c',
   'safeguard-words-traits.c',
   'safeguard-words-triage.c',
   'safeguard-words.c',

@@ -4,7 +4,6 @@
 #include <string.h>
 
 #include "safeguard-words-enquiry-private.h"
-#include "safeguard-words-things-private.h"
 
 /* Reads a note. The frames say what it is about, and the points say how urgent it is. This file
  * combines them into one list of meanings. */
@@ -188,7 +187,7 @@ safeguard_words_read_note (const char *text, SafeguardNoteTraits *traits)
   *traits = (SafeguardNoteTraits){0};
   if (strlen (text) > SAFEGUARD_WORDS_MAX_LENGTH)
     return out;
-  safeguard_words_init_about_people (&words, text);
+  safeguard_words_init (&words, text);
 
   g_autoptr (GArray) found = safeguard_words_find (&words);
 

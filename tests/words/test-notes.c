@@ -346,59 +346,6 @@ test_danger_before_a_clause (void)
 }
 
 static void
-test_danger_to_a_thing (void)
-{
-  static const char *const notes[] = {
-      "The placement is in danger of breaking down",
-      "funding is at immediate risk",
-      "Her foster placement is at imminent risk of breakdown",
-      "We think that the child’s school place is in serious danger",
-      "We met on Monday. The budget is in danger of being cut",
-      "There is an imminent risk of placement breakdown",
-      "The grant is under immediate threat",
-  };
-  static const char *const dangers[]
-      = {". She is in danger", " and the child is in immediate danger", ". He is not breathing"};
-
-  for (guint i = 0; i < G_N_ELEMENTS (notes); i++)
-    {
-      g_test_message ("%s", notes[i]);
-      g_assert_cmpint (lead (notes[i]), <, SAFEGUARD_LEADS_TO_DANGER);
-      for (guint j = 0; j < G_N_ELEMENTS (dangers); j++)
-        {
-          g_autofree char *note = g_strconcat (notes[i], dangers[j], NULL);
-
-          g_assert_cmpint (lead (note), ==, SAFEGUARD_LEADS_TO_DANGER);
-        }
-    }
-  g_assert_cmpint (lead (notes[0]), >=, SAFEGUARD_LEADS_TO_NEED);
-}
-
-static void
-test_danger_near_a_thing (void)
-{
-  static const char *const notes[] = {
-      "the child in the placement is in danger",
-      "her life is in danger",
-      "The child in that project is in danger",
-      "The child on the\nplan is at immediate risk",
-      "The baby and the tenancy are in danger",
-      "Our new placement is in immediate danger",
-      "Funding is at immediate risk. So is the child.",
-      "Her job is in danger, and her life",
-      "The house is in immediate danger",
-      "Grant is in danger",
-      "Job is in danger",
-  };
-
-  for (guint i = 0; i < G_N_ELEMENTS (notes); i++)
-    {
-      g_test_message ("%s", notes[i]);
-      g_assert_cmpint (lead (notes[i]), ==, SAFEGUARD_LEADS_TO_DANGER);
-    }
-}
-
-static void
 test_denial_has_an_end (void)
 {
   static const char *const notes[] = {
@@ -684,8 +631,6 @@ main (int argc, char **argv)
   g_test_add_func ("/notes/never-explained-away", test_never_explained_away);
   g_test_add_func ("/notes/current-danger", test_current_danger);
   g_test_add_func ("/notes/danger-before-a-clause", test_danger_before_a_clause);
-  g_test_add_func ("/notes/danger-to-a-thing", test_danger_to_a_thing);
-  g_test_add_func ("/notes/danger-near-a-thing", test_danger_near_a_thing);
   g_test_add_func ("/notes/denial-has-an-end", test_denial_has_an_end);
   g_test_add_func ("/notes/danger-in-a-list", test_danger_in_a_list);
   g_test_add_func ("/notes/longest-note", test_longest_note);
