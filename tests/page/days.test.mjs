@@ -49,8 +49,6 @@ test('what cannot be read, and why', async () => {
 
 test('a day before what it follows does not count', async () => {
   const earlier = await read('22/12/2026 14:00');
-  assert.equal(notBefore(await read('22/12/2026'), earlier.at, 'it was raised').at, '2026-12-22');
-  const wrong = notBefore(await read('21/12/2026'), earlier.at, 'it was raised');
-  assert.deepEqual([wrong.at, wrong.error],
-    [null, 'Monday 21 December 2026 is before it was raised on Tuesday 22 December 2026 at 14:00. Check the date.']);
+  assert.equal(notBefore('2026-12-22', earlier.at), '2026-12-22');
+  assert.equal(notBefore('2026-12-21', earlier.at), null);
 });

@@ -197,6 +197,8 @@ test('danger shows before the form is sent, and the date of awareness can wait',
   });
   assert.deepEqual(await boldDates(page), ['Mon 4 Jan 2027']);
   await record(page, `Record: ${NOTIFIED}`, () => page.getByLabel('When?').fill('21/12/2026'));
+  assert.match(await page.innerText('#q-at-error'), /Mon 21 Dec 2026.*Wed 23 Dec 2026/);
+  await buttonOf(page, 'Add to the record').click();
   assert.match(await page.innerText('.sg-answer'), /notification is dated before the council became aware/);
   await page.getByRole('link', {name: 'Back to start page'}).click();
   await page.locator('#saved').waitFor();
