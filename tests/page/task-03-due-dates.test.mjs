@@ -156,6 +156,7 @@ test('a correction that makes a step too early is queried, and can be kept', asy
 
 test('Back returns to the first form, and then to the start page', async () => {
   const page = await afterReferral();
+  const reference = await page.innerText('.sg-of');
   const back = page.locator('#back a');
   await press(page, 'Record as done: Decision on a referral');
   await back.click();
@@ -164,6 +165,11 @@ test('Back returns to the first form, and then to the start page', async () => {
   assert.equal(await page.inputValue('#q-when'), '21/12/2026');
   await send(page, '22/12/2026');
   assert.equal((await dates(page))[0], 'Wednesday 23 December 2026');
+  assert.notEqual(await page.innerText('.sg-of'), reference);
+  await page.goBack();
+  await page.locator('#q-when').waitFor();
+  await page.goForward();
+  await page.getByRole('region', {name: 'All due dates'}).waitFor();
   await page.goBack();
   await page.locator('#q-when').waitFor();
   await back.click();

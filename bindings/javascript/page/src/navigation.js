@@ -7,8 +7,8 @@
 let current = '';
 /** @type {(() => void) | null} */
 let onFormClosed = null;
-/** @type {(() => boolean) | null} */
-let onAnswerLeft = null;
+/** @type {{left(): boolean, returned(): void} | null} */
+let answer = null;
 let isOnAnswer = false;
 let isGoingBack = false;
 
@@ -36,7 +36,7 @@ function arrive() {
  */
 export function visit(address) {
   const hash = address && `#${address}`;
-  onFormClosed = onAnswerLeft = null;
+  onFormClosed = answer = null;
   if (hash !== current || entry().isForm)
     push({previous: current, isForm: false}, hash);
 }
@@ -53,10 +53,10 @@ export function enterForm(closed) {
 
 /**
  * Gives an answer its own entry, so that Back returns to the questions on the same screen.
- * @param {() => boolean} left shows the questions, or returns false if Back should leave the screen instead
+ * @param {NonNullable<typeof answer>} handlers `left` shows the questions, or returns false if Back should leave the screen instead
  */
-export function enterAnswer(left) {
-  onAnswerLeft = left;
+export function enterAnswer(handlers) {
+  answer = handlers;
   if (!isOnAnswer)
     push({previous: current, isForm: false, isAnswer: true});
 }
@@ -90,11 +90,13 @@ export function startNavigation(show) {
     onFormClosed = null;
     arrive();
     if (!isSameScreen) {
-      onAnswerLeft = null;
+      answer = null;
       show();
+    } else if (isOnAnswer && !closed) {
+      answer?.returned();
     } else if (!hasLeftAnswer) {
       closed?.();
-    } else if (!onAnswerLeft?.()) {
+    } else if (!answer?.left()) {
       leave();
     }
   });

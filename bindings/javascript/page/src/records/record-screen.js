@@ -16,6 +16,7 @@ import {changeArea} from './change-area.js';
 import {describeEvent, eventTitle, historyOf} from './history.js';
 import {authorField, newRecordForm} from './new-record.js';
 import {saveCalendar, saveRecord} from './parts.js';
+import {forgetReference} from './reference.js';
 import {capitalised} from './step-fields.js';
 import {initialAnswers, stepForm} from './step-form.js';
 
@@ -283,6 +284,27 @@ function show(screen, tools, answers, earlier) {
     earlier = null;
   }
 
+  /**
+   * Moves between the first page and the record that it made. Once that record has changed, Back must not delete it.
+   * @param {AreaRecord} record
+   */
+  const backAndForward = record => ({
+    left() {
+      if (!node.isConnected || answers.record !== record.text)
+        return false;
+      delete answers.record;
+      forgetReference(answers);
+      draw().catch(tools.fail);
+      return true;
+    },
+    returned() {
+      if (!node.isConnected || answers.record)
+        return;
+      answers.record = record.text;
+      draw().catch(tools.fail);
+    },
+  });
+
   /** @param {NonNullable<RecordScreen['firstPage']>} make @param {number} mine */
   async function showFirstPage(make, mine) {
     markOutOfDate(page, true);
@@ -290,14 +312,7 @@ function show(screen, tools, answers, earlier) {
       if (mine !== latest)
         return;
       answers.record = record.text;
-      enterAnswer(() => {
-        // The first page can make this record again, but not one that has changed since.
-        if (!node.isConnected || answers.record !== record.text)
-          return false;
-        delete answers.record;
-        draw().catch(tools.fail);
-        return true;
-      });
+      enterAnswer(backAndForward(record));
       draw().catch(tools.fail);
     });
     if (mine !== latest)

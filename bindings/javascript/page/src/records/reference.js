@@ -20,3 +20,9 @@ export function defaultReference(answers, at) {
   references.set(answers, reference);
   return reference;
 }
+
+/**
+ * The next record from these answers may be about another child, so it needs a new name.
+ * @param {import('../types').Answers} answers
+ */
+export const forgetReference = answers => references.delete(answers);
