@@ -60,6 +60,10 @@ task('save the overdue list from a census', () => pages, async ({open, check, si
       assert.equal(file.name, name);
       assert.match(file.text, contents);
     }
+    const together = ['Save the full workbook', 'Save the trend figures', 'Save all the trend charts'];
+    const downloads = together.map(button => page.waitForEvent('download', one => one.suggestedFilename() === expected[button][0]));
+    await page.getByRole('button').evaluateAll((all, wanted) => all.filter(one => wanted.includes(one.textContent)).forEach(one => one.click()), together);
+    await Promise.all(downloads);
     await page.emulateMedia({colorScheme: 'dark'});
     await check('caseload-dark');
     await page.emulateMedia({media: 'print'});

@@ -3,12 +3,6 @@
 import {button} from './elements.js';
 
 /**
- * The last press of any button that reports to each status line.
- * @type {WeakMap<HTMLElement, object>}
- */
-const latest = new WeakMap();
-
-/**
  * A button that saves a file which the library must first read the caseload again to make.
  * @param {string} label
  * @param {HTMLElement} status shows the progress
@@ -16,12 +10,15 @@ const latest = new WeakMap();
  * @param {(answer: any) => string} save saves the file, and returns what to say about it
  */
 export function laterSaver(label, status, ask, save) {
+  let isPreparing = false;
   return button(label, async () => {
-    const press = {};
-    latest.set(status, press);
+    if (isPreparing)
+      return;
+    isPreparing = true;
     status.textContent = 'Preparing the file.';
-    const answer = await ask();
-    if (latest.get(status) === press)
-      status.replaceChildren(answer ? save(answer) : 'The file was not saved. Try again.');
+    const answer = await ask().finally(() => {
+      isPreparing = false;
+    });
+    status.replaceChildren(answer ? save(answer) : 'The file was not saved. Try again.');
   });
 }

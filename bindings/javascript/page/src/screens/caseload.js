@@ -47,7 +47,8 @@ export function caseload(tools) {
   /** @type {File[]} */
   let opened = [];
   let reading = 0;
-  let listed = 0;
+  /** @type {Promise<any>} */
+  let queue = Promise.resolve();
   let isReading = false;
 
   /**
@@ -192,21 +193,30 @@ export function caseload(tools) {
   /**
    * The same files once more, since nothing of them is kept; null if there is no answer.
    * @param {object} options
+   * @param {number} mine the reading that was shown when this was asked for
    */
-  async function again(options) {
-    const mine = reading;
-    const latest = ++listed;
+  async function readAgain(options, mine) {
+    if (mine !== reading)
+      return null;
     try {
       const answer = await tools.caseload(opened, options, () => {});
       if (answer.error)
         throw new Error(answer.error.message);
       return mine === reading ? answer : null;
     } catch (error) {
-      // Whoever asks for another list stops the reading of this one.
-      if (mine === reading && latest === listed)
+      if (mine === reading)
         tools.fail(error);
       return null;
     }
+  }
+
+  /**
+   * Requests take turns, because a new reading stops the one before it.
+   * @param {object} options
+   */
+  function again(options) {
+    const mine = reading;
+    return queue = queue.then(() => readAgain(options, mine));
   }
 
   start();
