@@ -64,6 +64,7 @@ test('a file that this page did not save', async () => {
     await page.getByText('“saved.json” was not saved from this page.').waitFor();
     assert.deepEqual(page.troubles, []);
   }
+  await (await reopen('{"safeguard-record":1,"kind":"conc')).getByText('“saved.json” is damaged or incomplete.').waitFor();
   const later = await reopen(JSON.stringify({'safeguard-page': 1, screen: 'year', answers: {}}));
   await later.getByText('This file was saved by a newer version of this page.').waitFor();
   await (await reopen(`\uFEFF${file({known: 'She is neglected at home'})}`)).locator('#q-suggestion-neglect-q-yes').waitFor();

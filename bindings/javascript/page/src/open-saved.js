@@ -76,6 +76,8 @@ export async function openSavedFile(file, screens, tools) {
     return `“${file.name}” was not saved from this page. It is larger than ${MAX_MB} MB.`;
   const text = await textOf(file);
   const json = parseJson(text);
+  if (json === null && /"safeguard-(record|page)"/.test(text))
+    return `“${file.name}” is damaged or incomplete. Open an earlier copy, or ask for it to be sent again.`;
   try {
     if (json?.['safeguard-record'] !== undefined)
       return await readRecord(file.name, text, json.area, screens, tools);

@@ -27,7 +27,9 @@ const schemaOf = (view, type) => view.schemas[type] ?? {title: type.replaceAll('
  * @param {StoredEvent} event
  */
 export function describeEvent(view, event) {
-  const lines = Object.entries(schemaOf(view, event.type).properties).filter(([name]) => name !== 'at' && name in event)
+  // A review names its note by an id, which means nothing to a reader.
+  const hidden = event.type === 'note-reviewed' ? ['at', 'note'] : ['at'];
+  const lines = Object.entries(schemaOf(view, event.type).properties).filter(([name]) => !hidden.includes(name) && name in event)
     .map(([name, property]) => `${property.title.replace(/[^?]$/, '$&:')} ${valueInWords(name, property, event[name])}`);
   return [...lines, ...event['recorded-by'] ? [`Entered by: ${event['recorded-by']}`] : []];
 }
