@@ -268,3 +268,33 @@ test('open files are answered again when the rules change', async () => {
   await go('Track your partnership’s year');
   await isDue('Tue 8');
 });
+
+test('a record says when the rules that it was saved with are missing', async () => {
+  let page = await pages.open('#rules');
+  const warning = () => page.getByText('was saved using a partnership’s own rules');
+  const reopen = async files => {
+    await page.setInputFiles('#saved', files);
+    await page.locator('#answer').waitFor();
+    await answered(page);
+  };
+  await adopt(page);
+  await follow(page, 'Safeguard');
+  await follow(page, 'Work out due dates');
+  await page.getByLabel('Referral received').check();
+  await page.getByLabel('When?').fill('today');
+  await press(page, 'Show the due dates');
+  const {text} = await saved(page, named(page, 'Save record'));
+  const file = await pages.file('own.json', text);
+  await follow(page, 'Safeguard');
+  await reopen(file);
+  assert.equal(await warning().count(), 0);
+  assert.equal((await saved(page, named(page, 'Save record'))).text, text);
+
+  const concern = await pages.file('own-concern.json',
+    JSON.stringify({...JSON.parse(text), id: 'c-2', events: [{id: 'e1', type: 'facts', at: '2026-12-23', neglect: 'yes'}]}));
+  for (const files of [[file], [concern], [file, concern]]) {
+    page = await pages.open('');
+    await reopen(files);
+    assert.equal(await warning().count(), files.length);
+  }
+});

@@ -3,11 +3,12 @@
 // The browser's history and the Back link. The history has only the names of screens, never an answer.
 
 /** @typedef {{previous: string | null, isForm: boolean, isAnswer?: boolean}} Entry `previous` is null if the app was opened here */
+/** @typedef {{left(): boolean, returned(): void}} AnswerHandlers */
 
 let current = '';
 /** @type {(() => void) | null} */
 let onFormClosed = null;
-/** @type {{left(): boolean, returned(): void} | null} */
+/** @type {AnswerHandlers | null} */
 let answer = null;
 let isOnAnswer = false;
 let isGoingBack = false;
@@ -53,7 +54,7 @@ export function enterForm(closed) {
 
 /**
  * Gives an answer its own entry, so that Back returns to the questions on the same screen.
- * @param {NonNullable<typeof answer>} handlers `left` shows the questions, or returns false if Back should leave the screen instead
+ * @param {AnswerHandlers} handlers `left` shows the questions, or returns false if Back should leave the screen instead
  */
 export function enterAnswer(handlers) {
   answer = handlers;

@@ -101,6 +101,15 @@ export class AreaRecord {
   }
 
   /**
+   * Returns the text with a further member of the app's own.
+   * @param {`x-${string}`} name
+   * @param {unknown} value
+   */
+  textWith(name, value) {
+    return this.text.replace(HEADER, header => `${header},${JSON.stringify(name)}:${JSON.stringify(value)}`);
+  }
+
+  /**
    * Every stored event, including corrections.
    * @returns {StoredEvent[]}
    */

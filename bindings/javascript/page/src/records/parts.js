@@ -4,6 +4,7 @@
 import {element, paragraph} from '../elements.js';
 import {DOCX, saveBase64} from '../files.js';
 import {saveFile} from '../record.js';
+import {textToSave} from '../rules/saved-with.js';
 import {Rejected} from './area-record.js';
 
 /** @typedef {import('./types').RecordView} RecordView */
@@ -25,7 +26,7 @@ export function fileName(parts, ending, tools) {
  * @param {import('./area-record.js').AreaRecord} record
  * @param {import('../types').Tools} tools
  */
-export const saveRecord = (record, tools) => saveFile(fileName([record.kind, record.id], 'json', tools), `${record.text}\n`, 'application/json');
+export const saveRecord = (record, tools) => saveFile(fileName([record.kind, record.id], 'json', tools), `${textToSave(record)}\n`, 'application/json');
 
 /**
  * Returns the stored records, each with a different id. People use one reference for a child's concern and disagreement.

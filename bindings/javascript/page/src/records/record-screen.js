@@ -11,6 +11,7 @@ import {showErrors} from '../error-summary.js';
 import {isUnsaved, mayDelete, unsaved} from '../unsaved.js';
 import {enterAnswer, enterForm, goBack} from '../navigation.js';
 import {asText, basedOn, copy} from '../record.js';
+import {missingRulesNote} from '../rules/saved-with.js';
 import {AreaRecord, Rejected} from './area-record.js';
 import {changeArea} from './change-area.js';
 import {describeEvent, eventTitle, historyOf} from './history.js';
@@ -273,7 +274,7 @@ function show(screen, tools, answers, earlier) {
     turnTo(screen.title, true,
       paragraph(`${screen.name} ${record.id}, ${record.areaName}`, 'sg-of'),
       // Removing the last confirmation would move the control that is being used.
-      confirmation ? paragraph(confirmation, 'sg-done') : editedId ? page.querySelector('.sg-done') : null, changed,
+      confirmation ? paragraph(confirmation, 'sg-done') : editedId ? page.querySelector('.sg-done') : null, changed, missingRulesNote(record),
       element('div', {class: beside.some(Boolean) ? 'sg-two' : 'sg-narrow'},
         element('div', {}, summary.danger ? null : answer ?? answerCard(summary, evaluation, tools.old()), actions(view)),
         element('div', {}, ...beside)),
