@@ -119,9 +119,8 @@ struct _SafeguardBook
   GPtrArray *cases;         /* of SafeguardSpendingCase */
   GPtrArray *commitments_made;
   GArray *budgets;
-  GArray *carried;   /* of SafeguardYearValue */
-  GArray *surpluses; /* of SafeguardYearValue: as each was when it was last carried forward */
-  GArray *zeros;     /* of SafeguardZero */
+  GArray *carried; /* of SafeguardYearValue */
+  GArray *zeros;   /* of SafeguardZero */
   GArray *indices;
   GArray *uplifts;
   GArray *undertakings;     /* of SafeguardUndertaking */

@@ -66,7 +66,6 @@ safeguard_book_snapshot (const SafeguardBook *self)
   replace (&copy->receipts, self->receipts);
   replace (&copy->budgets, self->budgets);
   replace (&copy->carried, self->carried);
-  replace (&copy->surpluses, self->surpluses);
   replace (&copy->zeros, self->zeros);
   replace (&copy->indices, self->indices);
   replace (&copy->uplifts, self->uplifts);

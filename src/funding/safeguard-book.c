@@ -151,7 +151,6 @@ safeguard_book_new (SafeguardFunding *funding)
   self->receipts = g_array_new (FALSE, TRUE, sizeof (SafeguardReceipts));
   self->budgets = g_array_new (FALSE, TRUE, sizeof (SafeguardBudget));
   self->carried = g_array_new (FALSE, TRUE, sizeof (SafeguardYearValue));
-  self->surpluses = g_array_new (FALSE, TRUE, sizeof (SafeguardYearValue));
   self->zeros = g_array_new (FALSE, TRUE, sizeof (SafeguardZero));
   self->indices = g_array_new (FALSE, TRUE, sizeof (SafeguardYearValue));
   self->uplifts = g_array_new (FALSE, TRUE, sizeof (SafeguardYearValue));
@@ -174,9 +173,9 @@ safeguard_book_new (SafeguardFunding *funding)
 void
 safeguard_book_free (SafeguardBook *self)
 {
-  GArray *arrays[] = {self->promises_by_year, self->budgets,      self->carried, self->indices,
-                      self->uplifts,          self->undertakings, self->talks,   self->tallies,
-                      self->receipts,         self->surpluses,    self->zeros};
+  GArray *arrays[]
+      = {self->promises_by_year, self->budgets, self->carried, self->indices,  self->uplifts,
+         self->undertakings,     self->talks,   self->tallies, self->receipts, self->zeros};
   GPtrArray *lists[] = {self->cases, self->commitments_made, self->acts, self->exceptions};
 
   for (guint i = 0; i < G_N_ELEMENTS (arrays); i++)
@@ -382,10 +381,6 @@ take_carried (SafeguardBook *self, SafeguardFundAct *act, GError **error)
                             self->carried_forward, act->pence, error))
     return FALSE;
   g_array_append_val (self->carried, carried);
-  set_year_value (
-      self->surpluses, act->year,
-      safeguard_statement_get_total (self, SAFEGUARD_ACCOUNT_INCOME, act->year)
-          - safeguard_statement_get_total (self, SAFEGUARD_ACCOUNT_EXPENDITURE, act->year));
 
   return TRUE;
 }
@@ -480,26 +475,6 @@ safeguard_book_take (SafeguardBook *self, SafeguardFundAct *act, GError **error)
 
 /* --- cover */
 
-/* Whether @carried could be the result of @year alone, even if a late entry has changed that since.
- * The first amount often includes an opening balance, so it must also fit the records of its time.
- */
-static gboolean
-could_be_own_result (const SafeguardBook *self, gint year, gint64 carried, gboolean is_first)
-{
-  SafeguardAccountKind source
-      = carried > 0 ? SAFEGUARD_ACCOUNT_INCOME : SAFEGUARD_ACCOUNT_EXPENDITURE;
-
-  for (guint i = 0; is_first && i < self->surpluses->len; i++)
-    {
-      const SafeguardYearValue *then = &g_array_index (self->surpluses, SafeguardYearValue, i);
-
-      if (then->year == year && (carried > 0 ? carried > then->value : carried < then->value))
-        return FALSE;
-    }
-
-  return ABS (carried) <= safeguard_statement_get_total (self, source, year);
-}
-
 /* The part of the total brought forward that the recorded income and spending do not explain. */
 static gint64
 get_opening_balance (const SafeguardBook *self)
@@ -515,8 +490,11 @@ get_opening_balance (const SafeguardBook *self)
   for (gint year = first; year <= last; year++)
     {
       gint64 carried = safeguard_statement_get_carried (self, year);
+      SafeguardAccountKind source
+          = carried > 0 ? SAFEGUARD_ACCOUNT_INCOME : SAFEGUARD_ACCOUNT_EXPENDITURE;
 
-      if (carried == 0 || could_be_own_result (self, year, carried, year == first))
+      /* This could be the year's own result, even if a late entry has changed that since. */
+      if (carried == 0 || ABS (carried) <= safeguard_statement_get_total (self, source, year))
         continue;
 
       gint64 recorded = safeguard_ledger_get_balance_after (

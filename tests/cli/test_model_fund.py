@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
 """The model's fund, shares in the short form, and the tasks of expired arrangements."""
+import itertools
 import json
 import random
 import re
@@ -190,10 +191,22 @@ class StoredRecord(CommandTest):
     def test_the_manuals_example_of_an_opening_balance(self):
         year = [received('police', 10000, at='2025-06-01'), event('spent', 9000, at='2025-07-01', heading='training')]
         invoice = event('spent', 300, at='2026-03-01', heading='training')
-        for carried, late, held in ((1000, [], 1000), (6000, [], 6000), (400, [], 1000), (1000, [invoice], 700)):
+        for carried, late, held in ((1000, [], 1000), (6000, [], 1000), (400, [], 1000), (1000, [invoice], 700)):
             answer = self.evaluate(*year, event('carried-forward', carried, year='2025-26'), *late)
             self.assertEqual([self.column(answer)[3], answer['result']['fund']['result']['cover']['held']],
                              [carried, held])
+        answer = self.evaluate(event('carried-forward', 5000, at='2025-04-01', year='2024-25'), *year,
+                               event('carried-forward', 1000, year='2025-26'))
+        self.assertEqual([self.column(answer)[3], answer['result']['fund']['result']['cover']['held']], [6000, 6000])
+
+    def test_a_corrected_receipt_lowers_the_money_held_in_any_order(self):
+        others = [event('spent', 9000, at='2025-07-01', heading='training'),
+                  event('carried-forward', 1000, year='2025-26')]
+        correction = event('corrected', 9200, at='2025-08-01', entry='e1', reason='Typo')
+        for pence, later in ((9200, others), (10000, [*others, correction])):
+            for events in itertools.permutations(later):
+                answer = self.evaluate(received('police', pence, at='2025-06-01'), *events)
+                self.assertEqual(answer['result']['fund']['result']['cover']['held'], 9200 - 9000)
 
 
 class Shares(CommandTest):

@@ -609,25 +609,14 @@ test_opening_balance (void)
       {{{10000, 0, 0}, {0, 0, 3000}}, 10000},
       {{{1, 0, 50000}}, 50000},
       {{{0, 0, 1000}, {0, 0, -300}}, 700},
-      /* The first amount includes an opening balance. */
-      {{{10000, 9000, 6000}}, 6000},
-      {{{9000, 10000, -6000}}, -6000},
-      /* A later one repeats it by mistake. */
-      {{{0, 0, 5000}, {10000, 9000, 6000}}, 6000},
+      /* An invoice arrived after the surplus was carried forward. */
+      {{{1000, 100, 1000}}, 900},
   };
   g_autoptr (SafeguardPolicy) policy = NULL;
   SafeguardFunding *funding = funding_of ("stockport", "2012-04-01", &policy);
 
   for (guint i = 0; i < G_N_ELEMENTS (cases); i++)
     assert_held (funding, cases[i].years, cases[i].held);
-
-  /* An invoice arrived after the surplus was carried forward. */
-  g_autoptr (SafeguardFund) fund = fund_with (
-      funding, "received 2012-06-01 - - | {\"from\": \"police\", \"pence\": 1000}\n"
-               "carried-forward 2013-04-01 - - | {\"year\": \"2012-13\", \"pence\": 1000}\n"
-               "spent 2012-07-01 - - | {\"heading\": \"work-of-the-board\", \"pence\": 100}\n");
-
-  g_assert_cmpint (safeguard_fund_get_held (fund), ==, 900);
 }
 
 /* A year carries forward nothing, half of its result, all of it, or all that is still uncarried. */
