@@ -48,7 +48,8 @@ count_action (const SafeguardReportMaking *self, const SafeguardYearAction *acti
     return FALSE;
   flow->n[action->raised < self->first ? OPEN_AT_THE_START : RAISED]++;
   flow->n[is_done ? DONE : has_ended ? NO_LONGER_NEEDED : OPEN_AT_THE_END]++;
-  flow->n[LATE_AT_THE_END] += safeguard_year_action_is_late (action, self->last);
+  flow->n[LATE_AT_THE_END]
+      += safeguard_year_action_is_late (action, self->last) && action->due < self->report->today;
   flow->n[DONE_WITH_A_DUE_DAY] += is_done && action->due != 0;
   flow->n[DONE_IN_TIME] += is_done && action->ended <= action->due;
 

@@ -292,12 +292,12 @@ safeguard_report_add_money (const SafeguardReportMaking *self)
   safeguard_report_add_total (self->report);
   listing = safeguard_report_begin_table (self->report, "statement", "Fund statement", items,
                                           SAFEGUARD_REPORT_PUBLIC);
+  /* A balance brought forward may come from last year's record alone. */
+  if (!has_income && !has_spending)
+    safeguard_report_miss (self->report, "income and spending for the year",
+                           SAFEGUARD_REPORT_OFFICE);
   if (!list_entries (self))
-    {
-      safeguard_report_miss (self->report, "income and spending for the year",
-                             SAFEGUARD_REPORT_OFFICE);
-      return;
-    }
+    return;
   put_amount (listing, "Brought forward", has_balance, fund->brought_forward);
   put_amount (listing, "Contributions paid", has_payments, fund->contributed);
   put_amount (listing, "Other income", has_income && (is_complete || fund->other_income != 0),

@@ -87,6 +87,9 @@ safeguard_report_add_reviews (const SafeguardReportMaking *self)
          "Local reviews published",      "Local reviews in progress at year end"};
   guint n[N_REVIEW_COUNTS] = {0};
   gboolean has_gaps[N_REVIEW_COUNTS] = {FALSE};
+  /* Records of another year do not show that there were no incidents in this one. A tracker lists
+   * every incident, but a stored record has only its own. */
+  gboolean covers_year = FALSE;
   SafeguardYearAsked later = self->asked;
 
   /* An incident of March is notified and reviewed in April. */
@@ -110,6 +113,7 @@ safeguard_report_add_reviews (const SafeguardReportMaking *self)
       gboolean is_over
           = !is_new && !is_reviewed && safeguard_year_has_come (ended, self->first - 1);
 
+      covers_year |= one->record == NULL && self->records->year == self->report->year;
       /* An incident that ended on an unrecorded date may have ended in this year. */
       if (first > self->last
           || one->states[SAFEGUARD_INCIDENT_NOTIFICATION] == SAFEGUARD_STEP_NOT_REQUIRED
@@ -120,6 +124,7 @@ safeguard_report_add_reviews (const SafeguardReportMaking *self)
       find_gaps (self, one, &judged, has_gaps);
       if (is_over)
         continue;
+      covers_year |= one->record == NULL || is_new;
       n[BECAME_KNOWN] += is_new;
       n[NOTIFIED_IN_TIME]
           += is_new && judged.days_to_notify >= 0 && judged.days_to_notify <= DAYS_TO_NOTIFY;
@@ -140,10 +145,7 @@ safeguard_report_add_reviews (const SafeguardReportMaking *self)
       safeguard_year_put_place (listing, &one->at);
     }
 
-  /* Records of another year do not tell that there were none in this one. */
-  gboolean is_known
-      = safeguard_listing_get_n_rows (listing) > 0
-        || (self->records->incidents->len > 0 && self->records->year == self->report->year);
+  gboolean is_known = covers_year || n[REVIEWED] + n[PUBLISHED] + n[UNDER_WAY] > 0;
 
   for (guint i = 0; is_known && i < G_N_ELEMENTS (counted); i++)
     {
@@ -152,9 +154,11 @@ safeguard_report_add_reviews (const SafeguardReportMaking *self)
       if (has_gaps[i] && (i == NOTIFIED_IN_TIME || i == REVIEWED_IN_TIME))
         safeguard_listing_put_text (summed, NULL);
       else
-        safeguard_report_put_found (summed, n[i], has_gaps[i]);
+        safeguard_report_put_found (
+            summed, n[i],
+            has_gaps[i] || (!covers_year && (i != REVIEWED_IN_TIME || n[REVIEWED] == 0)));
     }
-  if (!is_known)
+  if (!covers_year)
     safeguard_report_miss (self->report, "records of any serious incidents or reviews this year",
                            SAFEGUARD_REPORT_OFFICE);
 }

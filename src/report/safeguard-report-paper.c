@@ -554,7 +554,8 @@ describe_tables (const SafeguardYearlyReport *report, const GPtrArray *listings)
           Table table = {{listing, own->ends_in_total,
                           safeguard_listing_get_n_rows (listing)
                               == safeguard_listing_get_n_rows (own->listing),
-                          report->n_undated_actions > 0},
+                          report->n_undated_actions > 0,
+                          report->today <= safeguard_financial_year_end ((gint)report->year)},
                          section};
 
           reword (listing);

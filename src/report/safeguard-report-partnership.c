@@ -257,9 +257,9 @@ list_policies (const SafeguardReportMaking *self)
 
       safeguard_listing_put_text (listing, one->title);
       safeguard_report_put_yes (listing, safeguard_report_is_in_year (self, one->reviewed));
-      safeguard_report_put_yes (listing,
-                                safeguard_year_has_come (one->due, self->last - 1)
-                                    && !safeguard_year_has_come (one->reviewed, self->last));
+      safeguard_report_put_yes (
+          listing, safeguard_year_has_come (one->due, MIN (self->last, self->report->today) - 1)
+                       && !safeguard_year_has_come (one->reviewed, self->last));
       safeguard_year_put_place (listing, &one->at);
     }
 }
@@ -277,6 +277,22 @@ has_undated (const GArray *records, gsize offset, gboolean is_needed)
           = G_STRUCT_MEMBER (SafeguardDayNumber, records->data + (gsize)i * size, offset);
 
       if (day == SAFEGUARD_SOME_DAY || (day == 0 && is_needed))
+        return TRUE;
+    }
+
+  return FALSE;
+}
+
+/* A log lists every dispute, but a stored record from another year says nothing about this one. */
+static gboolean
+can_count_disputes (const SafeguardReportMaking *self)
+{
+  for (guint i = 0; i < self->records->disputes->len; i++)
+    {
+      const SafeguardYearDispute *one
+          = &g_array_index (self->records->disputes, SafeguardYearDispute, i);
+
+      if (one->record == NULL || safeguard_report_is_in_year (self, one->raised))
         return TRUE;
     }
 
@@ -335,7 +351,7 @@ safeguard_report_add_oversight (const SafeguardReportMaking *self)
     {
       SafeguardListing *listing = counted[i].records == self->records->disputes ? disputes : office;
 
-      if (counted[i].records->len == 0)
+      if (counted[i].records->len == 0 || (listing == disputes && !can_count_disputes (self)))
         continue;
       safeguard_listing_put_text (listing, counted[i].what);
       safeguard_report_put_found (

@@ -86,7 +86,8 @@ SafeguardListing *safeguard_report_list_questions (const SafeguardYearlyReport *
 GBytes *safeguard_report_write_workbook (const SafeguardYearlyReport *self, GError **error);
 
 #define SAFEGUARD_REPORT_NOT_ENDED                                                                 \
-  "The year has not ended. The year-end figures assume that nothing more will be recorded."
+  "The year has not ended. The year-end figures show what has been recorded so far. "              \
+  "Nothing counts as overdue until its due date has passed."
 
 /* What stands in place of a suppressed number, whether it is small or guards one that is. */
 #define SAFEGUARD_REPORT_SUPPRESSED "*"

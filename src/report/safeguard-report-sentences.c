@@ -182,6 +182,7 @@ append_figure (GString *text, char mark, double value)
 /* Adds a sentence, and returns TRUE, unless one of @figures is NAN. In @pattern:
  *
  *   @      is @name
+ *   ~      is "year end", or "the time of writing" if the year has not ended
  *   =      is the next figure. So are # ("no" for 0), ^ ("none" for 0), $ (pence) and %
  *   {a|b}  is a if the last figure was 1, and otherwise b */
 static gboolean
@@ -197,6 +198,8 @@ add_sentence (Writer *self, const char *name, const char *pattern, const double 
   for (const char *at = pattern; *at != '\0'; at++)
     if (*at == '@')
       g_string_append (text, name);
+    else if (*at == '~')
+      g_string_append (text, self->table->is_mid_year ? "the time of writing" : "year end");
     else if (strchr ("=#^$%", *at) != NULL && n_used < n)
       append_figure (text, *at, figures[n_used++]);
     else if (*at == '{')
@@ -257,9 +260,9 @@ describe_priorities (Writer *self)
 
   if (!SAY_OF (self, hedge (self, total (self, "done")),
                "The partnership completed @# {action|actions} during the year, and ^ {was|were} "
-               "still open at year end.",
+               "still open at ~.",
                total (self, "done"), open))
-    SAY (self, "At year end, # {action was|actions were} recorded as open.", open);
+    SAY (self, "At ~, # {action was|actions were} recorded as open.", open);
   if (open > 0)
     SAY (self, "At that point, # {action was|actions were} overdue.", overdue);
   if (!self->table->has_undated_actions)
@@ -280,7 +283,7 @@ describe_little_progress (Writer *self)
 {
   for (guint row = 0; row < self->n_rows; row++)
     SAY_OF (self, label (self, row),
-            "Under “@”, # {action was|actions were} completed and ^ {was|were} open at year end.",
+            "Under “@”, # {action was|actions were} completed and ^ {was|were} open at ~.",
             figure (self, row, "done"), figure (self, row, "open_at_the_end"));
 }
 
@@ -294,13 +297,13 @@ describe_sources (Writer *self)
     SAY_OF (self, sources[i][1],
             self->table->has_undated_actions && figure_of (self, sources[i][0], "done") > 0
                 ? "From @, at least # {action was|actions were} completed during the year and ^ "
-                  "{was|were} still open at year end."
+                  "{was|were} still open at ~."
                 : "From @, # {action was|actions were} completed during the year and ^ {was|were} "
-                  "still open at year end.",
+                  "still open at ~.",
             figure_of (self, sources[i][0], "done"),
             figure_of (self, sources[i][0], "open_at_the_end"));
   if (self->sentences->len == 0)
-    SAY (self, "From all sources, # {action was|actions were} recorded as open at year end.",
+    SAY (self, "From all sources, # {action was|actions were} recorded as open at ~.",
          total (self, "open_at_the_end"));
 }
 
@@ -321,16 +324,16 @@ describe_counts (Writer *self)
        "Of these, ^ {was|were} completed within 15 working days."},
       {"Local reviews published", "The partnership published # local {review|reviews}."},
       {"Local reviews in progress at year end",
-       "At year end, # local {review was|reviews were} in progress."},
+       "At ~, # local {review was|reviews were} in progress."},
       {"Decisions taken", "The partnership recorded # {decision|decisions}."},
       {"Risks opened", "During the year, # {risk was|risks were} added to the risk register."},
       {"Risks closed", "In the same period, # {risk was|risks were} closed."},
-      {"Risks open at year end", "At year end, # {risk was|risks were} open."},
+      {"Risks open at year end", "At ~, # {risk was|risks were} open."},
       {"Policies reviewed", "The partnership reviewed # {policy|policies}."},
       {"Policies overdue for review at year end",
-       "At year end, # {policy was|policies were} overdue for review."},
+       "At ~, # {policy was|policies were} overdue for review."},
       {"Disputes raised", "Agencies raised # {dispute|disputes} with each other.",
-       "Of these, ^ had ended by year end."},
+       "Of these, ^ had ended by ~."},
   };
 
   for (guint row = 0; row < self->n_rows; row++)
@@ -370,8 +373,8 @@ describe_audits (Writer *self)
       n_done += !g_str_equal (state, SAFEGUARD_REPORT_AUDIT_NOT_DONE);
     }
   if (n_named > 0)
-    SAY (self, "Of the = {audit|audits} named in this report, ^ had been completed by year end.",
-         n_named, n_done);
+    SAY (self, "Of the = {audit|audits} named in this report, ^ had been completed by ~.", n_named,
+         n_done);
 }
 
 static void
@@ -605,7 +608,7 @@ describe_statement (Writer *self)
 {
   double opening = figure_of (self, "Brought forward", "amount");
 
-  if (!SAY (self, "The fund's balance was $ at the start of the year and $ at the end.", opening,
+  if (!SAY (self, "The fund's balance was $ at the start of the year and $ at ~.", opening,
             figure_of (self, "Carried forward", "amount")))
     SAY (self, "The fund's balance was $ at the start of the year.", opening);
   SAY (self, "Income for the year was $.",

@@ -64,6 +64,41 @@ class UnknownTest(unittest.TestCase):
         self.write('report.json', json.dumps({'year': '2024-25', 'fund': {'carried_forward': 2}}))
         self.assertEqual(self.column('fund.csv', paid, 'statement', 'amount'), [200, 1000, 0, 700, 500])
 
+    def test_a_stored_record_from_another_year_completes_nothing(self):
+        def missing(sections):
+            return {name for name, section in sections.items() if section['missing']}
+
+        before = missing(self.answer()[1])
+        for year in (2024, 2025, 2026):
+            for kind, section, events in (
+                    ('incident', 'reviews', [{'type': 'authority-aware'}, {'type': 'notification-sent'}]),
+                    ('dispute', 'oversight', [{'type': 'raised', 'by': 'school', 'parties': ['school', 'police']}]),
+                    ('meeting', 'meetings', [{'type': 'opened', 'body': 'executive'}]),
+                    ('fund', 'money', [{'type': 'received', 'from': 'police', 'pence': 100},
+                                       {'type': 'carried-forward', 'year': f'{year}-{year - 1999}', 'pence': 100}])):
+                with self.subTest(kind=kind, year=year):
+                    self.write('record.json', json.dumps({
+                        'safeguard-record': 1, 'kind': kind, 'id': 'R1', 'area': 'rutland',
+                        'events': [{'id': f'e{n}', 'at': f'{year}-12-02', **one} for n, one in enumerate(events, 1)]}))
+                    answer, sections = self.answer()
+                    self.assertEqual(before - missing(sections), {section} if year == 2025 else set())
+                    for table in ('reviews', 'disputes') if year != 2025 else ():
+                        self.assertFalse(answer['tables'].get(table, {}).get('rows'))
+
+    def test_a_future_due_date_is_not_overdue(self):
+        """The report is made on 1 April 2026."""
+        days = ('31/03/2026', '01/04/2026', '31/01/2027')
+        self.write('actions.csv', 'Action,Owner,Raised,Due,Finished\n'
+                   + ''.join(f'Task {n},Police,01/03/2026,{day},\n' for n, day in enumerate(days)))
+        self.write('policies.csv', 'Policy,Review due\n' + ''.join(f'Policy {n},{day}\n' for n, day in enumerate(days)))
+        answer = json.loads(self.call('office', '--year', '2026-27', '--json').stdout)
+        counts = answer['actions_by_source']['all']
+        self.assertEqual((counts['open_at_the_end'], counts['late_at_the_end']), (3, 1))
+        self.assertEqual([row['overdue'] for row in answer['tables']['policy_rows']['rows']], ['yes', 'no', 'no'])
+        page = test_verb.VerbTest.page(self, '2026-27')[1]
+        self.assertIn('3 were still open at the time of writing', page)
+        self.assertNotIn('At year end', page)
+
 
 if __name__ == '__main__':
     unittest.main()
