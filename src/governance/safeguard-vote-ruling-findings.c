@@ -196,6 +196,9 @@ safeguard_vote_ruling_add_findings (SafeguardRuling *ruling, GPtrArray *out)
 
   if (self->outcome == self->counted)
     add_outcome (self, out);
+  else if (safeguard_vote_get_quorum_doubt (self->vote) == NULL)
+    g_ptr_array_add (out, safeguard_finding_new ("vote-attendance-unconfirmed", NULL, NULL,
+                                                 "decision", self->vote->rule->name, NULL));
   add_quorum (self, out);
   if (self->vote->unlisted != NULL)
     g_ptr_array_add (out, safeguard_finding_new ("decision-not-listed", NULL, NULL, "decision",

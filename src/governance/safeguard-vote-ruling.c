@@ -214,6 +214,29 @@ outcome_of (const SafeguardDecision *decision, const SafeguardFacts *facts, int 
     }
 }
 
+/* Whether @vote is still carried if those who are not recorded as attending were absent. */
+static gboolean
+is_carried_by_attendees (const SafeguardVote *vote)
+{
+  SafeguardFacts *facts = safeguard_facts_new (vote->rule->decision->vocabulary);
+  int row;
+
+  for (guint i = 0; i < vote->entries->len; i++)
+    {
+      const SafeguardVoterEntry *entry = g_ptr_array_index (vote->entries, i);
+      SafeguardBallot ballot = entry->is_not_attending ? SAFEGUARD_BALLOT_ABSENT : entry->ballot;
+
+      if (entry->place >= 0 && entry->ballot != 0)
+        safeguard_facts_set_choice (facts, (guint)entry->place, (guint)ballot - 1, NULL);
+    }
+
+  SafeguardVoteOutcome outcome = outcome_of (vote->rule->decision, facts, &row);
+
+  safeguard_facts_free (facts);
+
+  return outcome == SAFEGUARD_VOTE_OUTCOME_CARRIED;
+}
+
 SafeguardVoteRuling *
 safeguard_vote_ruling_new (SafeguardVote *vote)
 {
@@ -236,7 +259,7 @@ safeguard_vote_ruling_new (SafeguardVote *vote)
     }
   self->outcome = self->counted = outcome_of (decision, self->facts, &self->row);
   if (self->counted == SAFEGUARD_VOTE_OUTCOME_CARRIED
-      && safeguard_vote_get_quorum_doubt (vote) != NULL)
+      && (safeguard_vote_get_quorum_doubt (vote) != NULL || !is_carried_by_attendees (vote)))
     self->outcome = SAFEGUARD_VOTE_OUTCOME_UNDETERMINED;
 
   return self;
@@ -249,8 +272,8 @@ safeguard_vote_ruling_new (SafeguardVote *vote)
  * @self: a ruling
  *
  * Gets what follows from the vote. A vote on the record of a meeting is only carried if the meeting
- * is known to have been quorate for it. Otherwise it is %SAFEGUARD_VOTE_OUTCOME_UNDETERMINED, and
- * the first finding says why.
+ * is known to have been quorate for it, and the votes of those who attended are enough. Otherwise
+ * it is %SAFEGUARD_VOTE_OUTCOME_UNDETERMINED, and the first finding says why.
  *
  * Returns: the outcome
  *

@@ -201,10 +201,15 @@ set_headline (SafeguardVoteRuling *self, SafeguardSummaryParts *out)
   g_autoptr (GPtrArray) clauses = list_clauses (self, ballots, SAFEGUARD_BALLOT_YES);
   g_autoptr (GString) votes = g_string_new (NULL);
   GString *text = g_string_new (NULL);
+  const char *doubt = safeguard_vote_get_quorum_doubt (self->vote);
   g_autofree char *outcome
       = self->outcome != self->counted
-            ? g_strconcat (self->vote->rule->about, " is not confirmed, because ",
-                           safeguard_vote_get_quorum_doubt (self->vote), NULL)
+            ? g_strconcat (
+                self->vote->rule->about, " is not confirmed, because ",
+                doubt != NULL
+                    ? doubt
+                    : "it depends on the vote of someone who is not recorded as attending",
+                NULL)
             : g_strconcat (self->vote->rule->about,
                            self->outcome == SAFEGUARD_VOTE_OUTCOME_CARRIED ? " is agreed"
                                                                            : " is not agreed",

@@ -143,6 +143,19 @@ class OwnRulesTest(CommandTest):
         self.assertEqual(after, before)
         self.assertTrue(any(member['suggested'] for member in after))
 
+    def test_a_vote_that_depends_on_an_absent_partner_is_not_confirmed(self):
+        pack = self.adopt({'group-executive-quorum': 'two partners'})['pack']
+        partners = ('local-authority', 'health', 'police')
+        for decision, came, outcome, code in (
+                ('budget', partners, 'carried', 'vote-carried'),
+                ('budget', partners[:2], 'undetermined', 'vote-attendance-unconfirmed'),
+                ('notify', partners[:2], 'carried', 'vote-carried')):
+            events = [{'type': 'opened', 'body': 'executive'},
+                      *({'type': 'attended', 'person': one, 'agency': one} for one in came),
+                      {'type': 'vote', 'decision': decision, **dict.fromkeys(partners, 'yes')}]
+            vote, = self.evaluate('meeting', [{'at': '2026-11-30', **one} for one in events], pack)['votes']
+            self.assertEqual((vote['result']['outcome'], vote['findings'][0]['code']), (outcome, code))
+
     def test_a_wrong_answer_is_reported_and_left_out(self):
         shares = {'local-authority-share': '50%', 'health-share': '30%'}
         for changes, key in (
