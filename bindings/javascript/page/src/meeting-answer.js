@@ -64,7 +64,7 @@ function card(id, {words, look, subject}, summary, notices, links) {
     element('div', {class: 'sg-answer__body'},
       subject ? element('p', {class: 'govuk-body govuk-!-margin-bottom-2', id: `${id}-subject`}, subject) : null,
       element('h2', {class: 'sg-do govuk-body', id, tabindex: -1}, summary.headline),
-      ...[...new Set(notices)].map(notice => paragraph(notice.startsWith('libsafeguard') ? notice : capitalised(notice))),
+      ...[...new Set(notices)].map(notice => paragraph(notice)),
       summary.steps.length > 0 ? stepList(summary) : null,
       element('dl', {class: 'sg-facts govuk-body'}, ...summary.rows.map(row => fact(row.name, row.text)), fact('Rule', summary.rule)),
       element('p', {class: 'govuk-body sg-screen sg-meeting-card__links'}, ...links)));
@@ -101,8 +101,7 @@ function voteCard(view, vote, index) {
   const outcome = qualified(OUTCOME[vote.result.outcome], vote);
   // A due date matters more than the outcome.
   const {words, look} = vote.summary.urgency === 'next' ? outcome : {words: urgency(vote.summary, vote.clocks).words, look: 'today'};
-  const notices = [...vote.summary.notices.filter(notice => !result.meeting?.summary.notices.includes(notice)), ...warningsOf(vote)]
-    .map(notice => notice.replace(`${vote.result.name}: `, ''));
+  const notices = [...vote.summary.notices.filter(notice => !result.meeting?.summary.notices.includes(notice)), ...warningsOf(vote)];
   const rows = [...vote.summary.rows, ...signOff?.done ? [{name: 'Signed off', text: `By ${signOff.who} on ${dayInWords(signOff.done, 'short')}`}] : []];
   return card(`vote-${index + 1}`, {words, look, subject: name}, {...vote.summary, rows}, notices, [
     link('Change this vote', `. ${name}`, () => view.openForm(voteForm(view, event))),
