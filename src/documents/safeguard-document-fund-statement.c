@@ -14,7 +14,17 @@ put_pence (SafeguardListing *table, gboolean is_known, gint64 pence)
   safeguard_listing_put_number (table, is_known, (double)pence);
 }
 
-/* With @counts_gaps, an empty cell counts as nothing. Otherwise its column has no total. */
+static void
+put_recorded (SafeguardComposer *self, SafeguardListing *table, gboolean is_recorded, gint64 pence)
+{
+  if (is_recorded)
+    put_pence (table, TRUE, pence);
+  else
+    safeguard_listing_put_text (table, safeguard_composer_text (self, "not-recorded"));
+}
+
+/* With @counts_gaps, an empty cell counts as nothing. Otherwise its column has no total. A cell
+ * that says "not recorded" always counts as nothing. */
 static void
 add_total_row (SafeguardComposer *self, SafeguardListing *table, gboolean counts_gaps)
 {
@@ -23,7 +33,7 @@ add_total_row (SafeguardComposer *self, SafeguardListing *table, gboolean counts
   safeguard_listing_put_text (table, safeguard_composer_text (self, "total"));
   for (guint i = 1; i < table->columns->len; i++)
     {
-      guint n_known = 0;
+      guint n_known = 0, n_empty = 0;
       double sum = 0;
 
       for (guint row = 0; row < n_rows; row++)
@@ -32,8 +42,9 @@ add_total_row (SafeguardComposer *self, SafeguardListing *table, gboolean counts
 
           sum += cell.has_number ? cell.number : 0;
           n_known += cell.has_number;
+          n_empty += !cell.has_number && cell.text == NULL;
         }
-      safeguard_listing_put_number (table, counts_gaps ? n_known > 0 : n_known == n_rows, sum);
+      safeguard_listing_put_number (table, n_known > 0 && (counts_gaps || n_empty == 0), sum);
     }
 }
 
@@ -117,8 +128,14 @@ add_summary (SafeguardComposer *self, SafeguardFundRuling *statement)
   safeguard_composer_add_heading (self, 1, "summary");
   if (brought != 0)
     add_amount (self, table, "brought-forward", TRUE, brought);
-  add_amount (self, table, "income", is_known, income);
-  add_amount (self, table, "spending", TRUE, spent);
+  add_amount (
+      self, table, "income",
+      safeguard_statement_has_movement (statement->book, SAFEGUARD_ACCOUNT_INCOME, statement->year),
+      income);
+  add_amount (self, table, "spending",
+              safeguard_statement_has_movement (statement->book, SAFEGUARD_ACCOUNT_EXPENDITURE,
+                                                statement->year),
+              spent);
   add_amount (self, table, "balance", is_known, balance);
   safeguard_paper_take_table_with_total (self->paper, table);
   if (!is_known)
@@ -165,9 +182,11 @@ add_lines (SafeguardComposer *self, const SafeguardOutlook *outlook, SafeguardAc
   for (guint i = 0; i < outlook->funding->headings->len; i++)
     {
       const SafeguardHeading *heading = safeguard_funding_get_heading (outlook->funding, i);
+      gboolean has_zero
+          = safeguard_book_has_zero (outlook->book, SAFEGUARD_ZERO_HEADING, i, outlook->year);
 
       if (heading->is_group || heading->kind != kind
-          || !safeguard_statement_shows (outlook->book, i, outlook->year))
+          || !(has_zero || safeguard_statement_shows (outlook->book, i, outlook->year)))
         continue;
 
       gint64 pence = safeguard_statement_get_heading (outlook->book, i, outlook->year), budget;
@@ -176,7 +195,7 @@ add_lines (SafeguardComposer *self, const SafeguardOutlook *outlook, SafeguardAc
 
       safeguard_listing_put_text (table, safeguard_composer_capitalise (self, heading->name));
       put_pence (table, has_budget, budget);
-      put_pence (table, TRUE, pence);
+      put_recorded (self, table, has_zero || pence != 0, pence);
       put_pence (table, has_budget, safeguard_pence_add (budget, -pence));
       has_budgets |= has_budget;
     }

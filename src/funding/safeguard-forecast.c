@@ -43,12 +43,14 @@ begin_line (const SafeguardOutlook *self, guint heading)
 {
   const SafeguardHeading *rule = safeguard_funding_get_heading (self->funding, heading);
   gint64 so_far = safeguard_statement_get_heading (self->book, heading, self->year);
-  SafeguardForecastLine line = {.id = rule->id,
-                                .name = rule->name,
-                                .is_income = rule->kind == SAFEGUARD_ACCOUNT_INCOME,
-                                .so_far = so_far,
-                                .forecast = so_far,
-                                .method = SAFEGUARD_FORECAST_NO_MORE};
+  SafeguardForecastLine line = {
+      .id = rule->id,
+      .name = rule->name,
+      .is_income = rule->kind == SAFEGUARD_ACCOUNT_INCOME,
+      .has_zero = safeguard_book_has_zero (self->book, SAFEGUARD_ZERO_HEADING, heading, self->year),
+      .so_far = so_far,
+      .forecast = so_far,
+      .method = SAFEGUARD_FORECAST_NO_MORE};
 
   if (!safeguard_statement_get_budget (self->book, heading, self->year, &line.budget))
     line.budget = -1;

@@ -58,6 +58,7 @@ typedef struct
 {
   const char *id, *name;
   gboolean is_income;
+  gboolean has_zero; /* an amount of 0 was recorded */
   gint64 so_far, forecast;
   gint64 budget; /* -1 if there is none */
   SafeguardForecastMethod method;

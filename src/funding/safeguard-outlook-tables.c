@@ -80,7 +80,7 @@ safeguard_outlook_list_forecast (const SafeguardOutlook *self)
       safeguard_listing_put_text (table, line->is_income ? "In" : "Out");
       safeguard_listing_put_text (table, line->name);
       put_pence (table, line->budget >= 0, line->budget);
-      put_pence (table, TRUE, line->so_far);
+      put_pence (table, line->so_far != 0 || line->has_zero, line->so_far);
       put_pence (table, TRUE, line->forecast);
       safeguard_listing_put_text (table, methods[line->method]);
     }

@@ -539,6 +539,24 @@ read_agreed (Reader *self, const Amounts *amounts)
     }
 }
 
+static void
+read_spending_budgets (Reader *self, const Amounts *amounts)
+{
+  GArray *budgets = self->office->records->budgets;
+  SafeguardYearBudget budget = {.year = amounts->year, .column = budgets->len};
+  int sign = find_sign (self, amounts, SAFEGUARD_SIDE_SPENDING);
+
+  SAFEGUARD_OFFICE_FOREACH (SafeguardBudgetLine, line, self->lines)
+    if (is_payment (line) && line->side == SAFEGUARD_SIDE_SPENDING
+        && amounts->side != SAFEGUARD_SIDE_INCOME && get_pence (amounts, line, &budget.pence))
+      {
+        budget.purpose = safeguard_office_keep (self->office, line->label);
+        budget.pence *= sign;
+        if (budget.purpose != NULL)
+          g_array_append_val (budgets, budget);
+      }
+}
+
 /* --- the sheet's own totals */
 
 static void
@@ -737,6 +755,9 @@ read_table (Reader *self)
 
         if (amounts.year == records->year && amounts.start == 0 && !amounts.is_cumulative)
           read_agreed (self, &amounts);
+        if (safeguard_office_column_is (column, "budget") && amounts.start == 0
+            && !amounts.is_cumulative)
+          read_spending_budgets (self, &amounts);
       }
   describe_assumptions (self);
   self->table->n_records = records->entries->len - first;

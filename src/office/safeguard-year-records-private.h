@@ -257,6 +257,15 @@ typedef struct
   gboolean is_from_budget; /* it is the total of a budget line, rather than one payment */
 } SafeguardYearEntry;
 
+/* What one line of a budget sheet plans to spend in a whole year. */
+typedef struct
+{
+  const char *purpose;
+  guint year;   /* 0 if the sheet does not say */
+  guint column; /* the same for all the lines from one column of one table */
+  gint64 pence;
+} SafeguardYearBudget;
+
 typedef enum
 {
   SAFEGUARD_YEAR_REMARK_FAULT,   /* to be mended in the file */
@@ -348,7 +357,7 @@ typedef struct _SafeguardYearRecords
   const char *partnership, *partnership_file;
   guint year; /* in which most of the records lie: 2025 for 2025-26 */
   GArray *groups, *agencies, *meetings, *actions, *risks, *indicators, *audits, *courses;
-  GArray *disputes, *incidents, *policies, *feedback, *decisions, *items, *entries;
+  GArray *disputes, *incidents, *policies, *feedback, *decisions, *items, *entries, *budgets;
   GArray *remarks, *sources, *questions, *columns, *omissions;
   GData **cache;         /* the rows that have been evaluated so far */
   GHashTable *approvals; /* a folded text -> SafeguardYearApproval */

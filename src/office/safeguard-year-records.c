@@ -45,6 +45,7 @@ safeguard_year_records_new (void)
       .decisions = LIST_OF (SafeguardYearDecision),
       .items = LIST_OF (SafeguardYearItem),
       .entries = LIST_OF (SafeguardYearEntry),
+      .budgets = LIST_OF (SafeguardYearBudget),
       .remarks = LIST_OF (SafeguardYearRemark),
       .sources = LIST_OF (SafeguardYearSource),
       .questions = LIST_OF (SafeguardYearQuestion),
@@ -67,7 +68,8 @@ safeguard_year_records_free (SafeguardYearRecords *self)
       = {self->groups,     self->agencies, self->meetings,  self->actions,  self->risks,
          self->indicators, self->audits,   self->courses,   self->disputes, self->incidents,
          self->policies,   self->feedback, self->decisions, self->items,    self->entries,
-         self->remarks,    self->sources,  self->questions, self->columns,  self->omissions};
+         self->remarks,    self->sources,  self->questions, self->columns,  self->omissions,
+         self->budgets};
 
   if (self->index != NULL)
     self->free_index (self->index);

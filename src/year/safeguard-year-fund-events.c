@@ -6,6 +6,8 @@
 
 #include "safeguard-ledger-private.h"
 
+#define SEVERAL_COLUMNS G_MAXUINT
+
 typedef struct
 {
   SafeguardJson *json;
@@ -79,6 +81,46 @@ write_events (const Events *self, const SafeguardYearFund *fund, gint year)
   write_reversed (self, fund->spending, "received", " (refund)");
 }
 
+static gboolean
+write_budget (gpointer purpose, gpointer total, gpointer self)
+{
+  const SafeguardYearBudget *budget = total;
+
+  if (budget->column != SEVERAL_COLUMNS)
+    write_event (self, "budgeted", "heading", purpose, MAX (budget->pence, 0));
+
+  return FALSE;
+}
+
+static int
+compare_purposes (gconstpointer a, gconstpointer b, gpointer unused)
+{
+  return g_ascii_strcasecmp (a, b);
+}
+
+/* Leaves out a heading that has a budget in several columns, because any of them could apply. */
+static void
+write_budgets (const Events *self, const SafeguardYearRecords *records, guint year)
+{
+  g_autoptr (GTree) totals = g_tree_new_full (compare_purposes, NULL, NULL, g_free);
+
+  for (guint i = 0; i < records->budgets->len; i++)
+    {
+      const SafeguardYearBudget *one = &g_array_index (records->budgets, SafeguardYearBudget, i);
+      SafeguardYearBudget *total = g_tree_lookup (totals, one->purpose);
+
+      if ((one->year != 0 ? one->year : records->year) != year)
+        continue;
+      if (total == NULL)
+        g_tree_insert (totals, (gpointer)one->purpose, g_memdup2 (one, sizeof *one));
+      else if (total->column == one->column)
+        total->pence += one->pence;
+      else
+        total->column = SEVERAL_COLUMNS;
+    }
+  g_tree_foreach (totals, write_budget, (gpointer)self);
+}
+
 void
 safeguard_year_write_fund_events (const SafeguardYearAsked *asked, SafeguardJson *json)
 {
@@ -92,7 +134,10 @@ safeguard_year_write_fund_events (const SafeguardYearAsked *asked, SafeguardJson
   safeguard_json_add_text (json, "fund_year", text);
   safeguard_json_begin_list (json, "fund_events");
   if (!fund->is_too_large)
-    write_events (&events, fund, year);
+    {
+      write_events (&events, fund, year);
+      write_budgets (&events, asked->records, found);
+    }
   safeguard_json_end_array (json);
   if (fund->is_too_large)
     safeguard_json_add_text (json, "no_fund_events", SAFEGUARD_YEAR_TOO_LARGE);

@@ -255,6 +255,28 @@ put_line (SafeguardListing *listing,
     safeguard_listing_put_text (listing, NULL);
 }
 
+/* With no entries of @kind, its total is not known. Earlier years give a balance brought forward.
+ */
+static gboolean
+is_recorded (const SafeguardYearAsked *asked, SafeguardYearEntryKind kind)
+{
+  const SafeguardYearRecords *records = asked->records;
+  guint year = safeguard_year_find_fund_year (asked);
+
+  for (guint i = 0; i < records->entries->len; i++)
+    {
+      const SafeguardYearEntry *entry = &g_array_index (records->entries, SafeguardYearEntry, i);
+      guint of = safeguard_year_entry_get_year (records, entry);
+
+      if (of == year ? entry->kind == kind
+                     : of < year && kind == SAFEGUARD_ENTRY_BROUGHT_FORWARD
+                           && !is_comparison (records, entry, year))
+        return TRUE;
+    }
+
+  return FALSE;
+}
+
 SafeguardListing *
 safeguard_year_list_fund (const SafeguardYearAsked *asked)
 {
@@ -273,6 +295,9 @@ safeguard_year_list_fund (const SafeguardYearAsked *asked)
   /* Without a ledger nobody knows what was paid. */
   gboolean is_kept = asked->records->entries->len > 0;
   gboolean is_whole = is_kept && asked->owner == NULL;
+  gboolean has_brought = is_recorded (asked, SAFEGUARD_ENTRY_BROUGHT_FORWARD);
+  gboolean has_income = is_recorded (asked, SAFEGUARD_ENTRY_CONTRIBUTION)
+                        || is_recorded (asked, SAFEGUARD_ENTRY_OTHER_INCOME);
 
   if (!safeguard_year_asks_for_partnership (asked))
     return listing;
@@ -282,7 +307,8 @@ safeguard_year_list_fund (const SafeguardYearAsked *asked)
       return listing;
     }
   if (is_whole)
-    put_line (listing, "Brought forward", &(SafeguardYearSum){NULL, fund->brought_forward}, TRUE);
+    put_line (listing, "Brought forward", &(SafeguardYearSum){NULL, fund->brought_forward},
+              has_brought);
   for (guint i = 0; i < fund->contributions->len; i++)
     {
       const SafeguardYearSum *sum = &g_array_index (fund->contributions, SafeguardYearSum, i);
@@ -296,9 +322,11 @@ safeguard_year_list_fund (const SafeguardYearAsked *asked)
     put_line (listing, "Other income", &g_array_index (fund->income, SafeguardYearSum, i), TRUE);
   for (guint i = 0; i < fund->spending->len; i++)
     put_line (listing, "Spending", &g_array_index (fund->spending, SafeguardYearSum, i), TRUE);
-  put_line (listing, "All income", &(SafeguardYearSum){NULL, fund->received}, TRUE);
-  put_line (listing, "All spending", &(SafeguardYearSum){NULL, fund->spent}, TRUE);
-  put_line (listing, "Balance", &(SafeguardYearSum){NULL, fund->balance}, TRUE);
+  put_line (listing, "All income", &(SafeguardYearSum){NULL, fund->received}, has_income);
+  put_line (listing, "All spending", &(SafeguardYearSum){NULL, fund->spent},
+            is_recorded (asked, SAFEGUARD_ENTRY_SPENDING));
+  put_line (listing, "Balance", &(SafeguardYearSum){NULL, fund->balance},
+            has_brought || has_income);
 
   return listing;
 }

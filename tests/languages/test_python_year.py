@@ -44,6 +44,15 @@ class YearTest(unittest.TestCase):
         self.assertEqual(answer['fund_events'], [])
         self.assertIn('too large', answer['no_fund_events'])
 
+    def test_a_budget_is_copied_only_if_there_is_one_for_the_year(self):
+        for sheet, expected in (('Heading,Budget,Spent\nStaffing,70,52\nTraining,5,1\nTotal,75,53', [7000, 500]),
+                                ('Heading,Budget 2025/26,Spent 2025/26,Budget 2026/27\nStaffing,70,52,80\n'
+                                 'Training,5,1,6', [7000, 500]),
+                                ('Heading,Original budget,Revised budget,Spent\nStaffing,70,60,52\n'
+                                 'Training,5,4,1', [])):
+            events = safeguard.Year({'budget.csv': sheet.encode()}, on=DAY, fund_events=True).answer['fund_events']
+            self.assertEqual([one['pence'] for one in events if one['type'] == 'budgeted'], expected, sheet)
+
     def test_questions_are_answered_without_a_file(self):
         files = {'a.csv': b'Ref,Action,Owner,Zebra,Yak\nB1,Write the plan,Police,01/09/2025,31/10/2025\n'
                           b'B2,Send it,Police,02/09/2025,30/11/2025\n'}

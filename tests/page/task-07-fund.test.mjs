@@ -289,3 +289,20 @@ test('a spreadsheet is used only after its guesses are confirmed', async () => {
   assert.deepEqual(await figures(page), ['Not recorded', '£123.45', '£0.45', '£123']);
   assert.deepEqual(page.troubles, []);
 });
+
+test('a sheet with no income keeps its budgets, and unknown amounts are not shown as 0', async () => {
+  const page = await pages.open();
+  await begin(page, 'Rutland');
+  await page.getByText('Open a spreadsheet instead').click();
+  await page.getByLabel('Choose your ledger').setInputFiles(fileOf('budget.csv',
+    'Heading,Budget,Spent\nStaffing,70000,52000\nTraining,5000,1000\nVenues,300,\nVenues and events,200,\n'));
+  await page.locator('#fund-read').waitFor();
+  const preview = Object.fromEntries(await rows(page, 'read'));
+  assert.deepEqual(['Brought forward', 'All income', 'All spending', 'Balance', 'Budget: Staffing'].map(name => preview[name]),
+    ['Not known', 'Not known', '£53,000', 'Not known', '£70,000']);
+  await press(page, 'Use these figures');
+  assert.deepEqual((await rows(page, 'spending')).slice(-2),
+    [['Venues and events', '£500', 'None recorded', '£500'], ['Total', '£75,500', '£53,000', '£22,500']]);
+  const statement = await download(page, /^Save: .*statement/i);
+  assert.doesNotMatch(execFileSync(PYTHON, ['-c', READ_WORD, statement.path]).toString(), /£0\.00/);
+});

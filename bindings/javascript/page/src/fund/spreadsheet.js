@@ -32,13 +32,41 @@ async function read({tools}, files, answers) {
 }
 
 /** @param {any} year the answer to the request `year` */
+function rowsIn(year) {
+  return [
+    ...year.tables.fund.rows.map((/** @type {any} */ row) => ({...row, part: [row.part, row.name].filter(Boolean).join(': '), pence: row.pence ?? 'Not known'})),
+    ...year.fund_events.filter((/** @type {{type: string}} */ event) => event.type === 'budgeted')
+      .map((/** @type {{heading: string, pence: bigint}} */ {heading, pence}) => ({part: `Budget: ${heading}`, pence})),
+  ];
+}
+
+/**
+ * Several lines of a sheet can belong to one heading. A later budget replaces an earlier one, so it must have their total.
+ * @param {RecordView} view
+ * @param {AreaRecord} record
+ * @param {Map<string, number>} budgets the pence in each budget event, by its id
+ * @param {string} at
+ */
+async function combineBudgets(view, record, budgets, at) {
+  const {statement} = await record.evaluate({'with-statement': true, at});
+  /** @type {Map<string, number>} */
+  const totals = new Map();
+  for (const {event, row} of statement.entries.filter((/** @type {{event: string}} */ entry) => budgets.has(entry.event))) {
+    const pence = Number(budgets.get(event)) + (totals.get(row) ?? 0);
+    if (totals.has(row))
+      record = await record.correct(event, 'Several lines of the spreadsheet have this heading', {...view.author, pence});
+    totals.set(row, pence);
+  }
+  return record;
+}
+
+/** @param {any} year the answer to the request `year` */
 function figuresIn(year) {
   const notes = [...year.not_read.map((/** @type {{place: string | null, reason: string}} */ one) => [one.place, one.reason]),
     ...year.tables.faults.rows.map((/** @type {{where: string | null, says: string}} */ one) => [one.where, one.says])].map(parts => parts.filter(Boolean).join(': '));
   const unique = [...new Set(notes)];
   return element('div', {id: 'fund-read'}, element('h2', {class: 'govuk-heading-m', id: 'title-read'}, `Figures for ${year.fund_year}`),
-    tableOf({...year.tables.fund, rows: year.tables.fund.rows.map((/** @type {any} */ row) =>
-      ({...row, part: [row.part, row.name].filter(Boolean).join(': ')}))}, 'title-read', {without: ['name', 'unpaid', 'provisional', 'depends_on', 'place'], empty: ''}),
+    tableOf({...year.tables.fund, rows: rowsIn(year)}, 'title-read', {without: ['name', 'unpaid', 'provisional', 'depends_on', 'place'], empty: ''}),
     unique.length === 0 ? null : element('div', {}, element('h2', {class: 'govuk-heading-m'}, 'Problems and assumptions'),
       element('ul', {class: 'govuk-list govuk-list--bullet'}, ...unique.slice(0, MAX_NOTES).map(note => element('li', {}, note))),
       unique.length > MAX_NOTES ? details(`Show ${unique.length - MAX_NOTES} more`, element('ul', {class: 'govuk-list govuk-list--bullet'},
@@ -77,14 +105,17 @@ async function spreadsheetForm(view, files, answers) {
     throw problem('No contributions or spending were found. The spreadsheet needs a row of headings, such as Date, Description, Money in and Money out');
   return {title, schema: {title, properties: {}, required: []}, button: 'Use these figures',
     intro: [figuresIn(year), paragraph('Only these totals are copied. A negative spending total becomes income, and a negative income total becomes spending. '
-      + 'You can add the budget for each heading afterwards.')],
+      + 'You can add any budget that is not listed here afterwards.')],
     async apply(record) {
+      const budgets = new Map();
       for (const {type, pence, ...fields} of year.fund_events) {
         record = await record.add(type, {...fields, pence: Number(pence), source: sourceOf({year: year.fund_year}), ...view.author}).catch(error => {
           throw error instanceof Rejected ? problem(`“${fields.from ?? fields.heading ?? fields.year}” cannot be copied: ${reasonOf(error, 'Check it in your spreadsheet.')}`) : error;
         });
+        if (type === 'budgeted')
+          budgets.set(record.events.at(-1)?.id, Number(pence));
       }
-      return record;
+      return combineBudgets(view, record, budgets, year.fund_events[0].at);
     }};
 }
 
