@@ -2,9 +2,11 @@
 /* The checklist of a concern: the advice, any note to review, and the timescales. */
 #include "safeguard-concern-events-private.h"
 
+#include "safeguard-case-events-private.h"
 #include "safeguard-checklist-item-private.h"
 #include "safeguard-clock-private.h"
 #include "safeguard-list-private.h"
+#include "safeguard-text-danger-private.h"
 
 /* Urgent advice has no timescale until a referral is recorded. Without this item, the checklist
  * would look as if nothing needed doing. */
@@ -20,6 +22,9 @@ add_advice (SafeguardResult *result, GPtrArray *out)
   /* That summary only repeats the first timescale. */
   if (safeguard_concern_progress_is_only_steps (result) && urgency != SAFEGUARD_URGENCY_NOW)
     return;
+  if (!safeguard_summary_is_danger (summary)
+      && safeguard_text_danger_is_unchecked (&result->context))
+    parts.act = SAFEGUARD_EVENT_FACTS;
   if (urgency == SAFEGUARD_URGENCY_NOW || urgency == SAFEGUARD_URGENCY_TODAY)
     g_ptr_array_add (out, safeguard_checklist_item_new (&parts));
 }

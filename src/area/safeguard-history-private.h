@@ -26,6 +26,10 @@ safeguard_history_until (SafeguardHistory *self, const SafeguardMoment *at, GPtr
 const GPtrArray *safeguard_history_get_events (SafeguardHistory *self);
 /* The same in the order in which they happened. (transfer container) */
 GPtrArray *safeguard_history_sort_events (SafeguardHistory *self);
+/* Every version of each event, in the order in which they were stored. The versions of an event
+ * share its id. It may include events that are not in the history. Borrowed until the next change.
+ */
+const GPtrArray *safeguard_history_get_versions (SafeguardHistory *self);
 /* Finds an event by its id or the id of one of its corrections. Returns NULL if there is none, or
  * if it was retracted. Borrowed. */
 SafeguardEvent *safeguard_history_find (SafeguardHistory *self, const char *id);

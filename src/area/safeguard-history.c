@@ -10,7 +10,8 @@ struct _SafeguardHistory
   GPtrArray *slots;      /* of SafeguardEvent; NULL where one was retracted */
   GHashTable *positions; /* from an id to its slot + 1; NULL in a history that is shared */
   gboolean has_gaps;
-  GPtrArray *events; /* the slots without the gaps, borrowed; NULL until it is needed */
+  GPtrArray *events;   /* the slots without the gaps, borrowed; NULL until it is needed */
+  GPtrArray *versions; /* of SafeguardEvent; NULL until the first correction */
 };
 
 static void
@@ -36,6 +37,7 @@ safeguard_history_free (SafeguardHistory *self)
 {
   g_clear_pointer (&self->events, g_ptr_array_unref);
   g_clear_pointer (&self->positions, g_hash_table_unref);
+  g_clear_pointer (&self->versions, g_ptr_array_unref);
   g_ptr_array_unref (self->slots);
   g_free (self);
 }
@@ -82,6 +84,12 @@ safeguard_event_correct (SafeguardEvent *old, SafeguardEvent *correction)
   return copy_event (correction, safeguard_event_get_id (old), without);
 }
 
+static gpointer
+ref_event (gconstpointer event, gpointer unused)
+{
+  return g_object_ref ((gpointer)event);
+}
+
 void
 safeguard_history_apply (SafeguardHistory *self, SafeguardEvent *stored)
 {
@@ -99,14 +107,20 @@ safeguard_history_apply (SafeguardHistory *self, SafeguardEvent *stored)
       g_ptr_array_add (self->slots, g_object_ref (stored));
       if (self->events != NULL)
         g_ptr_array_add (self->events, stored);
+      if (self->versions != NULL)
+        g_ptr_array_add (self->versions, g_object_ref (stored));
       return;
     }
+  if (self->versions == NULL)
+    self->versions = g_ptr_array_copy (self->slots, ref_event, NULL);
 
   g_autoptr (SafeguardEvent) old = g_steal_pointer (&self->slots->pdata[position - 1]);
 
   g_clear_pointer (&self->events, g_ptr_array_unref);
   self->slots->pdata[position - 1] = old != NULL ? safeguard_event_correct (old, stored) : NULL;
   self->has_gaps |= self->slots->pdata[position - 1] == NULL;
+  if (self->slots->pdata[position - 1] != NULL)
+    g_ptr_array_add (self->versions, g_object_ref (self->slots->pdata[position - 1]));
 }
 
 SafeguardHistory *
@@ -126,8 +140,16 @@ safeguard_history_until (SafeguardHistory *self, const SafeguardMoment *at, GPtr
       else
         g_ptr_array_add (later, g_object_ref (event));
     }
+  if (self->versions != NULL)
+    until->versions = g_ptr_array_copy (self->versions, ref_event, NULL);
 
   return until;
+}
+
+const GPtrArray *
+safeguard_history_get_versions (SafeguardHistory *self)
+{
+  return self->versions != NULL ? self->versions : self->slots;
 }
 
 const GPtrArray *

@@ -25,9 +25,10 @@ safeguard_text_describes_danger (const char *text)
   return FALSE;
 }
 
-/* The name of the first field of @event that describes danger, or NULL. */
+/* The name of the first field of @event that describes danger, or NULL. It skips text that is the
+ * same in @earlier, which may be NULL. */
 static const char *
-find_field (SafeguardEvent *event)
+find_field (SafeguardEvent *event, SafeguardEvent *earlier)
 {
   static const char *const fields[] = {"challenge", "wanted", "response", "outcome", "summary",
                                        "comment",   "about",  "reason",   "what",    "action"};
@@ -38,8 +39,10 @@ find_field (SafeguardEvent *event)
   for (guint i = 0; i < G_N_ELEMENTS (fields); i++)
     {
       const char *text = safeguard_event_peek_particular (event, fields[i]);
+      const char *old
+          = earlier != NULL ? safeguard_event_peek_particular (earlier, fields[i]) : NULL;
 
-      if (text != NULL && safeguard_text_describes_danger (text))
+      if (text != NULL && g_strcmp0 (text, old) != 0 && safeguard_text_describes_danger (text))
         return fields[i];
     }
 
@@ -55,7 +58,7 @@ safeguard_text_danger_add_notice (const SafeguardContext *context, SafeguardSumm
     return;
   for (guint i = events->len; i-- > 0;)
     {
-      const char *field = find_field (events->pdata[i]);
+      const char *field = find_field (events->pdata[i], NULL);
 
       if (field == NULL)
         continue;
@@ -72,28 +75,95 @@ safeguard_text_danger_add_notice (const SafeguardContext *context, SafeguardSumm
     }
 }
 
-static gboolean
-rules_out_danger (SafeguardEvent *event)
+typedef enum
+{
+  ANSWER_NONE,
+  ANSWER_RULED_OUT,
+  ANSWER_OPEN, /* "yes" or "unknown" */
+} Answer;
+
+static Answer
+read_answer (SafeguardEvent *event)
 {
   const char *type = safeguard_event_get_event_type (event);
 
   if (!g_str_equal (type, SAFEGUARD_EVENT_FACTS))
-    return g_str_equal (type, "immediate-risk-ended");
+    return g_str_equal (type, "immediate-risk-ended") ? ANSWER_RULED_OUT : ANSWER_NONE;
 
   const char *answer = safeguard_event_peek_particular (event, SAFEGUARD_FACT_DANGER);
 
-  return answer != NULL && safeguard_word_to_answer (answer) == 0;
+  if (answer == NULL)
+    return ANSWER_NONE;
+
+  return safeguard_word_to_answer (answer) == 0 ? ANSWER_RULED_OUT : ANSWER_OPEN;
 }
 
-/* An answer does not cover words that were added by a later correction, or are about a later time.
- */
-static gboolean
-covers (SafeguardEvent *answer, SafeguardEvent *entry)
+/* An event, with the stored positions at which it got its answer and its words about danger.
+ * Correcting another field changes neither. */
+typedef struct
 {
-  const SafeguardMoment *answered = safeguard_event_peek_moment (answer);
-  const SafeguardMoment *happened = safeguard_event_peek_moment (entry);
+  SafeguardEvent *event;
+  guint answered, described;
+} Entry;
 
-  return safeguard_event_peek_recorded (answer) >= safeguard_event_peek_recorded (entry)
+/* Returns an Entry for each event's id. (transfer full) */
+static GHashTable *
+index_entries (SafeguardHistory *history)
+{
+  const GPtrArray *versions = safeguard_history_get_versions (history);
+  GHashTable *entries = g_hash_table_new_full (g_str_hash, g_str_equal, NULL, g_free);
+
+  for (guint i = 0; i < versions->len; i++)
+    {
+      SafeguardEvent *event = versions->pdata[i];
+      const char *id = safeguard_event_get_id (event);
+      const Entry *old = g_hash_table_lookup (entries, id);
+      Entry *entry = g_new (Entry, 1);
+
+      *entry = (Entry){event, i, i};
+      if (old != NULL && read_answer (old->event) == read_answer (event))
+        entry->answered = old->answered;
+      if (old != NULL && find_field (event, old->event) == NULL)
+        entry->described = old->described;
+      g_hash_table_insert (entries, (gpointer)id, entry);
+    }
+
+  return entries;
+}
+
+/* The entries that rule out danger and that no later answer replaces. (transfer container) */
+static GPtrArray *
+list_answers (const GPtrArray *events, GHashTable *entries)
+{
+  GPtrArray *answers = g_ptr_array_new ();
+  guint reopened = 0;
+
+  for (guint i = 0; i < events->len; i++)
+    {
+      Entry *entry = g_hash_table_lookup (entries, safeguard_event_get_id (events->pdata[i]));
+      Answer answer = read_answer (entry->event);
+
+      if (answer == ANSWER_OPEN)
+        {
+          g_ptr_array_set_size (answers, 0);
+          reopened = MAX (reopened, entry->answered);
+        }
+      else if (answer == ANSWER_RULED_OUT && entry->answered >= reopened)
+        g_ptr_array_add (answers, entry);
+    }
+
+  return answers;
+}
+
+/* An answer covers only words that were stored before it, and are not about a later time. Its own
+ * reason may be about another child. */
+static gboolean
+covers (const Entry *answer, const Entry *entry)
+{
+  const SafeguardMoment *answered = safeguard_event_peek_moment (answer->event);
+  const SafeguardMoment *happened = safeguard_event_peek_moment (entry->event);
+
+  return answer->answered > entry->described
          && (answered->has_time && happened->has_time ? answered->instant >= happened->instant
                                                       : answered->day >= happened->day);
 }
@@ -102,18 +172,17 @@ gboolean
 safeguard_text_danger_is_unchecked (const SafeguardContext *context)
 {
   const GPtrArray *events = safeguard_history_get_events (context->history);
-  g_autoptr (GPtrArray) answers = g_ptr_array_new ();
+  g_autoptr (GHashTable) entries = index_entries (context->history);
+  g_autoptr (GPtrArray) answers = list_answers (events, entries);
 
   for (guint i = events->len; i-- > 0;)
     {
-      SafeguardEvent *event = events->pdata[i];
-      gboolean is_covered = rules_out_danger (event);
+      const Entry *entry = g_hash_table_lookup (entries, safeguard_event_get_id (events->pdata[i]));
+      gboolean is_covered = FALSE;
 
-      if (is_covered)
-        g_ptr_array_add (answers, event);
-      for (guint j = 0; !is_covered && j < answers->len; j++)
-        is_covered = covers (answers->pdata[j], event);
-      if (!is_covered && find_field (event) != NULL)
+      for (guint j = answers->len; !is_covered && j-- > 0;)
+        is_covered = covers (answers->pdata[j], entry);
+      if (!is_covered && find_field (entry->event, NULL) != NULL)
         return TRUE;
     }
 

@@ -8,6 +8,17 @@
 static SafeguardArea *area;
 
 static gboolean
+is_urgent (SafeguardAreaRecord *record)
+{
+  g_autoptr (SafeguardResult) result = safeguard_area_record_evaluate (record, NULL, NULL, NULL);
+  g_autoptr (SafeguardSummary) summary = safeguard_ruling_get_summary (SAFEGUARD_RULING (result));
+
+  g_assert_false (safeguard_summary_is_danger (summary));
+
+  return safeguard_summary_get_urgency (summary) == SAFEGUARD_URGENCY_NOW;
+}
+
+static gboolean
 is_urgent_after (SafeguardAreaRecord *record, const char *type, const char *fields)
 {
   g_autoptr (GError) error = NULL;
@@ -15,12 +26,34 @@ is_urgent_after (SafeguardAreaRecord *record, const char *type, const char *fiel
   safeguard_area_record_add (record, type, g_variant_new_parsed (fields), &error);
   g_assert_no_error (error);
 
-  g_autoptr (SafeguardResult) result = safeguard_area_record_evaluate (record, NULL, NULL, NULL);
-  g_autoptr (SafeguardSummary) summary = safeguard_ruling_get_summary (SAFEGUARD_RULING (result));
+  return is_urgent (record);
+}
 
-  g_assert_false (safeguard_summary_is_danger (summary));
+static gboolean
+is_urgent_once_corrected (SafeguardAreaRecord *record, const char *id, const char *fields)
+{
+  g_autoptr (GError) error = NULL;
 
-  return safeguard_summary_get_urgency (summary) == SAFEGUARD_URGENCY_NOW;
+  safeguard_area_record_correct (record, id, "Incomplete", g_variant_new_parsed (fields), &error);
+  g_assert_no_error (error);
+
+  return is_urgent (record);
+}
+
+/* The area's time is fixed, so only the stored order separates these changes. */
+static void
+test_corrections (void)
+{
+  g_autoptr (SafeguardAreaRecord) record = safeguard_area_create (area, "concern", NULL, NULL);
+
+  g_assert_false (is_urgent_after (record, "referral-received", "{'at': <'2026-06-02'>}"));
+  g_assert_false (is_urgent_after (record, "facts", ANSWER ("2", "no")));
+  g_assert_true (is_urgent_once_corrected (record, "e1", WORDS));
+  g_assert_true (is_urgent_once_corrected (record, "e2", "{'young-carer': <true>}"));
+  g_assert_false (is_urgent_after (record, "facts", ANSWER ("2", "no")));
+  g_assert_false (is_urgent_once_corrected (record, "e1", "{'at': <'2026-06-01'>}"));
+  g_assert_true (is_urgent_once_corrected (record, "e5", ANSWER ("2", "unknown")));
+  g_assert_false (is_urgent_once_corrected (record, "e5", ANSWER ("2", "no")));
 }
 
 static void
@@ -38,6 +71,7 @@ test_until_answered (void)
       g_assert_true (is_urgent_after (record, "facts", ANSWER ("1", "no")));
       g_assert_true (is_urgent_after (record, "facts", ANSWER ("2", "unknown")));
       g_assert_false (is_urgent_after (record, "facts", "{'immediate-danger': <false>}"));
+      g_assert_true (is_urgent_after (record, "facts", ANSWER ("2", "unknown")));
     }
 }
 
@@ -47,7 +81,9 @@ test_until_ended (void)
   g_autoptr (SafeguardAreaRecord) record = safeguard_area_create (area, "incident", NULL, NULL);
 
   g_assert_true (is_urgent_after (record, "authority-aware", WORDS));
-  g_assert_false (is_urgent_after (record, "immediate-risk-ended", WORDS));
+  g_assert_true (is_urgent_after (record, "immediate-risk-ended", WORDS));
+  g_assert_false (is_urgent_after (record, "immediate-risk-ended",
+                                   "{'reason': <'He is no longer in immediate danger'>}"));
   g_assert_true (is_urgent_after (record, "notification-sent", WORDS));
 }
 
@@ -61,6 +97,7 @@ main (int argc, char **argv)
   area = safeguard_area_open_full ("leeds", NULL, now, NULL);
   g_test_add_func ("/area/text-danger/until-answered", test_until_answered);
   g_test_add_func ("/area/text-danger/until-ended", test_until_ended);
+  g_test_add_func ("/area/text-danger/corrections", test_corrections);
 
   int status = g_test_run ();
 
