@@ -494,6 +494,21 @@ join_with (SafeguardSummary *summary, SafeguardSummaryParts *parts)
     safeguard_summary_sort_steps (parts);
 }
 
+/* Whether the facts lead to no duty yet, so that the headline only asks for more today. */
+static gboolean
+only_asks (const SafeguardLevelRuling *advice, const SafeguardSummaryParts *parts)
+{
+  return advice->duty == NULL && !parts->provisional && parts->urgency == SAFEGUARD_URGENCY_TODAY;
+}
+
+static void
+keep_headline_as_step (SafeguardSummaryParts *parts)
+{
+  g_autofree char *act = g_strconcat (parts->headline, missing_stop (parts->headline), NULL);
+
+  safeguard_summary_add_step (parts, act, NULL, safeguard_phrase ("summary-today"), 0);
+}
+
 void
 safeguard_concern_progress_summarise (const SafeguardContext *context,
                                       SafeguardResult *result,
@@ -509,6 +524,8 @@ safeguard_concern_progress_summarise (const SafeguardContext *context,
       = safeguard_level_ruling_peek_advice (safeguard_result_get_concern (result));
   g_autoptr (SafeguardSummary) summary
       = safeguard_ruling_get_summary (SAFEGUARD_RULING (progress->journey));
+  gboolean asks_second = only_asks (advice, parts) && !safeguard_summary_is_danger (summary)
+                         && safeguard_summary_get_urgency (summary) >= SAFEGUARD_URGENCY_TODAY;
 
   if (progress->is_only_steps)
     replace_with (summary, parts);
@@ -517,8 +534,11 @@ safeguard_concern_progress_summarise (const SafeguardContext *context,
       remove_timescale_names (progress->journey, parts);
       move_on (advice, summary, parts);
     }
-  else if (safeguard_summary_is_danger (summary) || is_more_urgent (progress, summary, parts))
+  else if (asks_second || safeguard_summary_is_danger (summary)
+           || is_more_urgent (progress, summary, parts))
     {
+      if (asks_second)
+        keep_headline_as_step (parts);
       remove_timescale_names (progress->journey, parts);
       lead_with (summary, parts);
       parts->action = MAX (parts->action, safeguard_summary_get_action (summary));

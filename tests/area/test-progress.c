@@ -389,6 +389,26 @@ test_needs_do_not_hide_a_step (gconstpointer day)
 }
 
 static void
+test_due_step_leads_a_question (void)
+{
+  g_autoptr (SafeguardAreaRecord) record = safeguard_area_create (area, "concern", NULL, NULL);
+
+  add (record, "referral-received", 1, NULL);
+
+  g_autoptr (SafeguardSummary) before = summarise (record);
+
+  add (record, "facts", 2, "'immediate-danger': <false>");
+
+  g_autoptr (SafeguardSummary) after = summarise (record);
+
+  g_assert_cmpstr (safeguard_summary_get_headline (after), ==,
+                   safeguard_summary_get_headline (before));
+  g_assert_cmpint (safeguard_summary_get_urgency (after), ==, SAFEGUARD_URGENCY_TODAY);
+  g_assert_cmpuint (g_list_model_get_n_items (safeguard_summary_get_steps (after)), ==,
+                    g_list_model_get_n_items (safeguard_summary_get_steps (before)) + 1);
+}
+
+static void
 test_headline_keeps_urgent_step (void)
 {
   static const struct
@@ -513,6 +533,7 @@ main (int argc, char **argv)
                         test_needs_do_not_hide_a_step);
   g_test_add_data_func ("/area/progress/needs-do-not-hide-a-new-step", GINT_TO_POINTER (3),
                         test_needs_do_not_hide_a_step);
+  g_test_add_func ("/area/progress/due-step-leads-a-question", test_due_step_leads_a_question);
   g_test_add_func ("/area/progress/headline-keeps-urgent-step", test_headline_keeps_urgent_step);
   g_test_add_func ("/area/progress/facts-never-lower-urgency", test_facts_never_lower_urgency);
   g_test_add_func ("/area/progress/same-as-journey", test_same_as_journey);
