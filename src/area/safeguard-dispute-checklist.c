@@ -87,6 +87,18 @@ find_closing_act (const Section *self)
              : "resolved";
 }
 
+/* A list of due dates names the holder of the stage's timescale, so the checklist does too. */
+static const char *
+name_responsible (const SafeguardDisputeStage *stage)
+{
+  if (stage->body != NULL)
+    return stage->body;
+
+  const char *holder = stage->clock != NULL ? safeguard_clock_get_holder_name (stage->clock) : NULL;
+
+  return holder != NULL ? holder : THE_AGENCIES;
+}
+
 /* An agency need not wait for a response before it escalates, so this is never "later". */
 static void
 add_outcome (const Section *self)
@@ -98,7 +110,7 @@ add_outcome (const Section *self)
       .id = "outcome",
       .name = decides || g_strcmp0 (stage->ending, "decided") == 0 ? "Make a decision"
                                                                    : "Resolve or escalate",
-      .who = stage->body != NULL ? stage->body : THE_AGENCIES,
+      .who = name_responsible (stage),
       .done = stage->ended,
       .act = is_open ? find_closing_act (self) : stage->ending,
   };

@@ -120,14 +120,15 @@ describe_date (SafeguardComposer *self,
   gboolean is_suggested;
   SafeguardDayNumber due = safeguard_dispute_stage_get_due (stage, &is_suggested);
 
-  /* A later suggested date would compete with acting today. */
-  if (due == 0 || (is_suggested && (log->is_danger || log->is_at_risk)))
+  /* A later suggested date would compete with calling 999. */
+  if (due == 0 || (is_suggested && log->is_danger))
     return safeguard_composer_text (self, "no-date");
   if (!is_suggested)
     return fill_date (self, safeguard_clock_is_overdue (stage->clock) ? "overdue" : "due", due);
 
   return fill_date (self,
                     due < log->on                                ? "past-suggested"
+                    : log->is_at_risk                            ? "suggested-at-risk"
                     : log->turn == SAFEGUARD_DISPUTE_TURN_DECIDE ? "suggested-decision"
                                                                  : "suggested",
                     due);

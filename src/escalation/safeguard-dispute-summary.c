@@ -478,8 +478,11 @@ tell_risk (SafeguardRuling *ruling, SafeguardSummaryParts *out)
   gboolean is_senior = has_reached_seniors (self);
   g_autofree char *who = is_senior ? safeguard_dispute_name_stage (self, self->progress->stage)
                                    : g_strdup ("the senior managers");
-  g_autofree char *act = is_senior ? g_strdup_printf ("Take this to %s today.", who)
-                                   : g_strdup ("Escalate to senior managers today.");
+  gboolean has_arrived = is_senior && !self->progress->stage_failed
+                         && !safeguard_dispute_is_guessed (SAFEGUARD_DISPUTE_RULING (ruling));
+  g_autofree char *act = has_arrived ? g_strdup_printf ("It is now for %s to act today.", who)
+                         : is_senior ? g_strdup_printf ("Take this to %s today.", who)
+                                     : g_strdup ("Escalate to senior managers today.");
 
   g_free (out->headline);
   g_free (out->brief);

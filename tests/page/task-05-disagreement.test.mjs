@@ -181,3 +181,16 @@ test('not being sure about the risk is recorded, and has to be settled today', a
   await press(page, 'Save the correction');
   assert.doesNotMatch(await page.innerText('#answer'), /at risk/);
 });
+
+test('the answer, stage and letter agree once a child at risk is with the senior managers', async () => {
+  const page = await reopen({'safeguard-record': 1, 'kind': 'dispute', 'id': 'D-1', 'area': 'rutland', 'events': [
+    {id: 'e1', type: 'raised', at: '2026-12-22', by: 'school', parties: ['school', 'local-authority']},
+    {id: 'e2', type: 'at-risk', at: '2026-12-24'},
+    {id: 'e3', type: 'escalated', at: '2026-12-24', by: 'school', to: 'model-senior-managers'}]});
+  assert.match(await page.innerText('#answer'), /at risk.*for the senior managers to act today/);
+  const stage = await currentStage(page);
+  assert.match(stage, /Resolve or escalate: the senior managers/);
+  const [letter] = await Promise.all([page.waitForEvent('download'), press(page, 'Save the written challenge as a Word file')]);
+  const text = execFileSync(PYTHON, ['-c', READ_WORD, await letter.path()], {encoding: 'utf8'});
+  assert.match(text, new RegExp(`agreement today[^.]*\\.[^.]* ${/Suggested date: \w+ (\d+ \w+)/.exec(stage)[1]}`));
+});
