@@ -110,6 +110,43 @@ test('danger in any of several records comes first', async () => {
   assert.match(await page.innerText('#urgent > li >> nth=0'), /R-9/);
 });
 
+task('the list shows a step for now that has no timescale', () => pages, async ({open, check}) => {
+  const page = await open();
+  const harm = {...DEATH, 'child-died': 'no', 'child-seriously-harmed': 'yes', 'immediate-danger': 'no'};
+  await choose(page, [fileOf('harm.json', recordOf('incident', 'R-4', 'rutland', [harm, AWARE, {type: 'notification-sent', at: '2026-12-21'}])),
+    fileOf('concern.json', recordOf('concern', 'C-1', 'york', [{'type': 'facts', 'at': '2026-12-21', 'signs-of-harm': 'no'}]))]);
+  assert.match(await page.innerText('#urgent'), /R-4.*Now: .*strategy discussion/s);
+  assert.match(await page.innerText('#answer'), /in 1 of 2 records/);
+  // 3 of the 15 working days have passed.
+  assert.match(await page.innerText('#due-dates'), /12 working days left/);
+  await check('step-for-now');
+});
+
+test('the check for danger can be answered beside the due dates', async () => {
+  for (const answer of ['No', 'Yes']) {
+    const page = await pages.open();
+    await choose(page, fileOf('referral.json', recordOf('concern', 'C-2', 'kent',
+      [{type: 'referral-received', at: '2026-12-21', reason: 'The child is in immediate danger'}])));
+    await press(page, 'Record whether a child is in danger');
+    await page.getByRole('radio', {name: answer, exact: true}).check();
+    await press(page, 'Add to the record');
+    await page.locator('#all-due-dates').waitFor();
+    assert.doesNotMatch(await page.innerText('#screen'), /whether a child is in danger/);
+    assert.equal(await page.locator('#loud').isVisible(), answer === 'Yes');
+  }
+});
+
+test('a concern with no timescale offers the event that starts one', async () => {
+  const page = await pages.open();
+  await choose(page, fileOf('concern.json', recordOf('concern', 'C-3', 'kent',
+    [{'type': 'facts', 'at': '2026-12-24', 'reporter': 'social-worker', 'immediate-danger': 'no', 'neglect': 'yes'}])));
+  await press(page, 'Work out the due dates');
+  await press(page, 'Record: Referral received');
+  await press(page, 'Add to the record');
+  // 1 working day after Thursday 24 December, with two bank holidays.
+  assert.match(await page.innerText('.sg-due'), /29 Dec/);
+});
+
 test('the 999 line is red while any open record has danger', async () => {
   const page = await pages.open();
   const isRed = () => page.locator('#loud').isVisible();
@@ -266,5 +303,8 @@ test('danger in the reason for a step is listed as urgent until somebody checks 
   await no.check();
   await answered(page);
   await page.getByRole('link', {name: 'Back', exact: true}).click();
-  await page.locator('#other-records').getByText('C-2').waitFor();
+  // The check has ended, but the new referral still has a step for now.
+  await page.locator('#urgent').getByText('Not saved').waitFor();
+  assert.doesNotMatch(await page.innerText('#urgent'), /999/);
+  assert.match(await page.innerText('#urgent'), /C-2.*Now: See the child/s);
 });

@@ -5,7 +5,7 @@ import {dayInWords} from '../days.js';
 import {doneSteps, dueDates} from '../due/dates.js';
 import {addEvent, upgrade} from '../due/events.js';
 import {firstPage} from '../due/first-page.js';
-import {details, element, paragraph} from '../elements.js';
+import {button, details, element, paragraph} from '../elements.js';
 import {ownOfficer} from '../rules/in-use.js';
 
 /** @typedef {import('../records/types').Clock} Clock */
@@ -14,6 +14,7 @@ import {ownOfficer} from '../rules/in-use.js';
 
 // A record with any of these opens on the concern screen.
 const ABOUT_THE_CHILD = ['facts', 'note', 'note-reviewed', 'judgement'];
+const DANGER = 'immediate-danger';
 
 /** @param {Clock} one @param {Clock | null} other */
 const isSame = (one, other) => one.id === other?.id && one.started === other.started;
@@ -59,14 +60,37 @@ function otherEvents(view, starts) {
     links(starts.filter(start => !start.usual))));
 }
 
+/**
+ * Offers the next steps that start a timescale.
+ * @param {RecordView} view
+ * @param {Start[]} starts
+ */
+function startPrompt(view, starts) {
+  const next = starts.filter(({type}) => view.evaluation.result.next_steps.some(step => step.act === type));
+  return [paragraph('Due dates are counted here once you record the event that starts them.'),
+    element('div', {class: 'sg-buttons'}, ...next.map(({type, title}) => button(`Record: ${title}`, () => openEvent(view, starts, type))))];
+}
+
+/**
+ * Returns the button that answers the library's check for danger, or null.
+ * @param {RecordView} view
+ */
+function dangerCheck(view) {
+  const {result, checklist} = view.evaluation;
+  const act = checklist.find(item => item.id === 'advice')?.act;
+  const step = result.next_steps.find(one => one.act === act && DANGER in one.schema.properties);
+  return step ? element('div', {class: 'sg-buttons'}, button('Record whether a child is in danger',
+    () => view.openStep(step.act, {schema: {...step.schema, required: [...step.schema.required, DANGER]}, main: [DANGER]}))) : null;
+}
+
 /** @param {RecordView} view */
 async function sections(view) {
   const [starts, {clocks, result}] = await Promise.all([view.record.starts(),
     view.record.evaluate({'explain': true, 'with-checklist': false, 'with-tables': false})]);
   const open = result.due.map(clock => clocks.find(one => isSame(clock, one)) ?? clock);
   const needsOfficer = ownOfficer(view.record.area) && view.events.some(event => event.type === 'allegation-known');
-  return {beside: [needsOfficer ? paragraph(`Designated officer: ${ownOfficer(view.record.area)}`) : null,
-    dueDates(open, clock => doneButton(view, starts, clock)), doneSteps(clocks), otherEvents(view, starts)]};
+  return {beside: [dangerCheck(view), needsOfficer ? paragraph(`Designated officer: ${ownOfficer(view.record.area)}`) : null,
+    dueDates(open, clock => doneButton(view, starts, clock), startPrompt(view, starts)), doneSteps(clocks), otherEvents(view, starts)]};
 }
 
 /** @type {import('../records/types').RecordScreen} */

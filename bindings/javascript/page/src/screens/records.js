@@ -13,6 +13,7 @@ import {Rejected} from '../records/area-record.js';
 import {saveCalendar} from '../records/parts.js';
 import {loadRecord} from '../records/record-screen.js';
 import {savedFilesField} from '../records/saved-files-field.js';
+import {capitalised} from '../records/step-fields.js';
 
 /** @typedef {import('../types').Opened & {name: string, file: string}} Listed */
 /** @typedef {import('../records/area-record.js').AreaRecord} AreaRecord */
@@ -20,6 +21,8 @@ import {savedFilesField} from '../records/saved-files-field.js';
 
 const TITLE = 'What is due across your records';
 const MAX_FILES = 1000;
+// The values of a summary's `urgency`, and of a step's `by`, that cannot wait.
+const URGENT = ['now', 'today'];
 
 /** @type {Listed[]} */
 let listed = [];
@@ -100,11 +103,28 @@ function possibleCopies(rows) {
 }
 
 /** @param {import('../records/types').Clock} clock */
-function stateOf({overdue, state, left}) {
+function stateOf({overdue, state, left, slack}) {
   if (overdue)
     return element('strong', {class: 'sg-tag sg-tag--overdue'}, 'Overdue');
+  if (state === 'running' && left && slack > 0)
+    return `${left} left`;
   return state === 'past-suggested' ? 'Past the suggested date' : left ?? '';
 }
+
+/**
+ * The steps that have a time but no later date. A step for now has no timescale, so the due dates do not include it.
+ * @param {Row} row
+ * @param {string} today
+ */
+const currentSteps = ({summary}, today) => summary.steps.filter(({by, due}) => by && (!due || due <= today));
+
+/**
+ * The urgency is that of the headline, which can be about a later step.
+ * @param {Row} row
+ * @param {string} today
+ */
+const isUrgent = ({summary: {urgency, steps}}, today) => URGENT.includes(urgency)
+  || steps.some(({by, due}) => due === today || URGENT.includes(by ?? ''));
 
 /**
  * @param {import('../types').Tools} tools
@@ -113,6 +133,7 @@ function stateOf({overdue, state, left}) {
 export function records(tools) {
   const page = element('div', {class: 'sg-narrow'});
   const node = element('div', {class: 'sg-record'}, element('h1', {class: 'govuk-heading-l', tabindex: -1}, TITLE), page);
+  const today = () => tools.now().slice(0, 10);
   let latest = 0;
 
   /** @param {Row} row @param {string} [about] */
@@ -123,7 +144,9 @@ export function records(tools) {
   /** @param {Row} row */
   const recordItem = row => element('li', {}, element('div', {}, link(row), `, ${row.record.areaName} `,
     isUnsaved(row.listed.answers) ? element('strong', {class: 'sg-tag'}, 'Not saved') : null,
-    element('span', {class: 'sg-small'}, `${row.summary.headline}${row.summary.provisional ? ' (provisional)' : ''}`)));
+    element('span', {class: 'sg-small'}, `${row.summary.headline}${row.summary.provisional ? ' (provisional)' : ''}`),
+    ...currentSteps(row, today()).map(step => element('span', {class: 'sg-small'},
+      element('strong', {}, `${capitalised(String(step.by))}: `), step.do, step.who ? ` Who: ${step.who}` : ''))));
 
   /** @param {{row: Row, clock: import('../records/types').Clock}} entry */
   const dueItem = ({row, clock}) => element('li', {}, element('div', {},
@@ -149,11 +172,14 @@ export function records(tools) {
     // A step without a fixed date is one that cannot wait.
     const due = rows.flatMap(row => row.due.map(clock => ({row, clock})))
       .sort((a, b) => (a.clock.due ?? '').localeCompare(b.clock.due ?? ''));
-    const urgent = [...rows.filter(row => row.summary.danger), ...rows.filter(row => !row.summary.danger && ['now', 'today'].includes(row.summary.urgency))];
+    const urgent = [...rows.filter(row => row.summary.danger), ...rows.filter(row => !row.summary.danger && isUrgent(row, today()))];
     const overdue = due.filter(({clock}) => clock.overdue).length;
+    const withSteps = rows.filter(row => row.due.length > 0).length;
+    const share = withSteps > 0 && withSteps < rows.length ? `${count(withSteps)} of ` : '';
     return [
-      element('p', {class: 'govuk-body-l', id: 'answer'}, `${counted(due.length, 'step is', 'steps are')} due in `
-        + `${counted(rows.length, 'record', 'records')}. ${overdue > 0 ? counted(overdue, 'is', 'are') : 'None is'} overdue.`),
+      element('p', {class: 'govuk-body-l', id: 'answer'}, `${counted(due.length, 'step is', 'steps are')} due in ${share}`
+        + `${counted(rows.length, 'record', 'records')}. ${overdue > 0 ? counted(overdue, 'is', 'are') : 'None is'} overdue.`
+        + (urgent.length > 0 ? ` ${counted(urgent.length, 'record needs', 'records need')} action today.` : '')),
       ...[...missing.length > 0 ? [`More may be due in the files that could not be read: ${missing.map(name => `“${name}”`).join(', ')}.`] : [],
         ...possibleCopies(rows)].map(text => paragraph(text, 'sg-note')),
       element('div', {class: 'sg-buttons'},
