@@ -14,6 +14,7 @@ import {saveCalendar} from '../records/parts.js';
 import {loadRecord} from '../records/record-screen.js';
 import {savedFilesField} from '../records/saved-files-field.js';
 import {capitalised} from '../records/step-fields.js';
+import {missingRulesNote} from '../rules/saved-with.js';
 
 /** @typedef {import('../types').Opened & {name: string, file: string}} Listed */
 /** @typedef {import('../records/area-record.js').AreaRecord} AreaRecord */
@@ -182,6 +183,7 @@ export function records(tools) {
         + (urgent.length > 0 ? ` ${counted(urgent.length, 'record needs', 'records need')} action today.` : '')),
       ...[...missing.length > 0 ? [`More may be due in the files that could not be read: ${missing.map(name => `“${name}”`).join(', ')}.`] : [],
         ...possibleCopies(rows)].map(text => paragraph(text, 'sg-note')),
+      ...rows.flatMap(row => missingRulesNote(row.record) ?? []),
       element('div', {class: 'sg-buttons'},
         due.some(({clock}) => clock.due) ? button('Add to my calendar', () => saveCalendar(rows.map(row => row.record), tools).catch(tools.fail)) : null,
         button('Print', () => window.print()), button('Close these records', closeAll)),
