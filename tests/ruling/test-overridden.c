@@ -36,8 +36,9 @@ test_a_looser_limit_is_said (void)
   g_assert_nonnull (strstr (answer, "\"due\" : \"2019-11-04\""));
   g_assert_nonnull (strstr (answer, "\"limit\" : \"15 working days\""));
   g_assert_nonnull (strstr (answer, "\"code\" : \"looser-than-overridden\""));
-  g_assert_nonnull (strstr (answer, "allows until Mon 4 Nov 2019. It overrides nation-2019, which "
-                                    "allows until Mon 28 Oct 2019."));
+  g_assert_nonnull (strstr (answer, "\"due\" : \"Mon 4 Nov 2019\""));
+  g_assert_nonnull (strstr (answer, "\"edition\" : \"nation-2019\""));
+  g_assert_nonnull (strstr (answer, "\"other\" : \"Mon 28 Oct 2019\""));
   /* The first screen has the earlier day too. */
   g_assert_nonnull (strstr (answer, "sets an earlier due date, Mon 28 Oct 2019."));
 }
