@@ -32,22 +32,23 @@ add_year_end (SafeguardFundRuling *self, GPtrArray *out)
                                            "overspend-made-up", "overspend-borne-by-one"};
   /* A year that still runs has left nothing yet, and is not over its income. */
   gboolean runs = self->day != 0 && self->day < safeguard_financial_year_end (self->year);
+  const char *assumed
+      = safeguard_statement_has_movement (self->book, SAFEGUARD_ACCOUNT_INCOME, self->year)
+            ? ""
+            : " (assuming no income, as none is recorded)";
   const char *code = NULL;
 
   if (left == 0 || (runs && carried == 0))
     return;
-  if (surplus < 0
-      && !safeguard_statement_has_movement (self->book, SAFEGUARD_ACCOUNT_INCOME, self->year))
-    code = "income-not-recorded";
-  else if ((surplus > 0 && carried > surplus) || (surplus < 0 && carried < surplus)
-           || (surplus == 0 && carried != 0))
+  if ((surplus > 0 && carried > surplus) || (surplus < 0 && carried < surplus)
+      || (surplus == 0 && carried != 0))
     code = "carried-forward-too-much";
   else if (surplus > 0)
     code = self->funding->carries_underspend ? "underspend-to-carry" : "underspend-undecided";
   else
     code = overspends[self->funding->overspend];
   g_ptr_array_add (out, safeguard_finding_new (code, citations, NULL, "year", self->year_text,
-                                               "pence", pence, NULL));
+                                               "pence", pence, "assumed", assumed, NULL));
 }
 
 static void

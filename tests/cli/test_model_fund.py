@@ -183,10 +183,11 @@ class StoredRecord(CommandTest):
         lock = {'type': 'period-locked', 'at': '2026-07-01', 'period': '2026-27-q1'}
         self.assertEqual(self.evaluate(lock, spent)['error']['code'], 'period-locked')
 
-    def test_an_overspend_needs_recorded_income(self):
-        for income, code in (([], 'income-not-recorded'), ([received('police', 0)], 'overspend-to-carry')):
+    def test_an_overspend_says_if_it_assumes_no_income(self):
+        for income, is_assumed in (([], True), ([received('police', 0)], False)):
             answer = self.evaluate(event('spent', 50, heading='training'), *income, now='2027-03-31')
-            self.assertEqual([one['code'] for one in answer['result']['fund']['result']['exceptions']], [code])
+            [finding] = answer['result']['fund']['result']['exceptions']
+            self.assertEqual((finding['code'], bool(finding['args']['assumed'])), ('overspend-to-carry', is_assumed))
 
     def test_the_manuals_example_of_an_opening_balance(self):
         year = [received('police', 10000, at='2025-06-01'), event('spent', 9000, at='2025-07-01', heading='training')]

@@ -168,7 +168,7 @@ static const Told told[] = {
     {"over its budget",
      "budgeted 2012-04-01 - - | {\"heading\": \"work-of-the-board\", \"pence\": "
      "499}\n" PAID_WITHOUT,
-     {"heading-over-budget", "income-not-recorded", "!overspend-undecided"}},
+     {"heading-over-budget", "overspend-undecided"}},
     {"on its budget",
      "budgeted 2012-04-01 - - | {\"heading\": \"work-of-the-board\", \"pence\": "
      "500}\n" PAID_WITHOUT,
