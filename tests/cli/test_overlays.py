@@ -319,8 +319,7 @@ class EveryKindOfGap(Overlay):
                 ('salford', '2022-12-01', '2022-23', 'arrangements'),
                 ('stockport', '2017-12-01', '2017-18', 'sundries')):
             spent = {'entries': [{'id': 'o', 'type': 'spent', 'at': day, 'heading': heading,
-                                  'pence': 3000},
-                                 {'type': 'received', 'at': day, 'from': 'police', 'pence': 1000}]}
+                                  'pence': 3000}]}
             overlay = self.decide(area, day, 'overspend', 'carried-forward')
             ruling = self.about('fund statement', spent, '--policy', area, '--on', day, '--year',
                                 year, '--packs', overlay)

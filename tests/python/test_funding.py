@@ -179,7 +179,6 @@ class Overlay(unittest.TestCase):
 
     def test_an_overspend_is_decided(self):
         fund = Safeguard.Fund(self.funding, 'fund', events=[
-            {'type': 'received', 'at': '2019-10-02', 'from': 'police', 'pence': 0},
             {'type': 'spent', 'at': '2019-10-03', 'heading': 'partnership-work', 'pence': 150}])
         codes = [finding.code for finding in self.funding.assess(fund, '2019-20').exceptions]
         self.assertIn('overspend-to-carry', codes)
