@@ -539,24 +539,6 @@ read_agreed (Reader *self, const Amounts *amounts)
     }
 }
 
-static void
-read_spending_budgets (Reader *self, const Amounts *amounts)
-{
-  GArray *budgets = self->office->records->budgets;
-  SafeguardYearBudget budget = {.year = amounts->year, .column = budgets->len};
-  int sign = find_sign (self, amounts, SAFEGUARD_SIDE_SPENDING);
-
-  SAFEGUARD_OFFICE_FOREACH (SafeguardBudgetLine, line, self->lines)
-    if (is_payment (line) && line->side == SAFEGUARD_SIDE_SPENDING
-        && amounts->side != SAFEGUARD_SIDE_INCOME && get_pence (amounts, line, &budget.pence))
-      {
-        budget.purpose = safeguard_office_keep (self->office, line->label);
-        budget.pence *= sign;
-        if (budget.purpose != NULL)
-          g_array_append_val (budgets, budget);
-      }
-}
-
 /* --- the sheet's own totals */
 
 static void
@@ -700,6 +682,60 @@ check_row_totals (Reader *self, const Amounts *total)
       if (n_periods > 1 && !agrees (total, typed, sum))
         report_difference (self, last, line, typed, sum);
     }
+}
+
+/* --- spending budgets */
+
+/* Any other word may mean another period, as in "Monthly budget" or "Last year budget". */
+static gboolean
+names_whole_budget (const char *heading)
+{
+  static const char *const words[]
+      = {"budget", "budgeted", "annual", "yearly",   "full",     "year",    "for", "the",
+         "total",  "amount",   "agreed", "approved", "original", "revised", "s",   NULL};
+  g_autoptr (GArray) tokens = safeguard_office_split (heading);
+
+  SAFEGUARD_OFFICE_FOREACH (SafeguardToken, token, tokens)
+    if (token->digits == 0 && !g_strv_contains (words, token->word)
+        && safeguard_office_match ("thousands", token) == 0
+        && safeguard_office_match ("pounds", token) == 0)
+      return FALSE;
+
+  return TRUE;
+}
+
+static gboolean
+adds_up (const Reader *self, const Amounts *amounts)
+{
+  gint64 typed, own;
+
+  SAFEGUARD_OFFICE_FOREACH (SafeguardBudgetLine, line, self->lines)
+    if (!is_payment (line) && !line->is_balance && get_pence (amounts, line, &typed)
+        && !is_sum_of_lines (self, amounts, line, typed, &own))
+      return FALSE;
+
+  return TRUE;
+}
+
+static void
+read_spending_budgets (Reader *self, const Amounts *amounts)
+{
+  if (amounts->side == SAFEGUARD_SIDE_INCOME || !names_whole_budget (amounts->column->heading)
+      || !adds_up (self, amounts))
+    return;
+
+  SafeguardYearBudget budget = {.year = amounts->year};
+  int sign = find_sign (self, amounts, SAFEGUARD_SIDE_SPENDING);
+
+  SAFEGUARD_OFFICE_FOREACH (SafeguardBudgetLine, line, self->lines)
+    if (is_payment (line) && line->side == SAFEGUARD_SIDE_SPENDING
+        && get_pence (amounts, line, &budget.pence))
+      {
+        budget.purpose = safeguard_office_keep (self->office, line->label);
+        budget.pence *= sign;
+        if (budget.purpose != NULL)
+          g_array_append_val (self->office->records->budgets, budget);
+      }
 }
 
 /* --- tables */

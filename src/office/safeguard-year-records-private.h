@@ -261,8 +261,7 @@ typedef struct
 typedef struct
 {
   const char *purpose;
-  guint year;   /* 0 if the sheet does not say */
-  guint column; /* the same for all the lines from one column of one table */
+  guint year; /* 0 if the sheet does not say */
   gint64 pence;
 } SafeguardYearBudget;
 

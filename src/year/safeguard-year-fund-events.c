@@ -6,8 +6,6 @@
 
 #include "safeguard-ledger-private.h"
 
-#define SEVERAL_COLUMNS G_MAXUINT
-
 typedef struct
 {
   SafeguardJson *json;
@@ -86,8 +84,7 @@ write_budget (gpointer purpose, gpointer total, gpointer self)
 {
   const SafeguardYearBudget *budget = total;
 
-  if (budget->column != SEVERAL_COLUMNS)
-    write_event (self, "budgeted", "heading", purpose, MAX (budget->pence, 0));
+  write_event (self, "budgeted", "heading", purpose, budget->pence);
 
   return FALSE;
 }
@@ -98,25 +95,22 @@ compare_purposes (gconstpointer a, gconstpointer b, gpointer unused)
   return g_ascii_strcasecmp (a, b);
 }
 
-/* Leaves out a heading that has a budget in several columns, because any of them could apply. */
+/* Writes none if a heading has several budgets or a negative one. Leaving out only that heading
+ * would make the total wrong. */
 static void
 write_budgets (const Events *self, const SafeguardYearRecords *records, guint year)
 {
-  g_autoptr (GTree) totals = g_tree_new_full (compare_purposes, NULL, NULL, g_free);
+  g_autoptr (GTree) totals = g_tree_new_full (compare_purposes, NULL, NULL, NULL);
 
   for (guint i = 0; i < records->budgets->len; i++)
     {
       const SafeguardYearBudget *one = &g_array_index (records->budgets, SafeguardYearBudget, i);
-      SafeguardYearBudget *total = g_tree_lookup (totals, one->purpose);
 
       if ((one->year != 0 ? one->year : records->year) != year)
         continue;
-      if (total == NULL)
-        g_tree_insert (totals, (gpointer)one->purpose, g_memdup2 (one, sizeof *one));
-      else if (total->column == one->column)
-        total->pence += one->pence;
-      else
-        total->column = SEVERAL_COLUMNS;
+      if (one->pence < 0 || g_tree_lookup (totals, one->purpose) != NULL)
+        return;
+      g_tree_insert (totals, (gpointer)one->purpose, (gpointer)one);
     }
   g_tree_foreach (totals, write_budget, (gpointer)self);
 }

@@ -306,3 +306,22 @@ test('a sheet with no income keeps its budgets, and unknown amounts are not show
   const statement = await download(page, /^Save: .*statement/i);
   assert.doesNotMatch(execFileSync(PYTHON, ['-c', READ_WORD, statement.path]).toString(), /£0\.00/);
 });
+
+test('a budget is copied only if it is plainly the whole year’s', async () => {
+  const lines = 'Staffing,70000,52000\nTraining,5000,1000\n';
+  for (const [heading, body, isCopied] of [
+    ['Annual budget 2026/27 (£)', `${lines}Total,75000,53000\n`, true],
+    ['Monthly budget', lines, false],
+    ['Last year budget', lines, false],
+    ['Budget', 'Staffing,70000,\nManager,50000,30000\nAdmin,20000,10000\nTraining,5000,1000\nTotal,75000,41000\n', false],
+    ['Budget', `${lines}Staffing,70000,100\n`, false],
+    ['Budget', `${lines}Staff vacancy factor,-5000,0\n`, false],
+  ]) {
+    const page = await pages.open();
+    await begin(page, 'Rutland');
+    await page.getByText('Open a spreadsheet instead').click();
+    await page.getByLabel('Choose your ledger').setInputFiles(fileOf('budget.csv', `Heading,${heading},Spent\n${body}`));
+    await page.locator('#fund-read').waitFor();
+    assert.equal((await rows(page, 'read')).some(([name]) => name.startsWith('Budget:')), isCopied, heading + body);
+  }
+});
