@@ -186,7 +186,7 @@ class StoredRecord(CommandTest):
     def test_an_overspend_says_if_it_assumes_no_income(self):
         for income, is_assumed in (([], True), ([received('police', 0)], False)):
             answer = self.evaluate(event('spent', 50, heading='training'), *income, now='2027-03-31')
-            [finding] = answer['result']['fund']['result']['exceptions']
+            [finding] = [one for one in answer['findings'] if one['code'].startswith('overspend-')]
             self.assertEqual((finding['code'], bool(finding['args']['assumed'])), ('overspend-to-carry', is_assumed))
 
     def test_the_manuals_example_of_an_opening_balance(self):
