@@ -9,6 +9,7 @@ import {tmpdir} from 'node:os';
 import {join} from 'node:path';
 import {fileURLToPath, pathToFileURL} from 'node:url';
 import {caseload, serve} from './program.mjs';
+import {STALLED, hasStalled} from './stall.mjs';
 
 const source = fileURLToPath(new URL('../../bindings/javascript/page/', import.meta.url));
 export const packages = createRequire(join(source, 'package.json'));
@@ -41,7 +42,7 @@ export async function press(page, name) {
 /** The page learns of its new size when it is next drawn. */
 export async function resize(page, width, height) {
   await page.setViewportSize({width, height});
-  await page.evaluate(() => new Promise(done => requestAnimationFrame(() => requestAnimationFrame(done))));
+  await page.waitForFunction(() => new Promise(done => requestAnimationFrame(() => requestAnimationFrame(done))));
 }
 
 /** Fills a field in, and leaves it. */
@@ -116,6 +117,15 @@ export async function start() {
   }
   const usual = await makePage({});
   const others = [];
+  let lastOpened = Date.now();
+
+  // A test can only have timed out if its page has been open for long enough.
+  async function reportStall() {
+    const open = Date.now() - lastOpened < PATIENCE ? [] : browser.contexts().flatMap(context => context.pages());
+    lastOpened = Date.now();
+    if ((await Promise.all(open.map(hasStalled))).includes(true))
+      console.error(STALLED);
+  }
 
   return {
     program,
@@ -129,6 +139,7 @@ export async function start() {
      * What the page asks for beside itself, and what it complains of, is in `requests` and `troubles`.
      */
     async open(hash = '', options = null) {
+      await reportStall();
       if (options) {
         await others.pop()?.context().close();
         others.push(await makePage(options));
@@ -149,7 +160,7 @@ export async function start() {
     async close() {
       for (const one of withPacks)
         one.program.close();
-      await browser.close();
+      await reportStall().finally(() => browser.close());
       rmSync(folder, {recursive: true});
     },
   };

@@ -9,9 +9,10 @@
 // To run only some of the tests, give their file names as arguments.
 // CHROMIUM names the browser, if it is not /usr/bin/chromium. With SAFEGUARD_PAGE, the main path also runs in Firefox.
 // FIREFOX names it, if it is not /usr/bin/firefox-esr.
-import {spawnSync} from 'node:child_process';
+import {execFile} from 'node:child_process';
 import {existsSync, readdirSync} from 'node:fs';
 import {fileURLToPath} from 'node:url';
+import {repeatAfterStall} from './stall.mjs';
 
 const SKIPPED = 77;
 const here = fileURLToPath(new URL('.', import.meta.url));
@@ -24,6 +25,24 @@ if (!existsSync(packages)) {
 // The tracker is a different app, so its test runs only when it is named.
 const named = process.argv.slice(2);
 const all = readdirSync(here).filter(name => name.endsWith('.test.mjs') && name !== 'tracker.test.mjs');
-const files = (named.length > 0 ? named : all).map(name => here + name);
-const {status} = spawnSync(process.execPath, ['--test', '--test-concurrency=2', ...files], {stdio: 'inherit'});
-process.exit(status ?? 1);
+const waiting = named.length > 0 ? named : all;
+const failed = [];
+
+const runFile = name => new Promise(done => {
+  execFile(process.execPath, ['--test', here + name], {maxBuffer: Infinity},
+    (error, stdout, stderr) => done({passed: !error, output: stdout + (error?.message ?? stderr)}));
+});
+
+async function runWaitingFiles() {
+  while (waiting.length > 0) {
+    const name = waiting.shift();
+    const {passed, output} = await repeatAfterStall(() => runFile(name));
+    console.log(`# ${name}\n${output}`);
+    if (!passed)
+      failed.push(name);
+  }
+}
+
+await Promise.all([runWaitingFiles(), runWaitingFiles()]);
+console.log(failed.length > 0 ? `# Failed: ${failed.join(', ')}` : '# Every file passed');
+process.exitCode = failed.length > 0 ? 1 : 0;
