@@ -27,6 +27,7 @@ const named = process.argv.slice(2);
 const all = readdirSync(here).filter(name => name.endsWith('.test.mjs') && name !== 'tracker.test.mjs');
 const waiting = named.length > 0 ? named : all;
 const failed = [];
+const repeated = [];
 
 const runFile = name => new Promise(done => {
   execFile(process.execPath, ['--test', here + name], {maxBuffer: Infinity},
@@ -36,13 +37,17 @@ const runFile = name => new Promise(done => {
 async function runWaitingFiles() {
   while (waiting.length > 0) {
     const name = waiting.shift();
-    const {passed, output} = await repeatAfterStall(() => runFile(name));
+    const {passed, isRepeated, output} = await repeatAfterStall(() => runFile(name));
     console.log(`# ${name}\n${output}`);
+    if (isRepeated)
+      repeated.push(name);
     if (!passed)
       failed.push(name);
   }
 }
 
 await Promise.all([runWaitingFiles(), runWaitingFiles()]);
+if (repeated.length > 0)
+  console.log(`# Repeated because Chromium stopped drawing: ${repeated.join(', ')}`);
 console.log(failed.length > 0 ? `# Failed: ${failed.join(', ')}` : '# Every file passed');
 process.exitCode = failed.length > 0 ? 1 : 0;

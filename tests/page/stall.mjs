@@ -27,5 +27,5 @@ export async function repeatAfterStall(run) {
   if (first.passed || !first.output.includes(STALLED))
     return first;
   const second = await run();
-  return {...second, output: `${first.output.replace(/^/gm, '# First attempt: ')}\n${second.output}`};
+  return {...second, isRepeated: true, output: `${first.output.replace(/^/gm, '# First attempt: ')}\n${second.output}`};
 }
