@@ -19,6 +19,7 @@ safeguard_sources += files(
   'safeguard-office-folders.c',
   'safeguard-office-formatting.c',
   'safeguard-office-fund-overlap.c',
+  'safeguard-office-fund-years.c',
   'safeguard-office-groups.c',
   'safeguard-office-headings.c',
   'safeguard-office-key.c',

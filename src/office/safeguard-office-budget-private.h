@@ -39,6 +39,10 @@ gboolean safeguard_office_is_called (const SafeguardOfficeTable *table, const ch
 const SafeguardOfficeColumn *
 safeguard_office_find_payment_column (const SafeguardOfficeTable *table);
 
+/* safeguard-office-fund-years.c */
+/* Warns if a ledger or budget table has undated rows from several years. */
+void safeguard_office_check_fund_years (SafeguardOffice *self, SafeguardOfficeTable *table);
+
 /* safeguard-office-budget-lines.c */
 typedef struct
 {

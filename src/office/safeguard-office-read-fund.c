@@ -231,5 +231,7 @@ safeguard_office_read_fund (SafeguardOffice *self)
   safeguard_office_each (self, "fund", read_entry, &(Reading){signs, spent_on});
   g_array_append_vals (sources, &(SafeguardFundSource){NULL, 0, self->records->entries->len}, 1);
   safeguard_office_read_budgets (self, sources);
+  for (guint i = 0; i < self->tables->len; i++)
+    safeguard_office_check_fund_years (self, self->tables->pdata[i]);
   safeguard_office_remove_overlaps (self, sources);
 }

@@ -275,6 +275,28 @@ def register(present, absent):
     return [f'Agency,{DATES}', f'Council,{present},{present},{present}', f'Police,{present},{absent},{absent}']
 
 
+class YearColumn(unittest.TestCase):
+    SHEETS = ('Year,Budget line,Budget,Actual\n{},Staffing,900,800\n{},Staffing,1000,500\n',
+              'Description,Money in,Money out,Financial year\nStaffing,,800,{}\nTraining,,500,{}\n')
+
+    def test_a_total_of_several_years_is_provisional(self):
+        for sheet in self.SHEETS:
+            for years in (('2025/26', '2026/27'), ('2025', '2026'), ('2025/6', '2026/7'), ('FY25', 'FY26')):
+                with self.subTest(sheet=sheet, years=years):
+                    answer = year({'Fund.csv': sheet.format(*years)})
+                    self.assertIn('fund', answer['provisional_tables'])
+                    self.assertEqual(len(faults(answer)), 1)
+
+    def test_one_year_or_dated_rows_need_no_warning(self):
+        for text in (*(sheet.format('2026/27', '2026-27') for sheet in self.SHEETS),
+                     'Expenditure,Q1,Q2,Year\nStaffing,700,100,800\nTraining,200,300,500\n',
+                     'Year,Date,Description,Money in,Money out\n2025/26,01/05/2025,Staffing,,800\n'
+                     '2026/27,01/05/2026,Staffing,,1300\n'):
+            with self.subTest(text):
+                answer = year({'Actual 2026-27.csv': text})
+                self.assertEqual((pounds(answer)[2], lines(answer), faults(answer)), (1300, [], []))
+
+
 class Registers(unittest.TestCase):
     EXPECTED = {'Council': (3, 3), 'Police': (1, 3)}
 
