@@ -53,3 +53,12 @@
  * Since: 1.3
  */
 #define SAFEGUARD_AVAILABLE_IN_1_3 SAFEGUARD_EXTERN
+
+/**
+ * SAFEGUARD_AVAILABLE_IN_1_4:
+ *
+ * Marks a symbol that was added in version 1.4 of the library.
+ *
+ * Since: 1.4
+ */
+#define SAFEGUARD_AVAILABLE_IN_1_4 SAFEGUARD_EXTERN
