@@ -2,6 +2,7 @@
 #pragma once
 
 #include "safeguard-case-private.h"
+#include "safeguard-episodes-private.h"
 #include "safeguard-kind-private.h"
 
 /* The events that concerns and incidents share. They fill in any SafeguardCase. */
@@ -25,11 +26,15 @@ gboolean safeguard_case_events_check (const SafeguardContext *context,
                                       SafeguardEvent *replaced,
                                       GError **error);
 /* Puts the facts and notes of the result's history into @record, which is new. What the policy does
- * not know becomes a warning. @sources may be NULL. Otherwise it has a NULL for each fact, and gets
- * the last event that gave or stated the fact. */
-void safeguard_case_events_fill (SafeguardResult *result,
-                                 SafeguardCase *record,
-                                 SafeguardEvent **sources);
+ * not know becomes a warning. */
+void safeguard_case_events_fill (SafeguardResult *result, SafeguardCase *record);
+/* What that found, or NULL if the result has no facts. Borrowed. */
+const SafeguardEpisodes *safeguard_case_events_peek_episodes (SafeguardResult *result);
+/* Says which signs were reported again, or returns NULL if there is nothing to ask.
+ * (transfer full) */
+char *safeguard_case_events_describe_repeats (SafeguardResult *result);
+/* Warns that @event has no answers. */
+void safeguard_case_events_warn_of_empty (SafeguardResult *result, SafeguardEvent *event);
 /* Whether a note of the result needs a review. */
 gboolean safeguard_case_events_need_review (SafeguardResult *result);
 /* Adds `note-reviewed` for each such note, `facts` with the result's questions, and `note`. */

@@ -16,6 +16,12 @@ reviews_quark (void)
   return g_quark_from_static_string ("safeguard-note-reviews");
 }
 
+static GQuark
+episodes_quark (void)
+{
+  return g_quark_from_static_string ("safeguard-episodes");
+}
+
 gboolean
 safeguard_is_case_event (const char *type)
 {
@@ -99,26 +105,75 @@ has_notes (const GPtrArray *events)
 }
 
 void
-safeguard_case_events_fill (SafeguardResult *result,
-                            SafeguardCase *record,
-                            SafeguardEvent **sources)
+safeguard_case_events_fill (SafeguardResult *result, SafeguardCase *record)
 {
   const GPtrArray *events = safeguard_history_get_events (result->context.history);
   g_autoptr (GPtrArray) sorted
       = events->len > 1 ? safeguard_history_sort_events (result->context.history) : NULL;
-  guint n_facts = safeguard_vocabulary_get_n_facts (safeguard_facts_get_vocabulary (record->facts));
-  g_autofree SafeguardEvent **own = sources == NULL ? g_new0 (SafeguardEvent *, n_facts) : NULL;
-  SafeguardFactsFill fill = {result, record, sources != NULL ? sources : own};
+  /* An incident can be evaluated under rules that have no thresholds. */
+  SafeguardThresholds *thresholds = safeguard_policy_get_thresholds (result->context.policy, NULL);
+  SafeguardFactsFill fill
+      = {result, record, safeguard_episodes_new (thresholds, record, result->context.history)};
 
+  g_object_set_qdata_full (G_OBJECT (result), episodes_quark (), fill.episodes,
+                           (GDestroyNotify)safeguard_episodes_free);
   if (sorted != NULL)
     events = sorted;
+  for (guint i = 0; i < events->len; i++)
+    safeguard_facts_fill_event (&fill, events->pdata[i]);
   if (has_notes (events))
     g_object_set_qdata_full (G_OBJECT (result), reviews_quark (),
                              safeguard_case_notes_fill (&fill, events),
                              (GDestroyNotify)g_ptr_array_unref);
   else
-    for (guint i = 0; i < events->len; i++)
-      safeguard_facts_fill_event (&fill, events->pdata[i]);
+    safeguard_facts_fill_finish (&fill);
+}
+
+const SafeguardEpisodes *
+safeguard_case_events_peek_episodes (SafeguardResult *result)
+{
+  return g_object_get_qdata (G_OBJECT (result), episodes_quark ());
+}
+
+char *
+safeguard_case_events_describe_repeats (SafeguardResult *result)
+{
+  const SafeguardEpisodes *episodes = safeguard_case_events_peek_episodes (result);
+  g_autoptr (GPtrArray) repeats
+      = episodes != NULL ? safeguard_episodes_list_repeats (episodes) : NULL;
+
+  if (repeats == NULL || repeats->len == 0)
+    return NULL;
+
+  const SafeguardVocabulary *vocabulary = safeguard_policy_peek_vocabulary (result->context.policy);
+  const SafeguardFactEntry *first = repeats->pdata[0];
+  g_autofree const char **ids = g_new0 (const char *, repeats->len + 1);
+
+  for (guint i = 0; i < repeats->len; i++)
+    ids[i] = safeguard_vocabulary_get_ids (
+        vocabulary)[((SafeguardFactEntry *)repeats->pdata[i])->fact];
+
+  g_autofree char *names = safeguard_vocabulary_name_facts (vocabulary, ids);
+  g_autofree char *date = safeguard_day_number_to_text (safeguard_entry_get_day (&first->entry));
+
+  return g_strdup_printf ("An entry dated %s repeats an earlier report: %s. This advice treats it "
+                          "as new. Answer no only if nothing new has happened.",
+                          date, names);
+}
+
+void
+safeguard_case_events_warn_of_empty (SafeguardResult *result, SafeguardEvent *event)
+{
+  /* Converting a file can leave an empty event, which nobody entered. */
+  if (safeguard_event_peek_recorded (event) == G_MININT64)
+    return;
+
+  g_autofree char *date = safeguard_day_number_to_text (safeguard_event_peek_moment (event)->day);
+
+  safeguard_result_take_warning (
+      result, g_strdup_printf ("The event '%s' on %s has no effect, because it has no answers. Add "
+                               "the answers, or retract it.",
+                               safeguard_event_get_event_type (event), date));
 }
 
 gboolean

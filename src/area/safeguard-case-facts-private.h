@@ -19,14 +19,20 @@ typedef struct
 {
   SafeguardResult *result;
   SafeguardCase *record;
-  SafeguardEvent **sources; /* for each fact, the event that gave its value; borrowed */
+  SafeguardEpisodes *episodes;
 } SafeguardFactsFill;
 
-/* Applies a `facts` event, or a concern's event that is named after a sign of harm. Ignores any
- * other event. */
+/* Applies a `facts` event, or a concern's event that is named after a fact. Ignores any other
+ * event. */
 void safeguard_facts_fill_event (SafeguardFactsFill *self, SafeguardEvent *event);
-/* Applies one value that @event gives. */
+/* Applies one value that @event gives. @yes is what the value "yes" means. */
 void safeguard_facts_fill_value (SafeguardFactsFill *self,
                                  SafeguardEvent *event,
                                  const char *name,
-                                 const char *value);
+                                 const char *value,
+                                 SafeguardSays yes);
+/* Says that @field of @event may describe harm of some kind. */
+void
+safeguard_facts_fill_doubt (SafeguardFactsFill *self, SafeguardEvent *event, const char *field);
+/* Puts the yes-or-no answers into the case, once all the events have been applied. */
+void safeguard_facts_fill_finish (SafeguardFactsFill *self);

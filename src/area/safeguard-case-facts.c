@@ -3,7 +3,7 @@
 
 #include <string.h>
 
-#include "safeguard-concern-private.h"
+#include "safeguard-concern-events-private.h"
 #include "safeguard-list-private.h"
 #include "safeguard-policy-private.h"
 #include "safeguard-reporter-private.h"
@@ -82,6 +82,13 @@ add_field (SafeguardFields *fields, const SafeguardVocabulary *vocabulary, guint
   return field;
 }
 
+static SafeguardField *
+add_again (SafeguardFields *fields)
+{
+  return safeguard_fields_add (fields, SAFEGUARD_FIELD_AGAIN, SAFEGUARD_ASK_AGAIN,
+                               SAFEGUARD_FIELD_ANSWER);
+}
+
 SafeguardFields *
 safeguard_facts_event_describe (SafeguardPolicy *policy)
 {
@@ -98,6 +105,7 @@ safeguard_facts_event_describe (SafeguardPolicy *policy)
     add_field (fields, vocabulary, i);
   safeguard_fields_add (fields, SAFEGUARD_FACT_REPORTER, "Who is reporting the concern?",
                         SAFEGUARD_FIELD_TEXT);
+  add_again (fields);
   for (guint i = 0; i < safeguard_vocabulary_get_n_facts (vocabulary); i++)
     {
       const SafeguardFactDeclaration *declared = safeguard_vocabulary_get_fact (vocabulary, i);
@@ -127,6 +135,8 @@ safeguard_facts_event_describe_step (SafeguardResult *result)
 
       if (id != NULL && (fact = safeguard_vocabulary_find (vocabulary, id)) != SAFEGUARD_NO_FACT)
         add_field (fields, vocabulary, (guint)fact);
+      else if (g_strcmp0 (id, SAFEGUARD_FIELD_AGAIN) == 0)
+        add_again (fields)->description = safeguard_case_events_describe_repeats (result);
     }
   if (fields->fields->len > 1)
     return fields;
@@ -183,91 +193,48 @@ get_thresholds (const SafeguardFactsFill *self)
   return SAFEGUARD_IS_CONCERN (self->record) ? SAFEGUARD_CONCERN (self->record)->thresholds : NULL;
 }
 
-/* Whether "yes" is the cautious answer to @fact. */
 static gboolean
-is_serious (const SafeguardFactsFill *self, guint fact)
+set_flag (SafeguardFactsFill *self,
+          SafeguardEvent *event,
+          const char *name,
+          int fact,
+          const char *value,
+          SafeguardSays yes)
 {
-  SafeguardThresholds *thresholds = get_thresholds (self);
-
-  if (thresholds == NULL || safeguard_duties_is_grave (thresholds->duties, fact))
-    return TRUE;
-
-  return thresholds->danger != NULL && safeguard_table_uses (thresholds->danger, fact);
-}
-
-/* Entries made on the day are in the order in which things happened. Entries made later need times
- * to show it. */
-static gboolean
-is_order_unknown (SafeguardEvent *first, SafeguardEvent *second)
-{
-  const SafeguardMoment *a = safeguard_event_peek_moment (first);
-  const SafeguardMoment *b = safeguard_event_peek_moment (second);
-  gint64 recorded = safeguard_event_peek_recorded (second);
-
-  return first == second
-         || (a->day == b->day && !(a->has_time && b->has_time)
-             && (recorded == G_MININT64 || safeguard_moment_from_instant (recorded).day != b->day));
-}
-
-static void
-warn_of_disagreement (SafeguardFactsFill *self, SafeguardEvent *event, guint fact)
-{
-  g_autofree char *date = safeguard_day_number_to_text (safeguard_event_peek_moment (event)->day);
-  g_autofree char *name
-      = safeguard_vocabulary_name_fact (safeguard_facts_get_vocabulary (self->record->facts), fact);
-
-  safeguard_result_take_warning (
-      self->result,
-      g_strdup_printf ("Entries for %s disagree about '%s'. This result assumes that the answer is "
-                       "yes. Add a time to both entries, or correct one of them.",
-                       date, name));
-}
-
-/* Harm that was ruled out on an earlier date has to be considered again after a new sign. */
-static void
-reopen_harm (SafeguardFactsFill *self, SafeguardEvent *event, guint fact)
-{
-  SafeguardThresholds *thresholds = get_thresholds (self);
-  const SafeguardSigns *signs
-      = thresholds != NULL ? safeguard_duties_peek_signs (thresholds->duties) : NULL;
-
-  if (signs == NULL || !safeguard_signs_has (signs, fact))
-    return;
-
-  const GArray *asks = safeguard_signs_get_asks (signs);
-
-  for (guint i = 0; i < asks->len; i++)
-    {
-      guint harm = g_array_index (asks, guint, i);
-
-      if (safeguard_facts_get_flag (self->record->facts, harm) == SAFEGUARD_TRUTH_ABSENT
-          && safeguard_event_peek_moment (self->sources[harm])->day
-                 < safeguard_event_peek_moment (event)->day)
-        safeguard_facts_clear (self->record->facts, harm);
-    }
-}
-
-static gboolean
-set_flag (SafeguardFactsFill *self, SafeguardEvent *event, guint fact, const char *value)
-{
-  SafeguardFacts *facts = self->record->facts;
-  gboolean was_present = safeguard_facts_get_flag (facts, fact) == SAFEGUARD_TRUTH_PRESENT;
   int answer = safeguard_word_to_answer (value);
 
   if (answer < 0 && strcmp (value, UNKNOWN) != 0)
     return FALSE;
-  if (answer != 1 && was_present && is_order_unknown (self->sources[fact], event)
-      && is_serious (self, fact))
-    {
-      warn_of_disagreement (self, event, fact);
-      return TRUE;
-    }
-  if (answer == 1 && !was_present)
-    reopen_harm (self, event, fact);
-  safeguard_facts_clear (facts, fact);
-  self->sources[fact] = event;
+  safeguard_episodes_add (self->episodes, event, name,
+                          answer == 1   ? yes
+                          : answer == 0 ? SAFEGUARD_SAYS_NO
+                                        : SAFEGUARD_SAYS_UNKNOWN,
+                          fact);
 
-  return answer < 0 || safeguard_facts_set_flag (facts, fact, answer, NULL);
+  return TRUE;
+}
+
+static gboolean
+set_again (SafeguardFactsFill *self, SafeguardEvent *event, const char *value)
+{
+  int answer = safeguard_word_to_answer (value);
+
+  if (answer >= 0)
+    safeguard_episodes_add (self->episodes, event, SAFEGUARD_FIELD_AGAIN,
+                            answer == 1 ? SAFEGUARD_SAYS_AGAIN : SAFEGUARD_SAYS_NOT_AGAIN,
+                            SAFEGUARD_NO_FACT);
+
+  return answer >= 0 || strcmp (value, UNKNOWN) == 0;
+}
+
+void
+safeguard_facts_fill_doubt (SafeguardFactsFill *self, SafeguardEvent *event, const char *field)
+{
+  int fact = safeguard_vocabulary_find (safeguard_facts_get_vocabulary (self->record->facts),
+                                        SAFEGUARD_FACT_ANY_SIGN);
+
+  if (fact != SAFEGUARD_NO_FACT)
+    safeguard_episodes_add (self->episodes, event, field, SAFEGUARD_SAYS_DOUBTED, fact);
 }
 
 /* Older packs do not have every role, so a concern can keep one apart from its facts. */
@@ -288,7 +255,11 @@ set_reporter (SafeguardCase *record, int fact, const char *role)
 }
 
 static gboolean
-set_value (SafeguardFactsFill *self, SafeguardEvent *event, const char *name, const char *value)
+set_value (SafeguardFactsFill *self,
+           SafeguardEvent *event,
+           const char *name,
+           const char *value,
+           SafeguardSays yes)
 {
   SafeguardFacts *facts = self->record->facts;
   const SafeguardVocabulary *vocabulary = safeguard_facts_get_vocabulary (facts);
@@ -298,30 +269,38 @@ set_value (SafeguardFactsFill *self, SafeguardEvent *event, const char *name, co
   if (strcmp (name, SAFEGUARD_FACT_REPORTER) == 0)
     return set_reporter (self->record, fact, value);
   if (fact == SAFEGUARD_NO_FACT)
-    return strcmp (value, UNKNOWN) == 0;
+    return strcmp (name, SAFEGUARD_FIELD_AGAIN) == 0 ? set_again (self, event, value)
+                                                     : strcmp (value, UNKNOWN) == 0;
 
   SafeguardFactType type = safeguard_vocabulary_get_fact (vocabulary, (guint)fact)->type;
 
   if (type == SAFEGUARD_FACT_FLAG)
-    return set_flag (self, event, (guint)fact, value);
+    return set_flag (self, event, name, fact, value, yes);
   safeguard_facts_clear (facts, (guint)fact);
-  self->sources[fact] = event;
 
   /* A choice may have its own value called "unknown". */
-  return (type == SAFEGUARD_FACT_CHOICE
-              ? safeguard_facts_set_named (facts, (guint)fact, value, NULL)
-              : safeguard_whole_number_parse (value, G_MININT64, G_MAXINT64, &number)
-                    && safeguard_facts_set_number (facts, (guint)fact, number, NULL))
-         || strcmp (value, UNKNOWN) == 0;
+  gboolean is_set = type == SAFEGUARD_FACT_CHOICE
+                        ? safeguard_facts_set_named (facts, (guint)fact, value, NULL)
+                        : safeguard_whole_number_parse (value, G_MININT64, G_MAXINT64, &number)
+                              && safeguard_facts_set_number (facts, (guint)fact, number, NULL);
+  SafeguardThresholds *thresholds = get_thresholds (self);
+
+  if (thresholds != NULL
+      && safeguard_signs_has_value (safeguard_duties_peek_signs (thresholds->duties), facts,
+                                    (guint)fact))
+    safeguard_facts_fill_doubt (self, event, name);
+
+  return is_set || strcmp (value, UNKNOWN) == 0;
 }
 
 void
 safeguard_facts_fill_value (SafeguardFactsFill *self,
                             SafeguardEvent *event,
                             const char *name,
-                            const char *value)
+                            const char *value,
+                            SafeguardSays yes)
 {
-  if (value != NULL && set_value (self, event, name, value))
+  if (value != NULL && set_value (self, event, name, value, yes))
     return;
 
   const char *shown = safeguard_field_name_safely (name);
@@ -338,27 +317,81 @@ safeguard_facts_fill_value (SafeguardFactsFill *self,
       && (value == NULL || safeguard_word_to_answer (value) != 0))
     {
       safeguard_concern_add_not_understood (SAFEGUARD_CONCERN (self->record), field);
-      safeguard_concern_hear_sign (SAFEGUARD_CONCERN (self->record), name);
+      safeguard_facts_fill_doubt (self, event, name);
     }
+}
+
+/* Such as `neglect`, `taken-into-police-protection` or `child-found-or-returned`. */
+static void
+fill_named_event (SafeguardFactsFill *self, SafeguardThresholds *thresholds, SafeguardEvent *event)
+{
+  int fact = safeguard_vocabulary_understand (thresholds->vocabulary,
+                                              safeguard_event_get_event_type (event));
+
+  if (fact != SAFEGUARD_NO_FACT
+      && (safeguard_duties_is_grave (thresholds->duties, (guint)fact)
+          || safeguard_signs_is_outcome (safeguard_duties_peek_signs (thresholds->duties), fact,
+                                         SAFEGUARD_NO_FACT)))
+    safeguard_episodes_add (self->episodes, event, NULL, SAFEGUARD_SAYS_OCCURRED, fact);
+  else if (safeguard_concern_event_is_decision (event))
+    safeguard_episodes_add (self->episodes, event, NULL, SAFEGUARD_SAYS_DECIDED, SAFEGUARD_NO_FACT);
 }
 
 void
 safeguard_facts_fill_event (SafeguardFactsFill *self, SafeguardEvent *event)
 {
-  const char *type = safeguard_event_get_event_type (event);
+  gboolean is_empty = TRUE;
 
-  if (strcmp (type, SAFEGUARD_EVENT_FACTS) != 0)
+  if (strcmp (safeguard_event_get_event_type (event), SAFEGUARD_EVENT_FACTS) != 0)
     {
-      SafeguardThresholds *thresholds = get_thresholds (self);
-
-      if (thresholds != NULL && safeguard_thresholds_is_sign (thresholds, type))
-        safeguard_facts_fill_value (self, event, type, "yes");
+      if (get_thresholds (self) != NULL)
+        fill_named_event (self, get_thresholds (self), event);
       return;
     }
   SAFEGUARD_NODE_FOREACH (value, safeguard_event_peek_payload (event, NULL))
     if (!g_str_has_prefix (value->key, "x-")
         && strcmp (value->key, SAFEGUARD_FIELD_RECORDED_BY) != 0
         && !safeguard_value_is_empty (value))
-      safeguard_facts_fill_value (self, event, value->key,
-                                  value->kind == SAFEGUARD_NODE_SCALAR ? value->text : NULL);
+      {
+        safeguard_facts_fill_value (self, event, value->key,
+                                    value->kind == SAFEGUARD_NODE_SCALAR ? value->text : NULL,
+                                    SAFEGUARD_SAYS_YES);
+        is_empty = FALSE;
+      }
+  if (is_empty)
+    safeguard_case_events_warn_of_empty (self->result, event);
+}
+
+static void
+warn_of_ignored (const SafeguardFactEntry *statement, SafeguardIgnored why, gpointer fill)
+{
+  SafeguardFactsFill *self = fill;
+  g_autofree char *date
+      = safeguard_day_number_to_text (safeguard_entry_get_day (&statement->entry));
+  g_autofree char *name
+      = statement->fact != SAFEGUARD_NO_FACT ? safeguard_vocabulary_name_fact (
+            safeguard_facts_get_vocabulary (self->record->facts), (guint)statement->fact)
+                                             : NULL;
+  char *warning;
+
+  if (why == SAFEGUARD_IGNORED_ORDER_UNKNOWN)
+    warning = g_strdup_printf ("Entries for %s disagree about '%s'. This result assumes that the "
+                               "answer is yes. Add a time to both entries, or correct one of them.",
+                               date, name);
+  else if (why == SAFEGUARD_IGNORED_TOO_EARLY)
+    warning = g_strdup_printf ("The answer about '%s' dated %s has no effect, because the record "
+                               "has more recent information. If it is true now, record it again.",
+                               name, date);
+  else
+    warning = g_strdup_printf ("The answer to '" SAFEGUARD_ASK_AGAIN "' dated %s has no effect, "
+                               "because it follows no repeated report. If something has happened, "
+                               "record what it was.",
+                               date);
+  safeguard_result_take_warning (self->result, warning);
+}
+
+void
+safeguard_facts_fill_finish (SafeguardFactsFill *self)
+{
+  safeguard_episodes_resolve (self->episodes, self->record->facts, warn_of_ignored, self);
 }

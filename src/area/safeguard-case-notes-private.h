@@ -3,6 +3,6 @@
 
 #include "safeguard-case-facts-private.h"
 
-/* Applies @events, which are in order and include notes or their reviews. Returns the fields of
- * each review that is still needed. (transfer full) */
+/* Applies the notes and reviews among @events, which are in order, and finishes @fill. Returns the
+ * fields of each review that is still needed. (transfer full) */
 GPtrArray *safeguard_case_notes_fill (SafeguardFactsFill *fill, const GPtrArray *events);

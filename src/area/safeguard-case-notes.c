@@ -15,9 +15,10 @@ typedef struct
   SafeguardEvent *event;
   char *checksum;
   SafeguardNotes *read;
-  SafeguardNotes *settled; /* on its own */
-  GHashTable *answers;     /* from a fact to its value in the last review that has one */
-  GHashTable *outdated;    /* the facts whose last review was of an earlier text */
+  SafeguardNotes *settled;   /* on its own */
+  GHashTable *answers;       /* from a fact to its value in the last review that has one */
+  GHashTable *outdated;      /* the facts whose last review was of an earlier text */
+  GHashTable *confirmations; /* from a fact to its value in the first review that confirmed it */
 } Note;
 
 typedef struct
@@ -38,6 +39,7 @@ free_note (gpointer data)
   g_clear_pointer (&note->settled, safeguard_notes_free);
   g_hash_table_unref (note->answers);
   g_hash_table_unref (note->outdated);
+  g_hash_table_unref (note->confirmations);
   g_free (note);
 }
 
@@ -70,6 +72,7 @@ add_note (Notes *self, SafeguardEvent *event)
       = safeguard_stored_note_load (self->vocabulary, safeguard_event_peek_payload (event, NULL));
   note->answers = g_hash_table_new (g_str_hash, g_str_equal);
   note->outdated = g_hash_table_new (g_str_hash, g_str_equal);
+  note->confirmations = g_hash_table_new (g_str_hash, g_str_equal);
   g_ptr_array_add (self->notes, note);
   g_hash_table_insert (self->by_id, (gpointer)safeguard_event_get_id (event), note);
   if (SAFEGUARD_IS_CONCERN (self->fill->record)
@@ -80,6 +83,7 @@ add_note (Notes *self, SafeguardEvent *event)
       g_autofree char *told = g_strdup_printf ("the note of %s", date);
 
       safeguard_concern_add_not_understood (SAFEGUARD_CONCERN (self->fill->record), told);
+      safeguard_facts_fill_doubt (self->fill, event, SAFEGUARD_FIELD_NOTE_TEXT);
     }
 }
 
@@ -101,12 +105,33 @@ says (const SafeguardNode *value, const char *answer)
          && strcmp (value->key, SAFEGUARD_FIELD_RECORDED_BY) != 0;
 }
 
+static gboolean
+is_rejected (const Note *note, const char *fact)
+{
+  const SafeguardNode *value = g_hash_table_lookup (note->answers, fact);
+
+  return value != NULL && says (value, SAFEGUARD_REVIEW_REJECTED);
+}
+
+static gboolean
+is_empty (SafeguardEvent *review)
+{
+  SAFEGUARD_NODE_FOREACH (value, safeguard_event_peek_payload (review, NULL))
+    if (says (value, SAFEGUARD_REVIEW_CONFIRMED) || says (value, SAFEGUARD_REVIEW_REJECTED)
+        || says (value, SAFEGUARD_REVIEW_UNSURE))
+      return FALSE;
+
+  return TRUE;
+}
+
 static void
 collect_answers (Notes *self, SafeguardEvent *review)
 {
   Note *note = find_reviewed (self, review);
   const char *checksum = safeguard_event_peek_particular (review, SAFEGUARD_FIELD_NOTE_CHECKSUM);
 
+  if (is_empty (review))
+    safeguard_case_events_warn_of_empty (self->fill->result, review);
   if (note == NULL)
     return;
 
@@ -116,6 +141,9 @@ collect_answers (Notes *self, SafeguardEvent *review)
     if (says (value, SAFEGUARD_REVIEW_CONFIRMED)
         || (is_current && says (value, SAFEGUARD_REVIEW_REJECTED)))
       {
+        if (says (value, SAFEGUARD_REVIEW_CONFIRMED)
+            && !g_hash_table_contains (note->confirmations, value->key))
+          g_hash_table_insert (note->confirmations, (gpointer)value->key, (gpointer)value);
         g_hash_table_insert (note->answers, (gpointer)value->key, (gpointer)value);
         if (is_current)
           g_hash_table_remove (note->outdated, value->key);
@@ -124,6 +152,20 @@ collect_answers (Notes *self, SafeguardEvent *review)
       }
     else if (says (value, SAFEGUARD_REVIEW_UNSURE) || says (value, SAFEGUARD_REVIEW_REJECTED))
       g_hash_table_remove (note->answers, value->key);
+}
+
+/* A note that states a fact is the report of it, and the first review only agrees. A second one
+ * is a repeated "yes". @note may be NULL. */
+static SafeguardSays
+classify_confirmation (const Note *note, const SafeguardNode *value)
+{
+  const char *fact = value->key;
+  const SafeguardSuggestion *one = note != NULL ? safeguard_notes_find (note->read, fact) : NULL;
+
+  return one != NULL && one->said == SAFEGUARD_MENTION_STATED
+                 && g_hash_table_lookup (note->confirmations, fact) == value
+             ? SAFEGUARD_SAYS_CONFIRMED
+             : SAFEGUARD_SAYS_YES;
 }
 
 /* What a person confirmed still counts after its note has been retracted. */
@@ -137,7 +179,8 @@ confirm (Notes *self, SafeguardEvent *review)
     if (says (value, SAFEGUARD_REVIEW_CONFIRMED)
         && (note == NULL || g_hash_table_lookup (note->answers, value->key) == value))
       {
-        safeguard_facts_fill_value (self->fill, review, value->key, "yes");
+        safeguard_facts_fill_value (self->fill, review, value->key, "yes",
+                                    classify_confirmation (note, value));
         confirms = TRUE;
       }
   if (note != NULL || !confirms)
@@ -175,24 +218,42 @@ settle (Notes *self, Note *note)
   note->settled = safeguard_notes_settle (note->read, self->fill->record->facts);
 }
 
-/* A note that repeats a fact is the latest source of it. */
+/* Anything that a note suggests is a report until a person rejects it. */
 static void
-date_facts (Notes *self, const Note *note)
+add_reports (Notes *self, const Note *note)
 {
-  SafeguardEvent **sources = self->fill->sources;
+  const SafeguardNotes *read = note->read;
+  gboolean names_harm = FALSE;
 
-  for (guint i = 0; i < note->settled->suggestions->len; i++)
+  for (guint i = 0; i < read->suggestions->len; i++)
     {
-      const SafeguardSuggestion *one = note->settled->suggestions->pdata[i];
-      int fact = safeguard_vocabulary_find (self->vocabulary, one->fact);
+      const SafeguardSuggestion *one = read->suggestions->pdata[i];
+      gboolean is_stated = one->said == SAFEGUARD_MENTION_STATED;
 
-      if (one->said == SAFEGUARD_MENTION_STATED
-          && one->state == SAFEGUARD_SUGGESTION_STATE_CONFIRMED
-          && !g_hash_table_contains (note->answers, one->fact)
-          && safeguard_moment_compare (safeguard_event_peek_moment (note->event),
-                                       safeguard_event_peek_moment (sources[fact]))
-                 > 0)
-        sources[fact] = note->event;
+      names_harm |= is_stated && one->leads_to >= SAFEGUARD_LEADS_TO_SIGN;
+      if (one->said != SAFEGUARD_MENTION_DENIED && !is_rejected (note, one->fact))
+        safeguard_episodes_add (self->fill->episodes, note->event, SAFEGUARD_FIELD_NOTE_TEXT,
+                                is_stated ? SAFEGUARD_SAYS_SUGGESTED : SAFEGUARD_SAYS_DOUBTED,
+                                safeguard_vocabulary_find (self->vocabulary, one->fact));
+    }
+  if (!names_harm && (read->doubts_harm || read->hint >= SAFEGUARD_LEADS_TO_SIGN)
+      && !is_rejected (note, SAFEGUARD_FACT_ANY_SIGN))
+    safeguard_facts_fill_doubt (self->fill, note->event, SAFEGUARD_FIELD_NOTE_TEXT);
+}
+
+/* Reassurance in a note, such as "no injuries" or "child found", expires as an answer would. */
+static void
+remove_expired (Notes *self, Note *note)
+{
+  for (guint i = note->read->suggestions->len; i-- > 0;)
+    {
+      const SafeguardSuggestion *one = note->read->suggestions->pdata[i];
+
+      if (safeguard_episodes_would_expire (
+              self->fill->episodes, note->event,
+              one->said == SAFEGUARD_MENTION_DENIED ? SAFEGUARD_SAYS_NO : SAFEGUARD_SAYS_YES,
+              (guint)safeguard_vocabulary_find (self->vocabulary, one->fact)))
+        g_ptr_array_remove_index (note->read->suggestions, i);
     }
 }
 
@@ -267,6 +328,8 @@ combine (Notes *self)
       if (safeguard_notes_is_rejected (rest, SAFEGUARD_FACT_DANGER))
         rest->traits = (SafeguardNoteTraits){.implicates_family = rest->traits.implicates_family};
       safeguard_stored_note_merge (live, self->vocabulary, rest, rest);
+      if (rest->age >= 0)
+        live->age = rest->age;
     }
 
   g_autoptr (SafeguardNotes) all = safeguard_notes_copy (live);
@@ -307,14 +370,15 @@ safeguard_case_notes_fill (SafeguardFactsFill *fill, const GPtrArray *events)
   for (guint i = 0; i < events->len; i++)
     if (is_type (events->pdata[i], SAFEGUARD_EVENT_NOTE_REVIEWED))
       confirm (&self, events->pdata[i]);
-    else
-      safeguard_facts_fill_event (fill, events->pdata[i]);
+  for (guint i = 0; i < notes->len; i++)
+    add_reports (&self, notes->pdata[i]);
+  safeguard_facts_fill_finish (fill);
   for (guint i = 0; i < notes->len; i++)
     {
       Note *note = notes->pdata[i];
 
+      remove_expired (&self, note);
       settle (&self, note);
-      date_facts (&self, note);
 
       g_autoptr (GPtrArray) open = list_open (&self, note);
 

@@ -20,6 +20,10 @@ void safeguard_judgement_event_add_steps (SafeguardResult *result,
 
 /* --- safeguard-concern-timescales.c */
 
+#define SAFEGUARD_EVENT_REFERRAL "referral-received"
+
+/* Whether children's social care has had a referral since the last report. */
+gboolean safeguard_concern_is_referred (SafeguardResult *result);
 /* An event that starts or meets a timescale, or that dates a sign of harm. Fails with
  * UNKNOWN_EVENT. (transfer full) */
 SafeguardFields *safeguard_timescale_event_describe (SafeguardThresholds *thresholds,
@@ -33,17 +37,23 @@ void safeguard_timescale_event_add_steps (SafeguardResult *result,
 /* --- safeguard-concern-progress.c. These do nothing unless an event starts or meets a timescale.
  */
 
-/* Evaluates the concern's events as a journey. @sources has the event that gave each fact. */
-void safeguard_concern_progress_follow (SafeguardResult *result,
-                                        SafeguardConcern *concern,
-                                        SafeguardEvent *const *sources);
-/* Gives @ruling the journey's due dates. Call it before anything reads @ruling. */
-void safeguard_concern_progress_add_clocks (SafeguardResult *result, SafeguardLevelRuling *ruling);
+/* Evaluates the concern's events as a journey. */
+void safeguard_concern_progress_follow (SafeguardResult *result, SafeguardConcern *concern);
+/* Whether @event is a judgement or a strategy discussion. */
+gboolean safeguard_concern_event_is_decision (SafeguardEvent *event);
+/* Gives the result's first part the journey's due dates. Call it before anything reads that. */
+void safeguard_concern_progress_add_clocks (SafeguardResult *result, SafeguardConcern *concern);
 /* Whether the record has steps such as a referral, but no facts, notes, signs or judgement. */
 gboolean safeguard_concern_progress_is_only_steps (SafeguardResult *result);
 void safeguard_concern_progress_summarise (const SafeguardContext *context,
                                            SafeguardResult *result,
                                            SafeguardSummaryParts *parts);
+
+/* --- safeguard-concern-unused.c */
+
+void safeguard_concern_warn_of_unused (SafeguardResult *result,
+                                       SafeguardConcern *concern,
+                                       SafeguardJourneyRuling *journey);
 
 /* --- safeguard-concern-checklist.c */
 

@@ -314,6 +314,9 @@ safeguard_concern_form_write (SafeguardResult *result, SafeguardJson *json)
       read_facts (&self, events->pdata[i]);
     else
       self.is_started = TRUE;
+  for (guint i = 0; i < n_facts; i++)
+    is_entered[i]
+        &= !safeguard_episodes_has_expired (safeguard_case_events_peek_episodes (result), i);
   if (self.reporter != NULL)
     self.reporter = safeguard_reporter_understand (self.reporter);
 

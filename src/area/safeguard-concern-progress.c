@@ -163,65 +163,30 @@ is_step (SafeguardEvent *event, SafeguardStep step)
   return entry != NULL && entry->step == step;
 }
 
-/* Whether event @a is after event @b. On one date without times, the order of entry decides. */
-static gboolean
-is_after (const GPtrArray *events, guint a, guint b)
+gboolean
+safeguard_concern_event_is_decision (SafeguardEvent *event)
 {
-  const SafeguardMoment *one = safeguard_event_peek_moment (events->pdata[a]);
-  const SafeguardMoment *other = safeguard_event_peek_moment (events->pdata[b]);
-
-  if (one->day != other->day)
-    return one->day > other->day;
-
-  return one->has_time && other->has_time && one->instant != other->instant
-             ? one->instant > other->instant
-             : a > b;
+  return strcmp (safeguard_event_get_event_type (event), SAFEGUARD_EVENT_JUDGEMENT) == 0
+         || is_step (event, SAFEGUARD_STEP_ENQUIRY);
 }
 
 static gboolean
-reports_harm (SafeguardResult *result,
-              SafeguardConcern *concern,
-              SafeguardEvent *event,
-              SafeguardEvent *const *sources)
+is_discussed (SafeguardResult *result)
 {
-  const SafeguardThresholds *thresholds = concern->thresholds;
-  const char *type = safeguard_event_get_event_type (event);
+  const GPtrArray *events = safeguard_history_get_events (result->context.history);
+  const SafeguardEpisodes *episodes = safeguard_case_events_peek_episodes (result);
+  SafeguardDayNumber referred = 0;
 
-  if (strcmp (type, SAFEGUARD_EVENT_NOTE) == 0 && safeguard_case_events_need_review (result))
-    return TRUE;
-  for (guint i = 0; i < safeguard_vocabulary_get_n_facts (thresholds->vocabulary); i++)
-    if (sources[i] == event
-        && safeguard_vocabulary_get_fact (thresholds->vocabulary, i)->type == SAFEGUARD_FACT_FLAG
-        && safeguard_facts_get_flag (SAFEGUARD_CASE (concern)->facts, i) == SAFEGUARD_TRUTH_PRESENT
-        && safeguard_duties_is_grave (thresholds->duties, i))
+  for (guint i = 0; i < events->len; i++)
+    if (is_step (events->pdata[i], SAFEGUARD_STEP_REFERRAL))
+      referred = MAX (referred, safeguard_event_peek_moment (events->pdata[i])->day);
+  for (guint i = events->len; i-- > 0;)
+    if (is_step (events->pdata[i], SAFEGUARD_STEP_ENQUIRY)
+        && safeguard_event_peek_moment (events->pdata[i])->day >= referred
+        && safeguard_episodes_are_covered (episodes, events->pdata[i], SAFEGUARD_NO_FACT))
       return TRUE;
 
   return FALSE;
-}
-
-static gboolean
-is_discussed (SafeguardResult *result, SafeguardConcern *concern, SafeguardEvent *const *sources)
-{
-  const GPtrArray *events = safeguard_history_get_events (result->context.history);
-  guint latest = events->len;
-
-  for (guint i = 0; i < events->len; i++)
-    if (is_step (events->pdata[i], SAFEGUARD_STEP_ENQUIRY)
-        && (latest == events->len || is_after (events, i, latest)))
-      latest = i;
-  if (latest == events->len)
-    return FALSE;
-
-  SafeguardDayNumber day = safeguard_event_peek_moment (events->pdata[latest])->day;
-
-  for (guint i = 0; i < events->len; i++)
-    if (is_step (events->pdata[i], SAFEGUARD_STEP_REFERRAL)
-            ? safeguard_event_peek_moment (events->pdata[i])->day > day
-            : is_after (events, i, latest)
-                  && reports_harm (result, concern, events->pdata[i], sources))
-      return FALSE;
-
-  return TRUE;
 }
 
 static gboolean
@@ -242,9 +207,7 @@ is_only_steps (SafeguardResult *result, SafeguardConcern *concern)
 }
 
 void
-safeguard_concern_progress_follow (SafeguardResult *result,
-                                   SafeguardConcern *concern,
-                                   SafeguardEvent *const *sources)
+safeguard_concern_progress_follow (SafeguardResult *result, SafeguardConcern *concern)
 {
   SafeguardJourneyRuling *journey = follow (result, concern);
 
@@ -253,21 +216,22 @@ safeguard_concern_progress_follow (SafeguardResult *result,
 
   Progress *progress = g_new (Progress, 1);
 
-  *progress = (Progress){journey, is_discussed (result, concern, sources),
-                         is_only_steps (result, concern)};
+  *progress = (Progress){journey, is_discussed (result), is_only_steps (result, concern)};
   g_object_set_qdata_full (G_OBJECT (result), progress_quark (), progress, progress_free);
 }
 
 void
-safeguard_concern_progress_add_clocks (SafeguardResult *result, SafeguardLevelRuling *ruling)
+safeguard_concern_progress_add_clocks (SafeguardResult *result, SafeguardConcern *concern)
 {
   const Progress *progress = get_progress (result);
 
   if (progress == NULL)
     return;
 
-  GPtrArray *clocks = safeguard_level_ruling_peek_advice (ruling)->clocks.clocks;
+  GPtrArray *clocks
+      = safeguard_level_ruling_peek_advice (safeguard_result_get_concern (result))->clocks.clocks;
 
+  safeguard_concern_warn_of_unused (result, concern, progress->journey);
   merge_clocks (clocks, progress->journey);
   add_met_clocks (clocks, progress->journey);
 }

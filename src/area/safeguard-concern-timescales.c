@@ -120,6 +120,20 @@ safeguard_timescale_event_describe (SafeguardThresholds *thresholds,
   return fields;
 }
 
+gboolean
+safeguard_concern_is_referred (SafeguardResult *result)
+{
+  const GPtrArray *events = safeguard_history_get_events (result->context.history);
+
+  for (guint i = events->len; i-- > 0;)
+    if (strcmp (safeguard_event_get_event_type (events->pdata[i]), SAFEGUARD_EVENT_REFERRAL) == 0
+        && !safeguard_episodes_need_referral (safeguard_case_events_peek_episodes (result),
+                                              events->pdata[i]))
+      return TRUE;
+
+  return FALSE;
+}
+
 /* @seen has the types that are recorded or already listed. */
 static void
 add_starts (SafeguardResult *result,
@@ -160,6 +174,8 @@ safeguard_timescale_event_add_steps (SafeguardResult *result,
   safeguard_result_add_due_steps (result, out);
   for (guint i = 0; i < events->len; i++)
     g_hash_table_add (seen, (gpointer)safeguard_event_get_event_type (events->pdata[i]));
+  if (!safeguard_concern_is_referred (result))
+    g_hash_table_remove (seen, SAFEGUARD_EVENT_REFERRAL);
   for (guint i = 0; i < out->len; i++)
     g_hash_table_add (seen, (gpointer)safeguard_next_step_get_act (out->pdata[i]));
   if (advice->duty != NULL)

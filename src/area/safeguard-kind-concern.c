@@ -63,37 +63,19 @@ apply (SafeguardResult *result, SafeguardConcern *concern, SafeguardEvent *event
   safeguard_result_skip_event (result, event, &failure);
 }
 
-/* A decision ends only the signs that came before it. The rules take a sign's date from an event
- * with its name, and otherwise use the date of the evaluation. */
-static gboolean
-date_signs (SafeguardResult *result,
-            SafeguardConcern *concern,
-            SafeguardEvent **sources,
-            GError **error)
+typedef struct
 {
-  const SafeguardFacts *facts = SAFEGUARD_CASE (concern)->facts;
+  const SafeguardEpisodes *episodes;
+  GHashTable *events; /* from a SafeguardJudgement to its event */
+} Decisions;
 
-  for (guint i = 0; i < concern->judgements->len; i++)
-    for (const char *const *sign = safeguard_judgement_get_signs (concern->judgements->pdata[i]);
-         *sign != NULL; sign++)
-      {
-        guint fact = (guint)safeguard_vocabulary_find (concern->thresholds->vocabulary, *sign);
-        SafeguardEvent *source = g_steal_pointer (&sources[fact]);
+static gboolean
+covers (SafeguardJudgement *judgement, guint sign, gpointer data)
+{
+  const Decisions *decisions = data;
 
-        if (source == NULL || safeguard_facts_get_flag (facts, fact) != SAFEGUARD_TRUTH_PRESENT
-            || !safeguard_is_case_event (safeguard_event_get_event_type (source)))
-          continue;
-
-        const SafeguardMoment *since = safeguard_event_peek_moment (source);
-        gboolean is_default = !since->has_time && since->day == result->context.at.day
-                              && safeguard_record_get_n_events (SAFEGUARD_RECORD (concern)) == 0;
-
-        if (!is_default
-            && !safeguard_record_append_at (SAFEGUARD_RECORD (concern), *sign, since, error))
-          return FALSE;
-      }
-
-  return TRUE;
+  return safeguard_episodes_are_covered (
+      decisions->episodes, g_hash_table_lookup (decisions->events, judgement), (int)sign);
 }
 
 static gboolean
@@ -106,20 +88,28 @@ evaluate (const SafeguardContext *context, SafeguardResult *result, GError **err
 
   const GPtrArray *events = safeguard_history_get_events (context->history);
   g_autoptr (SafeguardConcern) concern = safeguard_concern_new (thresholds);
-  g_autofree SafeguardEvent **sources
-      = g_new0 (SafeguardEvent *, safeguard_vocabulary_get_n_facts (thresholds->vocabulary));
+  g_autoptr (GHashTable) judgements = g_hash_table_new (NULL, NULL);
 
-  safeguard_case_events_fill (result, SAFEGUARD_CASE (concern), sources);
-  for (guint i = 0; i < events->len; i++)
-    apply (result, concern, events->pdata[i]);
-  safeguard_concern_progress_follow (result, concern, sources);
-  if (!date_signs (result, concern, sources, error))
-    return FALSE;
+  safeguard_case_events_fill (result, SAFEGUARD_CASE (concern));
+  for (guint i = 0, n = 0; i < events->len; i++)
+    {
+      apply (result, concern, events->pdata[i]);
+      for (; n < concern->judgements->len; n++)
+        g_hash_table_insert (judgements, concern->judgements->pdata[n], events->pdata[i]);
+    }
+  safeguard_concern_progress_follow (result, concern);
+
+  Decisions decisions = {safeguard_case_events_peek_episodes (result), judgements};
+  SafeguardConcernHistory history = {covers, &decisions, safeguard_concern_is_referred (result),
+                                     safeguard_episodes_get_last_day (decisions.episodes)};
+
+  concern->history = &history;
   safeguard_result_take_part (
       result, safeguard_level_ruling_new (thresholds, concern,
                                           safeguard_facts_copy (SAFEGUARD_CASE (concern)->facts),
                                           context->at));
-  safeguard_concern_progress_add_clocks (result, safeguard_result_get_concern (result));
+  concern->history = NULL;
+  safeguard_concern_progress_add_clocks (result, concern);
 
   return TRUE;
 }

@@ -272,7 +272,7 @@ evaluate (const SafeguardContext *context, SafeguardResult *result, GError **err
   g_autoptr (SafeguardRapidReview) rapid
       = safeguard_rapid_review_is_used (context) ? safeguard_rapid_review_new (result) : NULL;
 
-  safeguard_case_events_fill (result, SAFEGUARD_CASE (incident), NULL);
+  safeguard_case_events_fill (result, SAFEGUARD_CASE (incident));
   for (guint i = 0; i < events->len; i++)
     if (is_only_of_rapid_review (reviews, safeguard_event_get_event_type (events->pdata[i])))
       safeguard_rapid_review_count_event (result, review, events->pdata[i]);

@@ -6,6 +6,7 @@
 #include "safeguard-checklist-item-private.h"
 #include "safeguard-dispute-provisional-private.h"
 #include "safeguard-list-private.h"
+#include "safeguard-question-private.h"
 #include "safeguard-stage-private.h"
 #include "safeguard-timescales-private.h"
 
@@ -115,15 +116,35 @@ add_findings (SafeguardRuling *ruling, GPtrArray *out)
 }
 
 static void
+add_questions (SafeguardRuling *ruling, GPtrArray *out)
+{
+  static const char *const to[] = {NULL};
+  g_autofree char *repeats = safeguard_case_events_describe_repeats (SAFEGUARD_RESULT (ruling));
+
+  /* Only danger is asked about sooner. */
+  gboolean is_second
+      = out->len > 0
+        && g_strcmp0 (safeguard_question_get_fact (out->pdata[0]), SAFEGUARD_FACT_DANGER) == 0;
+
+  if (repeats != NULL)
+    g_ptr_array_insert (
+        out, is_second ? 1 : 0,
+        safeguard_question_new (SAFEGUARD_FIELD_AGAIN, SAFEGUARD_ASK_AGAIN, NULL, to, FALSE));
+}
+
+static void
 summarise (SafeguardRuling *ruling, SafeguardSummaryParts *parts)
 {
   SafeguardResult *self = SAFEGUARD_RESULT (ruling);
   guint n = self->warnings != NULL ? self->warnings->len : 0;
   gboolean is_about_vote = SAFEGUARD_IS_VOTE_RULING (self->shown) && ruling->lead == self->shown;
+  g_autofree char *repeats = safeguard_case_events_describe_repeats (self);
 
   if (self->kind->summarise != NULL && !is_about_vote)
     self->kind->summarise (&self->context, self, parts);
   safeguard_summary_add_notice (parts, self->shown_notice);
+  if (repeats != NULL)
+    g_ptr_array_add (parts->notices, g_strconcat (SAFEGUARD_ASK_AGAIN " ", repeats, NULL));
   /* Otherwise the summary would credit the area's own document, whatever its subject. */
   if (ruling->lead == NULL && parts->rule == NULL)
     {
@@ -196,6 +217,7 @@ safeguard_result_class_init (SafeguardResultClass *klass)
   object_class->finalize = safeguard_result_finalize;
   object_class->get_property = safeguard_result_get_property;
   klass->parent_class.add_findings = add_findings;
+  klass->parent_class.add_questions = add_questions;
   klass->parent_class.summarise = summarise;
   klass->parent_class.write_result = write_result;
 

@@ -286,6 +286,12 @@ add_events (GPtrArray *events, const SafeguardTimescaleRule *rule)
     add_events (events, rule->overridden);
 }
 
+void
+safeguard_timescale_rule_add_events (const SafeguardTimescaleRule *rule, GPtrArray *events)
+{
+  add_events (events, rule);
+}
+
 const char **
 safeguard_timescales_list_events (SafeguardTimescales *self)
 {

@@ -84,7 +84,12 @@ name_question (gpointer question)
 GPtrArray *
 safeguard_ruling_combine_questions (SafeguardRuling *self)
 {
-  return combine (self, safeguard_ruling_get_questions, name_question);
+  GPtrArray *questions = combine (self, safeguard_ruling_get_questions, name_question);
+
+  if (SAFEGUARD_RULING_GET_CLASS (self)->add_questions != NULL)
+    SAFEGUARD_RULING_GET_CLASS (self)->add_questions (self, questions);
+
+  return questions;
 }
 
 static char *

@@ -4,6 +4,16 @@
 #include "safeguard-case-private.h"
 #include "safeguard-thresholds-private.h"
 
+/* A stored record knows when each sign was reported and entered, which a concern does not. */
+typedef struct
+{
+  /* Whether @judgement took account of every report of @sign. */
+  gboolean (*covers) (SafeguardJudgement *judgement, guint sign, gpointer data);
+  gpointer data;
+  gboolean is_referred;        /* children's social care has had a referral since the last report */
+  SafeguardDayNumber reported; /* the date of the last report, or 0 */
+} SafeguardConcernHistory;
+
 struct _SafeguardConcern
 {
   SafeguardCase parent_instance;
@@ -12,6 +22,7 @@ struct _SafeguardConcern
   GPtrArray *judgements;
   GPtrArray *not_understood; /* what the record also said, as people are told of it */
   const char *reporter;      /* a static role that the policy has no value for, or NULL */
+  const SafeguardConcernHistory *history; /* borrowed, or NULL */
 };
 
 struct _SafeguardConcernClass

@@ -68,6 +68,8 @@ SafeguardHarm safeguard_duties_get_harm (const SafeguardDuties *self,
                                          const guint64 *decided);
 /* Whether the fact is a sign of harm, or brings a statutory duty by itself. */
 gboolean safeguard_duties_is_grave (const SafeguardDuties *self, guint fact);
+/* Whether the fact is a sign of harm, or is enough by itself for protection or enquiries. */
+gboolean safeguard_duties_is_about_harm (const SafeguardDuties *self, guint fact);
 /* Whether the fact is told by whoever knows of it, and asked about only after what leads to it. */
 gboolean safeguard_duties_is_told (const SafeguardDuties *self, const char *id);
 /* (transfer full): the ids of the known facts that bring the duty, ending in NULL; none if it rests

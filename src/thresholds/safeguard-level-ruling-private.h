@@ -16,6 +16,7 @@ struct _SafeguardLevelRuling
   SafeguardMatch *match;
   GListModel *judgements; /* NULL: none */
   SafeguardStartedClocks clocks;
+  SafeguardDayNumber reported; /* as in SafeguardConcernHistory */
   SafeguardHarm harm;
   SafeguardDuty *duty;   /* as it is told here; NULL: none is certain */
   GListModel *also_owed; /* of SafeguardDuty: what stays owed beside it */

@@ -218,6 +218,7 @@ begin (SafeguardThresholds *thresholds,
   self->thresholds = g_object_ref (thresholds);
   self->facts = facts;
   self->reporter = concern->reporter;
+  self->reported = concern->history != NULL ? concern->history->reported : 0;
   self->match = g_malloc (safeguard_table_get_match_size (thresholds->table));
   safeguard_level_ruling_add_dated_signs (self, concern);
 

@@ -194,6 +194,22 @@ was_made_after (const SafeguardMoment *decision, const SafeguardMoment *since)
              && !(decision->has_time && since->has_time && decision->instant < since->instant));
 }
 
+static gboolean
+covers_sign (SafeguardLevelRuling *self,
+             SafeguardConcern *concern,
+             SafeguardJudgement *judgement,
+             const char *sign)
+{
+  if (concern->history != NULL)
+    return concern->history->covers (
+        judgement, (guint)safeguard_vocabulary_find (self->thresholds->vocabulary, sign),
+        concern->history->data);
+
+  SafeguardMoment since = known_since (self, concern, sign);
+
+  return was_made_after (safeguard_judgement_peek_when (judgement), &since);
+}
+
 /* A sign that is reason by itself is ended by children's social care alone, a baby's bruise only
  * once a children's doctor has seen it; a parent, or whoever is suspected, ends none, and nobody
  * does on a day that is still to come. */
@@ -209,12 +225,11 @@ ends (SafeguardLevelRuling *self,
   SafeguardDecider who
       = safeguard_signs_get_decider (signs, safeguard_judgement_get_by (judgement));
   const SafeguardMoment *when = safeguard_judgement_peek_when (judgement);
-  SafeguardMoment since = known_since (self, concern, sign);
   SafeguardDayNumber today = SAFEGUARD_RULING (self)->at.day;
 
   return who != SAFEGUARD_DECIDER_FAMILY
          && (who == SAFEGUARD_DECIDER_SOCIAL_CARE || !safeguard_signs_is_standing (signs, fact))
-         && was_made_after (when, &since) && (today == 0 || when->day <= today)
+         && covers_sign (self, concern, judgement, sign) && (today == 0 || when->day <= today)
          && (needed == SAFEGUARD_NO_FACT
              || safeguard_facts_get_flag (self->facts, (guint)needed) == SAFEGUARD_TRUTH_PRESENT);
 }
@@ -386,15 +401,23 @@ safeguard_level_ruling_asks_before_low (SafeguardLevelRuling *self)
          && is_low (duties, safeguard_duties_find (duties, safeguard_duty_get_id (self->duty)));
 }
 
+static gboolean
+is_referred (SafeguardConcern *concern)
+{
+  SafeguardMoment received;
+
+  return concern->history != NULL ? concern->history->is_referred
+                                  : safeguard_record_find_first (SAFEGUARD_RECORD (concern),
+                                                                 "referral-received", &received);
+}
+
 /* The duty as it is told here and now: children's social care that has the contact decides, and
  * need not be told; what is low comes after the question of danger and harm. (transfer full) */
 static SafeguardDuty *
 tell_duty (SafeguardLevelRuling *self, SafeguardConcern *concern, SafeguardDuty *duty)
 {
-  SafeguardMoment received;
   SafeguardTold how = safeguard_level_ruling_get_audience (self) == SAFEGUARD_AUDIENCE_SOCIAL_WORKER
-                              || safeguard_record_find_first (SAFEGUARD_RECORD (concern),
-                                                              "referral-received", &received)
+                              || is_referred (concern)
                           ? SAFEGUARD_TOLD_ONCE_REFERRED
                           : SAFEGUARD_TOLD_TO_ALL;
   const char *question
@@ -460,6 +483,9 @@ safeguard_level_ruling_add_dated_signs (SafeguardLevelRuling *self, SafeguardCon
   SafeguardRecord *record = SAFEGUARD_RECORD (concern);
   int back = safeguard_vocabulary_find (vocabulary, "child-back");
 
+  /* A stored record has already turned its events into facts. */
+  if (concern->history != NULL)
+    return;
   for (guint i = 0; i < safeguard_record_get_n_events (record); i++)
     {
       const char *type = safeguard_event_get_event_type (safeguard_record_peek_event (record, i));

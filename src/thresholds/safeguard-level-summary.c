@@ -5,11 +5,22 @@
 
 #include "safeguard-beside-private.h"
 #include "safeguard-clock-findings-private.h"
+#include "safeguard-clock-private.h"
 #include "safeguard-list-private.h"
 #include "safeguard-phrase-private.h"
 #include "safeguard-whom-to-ring-private.h"
 
 /* The first screen of an answer on a concern: the duty, in the words that fit what is known. */
+
+/* A timescale that ended before the last report belongs to an earlier episode. */
+static gboolean
+is_from_earlier_episode (SafeguardLevelRuling *self, const SafeguardClock *clock)
+{
+  SafeguardDayNumber ended
+      = clock->state == SAFEGUARD_CLOCK_STATE_EXPIRED ? clock->dates.due.day : clock->dates.met.day;
+
+  return ended != 0 && ended < self->reported;
+}
 
 /* The clock that runs, or else, unless only one that has @begun will do, the one that would if its
  * start were now. (transfer full); NULL if the edition of the day has none. */
@@ -22,7 +33,8 @@ find_clock (SafeguardLevelRuling *self, const char *id, gboolean begun)
     {
       SafeguardClock *clock = g_ptr_array_index (self->clocks.clocks, i);
 
-      if (g_strcmp0 (safeguard_clock_get_id (clock), id) == 0)
+      if (g_strcmp0 (safeguard_clock_get_id (clock), id) == 0
+          && !is_from_earlier_episode (self, clock))
         return g_object_ref (clock);
     }
 

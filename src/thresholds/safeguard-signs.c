@@ -302,6 +302,12 @@ safeguard_signs_compile (SafeguardLayers *layers,
   return self;
 }
 
+static gboolean
+is_harmful (const ValuedSign *sign, guint64 value)
+{
+  return sign->is_number ? value != 0 : (sign->harmless >> value & 1) == 0;
+}
+
 /* @words are those behind the flags: which values are known, then the values. */
 static gboolean
 has_valued_sign (const SafeguardSigns *self, const guint64 *words)
@@ -311,8 +317,7 @@ has_valued_sign (const SafeguardSigns *self, const guint64 *words)
       const ValuedSign *sign = &g_array_index (self->valued, ValuedSign, i);
       guint64 value = words[self->n_known_words + sign->slot];
 
-      if (has_flag (words, sign->slot)
-          && (sign->is_number ? value != 0 : (sign->harmless >> value & 1) == 0))
+      if (has_flag (words, sign->slot) && is_harmful (sign, value))
         return TRUE;
     }
 
@@ -484,6 +489,73 @@ safeguard_signs_is_asked_next (const SafeguardSigns *self, guint fact)
   for (guint i = 0; i < self->next->len; i++)
     if (g_array_index (self->next, Pair, i).other == fact)
       return TRUE;
+
+  return FALSE;
+}
+
+/* An area can declare another name of a sign as a fact of its own. */
+static gboolean
+is_name_of (const SafeguardSigns *self, guint fact, guint sign)
+{
+  const char *const *ids = safeguard_vocabulary_get_ids (self->vocabulary);
+  int lowest = fact != sign ? safeguard_vocabulary_find (self->lowest, ids[sign]) : -1;
+  const char *const *also
+      = lowest >= 0 ? safeguard_vocabulary_get_fact (self->lowest, (guint)lowest)->also : NULL;
+
+  return fact == sign || (also != NULL && g_strv_contains (also, ids[fact]));
+}
+
+/* Most of the facts that are asked next make a sign more serious, and so never expire. */
+static gboolean
+is_outcome_pair (const SafeguardSigns *self, const GArray *list, const Pair *pair)
+{
+  return list != self->next
+         || strcmp (safeguard_vocabulary_get_ids (self->vocabulary)[pair->other], "child-back")
+                == 0;
+}
+
+gboolean
+safeguard_signs_is_outcome (const SafeguardSigns *self, int fact, int sign)
+{
+  const GArray *const lists[] = {self->over, self->needs, self->next};
+
+  for (guint i = 0; i < G_N_ELEMENTS (lists); i++)
+    for (guint j = 0; j < lists[i]->len; j++)
+      {
+        const Pair *pair = &g_array_index (lists[i], Pair, j);
+
+        if ((fact == SAFEGUARD_NO_FACT || pair->other == (guint)fact)
+            && is_outcome_pair (self, lists[i], pair)
+            && (sign == SAFEGUARD_NO_FACT || is_name_of (self, (guint)sign, pair->fact)))
+          return TRUE;
+      }
+
+  return FALSE;
+}
+
+gboolean
+safeguard_signs_can_rule_out_harm (const SafeguardSigns *self, guint fact)
+{
+  for (guint i = 0; i < self->kinds->len; i++)
+    if (g_array_index (self->kinds, Pair, i).other == fact)
+      return TRUE;
+
+  return is_among (self, fact, self->ask_words);
+}
+
+gboolean
+safeguard_signs_has_value (const SafeguardSigns *self, const SafeguardFacts *facts, guint fact)
+{
+  gint64 value;
+
+  for (guint i = 0; i < self->valued->len; i++)
+    {
+      const ValuedSign *sign = &g_array_index (self->valued, ValuedSign, i);
+
+      if (sign->slot == safeguard_vocabulary_get_slot (self->vocabulary, fact)
+          && safeguard_facts_get_value (facts, fact, &value))
+        return is_harmful (sign, (guint64)value);
+    }
 
   return FALSE;
 }

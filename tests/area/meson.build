@@ -2,6 +2,11 @@
 test('area-concern',
   executable('test-area-concern', 'test-concern.c', dependencies: [safeguard_dep, json_dep]),
   env: {'G_TEST_SRCDIR': meson.current_source_dir()}, suite: ['unit', 'area'], protocol: 'tap', timeout: 120)
+foreach name : ['episodes', 'new-reports']
+  test('area-' + name,
+    executable('test-area-' + name, 'test-' + name + '.c', 'history-fixture.c', dependencies: [safeguard_dep, json_dep]),
+    suite: ['unit', 'area'], protocol: 'tap', timeout: 120)
+endforeach
 test('area-process',
   executable('test-area-process', 'test-process.c', dependencies: [safeguard_dep, json_dep]),
   env: {'G_TEST_SRCDIR': meson.current_source_dir()}, suite: ['unit', 'area'], protocol: 'tap', timeout: 120)

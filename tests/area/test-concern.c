@@ -219,7 +219,7 @@ test_same_day (void)
       {"2026-12-20", "2026-12-20", SAFEGUARD_ANSWER_YES, 1},
       {"2026-12-20T09:00", "2026-12-20", SAFEGUARD_ANSWER_YES, 1},
       {"2026-12-20T09:00", "2026-12-20T10:00", SAFEGUARD_ANSWER_NO, 0},
-      {"2026-12-20T10:00", "2026-12-20T09:00", SAFEGUARD_ANSWER_YES, 0},
+      {"2026-12-20T10:00", "2026-12-20T09:00", SAFEGUARD_ANSWER_YES, 1},
       {"2026-12-20", "2026-12-21", SAFEGUARD_ANSWER_NO, 0},
       {TODAY, TODAY, SAFEGUARD_ANSWER_NO, 0},
   };
@@ -538,6 +538,22 @@ test_labelled_notes (void)
 
 /* --- steps and older files */
 
+/* The only warning is for a form of questions with no answers. */
+static void
+check_submitted (SafeguardAreaRecord *record,
+                 SafeguardNextStep *step,
+                 gboolean last,
+                 gboolean only_required)
+{
+  static const char *const questions[] = {"facts", "note-reviewed", NULL};
+  g_autoptr (SafeguardAreaRecord) copy = reload (record);
+
+  submit (copy, step, last, only_required);
+  g_assert_cmpuint (count_warnings (copy), ==,
+                    only_required
+                        && g_strv_contains (questions, safeguard_next_step_get_act (step)));
+}
+
 static void
 test_steps (void)
 {
@@ -576,16 +592,15 @@ test_steps (void)
           for (guint k = 0; k < g_list_model_get_n_items (steps); k++)
             {
               g_autoptr (SafeguardNextStep) step = g_list_model_get_item (steps, k);
-              g_autoptr (SafeguardAreaRecord) copy = reload (record);
 
               offers_referral
                   |= strcmp (safeguard_next_step_get_act (step), "referral-received") == 0;
-              submit (copy, step, FALSE, TRUE);
-              submit (copy, step, FALSE, FALSE);
-              submit (copy, step, TRUE, FALSE);
-              g_assert_cmpuint (count_warnings (copy), ==, 0);
+              check_submitted (record, step, FALSE, TRUE);
+              check_submitted (record, step, FALSE, FALSE);
+              check_submitted (record, step, TRUE, FALSE);
             }
-          g_assert_cmpint (offers_referral, ==, j == 1);
+          /* The note is a new report, which the referral did not cover. */
+          g_assert_cmpint (offers_referral, ==, j == 1 || j == 3);
         }
     }
 }

@@ -469,6 +469,9 @@ fill_in (SafeguardNextStep *step, const char *date)
             0);
       g_variant_dict_insert (values, name, "s", value);
     }
+  /* A form of questions requires no particular answer, but has no effect without one. */
+  if (strcmp (safeguard_next_step_get_act (step), "facts") == 0)
+    g_variant_dict_insert (values, "in-area", "s", "unknown");
 
   return g_variant_dict_end (values);
 }

@@ -43,7 +43,7 @@ test('another program’s record keeps everything, in another area and under ano
   const record = JSON.parse(file.text);
   assert.match(file.text, /"x-number":9007199254740993/);
   assert.deepEqual([record.id, record.area, record.events.slice(0, 4)], ['E-$&-9', 'essex', events]);
-  assert.deepEqual(entries(record).slice(4), [{type: 'facts', disabled: 'no'}, {type: 'note-reviewed', note: 'a', neglect: 'confirmed'}]);
+  assert.deepEqual(entries(record).slice(4), [{type: 'note-reviewed', note: 'a', neglect: 'confirmed'}, {type: 'facts', disabled: 'no'}]);
   assert.deepEqual(page.troubles, []);
 });
 
@@ -63,7 +63,7 @@ test('every answer to a suggestion can be changed after saving', async () => {
   }
   assert.deepEqual((await savedRecord(page)).events, earlier, 'saving again adds nothing');
   await type(page, '#q-author', 'Year 4');
-  assert.deepEqual(entries(await savedRecord(page)).slice(earlier.length), [{type: 'facts', 'recorded-by': 'Year 4'}]);
+  assert.deepEqual(entries(await savedRecord(page)).slice(earlier.length), [{type: 'facts', reporter: 'unknown', 'recorded-by': 'Year 4'}]);
 });
 
 test('danger that had ended comes back if a saved note is changed', async () => {
@@ -81,6 +81,22 @@ test('danger that had ended comes back if a saved note is changed', async () => 
   const record = await savedRecord(page);
   assert.deepEqual([record.events[0].text, record.events.at(-1).corrects], [DANGER, 'e1']);
   assert.ok((await evaluate(pages, record)).summary.danger);
+});
+
+test('a reopened record sends only what changed, and asks about a sign that is reported again', async () => {
+  const events = [{id: 'a', type: 'facts', at: '2026-03-02', overdose: 'yes'},
+    {id: 'b', type: 'facts', at: '2026-03-03', 'seen-at-hospital': 'yes'}];
+  const page = await openFile(await pages.open(''), {'safeguard-record': 1, kind: 'concern', id: 'r-1', area: 'kent', events});
+  const isDanger = async () => (await evaluate(pages, await savedRecord(page))).summary.danger;
+  await answer(page, 'fact-immediate-danger', 'no');
+  assert.deepEqual(entries(await savedRecord(page)).slice(2), [{type: 'facts', 'immediate-danger': 'no'}]);
+  assert.equal(await isDanger(), false);
+
+  await answer(page, 'fact-overdose', 'unknown');
+  await answer(page, 'fact-overdose', 'yes');
+  assert.equal(await isDanger(), true);
+  await answer(page, 'fact-happened-again', 'no');
+  assert.equal(await isDanger(), false);
 });
 
 test('a decision covers the signs that it names', async () => {
@@ -130,7 +146,7 @@ test('an older file keeps the date of its note, and a fact that these rules do n
   const record = await savedRecord(page);
   assert.equal(record.events[0].at.slice(0, 16), '2026-11-02T09:15');
   assert.deepEqual(entries(record), [{type: 'note', text: NEGLECT}, {type: 'note', text: 'locked in a shed'},
-    {type: 'facts', reporter: 'nurse', 'immediate-danger': 'no', disabled: 'yes'}, {type: 'note-reviewed', note: 'e1', neglect: 'rejected'}]);
+    {type: 'note-reviewed', note: 'e1', neglect: 'rejected'}, {type: 'facts', reporter: 'nurse', 'immediate-danger': 'no', disabled: 'yes'}]);
 });
 
 test('a step that is recorded with the due dates is still there on the concern screen', async () => {

@@ -136,8 +136,8 @@ test('a "no" from before the note hides nothing, and is asked again', async () =
 
     await answer(page, `fact-${fact}`, 'no');
     const second = await savedRecord(page);
-    assert.deepEqual(entries(second), [{type: 'note', text: note}, {type: 'facts', [fact]: 'no'},
-      {type: 'note-reviewed', note: 'e1', [fact]: 'rejected'}]);
+    assert.deepEqual(entries(second), [{type: 'note', text: note}, {type: 'note-reviewed', note: 'e1', [fact]: 'rejected'},
+      {type: 'facts', [fact]: 'no'}]);
     assert.notEqual((await evaluate(pages, second)).summary.headline, first.headline);
     await page.locator('.sg-999--now').waitFor({state: 'detached'});
   }

@@ -70,8 +70,8 @@ task('a duty social worker wants Kent’s level, and a record', () => pages, asy
   assert.deepEqual([record['safeguard-record'], record.kind, record.id, record.area], [1, 'concern', 'K-2041', 'kent']);
   assert.deepEqual(entries(record), [
     {type: 'note', text: NOTE, ...by},
-    {type: 'facts', reporter: 'social-worker', 'likely-significant-harm': 'yes', ...by},
     {type: 'note-reviewed', note: 'e1', neglect: 'confirmed', ...by},
+    {type: 'facts', reporter: 'social-worker', 'likely-significant-harm': 'yes', ...by},
     {type: 'judgement', level: '3', by: 'social worker', reason: REASON, ...by}]);
   const command = JSON.parse(execFileSync(process.env.SAFEGUARD, ['assess', await pages.file(name, text), '--at', '2026-12-24T05:40', '--json']));
   assert.deepEqual([command.summary.headline, command.result.level.number], [headline, 4]);

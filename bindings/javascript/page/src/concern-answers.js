@@ -12,6 +12,7 @@ import {cleanText} from './danger.js';
 /** @typedef {import('./types').Answers} Answers */
 
 export const FACT = 'fact:';
+export const AGAIN = 'happened-again';
 export const SUGGESTION = 'suggestion:';
 
 /** @param {string | string[] | undefined} value */
@@ -100,6 +101,9 @@ export function storeAnswer(answers, id, value, shown) {
     delete answers.rejected;
     delete answers.written;
   }
+  // The answer was about the reports as they were then.
+  if (noteOf(answers) !== note || id === 'signs' || (value === 'yes' && id !== FACT + AGAIN))
+    delete answers[FACT + AGAIN];
 }
 
 /**

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: LGPL-2.1-or-later
 // The questions of the concern screen, from the record's schemas, and the answers to show in them.
 import {areaQuestion} from './area.js';
-import {FACT, answeredFacts, listOf} from './concern-answers.js';
+import {AGAIN, FACT, answeredFacts, listOf} from './concern-answers.js';
 
 /** @typedef {import('./types').Answers} Answers */
 /** @typedef {import('./types').Question} Question */
@@ -57,12 +57,14 @@ function signsQuestion({result: {form}}) {
 
 /**
  * Returns the library's next questions, as far as the first that has a choice of answers. A number can be left empty.
+ * In an emergency, the only question is whether a repeated report is new.
  * @param {string[]} asked
  * @param {Concern} concern
  */
 function nextFacts(asked, {result}) {
-  const step = result.summary.danger ? undefined : result.result.next_steps.find(one => one.act === 'facts');
-  const open = Object.entries(step?.schema.properties ?? {}).filter(([fact]) => !['at', 'reporter', ...asked].includes(fact));
+  const step = result.result.next_steps.find(one => one.act === 'facts');
+  const open = Object.entries(step?.schema.properties ?? {}).filter(([fact]) => !['at', 'reporter', ...asked].includes(fact))
+    .filter(([fact]) => !result.summary.danger || fact === AGAIN);
   const last = open.findIndex(([, property]) => property.oneOf);
   return open.slice(0, last < 0 ? open.length : last + 1).map(([fact]) => fact);
 }

@@ -155,23 +155,26 @@ function verdicts(answers, facts, hasEarlierReviews) {
 }
 
 /**
- * Adds the answers that come after the notes. A fact that a review confirms needs no entry of its own.
+ * Adds the answers that come after the notes. A fact that a review confirms needs no entry of its own, unless it replaces an
+ * earlier answer. The other answers come last, because they are also about what was confirmed.
  * @param {AreaRecord} record
  * @param {Record<string, string>} said the verdicts
  * @param {Fields} facts
  * @param {Fields} author
+ * @param {Kept | null} kept
  */
-async function writeAnswers(record, said, facts, author) {
+async function writeAnswers(record, said, facts, author, kept) {
   const hasNotes = Object.keys(said).length > 0 && record.events.some(event => event.type === 'note');
   const notes = hasNotes ? (await evaluate(record)).form.notes : [];
-  const plain = Object.entries(facts).filter(([fact]) => said[fact] !== 'confirmed' || !notes.some(note => note.reviewable.includes(fact)));
-  let changed = plain.length > 0 ? await record.add('facts', {...Object.fromEntries(plain), ...author}) : record;
+  const plain = Object.entries(facts).filter(([fact]) =>
+    said[fact] !== 'confirmed' || kept?.facts[fact] !== undefined || !notes.some(note => note.reviewable.includes(fact)));
+  let changed = record;
   for (const {id, reviewable} of notes) {
     const review = Object.entries(said).filter(([fact]) => reviewable.includes(fact));
     if (review.length > 0)
       changed = await changed.add('note-reviewed', {note: id, ...Object.fromEntries(review), ...author});
   }
-  return changed;
+  return plain.length > 0 ? changed.add('facts', {...Object.fromEntries(plain), ...author}) : changed;
 }
 
 /**
@@ -222,10 +225,10 @@ async function build(answers, kept, reference, tools, cache) {
   const said = verdicts(answers, facts, kept !== null);
   // A fact from another area's rules may be a sign of harm here too, so it is kept in words.
   let record = others.length > 0 ? await written.record.add('note', {text: others.join(', '), ...author}) : written.record;
-  record = await writeAnswers(record, said, reporter === (kept?.reporter ?? '') ? facts : {reporter: reporter || 'unknown', ...facts}, author);
+  record = await writeAnswers(record, said, reporter === (kept?.reporter ?? '') ? facts : {reporter: reporter || 'unknown', ...facts}, author, kept);
   // Somebody who saves, and then gives their name, expects to find it in the file.
   if (kept && record.revision === start.revision && name && name !== kept.author)
-    record = await record.add('facts', author);
+    record = await record.add('facts', {reporter: reporter || 'unknown', ...author});
   const [result, schema] = await Promise.all([evaluate(record), described]);
   return {record, result, schema, note: written.note, reporter, author, errors: {...errors, ...wrong}, keptRecord: kept?.record ?? null};
 }

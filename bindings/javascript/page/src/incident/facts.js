@@ -37,7 +37,7 @@ export function firstForm(view) {
     main: [...FIRST, 'at'],
     button: 'Show what to do',
     async apply(record, {at, ...facts}) {
-      const withFacts = await record.add('facts', {...facts, ...view.author});
+      const withFacts = at && Object.values(facts).every(value => value === '') ? record : await record.add('facts', {...facts, ...view.author});
       return at ? withFacts.add(AWARE, {at, ...view.author}) : withFacts;
     },
   };

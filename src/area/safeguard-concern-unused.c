@@ -1,0 +1,69 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Warns about the steps of a concern that change nothing. They are usually mistakes. */
+#include "safeguard-concern-events-private.h"
+
+#include "safeguard-clock-private.h"
+#include "safeguard-journey-private.h"
+#include "safeguard-result-private.h"
+#include "safeguard-timescale-events-private.h"
+
+/* The types of event that matter to a timescale that has started, or to the course of the case.
+ * (transfer container) */
+static GPtrArray *
+list_used (SafeguardResult *result, SafeguardJourneyRuling *journey)
+{
+  const GPtrArray *own
+      = safeguard_level_ruling_peek_advice (safeguard_result_get_concern (result))->clocks.clocks;
+  GPtrArray *types = g_ptr_array_new ();
+
+  for (guint i = 0; i < own->len; i++)
+    if (SAFEGUARD_CLOCK (own->pdata[i])->started.day != 0)
+      safeguard_timescale_rule_add_events (SAFEGUARD_CLOCK (own->pdata[i])->rule, types);
+  for (guint i = 0; i < journey->owed->len; i++)
+    safeguard_timescale_rule_add_events (
+        g_array_index (journey->owed, SafeguardOwed, i).clock->rule, types);
+  for (guint i = 0; i < journey->way->events->len; i++)
+    {
+      const SafeguardWayEvent *event = &g_array_index (journey->way->events, SafeguardWayEvent, i);
+
+      if (event->strand != SAFEGUARD_NO_STRAND
+          && !g_ptr_array_find_with_equal_func (types, event->said, g_str_equal, NULL))
+        g_ptr_array_add (types, (gpointer)event->said);
+    }
+
+  return types;
+}
+
+void
+safeguard_concern_warn_of_unused (SafeguardResult *result,
+                                  SafeguardConcern *concern,
+                                  SafeguardJourneyRuling *journey)
+{
+  const GPtrArray *events = SAFEGUARD_RECORD (concern)->events;
+  g_autoptr (GPtrArray) used = list_used (result, journey);
+  g_autoptr (GHashTable) seen = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, NULL);
+
+  for (guint i = 0; i < events->len; i++)
+    {
+      const char *type = safeguard_event_get_event_type (events->pdata[i]);
+
+      /* These also change the advice. */
+      if (safeguard_concern_event_is_decision (events->pdata[i])
+          || g_str_equal (type, SAFEGUARD_EVENT_REFERRAL)
+          || safeguard_vocabulary_find (concern->thresholds->vocabulary, type) != SAFEGUARD_NO_FACT)
+        continue;
+
+      g_autofree char *date
+          = safeguard_moment_to_text (safeguard_event_peek_moment (events->pdata[i]));
+      const char *reason = NULL;
+
+      if (!g_hash_table_add (seen, g_strconcat (type, " ", date, NULL)))
+        reason = "it is already recorded. Correct its date, or retract it";
+      else if (!g_ptr_array_find_with_equal_func (used, type, g_str_equal, NULL))
+        reason = "no timescale in this record uses it. Check whether an earlier step is missing";
+      if (reason != NULL)
+        safeguard_result_take_warning (
+            result, g_strdup_printf ("The event '%s' on %s has no effect, because %s.", type, date,
+                                     reason));
+    }
+}

@@ -1,0 +1,120 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#include "safeguard-entry-order-private.h"
+
+/* How long a person may take to fill in one form. */
+#define MAX_FORM_TIME (15 * G_TIME_SPAN_MINUTE)
+
+struct _SafeguardEntryOrder
+{
+  const GPtrArray *versions;
+  GHashTable *latest; /* from an event's id to the number of its last version */
+  guint *previous;    /* for each number, that of the version before it, or 0 */
+};
+
+SafeguardEntryOrder *
+safeguard_entry_order_new (SafeguardHistory *history)
+{
+  SafeguardEntryOrder *self = g_new (SafeguardEntryOrder, 1);
+
+  self->versions = safeguard_history_get_versions (history);
+  self->latest = g_hash_table_new (g_str_hash, g_str_equal);
+  self->previous = g_new (guint, self->versions->len + 1);
+  for (guint number = 1; number <= self->versions->len; number++)
+    {
+      const char *id = safeguard_event_get_id (self->versions->pdata[number - 1]);
+
+      self->previous[number] = GPOINTER_TO_UINT (g_hash_table_lookup (self->latest, id));
+      g_hash_table_insert (self->latest, (gpointer)id, GUINT_TO_POINTER (number));
+    }
+
+  return self;
+}
+
+void
+safeguard_entry_order_free (SafeguardEntryOrder *self)
+{
+  g_hash_table_unref (self->latest);
+  g_free (self->previous);
+  g_free (self);
+}
+
+static gboolean
+has_same_value (SafeguardEvent *one, SafeguardEvent *other, const char *field)
+{
+  return field == NULL
+         || g_strcmp0 (safeguard_event_peek_particular (one, field),
+                       safeguard_event_peek_particular (other, field))
+                == 0;
+}
+
+SafeguardEntry
+safeguard_entry_order_find (const SafeguardEntryOrder *self,
+                            SafeguardEvent *event,
+                            const char *field)
+{
+  guint number
+      = GPOINTER_TO_UINT (g_hash_table_lookup (self->latest, safeguard_event_get_id (event)));
+
+  g_assert (number > 0);
+  while (self->previous[number] != 0
+         && has_same_value (event, self->versions->pdata[self->previous[number] - 1], field))
+    number = self->previous[number];
+
+  return (SafeguardEntry){event, number,
+                          safeguard_event_peek_recorded (self->versions->pdata[number - 1])};
+}
+
+SafeguardDayNumber
+safeguard_entry_get_day (const SafeguardEntry *self)
+{
+  return safeguard_event_peek_moment (self->event)->day;
+}
+
+/* 0 if it is not known. */
+static SafeguardDayNumber
+get_recorded_day (const SafeguardEntry *self)
+{
+  return self->recorded != G_MININT64 ? safeguard_moment_from_instant (self->recorded).day : 0;
+}
+
+int
+safeguard_entry_get_delay (const SafeguardEntry *self)
+{
+  SafeguardDayNumber recorded = get_recorded_day (self);
+
+  return recorded != 0 ? (int)recorded - (int)safeguard_entry_get_day (self) : G_MAXINT;
+}
+
+gboolean
+safeguard_entry_is_dated_before (const SafeguardEntry *self, const SafeguardEntry *other)
+{
+  return safeguard_moment_compare (safeguard_event_peek_moment (self->event),
+                                   safeguard_event_peek_moment (other->event))
+         < 0;
+}
+
+gboolean
+safeguard_entry_is_close_to (const SafeguardEntry *self, const SafeguardEntry *other)
+{
+  const SafeguardMoment *a = safeguard_event_peek_moment (self->event);
+  const SafeguardMoment *b = safeguard_event_peek_moment (other->event);
+
+  return a->day == b->day && a->has_time == b->has_time
+         && (!a->has_time || ABS (a->instant - b->instant) <= MAX_FORM_TIME)
+         && self->recorded != G_MININT64 && other->recorded != G_MININT64
+         && ABS (self->recorded - other->recorded) <= MAX_FORM_TIME;
+}
+
+gboolean
+safeguard_entry_covers (const SafeguardEntry *answer, const SafeguardEntry *report)
+{
+  if (safeguard_entry_is_dated_before (answer, report))
+    return FALSE;
+  if (answer->event == report->event || answer->number > report->number)
+    return TRUE;
+
+  /* Someone who enters a past chronology can take its days in any order. */
+  return safeguard_entry_get_day (answer) > safeguard_entry_get_day (report)
+         && safeguard_entry_get_delay (answer) > 0
+         && get_recorded_day (answer) == get_recorded_day (report);
+}

@@ -1,0 +1,86 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#pragma once
+
+#include "safeguard-entry-order-private.h"
+#include "safeguard-thresholds-private.h"
+
+/* Works out which of a record's yes-or-no answers still count. Each report of harm or danger starts
+ * an episode, and a reassuring answer from an earlier episode expires. */
+typedef struct _SafeguardEpisodes SafeguardEpisodes;
+
+/* The field of a `facts` event that says whether a repeated "yes" is a new occurrence. */
+#define SAFEGUARD_FIELD_AGAIN "happened-again"
+#define SAFEGUARD_ASK_AGAIN "Has it happened again?"
+
+typedef enum
+{
+  /* The statements of one entry are read in this order. */
+  SAFEGUARD_SAYS_AGAIN,
+  SAFEGUARD_SAYS_NOT_AGAIN,
+
+  SAFEGUARD_SAYS_YES,
+  SAFEGUARD_SAYS_OCCURRED,  /* an event that is named after the fact, so never a resent answer */
+  SAFEGUARD_SAYS_CONFIRMED, /* "yes" to a note, which was itself the report */
+  SAFEGUARD_SAYS_NO,
+  SAFEGUARD_SAYS_UNKNOWN,
+
+  /* These give the fact no value. */
+  SAFEGUARD_SAYS_SUGGESTED, /* a note states it */
+  SAFEGUARD_SAYS_DOUBTED,   /* a note or an unreadable value may mean it */
+  SAFEGUARD_SAYS_DECIDED,   /* a judgement or a strategy discussion */
+} SafeguardSays;
+
+typedef struct
+{
+  SafeguardEntry entry;
+  SafeguardSays says;
+  int fact; /* or SAFEGUARD_NO_FACT */
+} SafeguardFactEntry;
+
+/* @thresholds is NULL if the policy has none. The arguments are borrowed. */
+SafeguardEpisodes *safeguard_episodes_new (SafeguardThresholds *thresholds,
+                                           SafeguardCase *record,
+                                           SafeguardHistory *history);
+void safeguard_episodes_free (SafeguardEpisodes *self);
+/* Adds what @event says in @field, which may be NULL. The order of the calls does not matter. */
+void safeguard_episodes_add (SafeguardEpisodes *self,
+                             SafeguardEvent *event,
+                             const char *field,
+                             SafeguardSays says,
+                             int fact);
+
+/* Why a statement does not count. */
+typedef enum
+{
+  SAFEGUARD_IGNORED_ORDER_UNKNOWN, /* it contradicts a "yes" of the same date */
+  SAFEGUARD_IGNORED_TOO_EARLY,     /* it is the last entry, but the record has later news */
+  SAFEGUARD_IGNORED_NO_REPEAT,     /* it answers "Has it happened again?", which was not asked */
+} SafeguardIgnored;
+
+typedef void (*SafeguardIgnoredFunc) (const SafeguardFactEntry *statement,
+                                      SafeguardIgnored why,
+                                      gpointer data);
+
+/* Puts the answers that count into @facts. Call it once, before any function below. */
+void safeguard_episodes_resolve (SafeguardEpisodes *self,
+                                 SafeguardFacts *facts,
+                                 SafeguardIgnoredFunc ignored,
+                                 gpointer data);
+/* Whether the last answer about @fact belongs to an earlier episode. */
+gboolean safeguard_episodes_has_expired (const SafeguardEpisodes *self, guint fact);
+/* Whether it would, if @event had given the answer @says. */
+gboolean safeguard_episodes_would_expire (const SafeguardEpisodes *self,
+                                          SafeguardEvent *event,
+                                          SafeguardSays says,
+                                          guint fact);
+/* Whether the decision in @event covers every report of @fact. With SAFEGUARD_NO_FACT, it has to
+ * cover all reports, and the first news of anything else that brings a statutory duty. */
+gboolean
+safeguard_episodes_are_covered (const SafeguardEpisodes *self, SafeguardEvent *event, int fact);
+/* The date of the last report, or 0. */
+SafeguardDayNumber safeguard_episodes_get_last_day (const SafeguardEpisodes *self);
+/* Whether a report is new since the referral in @event. */
+gboolean safeguard_episodes_need_referral (const SafeguardEpisodes *self, SafeguardEvent *event);
+/* The repeated reports that "Has it happened again?" is about. They are all from one entry.
+ * (transfer container) (element-type SafeguardFactEntry) */
+GPtrArray *safeguard_episodes_list_repeats (const SafeguardEpisodes *self);

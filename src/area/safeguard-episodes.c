@@ -1,0 +1,564 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#include "safeguard-episodes-private.h"
+
+#include "safeguard-case-private.h"
+
+typedef struct
+{
+  SafeguardFactEntry said;
+  gboolean is_repeat; /* the sign was already in the record */
+  gboolean is_resent; /* and someone has said that it has not happened again */
+} Item;
+
+/* What the entries so far say about one fact. */
+typedef struct
+{
+  const Item *answer; /* the one that counts, unless it has expired */
+  const Item *report; /* the last one, or NULL if the sign has been ruled out since */
+  guint settled;      /* the number of the last entry that settled its episode */
+  gboolean has_expired;
+} State;
+
+struct _SafeguardEpisodes
+{
+  SafeguardThresholds *thresholds;
+  const SafeguardSigns *signs; /* NULL if @thresholds is */
+  gboolean is_concern;
+  int danger, death;
+  SafeguardEntryOrder *order;
+  GArray *items;
+  State *states;
+  guint decided; /* the number of the last entry that was a decision or ruled out harm */
+
+  /* These point into @items, in the order of entry. */
+  GPtrArray *reports;
+  GPtrArray *needs;   /* the first news of a lasting fact that brings a statutory duty */
+  GPtrArray *repeats; /* those that nobody has said are new or resent */
+  GPtrArray *resent;  /* those that the last "not again" was about */
+
+  /* Only during safeguard_episodes_resolve(). */
+  SafeguardIgnoredFunc ignored;
+  gpointer data;
+};
+
+SafeguardEpisodes *
+safeguard_episodes_new (SafeguardThresholds *thresholds,
+                        SafeguardCase *record,
+                        SafeguardHistory *history)
+{
+  SafeguardEpisodes *self = g_new0 (SafeguardEpisodes, 1);
+  const SafeguardVocabulary *vocabulary = safeguard_facts_get_vocabulary (record->facts);
+
+  self->is_concern = SAFEGUARD_IS_CONCERN (record);
+  self->thresholds = thresholds;
+  self->signs = thresholds != NULL ? safeguard_duties_peek_signs (thresholds->duties) : NULL;
+  self->danger = safeguard_vocabulary_find (vocabulary, SAFEGUARD_FACT_DANGER);
+  self->death = safeguard_vocabulary_find (vocabulary, "child-died");
+  self->order = safeguard_entry_order_new (history);
+  self->items = g_array_new (FALSE, FALSE, sizeof (Item));
+  self->states = g_new0 (State, safeguard_vocabulary_get_n_facts (vocabulary));
+  self->reports = g_ptr_array_new ();
+  self->needs = g_ptr_array_new ();
+  self->repeats = g_ptr_array_new ();
+  self->resent = g_ptr_array_new ();
+
+  return self;
+}
+
+void
+safeguard_episodes_free (SafeguardEpisodes *self)
+{
+  safeguard_entry_order_free (self->order);
+  g_array_unref (self->items);
+  g_free (self->states);
+  g_ptr_array_unref (self->reports);
+  g_ptr_array_unref (self->needs);
+  g_ptr_array_unref (self->repeats);
+  g_ptr_array_unref (self->resent);
+  g_free (self);
+}
+
+void
+safeguard_episodes_add (
+    SafeguardEpisodes *self, SafeguardEvent *event, const char *field, SafeguardSays says, int fact)
+{
+  Item item = {{safeguard_entry_order_find (self->order, event, field), says, fact}, FALSE, FALSE};
+
+  g_array_append_val (self->items, item);
+}
+
+/* --- kinds of fact */
+
+static gboolean
+is_yes (const SafeguardFactEntry *said)
+{
+  return said->says == SAFEGUARD_SAYS_YES || said->says == SAFEGUARD_SAYS_OCCURRED
+         || said->says == SAFEGUARD_SAYS_CONFIRMED;
+}
+
+static gboolean
+is_danger (const SafeguardEpisodes *self, int fact)
+{
+  return fact == self->danger
+         || (self->thresholds != NULL && self->thresholds->danger != NULL
+             && safeguard_table_uses (self->thresholds->danger, (guint)fact));
+}
+
+/* Whether the fact is something that happens, rather than a lasting fact such as a disability. */
+static gboolean
+is_episodic (const SafeguardEpisodes *self, int fact)
+{
+  return is_danger (self, fact)
+         || (self->thresholds != NULL
+             && safeguard_duties_is_about_harm (self->thresholds->duties, (guint)fact));
+}
+
+static gboolean
+is_serious (const SafeguardEpisodes *self, int fact)
+{
+  return fact == self->death || is_episodic (self, fact)
+         || (self->thresholds != NULL
+             && safeguard_duties_is_grave (self->thresholds->duties, (guint)fact));
+}
+
+/* Such as "seen at hospital" after an overdose. Either fact can be SAFEGUARD_NO_FACT, for any. */
+static gboolean
+is_outcome (const SafeguardEpisodes *self, int fact, int sign)
+{
+  return self->signs != NULL && safeguard_signs_is_outcome (self->signs, fact, sign);
+}
+
+static gboolean
+can_rule_out_harm (const SafeguardEpisodes *self, int fact)
+{
+  return self->signs != NULL && safeguard_signs_can_rule_out_harm (self->signs, (guint)fact);
+}
+
+/* --- which answer counts */
+
+/* Where the child is, and whether they are safe, is not changed by late news of an earlier date. A
+ * report about last night is not late news. */
+static gboolean
+covers (const SafeguardEpisodes *self,
+        const SafeguardFactEntry *answer,
+        const SafeguardEntry *report)
+{
+  return safeguard_entry_covers (&answer->entry, report)
+         || (safeguard_entry_get_day (&answer->entry) > safeguard_entry_get_day (report)
+             && safeguard_entry_get_delay (report) > 1
+             && (is_danger (self, answer->fact)
+                 || is_outcome (self, answer->fact, SAFEGUARD_NO_FACT)));
+}
+
+/* Entries made on the day are in the order in which things happened. Entries made later need times
+ * to show it. */
+static gboolean
+is_order_unknown (const SafeguardEntry *first, const SafeguardEntry *second)
+{
+  const SafeguardMoment *a = safeguard_event_peek_moment (first->event);
+  const SafeguardMoment *b = safeguard_event_peek_moment (second->event);
+
+  return first->event == second->event
+         || (a->day == b->day && !(a->has_time && b->has_time)
+             && safeguard_entry_get_delay (second) != 0);
+}
+
+/* Whether @new, which was entered later, takes the place of @old. */
+static gboolean
+replaces (const SafeguardEpisodes *self,
+          const SafeguardFactEntry *new,
+          const SafeguardFactEntry *old)
+{
+  gboolean is_earlier = safeguard_entry_is_dated_before (&new->entry, &old->entry);
+
+  if (is_yes (new) == is_yes (old))
+    return !is_earlier;
+
+  gboolean is_cautious = is_yes (new) != is_outcome (self, new->fact, SAFEGUARD_NO_FACT);
+
+  if (is_cautious)
+    return safeguard_entry_get_day (&new->entry) >= safeguard_entry_get_day (&old->entry)
+           || (is_serious (self, new->fact) && !covers (self, old, &new->entry));
+  if (is_earlier)
+    return FALSE;
+  if (!is_serious (self, new->fact) || !is_order_unknown (&old->entry, &new->entry))
+    return TRUE;
+  self->ignored (new, SAFEGUARD_IGNORED_ORDER_UNKNOWN, self->data);
+
+  return FALSE;
+}
+
+/* The parts of a converted file have no order. A form's first answers, such as "no danger", are
+ * about the signs that it goes on to ask for. But ruling out harm lowers the response, so that has
+ * to come after the sign. In an incident, "no" to a sign can also rule out a notification. */
+static gboolean
+is_part_of_report (const SafeguardEpisodes *self,
+                   const SafeguardFactEntry *answer,
+                   const Item *report)
+{
+  const SafeguardEntry *entry = &report->said.entry;
+
+  if (entry->recorded == G_MININT64 && answer->entry.recorded == G_MININT64
+      && report->said.says != SAFEGUARD_SAYS_YES && answer->entry.number == 1)
+    return !safeguard_entry_is_dated_before (&answer->entry, entry);
+
+  return !report->is_repeat && !is_yes (answer) && answer->fact != report->said.fact
+         && !can_rule_out_harm (self, answer->fact)
+         && (self->is_concern || is_danger (self, answer->fact))
+         && safeguard_entry_is_close_to (&answer->entry, entry);
+}
+
+static gboolean
+has_expired (const SafeguardEpisodes *self, const SafeguardFactEntry *answer)
+{
+  gboolean is_about_one_sign = is_outcome (self, answer->fact, SAFEGUARD_NO_FACT);
+
+  if (!is_about_one_sign && (is_yes (answer) || !is_episodic (self, answer->fact)))
+    return FALSE;
+  for (guint i = self->reports->len; i-- > 0;)
+    {
+      const Item *report = self->reports->pdata[i];
+
+      if (report->is_resent
+          || (is_about_one_sign
+              && (report->said.says == SAFEGUARD_SAYS_DOUBTED
+                  || !is_outcome (self, answer->fact, report->said.fact))))
+        continue;
+      if (!covers (self, answer, &report->said.entry) && !is_part_of_report (self, answer, report))
+        return TRUE;
+    }
+
+  return FALSE;
+}
+
+/* --- "Has it happened again?" */
+
+/* Whether anyone has responded to @report in a later entry. A decision is not enough for a sign
+ * such as an overdose, which has an outcome of its own. */
+static gboolean
+is_settled (const SafeguardEpisodes *self, const Item *report)
+{
+  const SafeguardFactEntry *said = &report->said;
+
+  return self->states[said->fact].settled > said->entry.number
+         || (self->decided > said->entry.number
+             && !is_outcome (self, SAFEGUARD_NO_FACT, said->fact));
+}
+
+static void
+drop_settled_repeats (SafeguardEpisodes *self)
+{
+  GPtrArray *repeats = self->repeats;
+
+  while (repeats->len > 0 && is_settled (self, repeats->pdata[repeats->len - 1]))
+    g_ptr_array_set_size (repeats, (int)repeats->len - 1);
+}
+
+GPtrArray *
+safeguard_episodes_list_repeats (const SafeguardEpisodes *self)
+{
+  GPtrArray *asked = g_ptr_array_new ();
+
+  for (guint i = self->repeats->len; i-- > 0;)
+    {
+      Item *repeat = self->repeats->pdata[i];
+
+      if (asked->len > 0
+          && repeat->said.entry.number != ((SafeguardFactEntry *)asked->pdata[0])->entry.number)
+        break;
+      if (!is_settled (self, repeat))
+        g_ptr_array_insert (asked, 0, &repeat->said);
+    }
+
+  return asked;
+}
+
+static gboolean
+is_same_fact (gconstpointer a, gconstpointer b)
+{
+  return ((const SafeguardFactEntry *)a)->fact == ((const SafeguardFactEntry *)b)->fact;
+}
+
+/* The answer is about the signs that were asked about, however often they were sent that day. */
+static void
+answer_repeats (SafeguardEpisodes *self, const SafeguardFactEntry *answer)
+{
+  drop_settled_repeats (self);
+
+  g_autoptr (GPtrArray) asked = safeguard_episodes_list_repeats (self);
+  const SafeguardFactEntry *last = asked->len > 0 ? asked->pdata[0] : NULL;
+  gboolean is_resent = answer->says == SAFEGUARD_SAYS_NOT_AGAIN;
+  gboolean changes_answer = last == NULL && !is_resent && self->resent->len > 0;
+
+  if (!changes_answer
+      && (last == NULL || safeguard_entry_is_dated_before (&answer->entry, &last->entry)))
+    {
+      self->ignored (answer, SAFEGUARD_IGNORED_NO_REPEAT, self->data);
+      return;
+    }
+  for (guint i = 0; changes_answer && i < self->resent->len; i++)
+    ((Item *)self->resent->pdata[i])->is_resent = FALSE;
+  g_ptr_array_set_size (self->resent, 0);
+  for (guint i = self->repeats->len; i-- > 0;)
+    {
+      Item *repeat = self->repeats->pdata[i];
+
+      if (is_settled (self, repeat)
+          || !g_ptr_array_find_with_equal_func (asked, &repeat->said, is_same_fact, NULL)
+          || (is_resent
+              && safeguard_entry_get_day (&repeat->said.entry)
+                     != safeguard_entry_get_day (&last->entry)))
+        continue;
+      repeat->is_resent = is_resent;
+      if (is_resent)
+        g_ptr_array_add (self->resent, repeat);
+      g_ptr_array_remove_index (self->repeats, i);
+    }
+}
+
+/* --- reading the entries */
+
+/* A second mention on the same day, with no response in between, is one report. */
+static gboolean
+is_worth_asking (const SafeguardEpisodes *self, const Item *repeat, const Item *earlier)
+{
+  const SafeguardEntry *entry = &earlier->said.entry;
+
+  return repeat->said.says != SAFEGUARD_SAYS_OCCURRED && !is_danger (self, repeat->said.fact)
+         && (earlier->is_repeat
+             || MAX (self->decided, self->states[repeat->said.fact].settled) >= entry->number
+             || safeguard_entry_get_day (entry) != safeguard_entry_get_day (&repeat->said.entry));
+}
+
+/* @again is the answer to "Has it happened again?" in the same entry, or NULL. */
+static void
+read_report (SafeguardEpisodes *self, Item *item, const Item *again)
+{
+  int fact = item->said.fact;
+  State *state = &self->states[fact];
+  gboolean was_present = state->answer != NULL && is_yes (&state->answer->said);
+
+  if (!is_episodic (self, fact))
+    {
+      if (!was_present && is_serious (self, fact))
+        g_ptr_array_add (fact == self->death ? self->reports : self->needs, item);
+      return;
+    }
+  g_ptr_array_add (self->reports, item);
+  if (item->said.says == SAFEGUARD_SAYS_DOUBTED)
+    return;
+  item->is_repeat = state->report != NULL && is_worth_asking (self, item, state->report);
+  item->is_resent
+      = item->is_repeat && again != NULL && again->said.says == SAFEGUARD_SAYS_NOT_AGAIN;
+  if (item->is_repeat && again == NULL)
+    g_ptr_array_add (self->repeats, item);
+  state->report = item;
+}
+
+static void
+read_answer (SafeguardEpisodes *self, const Item *item, guint n_facts)
+{
+  const SafeguardFactEntry *said = &item->said;
+  State *state = &self->states[said->fact];
+
+  if (state->answer != NULL && !replaces (self, said, &state->answer->said))
+    return;
+  state->answer = item;
+  if (!is_yes (said))
+    {
+      state->report = NULL;
+      state->settled = said->entry.number;
+    }
+  if (said->says == SAFEGUARD_SAYS_NO && can_rule_out_harm (self, said->fact))
+    self->decided = said->entry.number;
+  if (is_yes (said) && is_outcome (self, said->fact, SAFEGUARD_NO_FACT))
+    for (guint sign = 0; sign < n_facts; sign++)
+      if (self->states[sign].report != NULL && is_outcome (self, said->fact, (int)sign))
+        self->states[sign].settled = said->entry.number;
+}
+
+static gboolean
+is_report (SafeguardSays says)
+{
+  return says == SAFEGUARD_SAYS_YES || says == SAFEGUARD_SAYS_OCCURRED
+         || says == SAFEGUARD_SAYS_SUGGESTED || says == SAFEGUARD_SAYS_DOUBTED;
+}
+
+static gboolean
+is_answer (const SafeguardFactEntry *said)
+{
+  return is_yes (said) || said->says == SAFEGUARD_SAYS_NO || said->says == SAFEGUARD_SAYS_UNKNOWN;
+}
+
+/* Reads the @n @items of one entry. */
+static void
+read_entry (SafeguardEpisodes *self, Item *items, guint n, guint n_facts)
+{
+  const Item *again = items[0].said.says <= SAFEGUARD_SAYS_NOT_AGAIN ? &items[0] : NULL;
+  gboolean has_repeat = FALSE;
+
+  for (guint i = 0; i < n; i++)
+    if (is_report (items[i].said.says))
+      {
+        read_report (self, &items[i], again);
+        has_repeat |= items[i].is_repeat;
+      }
+  if (again != NULL && !has_repeat)
+    answer_repeats (self, &again->said);
+  for (guint i = 0; i < n; i++)
+    if (is_answer (&items[i].said))
+      read_answer (self, &items[i], n_facts);
+    else if (items[i].said.says == SAFEGUARD_SAYS_DECIDED)
+      self->decided = items[i].said.entry.number;
+}
+
+static int
+compare_items (gconstpointer a, gconstpointer b)
+{
+  const SafeguardFactEntry *one = &((const Item *)a)->said, *other = &((const Item *)b)->said;
+
+  return one->entry.number != other->entry.number
+             ? (int)one->entry.number - (int)other->entry.number
+             : (int)one->says - (int)other->says;
+}
+
+/* Someone who has just given an answer expects it to count. */
+static void
+check_last_entry (SafeguardEpisodes *self, const Item *items, guint n)
+{
+  for (guint i = 0; i < n; i++)
+    {
+      const SafeguardFactEntry *said = &items[i].said;
+      const State *state = is_answer (said) ? &self->states[said->fact] : NULL;
+
+      if (state == NULL || said->says == SAFEGUARD_SAYS_UNKNOWN
+          || said->entry.recorded == G_MININT64)
+        continue;
+      if (state->has_expired
+          || (is_yes (said) != is_yes (&state->answer->said)
+              && safeguard_entry_is_dated_before (&said->entry, &state->answer->said.entry)))
+        self->ignored (said, SAFEGUARD_IGNORED_TOO_EARLY, self->data);
+    }
+}
+
+void
+safeguard_episodes_resolve (SafeguardEpisodes *self,
+                            SafeguardFacts *facts,
+                            SafeguardIgnoredFunc ignored,
+                            gpointer data)
+{
+  guint n_facts = safeguard_vocabulary_get_n_facts (safeguard_facts_get_vocabulary (facts));
+  guint n = self->items->len, start = 0;
+
+  if (n == 0)
+    return;
+  self->ignored = ignored;
+  self->data = data;
+  g_array_sort (self->items, compare_items);
+
+  Item *items = &g_array_index (self->items, Item, 0);
+
+  for (guint end = 1; end < n; end++)
+    if (items[end].said.entry.number != items[start].said.entry.number)
+      {
+        read_entry (self, items + start, end - start, n_facts);
+        start = end;
+      }
+  read_entry (self, items + start, n - start, n_facts);
+  for (guint i = 0; i < n; i++)
+    {
+      const SafeguardFactEntry *said = &items[i].said;
+      State *state = is_answer (said) ? &self->states[said->fact] : NULL;
+
+      if (state == NULL || state->answer != &items[i])
+        continue;
+      state->has_expired = has_expired (self, said);
+      if (!state->has_expired && said->says != SAFEGUARD_SAYS_UNKNOWN)
+        safeguard_facts_set_flag (facts, (guint)said->fact, is_yes (said), NULL);
+    }
+  check_last_entry (self, items + start, n - start);
+}
+
+/* --- questions about the outcome */
+
+gboolean
+safeguard_episodes_has_expired (const SafeguardEpisodes *self, guint fact)
+{
+  return self->states[fact].has_expired;
+}
+
+gboolean
+safeguard_episodes_would_expire (const SafeguardEpisodes *self,
+                                 SafeguardEvent *event,
+                                 SafeguardSays says,
+                                 guint fact)
+{
+  SafeguardFactEntry answer
+      = {safeguard_entry_order_find (self->order, event, NULL), says, (int)fact};
+
+  return has_expired (self, &answer);
+}
+
+static gboolean
+covers_all (const SafeguardEntry *decision, const GPtrArray *reports, int fact)
+{
+  for (guint i = reports->len; i-- > 0;)
+    {
+      const Item *report = reports->pdata[i];
+
+      if ((fact == SAFEGUARD_NO_FACT || fact == report->said.fact) && !report->is_resent
+          && !safeguard_entry_covers (decision, &report->said.entry))
+        return FALSE;
+    }
+
+  return TRUE;
+}
+
+gboolean
+safeguard_episodes_are_covered (const SafeguardEpisodes *self, SafeguardEvent *event, int fact)
+{
+  SafeguardEntry decision = safeguard_entry_order_find (self->order, event, NULL);
+
+  return covers_all (&decision, self->reports, fact) && covers_all (&decision, self->needs, fact);
+}
+
+SafeguardDayNumber
+safeguard_episodes_get_last_day (const SafeguardEpisodes *self)
+{
+  SafeguardDayNumber last = 0;
+
+  for (guint i = 0; i < self->reports->len; i++)
+    {
+      const Item *report = self->reports->pdata[i];
+
+      if (!report->is_resent && report->said.entry.recorded != G_MININT64)
+        last = MAX (last, safeguard_entry_get_day (&report->said.entry));
+    }
+
+  return last;
+}
+
+/* Social care often records a referral first and its details afterwards. So a report of the same
+ * date is part of the referral, unless the referral already had its reason. The facts in a
+ * converted file have no dates of their own. */
+gboolean
+safeguard_episodes_need_referral (const SafeguardEpisodes *self, SafeguardEvent *event)
+{
+  SafeguardEntry referral = safeguard_entry_order_find (self->order, event, NULL);
+  gboolean has_reason = FALSE;
+
+  for (guint i = 0; i < self->reports->len; i++)
+    {
+      const Item *report = self->reports->pdata[i];
+      const SafeguardEntry *entry = &report->said.entry;
+
+      if (safeguard_entry_covers (&referral, entry) || entry->recorded == G_MININT64)
+        has_reason = TRUE;
+      else if (!report->is_resent
+               && (has_reason
+                   || safeguard_entry_get_day (entry) > safeguard_entry_get_day (&referral)))
+        return TRUE;
+    }
+
+  return FALSE;
+}
