@@ -292,7 +292,8 @@ safeguard_proceeding_ruling_add_findings (SafeguardRuling *ruling, GPtrArray *ou
   add_reference (self, out);
   add_standing (self, out);
   for (guint i = 0; i < self->progress->remarks->len; i++)
-    add_remark (self, &g_array_index (self->progress->remarks, SafeguardRemark, i), out);
+    if (remarks[g_array_index (self->progress->remarks, SafeguardRemark, i).kind].code != NULL)
+      add_remark (self, &g_array_index (self->progress->remarks, SafeguardRemark, i), out);
   add_pauses_of_nothing (self, out);
   if (klass->add_last != NULL)
     klass->add_last (self, out);

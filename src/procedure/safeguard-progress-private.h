@@ -30,6 +30,10 @@ typedef enum
   SAFEGUARD_REMARK_NOWHERE_TO_GO,
   SAFEGUARD_REMARK_NO_MOVE, /* @other: the stage, at which it stood already */
   SAFEGUARD_REMARK_RECORDED_LATER,
+  /* The rest have no finding. */
+  SAFEGUARD_REMARK_NOTHING_TO_END,
+  SAFEGUARD_REMARK_ALREADY_ENDED, /* a report, entered after an ending that has a later date */
+  SAFEGUARD_REMARK_BEFORE_START,
   SAFEGUARD_N_REMARKS,
 } SafeguardRemarkKind;
 

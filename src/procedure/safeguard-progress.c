@@ -5,6 +5,14 @@
 
 #define IMMEDIATE_RISK_ENDED "immediate-risk-ended"
 
+/* The last report of a risk to be entered, among those with the latest date. */
+typedef struct
+{
+  const SafeguardMoment *when;
+  guint position;
+  guint act;
+} Report;
+
 /* One replay under way. */
 typedef struct
 {
@@ -15,7 +23,10 @@ typedef struct
   gboolean *implied;   /* one an act: it counts because another says that it was done */
   gboolean implying;   /* nobody recorded this act: it moves the matter, and is not judged */
   gboolean raised;     /* somewhere on the record stands what begins the matter */
+  Report risk, at_risk;
+  gboolean is_paused;
   /* the act that is being replayed */
+  guint position; /* in the record */
   SafeguardEvent *event;
   const SafeguardMoment *when;
   guint act;
@@ -232,6 +243,36 @@ judge_act (Replay *replay)
   judge_actor (replay);
   judge_holder (replay);
   judge_particulars (replay);
+}
+
+/* --- risk to a child */
+
+static void
+report_risk (const Replay *replay, Report *report, gboolean *is_open)
+{
+  if (!*is_open || report->when->day < replay->when->day || report->position < replay->position)
+    *report = (Report){replay->when, replay->position, replay->act};
+  *is_open = TRUE;
+}
+
+/* On the same day, nothing ends a report that was entered after it, whatever their times are. */
+static void
+end_risk (Replay *replay, const Report *report, gboolean *is_open)
+{
+  gboolean was_entered_first = *is_open && replay->position < report->position;
+  gboolean stays_open = was_entered_first && replay->when->day == report->when->day;
+
+  if (was_entered_first && !stays_open)
+    {
+      Replay reported = *replay;
+
+      reported.act = report->act;
+      reported.when = report->when;
+      remark (&reported, SAFEGUARD_REMARK_ALREADY_ENDED, SAFEGUARD_NO_STAGE, NULL);
+    }
+  else if (!*is_open && replay->rule->closes == NULL)
+    remark (replay, SAFEGUARD_REMARK_NOTHING_TO_END, SAFEGUARD_NO_STAGE, NULL);
+  *is_open = stays_open;
 }
 
 /* --- moving from stage to stage */
@@ -502,11 +543,13 @@ move (Replay *replay)
   const SafeguardActRule *rule = replay->rule;
   SafeguardProgress *progress = replay->progress;
 
-  if (rule->role == SAFEGUARD_ACT_RISK || rule->role == SAFEGUARD_ACT_RISK_ENDS)
+  if (rule->role == SAFEGUARD_ACT_RISK)
     {
-      progress->risk = rule->role == SAFEGUARD_ACT_RISK;
+      report_risk (replay, &replay->risk, &progress->risk);
       progress->risk_since = *replay->when;
     }
+  else if (rule->role == SAFEGUARD_ACT_RISK_ENDS)
+    end_risk (replay, &replay->risk, &progress->risk);
   /* What the procedure has no place for is kept, and moves nothing. */
   if (!is_provided (replay))
     return;
@@ -516,6 +559,10 @@ move (Replay *replay)
     escalate (replay);
   else if (begins (replay))
     begin (replay);
+  else if (progress->visits->len == 0 && progress->counts[0] == 0
+           && rule->role == SAFEGUARD_ACT_PLAIN && rule->closes == NULL
+           && safeguard_procedure_get_act (replay->procedure, 0)->role == SAFEGUARD_ACT_BEGINS)
+    remark (replay, SAFEGUARD_REMARK_BEFORE_START, SAFEGUARD_NO_STAGE, NULL);
   if (rule->task != NULL)
     progress->task = rule->task;
   if (rule->closes != NULL && !replay->implying)
@@ -523,7 +570,7 @@ move (Replay *replay)
       leave (progress, replay->when);
       progress->outcome = rule->closes;
       progress->closed = *replay->when;
-      progress->at_risk = FALSE;
+      end_risk (replay, &replay->at_risk, &progress->at_risk);
     }
 }
 
@@ -576,16 +623,25 @@ replay_act (Replay *replay)
   if (role == SAFEGUARD_ACT_REMARK)
     {
       if (strcmp (replay->rule->id, SAFEGUARD_EVENT_PAUSED) == 0)
-        g_array_append_vals (progress->pauses, replay->when, 1);
+        {
+          g_array_append_vals (progress->pauses, replay->when, 1);
+          replay->is_paused = TRUE;
+        }
+      else if (strcmp (replay->rule->id, SAFEGUARD_EVENT_RESUMED) == 0)
+        {
+          if (!replay->is_paused)
+            remark (replay, SAFEGUARD_REMARK_NOTHING_TO_END, SAFEGUARD_NO_STAGE, NULL);
+          replay->is_paused = FALSE;
+        }
       else if (strcmp (replay->rule->id, SAFEGUARD_EVENT_AT_RISK) == 0)
         {
           progress->at_risk_confirmed
               = (progress->at_risk && progress->at_risk_confirmed)
                 || safeguard_event_peek_particular (replay->event, "suggested-by") == NULL;
-          progress->at_risk = TRUE;
+          report_risk (replay, &replay->at_risk, &progress->at_risk);
         }
       else if (strcmp (replay->rule->id, SAFEGUARD_EVENT_AT_RISK_ENDED) == 0)
-        progress->at_risk = FALSE;
+        end_risk (replay, &replay->at_risk, &progress->at_risk);
       progress->counts[replay->act]++;
       return;
     }
@@ -705,6 +761,7 @@ safeguard_progress_new (const SafeguardProcedure *procedure,
     {
       SafeguardEvent *event = safeguard_record_peek_event (record, order[i]);
 
+      replay.position = order[i];
       if (safeguard_progress_has_happened (safeguard_event_peek_moment (event), at))
         replay_event (&replay, event, later[i]);
     }
