@@ -42,6 +42,9 @@ safeguard_sources += files(
   'safeguard-fund-fields.c',
   'safeguard-fund-posted.c',
   'safeguard-history.c',
+  'safeguard-incident-follow-up.c',
+  'safeguard-incident-history.c',
+  'safeguard-incident-reports.c',
   'safeguard-kind-audit.c',
   'safeguard-kind-concern.c',
   'safeguard-kind-dispute.c',
@@ -72,6 +75,7 @@ safeguard_sources += files(
   'safeguard-result.c',
   'safeguard-stored-note.c',
   'safeguard-text-danger.c',
+  'safeguard-unused-events.c',
   'safeguard-variant-fields.c',
   'safeguard-vote-event.c',
 )

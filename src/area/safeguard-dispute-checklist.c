@@ -2,6 +2,7 @@
 /* A dispute's checklist: the challenge, the response and the outcome of each stage. */
 #include "safeguard-dispute-progress-private.h"
 
+#include "safeguard-text-danger-private.h"
 #include "safeguard-checklist-item-private.h"
 #include "safeguard-dispute-log-private.h"
 #include "safeguard-list-private.h"
@@ -165,6 +166,15 @@ add_later_stages (const SafeguardDisputeLog *log, GPtrArray *out)
 static void
 add_risk (const SafeguardDisputeLog *log, GPtrArray *out)
 {
+  if (!log->is_danger && safeguard_text_danger_is_unchecked (&log->result->context))
+    g_ptr_array_add (out, safeguard_checklist_item_new (&(SafeguardItemParts){
+                              .id = "check-danger",
+                              .name = "Check now whether a child is in danger",
+                              .section = "The child",
+                              .state = SAFEGUARD_ITEM_STATE_DUE,
+                              .who = "anyone involved",
+                              .due = log->on,
+                              .act = "immediate-risk-ended"}));
   if (!log->is_danger && !log->is_at_risk)
     return;
   g_ptr_array_add (

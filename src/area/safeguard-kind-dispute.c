@@ -4,6 +4,8 @@
 
 #include <string.h>
 
+#include "safeguard-words-dispute-private.h"
+#include "safeguard-unused-events-private.h"
 #include "safeguard-catalogue-dangers-private.h"
 #include "safeguard-dispute-extras-private.h"
 #include "safeguard-dispute-log-private.h"
@@ -316,8 +318,8 @@ check (const SafeguardContext *context,
 
 /* --- the result */
 
-/* Danger that an event describes in words counts as an immediate risk from that date, until the
- * record says that it has ended. Adds the words to @texts. */
+/* Plain, present danger in the words of an event counts as an immediate risk from that date, until
+ * the record says that it has ended. Adds the words to @texts. */
 static void
 count_described_danger (SafeguardDispute *dispute, SafeguardEvent *event, GPtrArray *texts)
 {
@@ -338,7 +340,7 @@ count_described_danger (SafeguardDispute *dispute, SafeguardEvent *event, GPtrAr
     {
       const char *text = safeguard_event_peek_particular (event, fields[i]);
 
-      if (text != NULL && safeguard_text_describes_danger (text))
+      if (text != NULL && safeguard_words_state_present_danger (text))
         g_ptr_array_add (texts, (gpointer)text);
     }
   /* Every process has this event, and the date has already been accepted. */
@@ -349,9 +351,12 @@ count_described_danger (SafeguardDispute *dispute, SafeguardEvent *event, GPtrAr
 
 /* Danger is provisional if only words suggest it. @texts has those from the events' free text. */
 static void
-assume_danger (const SafeguardContext *context, SafeguardDisputeRuling *ruling, GPtrArray *texts)
+assume_danger (const SafeguardContext *context,
+               SafeguardDisputeRuling *ruling,
+               GHashTable *unanswered,
+               GPtrArray *texts)
 {
-  g_autoptr (GPtrArray) events = safeguard_history_sort_events (context->history);
+  const GPtrArray *events = safeguard_history_get_events (context->history);
   const SafeguardProcedure *procedure = SAFEGUARD_PROCEEDING_RULING (ruling)->procedure;
   gboolean is_confirmed = FALSE;
 
@@ -365,8 +370,9 @@ assume_danger (const SafeguardContext *context, SafeguardDisputeRuling *ruling, 
                                   ? safeguard_procedure_get_act (procedure, (guint)act)->role
                                   : SAFEGUARD_ACT_PLAIN;
 
-      if (role == SAFEGUARD_ACT_RISK_ENDS || (words == NULL && role == SAFEGUARD_ACT_RISK))
-        is_confirmed = role == SAFEGUARD_ACT_RISK;
+      if (!g_hash_table_contains (unanswered, events->pdata[i]))
+        continue;
+      is_confirmed |= words == NULL && role == SAFEGUARD_ACT_RISK;
       if (words != NULL && role != SAFEGUARD_ACT_ESCALATES)
         g_ptr_array_add (texts, (gpointer)words);
     }
@@ -391,22 +397,36 @@ evaluate (const SafeguardContext *context, SafeguardResult *result, GError **err
 
   g_autoptr (SafeguardDispute) dispute = new_dispute (context, result, error);
   g_autoptr (GPtrArray) texts = g_ptr_array_new ();
+  g_autoptr (GHashTable) unanswered = safeguard_text_danger_find_unanswered (context);
 
   if (dispute == NULL)
     return FALSE;
   for (guint i = 0; i < events->len; i++)
     {
+      guint n_before = texts->len;
+
       if (!is_description (events->pdata[i]))
         safeguard_acts_count (result, dispute, events->pdata[i]);
       count_described_danger (dispute, events->pdata[i], texts);
+      /* Words about a danger that has ended must not choose the emergency service. */
+      if (!g_hash_table_contains (unanswered, events->pdata[i]))
+        g_ptr_array_set_size (texts, (int)n_before);
     }
 
   SafeguardDisputeRuling *ruling
       = safeguard_dispute_ruling_new (dispute->escalation, dispute, context->at);
 
+  /* The words were backdated, or added by a correction, after the last risk had ended. */
+  if (texts->len > 0 && !SAFEGUARD_PROCEEDING_RULING (ruling)->progress->risk)
+    {
+      safeguard_record_append_at (SAFEGUARD_RECORD (dispute), SAFEGUARD_EVENT_IMMEDIATE_RISK,
+                                  &context->at, NULL);
+      g_object_unref (ruling);
+      ruling = safeguard_dispute_ruling_new (dispute->escalation, dispute, context->at);
+    }
   safeguard_dispute_ruling_find_adoption (ruling, safeguard_area_peek_catalogue (context->area));
   if (SAFEGUARD_PROCEEDING_RULING (ruling)->progress->risk)
-    assume_danger (context, ruling, texts);
+    assume_danger (context, ruling, unanswered, texts);
   safeguard_result_take_part (result, ruling);
 
   return TRUE;
@@ -473,6 +493,19 @@ ask_about_risk (const SafeguardContext *context, SafeguardSummaryParts *parts)
                           context->at.day, NULL));
 }
 
+/* `at-risk-ended` also answers `risk-not-known`. */
+static void
+warn_of_unused_events (SafeguardResult *result, SafeguardSummaryParts *parts)
+{
+  SafeguardEvent *head = find_head (&result->context);
+  gboolean was_unknown
+      = head != NULL
+        && g_strcmp0 (safeguard_event_peek_particular (head, RISK_NOT_KNOWN), "true") == 0;
+  const char *used[] = {was_unknown ? SAFEGUARD_EVENT_AT_RISK_ENDED : NULL, NULL};
+
+  safeguard_unused_events_summarise (result, used, parts);
+}
+
 static void
 summarise (const SafeguardContext *context, SafeguardResult *result, SafeguardSummaryParts *parts)
 {
@@ -481,7 +514,8 @@ summarise (const SafeguardContext *context, SafeguardResult *result, SafeguardSu
       add_turn (result, parts);
       if (is_risk_unknown (context, result))
         ask_about_risk (context, parts);
-      safeguard_text_danger_add_notice (context, parts);
+      safeguard_text_danger_summarise (context, parts);
+      warn_of_unused_events (result, parts);
       return;
     }
   parts->urgency = SAFEGUARD_URGENCY_NEXT;
@@ -557,9 +591,9 @@ add_steps (const SafeguardContext *context, SafeguardResult *result, GPtrArray *
   if (needs_raising (context))
     safeguard_acts_add_step (result, out, RAISED, NULL);
   /* Danger can outlast the dispute. */
-  if (ruling != NULL && ruling->progress->risk)
+  if (ruling != NULL && (ruling->progress->risk || safeguard_text_danger_is_unchecked (context)))
     safeguard_acts_add_step (result, out, IMMEDIATE_RISK_ENDED, NULL);
-  if (ruling != NULL && ruling->progress->outcome != NULL)
+  if (ruling != NULL && ruling->progress->outcome != NULL && !ruling->progress->at_risk)
     return;
   safeguard_acts_add_step (result, out,
                            ruling != NULL && ruling->progress->at_risk
@@ -567,7 +601,8 @@ add_steps (const SafeguardContext *context, SafeguardResult *result, GPtrArray *
                                : SAFEGUARD_EVENT_AT_RISK,
                            NULL);
   /* If the packs do not include the stages, the rules offer no stage to go to. */
-  if (ruling != NULL && safeguard_procedure_get_n_stages (ruling->procedure) == 0)
+  if (ruling != NULL && ruling->progress->outcome == NULL
+      && safeguard_procedure_get_n_stages (ruling->procedure) == 0)
     safeguard_acts_add_step (result, out, "escalated", NULL);
   safeguard_acts_add_step (result, out, SAFEGUARD_EVENT_IMMEDIATE_RISK, NULL);
 }

@@ -4,6 +4,8 @@
 
 #include <string.h>
 
+#include "safeguard-unused-events-private.h"
+#include "safeguard-incident-history-private.h"
 #include "safeguard-case-events-private.h"
 #include "safeguard-checklist-item-private.h"
 #include "safeguard-clock-private.h"
@@ -255,6 +257,15 @@ assess_votes (SafeguardResult *result, GPtrArray *votes)
   return view;
 }
 
+static void
+restart_clocks (SafeguardResult *result, SafeguardIncidentRuling *ruling)
+{
+  safeguard_incident_history_restart (result, &ruling->clocks);
+  safeguard_incident_history_restart (result, &ruling->conditional);
+  if (SAFEGUARD_RULING (ruling)->baseline != NULL)
+    restart_clocks (result, SAFEGUARD_INCIDENT_RULING (SAFEGUARD_RULING (ruling)->baseline));
+}
+
 static gboolean
 evaluate (const SafeguardContext *context, SafeguardResult *result, GError **error)
 {
@@ -269,14 +280,19 @@ evaluate (const SafeguardContext *context, SafeguardResult *result, GError **err
       = reviews->procedure != NULL ? new_review (result, reviews, events) : NULL;
   g_autoptr (GPtrArray) votes = g_ptr_array_new_with_free_func (g_object_unref);
   g_autoptr (GDateTime) at = safeguard_moment_to_clock (&context->at);
+
+  safeguard_case_events_fill (result, SAFEGUARD_CASE (incident));
+  if (!safeguard_incident_history_read (result, incident, error))
+    return FALSE;
+
   g_autoptr (SafeguardRapidReview) rapid
       = safeguard_rapid_review_is_used (context) ? safeguard_rapid_review_new (result) : NULL;
 
-  safeguard_case_events_fill (result, SAFEGUARD_CASE (incident));
   for (guint i = 0; i < events->len; i++)
     if (is_only_of_rapid_review (reviews, safeguard_event_get_event_type (events->pdata[i])))
       safeguard_rapid_review_count_event (result, review, events->pdata[i]);
     else if (is_act (events->pdata[i])
+             && !safeguard_incident_history_is_outdated (result, events->pdata[i])
              && (rapid == NULL || !safeguard_rapid_review_meets_again (rapid, events->pdata[i])))
       count_act (result, incident, review, events->pdata[i]);
   if (rapid != NULL)
@@ -287,6 +303,7 @@ evaluate (const SafeguardContext *context, SafeguardResult *result, GError **err
 
   if (facts == NULL)
     return FALSE;
+  restart_clocks (result, facts);
   safeguard_result_take_part (result, facts);
   if (review != NULL)
     {
@@ -296,6 +313,7 @@ evaluate (const SafeguardContext *context, SafeguardResult *result, GError **err
 
       if (position == NULL)
         return FALSE;
+      safeguard_incident_history_restart (result, &SAFEGUARD_PROCEEDING_RULING (position)->clocks);
       safeguard_review_ruling_apply_facts (position, facts);
       safeguard_local_events_apply (result, position);
       safeguard_result_take_part (result, position);
@@ -396,13 +414,51 @@ warn_of_impossible_dates (const SafeguardContext *context, SafeguardSummaryParts
 }
 
 static void
+warn_of_unused_events (SafeguardResult *result, SafeguardSummaryParts *parts)
+{
+  SafeguardReviewRuling *review = safeguard_result_get_review (result);
+  const char *used[8]
+      = {SAFEGUARD_EVENT_ACTION_AGREED, SAFEGUARD_EVENT_PANEL_CONVENED,
+         SAFEGUARD_EVENT_RAPID_REVIEW_SIGNED_OFF, SAFEGUARD_EVENT_REVIEWER_APPOINTED};
+  guint n = g_strv_length ((char **)used);
+  gboolean is_told;
+
+  if (safeguard_incident_history_has_later_death (result, &is_told) && is_told)
+    used[n++] = "notification-sent";
+  if (review != NULL && safeguard_review_ruling_count (review, "publication-withheld") > 0
+      && safeguard_review_ruling_count (review, SAFEGUARD_EVENT_REPORT_SENT) == 1)
+    used[n] = SAFEGUARD_EVENT_REPORT_SENT;
+  safeguard_unused_events_summarise (result, used, parts);
+}
+
+/* The fact and the event may be about different children, so neither ends the other. */
+static void
+explain_danger (SafeguardResult *result, SafeguardSummaryParts *parts)
+{
+  const SafeguardProceedingRuling *review
+      = safeguard_result_find_part (result, SAFEGUARD_TYPE_REVIEW_RULING);
+  SafeguardTruth fact
+      = safeguard_incident_ruling_get_danger (safeguard_result_get_incident (result));
+
+  if (review != NULL && review->progress->risk && fact == SAFEGUARD_TRUTH_ABSENT)
+    safeguard_summary_add_notice (parts,
+                                  "Answering 'no' about danger does not end the immediate risk. "
+                                  "Record 'immediate-risk-ended' when the child is safe.");
+  else if (fact == SAFEGUARD_TRUTH_PRESENT && !parts->provisional
+           && has_event (&result->context, "immediate-risk-ended"))
+    safeguard_summary_add_notice (parts, "The facts say that a child is in danger. Answer 'no' to "
+                                         "that question when the child is safe.");
+}
+
+static void
 summarise (const SafeguardContext *context, SafeguardResult *result, SafeguardSummaryParts *parts)
 {
   SafeguardReviewRuling *review = safeguard_result_get_review (result);
   SafeguardIncidentRuling *incident = safeguard_result_get_incident (result);
 
   if (review != NULL)
-    safeguard_review_ruling_join_summary (review, incident, parts);
+    safeguard_review_ruling_join_summary (review, incident,
+                                          safeguard_incident_history_is_new (result, NULL), parts);
   if (review != NULL && parts->urgency < SAFEGUARD_URGENCY_NOW && !parts->conditional
       && safeguard_incident_ruling_get_notifiable (incident) == SAFEGUARD_ANSWER_YES
       && is_review_next (incident))
@@ -411,7 +467,10 @@ summarise (const SafeguardContext *context, SafeguardResult *result, SafeguardSu
     safeguard_review_ruling_summarise_local (review, parts);
   if (safeguard_rapid_review_is_used (context))
     safeguard_rapid_review_summarise (result, parts);
+  safeguard_incident_follow_up_summarise (result, parts);
   warn_of_impossible_dates (context, parts);
+  warn_of_unused_events (result, parts);
+  explain_danger (result, parts);
   safeguard_text_danger_summarise (context, parts);
   if (safeguard_history_get_events (context->history)->len == 0)
     safeguard_summary_add_notice (
@@ -471,7 +530,11 @@ add_steps (const SafeguardContext *context, SafeguardResult *result, GPtrArray *
 
   if (is_open && !has_event (context, AWARE))
     safeguard_acts_add_step (result, out, AWARE, NULL);
-  if (is_open || safeguard_case_events_need_review (result))
+  if (is_open || safeguard_case_events_need_review (result)
+      || safeguard_incident_history_is_new (result, NULL)
+      || safeguard_incident_ruling_get_danger (safeguard_result_get_incident (result))
+             == SAFEGUARD_TRUTH_PRESENT
+      || safeguard_text_danger_is_unchecked (context))
     safeguard_case_events_add_steps (result, out);
   safeguard_local_events_add_action_steps (result, out);
   for (guint i = 0; next != NULL && i < g_list_model_get_n_items (next); i++)
@@ -489,6 +552,9 @@ add_steps (const SafeguardContext *context, SafeguardResult *result, GPtrArray *
          *type != NULL && !meets_due_date (due->pdata[i], out); type++)
       safeguard_acts_add_step (result, out, *type, NULL);
   safeguard_rapid_review_add_steps (result, out);
+  safeguard_incident_follow_up_add_steps (result, out);
+  if (review != NULL && safeguard_review_ruling_must_send_report (SAFEGUARD_REVIEW_RULING (review)))
+    safeguard_acts_add_step (result, out, SAFEGUARD_EVENT_REPORT_SENT, NULL);
   if (review != NULL && review->progress->risk)
     safeguard_acts_add_step (result, out, "immediate-risk-ended", NULL);
   if (is_open)
@@ -507,6 +573,7 @@ add_checklist (const SafeguardContext *context, SafeguardResult *result, GPtrArr
     safeguard_checklist_add_procedure (result, review, NULL, NULL, out);
   safeguard_rapid_review_add_checklist (result, out);
   safeguard_local_review_extend_checklist (result, out);
+  safeguard_incident_follow_up_add_checklist (result, out);
 }
 
 static void

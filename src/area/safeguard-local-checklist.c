@@ -8,7 +8,7 @@
 #include "safeguard-listing-private.h"
 
 #define COMMISSIONED "local-review-commissioned"
-#define REPORT_SENT "report-sent-before-publication"
+#define REPORT_SENT SAFEGUARD_EVENT_REPORT_SENT
 #define PUBLISHED "local-review-published"
 #define ACTIONS "Actions"
 
@@ -132,6 +132,21 @@ date_sending (SafeguardReviewRuling *review, GPtrArray *out)
   parts.due = clock->dates.due.day;
   parts.suggested = FALSE;
   replace_item (out, position, &parts);
+}
+
+static void
+add_unpublished_report (GPtrArray *out)
+{
+  static const SafeguardItemParts parts
+      = {.id = REPORT_SENT,
+         .name = "The unpublished report goes to the Panel and the Secretary of State",
+         .state = SAFEGUARD_ITEM_STATE_DUE,
+         .who = "the safeguarding partners",
+         .act = REPORT_SENT};
+
+  remove_item (out, REPORT_SENT);
+  g_ptr_array_add (out, safeguard_checklist_item_new (&parts));
+  move_item (out, REPORT_SENT, "publication-withheld");
 }
 
 static void
@@ -271,6 +286,8 @@ safeguard_local_review_extend_checklist (SafeguardResult *result, GPtrArray *out
       add_reviewer (review, out);
       date_sending (review, out);
     }
+  if (safeguard_review_ruling_must_send_report (review))
+    add_unpublished_report (out);
   if (review->local != NULL && review->local->planned != 0)
     add_planned_date (review, out);
   if (review->local != NULL && review->local->closed_early != 0)

@@ -405,7 +405,7 @@ add_actions (const SafeguardRapidReview *review, gboolean is_closed, GPtrArray *
                                   .subject = action->id,
                                   .subject_field = "action"};
 
-      parts.state = action->done == NULL && action->agreed == NULL && is_over
+      parts.state = action->done == NULL && action->agreed == NULL && !action->is_new && is_over
                         ? SAFEGUARD_ITEM_STATE_NOT_RECORDED
                         : safeguard_item_parts_find_state (&parts, review->result->context.at.day);
       g_ptr_array_add (out, safeguard_checklist_item_new (&parts));

@@ -74,6 +74,7 @@ typedef struct
   SafeguardDayNumber due;
   SafeguardEvent *agreed; /* NULL if it comes from a rule */
   SafeguardEvent *done;   /* or NULL */
+  gboolean is_new;        /* a report calls for it that the review does not cover */
 } SafeguardImmediateAction;
 
 /* It borrows the events from the result's history. */

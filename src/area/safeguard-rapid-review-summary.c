@@ -183,7 +183,7 @@ offer_actions (const SafeguardRapidReview *self, gboolean is_over, GPtrArray *ou
     {
       const SafeguardImmediateAction *action = actions->pdata[i];
 
-      if (action->done == NULL && (action->agreed != NULL || !is_over))
+      if (action->done == NULL && (action->agreed != NULL || action->is_new || !is_over))
         g_ptr_array_add (open, actions->pdata[i]);
     }
   if (open->len == 0)

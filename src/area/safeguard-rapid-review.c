@@ -4,6 +4,7 @@
 
 #include <string.h>
 
+#include "safeguard-incident-history-private.h"
 #include "safeguard-acts-private.h"
 #include "safeguard-clock-private.h"
 #include "safeguard-kind-meeting-private.h"
@@ -159,7 +160,8 @@ safeguard_rapid_review_new (SafeguardResult *result)
   self->sign_offs = g_hash_table_new (g_str_hash, g_str_equal);
   self->done = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, NULL);
   for (guint i = 0; i < self->events->len; i++)
-    read_event (self, self->events->pdata[i]);
+    if (!safeguard_incident_history_is_outdated (result, self->events->pdata[i]))
+      read_event (self, self->events->pdata[i]);
 
   return self;
 }
@@ -191,71 +193,24 @@ safeguard_rapid_review_meets_again (const SafeguardRapidReview *self, SafeguardE
 
 /* --- immediate actions */
 
-/* Whether the fact @id is one that calls for @act, or is a sign of one. */
-static gboolean
-calls_for (const SafeguardReviews *reviews, const SafeguardIncidentAct *act, const char *id)
-{
-  int fact = safeguard_vocabulary_find (reviews->vocabulary, id);
-
-  if (fact == SAFEGUARD_NO_FACT)
-    return FALSE;
-  for (guint i = 0; i < reviews->shown->len; i++)
-    {
-      const SafeguardShownFact *shown = &g_array_index (reviews->shown, SafeguardShownFact, i);
-
-      if (shown->sign == (guint)fact && safeguard_table_uses (act->when, shown->fact))
-        return TRUE;
-    }
-
-  return safeguard_table_uses (act->when, (guint)fact);
-}
-
 /* The event that says that @act is done, or NULL. New harm needs the action again, and a note may
  * describe new harm until someone has reviewed it. */
 static SafeguardEvent *
 find_done (const SafeguardRapidReview *self, const SafeguardIncidentAct *act)
 {
   SafeguardEvent *done = g_hash_table_lookup (self->done, act->id);
-
-  if (done == NULL)
-    return NULL;
-
   const GPtrArray *events = safeguard_history_get_events (self->result->context.history);
-  g_autoptr (GHashTable) known = g_hash_table_new (g_str_hash, g_str_equal);
-  g_autoptr (GHashTable) new_notes = g_hash_table_new (g_str_hash, g_str_equal);
-  gboolean is_past_done = FALSE;
 
-  for (guint i = 0; i < events->len; i++)
-    {
-      SafeguardEvent *event = events->pdata[i];
-      const char *type = safeguard_event_get_event_type (event);
-      gboolean is_new = is_past_done && get_day (event) >= get_day (done);
+  if (done == NULL || !safeguard_incident_history_is_done (self->result, act, done))
+    return NULL;
+  if (!safeguard_case_events_need_review (self->result))
+    return done;
+  for (guint i = events->len; i-- > 0 && events->pdata[i] != done;)
+    if (g_str_equal (safeguard_event_get_event_type (events->pdata[i]), SAFEGUARD_EVENT_NOTE)
+        && get_day (events->pdata[i]) >= get_day (done))
+      return NULL;
 
-      is_past_done |= event == done;
-      if (!safeguard_is_case_event (type))
-        continue;
-      if (strcmp (type, SAFEGUARD_EVENT_NOTE) == 0)
-        {
-          if (is_new)
-            g_hash_table_add (new_notes, (char *)safeguard_event_get_id (event));
-          continue;
-        }
-
-      const char *note = safeguard_event_peek_particular (event, SAFEGUARD_FIELD_NOTE);
-
-      is_new = is_new && (note == NULL || g_hash_table_contains (new_notes, note));
-      SAFEGUARD_NODE_FOREACH (value, safeguard_event_peek_payload (event, NULL))
-        if (value->kind == SAFEGUARD_NODE_SCALAR
-            && (safeguard_word_to_answer (value->text) == 1
-                || strcmp (value->text, SAFEGUARD_REVIEW_CONFIRMED) == 0)
-            && g_hash_table_add (known, (char *)value->key) && is_new
-            && calls_for (self->reviews, act, value->key))
-          return NULL;
-    }
-
-  return g_hash_table_size (new_notes) > 0 && safeguard_case_events_need_review (self->result)
-             ? NULL
-             : done;
+  return done;
 }
 
 static SafeguardEvent *
@@ -303,7 +258,10 @@ safeguard_rapid_review_list_actions (const SafeguardRapidReview *self)
       SafeguardEvent *done = find_done (self, act);
 
       if (done != NULL || safeguard_incident_act_holds (act, incident->facts))
-        add_action (actions, (SafeguardImmediateAction){act->id, .who = act->by, .done = done},
+        add_action (actions,
+                    (SafeguardImmediateAction){
+                        act->id, .who = act->by, .done = done,
+                        .is_new = safeguard_incident_history_is_new (self->result, act)},
                     act->act);
     }
   for (guint i = 0; i < self->events->len; i++)

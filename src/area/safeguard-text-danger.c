@@ -6,24 +6,7 @@
 #include "safeguard-case-events-private.h"
 #include "safeguard-concern-private.h"
 #include "safeguard-phrase-private.h"
-#include "safeguard-words-private.h"
-
-gboolean
-safeguard_text_describes_danger (const char *text)
-{
-  g_autoptr (GPtrArray) taken = safeguard_words_read (text);
-
-  for (guint i = 0; i < taken->len; i++)
-    {
-      const SafeguardTaken *one = taken->pdata[i];
-
-      if (one->said == SAFEGUARD_SAID_PRESENT
-          && one->meaning->leads_to == SAFEGUARD_LEADS_TO_DANGER)
-        return TRUE;
-    }
-
-  return FALSE;
-}
+#include "safeguard-words-dispute-private.h"
 
 /* The name of the first field of @event that describes danger, or NULL. It skips text that is the
  * same in @earlier, which may be NULL. */
@@ -42,15 +25,27 @@ find_field (SafeguardEvent *event, SafeguardEvent *earlier)
       const char *old
           = earlier != NULL ? safeguard_event_peek_particular (earlier, fields[i]) : NULL;
 
-      if (text != NULL && g_strcmp0 (text, old) != 0 && safeguard_text_describes_danger (text))
+      if (text != NULL && g_strcmp0 (text, old) != 0 && safeguard_words_suggest_danger (text))
         return fields[i];
     }
 
   return NULL;
 }
 
-void
-safeguard_text_danger_add_notice (const SafeguardContext *context, SafeguardSummaryParts *parts)
+gboolean
+safeguard_text_danger_is_described (const SafeguardContext *context)
+{
+  const GPtrArray *events = safeguard_history_get_events (context->history);
+
+  for (guint i = 0; i < events->len; i++)
+    if (find_field (events->pdata[i], NULL) != NULL)
+      return TRUE;
+
+  return FALSE;
+}
+
+static void
+add_notice (const SafeguardContext *context, SafeguardSummaryParts *parts)
 {
   const GPtrArray *events = safeguard_history_get_events (context->history);
 
@@ -88,7 +83,9 @@ read_answer (SafeguardEvent *event)
   const char *type = safeguard_event_get_event_type (event);
 
   if (!g_str_equal (type, SAFEGUARD_EVENT_FACTS))
-    return g_str_equal (type, "immediate-risk-ended") ? ANSWER_RULED_OUT : ANSWER_NONE;
+    return g_str_equal (type, "immediate-risk-ended") || g_str_equal (type, "risk-ended")
+               ? ANSWER_RULED_OUT
+               : ANSWER_NONE;
 
   const char *answer = safeguard_event_peek_particular (event, SAFEGUARD_FACT_DANGER);
 
@@ -137,12 +134,21 @@ list_answers (const GPtrArray *events, GHashTable *entries)
 {
   GPtrArray *answers = g_ptr_array_new ();
   guint reopened = 0;
+  gboolean is_at_risk = FALSE;
 
   for (guint i = 0; i < events->len; i++)
     {
       Entry *entry = g_hash_table_lookup (entries, safeguard_event_get_id (events->pdata[i]));
       Answer answer = read_answer (entry->event);
+      const char *type = safeguard_event_get_event_type (entry->event);
 
+      /* In a dispute with no open `at-risk`, its ending is about immediate danger. */
+      if (g_str_equal (type, SAFEGUARD_EVENT_AT_RISK_ENDED))
+        {
+          answer = is_at_risk ? ANSWER_NONE : ANSWER_RULED_OUT;
+          is_at_risk = FALSE;
+        }
+      is_at_risk |= g_str_equal (type, SAFEGUARD_EVENT_AT_RISK);
       if (answer == ANSWER_OPEN)
         {
           g_ptr_array_set_size (answers, 0);
@@ -168,12 +174,13 @@ covers (const Entry *answer, const Entry *entry)
                                                       : answered->day >= happened->day);
 }
 
-gboolean
-safeguard_text_danger_is_unchecked (const SafeguardContext *context)
+GHashTable *
+safeguard_text_danger_find_unanswered (const SafeguardContext *context)
 {
   const GPtrArray *events = safeguard_history_get_events (context->history);
   g_autoptr (GHashTable) entries = index_entries (context->history);
   g_autoptr (GPtrArray) answers = list_answers (events, entries);
+  GHashTable *unanswered = g_hash_table_new (NULL, NULL);
 
   for (guint i = events->len; i-- > 0;)
     {
@@ -182,9 +189,23 @@ safeguard_text_danger_is_unchecked (const SafeguardContext *context)
 
       for (guint j = answers->len; !is_covered && j-- > 0;)
         is_covered = covers (answers->pdata[j], entry);
-      if (!is_covered && find_field (entry->event, NULL) != NULL)
-        return TRUE;
+      if (!is_covered)
+        g_hash_table_add (unanswered, events->pdata[i]);
     }
+
+  return unanswered;
+}
+
+gboolean
+safeguard_text_danger_is_unchecked (const SafeguardContext *context)
+{
+  const GPtrArray *events = safeguard_history_get_events (context->history);
+  g_autoptr (GHashTable) unanswered = safeguard_text_danger_find_unanswered (context);
+
+  for (guint i = events->len; i-- > 0;)
+    if (g_hash_table_contains (unanswered, events->pdata[i])
+        && find_field (events->pdata[i], NULL) != NULL)
+      return TRUE;
 
   return FALSE;
 }
@@ -196,7 +217,7 @@ safeguard_text_danger_summarise (const SafeguardContext *context, SafeguardSumma
 {
   guint n_notices = parts->notices->len;
 
-  safeguard_text_danger_add_notice (context, parts);
+  add_notice (context, parts);
   if (parts->danger || parts->notices->len == n_notices
       || !safeguard_text_danger_is_unchecked (context))
     return;

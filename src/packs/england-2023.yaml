@@ -341,7 +341,6 @@ timescales:
     direction: before
     starts: local-review-published
     met-by: report-sent-before-publication
-    falls-away-with: publication-withheld
     holder: safeguarding-partners
     verified: false
     because: the sources say that the report is sent before publication, but the number of days has not been checked

@@ -81,7 +81,10 @@ reviews:
   at-once:
     other-children:
       when: {any: [child-died, child-seriously-harmed, abuse-or-neglect-known-or-suspected]}
-      unless: {any: [{immediate-danger: absent}, {all: [death-expected, {abuse-or-neglect-known-or-suspected: absent}]}]}
+      unless:
+        any:
+          - {all: [{immediate-danger: absent}, {child-died: absent}, {child-seriously-harmed: absent}]}
+          - {all: [death-expected, {abuse-or-neglect-known-or-suspected: absent}]}
       do: find out which children are still at risk, starting with siblings, and make them safe
       by: police and social care
       anywhere: true
@@ -90,6 +93,11 @@ reviews:
       when: abuse-or-neglect-known-or-suspected
       unless: child-died
       do: make sure the child is safe, and hold a strategy discussion with the police and health
+      by: children's social care
+      cite: {document: children-act-1989, section: section 47(1)(b)}
+    harmed-siblings:
+      when: sibling-harmed
+      do: hold a strategy discussion about the other children who have been harmed
       by: children's social care
       cite: {document: children-act-1989, section: section 47(1)(b)}
     joint-response:
@@ -164,6 +172,7 @@ reviews:
       short: "Today: inform the other council"
       steps:
         - other-children
+        - harmed-siblings
         - authority-where-it-happened
         - do: Notify the national panel of the serious incident.
           who: the council where it happened
@@ -181,7 +190,7 @@ reviews:
       recent: true
       urgency: now
       headline: Make sure the joint agency response starts now.
-      steps: [other-children, joint-response, review, share-recommendations, tell-of-child-in-care, tell-of-care-leaver]
+      steps: [other-children, harmed-siblings, joint-response, review, share-recommendations, tell-of-child-in-care, tell-of-care-leaver]
       family: Agree with the police who will speak to the family. Be kind, and do not blame anyone.
       why: The national panel has been notified, and a rapid review follows.
       cite: {document: panel-questions}
@@ -193,6 +202,7 @@ reviews:
       steps:
         - strategy-discussion
         - other-children
+        - harmed-siblings
         - joint-response
         - {do: "Notify the national panel, and record the reason for the delay.", who: the council where it happened, fits: abuse-here, clock: notify-panel}
         - {do: "Notify the national panel, and record the reason for the delay.", who: the council where the child normally lives, fits: abuse-outside-england, clock: notify-panel}
@@ -211,6 +221,7 @@ reviews:
       steps:
         - strategy-discussion
         - other-children
+        - harmed-siblings
         - joint-response
         - notify
         - notify-from-home
@@ -227,7 +238,7 @@ reviews:
       clock: rapid-review
       headline: "Send the rapid review to the national panel {by}."
       short: "Send the rapid review {by}"
-      steps: [strategy-discussion, other-children, joint-response, review, share-recommendations, tell-of-child-in-care, tell-of-care-leaver]
+      steps: [strategy-discussion, other-children, harmed-siblings, joint-response, review, share-recommendations, tell-of-child-in-care, tell-of-care-leaver]
       family: Tell them about the review, and how they can give their views.
       why: The national panel has been notified, and a rapid review follows.
       cite: {document: panel-questions}
@@ -236,7 +247,7 @@ reviews:
       clock: notify-panel
       urgency: now
       headline: Start the joint agency response now.
-      steps: [other-children, joint-response, notify, notify-from-home, judge, review, share-recommendations, tell-of-child-in-care, tell-of-care-leaver]
+      steps: [other-children, harmed-siblings, joint-response, notify, notify-from-home, judge, review, share-recommendations, tell-of-child-in-care, tell-of-care-leaver]
       family: Agree with the police who will speak to the family. Be kind, and do not blame anyone.
       why: The duty to notify applies even if abuse is only suspected.
       cite: {document: children-act-2004, section: section 16C}
@@ -244,7 +255,7 @@ reviews:
       fits: joint-response
       urgency: now
       headline: Start the joint agency response now.
-      steps: [other-children, joint-response, notify, notify-from-home, judge, review, share-recommendations, tell-of-child-in-care, tell-of-care-leaver]
+      steps: [other-children, harmed-siblings, joint-response, notify, notify-from-home, judge, review, share-recommendations, tell-of-child-in-care, tell-of-care-leaver]
       family: Agree with the police who will speak to the family. Be kind, and do not blame anyone.
       why: Unless a death was expected, it needs an immediate joint investigation.
       verified: false
@@ -254,7 +265,7 @@ reviews:
       fits: other-children
       urgency: today
       headline: Find out today which children are still at risk.
-      steps: [strategy-discussion, other-children, notify, notify-from-home, judge, review, share-recommendations, tell-of-child-in-care, tell-of-care-leaver]
+      steps: [strategy-discussion, other-children, harmed-siblings, notify, notify-from-home, judge, review, share-recommendations, tell-of-child-in-care, tell-of-care-leaver]
       family: >-
         Explain who will be informed and why, unless that could put anyone at risk. If a child told you, say they did
         the right thing.
@@ -262,15 +273,15 @@ reviews:
       cite: {document: children-act-2004, section: section 16C}
     # The other children have been checked, or no child is in danger, but the discussion has not been held.
     - id: strategy-discussion-left
-      fits: strategy-discussion
+      fits: [strategy-discussion, harmed-siblings]
       urgency: today
       headline: Make sure the child is safe, and hold a strategy discussion today.
       short: "Today: hold a strategy discussion"
-      steps: [strategy-discussion, notify, notify-from-home, judge, review, share-recommendations, tell-of-child-in-care, tell-of-care-leaver]
+      steps: [strategy-discussion, harmed-siblings, notify, notify-from-home, judge, review, share-recommendations, tell-of-child-in-care, tell-of-care-leaver]
       family: >-
         Explain who will be informed and why, unless that could put anyone at risk. If a child told you, say they did
         the right thing.
-      why: Abuse or neglect is known or suspected.
+      why: A child has been harmed, or abuse or neglect is suspected.
       cite: {document: children-act-1989, section: section 47(1)(b)}
     - id: to-be-notified
       fits: [abuse-here, abuse-outside-england]

@@ -22,12 +22,23 @@ gboolean safeguard_incident_ruling_rules_out (SafeguardIncidentRuling *self, con
 void safeguard_review_ruling_apply_facts (SafeguardReviewRuling *self,
                                           SafeguardIncidentRuling *incident);
 /* Adds the summary of @self to @parts, which has that of @incident. The more urgent one gives the
- * headline. */
+ * headline. @has_new_report keeps the immediate actions, however far the review has got. */
 void safeguard_review_ruling_join_summary (SafeguardReviewRuling *self,
                                            SafeguardIncidentRuling *incident,
+                                           gboolean has_new_report,
                                            SafeguardSummaryParts *parts);
 /* Whether the facts rule out a rapid review, and nobody has decided otherwise. */
 gboolean safeguard_review_ruling_is_not_needed (SafeguardReviewRuling *self,
                                                 SafeguardIncidentRuling *incident);
 /* How often the act @id has happened. */
 guint safeguard_review_ruling_count (SafeguardReviewRuling *self, const char *id);
+/* The decision that removed a duty although the facts meet its criteria, or NULL. Borrowed. */
+SafeguardEvent *safeguard_incident_ruling_find_contradicted (SafeguardIncidentRuling *self);
+/* Adds the step for the other children to a summary about danger, if it is still needed. */
+void safeguard_incident_ruling_add_other_children (SafeguardIncidentRuling *self,
+                                                   SafeguardSummaryParts *out);
+
+#define SAFEGUARD_EVENT_REPORT_SENT "report-sent-before-publication"
+
+/* Whether a report that will not be published has still to be sent to the national panel. */
+gboolean safeguard_review_ruling_must_send_report (SafeguardReviewRuling *self);

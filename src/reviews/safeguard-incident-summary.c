@@ -11,6 +11,8 @@
 /* The first screen of an answer on an incident: the children who are still there, then who is told
  * and by when. The words stand in the packs. */
 
+#define OTHER_CHILDREN "other-children"
+
 static const SafeguardIncidentAct *
 find_act (SafeguardIncidentRuling *self, const char *id)
 {
@@ -174,8 +176,8 @@ lead_with_earliest (SafeguardIncidentRuling *self,
     out->urgency = SAFEGUARD_URGENCY_TODAY;
 }
 
-void
-safeguard_incident_ruling_summarise (SafeguardRuling *ruling, SafeguardSummaryParts *out)
+static void
+summarise_facts (SafeguardRuling *ruling, SafeguardSummaryParts *out)
 {
   SafeguardIncidentRuling *self = SAFEGUARD_INCIDENT_RULING (ruling);
   const SafeguardScreenSubject subject = {.ruling = self,
@@ -191,6 +193,7 @@ safeguard_incident_ruling_summarise (SafeguardRuling *ruling, SafeguardSummaryPa
   if (danger == SAFEGUARD_TRUTH_PRESENT)
     {
       safeguard_screen_show_danger (&subject, out);
+      safeguard_incident_ruling_add_other_children (self, out);
       return;
     }
   if (is_anything_left_to_do (self))
@@ -213,4 +216,73 @@ safeguard_incident_ruling_summarise (SafeguardRuling *ruling, SafeguardSummaryPa
   if (out->steps->len == 0
       && safeguard_incident_ruling_get_notifiable (self) == SAFEGUARD_ANSWER_UNDETERMINED)
     ask_what_happened (self, out);
+}
+
+static gboolean
+is_dead_or_harmed (const SafeguardIncidentRuling *self)
+{
+  return truth_of (self, "child-died") == SAFEGUARD_TRUTH_PRESENT
+         || truth_of (self, "child-seriously-harmed") == SAFEGUARD_TRUTH_PRESENT;
+}
+
+void
+safeguard_incident_ruling_add_other_children (SafeguardIncidentRuling *self,
+                                              SafeguardSummaryParts *out)
+{
+  if (is_dead_or_harmed (self))
+    add_act (self, OTHER_CHILDREN, out);
+}
+
+/* The other children get a step even if the packs call for no action, as after an expected death.
+ */
+static void
+add_support (SafeguardIncidentRuling *self, SafeguardSummaryParts *out)
+{
+  if (is_dead_or_harmed (self) && find_act (self, OTHER_CHILDREN) == NULL
+      && !has_happened (self, SAFEGUARD_DONE_PREFIX OTHER_CHILDREN))
+    safeguard_summary_add_step (
+        out, "Check that any siblings and other children are safe and have support.",
+        "those who work with the family", NULL, 0);
+}
+
+static void
+lead_with_contradiction (SafeguardEvent *decision, SafeguardSummaryParts *out)
+{
+  g_autofree char *date
+      = safeguard_day_number_to_text (safeguard_event_peek_moment (decision)->day);
+  g_autofree char *headline = g_steal_pointer (&out->headline);
+
+  out->headline = g_strdup_printf (
+      "The decision of %s contradicts the recorded facts, which meet the criteria for "
+      "notification. %s",
+      date,
+      out->urgency == SAFEGUARD_URGENCY_NOW && headline != NULL ? headline : "Check it today.");
+  safeguard_summary_add_step (
+      out, "Notify the national panel if the facts are right. Otherwise, correct them.",
+      safeguard_phrase ("summary-council"), safeguard_phrase ("summary-today"), 0);
+  if (out->urgency == SAFEGUARD_URGENCY_NOW)
+    return;
+  out->urgency = SAFEGUARD_URGENCY_TODAY;
+  g_free (out->brief);
+  out->brief = g_strdup ("Today: check the decision");
+}
+
+void
+safeguard_incident_ruling_summarise (SafeguardRuling *ruling, SafeguardSummaryParts *out)
+{
+  SafeguardIncidentRuling *self = SAFEGUARD_INCIDENT_RULING (ruling);
+  SafeguardEvent *decision = safeguard_incident_ruling_find_contradicted (self);
+
+  summarise_facts (ruling, out);
+  if (out->danger)
+    return;
+  if (decision != NULL)
+    lead_with_contradiction (decision, out);
+  add_support (self, out);
+  if (truth_of (self, "overdose") == SAFEGUARD_TRUTH_PRESENT
+      && truth_of (self, "seen-at-hospital") != SAFEGUARD_TRUTH_PRESENT
+      && truth_of (self, "child-died") != SAFEGUARD_TRUTH_PRESENT)
+    g_ptr_array_insert (out->notices, 0,
+                        g_strdup ("If a child has taken an overdose and has not been seen at a "
+                                  "hospital, call 999 for an ambulance."));
 }

@@ -119,6 +119,13 @@ safeguard_review_ruling_awaits_publication (SafeguardReviewRuling *self)
 }
 
 gboolean
+safeguard_review_ruling_must_send_report (SafeguardReviewRuling *self)
+{
+  return has_happened (self, "publication-withheld") && !has_happened (self, PUBLISHED)
+         && !has_happened (self, SAFEGUARD_EVENT_REPORT_SENT);
+}
+
+gboolean
 safeguard_review_ruling_is_under_way (SafeguardReviewRuling *self)
 {
   return safeguard_review_ruling_awaits_publication (self)
@@ -218,6 +225,7 @@ safeguard_review_ruling_has_only_actions_left (SafeguardReviewRuling *self)
 
   /* The Panel can still ask for a local review that the partners decided against. */
   return !safeguard_review_ruling_is_under_way (self)
+         && !safeguard_review_ruling_must_send_report (self)
          && (has_happened (self, "local-review-decided")
              || has_happened (self, "learning-review-completed")
              || (has_happened (self, "no-review-decided")

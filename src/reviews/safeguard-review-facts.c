@@ -106,3 +106,17 @@ safeguard_review_ruling_apply_facts (SafeguardReviewRuling *self, SafeguardIncid
   if (ruling->progress->stage == 0 && ruling->progress->task == NULL && not_met != SAFEGUARD_NO_ACT)
     ruling->progress->task = safeguard_procedure_get_act (ruling->procedure, (guint)not_met)->task;
 }
+
+SafeguardEvent *
+safeguard_incident_ruling_find_contradicted (SafeguardIncidentRuling *self)
+{
+  for (guint i = 0; i < self->clocks.clocks->len; i++)
+    {
+      SafeguardEvent *event = safeguard_clock_find_fallen (self->clocks.clocks->pdata[i]);
+
+      if (event != NULL && g_str_equal (safeguard_event_get_event_type (event), CRITERIA_NOT_MET))
+        return event;
+    }
+
+  return NULL;
+}

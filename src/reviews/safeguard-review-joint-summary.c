@@ -184,6 +184,7 @@ show_danger (SafeguardSummary *summary, SafeguardSummaryParts *parts)
 void
 safeguard_review_ruling_join_summary (SafeguardReviewRuling *self,
                                       SafeguardIncidentRuling *incident,
+                                      gboolean has_new_report,
                                       SafeguardSummaryParts *parts)
 {
   const SafeguardProgress *progress = SAFEGUARD_PROCEEDING_RULING (self)->progress;
@@ -196,13 +197,17 @@ safeguard_review_ruling_join_summary (SafeguardReviewRuling *self,
       && (!parts->danger
           || (parts->conditional
               && parts->service == safeguard_summary_get_emergency_service (summary))))
-    show_danger (summary, parts);
+    {
+      show_danger (summary, parts);
+      safeguard_incident_ruling_add_other_children (incident, parts);
+    }
   if (parts->danger || safeguard_layers_are_outside_england (SAFEGUARD_RULING (self)->layers)
+      || safeguard_incident_ruling_find_contradicted (incident) != NULL
       || (progress->outcome == NULL && progress->stage == SAFEGUARD_NO_STAGE)
       || (progress->outcome == NULL && progress->stage == 0
           && safeguard_review_ruling_is_not_needed (self, incident)))
     return;
-  if (is_past_first_steps (self, incident, parts))
+  if (!has_new_report && is_past_first_steps (self, incident, parts))
     keep_open_duties (incident, parts);
   if (is_more_urgent (self, summary, incident, parts))
     lead_with (summary, parts);

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
-#include "safeguard-reviews-private.h"
+#include "safeguard-incident-review-private.h"
 
 #include "safeguard-phrase-private.h"
 
@@ -39,8 +39,8 @@ tell_of_sending (SafeguardProceedingRuling *self, SafeguardSummaryParts *out)
                       : g_strdup (act);
 }
 
-void
-safeguard_review_ruling_summarise (SafeguardRuling *ruling, SafeguardSummaryParts *out)
+static void
+summarise_stage (SafeguardRuling *ruling, SafeguardSummaryParts *out)
 {
   SafeguardProceedingRuling *self = SAFEGUARD_PROCEEDING_RULING (ruling);
   const SafeguardScreenSubject subject
@@ -66,4 +66,39 @@ safeguard_review_ruling_summarise (SafeguardRuling *ruling, SafeguardSummaryPart
 
   safeguard_review_tell_steps (
       self, earlier != NULL ? earlier : safeguard_proceeding_ruling_find_soonest (self), out);
+}
+
+/* The duty has no due date of its own, and closing the review does not end it. */
+static void
+add_unpublished_report (SafeguardSummaryParts *out)
+{
+  gboolean leads = out->urgency <= SAFEGUARD_URGENCY_NEXT;
+
+  g_ptr_array_insert (
+      out->steps, leads ? 0 : -1,
+      safeguard_summary_step_new (
+          "Send the full report to the national panel and the Secretary of State, with your "
+          "reasons for not publishing it. Include any improvements that you will publish.",
+          "the safeguarding partners", "as soon as possible", 0, NULL));
+  if (!leads)
+    return;
+  g_free (out->headline);
+  g_free (out->brief);
+  g_free (out->why);
+  g_free (out->rule);
+  out->urgency = SAFEGUARD_URGENCY_NEXT;
+  out->basis = SAFEGUARD_BASIS_LAW;
+  out->headline
+      = g_strdup ("Send the unpublished report to the national panel and the Secretary of State.");
+  out->brief = g_strdup ("Send the unpublished report");
+  out->why = g_strdup ("They must have the report even if it is not published.");
+  out->rule = g_strdup ("Law: Children Act 2004, section 16F(3)(c).");
+}
+
+void
+safeguard_review_ruling_summarise (SafeguardRuling *ruling, SafeguardSummaryParts *out)
+{
+  summarise_stage (ruling, out);
+  if (!out->danger && safeguard_review_ruling_must_send_report (SAFEGUARD_REVIEW_RULING (ruling)))
+    add_unpublished_report (out);
 }

@@ -29,6 +29,10 @@ const SafeguardDisputeSubject *safeguard_words_read_subject (const char *text);
 gboolean safeguard_words_are_only_business (const char *text);
 /* Whether @text names a sign of harm or danger, even to deny it. A hint is not enough. */
 gboolean safeguard_words_name_a_concern (const char *text);
+/* Whether @text may describe immediate danger. */
+gboolean safeguard_words_suggest_danger (const char *text);
+/* Whether @text plainly says that a child is in danger now. */
+gboolean safeguard_words_state_present_danger (const char *text);
 /* Returns the words that say that a child is at risk, or NULL. (transfer full) */
 char *safeguard_words_find_at_risk (const char *text);
 /* Returns @text with spaces in place of "no" wherever "no response" means that an agency has not

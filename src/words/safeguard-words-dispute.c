@@ -314,6 +314,80 @@ safeguard_words_mask_unanswered (const char *text)
   return masked;
 }
 
+gboolean
+safeguard_words_suggest_danger (const char *text)
+{
+  g_autoptr (GPtrArray) taken = safeguard_words_read (text);
+
+  for (guint i = 0; i < taken->len; i++)
+    {
+      const SafeguardTaken *one = taken->pdata[i];
+
+      if (one->said == SAFEGUARD_SAID_PRESENT
+          && one->meaning->leads_to == SAFEGUARD_LEADS_TO_DANGER)
+        return TRUE;
+    }
+
+  return FALSE;
+}
+
+static gboolean
+is_plain_danger (const char *text)
+{
+  SafeguardNoteTraits traits = {0};
+
+  g_ptr_array_unref (safeguard_words_read_note (text, &traits));
+
+  return traits.is_plain_danger;
+}
+
+static gboolean
+is_about_now (const char *clause)
+{
+  if (has (clause, &PATTERN_JUST_NOW))
+    return TRUE;
+  if (has (clause, &PATTERN_POSSIBLE))
+    return FALSE;
+  if (has (clause, &PATTERN_PAST))
+    return has (clause, &PATTERN_EMERGENCY);
+
+  return has (clause, &PATTERN_PRESENT_TENSE) || !has (clause, &PATTERN_PAST_TENSE);
+}
+
+/* A challenge argues from what has happened and what might happen. The danger must still be plain
+ * without the clauses that do so. */
+gboolean
+safeguard_words_state_present_danger (const char *text)
+{
+  if (!safeguard_words_suggest_danger (text) || says (text, &PATTERN_ONLY_NO_RESPONSE))
+    return FALSE;
+
+  g_autofree char *masked = safeguard_words_mask_unanswered (text);
+  g_auto (GStrv) sentences = g_strsplit_set (masked, ".;!?\n", -1);
+  g_autoptr (GString) present = g_string_new (NULL);
+
+  for (guint i = 0; sentences[i] != NULL; i++)
+    {
+      g_autofree char *plain = blank_out (normalise (sentences[i]), &PATTERN_FIGURE_OF_SPEECH);
+      gboolean is_mixed = has (plain, &PATTERN_PAST) || has (plain, &PATTERN_POSSIBLE);
+
+      if (!is_mixed)
+        {
+          g_string_append_printf (present, "%s. ", plain);
+          continue;
+        }
+      plain = blank_out (plain, &PATTERN_CONJUNCTION);
+
+      g_auto (GStrv) clauses = g_strsplit (plain, ",", -1);
+
+      for (guint j = 0; clauses[j] != NULL; j++)
+        if (is_about_now (clauses[j]))
+          g_string_append_printf (present, "%s, ", clauses[j]);
+    }
+
+  return is_plain_danger (present->str);
+}
+
 /* @text without the ordinary words of a disagreement. (transfer full) */
 static char *
 remove_business (const char *text)

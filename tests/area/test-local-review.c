@@ -599,6 +599,8 @@ test_every_area (void)
       add (record, "publication-withheld", day, "'reason': <'A trial is pending'>");
       g_assert_false (is_closed (record, day));
       finish (record, A1, day);
+      g_assert_false (is_closed (record, day));
+      add (record, "report-sent-before-publication", day, NULL);
       g_assert_true (is_closed (record, day));
     }
 }

@@ -654,7 +654,7 @@ static void
 test_bad_stored_events (void)
 {
   static const char *const events[] = {
-      "\"type\": \"redated\"",
+      "\"type\": \"learning-shared\"",
       "\"type\": \"information-requested\", \"agencies\": [\"GP\"], \"due\": \"soon\"",
       "\"type\": \"reminder-sent\", \"agencies\": [[1]]",
       "\"type\": \"reminder-sent\", \"agencies\": [\"GP\"]",
@@ -830,7 +830,8 @@ test_no_child_in_danger (void)
   g_autoptr (SafeguardAreaRecord) record = create ("rutland", "2026-12-14");
 
   add (record, "facts", "2026-12-14", "'immediate-danger': <false>");
-  assert_item (record, "2026-12-14", ACTION ("other-children"), "none");
+  assert_item (record, "2026-12-14", ACTION ("other-children"), "due");
+  add (record, "immediate-action-done", "2026-12-14", "'action': <'other-children'>");
 
   g_autoptr (SafeguardSummary) summary = summarise (record, "2026-12-14");
 

@@ -150,6 +150,8 @@ if get_option('introspection')
 endif
 test('examples-first-programs', python, args: [files('test_first_programs.py'), first_programs],
   depends: language_programs + records_needs, env: first_env, suite: ['languages', 'examples'], timeout: 120)
+test('incident-history', python, args: files('test_incident_history.py'), depends: libsafeguard, env: language_env,
+  suite: ['languages', 'area'], timeout: 120)
 test('python-plain-area', python, args: files('test_python_area.py'), depends: libsafeguard, env: language_env,
   suite: 'languages', timeout: 120)
 

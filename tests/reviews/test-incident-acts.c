@@ -66,8 +66,8 @@ test_acts (void)
       {"+child-died +in-area " NO_ABUSE, "other-children joint-response"},
       {"+child-died +in-area +death-expected " NO_ABUSE, ""},
       {"+child-died +in-area +death-expected", "other-children"},
-      /* Somebody has made sure of the others. */
-      {"+child-died +in-area -immediate-danger", "joint-response"},
+      /* The other children may be at risk without being in danger right now. */
+      {"+child-died +in-area -immediate-danger", "other-children joint-response"},
       {ABUSE " +child-seriously-harmed +in-area", "other-children strategy-discussion"},
       {ABUSE " -child-died -child-seriously-harmed", "other-children strategy-discussion"},
       {ABUSE " +child-died" ELSEWHERE,

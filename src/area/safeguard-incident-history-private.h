@@ -1,0 +1,39 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#pragma once
+
+#include "safeguard-rapid-review-private.h"
+
+/* A decision or an action covers only what had been reported before it. This compares the reports
+ * on an incident's record with its other events. */
+
+/* For evaluate(), once @incident has its facts. The functions below need this to have run. */
+gboolean safeguard_incident_history_read (SafeguardResult *result,
+                                          SafeguardIncident *incident,
+                                          GError **error);
+/* Whether @event ended the duties, and later facts have restored them. */
+gboolean safeguard_incident_history_is_outdated (SafeguardResult *result, SafeguardEvent *event);
+/* The date of the latest such event, or 0. */
+SafeguardDayNumber safeguard_incident_history_get_outdated (SafeguardResult *result);
+/* Counts restored timescales from the facts that restored them. Call it before @clocks are used. */
+void safeguard_incident_history_restart (SafeguardResult *result, SafeguardStartedClocks *clocks);
+/* Whether @done covers every report that calls for @act. */
+gboolean safeguard_incident_history_is_done (SafeguardResult *result,
+                                             const SafeguardIncidentAct *act,
+                                             SafeguardEvent *done);
+/* Whether a report that came after the review's progress calls for @act, and it is not done. With
+ * an @act of NULL, this asks about every action. */
+gboolean safeguard_incident_history_is_new (SafeguardResult *result,
+                                            const SafeguardIncidentAct *act);
+/* The result for the facts and those actions, without the review. NULL if there are none. */
+SafeguardRuling *safeguard_incident_history_get_first_answer (SafeguardResult *result);
+/* Whether a new sign of harm has had no action since it was reported. */
+gboolean safeguard_incident_history_has_new_sign (SafeguardResult *result);
+/* Whether a child who was notified as harmed has since died. @is_told gets whether a later
+ * notification covers the death. */
+gboolean safeguard_incident_history_has_later_death (SafeguardResult *result, gboolean *is_told);
+
+/* --- showing it: safeguard-incident-follow-up.c */
+
+void safeguard_incident_follow_up_summarise (SafeguardResult *result, SafeguardSummaryParts *parts);
+void safeguard_incident_follow_up_add_steps (SafeguardResult *result, GPtrArray *out);
+void safeguard_incident_follow_up_add_checklist (SafeguardResult *result, GPtrArray *out);

@@ -1,0 +1,528 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Works out which reports of an incident its decisions and actions do not cover. */
+#include "safeguard-incident-history-private.h"
+
+#include "safeguard-case-events-private.h"
+#include "safeguard-clock-private.h"
+#include "safeguard-incident-reports-private.h"
+#include "safeguard-thresholds-private.h"
+
+#define AWARE "authority-aware"
+#define NOTIFIED "notification-sent"
+#define NOT_MET "criteria-not-met"
+#define CLOSED "review-closed"
+#define DIED "child-died"
+#define HARMED "child-seriously-harmed"
+#define REVIEWED "rapid-review-sent", "panel-answered", "review-written", "local-review-published"
+#define TYPES(...) ((const char *const[]){__VA_ARGS__, NULL})
+
+/* These describe the incident itself, so a form or a note often repeats them. */
+static const char *const harm_facts[] = {DIED, HARMED, "abuse-or-neglect-known-or-suspected", NULL};
+
+typedef struct
+{
+  SafeguardReviews *reviews;
+  SafeguardIncidentRuling *facts; /* the result without any events */
+  SafeguardIncidentReports *reports;
+  GPtrArray *events;        /* in the order in which they happened */
+  SafeguardEvent *ending;   /* the first event that ends the immediate actions, or NULL */
+  SafeguardEvent *progress; /* reports that it does not cover are new; or NULL */
+  GHashTable *outdated;     /* a set of events */
+  SafeguardDayNumber last_outdated;
+  SafeguardDayNumber restored; /* when the restored timescales start; 0 to leave them as they are */
+  GPtrArray *new_acts;
+  SafeguardIncidentRuling *first_answer;
+} History;
+
+static GQuark
+history_quark (void)
+{
+  return g_quark_from_static_string ("safeguard-incident-history");
+}
+
+static const History *
+get_history (SafeguardResult *result)
+{
+  return g_object_get_qdata (G_OBJECT (result), history_quark ());
+}
+
+static void
+free_history (gpointer data)
+{
+  History *self = data;
+
+  g_object_unref (self->facts);
+  safeguard_incident_reports_free (self->reports);
+  g_ptr_array_unref (self->events);
+  g_hash_table_unref (self->outdated);
+  g_ptr_array_unref (self->new_acts);
+  g_clear_object (&self->first_answer);
+  g_free (self);
+}
+
+/* --- events and facts */
+
+static SafeguardDayNumber
+get_day (SafeguardEvent *event)
+{
+  return safeguard_event_peek_moment (event)->day;
+}
+
+static gboolean
+is_one_of (const History *self, SafeguardEvent *event, const char *const *types)
+{
+  return g_strv_contains (types, safeguard_rapid_review_get_type_of (self->reviews, event));
+}
+
+static gboolean
+covers (const History *self, SafeguardEvent *event, SafeguardReportTime time)
+{
+  return safeguard_incident_reports_are_covered (self->reports, time, event);
+}
+
+/* The first event of one of @types that covers @time, or NULL. */
+static SafeguardEvent *
+find_covering (const History *self, const char *const *types, SafeguardReportTime time)
+{
+  for (guint i = 0; i < self->events->len; i++)
+    if (is_one_of (self, self->events->pdata[i], types)
+        && covers (self, self->events->pdata[i], time))
+      return self->events->pdata[i];
+
+  return NULL;
+}
+
+static SafeguardEvent *
+find_first (const History *self, const char *const *types)
+{
+  return find_covering (self, types, (SafeguardReportTime){0});
+}
+
+static guint
+count_facts (const History *self)
+{
+  return safeguard_vocabulary_get_n_facts (self->reviews->vocabulary);
+}
+
+static const char *
+get_id (const History *self, guint fact)
+{
+  return safeguard_vocabulary_get_fact (self->reviews->vocabulary, fact)->id;
+}
+
+static SafeguardFactReports
+get_reports (const History *self, const char *id)
+{
+  int fact = safeguard_vocabulary_find (self->reviews->vocabulary, id);
+
+  return fact != SAFEGUARD_NO_FACT ? self->reports->facts[fact] : (SafeguardFactReports){0};
+}
+
+static gboolean
+is_reported (const History *self, guint fact)
+{
+  return self->reports->facts[fact].changed.at.day != 0;
+}
+
+/* Whether @fact is a sign of a fact that @table uses. */
+static gboolean
+is_sign_for (const History *self, const SafeguardTable *table, guint fact)
+{
+  for (guint i = 0; i < self->reviews->shown->len; i++)
+    {
+      const SafeguardShownFact *shown
+          = &g_array_index (self->reviews->shown, SafeguardShownFact, i);
+
+      if (shown->sign == fact && safeguard_table_uses (table, shown->fact))
+        return TRUE;
+    }
+
+  return FALSE;
+}
+
+static gboolean
+is_in_criteria (const History *self, guint fact)
+{
+  for (guint i = 0; i < self->reviews->criteria->len; i++)
+    if (safeguard_table_uses (((SafeguardCriterion *)self->reviews->criteria->pdata[i])->table,
+                              fact))
+      return TRUE;
+
+  return FALSE;
+}
+
+/* Every report of a sign counts. A repeated fact of the criteria describes the same incident, until
+ * its review has been sent or closed. */
+static SafeguardReportTime
+get_time (const History *self, guint fact)
+{
+  const SafeguardFactReports *reports = &self->reports->facts[fact];
+  SafeguardReportTime time = reports->changed;
+  gboolean is_sign = !is_in_criteria (self, fact);
+
+  if (is_sign)
+    safeguard_report_time_add (&time, reports->noted);
+  if (is_sign
+      || (self->ending != NULL && g_strv_contains (harm_facts, get_id (self, fact))
+          && !covers (self, self->ending, reports->answered)))
+    safeguard_report_time_add (&time, reports->answered);
+
+  return time;
+}
+
+static SafeguardReportTime
+get_act_time (const History *self, const SafeguardIncidentAct *act)
+{
+  SafeguardReportTime time = {0};
+
+  for (guint i = 0; i < count_facts (self); i++)
+    if (is_reported (self, i)
+        && (safeguard_table_uses (act->when, i) || is_sign_for (self, act->when, i)))
+      safeguard_report_time_add (&time, get_time (self, i));
+
+  return time;
+}
+
+/* --- decisions */
+
+static gboolean
+is_met_on (const History *self, const SafeguardCriterion *criterion, SafeguardDayNumber day)
+{
+  g_autoptr (SafeguardFacts) facts = safeguard_facts_new (self->reviews->vocabulary);
+  g_autofree SafeguardMatch *match = g_malloc0 (safeguard_table_get_match_size (criterion->table));
+
+  for (guint i = 0; i < count_facts (self); i++)
+    if (is_reported (self, i) && self->reports->facts[i].since <= day)
+      safeguard_facts_set_flag (facts, i, TRUE, NULL);
+  safeguard_reviews_add_shown (self->reviews, facts);
+  safeguard_table_match (criterion->table, facts, match);
+
+  return safeguard_match_get_state (match, 0) == SAFEGUARD_ROW_STATE_YES;
+}
+
+/* The reports that a decision on the criteria has to cover. @start gets the first date on which the
+ * criteria were met. If that is still undetermined, it gets the date of the latest harm. */
+static SafeguardReportTime
+get_criteria_time (const History *self, SafeguardDayNumber *start)
+{
+  SafeguardReportTime time = {0};
+  SafeguardDayNumber met = 0, latest = 0;
+
+  for (guint i = 0; i < self->reviews->criteria->len; i++)
+    {
+      const SafeguardCriterion *criterion = self->reviews->criteria->pdata[i];
+      SafeguardRowState state = self->facts->states[i];
+
+      if (!criterion->rapid_review || state == SAFEGUARD_ROW_STATE_NO)
+        continue;
+      for (guint fact = 0; fact < count_facts (self); fact++)
+        {
+          SafeguardDayNumber since = self->reports->facts[fact].since;
+
+          if (!is_reported (self, fact)
+              || !(g_strv_contains (harm_facts, get_id (self, fact))
+                   || is_sign_for (self, criterion->table, fact)
+                   || (state == SAFEGUARD_ROW_STATE_YES
+                       && safeguard_table_uses (criterion->table, fact))))
+            continue;
+          safeguard_report_time_add (&time, get_time (self, fact));
+          safeguard_report_time_add (&time, self->reports->facts[fact].reviewed);
+          latest = MAX (latest, since);
+          if ((met == 0 || since < met) && is_met_on (self, criterion, since))
+            met = since;
+        }
+    }
+  *start = met != 0 ? met : latest;
+
+  return time;
+}
+
+static void
+find_outdated (History *self)
+{
+  if (find_first (self, TYPES (NOT_MET, CLOSED)) == NULL)
+    return;
+
+  SafeguardDayNumber start;
+  SafeguardReportTime time = get_criteria_time (self, &start);
+  SafeguardEvent *reviewed = find_first (self, TYPES (REVIEWED));
+  SafeguardEvent *accepted = find_first (self, TYPES ("criteria-met", NOTIFIED));
+
+  /* Whatever follows a completed rapid review did not remove a duty. */
+  for (guint i = 0; i < self->events->len && self->events->pdata[i] != reviewed; i++)
+    {
+      SafeguardEvent *event = self->events->pdata[i];
+
+      if (!is_one_of (self, event, TYPES (NOT_MET, CLOSED)) || covers (self, event, time))
+        continue;
+      g_hash_table_add (self->outdated, event);
+      self->last_outdated = get_day (event);
+      if (start >= get_day (event) && (accepted == NULL || get_day (accepted) >= start))
+        self->restored = start;
+    }
+}
+
+gboolean
+safeguard_incident_history_is_outdated (SafeguardResult *result, SafeguardEvent *event)
+{
+  return g_hash_table_contains (get_history (result)->outdated, event);
+}
+
+SafeguardDayNumber
+safeguard_incident_history_get_outdated (SafeguardResult *result)
+{
+  return get_history (result)->last_outdated;
+}
+
+/* --- timescales */
+
+/* The date on which the council could first have known that @rule applies, or 0. */
+static SafeguardDayNumber
+find_start (const History *self, const SafeguardTimescaleRule *rule)
+{
+  SafeguardFactReports death = get_reports (self, DIED);
+
+  if (g_strv_contains ((const char *const *)rule->falls_away, NOT_MET))
+    return self->restored;
+  for (guint i = 0; i < self->reviews->criteria->len; i++)
+    {
+      const SafeguardCriterion *criterion = self->reviews->criteria->pdata[i];
+
+      if (criterion->clocks == NULL
+          || !g_strv_contains ((const char *const *)criterion->clocks, rule->id))
+        continue;
+      if (criterion->rapid_review)
+        return self->restored;
+      if (death.was_denied && death.since != 0 && !is_met_on (self, criterion, death.since - 1)
+          && is_met_on (self, criterion, death.since))
+        return death.since;
+    }
+
+  return 0;
+}
+
+/* The events of @clock, with nobody aware before @start. (transfer full) */
+static SafeguardRecord *
+delay_awareness (const SafeguardClock *clock, SafeguardDayNumber start)
+{
+  SafeguardRecord *record = SAFEGUARD_RECORD (safeguard_chronology_new ());
+  const GPtrArray *events = clock->circumstances->events;
+  SafeguardMoment moment = safeguard_moment_from_day (start);
+
+  for (guint i = 0; i < events->len; i++)
+    {
+      const char *type = safeguard_event_get_event_type (events->pdata[i]);
+
+      if (get_day (events->pdata[i]) < start
+          && g_strv_contains (TYPES (AWARE, "partners-aware"), type))
+        safeguard_record_append_at (record, type, &moment, NULL);
+      else
+        safeguard_record_store (record, events->pdata[i]);
+    }
+
+  return record;
+}
+
+void
+safeguard_incident_history_restart (SafeguardResult *result, SafeguardStartedClocks *clocks)
+{
+  const History *self = get_history (result);
+
+  for (guint i = 0; i < clocks->clocks->len; i++)
+    {
+      SafeguardClock *clock = clocks->clocks->pdata[i];
+      SafeguardDayNumber start = find_start (self, clock->rule);
+      SafeguardStartedClocks again;
+
+      if (clock->circumstances == NULL || clock->started.day == 0 || clock->started.day >= start
+          || (clock->dates.met.day != 0 && clock->dates.met.day < start))
+        continue;
+
+      g_autoptr (SafeguardRecord) record = delay_awareness (clock, start);
+
+      safeguard_started_clocks_init (&again);
+      safeguard_started_clocks_start (&again, self->reviews->timescales, TYPES (clock->rule->id),
+                                      record, &SAFEGUARD_RULING (self->facts)->at);
+      if (again.failures->len == 0 && again.clocks->len > 0)
+        {
+          clocks->clocks->pdata[i] = g_object_ref (again.clocks->pdata[0]);
+          if (clock->holder != NULL)
+            safeguard_clock_give_holder (clocks->clocks->pdata[i], clock->holder);
+          g_object_unref (clock);
+        }
+      safeguard_started_clocks_clear (&again);
+    }
+}
+
+/* --- immediate actions */
+
+gboolean
+safeguard_incident_history_is_done (SafeguardResult *result,
+                                    const SafeguardIncidentAct *act,
+                                    SafeguardEvent *done)
+{
+  const History *self = get_history (result);
+
+  return covers (self, done, get_act_time (self, act));
+}
+
+gboolean
+safeguard_incident_history_is_new (SafeguardResult *result, const SafeguardIncidentAct *act)
+{
+  GPtrArray *acts = get_history (result)->new_acts;
+
+  return act != NULL ? g_ptr_array_find (acts, act, NULL) : acts->len > 0;
+}
+
+SafeguardRuling *
+safeguard_incident_history_get_first_answer (SafeguardResult *result)
+{
+  return (SafeguardRuling *)get_history (result)->first_answer;
+}
+
+/* The first event that ends the immediate actions and still applies, or NULL. */
+static SafeguardEvent *
+find_end (const History *self)
+{
+  for (guint i = 0; i < self->events->len; i++)
+    if (is_one_of (self, self->events->pdata[i], TYPES (REVIEWED, CLOSED))
+        && !g_hash_table_contains (self->outdated, self->events->pdata[i]))
+      return self->events->pdata[i];
+
+  return NULL;
+}
+
+/* Before any decision, the facts of the first day are the incident itself. */
+static gboolean
+is_new (const History *self, SafeguardReportTime time)
+{
+  if (self->progress == NULL)
+    return time.at.day != 0 && time.at.day > get_day (self->events->pdata[0]);
+  /* The first facts often have today's date, and earlier steps are entered after them. */
+  if (time.position <= self->reports->first_position)
+    time.at = SAFEGUARD_MOMENT_NONE;
+
+  return !covers (self, self->progress, time);
+}
+
+static void
+find_new_acts (History *self, SafeguardResult *result)
+{
+  g_autoptr (SafeguardRapidReview) rapid = NULL;
+
+  for (guint i = 0; i < self->reviews->acts->len; i++)
+    {
+      SafeguardIncidentAct *act = self->reviews->acts->pdata[i];
+
+      if (!safeguard_incident_act_holds (act, self->facts->facts)
+          || !is_new (self, get_act_time (self, act)))
+        continue;
+      if (rapid == NULL)
+        rapid = safeguard_rapid_review_new (result);
+
+      SafeguardEvent *done = g_hash_table_lookup (rapid->done, act->id);
+
+      if (done == NULL || !safeguard_incident_history_is_done (result, act, done))
+        g_ptr_array_add (self->new_acts, act);
+    }
+}
+
+/* Leaves only the new actions for @incident to list. */
+static void
+end_old_acts (const History *self, SafeguardIncident *incident, SafeguardMoment at)
+{
+  for (guint i = 0; i < self->reviews->acts->len; i++)
+    {
+      const SafeguardIncidentAct *act = self->reviews->acts->pdata[i];
+      g_autofree char *type = g_strconcat (SAFEGUARD_DONE_PREFIX, act->id, NULL);
+      SafeguardEventParts parts = {.type = type, .when = at};
+      g_autoptr (SafeguardEvent) event = safeguard_event_make (&parts, NULL);
+
+      if (event != NULL && !g_ptr_array_find (self->new_acts, act, NULL))
+        safeguard_record_store (SAFEGUARD_RECORD (incident), event);
+    }
+}
+
+gboolean
+safeguard_incident_history_has_new_sign (SafeguardResult *result)
+{
+  const History *self = get_history (result);
+  SafeguardReportTime time = {0};
+
+  for (guint i = 0; i < count_facts (self); i++)
+    {
+      if (!is_reported (self, i) || is_in_criteria (self, i) || !is_new (self, get_time (self, i)))
+        continue;
+
+      SafeguardThresholds *thresholds
+          = safeguard_policy_get_thresholds (result->context.policy, NULL);
+
+      if (thresholds != NULL
+          && (safeguard_thresholds_is_sign (thresholds, get_id (self, i))
+              || safeguard_duties_is_grave (thresholds->duties, i)))
+        safeguard_report_time_add (&time, get_time (self, i));
+    }
+
+  return time.at.day != 0
+         && find_covering (
+                self, TYPES (SAFEGUARD_EVENT_ACTION_AGREED, SAFEGUARD_EVENT_IMMEDIATE_ACTION_DONE),
+                time)
+                == NULL;
+}
+
+gboolean
+safeguard_incident_history_has_later_death (SafeguardResult *result, gboolean *is_told)
+{
+  const History *self = get_history (result);
+  SafeguardFactReports death = get_reports (self, DIED), harm = get_reports (self, HARMED);
+  SafeguardEvent *notified = death.since != 0 ? find_first (self, TYPES (NOTIFIED)) : NULL;
+
+  *is_told = notified != NULL && find_covering (self, TYPES (NOTIFIED), death.changed) != NULL;
+
+  return notified != NULL && !covers (self, notified, death.changed)
+         && (death.was_denied
+             || (harm.since != 0 && harm.changed.position < death.changed.position));
+}
+
+gboolean
+safeguard_incident_history_read (SafeguardResult *result,
+                                 SafeguardIncident *incident,
+                                 GError **error)
+{
+  g_autoptr (GDateTime) at = safeguard_moment_to_clock (&result->context.at);
+  SafeguardIncidentRuling *facts
+      = safeguard_reviews_assess_at (incident->reviews, incident, at, error);
+
+  if (facts == NULL)
+    return FALSE;
+
+  History *self = g_new0 (History, 1);
+
+  self->reviews = facts->reviews;
+  self->facts = facts;
+  self->reports = safeguard_incident_reports_new (result->context.history, facts->facts);
+  self->events = safeguard_history_sort_events (result->context.history);
+  self->outdated = g_hash_table_new (NULL, NULL);
+  self->new_acts = g_ptr_array_new ();
+  self->ending = find_first (self, TYPES (REVIEWED, CLOSED));
+  g_object_set_qdata_full (G_OBJECT (result), history_quark (), self, free_history);
+  find_outdated (self);
+
+  SafeguardEvent *end = find_end (self);
+
+  self->progress
+      = end != NULL ? end : find_first (self, TYPES (NOT_MET, NOTIFIED, "review-undertaken"));
+  find_new_acts (self, result);
+  if (self->new_acts->len == 0)
+    return TRUE;
+
+  g_autoptr (SafeguardIncident) alone = safeguard_incident_new (self->reviews);
+
+  safeguard_case_copy_facts (SAFEGUARD_CASE (alone), SAFEGUARD_CASE (incident));
+  end_old_acts (self, alone, result->context.at);
+  if (end != NULL)
+    end_old_acts (self, incident, result->context.at);
+  self->first_answer = safeguard_reviews_assess_at (self->reviews, alone, at, error);
+
+  return self->first_answer != NULL;
+}

@@ -1,0 +1,41 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#pragma once
+
+#include "safeguard-facts-private.h"
+#include "safeguard-history-private.h"
+
+/* The latest time and the latest stored position of some reports. The day is 0 if there are none.
+ */
+typedef struct
+{
+  SafeguardMoment at;
+  guint position;
+} SafeguardReportTime;
+
+typedef struct
+{
+  SafeguardReportTime changed;  /* the reports that were not repeats */
+  SafeguardReportTime answered; /* every "yes" in a `facts` event */
+  SafeguardReportTime noted;    /* every note that suggests the fact */
+  SafeguardReportTime reviewed; /* every review that confirms it */
+  SafeguardDayNumber since;     /* the first report after the last "no", or 0 */
+  gboolean was_denied;
+} SafeguardFactReports;
+
+/* When each fact of an incident was reported. It borrows the events of the history. */
+typedef struct
+{
+  SafeguardFactReports *facts; /* for each fact in the vocabulary */
+  GHashTable *positions;       /* from an event's id, or "id/fact", to its stored position */
+  guint first_position;        /* of the first facts or note */
+} SafeguardIncidentReports;
+
+/* It leaves out any fact that is not present in @facts. */
+SafeguardIncidentReports *safeguard_incident_reports_new (SafeguardHistory *history,
+                                                          const SafeguardFacts *facts);
+void safeguard_incident_reports_free (SafeguardIncidentReports *self);
+/* Whether @event was entered after the reports in @time, and is not dated before them. */
+gboolean safeguard_incident_reports_are_covered (const SafeguardIncidentReports *self,
+                                                 SafeguardReportTime time,
+                                                 SafeguardEvent *event);
+void safeguard_report_time_add (SafeguardReportTime *self, SafeguardReportTime other);

@@ -1,0 +1,268 @@
+# SPDX-License-Identifier: LGPL-2.1-or-later
+"""Nothing in the history of an incident or a dispute hides a new report."""
+import random
+import unittest
+
+import safeguard
+
+TODAY = '2026-11-10'
+AREA = safeguard.Area.open('rutland', now=TODAY + 'T18:00')
+URGENCY = ['next', 'by', 'today', 'now']
+ABUSE = {'abuse_or_neglect_known_or_suspected': True, 'in_area': True}
+
+
+def event(name, day, time='', **fields):
+    return name, {'at': f'2026-11-{day:02}{time}', **fields}
+
+
+AWARE = event('authority-aware', 2)
+UNHARMED = [AWARE, event('facts', 2, child_died=False, child_seriously_harmed=False, **ABUSE)]
+HARMED = [AWARE, event('facts', 2, child_died=False, child_seriously_harmed=True, **ABUSE)]
+NOT_MET = event('criteria-not-met', 3)
+REVIEWED = [event('notification-sent', 3), event('rapid-review-sent', 4)]
+CLOSED = event('review-closed', 5)
+DEATH = event('facts', 10, child_died=True)
+RAISED = event('raised', 2, kind='between-practitioners')
+
+
+def make(kind, *events):
+    record = AREA.create(kind)
+    for name, fields in events:
+        record.add(name, fields)
+    return record
+
+
+def summary(record):
+    return record.evaluate().summary
+
+
+def due(record):
+    return {clock.id: str(clock.due) for clock in record.evaluate().due}
+
+
+def to_do(record):
+    return {item.id for item in record.evaluate().checklist if item.state in ('due', 'overdue')}
+
+
+def offered(record):
+    return {step.act for step in record.evaluate().next_steps}
+
+
+def steps(record):
+    return ' '.join(step.act for step in record.evaluate().summary.steps)
+
+
+class Decisions(unittest.TestCase):
+    def assert_notify_by(self, record, date):
+        self.assertEqual(due(record).get('notify-panel'), date)
+        self.assertIn('notification-sent', to_do(record) & offered(record))
+        self.assertIn('otify the national panel', steps(record))
+        self.assertNotIn('No notification', steps(record))
+
+    def test_later_facts_restore_the_duty(self):
+        note = event('note', 10, text='The baby died this morning.')
+        for events, date in [
+            ([NOT_MET, DEATH], '2026-11-17'),
+            ([DEATH, NOT_MET], '2026-11-17'),
+            ([NOT_MET, CLOSED, DEATH], '2026-11-17'),
+            ([CLOSED, DEATH], '2026-11-17'),
+            ([NOT_MET, event('learning-review-commissioned', 4), DEATH], '2026-11-17'),
+            ([NOT_MET, DEATH, event('criteria-met', 10)], '2026-11-17'),
+            ([NOT_MET, note], '2026-11-17'),
+            ([NOT_MET, note, event('note-reviewed', 10, note='e4', child_died='confirmed')], '2026-11-17'),
+            ([event('criteria-not-met', 10, 'T15:00'), event('facts', 10, 'T00:00', child_died=True)], '2026-11-17'),
+            ([NOT_MET, event('facts', 2, child_died=True)], '2026-11-09'),
+        ]:
+            with self.subTest(events):
+                record = make('incident', *UNHARMED, *events)
+                self.assert_notify_by(record, date)
+                self.assertEqual(summary(record).urgency, 'now')
+
+    def test_correction(self):
+        record = make('incident', *UNHARMED, NOT_MET)
+        record.correct('e2', 'Wrong box', child_seriously_harmed=True)
+        self.assert_notify_by(record, '2026-11-09')
+
+    def test_decision_stays_without_new_facts(self):
+        retracted = make('incident', *UNHARMED, NOT_MET, DEATH)
+        retracted.retract('e4', 'Wrong record')
+        rejected = make('incident', *UNHARMED, NOT_MET, event('note', 10, text='The baby died this morning.'),
+                        event('note-reviewed', 10, note='e4', child_died='rejected'))
+        for record in retracted, rejected, make('incident', AWARE, NOT_MET, event('facts', 10, in_area=True)):
+            self.assertEqual(due(record), {})
+
+    def test_contradiction_leads(self):
+        for events in [[*HARMED, NOT_MET], [*HARMED, NOT_MET, CLOSED],
+                       [*UNHARMED, NOT_MET, DEATH, event('criteria-not-met', 10)]]:
+            record = make('incident', *events)
+            self.assertIn('contradicts', summary(record).headline.split('.')[0])
+            self.assertIn('contradicted-decision', to_do(record))
+            self.assertNotIn('No notification', steps(record))
+            record.add('criteria-met')
+            self.assertIn('notify-panel', due(record))
+            self.assertNotIn('contradicted-decision', to_do(record))
+
+    def test_death_after_notification(self):
+        for history in REVIEWED[:1], REVIEWED, [*REVIEWED, CLOSED]:
+            record = make('incident', *HARMED, event('facts', 2, looked_after=True), *history, DEATH)
+            self.assertEqual(due(record)['notify-looked-after-death'], '2026-11-17')
+            self.assertLessEqual({'later-death', 'immediate-action-done/joint-response'}, to_do(record))
+            record.add('notification-sent')
+            for action in 'joint-response', 'other-children':
+                record.add('immediate-action-done', action=action)
+            self.assertNotIn('later-death', to_do(record))
+            self.assertEqual(summary(record).urgency, 'by')
+
+    def test_restoring_one_duty_does_not_delay_another(self):
+        record = make('incident', AWARE, event('facts', 2, child_died=True, looked_after=True), NOT_MET,
+                      event('facts', 10, **ABUSE))
+        self.assertEqual(due(record), {'notify-looked-after-death': '2026-11-09', 'notify-panel': '2026-11-17'})
+
+    def test_new_sign_after_closure(self):
+        record = make('incident', *HARMED, *REVIEWED, CLOSED, event('facts', 10, suicidal=True))
+        self.assertEqual(to_do(record), {'new-concern'})
+        record.add('immediate-action-determined')
+        self.assertEqual(to_do(record), set())
+
+
+class Duties(unittest.TestCase):
+    def test_other_children(self):
+        for facts in [{'child_died': True}, {'child_seriously_harmed': True},
+                      {'child_died': True, 'death_expected': True, 'abuse_or_neglect_known_or_suspected': False}]:
+            record = make('incident', AWARE, event('facts', 2, immediate_danger=False, **facts))
+            self.assertIn('siblings', steps(record))
+        self.assertIn('siblings', steps(make('incident', *HARMED, event('immediate-risk', 10))))
+
+    def test_overdose(self):
+        for seen in True, False:
+            record = make('incident', *HARMED, event('facts', 2, overdose=True, seen_at_hospital=seen))
+            self.assertEqual('ambulance' in str(summary(record).notices), not seen)
+
+    def test_harmed_siblings(self):
+        record = make('incident', event('facts', 10, child_died=True, sibling_harmed=True, immediate_danger=False))
+        self.assertIn('immediate-action-done/harmed-siblings', to_do(record))
+        self.assertIn('strategy discussion', steps(record))
+
+    def test_unpublished_report(self):
+        sent = 'report-sent-before-publication'
+        for ending in [], [CLOSED]:
+            record = make('incident', *HARMED, *REVIEWED, event('local-review-commissioned', 4),
+                          event('review-written', 4), event('publication-withheld', 4, reason='Privacy'), *ending)
+            self.assertIn(sent, to_do(record) & offered(record))
+            self.assertIn('Secretary of State', summary(record).headline)
+            record.add(sent)
+            self.assertNotIn(sent, to_do(record) | offered(record))
+            self.assertNotIn('Secretary of State', steps(record))
+
+
+class Words(unittest.TestCase):
+    ORDINARY = [
+        'There is a danger of drift in this case.',
+        'She took an overdose in September and CAMHS have still not offered an appointment.',
+        'The placement is in danger of breaking down.',
+        'He is in danger of being excluded.',
+        'Last month he was found unconscious, and nobody has visited.',
+        'The social worker has been unresponsive.',
+        'If she is in immediate danger the school will call 999.',
+        'Since her overdose there has been no safety plan.',
+        'Dad threatened mum with a knife three weeks ago.',
+        'We emailed the social worker twice, no response.',
+        'No response.',
+        'He was unconscious when the ambulance arrived.',
+    ]
+    PRESENT = [
+        'The child is in immediate danger.',
+        'The baby is not breathing.',
+        'She has just taken an overdose.',
+        'Dad is outside the house with a knife right now.',
+        'She took an overdose in September and has taken another overdose today.',
+        'There is a danger of drift. The baby is home alone.',
+        'We referred in May, and he is unconscious.',
+        'He is on a bridge threatening to jump.',
+        'As I said last week the child is in immediate danger.',
+        'Baby floppy and blue, we raised this last week.',
+        'She can’t breathe.',
+    ]
+
+    def test_every_field(self):
+        for name, field in [('escalated', 'challenge'), ('escalated', 'wanted'), ('responded', 'response'),
+                            ('resolved', 'outcome'), ('withdrawn', 'reason')]:
+            for text in self.ORDINARY + self.PRESENT:
+                with self.subTest(field=field, text=text):
+                    record = make('dispute', RAISED, event(name, 10, **{field: text}))
+                    self.assertEqual(summary(record).danger, text in self.PRESENT)
+
+    def test_one_answer_ends_the_check(self):
+        record = make('dispute', RAISED, event('escalated', 10, challenge=self.ORDINARY[1]))
+        self.assertIn('check-danger', to_do(record))
+        self.assertIn('immediate-risk-ended', offered(record))
+        record.add('immediate-risk-ended')
+        self.assertNotEqual(summary(record).urgency, 'now')
+        self.assertNotIn('no effect', str(summary(record).notices))
+        record.correct('e2', 'New information', challenge=self.PRESENT[1])
+        self.assertTrue(summary(record).danger)
+
+
+class NewReports(unittest.TestCase):
+    TEXTS = ['The baby is not breathing.', 'Dad is outside the house with a knife right now.', Words.ORDINARY[1]]
+
+    def check(self, kind, reports, others):
+        rng = random.Random(1)
+        times = ['', 'T00:00', 'T09:00', 'T15:00']
+        for _ in range(100):
+            history = [event(name, rng.choice([1, 2, 9, 10, 10]), rng.choice(times), **fields)
+                       for name, fields in rng.choices(reports + others * 3, k=rng.randrange(1, 8))]
+            if rng.random() < 0.7:
+                history.insert(0, RAISED if kind == 'dispute' else AWARE)
+            name, fields = rng.choice(reports)
+            report = event(name, 10, rng.choice(times), **fields)
+            first, later = summary(make(kind, report)), summary(make(kind, *history, report))
+            with self.subTest(history=history, report=report):
+                self.assertIn(later.urgency, URGENCY[URGENCY.index(first.urgency):])
+                if first.danger:
+                    self.assertTrue(later.danger)
+                    self.assertEqual([s.act for s in later.steps[:len(first.steps)]], [s.act for s in first.steps])
+
+    def test_disputes(self):
+        self.check('dispute',
+                   [('immediate-risk', {}), ('at-risk', {})] + [('responded', {'response': t}) for t in self.TEXTS],
+                   [(name, {}) for name in ['immediate-risk-ended', 'at-risk-ended', 'resolved', 'withdrawn',
+                                            'escalated']])
+
+    def test_incidents(self):
+        facts = ['immediate-danger', 'overdose', 'child-died', 'child-seriously-harmed', 'sexual-abuse',
+                 'sibling-harmed']
+        self.check('incident',
+                   [('immediate-risk', {})] + [('learning-shared', {'reason': t}) for t in self.TEXTS]
+                   + [('facts', {fact: True}) for fact in facts],
+                   [(name, {}) for name in ['immediate-risk-ended', 'criteria-not-met', 'notification-sent',
+                                            'rapid-review-sent', 'review-closed']] + [('facts', ABUSE)])
+
+    def test_risk_after_a_no(self):
+        record = make('incident', event('facts', 10, 'T15:00', immediate_danger=False),
+                      event('immediate-risk', 10, 'T00:00'))
+        self.assertTrue(summary(record).danger)
+
+
+class UnusedEvents(unittest.TestCase):
+    def test_one_notice_for_each_reason(self):
+        for kind, events, count in [
+            ('dispute', [RAISED, event('at-risk-ended', 3), event('immediate-risk-ended', 3)], 1),
+            ('dispute', [RAISED, event('resolved', 3), event('escalated', 4), event('responded', 5)], 1),
+            ('dispute', [RAISED, event('responded', 1)], 1),
+            ('dispute', [RAISED, event('resumed', 3)], 1),
+            ('dispute', [RAISED, event('redated', 3)], 1),
+            ('dispute', [RAISED, event('paused', 3)], 1),
+            ('dispute', [RAISED, event('resolved', 5), event('at-risk', 4)], 1),
+            ('dispute', [RAISED, event('at-risk', 3), event('at-risk-ended', 3), event('resolved', 4)], 0),
+            ('incident', [AWARE, AWARE, event('authority-aware', 3)], 1),
+            ('incident', [AWARE, *REVIEWED, CLOSED, event('facts-gathered', 6)], 1),
+            ('incident', [*HARMED, CLOSED, event('notification-sent', 6)], 0),
+            ('incident', [AWARE, event('criteria-met', 2), NOT_MET, event('criteria-met', 4)], 0),
+        ]:
+            with self.subTest(events):
+                self.assertEqual(str(summary(make(kind, *events)).notices).count('no effect'), count)
+
+
+if __name__ == '__main__':
+    unittest.main()
