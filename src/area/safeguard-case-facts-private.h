@@ -31,8 +31,10 @@ void safeguard_facts_fill_value (SafeguardFactsFill *self,
                                  const char *name,
                                  const char *value,
                                  SafeguardSays yes);
-/* Says that @field of @event may describe harm of some kind. */
-void
-safeguard_facts_fill_doubt (SafeguardFactsFill *self, SafeguardEvent *event, const char *field);
+/* Says that @field of @event may mean the fact @id. */
+void safeguard_facts_fill_doubt (SafeguardFactsFill *self,
+                                 SafeguardEvent *event,
+                                 const char *field,
+                                 const char *id);
 /* Puts the yes-or-no answers into the case, once all the events have been applied. */
 void safeguard_facts_fill_finish (SafeguardFactsFill *self);

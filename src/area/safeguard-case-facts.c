@@ -228,12 +228,16 @@ set_again (SafeguardFactsFill *self, SafeguardEvent *event, const char *value)
 }
 
 void
-safeguard_facts_fill_doubt (SafeguardFactsFill *self, SafeguardEvent *event, const char *field)
+safeguard_facts_fill_doubt (SafeguardFactsFill *self,
+                            SafeguardEvent *event,
+                            const char *field,
+                            const char *id)
 {
-  int fact = safeguard_vocabulary_find (safeguard_facts_get_vocabulary (self->record->facts),
-                                        SAFEGUARD_FACT_ANY_SIGN);
+  const SafeguardVocabulary *vocabulary = safeguard_facts_get_vocabulary (self->record->facts);
+  int fact = safeguard_vocabulary_find (vocabulary, id);
 
-  if (fact != SAFEGUARD_NO_FACT)
+  if (fact != SAFEGUARD_NO_FACT
+      && safeguard_vocabulary_get_fact (vocabulary, (guint)fact)->type == SAFEGUARD_FACT_FLAG)
     safeguard_episodes_add (self->episodes, event, field, SAFEGUARD_SAYS_DOUBTED, fact);
 }
 
@@ -288,7 +292,7 @@ set_value (SafeguardFactsFill *self,
   if (thresholds != NULL
       && safeguard_signs_has_value (safeguard_duties_peek_signs (thresholds->duties), facts,
                                     (guint)fact))
-    safeguard_facts_fill_doubt (self, event, name);
+    safeguard_facts_fill_doubt (self, event, name, SAFEGUARD_FACT_ANY_SIGN);
 
   return is_set || strcmp (value, UNKNOWN) == 0;
 }
@@ -317,7 +321,7 @@ safeguard_facts_fill_value (SafeguardFactsFill *self,
       && (value == NULL || safeguard_word_to_answer (value) != 0))
     {
       safeguard_concern_add_not_understood (SAFEGUARD_CONCERN (self->record), field);
-      safeguard_facts_fill_doubt (self, event, name);
+      safeguard_facts_fill_doubt (self, event, name, SAFEGUARD_FACT_ANY_SIGN);
     }
 }
 

@@ -83,7 +83,8 @@ add_note (Notes *self, SafeguardEvent *event)
       g_autofree char *told = g_strdup_printf ("the note of %s", date);
 
       safeguard_concern_add_not_understood (SAFEGUARD_CONCERN (self->fill->record), told);
-      safeguard_facts_fill_doubt (self->fill, event, SAFEGUARD_FIELD_NOTE_TEXT);
+      safeguard_facts_fill_doubt (self->fill, event, SAFEGUARD_FIELD_NOTE_TEXT,
+                                  SAFEGUARD_FACT_ANY_SIGN);
     }
 }
 
@@ -223,22 +224,30 @@ static void
 add_reports (Notes *self, const Note *note)
 {
   const SafeguardNotes *read = note->read;
-  gboolean names_harm = FALSE;
+  gboolean names_harm = FALSE, is_all_rejected = TRUE;
 
   for (guint i = 0; i < read->suggestions->len; i++)
     {
       const SafeguardSuggestion *one = read->suggestions->pdata[i];
       gboolean is_stated = one->said == SAFEGUARD_MENTION_STATED;
 
-      names_harm |= is_stated && one->leads_to >= SAFEGUARD_LEADS_TO_SIGN;
+      if (is_stated && one->leads_to >= SAFEGUARD_LEADS_TO_SIGN)
+        {
+          names_harm = TRUE;
+          is_all_rejected &= is_rejected (note, one->fact);
+        }
       if (one->said != SAFEGUARD_MENTION_DENIED && !is_rejected (note, one->fact))
         safeguard_episodes_add (self->fill->episodes, note->event, SAFEGUARD_FIELD_NOTE_TEXT,
                                 is_stated ? SAFEGUARD_SAYS_SUGGESTED : SAFEGUARD_SAYS_DOUBTED,
                                 safeguard_vocabulary_find (self->vocabulary, one->fact));
     }
-  if (!names_harm && (read->doubts_harm || read->hint >= SAFEGUARD_LEADS_TO_SIGN)
-      && !is_rejected (note, SAFEGUARD_FACT_ANY_SIGN))
-    safeguard_facts_fill_doubt (self->fill, note->event, SAFEGUARD_FIELD_NOTE_TEXT);
+  if (is_rejected (note, SAFEGUARD_FACT_ANY_SIGN) || (names_harm && is_all_rejected))
+    return;
+  if (read->doubts_harm || read->hint >= SAFEGUARD_LEADS_TO_SIGN)
+    safeguard_facts_fill_doubt (self->fill, note->event, SAFEGUARD_FIELD_NOTE_TEXT,
+                                SAFEGUARD_FACT_ANY_SIGN);
+  if (read->hints_at_abuse)
+    safeguard_facts_fill_doubt (self->fill, note->event, SAFEGUARD_FIELD_NOTE_TEXT, "abuse");
 }
 
 /* Reassurance in a note, such as "no injuries" or "child found", expires as an answer would. */

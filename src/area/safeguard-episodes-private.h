@@ -66,6 +66,11 @@ void safeguard_episodes_resolve (SafeguardEpisodes *self,
                                  SafeguardFacts *facts,
                                  SafeguardIgnoredFunc ignored,
                                  gpointer data);
+/* Everything that was said about a fact, in the order of entry, apart from resent reports.
+ * (transfer container) (element-type SafeguardFactEntry) */
+GPtrArray *safeguard_episodes_list_entries (const SafeguardEpisodes *self);
+/* The entry that first added @event, which is in the history. */
+SafeguardEntry safeguard_episodes_find_entry (const SafeguardEpisodes *self, SafeguardEvent *event);
 /* Whether the last answer about @fact belongs to an earlier episode. */
 gboolean safeguard_episodes_has_expired (const SafeguardEpisodes *self, guint fact);
 /* Whether it would, if @event had given the answer @says. */

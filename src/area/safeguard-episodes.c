@@ -479,7 +479,29 @@ safeguard_episodes_resolve (SafeguardEpisodes *self,
   check_last_entry (self, items + start, n - start);
 }
 
-/* --- questions about the outcome */
+/* --- using the episodes */
+
+GPtrArray *
+safeguard_episodes_list_entries (const SafeguardEpisodes *self)
+{
+  GPtrArray *entries = g_ptr_array_sized_new (self->items->len);
+
+  for (guint i = 0; i < self->items->len; i++)
+    {
+      Item *item = &g_array_index (self->items, Item, i);
+
+      if (item->said.fact != SAFEGUARD_NO_FACT && !item->is_resent)
+        g_ptr_array_add (entries, &item->said);
+    }
+
+  return entries;
+}
+
+SafeguardEntry
+safeguard_episodes_find_entry (const SafeguardEpisodes *self, SafeguardEvent *event)
+{
+  return safeguard_entry_order_find (self->order, event, NULL);
+}
 
 gboolean
 safeguard_episodes_has_expired (const SafeguardEpisodes *self, guint fact)
@@ -493,8 +515,7 @@ safeguard_episodes_would_expire (const SafeguardEpisodes *self,
                                  SafeguardSays says,
                                  guint fact)
 {
-  SafeguardFactEntry answer
-      = {safeguard_entry_order_find (self->order, event, NULL), says, (int)fact};
+  SafeguardFactEntry answer = {safeguard_episodes_find_entry (self, event), says, (int)fact};
 
   return has_expired (self, &answer);
 }
@@ -517,7 +538,7 @@ covers_all (const SafeguardEntry *decision, const GPtrArray *reports, int fact)
 gboolean
 safeguard_episodes_are_covered (const SafeguardEpisodes *self, SafeguardEvent *event, int fact)
 {
-  SafeguardEntry decision = safeguard_entry_order_find (self->order, event, NULL);
+  SafeguardEntry decision = safeguard_episodes_find_entry (self, event);
 
   return covers_all (&decision, self->reports, fact) && covers_all (&decision, self->needs, fact);
 }
@@ -544,7 +565,7 @@ safeguard_episodes_get_last_day (const SafeguardEpisodes *self)
 gboolean
 safeguard_episodes_need_referral (const SafeguardEpisodes *self, SafeguardEvent *event)
 {
-  SafeguardEntry referral = safeguard_entry_order_find (self->order, event, NULL);
+  SafeguardEntry referral = safeguard_episodes_find_entry (self, event);
   gboolean has_reason = FALSE;
 
   for (guint i = 0; i < self->reports->len; i++)

@@ -500,7 +500,8 @@ safeguard_incident_history_read (SafeguardResult *result,
 
   self->reviews = facts->reviews;
   self->facts = facts;
-  self->reports = safeguard_incident_reports_new (result->context.history, facts->facts);
+  self->reports = safeguard_incident_reports_new (
+      result->context.history, safeguard_case_events_peek_episodes (result), facts->facts);
   self->events = safeguard_history_sort_events (result->context.history);
   self->outdated = g_hash_table_new (NULL, NULL);
   self->new_acts = g_ptr_array_new ();

@@ -1,8 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #pragma once
 
-#include "safeguard-facts-private.h"
-#include "safeguard-history-private.h"
+#include "safeguard-episodes-private.h"
 
 /* The latest time and the latest stored position of some reports. The day is 0 if there are none.
  */
@@ -26,12 +25,13 @@ typedef struct
 typedef struct
 {
   SafeguardFactReports *facts; /* for each fact in the vocabulary */
-  GHashTable *positions;       /* from an event's id, or "id/fact", to its stored position */
-  guint first_position;        /* of the first facts or note */
+  const SafeguardEpisodes *episodes;
+  guint first_position; /* of the first facts or note */
 } SafeguardIncidentReports;
 
 /* It leaves out any fact that is not present in @facts. */
 SafeguardIncidentReports *safeguard_incident_reports_new (SafeguardHistory *history,
+                                                          const SafeguardEpisodes *episodes,
                                                           const SafeguardFacts *facts);
 void safeguard_incident_reports_free (SafeguardIncidentReports *self);
 /* Whether @event was entered after the reports in @time, and is not dated before them. */
