@@ -12,6 +12,7 @@
 #include "safeguard-node-remedy-private.h"
 #include "safeguard-phrase-private.h"
 #include "safeguard-same-private.h"
+#include "safeguard-model-left-out-private.h"
 
 struct _SafeguardLayers
 {
@@ -20,6 +21,7 @@ struct _SafeguardLayers
   SafeguardDayNumber on;
   gint64 known;
   gboolean wants_model;
+  GPtrArray *left_out; /* the paths of the model's units that do not fit; or NULL */
   GPtrArray *packs;
   const char **ids;
   char **missing;
@@ -240,6 +242,7 @@ safeguard_layers_unref (SafeguardLayers *self)
   g_free (self->digest);
   g_ptr_array_unref (self->resolved);
   g_clear_pointer (&self->ended, g_ptr_array_unref);
+  g_clear_pointer (&self->left_out, g_ptr_array_unref);
   g_clear_object (&self->issues);
   g_clear_object (&self->decisions);
   g_clear_pointer (&self->replaced, g_ptr_array_unref);
@@ -797,4 +800,39 @@ const char *
 safeguard_layers_get_called (const SafeguardLayers *self)
 {
   return self->asked != NULL || strcmp (self->area, NATIONAL) != 0 ? self->called : NULL;
+}
+
+SafeguardLayers *
+safeguard_layers_copy (const SafeguardLayers *self)
+{
+  SafeguardLayers *copy = safeguard_layers_new (self->area, self->on, self->packs,
+                                                (const char *const *)self->missing, self->known);
+
+  copy->wants_model = self->wants_model;
+  copy->asked = g_strdup (self->asked);
+  copy->notice = g_strdup (self->notice);
+  copy->called = g_strdup (self->called);
+  copy->ended = self->ended != NULL ? g_ptr_array_ref (self->ended) : NULL;
+  for (guint i = 0; safeguard_layers_get_left_out (self, i) != NULL; i++)
+    safeguard_layers_leave_out (copy, safeguard_layers_get_left_out (self, i));
+
+  return copy;
+}
+
+gboolean
+safeguard_layers_leave_out (SafeguardLayers *self, const char *unit)
+{
+  if (self->left_out == NULL)
+    self->left_out = g_ptr_array_new_with_free_func (g_free);
+  if (g_ptr_array_find_with_equal_func (self->left_out, unit, g_str_equal, NULL))
+    return FALSE;
+  g_ptr_array_add (self->left_out, g_strdup (unit));
+
+  return TRUE;
+}
+
+const char *
+safeguard_layers_get_left_out (const SafeguardLayers *self, guint n)
+{
+  return self->left_out != NULL && n < self->left_out->len ? self->left_out->pdata[n] : NULL;
 }

@@ -2,6 +2,8 @@
 /* Fits the model arrangements around an area's own. */
 #include "safeguard-model-private.h"
 
+#include "safeguard-model-left-out-private.h"
+
 #include <string.h>
 
 /* @path has the form "governance.votes". */
@@ -176,6 +178,9 @@ safeguard_model_add (SafeguardLayers *layers, SafeguardPack *model)
   safeguard_model_fit_reviews (&fit);
   safeguard_model_fit_escalation (&fit);
   safeguard_model_fit_funding (&fit);
+  if (safeguard_pack_get_basis (model) == SAFEGUARD_BASIS_MODEL)
+    for (guint i = 0; safeguard_layers_get_left_out (layers, i) != NULL; i++)
+      safeguard_model_drop (&fit, safeguard_layers_get_left_out (layers, i));
   fit_timescales (&fit);
   fit_actors (&fit);
   fit_gaps (&fit);

@@ -268,7 +268,11 @@ compiles (const SafeguardEditions *editions,
   if (with_model)
     safeguard_bundled_model_suggest (layers);
 
-  g_autoptr (SafeguardPolicy) policy = safeguard_policy_compile (layers, log);
+  GError *error = NULL;
+  g_autoptr (SafeguardPolicy) policy = safeguard_policy_compile_or_fail (layers, &error);
+
+  if (policy == NULL)
+    safeguard_issue_log_take_error (log, error);
 
   return policy != NULL;
 }

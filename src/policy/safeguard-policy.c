@@ -10,6 +10,7 @@
 #include "safeguard-phrase-private.h"
 #include "safeguard-policy-diff-private.h"
 #include "safeguard-wording-private.h"
+#include "safeguard-model-left-out-private.h"
 
 typedef enum
 {
@@ -338,8 +339,14 @@ SafeguardPolicy *
 safeguard_policy_compile_or_fail (SafeguardLayers *layers, GError **error)
 {
   g_autoptr (SafeguardIssueLog) log = safeguard_issue_log_new (FALSE);
+  g_autoptr (SafeguardLayers) retry
+      = safeguard_layers_wants_model (layers) ? safeguard_layers_copy (layers) : NULL;
   SafeguardPolicy *policy = safeguard_policy_compile (layers, log);
 
+  if (policy == NULL && retry != NULL
+      && safeguard_model_leave_out_failed (retry,
+                                           safeguard_bundled_model_get (SAFEGUARD_MODEL_YEAR), log))
+    return safeguard_policy_compile_or_fail (g_steal_pointer (&retry), error);
   if (policy == NULL)
     safeguard_issue_log_check (log, error);
 

@@ -4,6 +4,7 @@
 #include "safeguard-clock-findings-private.h"
 #include "safeguard-finding-private.h"
 #include "safeguard-list-private.h"
+#include "safeguard-model-left-out-private.h"
 
 static const char *
 get_title (const SafeguardPack *pack)
@@ -110,6 +111,15 @@ add_pack_warnings (const SafeguardLayers *layers, GPtrArray *findings)
     }
 }
 
+static void
+add_model_left_out (const SafeguardLayers *layers, GPtrArray *findings)
+{
+  for (guint i = 0; safeguard_layers_get_left_out (layers, i) != NULL; i++)
+    g_ptr_array_add (findings, safeguard_finding_new ("model-unit-left-out", NULL, NULL, "unit",
+                                                      safeguard_layers_get_left_out (layers, i),
+                                                      (char *)NULL));
+}
+
 /* That a rule of an older edition still holds is said by the pack, not by the newer document. */
 static void
 add_carried_over (const SafeguardLayers *layers, const SafeguardPack *pack, GPtrArray *findings)
@@ -190,6 +200,7 @@ add_layer_findings (const SafeguardLayers *layers, GPtrArray *findings)
   add_in_force_finding (layers, findings);
   add_switched_off (layers, findings);
   add_pack_warnings (layers, findings);
+  add_model_left_out (layers, findings);
 }
 
 static void

@@ -1,0 +1,20 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#pragma once
+
+#include "safeguard-layers-private.h"
+
+/* The model refers to facts, actors and timescales in the national packs. A user's own packs may
+ * lack them. Each unit of the model that then fails to compile is left out. */
+
+/* Copies layers that have not been compiled yet, because compiling changes them. (transfer full) */
+SafeguardLayers *safeguard_layers_copy (const SafeguardLayers *self);
+/* Leaves out the unit at a path such as "governance.votes.decision". Call it before the layers are
+ * compiled. Returns FALSE if the unit is already left out. */
+gboolean safeguard_layers_leave_out (SafeguardLayers *self, const char *unit);
+/* Returns the path of the nth unit that is left out, or NULL after the last. */
+const char *safeguard_layers_get_left_out (const SafeguardLayers *self, guint n);
+/* Leaves out each unit of @model that has an error in @log. Returns FALSE if there is no new one.
+ */
+gboolean safeguard_model_leave_out_failed (SafeguardLayers *layers,
+                                           const SafeguardPack *model,
+                                           const SafeguardIssueLog *log);
