@@ -186,16 +186,6 @@ safeguard_dates_pick_limit (const SafeguardDates *self, const SafeguardTimescale
   return picked;
 }
 
-/* A day ends after every time on it. While the clock is paused neither limit is over. */
-static gboolean
-is_sooner (const SafeguardDue *due, const SafeguardDue *other)
-{
-  if (due->day == 0 || due->day != other->day)
-    return due->day != 0 && due->day < other->day;
-
-  return due->has_time && (!other->has_time || due->instant < other->instant);
-}
-
 gboolean
 safeguard_circumstances_find_second_start (const SafeguardCircumstances *self,
                                            const SafeguardTimescaleRule *rule,
@@ -228,7 +218,9 @@ compare_limits (const SafeguardCircumstances *self,
   latest.limit = rule->at_latest;
   if (!find_day (self, &latest, &from, 0, last, pauses, &due, error))
     return FALSE;
-  out->at_latest = start->day == 0 || is_sooner (&due, &out->due);
+  out->at_latest = start->day == 0 || safeguard_due_is_earlier (&due, &out->due);
+  safeguard_due_limit_range (&due, &out->due);
+  safeguard_due_limit_range (&out->due, &due);
   if (!out->at_latest)
     return TRUE;
   out->due = due;

@@ -125,8 +125,10 @@ describe_hours (const SafeguardClock *self, SafeguardDayNumber day, gint64 from,
 static void
 explain_hours (const SafeguardClock *self, GPtrArray *days)
 {
-  gint64 from = MIN (self->started.instant, self->dates.due.instant);
-  gint64 to = MAX (self->started.instant, self->dates.due.instant);
+  gint64 start = self->started.has_time ? self->started.instant
+                                        : safeguard_day_number_to_instant (self->started.day);
+  gint64 from = MIN (start, self->dates.due.instant);
+  gint64 to = MAX (start, self->dates.due.instant);
   SafeguardDayNumber first = MIN (self->started.day, self->dates.due.day);
   SafeguardDayNumber last = MAX (self->started.day, self->dates.due.day);
   guint left_out = 0;

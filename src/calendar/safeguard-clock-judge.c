@@ -33,10 +33,13 @@ is_started (const SafeguardClock *self, gint64 at)
 static gboolean
 is_over (const SafeguardClock *self, gint64 at)
 {
-  if (self->dates.due.has_time)
-    return at > self->dates.due.instant;
+  return at > safeguard_due_get_last_instant (&self->dates.due);
+}
 
-  return at >= safeguard_day_number_to_instant (self->dates.due.day + 1);
+static gint64
+get_first_instant (const SafeguardMoment *moment)
+{
+  return moment->has_time ? moment->instant : safeguard_day_number_to_instant (moment->day);
 }
 
 static Timeliness
@@ -44,12 +47,13 @@ judge_met (const SafeguardClock *self)
 {
   if (self->dates.due.day == 0)
     return IN_TIME;
-  if (self->dates.due.has_time && self->dates.met.has_time)
-    return self->dates.met.instant > self->dates.due.instant ? LATE : IN_TIME;
-  if (self->dates.due.has_time && self->dates.met.day == self->dates.due.day)
-    return CANNOT_TELL;
+  if (is_over (self, get_first_instant (&self->dates.met)))
+    return LATE;
 
-  return self->dates.met.day > self->dates.due.day ? LATE : IN_TIME;
+  return self->dates.due.has_time
+                 && safeguard_moment_end (&self->dates.met) > self->dates.due.instant
+             ? CANNOT_TELL
+             : IN_TIME;
 }
 
 gboolean
@@ -209,15 +213,14 @@ judge_not_before (const SafeguardClock *self, gint64 at)
                                         : safeguard_day_number_to_instant (self->dates.due.day);
 
   if (self->dates.met.day == 0)
-    return at >= due ? SAFEGUARD_CLOCK_STATE_EXPIRED : SAFEGUARD_CLOCK_STATE_RUNNING;
-  if (self->dates.due.has_time && self->dates.met.has_time)
-    return self->dates.met.instant < due ? SAFEGUARD_CLOCK_STATE_MET_EARLY
-                                         : SAFEGUARD_CLOCK_STATE_MET;
-  if (self->dates.due.has_time && self->dates.met.day == self->dates.due.day)
-    return SAFEGUARD_CLOCK_STATE_UNDECIDED;
+    return at >= due + self->dates.due.range ? SAFEGUARD_CLOCK_STATE_EXPIRED
+                                             : SAFEGUARD_CLOCK_STATE_RUNNING;
+  if (safeguard_moment_end (&self->dates.met) < due)
+    return SAFEGUARD_CLOCK_STATE_MET_EARLY;
 
-  return self->dates.met.day < self->dates.due.day ? SAFEGUARD_CLOCK_STATE_MET_EARLY
-                                                   : SAFEGUARD_CLOCK_STATE_MET;
+  return get_first_instant (&self->dates.met) >= due + self->dates.due.range
+             ? SAFEGUARD_CLOCK_STATE_MET
+             : SAFEGUARD_CLOCK_STATE_UNDECIDED;
 }
 
 static SafeguardClockState
@@ -260,8 +263,12 @@ measure_span (SafeguardClock *self, gint64 span)
 static void
 measure_hours (SafeguardClock *self, const SafeguardMoment *moment)
 {
+  const SafeguardDue *due = &self->dates.due;
+
+  /* Time left counts to the start of a range, and lateness counts from its end. */
   if (moment->has_time)
-    measure_span (self, self->dates.due.instant - moment->instant);
+    measure_span (self, CLAMP (moment->instant, due->instant, due->instant + due->range)
+                            - moment->instant);
 }
 
 /* What was left of the limit when the clock was paused. */
@@ -358,6 +365,8 @@ make_left_text (const SafeguardClock *self, SafeguardDayNumber day, gboolean lat
     return g_strdup_printf ("less than %s late", text);
   if (late)
     return g_strdup_printf ("%s late", text);
+  if (amount == 0 && self->dates.due.range != 0)
+    return g_strdup ("due now");
   if (amount == 0)
     return self->dates.due.has_time ? g_strdup_printf ("less than %s", text)
                                     : g_strdup ("due today");

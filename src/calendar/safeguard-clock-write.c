@@ -88,6 +88,18 @@ safeguard_clock_write_at_once (SafeguardClock *self, SafeguardJson *builder)
   safeguard_json_end_object (builder);
 }
 
+static void
+write_range (const SafeguardDue *due, SafeguardJson *builder)
+{
+  if (due->range == 0)
+    return;
+
+  SafeguardMoment latest = safeguard_due_to_latest (due);
+  g_autofree char *text = safeguard_moment_to_iso (&latest);
+
+  safeguard_json_add_text (builder, "due_at_latest", text);
+}
+
 /* The limit in words, and as fields if it is not a length of time. */
 static void
 write_limit (const SafeguardTimescaleRule *rule, SafeguardJson *builder)
@@ -118,6 +130,7 @@ safeguard_clock_write (SafeguardClock *clock, SafeguardJson *builder, gboolean w
   safeguard_json_add_text (builder, "starts", rule->starts_text);
   safeguard_json_add_text (builder, "started", safeguard_clock_get_started_text (clock));
   safeguard_json_add_text (builder, "due", safeguard_clock_get_due_text (clock));
+  write_range (&clock->dates.due, builder);
   safeguard_clock_write_holiday_end (clock, builder);
   safeguard_json_add_text (builder, "opens", safeguard_clock_get_opens_text (clock));
   safeguard_json_add_text (builder, "state",

@@ -67,6 +67,7 @@ stop (SafeguardDue *due, const SafeguardPause *pause, gint64 left)
   due->left = left;
   due->paused_since = pause->from;
   due->day = 0;
+  due->range = 0;
   due->has_time = FALSE;
 }
 
@@ -93,21 +94,25 @@ move_hours (const GArray *pauses,
     {
       const SafeguardPause *pause = nth (pauses, i);
 
-      if (pause->from.day > due->day)
+      if (pause->from.day > safeguard_due_to_latest (due).day)
         break;
       if (!check_time (&pause->from, rule, error))
         return FALSE;
       /* At the very instant at which it is due nothing is left that could be paused. */
-      if (pause->from.instant >= due->instant)
+      if (pause->from.instant >= safeguard_due_get_last_instant (due))
         break;
       if (goes_on (pause))
         {
-          stop (due, pause, due->instant - pause->from.instant);
+          stop (due, pause, MAX (due->instant - pause->from.instant, 0));
           return TRUE;
         }
       if (!check_time (&pause->until, rule, error))
         return FALSE;
-      due->instant += pause->until.instant - pause->from.instant;
+      /* A pause that starts within the range moves only the latest time. */
+      if (pause->from.instant >= due->instant)
+        due->range += pause->until.instant - pause->from.instant;
+      else
+        due->instant += pause->until.instant - pause->from.instant;
       due->day = safeguard_moment_from_instant (due->instant).day;
     }
 

@@ -9,6 +9,9 @@ typedef struct
   SafeguardDayNumber day; /* 0: nothing is due */
   gboolean has_time;
   gint64 instant;
+  /* Hours that start on a date with no time end within a range. Then @instant is the earliest time,
+   * and the latest is this many microseconds after it. */
+  gint64 range;
   /* The day from which days are counted: the start's, or the next working day if it came after
    * hours. */
   SafeguardDayNumber from;
@@ -21,6 +24,14 @@ typedef struct
 
 /* The day or the instant; no moment if nothing is due. */
 SafeguardMoment safeguard_due_to_moment (const SafeguardDue *self);
+/* The same for the end of its range. If that is the end of a day, it is a date with no time. */
+SafeguardMoment safeguard_due_to_latest (const SafeguardDue *self);
+/* The last instant that is not overdue. There must be a due date. */
+gint64 safeguard_due_get_last_instant (const SafeguardDue *self);
+/* Whether both have a due date, and @self is earlier. A date ends after every time on that date. */
+gboolean safeguard_due_is_earlier (const SafeguardDue *self, const SafeguardDue *other);
+/* Shortens the range of @self, so that it does not end after @other. */
+void safeguard_due_limit_range (SafeguardDue *self, const SafeguardDue *other);
 /* The days that the limit counts. */
 SafeguardCounting safeguard_reckon_counting (const SafeguardTimescaleRule *rule,
                                              SafeguardCalendar *calendar);

@@ -139,19 +139,16 @@ add_hours (const SafeguardTimescaleRule *rule,
            SafeguardDue *out,
            GError **error)
 {
-  if (!start->has_time)
-    {
-      safeguard_error_set (error, SAFEGUARD_ERROR_NEEDS_TIME, NULL, NULL,
-                           "'%s' has a limit of %s, so it needs a time as well as a date", rule->id,
-                           rule->limit_text);
-      return FALSE;
-    }
-
   /* Elapsed time: a night on which the clocks change is an hour shorter or longer on the wall. */
   gint64 span = (gint64)rule->limit.count * G_TIME_SPAN_HOUR;
   if (!safeguard_calendar_check (calendar, start->day, error))
     return FALSE;
-  out->instant = start->instant + (rule->before ? -span : span);
+
+  gint64 earliest = start->has_time ? start->instant : safeguard_day_number_to_instant (start->day);
+
+  /* A later round keeps the range of the round before it. */
+  out->range += safeguard_moment_end (start) - earliest;
+  out->instant = earliest + (rule->before ? -span : span);
   out->has_time = TRUE;
   out->day = safeguard_moment_from_instant (out->instant).day;
 
@@ -413,6 +410,43 @@ SafeguardMoment
 safeguard_due_to_moment (const SafeguardDue *self)
 {
   return (SafeguardMoment){self->day, self->has_time, FALSE, self->instant};
+}
+
+gint64
+safeguard_due_get_last_instant (const SafeguardDue *self)
+{
+  return self->has_time ? self->instant + self->range
+                        : safeguard_day_number_to_instant (self->day + 1) - 1;
+}
+
+SafeguardMoment
+safeguard_due_to_latest (const SafeguardDue *self)
+{
+  if (self->range == 0)
+    return safeguard_due_to_moment (self);
+
+  gint64 end = safeguard_due_get_last_instant (self) + 1;
+  SafeguardMoment latest = safeguard_moment_from_instant (end - end % G_TIME_SPAN_SECOND);
+
+  return end == safeguard_day_number_to_instant (latest.day)
+             ? safeguard_moment_from_day (latest.day - 1)
+             : latest;
+}
+
+gboolean
+safeguard_due_is_earlier (const SafeguardDue *self, const SafeguardDue *other)
+{
+  if (self->day == 0 || self->day != other->day)
+    return self->day != 0 && self->day < other->day;
+
+  return self->has_time && (!other->has_time || self->instant < other->instant);
+}
+
+void
+safeguard_due_limit_range (SafeguardDue *self, const SafeguardDue *other)
+{
+  if (self->range != 0 && other->day != 0)
+    self->range = CLAMP (safeguard_due_get_last_instant (other) - self->instant, 0, self->range);
 }
 
 gboolean

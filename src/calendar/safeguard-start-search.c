@@ -103,7 +103,8 @@ find_due (Search *search,
       || dates.due.day == 0)
     return FALSE;
 
-  *out = safeguard_due_to_moment (&dates.due);
+  *out = dates.due.range != 0 ? safeguard_moment_from_day (dates.due.day)
+                              : safeguard_due_to_moment (&dates.due);
 
   return TRUE;
 }

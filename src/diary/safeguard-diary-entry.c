@@ -88,7 +88,7 @@ find_late_from (const SafeguardDue *due)
   if (due->day == 0)
     return G_MAXINT64;
 
-  return due->has_time ? due->instant + 1 : safeguard_day_number_to_instant (due->day + 1);
+  return safeguard_due_get_last_instant (due) + 1;
 }
 
 static gboolean

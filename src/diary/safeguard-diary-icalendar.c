@@ -6,6 +6,7 @@
 #include "safeguard-journey-steps-private.h"
 #include "safeguard-limit-screen-private.h"
 #include "safeguard-list-private.h"
+#include "safeguard-clock-findings-private.h"
 
 static void
 add_when (GString *calendar, const SafeguardDiaryEntry *entry)
@@ -70,6 +71,7 @@ append_due (GString *text, const SafeguardDiaryEntry *entry)
   SafeguardMoment due = safeguard_due_to_moment (&entry->due);
   g_autofree char *day = safeguard_moment_to_text (&due);
   g_autofree char *later = safeguard_clock_name_holiday_end (entry->clock);
+  g_autofree char *range = safeguard_clock_describe_range (entry->clock, &entry->due);
 
   if (later != NULL)
     g_string_append_printf (text, "Plan for it to end on %s. The court may extend it until %s.\n",
@@ -80,6 +82,8 @@ append_due (GString *text, const SafeguardDiaryEntry *entry)
     g_string_append_printf (
         text, "There is no fixed due date. This date, %s, is based on an assumed start date.\n",
         day);
+  else if (range != NULL)
+    g_string_append_printf (text, "%s\n", range);
   else
     g_string_append_printf (
         text, "%s: %s\n",

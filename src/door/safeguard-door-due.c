@@ -82,7 +82,7 @@ has_ended (const SafeguardClockRuling *self)
 {
   SafeguardClock *clock = self->clock;
   SafeguardClockState state = safeguard_clock_get_state (clock);
-  SafeguardMoment end = safeguard_due_to_moment (&clock->dates.due);
+  SafeguardMoment end = safeguard_due_to_latest (&clock->dates.due);
 
   safeguard_clock_find_holiday_end (clock, &end);
 
@@ -111,7 +111,7 @@ tell_clock (SafeguardRuling *ruling, SafeguardSummaryParts *out)
 
   if (has_ended ((SafeguardClockRuling *)ruling))
     {
-      g_autofree char *day = safeguard_clock_name_due (clock);
+      g_autofree char *day = safeguard_clock_name_latest (clock);
       g_autofree char *later = safeguard_clock_name_holiday_end (clock);
 
       gboolean lately

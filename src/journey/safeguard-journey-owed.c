@@ -67,10 +67,6 @@ make_rule (const SafeguardTimescaleRule *rule, const Round *round)
     once->repeats.kind = SAFEGUARD_REPEATS_NEVER;
   if (round->written != 0)
     once->limit = once->stated = (SafeguardLimit){SAFEGUARD_UNIT_DAY, round->written};
-  /* Of what began on a day without a time, the last day is known though the hour is not. */
-  if (rule->kind == SAFEGUARD_TIMESCALE_KIND_EXPIRY && rule->limit.unit == SAFEGUARD_UNIT_HOURS
-      && !round->from.has_time)
-    once->limit = (SafeguardLimit){SAFEGUARD_UNIT_DAYS, (rule->limit.count + 23) / 24};
   safeguard_timescale_rule_retell (once);
   if (round->ended.day != 0)
     {

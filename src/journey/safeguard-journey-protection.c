@@ -53,7 +53,7 @@ find_latest_end (const SafeguardClock *clock)
 
   return safeguard_clock_find_holiday_end (clock, &end)
              ? end
-             : safeguard_due_to_moment (&clock->dates.due);
+             : safeguard_due_to_latest (&clock->dates.due);
 }
 
 /* No day while it lasts. What is recorded as its end after the latest one that the law allows came
@@ -163,8 +163,8 @@ safeguard_journey_find_protection (SafeguardWay *way, const GArray *owed)
 static gboolean
 ends_at_unknown_hour (const SafeguardProtection *self)
 {
-  return self->ended.day == 0 && self->clock->rule->stated.unit == SAFEGUARD_UNIT_HOURS
-         && !self->clock->dates.due.has_time;
+  return self->ended.day == 0 && self->clock->dates.due.range != 0
+         && !find_latest_end (self->clock).has_time;
 }
 
 /* "Sun 27 Dec 2026 02:00"; (transfer full) */
@@ -219,6 +219,9 @@ safeguard_protection_write (const SafeguardProtection *self,
   const SafeguardStrand *strand
       = self->strand != SAFEGUARD_NO_STRAND ? safeguard_way_get_strand (way, self->strand) : NULL;
   g_autofree char *ended = self->ended.day != 0 ? safeguard_moment_to_iso (&self->ended) : NULL;
+  SafeguardMoment latest = self->clock != NULL ? safeguard_due_to_latest (&self->clock->dates.due)
+                                               : SAFEGUARD_MOMENT_NONE;
+  g_autofree char *ends = latest.day != 0 ? safeguard_moment_to_iso (&latest) : NULL;
 
   safeguard_json_set_name (builder, "protection");
   if (strand == NULL)
@@ -229,8 +232,7 @@ safeguard_protection_write (const SafeguardProtection *self,
   safeguard_json_begin_object (builder);
   safeguard_json_add_text (builder, "name", safeguard_strand_kind_get_name (strand->kind));
   safeguard_json_add_day (builder, "from", strand->from);
-  safeguard_json_add_text (builder, "ends_at_latest",
-                           self->clock != NULL ? safeguard_clock_get_due_text (self->clock) : NULL);
+  safeguard_json_add_text (builder, "ends_at_latest", ends);
   safeguard_clock_write_holiday_end (self->clock, builder);
   safeguard_json_add_text (builder, "ended", ended);
   safeguard_json_add_boolean (builder, "whereabouts_known", !self->lost);

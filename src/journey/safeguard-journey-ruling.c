@@ -288,7 +288,7 @@ rank (const SafeguardJourneyRuling *self, const SafeguardOwed *owed)
   if (safeguard_limit_is_now (owed->clock))
     return 2;
 
-  return safeguard_limit_find_day (owed->clock) != 0 ? 3 : 4;
+  return owed->clock->dates.due.day != 0 ? 3 : 4;
 }
 
 /* What is due on one day comes in the order of the policy. */
@@ -316,8 +316,8 @@ compare_next (gconstpointer a, gconstpointer b, gpointer data)
   const SafeguardOwed *other = *(const SafeguardOwed *const *)b;
   int order = rank (self, one) - rank (self, other);
 
-  SafeguardDayNumber day = safeguard_limit_find_day (one->clock);
-  SafeguardDayNumber other_day = safeguard_limit_find_day (other->clock);
+  SafeguardDayNumber day = one->clock->dates.due.day;
+  SafeguardDayNumber other_day = other->clock->dates.due.day;
 
   if (order != 0)
     return order;

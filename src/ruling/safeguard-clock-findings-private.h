@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #pragma once
 
+#include "safeguard-reckoning-private.h"
 #include "safeguard-layers-private.h"
 
 /* "Wed 30 Oct 2019", or with the time for a clock that counts hours; NULL if nothing is due.
@@ -16,3 +17,7 @@ void safeguard_clocks_add_undecided (SafeguardLayers *layers, GListModel *clocks
 SafeguardFinding *safeguard_finding_new_early (const char *timescale,
                                                SafeguardEvent *event,
                                                const SafeguardMoment *start);
+/* The latest possible due date or time, in words. NULL if nothing is due. (transfer full) */
+char *safeguard_clock_name_latest (SafeguardClock *clock);
+/* Explains the range of @due, a due date of @clock. NULL if it has no range. (transfer full) */
+char *safeguard_clock_describe_range (SafeguardClock *clock, const SafeguardDue *due);

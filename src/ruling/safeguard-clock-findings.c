@@ -14,9 +14,43 @@
 char *
 safeguard_clock_name_due (SafeguardClock *clock)
 {
-  SafeguardMoment due = safeguard_due_to_moment (&clock->dates.due);
+  /* Once a range has passed, only its end is certain. */
+  gboolean passed = clock->state == SAFEGUARD_CLOCK_STATE_OVERDUE
+                    || clock->state == SAFEGUARD_CLOCK_STATE_MET_LATE
+                    || clock->state == SAFEGUARD_CLOCK_STATE_EXPIRED;
+  SafeguardMoment due = passed ? safeguard_due_to_latest (&clock->dates.due)
+                               : safeguard_due_to_moment (&clock->dates.due);
 
   return due.day != 0 ? safeguard_moment_to_text (&due) : NULL;
+}
+
+char *
+safeguard_clock_name_latest (SafeguardClock *clock)
+{
+  SafeguardMoment latest = safeguard_due_to_latest (&clock->dates.due);
+
+  return latest.day != 0 ? safeguard_moment_to_text (&latest) : NULL;
+}
+
+static SafeguardFinding *
+make_range_finding (SafeguardClock *clock, const SafeguardDue *due)
+{
+  SafeguardMoment first = safeguard_due_to_moment (due);
+  SafeguardMoment last = safeguard_moment_from_instant (safeguard_due_get_last_instant (due));
+  g_autofree char *earliest = safeguard_moment_to_text (&first);
+  g_autofree char *latest = safeguard_moment_to_text (&last);
+
+  return safeguard_finding_new ("start-time-not-known", NULL, NULL, "name",
+                                safeguard_clock_get_name (clock), "earliest", earliest, "latest",
+                                latest, (char *)NULL);
+}
+
+char *
+safeguard_clock_describe_range (SafeguardClock *clock, const SafeguardDue *due)
+{
+  g_autoptr (SafeguardFinding) finding = due->range != 0 ? make_range_finding (clock, due) : NULL;
+
+  return finding != NULL ? g_strdup (safeguard_finding_get_message (finding)) : NULL;
 }
 
 /* "Wed 20 Nov 2019"; empty for no moment. (transfer full). */
@@ -409,6 +443,8 @@ add_doubts (SafeguardClock *clock, GPtrArray *findings)
   if (due != NULL && safeguard_clock_rests_on_rules_alone (clock))
     g_ptr_array_add (findings, safeguard_finding_new ("rests-on-rules-alone", NULL, NULL, "due",
                                                       due, "clock", name, NULL));
+  if (clock->dates.due.range != 0)
+    g_ptr_array_add (findings, make_range_finding (clock, &clock->dates.due));
   if (safeguard_clock_is_start_doubled (clock))
     g_ptr_array_add (findings,
                      safeguard_finding_new ("doubled-hour", NULL, NULL, "name", name, NULL));

@@ -25,9 +25,6 @@ gboolean safeguard_limit_is_late (const SafeguardClock *clock);
 const SafeguardNode *safeguard_limit_find_act (const SafeguardTimescaleRule *rule);
 /* Whether a child's safety asks for it as soon as it is owed, with no number of days. */
 gboolean safeguard_limit_is_now (SafeguardClock *clock);
-/* The last day on which it is in time, also of hours that began on a day without a time; 0: no day
- * is set. */
-SafeguardDayNumber safeguard_limit_find_day (const SafeguardClock *clock);
 /* What people call @event. It needs only the layers and name_event. (transfer full) */
 char *safeguard_limit_screen_name_event (const SafeguardLimitScreen *self, const char *event);
 /* How soon somebody has to act on what @clock has. */

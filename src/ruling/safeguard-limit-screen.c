@@ -28,20 +28,6 @@ safeguard_limit_is_late (const SafeguardClock *clock)
 
 /* --- how soon */
 
-SafeguardDayNumber
-safeguard_limit_find_day (const SafeguardClock *clock)
-{
-  const SafeguardLimit *limit = &clock->rule->limit;
-
-  if (clock->dates.due.day != 0)
-    return clock->dates.due.day;
-
-  /* Hours that make whole days end on a known day, whatever the hour at which they began. */
-  return clock->started.day != 0 && limit->unit == SAFEGUARD_UNIT_HOURS && limit->count % 24 == 0
-             ? clock->started.day + (SafeguardDayNumber)limit->count / 24
-             : 0;
-}
-
 /* "In the middle of each year", "4 times in each year": no one day. */
 static gboolean
 has_rhythm (const SafeguardClock *clock)
@@ -66,10 +52,18 @@ safeguard_limit_is_now (SafeguardClock *clock)
          && (is_undated (clock) || clock->rule->limit.unit == SAFEGUARD_UNIT_AT_ONCE);
 }
 
+/* The earliest time of a range is usually midnight, which leaves only the day before it. */
+static gboolean
+is_range_near (const SafeguardLimitScreen *self, const SafeguardClock *clock)
+{
+  return clock->dates.due.range != 0 && clock->state == SAFEGUARD_CLOCK_STATE_RUNNING
+         && clock->dates.due.instant <= safeguard_day_number_to_instant (self->at->day + 1);
+}
+
 SafeguardUrgency
 safeguard_limit_screen_rate (const SafeguardLimitScreen *self, SafeguardClock *clock)
 {
-  SafeguardDayNumber day = safeguard_limit_find_day (clock);
+  SafeguardDayNumber day = clock->dates.due.day;
 
   if (day != 0 && safeguard_clock_suggests (clock, day))
     return SAFEGUARD_URGENCY_NEXT;
@@ -79,6 +73,7 @@ safeguard_limit_screen_rate (const SafeguardLimitScreen *self, SafeguardClock *c
     return SAFEGUARD_URGENCY_NEXT;
 
   return safeguard_limit_is_late (clock) || day == 0 || day == self->at->day
+                 || is_range_near (self, clock)
              ? SAFEGUARD_URGENCY_TODAY
              : SAFEGUARD_URGENCY_BY;
 }
@@ -103,13 +98,14 @@ may_have_ended (const SafeguardLimitScreen *self, const SafeguardClock *clock)
 char *
 safeguard_limit_screen_say_by (const SafeguardLimitScreen *self, SafeguardClock *clock)
 {
-  SafeguardDayNumber due = clock != NULL ? safeguard_limit_find_day (clock) : 0;
+  SafeguardDayNumber due = clock != NULL ? clock->dates.due.day : 0;
 
   if (clock != NULL && is_undated (clock) && !safeguard_limit_is_now (clock))
     return g_strdup (say_rhythm (clock));
   if (clock != NULL && safeguard_clock_is_open_suggestion (clock))
     return safeguard_summary_say_by (clock);
-  if (due == 0 || due == self->at->day || may_have_ended (self, clock))
+  if (due == 0 || due == self->at->day || may_have_ended (self, clock)
+      || is_range_near (self, clock))
     return g_strdup (self->when);
 
   g_autofree char *named = safeguard_clock_name_due (clock);
@@ -125,7 +121,7 @@ safeguard_limit_screen_say_by (const SafeguardLimitScreen *self, SafeguardClock 
 static SafeguardDayNumber
 find_due (const SafeguardClock *clock)
 {
-  return is_undated (clock) ? 0 : safeguard_limit_find_day (clock);
+  return is_undated (clock) ? 0 : clock->dates.due.day;
 }
 
 /* Whom a step says to ring. (transfer full), or NULL */
@@ -423,7 +419,7 @@ safeguard_limit_screen_tell_end (const SafeguardLimitScreen *self,
 {
   gboolean now = at_once || ends_soon (self, clock);
   g_autofree char *by = now ? g_strdup (self->when) : safeguard_limit_screen_say_by (self, clock);
-  g_autofree char *day = safeguard_clock_name_due (clock);
+  g_autofree char *day = safeguard_clock_name_latest (clock);
   g_autofree char *later = safeguard_clock_name_holiday_end (clock);
   gboolean unsure = may_have_ended (self, clock);
   const char *phrase = unsure          ? "summary-may-have-ended"

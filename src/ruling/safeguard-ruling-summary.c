@@ -61,13 +61,6 @@ safeguard_summary_step_new_timed (
   SafeguardDayNumber due = clock != NULL ? clock->dates.due.day : 0;
   g_autofree char *said = due != 0 ? safeguard_summary_say_by (clock) : NULL;
 
-  if (due == 0 && clock != NULL && (due = safeguard_limit_find_day (clock)) != 0)
-    {
-      g_autofree char *day = safeguard_day_number_to_text (due);
-
-      said = safeguard_phrase_fill ("summary-by", "day", day, (char *)NULL);
-    }
-
   return safeguard_summary_step_new (act, who, said != NULL ? said : by, due, contact);
 }
 
@@ -380,6 +373,26 @@ add_sooner (SafeguardRuling *self, SafeguardSummaryParts *parts)
     }
 }
 
+static void
+add_ranges (SafeguardRuling *self, SafeguardSummaryParts *parts)
+{
+  g_autoptr (GListModel) clocks = safeguard_ruling_get_clocks (self);
+
+  for (guint i = 0; i < g_list_model_get_n_items (clocks); i++)
+    {
+      SafeguardClock *clock = safeguard_list_peek (clocks, i);
+      gboolean is_open
+          = clock->state == SAFEGUARD_CLOCK_STATE_RUNNING
+            || (clock->state == SAFEGUARD_CLOCK_STATE_NOT_ASKED && clock->dates.met.day == 0);
+      g_autofree char *notice
+          = is_open ? safeguard_clock_describe_range (clock, &clock->dates.due) : NULL;
+
+      if (notice != NULL
+          && !g_ptr_array_find_with_equal_func (parts->notices, notice, g_str_equal, NULL))
+        safeguard_summary_add_notice (parts, notice);
+    }
+}
+
 /* Law and guidance must not get the credit for a later limit that the area has set. */
 static void
 add_own_limit (SafeguardRuling *self, SafeguardSummaryParts *parts)
@@ -460,6 +473,7 @@ fill_all (SafeguardRuling *self, SafeguardSummaryParts *parts)
   if (self->assumes)
     safeguard_ruling_summarise_assumed (self, parts);
   add_sooner (self, parts);
+  add_ranges (self, parts);
   add_own_limit (self, parts);
   add_edition (parts, self->layers);
   g_clear_object (&parts->limits);
