@@ -84,6 +84,13 @@ belongs_elsewhere (const char *type)
   return g_strv_contains (types, type) || g_str_has_prefix (type, "entered-");
 }
 
+static gboolean
+is_started_by (const SafeguardTimescaleRule *rule, const char *type)
+{
+  return rule != NULL && !rule->before
+         && g_strv_contains ((const char *const *)rule->start.events, type);
+}
+
 static void
 list_started (SafeguardTimescales *timescales, SafeguardFields *fields)
 {
@@ -93,7 +100,7 @@ list_started (SafeguardTimescales *timescales, SafeguardFields *fields)
     {
       const SafeguardTimescaleRule *rule = safeguard_timescales_peek_nth (timescales, i);
 
-      if (rule->before || !g_strv_contains ((const char *const *)rule->start.events, fields->type))
+      if (!is_started_by (rule, fields->type) && !is_started_by (rule->national, fields->type))
         continue;
       if (fields->starts == NULL)
         fields->starts = g_ptr_array_new_with_free_func (g_free);
@@ -147,17 +154,17 @@ add_starts (SafeguardResult *result,
       const SafeguardTimescaleRule *rule
           = safeguard_timescales_find (thresholds->timescales, timescales[i], NULL);
 
-      for (char **type = rule != NULL ? rule->start.events : NULL; type != NULL && *type != NULL;
-           type++)
-        {
-          g_autoptr (SafeguardFields) fields
-              = g_hash_table_add (seen, *type)
-                    ? safeguard_timescale_event_describe (thresholds, *type, NULL)
-                    : NULL;
+      for (; rule != NULL; rule = rule->national)
+        for (char **type = rule->start.events; *type != NULL; type++)
+          {
+            g_autoptr (SafeguardFields) fields
+                = g_hash_table_add (seen, *type)
+                      ? safeguard_timescale_event_describe (thresholds, *type, NULL)
+                      : NULL;
 
-          if (fields != NULL)
-            safeguard_result_add_step (result, out, fields, NULL);
-        }
+            if (fields != NULL)
+              safeguard_result_add_step (result, out, fields, NULL);
+          }
     }
 }
 

@@ -8,6 +8,7 @@ safeguard_sources += files(
   'safeguard-clock-fallen.c',
   'safeguard-clock-holiday-end.c',
   'safeguard-clock-judge.c',
+  'safeguard-clock-national.c',
   'safeguard-clock-remarks.c',
   'safeguard-clock-rounds.c',
   'safeguard-clock-start.c',

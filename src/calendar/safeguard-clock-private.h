@@ -99,6 +99,7 @@ struct _SafeguardClock
   SafeguardCircumstances *circumstances;
   SafeguardTimescaleRule *rule;
   SafeguardTimescaleRule *source; /* the timescale itself; another rule than @rule in a reading */
+  SafeguardTimescaleRule *local;  /* the overlay's timescale, if the national one counts; or NULL */
   gboolean binding;
   char *name;          /* of this clock among others of its rule, or NULL */
   gboolean unreckoned; /* its dates could not be worked out */
@@ -115,12 +116,16 @@ struct _SafeguardClock
   const char *slack_unit;
 };
 
-/* Works out a clock. NULL with the errors of safeguard_reckon_due(). */
+/* Works out a clock, with the national rule instead of @rule if that one counts. NULL with the
+ * errors of safeguard_reckon_due(). */
 SafeguardClock *safeguard_clock_new (SafeguardCircumstances *circumstances,
                                      SafeguardTimescaleRule *rule,
                                      SafeguardTimescaleRule *source,
                                      GError **error);
-/* The same without its dates, undecided: what has to be done is not lost from sight because nobody
+/* Takes an overlay's clock and the national clock for the same duty. Returns the one that counts.
+ */
+SafeguardClock *safeguard_clock_pick (SafeguardClock *local, SafeguardClock *national);
+/* A clock without its dates, undecided: what has to be done is not lost from sight because nobody
  * can say by when. */
 SafeguardClock *safeguard_clock_new_unreckoned (SafeguardCircumstances *circumstances,
                                                 SafeguardTimescaleRule *rule,

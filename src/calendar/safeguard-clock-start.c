@@ -50,11 +50,11 @@ work_out (SafeguardClock *self, GError **error)
   return TRUE;
 }
 
-SafeguardClock *
-safeguard_clock_new (SafeguardCircumstances *circumstances,
-                     SafeguardTimescaleRule *rule,
-                     SafeguardTimescaleRule *source,
-                     GError **error)
+static SafeguardClock *
+clock_new (SafeguardCircumstances *circumstances,
+           SafeguardTimescaleRule *rule,
+           SafeguardTimescaleRule *source,
+           GError **error)
 {
   if (safeguard_timescales_peek_calendar (circumstances->set) == NULL)
     {
@@ -71,6 +71,43 @@ safeguard_clock_new (SafeguardCircumstances *circumstances,
   safeguard_clock_judge (self);
 
   return g_steal_pointer (&self);
+}
+
+SafeguardClock *
+safeguard_clock_new (SafeguardCircumstances *circumstances,
+                     SafeguardTimescaleRule *rule,
+                     SafeguardTimescaleRule *source,
+                     GError **error)
+{
+  if (rule != source || rule->national == NULL)
+    return clock_new (circumstances, rule, source, error);
+
+  g_autoptr (GError) local_error = NULL;
+  g_autoptr (GError) national_error = NULL;
+  SafeguardClock *local = clock_new (circumstances, rule, rule, &local_error);
+  SafeguardClock *national
+      = clock_new (circumstances, rule->national, rule->national, &national_error);
+  g_autoptr (SafeguardClock) picked = safeguard_clock_pick (
+      local != NULL ? local : safeguard_clock_new_unreckoned (circumstances, rule, rule),
+      national != NULL
+          ? national
+          : safeguard_clock_new_unreckoned (circumstances, rule->national, rule->national));
+
+  if (!picked->unreckoned)
+    return g_steal_pointer (&picked);
+  g_propagate_error (error, picked->rule == rule ? g_steal_pointer (&local_error)
+                                                 : g_steal_pointer (&national_error));
+
+  return NULL;
+}
+
+/* In other circumstances, the overlay's timescale may be the one that counts. */
+static SafeguardClock *
+restart (const SafeguardClock *self, SafeguardCircumstances *circumstances, GError **error)
+{
+  return self->local != NULL && self->local->national != NULL
+             ? safeguard_clock_new (circumstances, self->local, self->local, error)
+             : safeguard_clock_new (circumstances, self->rule, self->source, error);
 }
 
 SafeguardClock *
@@ -214,8 +251,7 @@ safeguard_clock_redate (SafeguardClock *self, SafeguardCalendar *calendar, GErro
 
   SafeguardClock *clock = self->state == SAFEGUARD_CLOCK_STATE_NOT_APPLICABLE
                               ? safeguard_clock_new_not_applicable (circumstances, self->rule)
-                              : safeguard_clock_new (circumstances, self->rule, self->source,
-                                                     self->unreckoned ? NULL : error);
+                              : restart (self, circumstances, self->unreckoned ? NULL : error);
 
   if (clock == NULL && self->unreckoned)
     clock = safeguard_clock_new_unreckoned (circumstances, self->rule, self->source);
@@ -253,7 +289,7 @@ safeguard_clock_as_before (const SafeguardClock *self, gint64 change)
 
   then->at = change - 1;
 
-  SafeguardClock *clock = safeguard_clock_new (then, self->rule, self->source, NULL);
+  SafeguardClock *clock = restart (self, then, NULL);
   if (clock != NULL)
     take_names (clock, self);
 

@@ -53,6 +53,7 @@ safeguard_clock_finalize (GObject *object)
   g_clear_pointer (&self->circumstances, safeguard_circumstances_unref);
   g_clear_pointer (&self->rule, safeguard_timescale_rule_unref);
   g_clear_pointer (&self->source, safeguard_timescale_rule_unref);
+  g_clear_pointer (&self->local, safeguard_timescale_rule_unref);
   g_strfreev (self->assumed);
   g_free (self->name);
   g_free (self->holder);

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "safeguard-list-private.h"
 #include "safeguard-planner-private.h"
+#include "safeguard-national-rules-private.h"
 
 /* What a partnership itself owes: the rules of all layers, dated by its own calendar, each duty
  * once. */
@@ -35,9 +36,16 @@ date_rule (const SafeguardTimescaleRule *other,
 
   rule->assumed = assumed && starts_with (rule, event);
   rule->since = rule->edition_from;
-  safeguard_planner_apply (planner, rule);
+  if (planner != NULL)
+    safeguard_planner_apply (planner, rule);
   start_planned (rule, event);
   safeguard_timescale_rule_retell (rule);
+  /* A partnership's own calendar cannot delay a national due date. */
+  g_clear_pointer (&rule->national, safeguard_timescale_rule_unref);
+  if (other->national != NULL)
+    rule->national = date_rule (other->national, NULL, event, assumed);
+  else if (planner != NULL && rule->planned != NULL && safeguard_pack_is_national (rule->pack))
+    rule->national = date_rule (other, NULL, event, assumed);
 
   return rule;
 }
@@ -133,6 +141,11 @@ join (SafeguardTimescaleRule *first, SafeguardTimescaleRule *second)
   take_sources (stays, goes);
   if (stays->overridden == NULL && goes->layer < stays->layer)
     stays->overridden = safeguard_timescale_rule_ref (goes);
+  if (stays->national == NULL && goes->national != NULL)
+    stays->national = safeguard_timescale_rule_ref (goes->national);
+  else if (stays->national == NULL && safeguard_pack_is_national (goes->pack)
+           && (safeguard_pack_is_overlay (stays->pack) || stays->planned != NULL))
+    stays->national = safeguard_timescale_rule_ref (goes);
   goes->covered = TRUE;
 }
 

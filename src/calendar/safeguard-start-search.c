@@ -109,6 +109,25 @@ find_due (Search *search,
   return TRUE;
 }
 
+/* The earlier of an overlay's due date and the national one. */
+static gboolean
+find_earlier_due (Search *search,
+                  const SafeguardTimescaleRule *rule,
+                  SafeguardMoment *out,
+                  SafeguardMoment *began)
+{
+  gboolean found = find_due (search, rule, out, began);
+  SafeguardMoment national, national_began;
+
+  if (rule->national == NULL || !find_due (search, rule->national, &national, &national_began)
+      || (found && safeguard_moment_end (out) <= safeguard_moment_end (&national)))
+    return found;
+  *out = national;
+  *began = national_began;
+
+  return TRUE;
+}
+
 /* What was not due may have been so because of a circle through a clock that has been found since:
  * it is asked again. That can happen once for each clock that is found. */
 static void
@@ -133,7 +152,8 @@ stand (Search *search, guint position)
       search->n_steps++;
       search->standings[position] = SOUGHT;
       search->depth++;
-      gboolean found = find_due (search, rule, &search->due[position], &search->began[position]);
+      gboolean found
+          = find_earlier_due (search, rule, &search->due[position], &search->began[position]);
       search->depth--;
       settle (search, position, found);
     }
@@ -287,6 +307,13 @@ safeguard_circumstances_find_start (const SafeguardCircumstances *self,
   *out = found ? self->start : SAFEGUARD_MOMENT_NONE;
   if (!found)
     found = find_start (&search, rule, assumed, out);
+  /* A start that is given for an overlay's timescale also starts the national one, unless the
+   * national start is recorded. */
+  if (!found && self->given != NULL && self->given->national == rule)
+    {
+      *out = self->start;
+      found = TRUE;
+    }
   /* The later of two events is not known while one is missing: nothing has started. */
   if (!found)
     *out = SAFEGUARD_MOMENT_NONE;

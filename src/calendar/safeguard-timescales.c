@@ -8,6 +8,7 @@
 #include "safeguard-planner-private.h"
 #include "safeguard-timescale-private.h"
 #include "safeguard-timescale-events-private.h"
+#include "safeguard-national-rules-private.h"
 
 #include <string.h>
 
@@ -90,12 +91,17 @@ safeguard_timescales_compile (SafeguardLayers *layers,
 
   for (guint i = 0; i < sections->len; i++)
     {
-      SafeguardTimescaleRule *rule
-          = safeguard_timescale_rule_compile (&g_array_index (sections, SafeguardRule, i), log);
+      const SafeguardRule *section = &g_array_index (sections, SafeguardRule, i);
+      SafeguardTimescaleRule *rule = safeguard_timescale_rule_compile (section, log);
+      SafeguardRule national;
 
       if (rule == NULL)
         continue;
       take_words (rule, words, log);
+      if (safeguard_layers_find_national (layers, "timescales", section, &national))
+        rule->national = safeguard_timescale_rule_compile (&national, log);
+      if (rule->national != NULL)
+        take_words (rule->national, words, log);
       g_ptr_array_add (rules, rule);
     }
 
@@ -284,6 +290,8 @@ add_events (GPtrArray *events, const SafeguardTimescaleRule *rule)
   /* Whoever keeps what the national rule counts from goes on recording it. */
   if (rule->overridden != NULL)
     add_events (events, rule->overridden);
+  if (rule->national != NULL)
+    add_events (events, rule->national);
 }
 
 void

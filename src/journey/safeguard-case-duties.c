@@ -64,7 +64,24 @@ struct _SafeguardCaseRules
   SafeguardTimescales *timescales; /* which keeps the calendar */
   const SafeguardWorkingDays *days;
   SafeguardLimit limits[SAFEGUARD_CASE_LIMIT_N];
+  SafeguardLimit overlays[SAFEGUARD_CASE_LIMIT_N]; /* which run as well; NONE where there is none */
 };
+
+/* A caseload has only dates, so it can use only a limit that counts forwards in days. */
+static SafeguardLimit
+get_overlay_limit (const SafeguardTimescaleRule *rule)
+{
+  SafeguardUnit unit = rule->limit.unit;
+
+  if (rule->national == NULL || rule->before || rule->proposed
+      || rule->kind != SAFEGUARD_TIMESCALE_KIND_DUTY || unit == SAFEGUARD_UNIT_SCHOOL_DAYS
+      || unit == SAFEGUARD_UNIT_PERIOD || unit == SAFEGUARD_UNIT_DAY)
+    return (SafeguardLimit){SAFEGUARD_UNIT_NONE, 0};
+
+  return unit == SAFEGUARD_UNIT_HOURS
+             ? (SafeguardLimit){SAFEGUARD_UNIT_DAYS, (rule->limit.count + 23) / 24}
+             : rule->limit;
+}
 
 SafeguardCaseRules *
 safeguard_case_rules_new (SafeguardTimescales *timescales, GError **error)
@@ -81,7 +98,8 @@ safeguard_case_rules_new (SafeguardTimescales *timescales, GError **error)
 
       if (rule == NULL)
         return NULL;
-      self->limits[i] = rule->limit;
+      self->limits[i] = rule->national != NULL ? rule->national->limit : rule->limit;
+      self->overlays[i] = get_overlay_limit (rule);
     }
 
   return g_steal_pointer (&self);
@@ -105,16 +123,25 @@ safeguard_case_rules_add_working_days (const SafeguardCaseRules *self,
   return safeguard_working_days_add (self->days, day, n);
 }
 
+static SafeguardDayNumber
+add_limit (const SafeguardCaseRules *self, const SafeguardLimit *limit, SafeguardDayNumber day)
+{
+  return limit->unit == SAFEGUARD_UNIT_WORKING_DAYS
+             ? safeguard_working_days_add (self->days, day, (gint32)limit->count)
+             : safeguard_reckon_add_calendar (day, limit, 1);
+}
+
 SafeguardDayNumber
 safeguard_case_rules_find_due (const SafeguardCaseRules *self,
                                SafeguardCaseLimit limit,
                                SafeguardDayNumber day)
 {
-  const SafeguardLimit *stated = &self->limits[limit];
+  const SafeguardLimit *overlay = &self->overlays[limit];
+  SafeguardDayNumber due = add_limit (self, &self->limits[limit], day);
+  SafeguardDayNumber local
+      = overlay->unit != SAFEGUARD_UNIT_NONE ? add_limit (self, overlay, day) : 0;
 
-  return stated->unit == SAFEGUARD_UNIT_WORKING_DAYS
-             ? safeguard_working_days_add (self->days, day, (gint32)stated->count)
-             : safeguard_reckon_add_calendar (day, stated, 1);
+  return local != 0 ? MIN (local, due) : due;
 }
 
 gint32
@@ -139,7 +166,10 @@ is_working_day (const SafeguardCaseRules *self, SafeguardDayNumber day)
 gint32
 safeguard_case_rules_get_count (const SafeguardCaseRules *self, SafeguardCaseLimit limit)
 {
-  return (gint32)self->limits[limit].count;
+  const SafeguardLimit *stated = &self->limits[limit], *overlay = &self->overlays[limit];
+
+  return (gint32)(overlay->unit == stated->unit ? MIN (overlay->count, stated->count)
+                                                : stated->count);
 }
 
 SafeguardDayNumber
@@ -245,7 +275,7 @@ judge_assessment (SafeguardCaseJudge *judge,
   gboolean follows
       = first && referral != NULL
         && safeguard_case_rules_count_working_days (judge->rules, referral->from, assessment->from)
-               <= safeguard_case_rules_get_count (judge->rules, SAFEGUARD_CASE_LIMIT_ASSESSMENT);
+               <= (gint32)judge->rules->limits[SAFEGUARD_CASE_LIMIT_ASSESSMENT].count;
   SafeguardCaseDuty *duty = add_counted (
       judge, follows ? SAFEGUARD_CASE_DUTY_ASSESSMENT : SAFEGUARD_CASE_DUTY_REASSESSMENT,
       SAFEGUARD_CASE_LIMIT_ASSESSMENT, assessment->episode,
@@ -375,7 +405,7 @@ static gboolean
 is_first_review (const SafeguardCaseJudge *judge, const Reviewed *self, SafeguardDayNumber day)
 {
   return !self->start_unknown
-         && day <= safeguard_case_rules_find_due (judge->rules, self->limits[0], self->from);
+         && day <= add_limit (judge->rules, &judge->rules->limits[self->limits[0]], self->from);
 }
 
 /* Adds a duty for each review that was held, and for the one that comes next. What came before the
@@ -428,10 +458,10 @@ lacks_earlier_reviews (const SafeguardCaseJudge *judge, const Reviewed *self)
 {
   SafeguardDayNumber held = find_first_review (judge, self);
   SafeguardDayNumber due
-      = safeguard_case_rules_find_due (judge->rules, self->limits[0], self->from);
+      = add_limit (judge->rules, &judge->rules->limits[self->limits[0]], self->from);
 
   return due != 0 && due < judge->since && held >= judge->since
-         && held > safeguard_case_rules_find_due (judge->rules, self->limits[1], due);
+         && held > add_limit (judge->rules, &judge->rules->limits[self->limits[1]], due);
 }
 
 static void

@@ -57,6 +57,9 @@ make_rule (const SafeguardTimescaleRule *rule, const Round *round)
 {
   SafeguardTimescaleRule *once = safeguard_timescale_rule_dup (rule);
 
+  g_clear_pointer (&once->national, safeguard_timescale_rule_unref);
+  if (rule->national != NULL)
+    once->national = make_rule (rule->national, round);
   if (round->again && rule->repeats.kind == SAFEGUARD_REPEATS_EVERY)
     {
       once->limit = once->stated = rule->repeats.every;
@@ -127,6 +130,9 @@ add_clock (Finder *self, const SafeguardTimescaleRule *rule, const Round *round)
 
   if (once->met_by[0] != NULL)
     append (record, once->met_by[0], &round->done);
+  if (once->national != NULL && once->national->met_by[0] != NULL
+      && g_strcmp0 (once->national->met_by[0], once->met_by[0]) != 0)
+    append (record, once->national->met_by[0], &round->done);
   append (record, round->ended_by, &round->ended);
   append_second_start (self, once, round, record);
   circumstances = safeguard_circumstances_new (self->journey->journeys->timescales, record, once,
@@ -581,11 +587,13 @@ asks_for_it (const Finder *self, const SafeguardTimescaleRule *rule, guint event
 
 /* What counts from the later or the earlier of two events runs once, from both. */
 static void
-add_joint (Finder *self, SafeguardRecord *everything, const SafeguardTimescaleRule *rule)
+add_joint (Finder *self, SafeguardRecord *everything, SafeguardTimescaleRule *rule)
 {
   gint64 at = self->at.has_time ? self->at.instant : G_MININT64;
   SafeguardTimescales *timescales = self->journey->journeys->timescales;
-  SafeguardOwed owed = {safeguard_timescales_start (timescales, rule->id, everything, at, NULL),
+  g_autoptr (SafeguardCircumstances) circumstances
+      = safeguard_circumstances_new (timescales, everything, NULL, NULL, at);
+  SafeguardOwed owed = {safeguard_clock_new (circumstances, rule, rule, NULL),
                         SAFEGUARD_NO_STRAND,
                         0,
                         FALSE,
@@ -616,6 +624,70 @@ list_everything (const Finder *self)
 }
 
 static void
+add_timescale (Finder *self, SafeguardRecord *everything, SafeguardTimescaleRule *rule)
+{
+  if (rule->before
+      || (rule->start.kind != SAFEGUARD_START_EVENT
+          && strcmp (rule->id, SAFEGUARD_TIMESCALE_PROTECTED) != 0))
+    {
+      add_joint (self, everything, rule);
+      return;
+    }
+  if (!safeguard_way_turns_take_rule (self->turns, rule))
+    return;
+  for (guint j = 0; j < self->way->events->len; j++)
+    if (safeguard_way_turns_starts (self->turns, j)
+        && !is_dropped (self, event_at (self, j)->strand)
+        && !safeguard_way_turns_is_further (self->turns, j) && asks_for_it (self, rule, j))
+      start_clocks (self, rule, j);
+}
+
+static SafeguardOwed *
+owed_at (const Finder *self, guint i)
+{
+  return &g_array_index (self->owed, SafeguardOwed, i);
+}
+
+/* An overlay's timescale may start and end with other events than the national one, so each runs by
+ * itself. Two clocks are for the same duty if they start together, or if there are no others. */
+static void
+add_with_national (Finder *self, SafeguardRecord *everything, const SafeguardTimescaleRule *rule)
+{
+  g_autoptr (SafeguardTimescaleRule) alone = safeguard_timescale_rule_dup (rule);
+  guint first = self->owed->len;
+
+  g_clear_pointer (&alone->national, safeguard_timescale_rule_unref);
+  add_timescale (self, everything, rule->national);
+
+  guint end = self->owed->len, kept = end;
+
+  add_timescale (self, everything, alone);
+
+  gboolean is_pair = end == first + 1 && self->owed->len == end + 1;
+
+  for (guint i = end, j = first; i < self->owed->len; i++)
+    {
+      SafeguardOwed local = *owed_at (self, i);
+      int order = is_pair ? 0 : -1;
+
+      owed_at (self, i)->clock = NULL;
+      while (!is_pair && j < end
+             && (order = safeguard_moment_compare (&owed_at (self, j)->clock->started,
+                                                   &local.clock->started))
+                    < 0)
+        j++;
+      if (order != 0)
+        {
+          *owed_at (self, kept++) = local;
+          continue;
+        }
+      owed_at (self, j)->clock = safeguard_clock_pick (local.clock, owed_at (self, j)->clock);
+      j++;
+    }
+  g_array_set_size (self->owed, kept);
+}
+
+static void
 add_others (Finder *self)
 {
   SafeguardTimescales *timescales = self->journey->journeys->timescales;
@@ -627,20 +699,10 @@ add_others (Finder *self)
 
       if (is_duty_of_caseloads (rule->id) || !is_held (self, rule->id))
         continue;
-      if (rule->before
-          || (rule->start.kind != SAFEGUARD_START_EVENT
-              && strcmp (rule->id, SAFEGUARD_TIMESCALE_PROTECTED) != 0))
-        {
-          add_joint (self, everything, rule);
-          continue;
-        }
-      if (!safeguard_way_turns_take_rule (self->turns, rule))
-        continue;
-      for (guint j = 0; j < self->way->events->len; j++)
-        if (safeguard_way_turns_starts (self->turns, j)
-            && !is_dropped (self, event_at (self, j)->strand)
-            && !safeguard_way_turns_is_further (self->turns, j) && asks_for_it (self, rule, j))
-          start_clocks (self, rule, j);
+      if (rule->national != NULL)
+        add_with_national (self, everything, rule);
+      else
+        add_timescale (self, everything, (SafeguardTimescaleRule *)rule);
     }
 }
 

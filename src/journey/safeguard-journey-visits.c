@@ -78,7 +78,9 @@ safeguard_journey_find_interval (const SafeguardJourney *self,
   if (is_said_to_last (way, placed, duty))
     return SAFEGUARD_VISIT_INTERVAL_LONG;
   if (until <= duty->due || duty->due <= safeguard_case_add_months (placed, FIRST_YEAR)
-      || until > safeguard_reckon_add_calendar (duty->from, &lasting->limit, 1))
+      || until > safeguard_reckon_add_calendar (
+             duty->from, lasting->national != NULL ? &lasting->national->limit : &lasting->limit,
+             1))
     return SAFEGUARD_VISIT_INTERVAL_SHORT;
 
   return SAFEGUARD_VISIT_INTERVAL_UNKNOWN;

@@ -39,6 +39,10 @@ SafeguardNode *safeguard_amendment_add_text (SafeguardAmendment *self,
                                              SafeguardNode *parent,
                                              const char *key,
                                              const char *text);
+/* Adds a copy of @value to the end of @list. */
+void safeguard_amendment_append (SafeguardAmendment *self,
+                                 SafeguardNode *list,
+                                 const SafeguardNode *value);
 void safeguard_amendment_drop (SafeguardAmendment *self, SafeguardNode *node);
 void safeguard_amendment_drop_key (SafeguardAmendment *self, SafeguardNode *map, const char *key);
 /* Adds the citations in @cites (nodes) to those of the rule that @node is or is part of. */

@@ -228,6 +228,15 @@ safeguard_amendment_add_text (SafeguardAmendment *self,
 }
 
 void
+safeguard_amendment_append (SafeguardAmendment *self,
+                            SafeguardNode *list,
+                            const SafeguardNode *value)
+{
+  self->changed = TRUE;
+  add_copy (self, list, value)->key = NULL;
+}
+
+void
 safeguard_amendment_drop (SafeguardAmendment *self, SafeguardNode *node)
 {
   self->changed = TRUE;

@@ -13,6 +13,7 @@
 #include "safeguard-phrase-private.h"
 #include "safeguard-same-private.h"
 #include "safeguard-model-left-out-private.h"
+#include "safeguard-national-rules-private.h"
 
 struct _SafeguardLayers
 {
@@ -835,4 +836,10 @@ const char *
 safeguard_layers_get_left_out (const SafeguardLayers *self, guint n)
 {
   return self->left_out != NULL && n < self->left_out->len ? self->left_out->pdata[n] : NULL;
+}
+
+const GPtrArray *
+safeguard_layers_get_resolved (const SafeguardLayers *self)
+{
+  return self->resolved;
 }

@@ -183,6 +183,8 @@ starts_in_force (const SafeguardTimescaleRule *rule)
 static gboolean
 is_duty_of_partnership (const SafeguardTimescaleRule *rule)
 {
+  if (rule->national != NULL && is_duty_of_partnership (rule->national))
+    return TRUE;
   for (guint i = 0; i < rule->readings->len; i++)
     if (starts_in_force (g_ptr_array_index (rule->readings, i)))
       return TRUE;
@@ -272,11 +274,15 @@ drop_rhythm (const SafeguardTimescaleRule *other)
 static SafeguardTimescaleRule *
 skip_earlier_rounds (const SafeguardLayers *layers, const SafeguardTimescaleRule *rule)
 {
-  if (safeguard_layers_get_lapsed (layers) == 0 || rule->repeats.kind != SAFEGUARD_REPEATS_YEARLY)
+  if (safeguard_layers_get_lapsed (layers) == 0
+      || (rule->repeats.kind != SAFEGUARD_REPEATS_YEARLY && rule->national == NULL))
     return safeguard_timescale_rule_ref ((SafeguardTimescaleRule *)rule);
 
   SafeguardTimescaleRule *copy = safeguard_timescale_rule_dup (rule);
 
+  g_clear_pointer (&copy->national, safeguard_timescale_rule_unref);
+  if (rule->national != NULL)
+    copy->national = skip_earlier_rounds (layers, rule->national);
   for (guint i = 0; i < safeguard_layers_get_n_packs (layers); i++)
     {
       const SafeguardPack *pack = safeguard_layers_get_pack (layers, i);

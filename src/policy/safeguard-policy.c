@@ -11,6 +11,7 @@
 #include "safeguard-policy-diff-private.h"
 #include "safeguard-wording-private.h"
 #include "safeguard-model-left-out-private.h"
+#include "safeguard-national-rules-private.h"
 
 typedef enum
 {
@@ -276,6 +277,7 @@ compile_ground (SafeguardPolicy *self, SafeguardIssueLog *log)
   guint errors = safeguard_issue_log_get_n_errors (log);
 
   safeguard_layers_decide (self->layers, log);
+  safeguard_layers_keep_national (self->layers);
   safeguard_layers_keep_switched_off (self->layers);
   self->vocabulary = safeguard_vocabulary_compile (self->layers, log);
   self->calendar = compile_calendar (self->layers, log);

@@ -85,15 +85,16 @@ take_events_of (SafeguardProcedure *self, const char *section, const char *clock
   const SafeguardTimescaleRule *rule
       = clock != NULL ? safeguard_timescales_find (self->timescales, clock, NULL) : NULL;
 
-  if (rule == NULL)
-    return;
-  take_events (self, section, rule->start.events);
-  take_event (self, section, rule->latest_starts);
-  take_events (self, section, rule->met_by);
-  take_events (self, section, rule->falls_away);
-  take_events (self, section, rule->stands_again);
-  take_event (self, section, rule->paused_by);
-  take_event (self, section, rule->resumed_by);
+  for (; rule != NULL; rule = rule->national)
+    {
+      take_events (self, section, rule->start.events);
+      take_event (self, section, rule->latest_starts);
+      take_events (self, section, rule->met_by);
+      take_events (self, section, rule->falls_away);
+      take_events (self, section, rule->stands_again);
+      take_event (self, section, rule->paused_by);
+      take_event (self, section, rule->resumed_by);
+    }
 }
 
 gboolean

@@ -34,12 +34,13 @@ safeguard_reviews_list_incident_events (SafeguardReviews *self)
           const SafeguardTimescaleRule *rule
               = safeguard_timescales_find (self->timescales, clocks[j], NULL);
 
-          if (rule == NULL)
-            continue;
-          add_ids (ids, (const char *const *)rule->start.events);
-          add_ids (ids, (const char *const *)rule->met_by);
-          add_ids (ids, (const char *const *)rule->falls_away);
-          add_ids (ids, (const char *const *)rule->stands_again);
+          for (; rule != NULL; rule = rule->national)
+            {
+              add_ids (ids, (const char *const *)rule->start.events);
+              add_ids (ids, (const char *const *)rule->met_by);
+              add_ids (ids, (const char *const *)rule->falls_away);
+              add_ids (ids, (const char *const *)rule->stands_again);
+            }
         }
     }
   g_ptr_array_add (ids, NULL);

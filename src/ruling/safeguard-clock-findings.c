@@ -407,6 +407,20 @@ add_looser_findings (SafeguardClock *clock, GPtrArray *findings)
     }
 }
 
+static void
+add_national_finding (SafeguardClock *clock, GPtrArray *findings)
+{
+  if (clock->local == NULL || clock->state == SAFEGUARD_CLOCK_STATE_NOT_APPLICABLE)
+    return;
+
+  g_autofree char *from = safeguard_differences_words (clock->local->starts_text);
+
+  g_ptr_array_add (findings,
+                   safeguard_finding_new ("national-timescale-counts", clock->rule->citations, NULL,
+                                          "name", safeguard_clock_get_name (clock), "limit",
+                                          clock->local->limit_text, "from", from, (char *)NULL));
+}
+
 SafeguardFinding *
 safeguard_finding_new_early (const char *timescale,
                              SafeguardEvent *event,
@@ -469,6 +483,7 @@ safeguard_clocks_add_findings (GListModel *clocks, GPtrArray *findings)
       add_pause (clock, findings);
       add_reading_findings (clock, findings);
       add_looser_findings (clock, findings);
+      add_national_finding (clock, findings);
       add_note (clock, findings);
       add_early_finding (clock, findings);
       add_doubts (clock, findings);
