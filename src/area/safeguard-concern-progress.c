@@ -143,8 +143,10 @@ add_met_clocks (GPtrArray *own, SafeguardJourneyRuling *journey)
   for (guint i = 0; i < journey->owed->len; i++)
     {
       SafeguardClock *clock = g_array_index (journey->owed, SafeguardOwed, i).clock;
-      gboolean is_new = clock->state == SAFEGUARD_CLOCK_STATE_MET
-                        || clock->state == SAFEGUARD_CLOCK_STATE_MET_LATE;
+      gboolean is_new
+          = clock->state == SAFEGUARD_CLOCK_STATE_MET
+            || clock->state == SAFEGUARD_CLOCK_STATE_MET_LATE
+            || (clock->state == SAFEGUARD_CLOCK_STATE_UNDECIDED && clock->dates.met.day != 0);
 
       for (guint j = 0; is_new && j < n_own; j++)
         is_new = !is_same_round (own->pdata[j], clock);

@@ -17,7 +17,8 @@ get_progress (SafeguardClock *clock)
 {
   if (clock->state == SAFEGUARD_CLOCK_STATE_NOT_APPLICABLE)
     return PROGRESS_NOT_NEEDED;
-  if (clock->started.day == 0 || clock->state == SAFEGUARD_CLOCK_STATE_NOT_STARTED)
+  if (clock->started.day == 0 || clock->state == SAFEGUARD_CLOCK_STATE_NOT_STARTED
+      || clock->rule->start.kind == SAFEGUARD_START_NOT_STATED)
     return PROGRESS_WAITING;
   if (clock->state == SAFEGUARD_CLOCK_STATE_MET
       || (clock->dates.met.day != 0 && !safeguard_clock_repeats (clock)))

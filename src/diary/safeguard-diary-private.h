@@ -16,7 +16,7 @@ struct _SafeguardDiary
   GArray *free_slots;    /* gint32 */
   GHashTable *records;   /* GRefString -> GArray of gint32: the slots of a record */
   GHashTable *undated;   /* set of slots, as GINT_TO_POINTER */
-  GHashTable *repeating; /* likewise: of dated entries whose clocks repeat */
+  GHashTable *repeating; /* likewise: of dated entries that repeat or have a range */
   /* GRefString -> GPtrArray of SafeguardDiaryEntry: what a calendar may still have of a record,
    * though it is met, or has its round on another day. */
   GHashTable *earlier;

@@ -34,7 +34,7 @@ sort_entries (GPtrArray *entries)
     {
       SafeguardDiaryEntry *entry = g_ptr_array_index (entries, i);
 
-      lines[i] = (Line){entry->late_from, entry};
+      lines[i] = (Line){entry->late_from - entry->due.range, entry};
     }
   qsort (lines, entries->len, sizeof (Line), compare_lines);
   for (guint i = 0; i < entries->len; i++)
@@ -43,10 +43,11 @@ sort_entries (GPtrArray *entries)
 
 typedef gboolean (*EntryFilter) (const SafeguardDiaryEntry *entry);
 
+/* An entry with a range may be due on an earlier date than the wheel has for it. */
 static gboolean
-is_once_only (const SafeguardDiaryEntry *entry)
+is_dated_by_wheel (const SafeguardDiaryEntry *entry)
 {
-  return !safeguard_diary_entry_repeats (entry);
+  return !safeguard_diary_entry_repeats (entry) && entry->due.range == 0;
 }
 
 static GPtrArray *
@@ -166,7 +167,7 @@ safeguard_diary_find (SafeguardDiary *self,
 
   {
     SAFEGUARD_HOLD (&self->lock);
-    entries = collect (self, after, upto, is_once_only);
+    entries = collect (self, after, upto, is_dated_by_wheel);
     repeating = pick_set (self, self->repeating);
     gone = earlier != NULL ? pick_earlier (self) : NULL;
   }

@@ -109,7 +109,7 @@ enter (SafeguardDiary *self, gint32 slot, gboolean told)
     }
 
   safeguard_due_wheel_schedule (self->wheel, slot, entry->late_from, told);
-  if (safeguard_diary_entry_repeats (entry))
+  if (safeguard_diary_entry_repeats (entry) || entry->due.range != 0)
     g_hash_table_add (self->repeating, GINT_TO_POINTER (slot));
 }
 

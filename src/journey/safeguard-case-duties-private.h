@@ -87,6 +87,10 @@ gint32 safeguard_case_rules_count_working_days (const SafeguardCaseRules *self,
 SafeguardDayNumber safeguard_case_rules_find_due (const SafeguardCaseRules *self,
                                                   SafeguardCaseLimit limit,
                                                   SafeguardDayNumber day);
+/* The same, ignoring any overlay. */
+SafeguardDayNumber safeguard_case_rules_find_national_due (const SafeguardCaseRules *self,
+                                                           SafeguardCaseLimit limit,
+                                                           SafeguardDayNumber day);
 /* How many days or months it has. */
 gint32 safeguard_case_rules_get_count (const SafeguardCaseRules *self, SafeguardCaseLimit limit);
 

@@ -132,6 +132,14 @@ add_limit (const SafeguardCaseRules *self, const SafeguardLimit *limit, Safeguar
 }
 
 SafeguardDayNumber
+safeguard_case_rules_find_national_due (const SafeguardCaseRules *self,
+                                        SafeguardCaseLimit limit,
+                                        SafeguardDayNumber day)
+{
+  return add_limit (self, &self->limits[limit], day);
+}
+
+SafeguardDayNumber
 safeguard_case_rules_find_due (const SafeguardCaseRules *self,
                                SafeguardCaseLimit limit,
                                SafeguardDayNumber day)
@@ -405,7 +413,8 @@ static gboolean
 is_first_review (const SafeguardCaseJudge *judge, const Reviewed *self, SafeguardDayNumber day)
 {
   return !self->start_unknown
-         && day <= add_limit (judge->rules, &judge->rules->limits[self->limits[0]], self->from);
+         && day <= safeguard_case_rules_find_national_due (judge->rules, self->limits[0],
+                                                           self->from);
 }
 
 /* Adds a duty for each review that was held, and for the one that comes next. What came before the
@@ -458,10 +467,10 @@ lacks_earlier_reviews (const SafeguardCaseJudge *judge, const Reviewed *self)
 {
   SafeguardDayNumber held = find_first_review (judge, self);
   SafeguardDayNumber due
-      = add_limit (judge->rules, &judge->rules->limits[self->limits[0]], self->from);
+      = safeguard_case_rules_find_national_due (judge->rules, self->limits[0], self->from);
 
   return due != 0 && due < judge->since && held >= judge->since
-         && held > add_limit (judge->rules, &judge->rules->limits[self->limits[1]], due);
+         && held > safeguard_case_rules_find_national_due (judge->rules, self->limits[1], due);
 }
 
 static void

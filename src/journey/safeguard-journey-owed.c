@@ -272,7 +272,19 @@ take_duties (const SafeguardCaseRow *row, guint first, gpointer data)
   Finder *self = data;
 
   for (guint i = first; i < self->duties->len; i++)
-    add_duty (self, row, &g_array_index (self->duties, SafeguardCaseDuty, i));
+    {
+      SafeguardCaseDuty duty = g_array_index (self->duties, SafeguardCaseDuty, i);
+
+      /* A duty that is past its due date may be turned into a question. An overlay's earlier date
+       * must not do that while the national timescale is still running. */
+      if (duty.due != 0)
+        duty.due = safeguard_case_rules_find_national_due (self->journey->journeys->rules,
+                                                           duty.limit, duty.from);
+      if (duty.state == SAFEGUARD_CASE_STATE_OVERDUE && self->at.day != 0
+          && self->at.day <= duty.due)
+        duty.state = SAFEGUARD_CASE_STATE_RUNNING;
+      add_duty (self, row, &duty);
+    }
 }
 
 /* A referral from before the first day that the record tells of may have been assessed then, or

@@ -63,16 +63,16 @@ keep_ids (SafeguardAmendment *amendment,
           const char *key)
 {
   const SafeguardNode *ids = safeguard_node_get (national, key);
-  SafeguardNode *own = (SafeguardNode *)safeguard_node_get (map, key);
-  SafeguardNode *list = own;
+  const SafeguardNode *own = safeguard_node_get (map, key);
 
   if (ids == NULL || (own != NULL && own->kind == SAFEGUARD_NODE_MAP))
     return;
-  if (own == NULL || own->kind == SAFEGUARD_NODE_SCALAR)
-    list = safeguard_amendment_add (amendment, map, key, SAFEGUARD_NODE_LIST, map);
-  if (own != NULL && own != list)
-    add_ids (amendment, list, own);
+
+  SafeguardNode *list = safeguard_amendment_add (amendment, map, key, SAFEGUARD_NODE_LIST, map);
+
   add_ids (amendment, list, ids);
+  if (own != NULL)
+    add_ids (amendment, list, own);
 }
 
 static void

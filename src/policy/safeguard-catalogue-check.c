@@ -254,6 +254,23 @@ check_later_days (const SafeguardEditions *editions,
 }
 
 /* Returns FALSE if @pack cannot be used on @day. */
+/* The model may not fit a user's copy of a national pack, which is no fault of the pack that is
+ * being checked. */
+static gboolean
+has_own_national_pack (const SafeguardLayers *layers)
+{
+  for (guint i = 0; i < safeguard_layers_get_n_packs (layers); i++)
+    {
+      const SafeguardPack *pack = safeguard_layers_get_pack (layers, i);
+
+      if (safeguard_pack_get_basis (pack) == SAFEGUARD_BASIS_GUIDANCE
+          && !safeguard_pack_is_published (pack))
+        return TRUE;
+    }
+
+  return FALSE;
+}
+
 static gboolean
 compiles (const SafeguardEditions *editions,
           const SafeguardPack *pack,
@@ -265,14 +282,10 @@ compiles (const SafeguardEditions *editions,
 
   if (layers == NULL)
     return FALSE;
-  if (with_model)
+  if (with_model && !has_own_national_pack (layers))
     safeguard_bundled_model_suggest (layers);
 
-  GError *error = NULL;
-  g_autoptr (SafeguardPolicy) policy = safeguard_policy_compile_or_fail (layers, &error);
-
-  if (policy == NULL)
-    safeguard_issue_log_take_error (log, error);
+  g_autoptr (SafeguardPolicy) policy = safeguard_policy_compile (layers, log);
 
   return policy != NULL;
 }
@@ -296,7 +309,7 @@ check_with_model (const SafeguardEditions *editions, SafeguardPack *pack, Safegu
   safeguard_node_complain_with_remedy (
       safeguard_pack_get_root (pack), log, SAFEGUARD_ERROR_WRONG_VALUE,
       "Keep the items named in the other errors, or replace the model's rule with your own.",
-      "this pack does not load with the model arrangements, which the command uses by default");
+      "this pack does not fit the model arrangements, which the command uses by default");
   for (guint i = 0; i < g_list_model_get_n_items (found); i++)
     if (safeguard_issue_get_severity (safeguard_list_peek (found, i))
         == SAFEGUARD_ISSUE_SEVERITY_ERROR)

@@ -15,6 +15,8 @@ only_starts_clocks (const SafeguardProcedure *self, const char *act)
     {
       const SafeguardTimescaleRule *rule = safeguard_timescales_peek_nth (self->timescales, i);
 
+      if (rule->national != NULL)
+        rule = rule->national;
       /* A step must not stop the stage's own timescale from starting. */
       if (safeguard_timescale_rule_find_told (rule, "stage") == NULL
           && g_strv_contains ((const char *const *)rule->met_by, act))

@@ -233,9 +233,10 @@ may_be_planned (SafeguardProceedingRuling *self, const char *type)
     {
       const SafeguardTimescaleRule *rule = safeguard_timescales_peek_nth (timescales, i);
 
-      if (rule->before && rule->start.kind != SAFEGUARD_START_DUE_OF
-          && g_strv_contains ((const char *const *)rule->start.events, type))
-        return TRUE;
+      for (; rule != NULL; rule = rule->national)
+        if (rule->before && rule->start.kind != SAFEGUARD_START_DUE_OF
+            && g_strv_contains ((const char *const *)rule->start.events, type))
+          return TRUE;
     }
 
   return FALSE;

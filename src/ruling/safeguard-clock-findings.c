@@ -107,8 +107,9 @@ finding_code (SafeguardClock *clock, gboolean has_due)
       return "clock-waits";
     case SAFEGUARD_CLOCK_STATE_PAUSED: /* told apart, with what is left */
     case SAFEGUARD_CLOCK_STATE_NOT_APPLICABLE:
-    case SAFEGUARD_CLOCK_STATE_UNDECIDED:
       return NULL;
+    case SAFEGUARD_CLOCK_STATE_UNDECIDED:
+      return is_done (clock) && clock->dates.due.range != 0 ? "clock-met-within-range" : NULL;
     }
 
   if (clock->started.day == 0)

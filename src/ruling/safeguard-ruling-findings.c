@@ -5,6 +5,7 @@
 #include "safeguard-finding-private.h"
 #include "safeguard-list-private.h"
 #include "safeguard-model-left-out-private.h"
+#include "safeguard-clock-private.h"
 
 static const char *
 get_title (const SafeguardPack *pack)
@@ -118,6 +119,59 @@ add_model_left_out (const SafeguardLayers *layers, GPtrArray *findings)
     g_ptr_array_add (findings, safeguard_finding_new ("model-unit-left-out", NULL, NULL, "unit",
                                                       safeguard_layers_get_left_out (layers, i),
                                                       (char *)NULL));
+}
+
+static gboolean
+is_counted_over (GListModel *clocks, SafeguardDayNumber day)
+{
+  for (guint i = 0; i < g_list_model_get_n_items (clocks); i++)
+    {
+      const SafeguardClock *clock = safeguard_list_peek (clocks, i);
+
+      if (clock->rule->limit.unit == SAFEGUARD_UNIT_WORKING_DAYS && clock->started.day < day
+          && day < clock->dates.due.day)
+        return TRUE;
+    }
+
+  return FALSE;
+}
+
+/* A new bank holiday delays national due dates too, but only the user can tell whether it is one.
+ * Each entry of @section has its date in @key. */
+static void
+add_overlay_holidays (const SafeguardLayers *layers,
+                      const char *section,
+                      const char *key,
+                      GListModel *clocks,
+                      GPtrArray *findings)
+{
+  for (guint i = 0; i < safeguard_layers_get_n_packs (layers); i++)
+    {
+      const SafeguardPack *pack = safeguard_layers_get_pack (layers, i);
+      const SafeguardNode *holidays
+          = safeguard_pack_is_overlay (pack) ? safeguard_pack_find (pack, section) : NULL;
+
+      if (holidays == NULL)
+        continue;
+
+      /* An entry that a higher layer replaces has not been checked, and has no effect. */
+      g_autoptr (SafeguardIssueLog) log = safeguard_issue_log_new (FALSE);
+
+      SAFEGUARD_NODE_FOREACH (holiday, holidays)
+        {
+          SafeguardDayNumber day;
+
+          if (!safeguard_node_as_day (safeguard_node_get (holiday, key), log, &day)
+              || !is_counted_over (clocks, day))
+            continue;
+
+          g_autofree char *date = safeguard_day_number_to_text (day);
+
+          g_ptr_array_add (findings,
+                           safeguard_finding_new ("holiday-from-overlay", NULL, NULL, "title",
+                                                  get_title (pack), "date", date, (char *)NULL));
+        }
+    }
 }
 
 /* That a rule of an older edition still holds is said by the pack, not by the newer document. */
@@ -255,6 +309,8 @@ safeguard_ruling_add_common_findings (const SafeguardLayers *layers,
                                       GPtrArray *findings)
 {
   safeguard_clocks_add_findings (clocks, findings);
+  add_overlay_holidays (layers, "calendar.one-offs", "date", clocks, findings);
+  add_overlay_holidays (layers, "calendar.moves", "to", clocks, findings);
   add_layer_findings (layers, findings);
   safeguard_ruling_add_replaced_findings (layers, sections, clocks, findings);
   add_unverified_findings (clocks, findings);

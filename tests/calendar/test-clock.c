@@ -232,7 +232,6 @@ test_refused (void)
     const char *events;
     SafeguardError code;
   } rows[] = {
-      {"return-home-interview", "child-found=2026-01-05", SAFEGUARD_ERROR_NEEDS_TIME},
       {"office-hours", "referral-received=2019-10-07", SAFEGUARD_ERROR_NEEDS_TIME},
       {"missing-from-school", "first-day-absent=2019-10-07", SAFEGUARD_ERROR_NEEDS_SCHOOL_CALENDAR},
       {"notify-panel", "authority-aware=1066-10-14", SAFEGUARD_ERROR_OUTSIDE_CALENDAR},

@@ -174,10 +174,9 @@ test_moves (void)
   g_assert_cmpstr (safeguard_clock_get_due_text (clock), ==, "2022-10-09");
   g_assert_cmpstr (safeguard_clock_get_due_text (before), ==, "2022-10-08");
 
-  g_autoptr (SafeguardRecord) record = record_of ("authority-told=2019-10-07");
-  g_autoptr (GError) error = NULL;
-  g_assert_null (safeguard_timescales_start (set, "hours-of-a-day", record, G_MININT64, &error));
-  g_assert_error (error, SAFEGUARD_ERROR, SAFEGUARD_ERROR_NEEDS_TIME);
+  g_autoptr (SafeguardClock) hours
+      = clock_of (set, "hours-of-a-day", "authority-told=2019-10-07", NULL);
+  g_assert_cmpstr (safeguard_clock_get_due_text (hours), ==, "2019-10-15T00:00:00+01:00");
 }
 
 static void

@@ -212,9 +212,9 @@ class DatesTest(CommandTest):
             ruling = self.answer('due', '--clock', clock, '--from', '2026-03-28T14:30')
             self.assertEqual(ruling['clocks'][0]['due'], '2026-03-31T15:30:00+01:00')
 
-    def test_a_clock_of_hours_needs_a_time(self):
-        self.assert_refused(('due', '--clock', 'police-protection', '--from', '2026-01-05'),
-                            'needs-time')
+    def test_hours_from_a_date_are_a_range(self):
+        clock, = self.answer('due', '--clock', 'police-protection', '--from', '2026-01-05')['clocks']
+        self.assertEqual((clock['due'], clock['due_at_latest']), ('2026-01-08T00:00:00+00:00', '2026-01-08'))
 
     def test_school_days_need_a_school_calendar(self):
         self.assert_refused(('due', '--clock', 'missing-from-school', '--from', '2026-01-05'),

@@ -205,8 +205,7 @@ check_undated (SafeguardDisputeRuling *ruling, gboolean open)
 static void
 test_hours_from_a_day (void)
 {
-  g_test_summary ("Hours that count from an event of which only the day is recorded have no date, "
-                  "and are still owed");
+  g_test_summary ("Hours that start on a date with no time are due at the earliest time");
 
   g_autoptr (SafeguardPolicy) policy = made_up_policy ("town");
   static const char *const moments[] = {NULL, "2020-03-30T09:00"};
@@ -219,11 +218,13 @@ test_hours_from_a_day (void)
       g_autoptr (SafeguardDisputeRuling) answered = follow_dispute (
           policy, "made-up", "health police", "raised@2020-03-06 responded@2020-03-09", moments[i]);
 
-      g_assert_true (has_finding (open, "clock-not-worked-out"));
+      g_assert_true (has_finding (open, "start-time-not-known"));
       g_assert_false (has_finding (open, "clock-no-limit"));
-      g_assert_cmpint (safeguard_clock_get_state (clock), ==, SAFEGUARD_CLOCK_STATE_UNDECIDED);
-      g_assert_null (safeguard_clock_get_due_text (clock));
-      check_undated (open, TRUE);
+      g_assert_cmpint (safeguard_clock_get_state (clock), ==,
+                       moments[i] != NULL ? SAFEGUARD_CLOCK_STATE_OVERDUE
+                                          : SAFEGUARD_CLOCK_STATE_NOT_ASKED);
+      g_assert_cmpstr (safeguard_clock_get_due_text (clock), ==, "2020-03-08T00:00:00+00:00");
+      check_undated (open, FALSE);
       check_undated (answered, FALSE);
     }
 }
@@ -231,7 +232,7 @@ test_hours_from_a_day (void)
 static void
 test_redating_beside_hours_from_a_day (void)
 {
-  g_test_summary ("A date that nobody can work out keeps no other from being moved");
+  g_test_summary ("A range does not stop other due dates from being moved");
 
   g_autoptr (GError) error = NULL;
   g_autoptr (SafeguardPolicy) policy = made_up_policy ("town");

@@ -81,7 +81,7 @@ task('other events and single timescales', () => pages, async ({open, check}) =>
   assert.match(await page.innerText('#q-clock-error'), /counts school days.*Ask the school/);
   await page.getByLabel('Which timescale').selectOption('police-protection');
   await send(page, '24/12/2026');
-  assert.match(await page.innerText('#q-when-error'), /This timescale is in hours. Include the time/);
+  assert.deepEqual(await dates(page), ['Sunday 27 December 2026 at 00:00']);
   await send(page, '24/12/2026 04:30');
   assert.deepEqual(await dates(page), ['Sunday 27 December 2026 at 04:30']);
   await check('due-single');
@@ -98,7 +98,7 @@ task('other events and single timescales', () => pages, async ({open, check}) =>
   assert.deepEqual(await dates(page), ['Wednesday 30 December 2026']);
   await page.getByLabel('Which event?').selectOption({label: 'The child was found or returned'});
   await send(page, '23/12/2026');
-  assert.match((await errors(page))[0], /Include the time/);
+  assert.ok((await dates(page)).includes('Saturday 26 December 2026 at 00:00'));
   await send(page, '23/12/2026 22:00');
   assert.ok((await dates(page)).includes('Saturday 26 December 2026 at 22:00'));
 });

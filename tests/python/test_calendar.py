@@ -168,8 +168,8 @@ class Clocks(PolicyCase):
         self.assertEqual(clock.get_due_time(), london('2020-03-31T11:00:00+01:00'))
         record = Safeguard.Chronology.new()
         record.append_event('child-found-or-returned', '2020-03-28')
-        self.refused(Safeguard.Error.NEEDS_TIME,
-                     self.policy.get_timescale('return-home-interview').start, record, None)
+        clock = self.policy.get_timescale('return-home-interview').start(record, None)
+        self.assertEqual(clock.get_due_time(), london('2020-03-31T01:00:00+01:00'))
 
     def test_a_holiday_that_is_announced_moves_the_clock(self):
         clock = self.start('rapid-review', authority_aware='2022-09-07',
