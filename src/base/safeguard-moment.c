@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "safeguard-moment-private.h"
 
+#include "safeguard-event-time-private.h"
 #include "safeguard-london-private.h"
 #include "safeguard-written-day-private.h"
 
@@ -341,6 +342,26 @@ moment_at (SafeguardDayNumber day,
   return FALSE;
 }
 
+/* .NET's older JSON has milliseconds since 1970 in UTC: "/Date(1782948600000+0100)/". */
+static gboolean
+read_dotnet (const char *text, SafeguardMoment *out)
+{
+  if (!g_str_has_prefix (text, "/Date("))
+    return FALSE;
+
+  const char *digits = text + strlen ("/Date("), *end = digits + strspn (digits, "0123456789");
+
+  if (end == digits || end - digits > 14)
+    return FALSE;
+  if ((*end == '+' || *end == '-') && strspn (end + 1, "0123456789") == 4)
+    end += 5;
+  if (strcmp (end, ")/") != 0)
+    return FALSE;
+  *out = safeguard_moment_from_instant (g_ascii_strtoll (digits, NULL, 10) / 1000 * G_USEC_PER_SEC);
+
+  return TRUE;
+}
+
 gboolean
 safeguard_moment_parse (const char *text,
                         const SafeguardPlace *place,
@@ -364,6 +385,8 @@ safeguard_moment_parse (const char *text,
     }
   else if (read_iso_day (text, &year, &day) && g_ascii_isalpha (text[10]))
     return refuse (SAFEGUARD_ERROR_IMPOSSIBLE_DATE, text, place, error);
+  else if (read_dotnet (text, out))
+    return TRUE;
   else if (!read_written (text, FALSE, place, &written, &day, error))
     return FALSE;
 
@@ -372,6 +395,43 @@ safeguard_moment_parse (const char *text,
   *out = safeguard_moment_from_day (day);
 
   return TRUE;
+}
+
+const char *
+safeguard_moment_find_problem (const char *text)
+{
+  static const char *const empty_cells[] = {"nat", "nan", "<na>", "null", "none", NULL};
+  g_autofree char *plain = g_ascii_strdown (text, -1);
+  SafeguardWrittenDay written;
+  SafeguardDayNumber day;
+  SafeguardMoment moment;
+  guint year;
+
+  if (g_strv_contains (empty_cells, plain))
+    return "the value is an empty cell, not a date";
+  if (read_iso_day (plain, &year, &day) && plain[10] == 't')
+    plain[10] = ' ';
+  if (!safeguard_written_day_read (plain, &written))
+    return written.fault;
+  if (written.by != SAFEGUARD_WRITTEN_DATE
+      || !safeguard_day_number_from_ymd (written.year, written.month, written.day, &day))
+    return find_fault (&written);
+  if (!check_weekday (&written, day, NULL, NULL))
+    return "the weekday does not match the date";
+
+  return written.has_time && !written.time.has_offset
+                 && !london_instant (day, &written.time, &moment)
+             ? "the time does not exist in the UK, because the clocks go forward on that date"
+             : NULL;
+}
+
+SafeguardMoment
+safeguard_moment_for_event (SafeguardMoment given)
+{
+  return given.has_time && given.instant % G_TIME_SPAN_HOUR == 0
+                 && given.instant == safeguard_day_number_to_instant (given.day)
+             ? safeguard_moment_from_day (given.day)
+             : given;
 }
 
 SafeguardMoment

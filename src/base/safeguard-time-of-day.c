@@ -21,24 +21,51 @@ read_digits (const char *text, gsize n, guint *out)
 
 /* --- ISO 8601 */
 
+/* Reads "+01:00", "+0100" or "+01". */
 static gboolean
-read_offset (const char *text, SafeguardTimeOfDay *out)
+take_offset (const char **at, int *out)
 {
-  guint hours, minutes;
+  const char *from = *at;
+  guint hours, minutes = 0;
 
-  if (*text == '\0')
-    return TRUE;
-
-  out->has_offset = TRUE;
-  if (strcmp (text, "Z") == 0)
-    return TRUE;
-  if ((*text != '+' && *text != '-') || strlen (text) != 6 || !read_digits (text + 1, 2, &hours)
-      || text[3] != ':' || !read_digits (text + 4, 2, &minutes) || hours > 14 || minutes > 59)
+  if ((*from != '+' && *from != '-') || !read_digits (from + 1, 2, &hours))
     return FALSE;
-
-  out->offset = (int)(hours * 3600 + minutes * 60) * (*text == '-' ? -1 : 1);
+  from += 3;
+  if (*from == ':' || g_ascii_isdigit (*from))
+    {
+      from += *from == ':';
+      if (!read_digits (from, 2, &minutes))
+        return FALSE;
+      from += 2;
+    }
+  if (hours > 14 || minutes > 59 || g_ascii_isdigit (*from))
+    return FALSE;
+  *out = (int)(hours * 3600 + minutes * 60) * (**at == '-' ? -1 : 1);
+  *at = from;
 
   return TRUE;
+}
+
+gboolean
+safeguard_time_of_day_take_zone (const char **at, SafeguardTimeOfDay *time)
+{
+  const char *from = *at + strspn (*at, " ");
+
+  /* "10:00-11" and "10:00 -11:00" are more likely to be a start and an end. */
+  if (*from == '-' && !time->has_second && (from != *at || strspn (from + 1, DIGITS ":") != 5))
+    return FALSE;
+  if (safeguard_written_take (&from, "BST"))
+    time->offset = 3600;
+  else if (safeguard_written_take (&from, "GMT") || safeguard_written_take (&from, "UTC"))
+    take_offset (&from, &time->offset);
+  else if (!safeguard_written_take (&from, "Z") && !take_offset (&from, &time->offset))
+    return FALSE;
+  /* Java adds the zone's name, but the offset has already fixed the instant. */
+  if (*from == '[' && strchr (from, ']') != NULL)
+    from = strchr (from, ']') + 1;
+  *at = from;
+
+  return time->has_offset = TRUE;
 }
 
 gboolean
@@ -50,17 +77,19 @@ safeguard_time_of_day_parse (const char *text, SafeguardTimeOfDay *out)
     return FALSE;
 
   text += 5;
-  if (*text == ':')
+  out->has_second = *text == ':';
+  if (out->has_second)
     {
       if (strlen (text) < 3 || !read_digits (text + 1, 2, &out->second))
         return FALSE;
       text += 3;
-      if (*text == '.')
-        for (text++; g_ascii_isdigit (*text);)
-          text++;
+      if (*text == '.' || *text == ',')
+        text += 1 + strspn (text + 1, DIGITS);
     }
+  if (*text != '\0')
+    safeguard_time_of_day_take_zone (&text, out);
 
-  return out->hour < 24 && out->minute < 60 && out->second < 60 && read_offset (text, out);
+  return out->hour < 24 && out->minute < 60 && out->second < 60 && text[strspn (text, " ")] == '\0';
 }
 
 /* --- as people write */
@@ -107,24 +136,6 @@ take_behind (const char **at)
   return NOTHING;
 }
 
-/* A time with an offset, or with a fraction of a second, is written as programs do. */
-static gboolean
-read_exact (const char **at, SafeguardTimeOfDay *out)
-{
-  char text[sizeof "14:30:00.000000000+01:00"];
-  gsize n = strcspn (*at, " ,)");
-
-  if (n >= sizeof text)
-    return FALSE;
-  memcpy (text, *at, n);
-  text[n] = '\0';
-  if (!safeguard_time_of_day_parse (text, out) || (!out->has_offset && strchr (text, '.') == NULL))
-    return FALSE;
-  *at += n;
-
-  return TRUE;
-}
-
 /* "2", "2.30", "14:30:15", "1430"; how many digits the hour has, or 0. */
 static guint
 read_figures (const char **at, SafeguardTimeOfDay *out, gboolean *has_minute)
@@ -152,7 +163,11 @@ read_figures (const char **at, SafeguardTimeOfDay *out, gboolean *has_minute)
   if (from[0] == ':' && from[3] == ':' && strspn (from + 4, DIGITS) == 2)
     {
       read_digits (from + 4, 2, &out->second);
+      out->has_second = TRUE;
       from += 3;
+      /* SQL Server can put a colon before the fraction. */
+      if ((from[3] == '.' || from[3] == ':') && g_ascii_isdigit (from[4]))
+        from += 1 + strspn (from + 4, DIGITS);
     }
   *at = from + 3;
 
@@ -187,10 +202,6 @@ safeguard_time_of_day_read (const char **at,
   gboolean has_minute, is_run_together = strspn (from, DIGITS) == 4;
 
   *out = (SafeguardTimeOfDay){0};
-  if (read_exact (at, out))
-    return TRUE;
-
-  *out = (SafeguardTimeOfDay){0};
   guint digits = read_figures (&from, out, &has_minute);
   Behind behind = take_behind (&from);
 
@@ -213,6 +224,8 @@ safeguard_time_of_day_read (const char **at,
       *fault = "the time could be am or pm (add am or pm, or use two digits for the hour)";
       return FALSE;
     }
+  if ((*at)[digits] == ':' && (behind == NOTHING || out->has_second))
+    safeguard_time_of_day_take_zone (&from, out);
   *at = from;
 
   return TRUE;

@@ -379,6 +379,15 @@ take_part (const char **at, SafeguardWrittenDay *out, const Nearby **said)
     return FALSE;
   if (out->weekday == 0 && (out->weekday = take_weekday (at)) != 0)
     return TRUE;
+  /* Java and PostgreSQL can put the year after the time: "Thu Jul 02 00:30:00 BST 2026". */
+  if (out->by == SAFEGUARD_WRITTEN_YEARLESS && out->has_time && out->time.has_second
+      && take_number (at, 4, 4, &out->year))
+    {
+      out->by = SAFEGUARD_WRITTEN_DATE;
+      if (!out->time.has_offset)
+        safeguard_time_of_day_take_zone (at, &out->time);
+      return TRUE;
+    }
   if (has_day)
     return FALSE;
 
