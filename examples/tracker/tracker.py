@@ -37,8 +37,10 @@ def draw_field(name: str, schema: Values, value: Any, required: bool) -> str:
         options = ''.join(f'<option value="{escape(key)}"{" selected" * (key in chosen)}>{escape(title)}</option>'
                           for key, title in choices.items())
         control = f'<select {common}{" multiple size=8" * is_list}>{options}</select>'
-    elif schema.get('format') == 'date':  # A date input cannot show a time.
+    elif schema.get('format') == 'date' or 'x-format' in schema:  # A date input cannot show a time.
         control = f'<input type="{"text" if "T" in text else "date"}" {common} value="{text}">'
+    elif name == 'time':
+        control = f'<input type="time" {common} value="{text}">'
     elif schema['type'] == 'integer':
         control = f'<input type="number" {common} value="{text}">'
     else:

@@ -115,4 +115,7 @@ GBytes *safeguard_area_record_document (SafeguardAreaRecord *self,
 SAFEGUARD_AVAILABLE_IN_1_3
 char *safeguard_area_record_to_json (SafeguardAreaRecord *self) G_GNUC_WARN_UNUSED_RESULT;
 
+SAFEGUARD_AVAILABLE_IN_1_4
+GDateTime *safeguard_parse_time (const char *text, GError **error) G_GNUC_WARN_UNUSED_RESULT;
+
 G_END_DECLS

@@ -8,6 +8,7 @@
 #include "safeguard-error-danger-private.h"
 #include "safeguard-event-draft-private.h"
 #include "safeguard-event-fields-private.h"
+#include "safeguard-fields-schema-private.h"
 #include "safeguard-variant-fields-private.h"
 #include "safeguard-event-types-private.h"
 
@@ -268,7 +269,9 @@ safeguard_area_record_append (SafeguardRecord *record, SafeguardEvent *event, GE
  *
  * Adds an event. [method@AreaRecord.describe] lists its fields. Any event can also have:
  *
- * - `at`: the date, or the date and time, when it happened. The default is now.
+ * - `at`: the date, or the date and time, when it happened. The default is now. Midnight in
+ *   London means only the date.
+ * - `time`: the time of day on that date, such as "14:30". It is stored as part of `at`.
  * - `by`: who acted.
  * - `recorded-by`: who entered it.
  * - `id`: your own id for it. The default is "e1", "e2" and so on.
@@ -380,6 +383,20 @@ safeguard_area_record_get_fields (SafeguardAreaRecord *self, const char *type, G
   return fields;
 }
 
+void
+safeguard_area_record_write_schema (SafeguardAreaRecord *self,
+                                    const SafeguardFields *fields,
+                                    SafeguardJson *json)
+{
+  SAFEGUARD_HOLD_RECORD (self);
+  SafeguardMoment now = safeguard_area_get_now (self->area);
+  /* @fields came from this policy, so it exists. */
+  g_autoptr (SafeguardPolicy) policy = find_policy (self, NULL, now.day, now.day, NULL);
+  SafeguardContext context = make_context (self, policy, now);
+
+  safeguard_fields_write_schema (fields, self->kind, &context, json);
+}
+
 static int
 compare_types (gconstpointer a, gconstpointer b)
 {
@@ -461,7 +478,8 @@ safeguard_area_record_list_event_types (SafeguardAreaRecord *self, GError **erro
  * @error: return location for an error
  *
  * Describes the fields of a type of event as flat JSON Schema (draft 7). Use it to draw a form for
- * a correction, or for an event that is not one of [method@Result.get_next_steps].
+ * a correction, or for an event that is not one of [method@Result.get_next_steps]. The record's
+ * events of this type are valid against it.
  *
  * Errors: %SAFEGUARD_ERROR_UNKNOWN_EVENT, with the nearest type.
  *
@@ -477,6 +495,11 @@ safeguard_area_record_describe (SafeguardAreaRecord *self, const char *type, GEr
   g_return_val_if_fail (error == NULL || *error == NULL, NULL);
 
   g_autoptr (SafeguardFields) fields = safeguard_area_record_get_fields (self, type, error);
+  g_autoptr (SafeguardJson) json = safeguard_json_new_line ();
 
-  return fields != NULL ? safeguard_fields_to_schema (fields) : NULL;
+  if (fields == NULL)
+    return NULL;
+  safeguard_area_record_write_schema (self, fields, json);
+
+  return safeguard_json_to_text (json);
 }

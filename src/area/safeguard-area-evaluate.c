@@ -2,82 +2,45 @@
 /* Evaluating a record. */
 #include "safeguard-area-record-private.h"
 
-#include "safeguard-acts-private.h"
-#include "safeguard-case-events-private.h"
+#include "safeguard-future-events-private.h"
 #include "safeguard-phrase-private.h"
 #include "safeguard-result-private.h"
+#include "safeguard-unused-events-private.h"
 
+/* All the events, as they were known. */
 static SafeguardHistory *
-cut (const SafeguardKind *kind,
-     SafeguardHistory *history,
-     const SafeguardMoment *at,
-     GPtrArray *later)
+take_snapshot (SafeguardEvaluation *evaluation, guint *revision)
 {
-  g_autoptr (SafeguardHistory) until = safeguard_history_until (history, at, later);
-
-  return kind->planned_type != NULL ? safeguard_history_until (history, NULL, NULL)
-                                    : g_steal_pointer (&until);
-}
-
-/* The events that had happened by @at, as they were known. @later gets the others. */
-static SafeguardHistory *
-take_snapshot (SafeguardAreaRecord *self,
-               const SafeguardMoment *at,
-               gint64 known,
-               guint *revision,
-               GPtrArray *later)
-{
+  SafeguardAreaRecord *self = evaluation->record;
   SAFEGUARD_HOLD_RECORD (self);
   const GPtrArray *stored = SAFEGUARD_RECORD (self)->events;
 
-  *revision = stored->len;
-  if (known == G_MAXINT64)
-    return cut (self->kind, safeguard_area_record_peek_history (self), at, later);
+  *revision = evaluation->n_stored = stored->len;
+  if (evaluation->known == G_MAXINT64)
+    return safeguard_history_until (safeguard_area_record_peek_history (self), NULL, NULL);
 
-  g_autoptr (SafeguardHistory) history = safeguard_history_new ();
+  SafeguardHistory *history = safeguard_history_new ();
 
   for (guint i = 0; i < stored->len; i++)
-    if (safeguard_event_peek_recorded (stored->pdata[i]) <= known)
+    if (safeguard_event_peek_recorded (stored->pdata[i]) <= evaluation->known)
       safeguard_history_apply (history, stored->pdata[i]);
     else
       --*revision;
 
-  return cut (self->kind, history, at, later);
+  return history;
 }
 
-/* A date in the future is often a typo, and it would hide the event's due dates. */
-static void
-warn_of_future (SafeguardResult *result, const GPtrArray *later)
-{
-  for (guint i = 0; i < later->len; i++)
-    {
-      SafeguardEvent *event = later->pdata[i];
-      const SafeguardMoment *at = safeguard_event_peek_moment (event);
-      gint64 start = at->has_time ? at->instant : safeguard_day_number_to_instant (at->day);
-
-      if (start <= safeguard_event_peek_recorded (event)
-          || g_strcmp0 (safeguard_event_get_event_type (event), result->kind->planned_type) == 0)
-        continue;
-
-      g_autofree char *date = safeguard_moment_to_text (at);
-
-      safeguard_result_take_warning (
-          result, g_strdup_printf ("The event '%s' is dated %s, so this result does not count it. "
-                                   "If it has already happened, correct its date.",
-                                   safeguard_event_get_event_type (event), date));
-    }
-}
-
-/* Takes @snapshot. */
 static SafeguardResult *
-evaluate_snapshot (SafeguardAreaRecord *self,
-                   SafeguardArea *area,
-                   SafeguardMoment at,
+evaluate_snapshot (const SafeguardEvaluation *evaluation,
                    SafeguardHistory *snapshot,
-                   const GPtrArray *later,
                    GError **error)
 {
-  g_autoptr (SafeguardHistory) history = snapshot;
+  const SafeguardAreaRecord *self = evaluation->record;
+  SafeguardArea *area = evaluation->area;
+  SafeguardMoment at = evaluation->at;
+  g_autoptr (GPtrArray) later = g_ptr_array_new_with_free_func (g_object_unref);
+  g_autoptr (SafeguardHistory) history
+      = safeguard_history_until (snapshot, self->kind->planned_type == NULL ? &at : NULL, later);
   SafeguardDayNumber day
       = self->kind->find_day != NULL
             ? self->kind->find_day (safeguard_history_get_events (history), at.day)
@@ -106,105 +69,21 @@ evaluate_snapshot (SafeguardAreaRecord *self,
                                    "that date. Check the date. This result uses later rules.",
                                    date));
     }
-  warn_of_future (result, later);
+  safeguard_unused_events_check_text (result);
 
   return self->kind->evaluate (&result->context, result, error) ? g_steal_pointer (&result) : NULL;
 }
 
-/* Whether @event could report danger, and had been entered by @at although it has a later date. */
-static gboolean
-is_early_report (SafeguardEvent *event, const SafeguardMoment *at)
-{
-  const char *type = safeguard_event_get_event_type (event);
-  gint64 recorded = safeguard_event_peek_recorded (event);
-
-  return recorded != G_MININT64 && recorded <= safeguard_moment_end (at)
-         && (safeguard_is_case_event (type) || g_str_equal (type, SAFEGUARD_EVENT_IMMEDIATE_RISK));
-}
-
-static gboolean
-is_danger (SafeguardResult *result)
-{
-  g_autoptr (SafeguardSummary) summary = safeguard_ruling_get_summary (SAFEGUARD_RULING (result));
-
-  return safeguard_summary_is_danger (summary);
-}
-
-static void
-apply_at (SafeguardHistory *history, SafeguardEvent *event, SafeguardMoment at)
-{
-  g_autoptr (SafeguardDocument) payload = safeguard_event_read_payload (event, NULL);
-  SafeguardEventParts parts = {.type = safeguard_event_get_event_type (event),
-                               .when = at,
-                               .id = safeguard_event_get_id (event),
-                               .recorded = safeguard_event_get_recorded (event),
-                               .by = safeguard_event_get_by (event),
-                               .read = payload};
-  g_autoptr (SafeguardEvent) copy = safeguard_event_make (&parts, NULL);
-
-  safeguard_history_apply (history, copy);
-}
-
-/* A mistyped date, or a device whose clock is fast, must not hide danger. Returns the result with
- * the early reports in @later counted, or NULL if they add no danger to @result. */
 static SafeguardResult *
-find_early_danger (SafeguardAreaRecord *self, SafeguardResult *result, const GPtrArray *later)
+evaluate (SafeguardEvaluation evaluation, GError **error)
 {
-  SafeguardMoment at = result->context.at;
-  g_autoptr (GPtrArray) early = g_ptr_array_new ();
-  g_autoptr (GPtrArray) others = g_ptr_array_new ();
-
-  for (guint i = 0; i < later->len; i++)
-    g_ptr_array_add (is_early_report (later->pdata[i], &at) ? early : others, later->pdata[i]);
-  if (early->len == 0 || is_danger (result))
-    return NULL;
-
-  const GPtrArray *counted = safeguard_history_get_events (result->context.history);
-  SafeguardHistory *history = safeguard_history_new ();
-
-  for (guint i = 0; i < counted->len; i++)
-    safeguard_history_apply (history, counted->pdata[i]);
-  for (guint i = 0; i < early->len; i++)
-    apply_at (history, early->pdata[i], at);
-
-  g_autoptr (SafeguardResult) other
-      = evaluate_snapshot (self, result->context.area, at, history, others, NULL);
-
-  if (other == NULL)
-    return NULL;
-  for (guint i = 0; i < early->len; i++)
-    {
-      g_autofree char *date
-          = safeguard_moment_to_text (safeguard_event_peek_moment (early->pdata[i]));
-
-      safeguard_result_take_warning (
-          other, g_strdup_printf ("The event '%s' is dated %s. This result counts it now, because "
-                                  "a child may be in danger. Check its date.",
-                                  safeguard_event_get_event_type (early->pdata[i]), date));
-    }
-
-  return is_danger (other) ? g_steal_pointer (&other) : NULL;
-}
-
-static SafeguardResult *
-evaluate (SafeguardAreaRecord *self,
-          SafeguardArea *area,
-          SafeguardMoment at,
-          gint64 known,
-          GError **error)
-{
-  g_autoptr (GPtrArray) later = g_ptr_array_new_with_free_func (g_object_unref);
   guint revision;
-  SafeguardHistory *history = take_snapshot (self, &at, known, &revision, later);
-  g_autoptr (SafeguardResult) usual = evaluate_snapshot (self, area, at, history, later, error);
-
-  if (usual == NULL)
-    return NULL;
-
-  SafeguardResult *result = later->len > 0 ? find_early_danger (self, usual, later) : NULL;
+  g_autoptr (SafeguardHistory) history = take_snapshot (&evaluation, &revision);
+  SafeguardResult *result
+      = safeguard_future_events_evaluate (evaluation, history, evaluate_snapshot, error);
 
   if (result == NULL)
-    result = g_steal_pointer (&usual);
+    return NULL;
   result->revision = revision;
 
   return result;
@@ -213,8 +92,9 @@ evaluate (SafeguardAreaRecord *self,
 /* Pinned packs must not hide danger, or a more urgent response. If the newest packs cannot evaluate
  * the record, the pinned result stays, with its notice of the pin. Takes @result. */
 static SafeguardResult *
-compare_with_newest (SafeguardAreaRecord *self, SafeguardResult *result, gint64 known)
+compare_with_newest (SafeguardEvaluation evaluation, SafeguardResult *result)
 {
+  const SafeguardAreaRecord *self = evaluation.record;
   SafeguardCatalogue *pinned = safeguard_area_peek_catalogue (self->area);
   SafeguardCatalogue *packs = safeguard_catalogue_peek_newest (pinned);
   SafeguardMoment at = result->context.at;
@@ -222,7 +102,10 @@ compare_with_newest (SafeguardAreaRecord *self, SafeguardResult *result, gint64 
       = packs != NULL
             ? safeguard_area_new (safeguard_area_get_opened_name (self->area), packs, at, NULL)
             : NULL;
-  g_autoptr (SafeguardResult) newest = area != NULL ? evaluate (self, area, at, known, NULL) : NULL;
+
+  evaluation.area = area;
+
+  g_autoptr (SafeguardResult) newest = area != NULL ? evaluate (evaluation, NULL) : NULL;
 
   if (newest == NULL)
     return result;
@@ -248,17 +131,31 @@ compare_with_newest (SafeguardAreaRecord *self, SafeguardResult *result, gint64 
   return result;
 }
 
+static SafeguardResult *
+evaluate_with_newest (SafeguardEvaluation evaluation, GError **error)
+{
+  SafeguardResult *result
+      = safeguard_day_number_check (evaluation.at.day, error) ? evaluate (evaluation, error) : NULL;
+
+  return result != NULL ? compare_with_newest (evaluation, result) : NULL;
+}
+
 SafeguardResult *
 safeguard_area_record_evaluate_at (SafeguardAreaRecord *self,
                                    SafeguardMoment at,
                                    gint64 known,
                                    GError **error)
 {
-  SafeguardResult *result = safeguard_day_number_check (at.day, error)
-                                ? evaluate (self, self->area, at, known, error)
-                                : NULL;
+  return evaluate_with_newest ((SafeguardEvaluation){self, self->area, at, known, FALSE, 0}, error);
+}
 
-  return result != NULL ? compare_with_newest (self, result, known) : NULL;
+SafeguardResult *
+safeguard_area_record_evaluate_now (SafeguardAreaRecord *self,
+                                    SafeguardMoment now,
+                                    gint64 known,
+                                    GError **error)
+{
+  return evaluate_with_newest ((SafeguardEvaluation){self, self->area, now, known, TRUE, 0}, error);
 }
 
 /**
@@ -271,8 +168,9 @@ safeguard_area_record_evaluate_at (SafeguardAreaRecord *self,
  * Applies the area's rules to the record. To reproduce an earlier result, pass its time as both @at
  * and @known, and use the same versions of the library and the packs.
  *
- * Events dated after @at are not counted, with two exceptions. A fund's event `due` counts before
- * its date. A report of danger counts from when it was recorded, and the summary queries its date.
+ * Events dated after @at are not counted, with three exceptions. A fund's event `due` counts before
+ * its date. A report counts from when it was recorded if it makes the answer more urgent, and the
+ * summary queries its date. If @at is %NULL, an event from a computer whose clock was fast counts.
  *
  * A concern uses the rules in force at @at. So does a fund, unless its events only fit earlier or
  * later rules. An incident uses the rules in force when the local authority became aware of it. A
@@ -296,7 +194,12 @@ safeguard_area_record_evaluate (SafeguardAreaRecord *self,
   g_return_val_if_fail (SAFEGUARD_IS_AREA_RECORD (self) && self->kind != NULL, NULL);
   g_return_val_if_fail (error == NULL || *error == NULL, NULL);
 
-  return safeguard_area_record_evaluate_at (
-      self, at != NULL ? safeguard_moment_from_date_time (at) : safeguard_area_get_now (self->area),
-      known != NULL ? safeguard_moment_from_date_time (known).instant : G_MAXINT64, error);
+  gint64 until = known != NULL ? safeguard_moment_from_date_time (known).instant : G_MAXINT64;
+
+  if (at == NULL)
+    return safeguard_area_record_evaluate_now (self, safeguard_area_get_now (self->area), until,
+                                               error);
+
+  return safeguard_area_record_evaluate_at (self, safeguard_moment_from_date_time (at), until,
+                                            error);
 }

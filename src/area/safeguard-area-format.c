@@ -8,6 +8,7 @@
 #include "safeguard-error-danger-private.h"
 #include "safeguard-event-draft-private.h"
 #include "safeguard-event-fields-private.h"
+#include "safeguard-event-time-private.h"
 #include "safeguard-record-text-private.h"
 
 /* The newest format that this version reads. It writes the lowest that can express the record. */
@@ -83,8 +84,22 @@ read_recorded (const SafeguardNode *event, GDateTime **out, GError **error)
   return TRUE;
 }
 
+/* A midnight that the library stored must load unchanged. */
+static SafeguardMoment
+read_midnight (SafeguardMoment moment, const char *text)
+{
+  SafeguardMoment meant = safeguard_moment_for_event (moment);
+  g_autofree char *stored
+      = meant.has_time != moment.has_time ? safeguard_moment_to_iso (&moment) : NULL;
+
+  return g_strcmp0 (stored, text) == 0 ? moment : meant;
+}
+
 static gboolean
-import_event (SafeguardAreaRecord *self, const SafeguardNode *node, GError **error)
+import_event (SafeguardAreaRecord *self,
+              const SafeguardNode *node,
+              gboolean is_converted,
+              GError **error)
 {
   static const char *const not_in_payload[] = {"id", "type", "at", "by", "recorded", NULL};
   SafeguardEventParts parts = {NULL};
@@ -118,6 +133,11 @@ import_event (SafeguardAreaRecord *self, const SafeguardNode *node, GError **err
   g_autoptr (SafeguardDocument) payload
       = safeguard_document_copy_except ("payload", node, not_in_payload);
 
+  /* The older files have no such limits. Once saved, their events have an id but no "recorded". */
+  if (!is_converted && (parts.id == NULL || recorded != NULL)
+      && !safeguard_event_check_size (safeguard_document_get_root (payload), error))
+    return FALSE;
+  parts.when = read_midnight (parts.when, at);
   parts.type = type;
   parts.id = id;
   parts.recorded = recorded;
@@ -135,15 +155,24 @@ import_event (SafeguardAreaRecord *self, const SafeguardNode *node, GError **err
   return TRUE;
 }
 
-gboolean
-safeguard_area_record_import (SafeguardAreaRecord *self, const SafeguardNode *event, GError **error)
+static gboolean
+store_event (SafeguardAreaRecord *self,
+             const SafeguardNode *event,
+             gboolean is_converted,
+             GError **error)
 {
-  if (import_event (self, event, error))
+  if (import_event (self, event, is_converted, error))
     return TRUE;
   safeguard_error_name_event (error, safeguard_node_say (event, "type"),
                               safeguard_node_say (event, "id"));
 
   return safeguard_error_place_event (error, SAFEGUARD_RECORD (self)->events->len);
+}
+
+gboolean
+safeguard_area_record_import (SafeguardAreaRecord *self, const SafeguardNode *event, GError **error)
+{
+  return store_event (self, event, TRUE, error);
 }
 
 gboolean
@@ -215,7 +244,7 @@ safeguard_area_load_node (SafeguardArea *area, const SafeguardNode *root, GError
   if (root->n_children >= G_N_ELEMENTS (head_keys))
     self->extras = safeguard_document_copy_except ("record", root, head_keys);
   SAFEGUARD_NODE_FOREACH (event, safeguard_node_get (root, "events"))
-    if (!safeguard_area_record_import (self, event, error))
+    if (!store_event (self, event, FALSE, error))
       return NULL;
 
   return g_steal_pointer (&self);
@@ -236,8 +265,7 @@ load_stored (SafeguardArea *area, const char *json, GError **error)
 
       if (event == NULL)
         safeguard_error_place_event (error, SAFEGUARD_RECORD (self)->events->len);
-      if (event == NULL
-          || !safeguard_area_record_import (self, safeguard_document_get_root (event), error))
+      if (event == NULL || !store_event (self, safeguard_document_get_root (event), FALSE, error))
         return NULL;
     }
 
@@ -275,8 +303,8 @@ safeguard_area_load_text (SafeguardArea *self, const char *json, const char *kin
  * @kind: (nullable): the kind of record that you expect, or %NULL for any
  * @error: return location for an error
  *
- * Loads a stored record. It checks only the structure and the area, so a change to the packs cannot
- * stop a record from loading.
+ * Loads a stored record. It checks only the structure, the size and the area, so a change to the
+ * packs cannot stop a record from loading.
  *
  * If you give @kind, @json can also be one of the older files that the command reads, such as a
  * contact or a review. It is converted to events.

@@ -54,6 +54,11 @@ SafeguardResult *safeguard_area_record_evaluate_at (SafeguardAreaRecord *self,
                                                     SafeguardMoment at,
                                                     gint64 known,
                                                     GError **error);
+/* The same if @now is the current time. It also counts entries from a clock that was ahead. */
+SafeguardResult *safeguard_area_record_evaluate_now (SafeguardAreaRecord *self,
+                                                     SafeguardMoment now,
+                                                     gint64 known,
+                                                     GError **error);
 
 /* --- the stored format */
 

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "safeguard-area-day-private.h"
 
+#include "safeguard-event-fields-private.h"
+
 /**
  * SafeguardArea:
  *
@@ -300,4 +302,36 @@ safeguard_area_find_policy (SafeguardArea *self, const GDate *on, GError **error
                                                       error);
 
   return safeguard_area_get_policy (self, safeguard_area_get_now (self).day, error);
+}
+
+/**
+ * safeguard_parse_time:
+ * @text: a date, or a date and time, in any format that an event's `at` accepts
+ * @error: return location for an error
+ *
+ * Reads the time to give to a function such as [method@AreaRecord.evaluate]. A date means the end
+ * of that day. A time with no offset is London time.
+ *
+ * Errors: %SAFEGUARD_ERROR_IMPOSSIBLE_DATE, %SAFEGUARD_ERROR_IMPOSSIBLE_TIME and
+ * %SAFEGUARD_ERROR_OUTSIDE_CALENDAR.
+ *
+ * Returns: (transfer full): the time in London, to the microsecond
+ *
+ * Since: 1.4
+ */
+GDateTime *
+safeguard_parse_time (const char *text, GError **error)
+{
+  g_return_val_if_fail (text != NULL, NULL);
+  g_return_val_if_fail (error == NULL || *error == NULL, NULL);
+
+  gint64 instant;
+
+  if (!safeguard_instant_parse (text, &instant, error))
+    return NULL;
+
+  SafeguardMoment moment = safeguard_moment_from_instant (instant);
+  g_autoptr (GDateTime) whole = safeguard_moment_to_date_time (&moment);
+
+  return g_date_time_add (whole, instant % G_USEC_PER_SEC);
 }

@@ -20,3 +20,5 @@ gboolean safeguard_event_change_get_time (const SafeguardEventChange *change,
                                           GError **error);
 /* Makes a timestamp for the field "recorded". (transfer full) */
 GDateTime *safeguard_recorded_new (gint64 instant);
+/* Checks the size of an event's fields. */
+gboolean safeguard_event_check_size (const SafeguardNode *event, GError **error);

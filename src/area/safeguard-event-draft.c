@@ -6,6 +6,7 @@
 
 #include "safeguard-document-write-private.h"
 #include "safeguard-event-fields-private.h"
+#include "safeguard-event-time-private.h"
 #include "safeguard-nearest-private.h"
 
 /* These keep an event, once escaped, within what the reader takes. */
@@ -71,7 +72,8 @@ write_given (Draft *self, const SafeguardNode *value, GHashTable *seen, Safeguar
   const SafeguardField *field = is_own (value->key) ? NULL : find_field (self->fields, value->key);
   const char *name = field != NULL ? field->name : value->key;
 
-  if (strcmp (value->key, "id") == 0 || strcmp (value->key, "at") == 0)
+  if (strcmp (value->key, "id") == 0 || strcmp (value->key, "at") == 0
+      || (field == NULL && strcmp (value->key, SAFEGUARD_FIELD_TIME) == 0))
     return TRUE;
   if (field == NULL && !is_own (name))
     return reject_field (self->fields, name, &self->error);
@@ -202,8 +204,8 @@ fits (const SafeguardNode *node, guint depth, gsize *bytes, gsize *values)
   return TRUE;
 }
 
-static gboolean
-check_size (const SafeguardNode *event, GError **error)
+gboolean
+safeguard_event_check_size (const SafeguardNode *event, GError **error)
 {
   gsize bytes = 0, values = 0;
 
@@ -212,6 +214,34 @@ check_size (const SafeguardNode *event, GError **error)
              error, SAFEGUARD_ERROR_TOO_LARGE, NULL, NULL,
              "an event can have at most 1 MiB of text and %d values, nested at most %d deep",
              MAX_EVENT_VALUES, MAX_EVENT_DEPTH);
+}
+
+/* A form has one control for the date, and another for the time. A pack or an audit may have a
+ * field of its own with that name. */
+static gboolean
+set_time_of_day (const Draft *self, SafeguardMoment *moment, GError **error)
+{
+  const SafeguardNode *time = safeguard_node_get (self->change->fields, SAFEGUARD_FIELD_TIME);
+
+  if (time == NULL || safeguard_fields_find (self->fields, SAFEGUARD_FIELD_TIME) != NULL
+      || safeguard_value_is_empty (time))
+    return TRUE;
+
+  g_autofree char *date = safeguard_day_number_to_iso (moment->day);
+  g_autofree char *text
+      = g_strconcat (date, " ", time->kind == SAFEGUARD_NODE_SCALAR ? time->text : "", NULL);
+
+  if (safeguard_moment_parse (text, NULL, moment, NULL) && moment->has_time)
+    {
+      moment->doubled = FALSE;
+      return TRUE;
+    }
+
+  const char *problem = safeguard_moment_find_problem (text);
+
+  return safeguard_field_error_with_remedy (
+      error, SAFEGUARD_ERROR_IMPOSSIBLE_TIME, SAFEGUARD_FIELD_TIME, "Give a time such as 14:30.",
+      "%s", problem != NULL ? problem : "the value is not a time of day");
 }
 
 gboolean
@@ -234,6 +264,8 @@ safeguard_event_change_get_time (const SafeguardEventChange *change,
     }
   else if (!safeguard_field_read_date ("at", at->text, out, error))
     return FALSE;
+  else if (replaced == NULL || strcmp (at->text, safeguard_event_get_when_text (replaced)) != 0)
+    *out = safeguard_moment_for_event (*out);
   /* A time is stored to the second, with its offset. */
   out->instant -= out->instant % G_USEC_PER_SEC;
   out->doubled = FALSE;
@@ -268,6 +300,7 @@ safeguard_event_draft (const SafeguardKind *kind,
   g_autoptr (SafeguardDocument) checked = NULL, completed = NULL;
 
   if (!safeguard_event_change_get_time (change, replaced, &parts.when, error)
+      || !set_time_of_day (&self, &parts.when, error)
       || (checked = write_draft (&self, write_checked, error)) == NULL)
     return NULL;
   self.checked = safeguard_document_get_root (checked);
@@ -277,7 +310,7 @@ safeguard_event_draft (const SafeguardKind *kind,
 
   const SafeguardNode *all = safeguard_document_get_root (completed != NULL ? completed : checked);
 
-  if (!check_size (all, error))
+  if (!safeguard_event_check_size (all, error))
     return NULL;
 
   g_autoptr (SafeguardDocument) payload

@@ -6,6 +6,7 @@
 #include "safeguard-discretion-private.h"
 #include "safeguard-document-write-private.h"
 #include "safeguard-event-fields-private.h"
+#include "safeguard-event-time-private.h"
 #include "safeguard-issue-remedy-private.h"
 
 #define MAX_NAME_BYTES 80
@@ -98,11 +99,14 @@ safeguard_field_read_date (const char *field,
   if (safeguard_moment_parse (text, NULL, out, &failure))
     return TRUE;
 
+  const char *problem = safeguard_moment_find_problem (text);
+
   return safeguard_field_error (error, (SafeguardError)failure->code, field, NULL, "%s",
                                 failure->code == SAFEGUARD_ERROR_OUTSIDE_CALENDAR
                                     ? "the date is outside the years that libsafeguard covers"
+                                : problem != NULL ? problem
                                 : failure->code == SAFEGUARD_ERROR_IMPOSSIBLE_TIME
-                                    ? "the value is not a valid time in London"
+                                    ? "the time or its offset cannot be read"
                                     : "the value is not a valid date");
 }
 

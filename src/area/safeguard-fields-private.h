@@ -5,6 +5,9 @@
 
 /* The fields of one type of event. The same table checks an event and describes its form. */
 
+/* Any event accepts a time of day under this name. It is stored as part of "at". */
+#define SAFEGUARD_FIELD_TIME "time"
+
 typedef enum
 {
   SAFEGUARD_FIELD_TEXT,
@@ -66,10 +69,6 @@ void safeguard_fields_add_alias (SafeguardFields *self, const char *alias, Safeg
  * such field. */
 SafeguardField *safeguard_fields_find (const SafeguardFields *self, const char *name);
 void safeguard_field_add_choice (SafeguardField *self, const char *id, const char *title);
-/* (transfer full) */
-char *safeguard_fields_to_schema (const SafeguardFields *self);
-/* Writes the fields as a JSON Schema. */
-void safeguard_fields_write_schema (const SafeguardFields *self, SafeguardJson *json);
 
 /* A table that depends only on the policy is built once. @key names the kind and the type. The
  * first function returns a new reference or NULL. The second returns @fields. */

@@ -1,30 +1,205 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 /* The fields of an event as JSON Schema. */
-#include "safeguard-fields-private.h"
+#include "safeguard-fields-schema-private.h"
 
-/* Each choice is an "enum". Some form libraries select the first "const" for the user. */
-static void
-write_string (const SafeguardField *field, SafeguardJson *json)
+#include <string.h>
+
+#include "safeguard-policy-private.h"
+#include "safeguard-timescales-private.h"
+
+/* --- stored values. add() accepts more than a form offers. */
+
+typedef struct
 {
+  gboolean is_given, is_missing;
+  gboolean has_time;
+  gboolean has_unknown;
+  gboolean has_repeats;
+  GPtrArray *unlisted; /* the values that are not among the choices, borrowed */
+  GHashTable *choices; /* those and the choices; NULL if the field has none */
+} Stored;
+
+static void
+clear_stored (gpointer stored)
+{
+  g_ptr_array_unref (((Stored *)stored)->unlisted);
+  g_clear_pointer (&((Stored *)stored)->choices, g_hash_table_unref);
+}
+
+static void
+read_text (Stored *self, const SafeguardField *field, const char *text)
+{
+  self->is_missing |= text == NULL;
+  if (text == NULL)
+    return;
+  self->is_given = TRUE;
+  self->has_time |= field->type == SAFEGUARD_FIELD_DATE && strchr (text, 'T') != NULL;
+  self->has_unknown |= strcmp (text, "unknown") == 0;
+  if (self->choices != NULL && g_hash_table_add (self->choices, (gpointer)text))
+    g_ptr_array_add (self->unlisted, (gpointer)text);
+}
+
+static void
+read_event (Stored *self, const SafeguardField *field, SafeguardEvent *event)
+{
+  const SafeguardNode *value
+      = safeguard_node_get (safeguard_event_peek_payload (event, NULL), field->name);
+
+  if (strcmp (field->name, "at") == 0)
+    self->has_time |= safeguard_event_peek_moment (event)->has_time;
+  else if (strcmp (field->name, "by") == 0)
+    read_text (self, field, safeguard_event_get_by (event));
+  else if (value == NULL || value->kind == SAFEGUARD_NODE_SCALAR)
+    read_text (self, field, value != NULL ? value->text : NULL);
+  else
+    {
+      g_autoptr (GHashTable) seen = g_hash_table_new (g_str_hash, g_str_equal);
+
+      SAFEGUARD_NODE_FOREACH (item, value)
+        if (item->kind == SAFEGUARD_NODE_SCALAR)
+          {
+            read_text (self, field, item->text);
+            self->has_repeats |= !g_hash_table_add (seen, (gpointer)item->text);
+          }
+    }
+}
+
+/* Returns a Stored for each field. @all may be NULL. */
+static GArray *
+read_stored (const SafeguardFields *fields, const GPtrArray *all)
+{
+  GArray *out = g_array_new (FALSE, FALSE, sizeof (Stored));
+  g_autoptr (GPtrArray) events = g_ptr_array_new ();
+
+  g_array_set_clear_func (out, clear_stored);
+  for (guint i = 0; all != NULL && i < all->len; i++)
+    if (strcmp (safeguard_event_get_event_type (all->pdata[i]), fields->type) == 0)
+      g_ptr_array_add (events, all->pdata[i]);
+  for (guint i = 0; i < fields->fields->len; i++)
+    {
+      const SafeguardField *field = fields->fields->pdata[i];
+      Stored stored = {.unlisted = g_ptr_array_new ()};
+
+      if (events->len > 0 && field->choices != NULL && field->type != SAFEGUARD_FIELD_BOOLEAN)
+        {
+          stored.choices = g_hash_table_new (g_str_hash, g_str_equal);
+          for (guint j = 0; j < field->choices->len; j++)
+            g_hash_table_add (stored.choices, field->choices->pdata[j]);
+        }
+      for (guint j = 0; j < events->len; j++)
+        read_event (&stored, field, events->pdata[j]);
+      g_array_append_val (out, stored);
+    }
+
+  return out;
+}
+
+/* --- the time of day */
+
+static gboolean
+names_event (char *const *events, const SafeguardKind *kind, const char *type)
+{
+  gboolean enters_stage = kind == &safeguard_kind_dispute
+                          && (strcmp (type, "raised") == 0 || strcmp (type, "escalated") == 0);
+
+  for (; events != NULL && *events != NULL; events++)
+    if (strcmp (*events, type) == 0 || (enters_stage && g_str_has_prefix (*events, "entered-")))
+      return TRUE;
+
+  return FALSE;
+}
+
+/* The time matters to the quorum, and to a timescale in hours. */
+static gboolean
+needs_time (const SafeguardKind *kind, SafeguardPolicy *policy, const char *type)
+{
+  if (kind == &safeguard_kind_meeting)
+    return strcmp (type, "attended") != 0 && strcmp (type, "signed-off") != 0;
+
+  SafeguardTimescales *timescales = safeguard_policy_peek_timescales (policy);
+
+  for (guint i = 0; i < safeguard_timescales_get_n (timescales); i++)
+    {
+      const SafeguardTimescaleRule *rule = safeguard_timescales_peek_nth (timescales, i);
+
+      if ((rule->limit.unit == SAFEGUARD_UNIT_HOURS || rule->at_latest.unit == SAFEGUARD_UNIT_HOURS)
+          && (names_event (rule->start.events, kind, type) || names_event (rule->met_by, kind, type)
+              || g_strcmp0 (rule->latest_starts, type) == 0))
+        return TRUE;
+    }
+
+  return FALSE;
+}
+
+/* The format "time" needs seconds and an offset, which a browser's control does not give. */
+static void
+write_time (SafeguardJson *json)
+{
+  safeguard_json_set_name (json, SAFEGUARD_FIELD_TIME);
+  safeguard_json_begin_object (json);
+  safeguard_json_add_text (json, "title", "At what time?");
+  safeguard_json_add_text (json, "description",
+                           "The time can change the result. For example, 14:30.");
   safeguard_json_add_text (json, "type", "string");
-  if (field->type == SAFEGUARD_FIELD_DATE)
+  safeguard_json_add_text (json, "pattern", "^(([01][0-9]|2[0-3]):[0-5][0-9](:[0-5][0-9])?)?$");
+  safeguard_json_end_object (json);
+}
+
+/* --- writing */
+
+/* Each choice is an "enum". Some form libraries select the first "const" for the user. A choice
+ * with no @title is not one that the rules offer. */
+static void
+write_choice (const char *id, const char *title, gboolean with_boolean, SafeguardJson *json)
+{
+  safeguard_json_begin_object (json);
+  safeguard_json_begin_list (json, "enum");
+  safeguard_json_put_text (json, id);
+  if (with_boolean)
+    safeguard_json_put_boolean (json, strcmp (id, "yes") == 0);
+  safeguard_json_end_array (json);
+  safeguard_json_add_text (json, "title", title != NULL ? title : id);
+  if (title == NULL)
+    safeguard_json_add_boolean (json, "x-unlisted", TRUE);
+  safeguard_json_end_object (json);
+}
+
+/* @other may be NULL. */
+static void
+write_type (const char *type, const char *other, SafeguardJson *json)
+{
+  if (other != NULL)
+    safeguard_json_add_texts (json, "type", (const char *const[]){type, other, NULL});
+  else
+    safeguard_json_add_text (json, "type", type);
+}
+
+static void
+write_string (const SafeguardField *field, const Stored *stored, SafeguardJson *json)
+{
+  gboolean has_boolean = field->type == SAFEGUARD_FIELD_BOOLEAN && stored->is_given;
+
+  write_type ("string", has_boolean ? "boolean" : NULL, json);
+  if (stored->has_time)
+    {
+      safeguard_json_add_text (json, "x-format", "date-or-time");
+      safeguard_json_add_text (json, "pattern",
+                               "^[0-9]{4}-[0-9]{2}-[0-9]{2}(T[0-9]{2}:[0-9]{2}.*)?$");
+    }
+  else if (field->type == SAFEGUARD_FIELD_DATE)
     safeguard_json_add_text (json, "format", "date");
   if (field->choices == NULL)
     return;
   safeguard_json_begin_list (json, "oneOf");
   for (guint i = 0; i < field->choices->len; i++)
-    {
-      safeguard_json_begin_object (json);
-      safeguard_json_add_texts (json, "enum",
-                                (const char *const[]){field->choices->pdata[i], NULL});
-      safeguard_json_add_text (json, "title", field->choice_titles->pdata[i]);
-      safeguard_json_end_object (json);
-    }
+    write_choice (field->choices->pdata[i], field->choice_titles->pdata[i], has_boolean, json);
+  for (guint i = 0; i < stored->unlisted->len; i++)
+    write_choice (stored->unlisted->pdata[i], NULL, FALSE, json);
   safeguard_json_end_array (json);
 }
 
 static void
-write_field (const SafeguardField *field, SafeguardJson *json)
+write_field (const SafeguardField *field, const Stored *stored, SafeguardJson *json)
 {
   safeguard_json_set_name (json, field->name);
   safeguard_json_begin_object (json);
@@ -37,7 +212,9 @@ write_field (const SafeguardField *field, SafeguardJson *json)
     safeguard_json_add_text (json, "default", field->preset);
   if (field->type == SAFEGUARD_FIELD_INTEGER)
     {
-      safeguard_json_add_text (json, "type", "integer");
+      write_type ("integer", stored->has_unknown ? "string" : NULL, json);
+      if (stored->has_unknown)
+        safeguard_json_add_text (json, "pattern", "^unknown$");
       if (field->min != G_MININT64)
         safeguard_json_add_integer (json, "minimum", field->min);
       if (field->max != G_MAXINT64)
@@ -46,14 +223,14 @@ write_field (const SafeguardField *field, SafeguardJson *json)
   else if (field->type == SAFEGUARD_FIELD_CHOICES || field->type == SAFEGUARD_FIELD_TEXTS)
     {
       safeguard_json_add_text (json, "type", "array");
-      safeguard_json_add_boolean (json, "uniqueItems", TRUE);
+      safeguard_json_add_boolean (json, "uniqueItems", !stored->has_repeats);
       safeguard_json_set_name (json, "items");
       safeguard_json_begin_object (json);
-      write_string (field, json);
+      write_string (field, stored, json);
       safeguard_json_end_object (json);
     }
   else
-    write_string (field, json);
+    write_string (field, stored, json);
   safeguard_json_end_object (json);
 }
 
@@ -64,8 +241,13 @@ is_shown (const SafeguardField *field)
 }
 
 void
-safeguard_fields_write_schema (const SafeguardFields *self, SafeguardJson *json)
+safeguard_fields_write_schema (const SafeguardFields *self,
+                               const SafeguardKind *kind,
+                               const SafeguardContext *context,
+                               SafeguardJson *json)
 {
+  g_autoptr (GArray) stored = read_stored (self, context->stored);
+
   safeguard_json_begin_object (json);
   safeguard_json_add_text (json, "title", self->title);
   safeguard_json_add_text (json, "type", "object");
@@ -74,25 +256,33 @@ safeguard_fields_write_schema (const SafeguardFields *self, SafeguardJson *json)
     {
       const SafeguardField *field = self->fields->pdata[i];
 
-      if ((field->is_required || field->is_asked) && is_shown (field))
+      if ((field->is_required || field->is_asked) && is_shown (field)
+          && !g_array_index (stored, Stored, i).is_missing)
         safeguard_json_put_text (json, field->name);
     }
   safeguard_json_end_array (json);
   safeguard_json_set_name (json, "properties");
   safeguard_json_begin_object (json);
   for (guint i = 0; i < self->fields->len; i++)
-    if (is_shown (self->fields->pdata[i]))
-      write_field (self->fields->pdata[i], json);
+    {
+      if (is_shown (self->fields->pdata[i]))
+        write_field (self->fields->pdata[i], &g_array_index (stored, Stored, i), json);
+      if (i == 0 && safeguard_fields_find (self, SAFEGUARD_FIELD_TIME) == NULL
+          && needs_time (kind, context->policy, self->type))
+        write_time (json);
+    }
   safeguard_json_end_object (json);
   safeguard_json_end_object (json);
 }
 
 char *
-safeguard_fields_to_schema (const SafeguardFields *self)
+safeguard_fields_to_schema (const SafeguardFields *self,
+                            const SafeguardKind *kind,
+                            const SafeguardContext *context)
 {
   g_autoptr (SafeguardJson) json = safeguard_json_new_line ();
 
-  safeguard_fields_write_schema (self, json);
+  safeguard_fields_write_schema (self, kind, context, json);
 
   return safeguard_json_to_text (json);
 }

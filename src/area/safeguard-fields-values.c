@@ -6,6 +6,7 @@
 
 #include "safeguard-event-error-private.h"
 #include "safeguard-event-fields-private.h"
+#include "safeguard-event-time-private.h"
 #include "safeguard-names-private.h"
 #include "safeguard-whole-number-private.h"
 
@@ -89,6 +90,7 @@ store_date (const SafeguardField *self, const char *text, SafeguardJson *json, G
 
   if (!safeguard_field_read_date (self->name, text, &moment, error))
     return FALSE;
+  moment = safeguard_moment_for_event (moment);
 
   g_autofree char *iso = safeguard_moment_to_iso (&moment);
 

@@ -5,7 +5,7 @@
 #include <string.h>
 
 #include "safeguard-words-dispute-private.h"
-#include "safeguard-unused-events-private.h"
+#include "safeguard-unused-acts-private.h"
 #include "safeguard-catalogue-dangers-private.h"
 #include "safeguard-dispute-extras-private.h"
 #include "safeguard-dispute-log-private.h"
@@ -503,7 +503,7 @@ warn_of_unused_events (SafeguardResult *result, SafeguardSummaryParts *parts)
         && g_strcmp0 (safeguard_event_peek_particular (head, RISK_NOT_KNOWN), "true") == 0;
   const char *used[] = {was_unknown ? SAFEGUARD_EVENT_AT_RISK_ENDED : NULL, NULL};
 
-  safeguard_unused_events_summarise (result, used, parts);
+  safeguard_unused_acts_summarise (result, used, parts);
 }
 
 static void

@@ -4,10 +4,12 @@
 
 #include "safeguard-clock-private.h"
 #include "safeguard-event-types-private.h"
+#include "safeguard-fields-schema-private.h"
 #include "safeguard-fund-ruling-private.h"
 #include "safeguard-list-private.h"
 #include "safeguard-next-step-private.h"
 #include "safeguard-outlook-private.h"
+#include "safeguard-unused-events-private.h"
 
 /* The forms offer the headings and contributors that the record has added, so a table lasts only
  * until it adds another. */
@@ -62,6 +64,7 @@ evaluate (const SafeguardContext *context, SafeguardResult *result, GError **err
     safeguard_result_take_warning (
         result, g_strdup ("The entries do not fit the rules for this financial year, so this "
                           "result uses the rules in force when the fund began."));
+  safeguard_unused_events_check_fund (result, posted->fund);
   safeguard_result_take_part (
       result, safeguard_fund_ruling_new (safeguard_policy_get_funding (posted->policy, NULL),
                                          posted->fund, year, context->at));
@@ -135,9 +138,10 @@ add_steps (const SafeguardContext *context, SafeguardResult *result, GPtrArray *
         safeguard_fields_find (fields, funding->contributors->len > 0 ? "from" : "heading")
             ->is_required
             = TRUE;
-      g_ptr_array_add (out, safeguard_next_step_new_form (NULL, fields->type, fields->title,
-                                                          safeguard_fields_to_schema (fields),
-                                                          is_income ? find_unpaid (result) : NULL));
+      g_ptr_array_add (out, safeguard_next_step_new_form (
+                                NULL, fields->type, fields->title,
+                                safeguard_fields_to_schema (fields, result->kind, context),
+                                is_income ? find_unpaid (result) : NULL));
     }
   safeguard_result_add_due_steps (result, out);
 }

@@ -4,7 +4,7 @@
 
 #include <string.h>
 
-#include "safeguard-unused-events-private.h"
+#include "safeguard-unused-acts-private.h"
 #include "safeguard-incident-history-private.h"
 #include "safeguard-case-events-private.h"
 #include "safeguard-checklist-item-private.h"
@@ -428,7 +428,7 @@ warn_of_unused_events (SafeguardResult *result, SafeguardSummaryParts *parts)
   if (review != NULL && safeguard_review_ruling_count (review, "publication-withheld") > 0
       && safeguard_review_ruling_count (review, SAFEGUARD_EVENT_REPORT_SENT) == 1)
     used[n] = SAFEGUARD_EVENT_REPORT_SENT;
-  safeguard_unused_events_summarise (result, used, parts);
+  safeguard_unused_acts_summarise (result, used, parts);
 }
 
 /* The fact and the event may be about different children, so neither ends the other. */

@@ -5,6 +5,7 @@
 #include "safeguard-event-types-private.h"
 #include "safeguard-list-private.h"
 #include "safeguard-meeting-private.h"
+#include "safeguard-unused-events-private.h"
 #include "safeguard-vote-private.h"
 
 typedef struct
@@ -49,6 +50,7 @@ evaluate (const SafeguardContext *context, SafeguardResult *result, GError **err
       meeting->is_attendance_unknown = meeting->attendees->len == 0;
       safeguard_result_take_part (result, safeguard_meeting_ruling_new (meeting, meeting->moment));
     }
+  safeguard_unused_events_check_meeting (result);
 
   return safeguard_meeting_add_votes (context, meeting, result, error);
 }

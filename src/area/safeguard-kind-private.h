@@ -85,3 +85,5 @@ extern const SafeguardKind safeguard_kind_audit;
 
 /* Fails with UNKNOWN_KIND. */
 const SafeguardKind *safeguard_kind_find (const char *name, GError **error);
+/* Whether it is a concern, an incident or a dispute. */
+gboolean safeguard_kind_is_about_child (const SafeguardKind *kind);

@@ -3,6 +3,7 @@
 #include "safeguard-kind-meeting-private.h"
 
 #include "safeguard-meeting-private.h"
+#include "safeguard-unused-events-private.h"
 #include "safeguard-vote-private.h"
 
 /* The quorum at the start of the meeting, and after each arrival or departure. */
@@ -133,11 +134,16 @@ add_sign_offs (const GPtrArray *events,
                                "the record does not have the vote that was signed off");
       if (vote == NULL || !safeguard_record_append (SAFEGUARD_RECORD (vote), event, &failure))
         safeguard_result_skip_event (result, event, &failure);
+      else if (vote->rule->sign_off == NULL)
+        continue;
       else if (g_strcmp0 (safeguard_actors_find_called (vote->governance->actors,
                                                         safeguard_event_get_by (event), NULL),
                           vote->rule->sign_off)
-               == 0)
-        g_queue_remove (waiting, vote);
+               != 0)
+        safeguard_unused_events_add (result, event, "someone else must sign off this decision");
+      else if (!g_queue_remove (waiting, vote))
+        safeguard_unused_events_add (result, event,
+                                     "the decision was not carried, or was already signed off");
     }
 }
 

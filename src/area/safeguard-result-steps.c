@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "safeguard-clock-private.h"
+#include "safeguard-fields-schema-private.h"
 #include "safeguard-list-private.h"
 #include "safeguard-next-step-private.h"
 
@@ -131,8 +132,9 @@ safeguard_result_add_step (SafeguardResult *self,
     if (meets (due->pdata[i], fields->type,
                step != NULL ? safeguard_next_step_get_to (step) : NULL))
       met = due->pdata[i];
-  g_ptr_array_add (out, safeguard_next_step_new_form (step, fields->type, fields->title,
-                                                      safeguard_fields_to_schema (fields), met));
+  g_ptr_array_add (out, safeguard_next_step_new_form (
+                            step, fields->type, fields->title,
+                            safeguard_fields_to_schema (fields, self->kind, &self->context), met));
 }
 
 static gboolean

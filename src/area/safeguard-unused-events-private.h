@@ -3,9 +3,12 @@
 
 #include "safeguard-result-private.h"
 
-/* Adds a notice for each reason why events of an incident or a dispute had no effect. @used has the
- * ids of the acts that the caller counts even if they are repeated or follow closure. It ends in
- * NULL. */
-void safeguard_unused_events_summarise (SafeguardResult *result,
-                                        const char *const *used,
-                                        SafeguardSummaryParts *parts);
+/* These add a notice to @result for what was accepted, but cannot affect it. */
+
+/* @reason follows "because". */
+void
+safeguard_unused_events_add (SafeguardResult *result, SafeguardEvent *event, const char *reason);
+/* Text that is too long to read. */
+void safeguard_unused_events_check_text (SafeguardResult *result);
+void safeguard_unused_events_check_meeting (SafeguardResult *result);
+void safeguard_unused_events_check_fund (SafeguardResult *result, const SafeguardFund *fund);

@@ -1,144 +1,186 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
-/* Notices about the events of a procedure that had no effect. */
+/* Notices about events that were accepted, but have no effect. */
 #include "safeguard-unused-events-private.h"
 
-#include "safeguard-acts-private.h"
-#include "safeguard-clock-private.h"
-#include "safeguard-list-private.h"
-#include "safeguard-text-danger-private.h"
+#include <string.h>
 
-static const struct
-{
-  SafeguardRemarkKind kind;
-  const char *because;
-} reasons[] = {
-    {SAFEGUARD_REMARK_ALREADY_ENDED,
-     "an entry with a later date ended the risk. If a child is at risk now, use today's date"},
-    {SAFEGUARD_REMARK_NOTHING_TO_END, "there was no matching event to end"},
-    {SAFEGUARD_REMARK_AFTER_CLOSURE, "the record was already closed"},
-    {SAFEGUARD_REMARK_REPEATED, "only the earliest one counts. To change that one, correct it"},
-    {SAFEGUARD_REMARK_NOT_PROVIDED, "this process has no such step"},
-    {SAFEGUARD_REMARK_NOWHERE_TO_GO, "there is no further stage"},
-    {SAFEGUARD_REMARK_NO_MOVE, "that stage had already been reached"},
-    {SAFEGUARD_REMARK_BEFORE_START, "the disagreement had not been raised yet. Check the dates"},
-};
-
-/* These findings already say that an event had no effect. */
-static const char *const findings[] = {"pause-without-authority", "pause-of-nothing", NULL};
-
-/* A duty can be met, ended or restored by a repeat, or after closure. */
-static gboolean
-changes_timescale (SafeguardResult *result, const SafeguardRemark *remark, const char *id)
-{
-  g_autoptr (GListModel) clocks = safeguard_ruling_get_clocks (SAFEGUARD_RULING (result));
-
-  for (guint i = 0; i < g_list_model_get_n_items (clocks); i++)
-    {
-      const SafeguardClock *clock = safeguard_list_peek (clocks, i);
-      SafeguardEvent *fallen = NULL;
-      SafeguardEvent *again = safeguard_clock_find_standing_again (clock, &fallen);
-      SafeguardEvent *last = again != NULL ? again : safeguard_clock_find_fallen (clock);
-      SafeguardMoment first;
-
-      if (clock->circumstances == NULL || clock->rule->proposed
-          || !safeguard_circumstances_find_recorded (clock->circumstances, id, FALSE, &first)
-          || (remark->kind == SAFEGUARD_REMARK_REPEATED && first.day == remark->when.day))
-        continue;
-      if (last != NULL && g_str_equal (safeguard_event_get_event_type (last), id)
-          && safeguard_event_peek_moment (last)->day >= remark->when.day)
-        return TRUE;
-      if ((clock->dates.met.day == remark->when.day
-           && g_strv_contains ((const char *const *)clock->rule->met_by, id))
-          || (clock->started.day == remark->when.day && clock->rule->start.events != NULL
-              && g_strv_contains ((const char *const *)clock->rule->start.events, id)))
-        return TRUE;
-    }
-
-  return FALSE;
-}
-
-static gboolean
-has_effect (SafeguardResult *result, const SafeguardRemark *remark, const SafeguardActRule *act)
-{
-  /* It may be the answer to words that suggested danger. */
-  if (remark->kind == SAFEGUARD_REMARK_NOTHING_TO_END)
-    return !g_str_equal (act->id, SAFEGUARD_EVENT_RESUMED)
-           && safeguard_text_danger_is_described (&result->context);
-
-  return safeguard_result_get_review (result) != NULL
-         && changes_timescale (result, remark, act->id);
-}
+#include "safeguard-kind-fund-private.h"
+#include "safeguard-kind-meeting-private.h"
+#include "safeguard-words-private.h"
 
 static void
-add_notice (SafeguardSummaryParts *parts,
-            const char *id,
-            SafeguardDayNumber day,
-            guint n,
-            const char *because)
+add_notice (SafeguardResult *result,
+            const char *type,
+            const SafeguardMoment *at,
+            const char *reason)
 {
-  g_autofree char *date = safeguard_day_number_to_text (day);
-  g_autofree char *others = n > 1 ? g_strdup_printf (" The same applies to %u other %s.", n - 1,
-                                                     n == 2 ? "event" : "events")
-                                  : g_strdup ("");
+  g_autofree char *date = safeguard_moment_to_text (at);
 
-  g_ptr_array_add (parts->notices,
-                   g_strdup_printf ("The event '%s' on %s has no effect, because %s.%s", id, date,
-                                    because, others));
+  safeguard_result_take_warning (
+      result,
+      g_strdup_printf ("The event '%s' of %s has no effect, because %s.", type, date, reason));
 }
 
-static void
-add_findings (SafeguardResult *result, SafeguardSummaryParts *parts)
+void
+safeguard_unused_events_add (SafeguardResult *result, SafeguardEvent *event, const char *reason)
 {
-  g_autoptr (GListModel) all = safeguard_ruling_get_findings (SAFEGUARD_RULING (result));
+  add_notice (result, safeguard_event_get_event_type (event), safeguard_event_peek_moment (event),
+              reason);
+}
 
-  for (const char *const *code = findings; *code != NULL; code++)
-    for (guint i = 0; i < g_list_model_get_n_items (all); i++)
-      if (g_str_equal (safeguard_finding_get_code (safeguard_list_peek (all, i)), *code))
+void
+safeguard_unused_events_check_text (SafeguardResult *result)
+{
+  const GPtrArray *events = safeguard_history_get_events (result->context.history);
+
+  for (guint i = 0; safeguard_kind_is_about_child (result->kind) && i < events->len; i++)
+    SAFEGUARD_NODE_FOREACH (field, safeguard_event_peek_payload (events->pdata[i], NULL))
+      if (field->kind == SAFEGUARD_NODE_SCALAR && strlen (field->text) > SAFEGUARD_WORDS_MAX_LENGTH
+          && !g_str_has_prefix (field->key, "x-"))
         {
-          safeguard_summary_add_notice (
-              parts, safeguard_finding_get_message (safeguard_list_peek (all, i)));
+          g_autofree char *date
+              = safeguard_moment_to_text (safeguard_event_peek_moment (events->pdata[i]));
+
+          safeguard_result_take_warning (
+              result,
+              g_strdup_printf ("The text in the event '%s' of %s is too long, so it was not read. "
+                               "Read it yourself, and call 999 if a child is in danger.",
+                               safeguard_event_get_event_type (events->pdata[i]), date));
           break;
         }
 }
 
-void
-safeguard_unused_events_summarise (SafeguardResult *result,
-                                   const char *const *used,
-                                   SafeguardSummaryParts *parts)
+/* --- meetings */
+
+static void
+check_movements (SafeguardResult *result, const GPtrArray *events, SafeguardEvent *opened)
 {
-  const SafeguardProceedingRuling *ruling = safeguard_result_find_part (
-      result, safeguard_result_get_dispute (result) != NULL ? SAFEGUARD_TYPE_DISPUTE_RULING
-                                                            : SAFEGUARD_TYPE_REVIEW_RULING);
+  const SafeguardMoment *start = safeguard_event_peek_moment (opened);
+  g_autoptr (GHashTable) last = g_hash_table_new (g_str_hash, g_str_equal);
+  gboolean lacks_time = FALSE;
 
-  if (ruling == NULL)
-    return;
-  for (guint i = 0; i < G_N_ELEMENTS (reasons); i++)
+  for (guint i = 0; i < events->len; i++)
     {
-      const SafeguardRemark *last = NULL;
-      guint n = 0;
+      SafeguardEvent *event = events->pdata[i];
+      const char *type = safeguard_event_get_event_type (event);
+      const char *person = safeguard_event_get_by (event);
 
-      for (guint j = 0; j < ruling->progress->remarks->len; j++)
-        {
-          const SafeguardRemark *remark
-              = &g_array_index (ruling->progress->remarks, SafeguardRemark, j);
-          const SafeguardActRule *act
-              = safeguard_procedure_get_act (ruling->procedure, remark->act);
-
-          if (remark->kind != reasons[i].kind || g_strv_contains (used, act->id)
-              || has_effect (result, remark, act))
-            continue;
-          last = remark;
-          n += remark->times;
-        }
-      if (last != NULL)
-        add_notice (parts, safeguard_procedure_get_act (ruling->procedure, last->act)->id,
-                    last->when.day, n, reasons[i].because);
+      if (!safeguard_meeting_event_is_movement (event) || person == NULL)
+        continue;
+      if (g_strcmp0 (g_hash_table_lookup (last, person), type) == 0)
+        safeguard_unused_events_add (result, event,
+                                     safeguard_meeting_event_get_type_of (event)
+                                             == SAFEGUARD_MEETING_LEFT
+                                         ? "the person had already left"
+                                         : "the person had already arrived");
+      g_hash_table_insert (last, (gpointer)person, (gpointer)type);
+      lacks_time |= safeguard_event_peek_moment (event)->day == start->day
+                    && (!start->has_time || !safeguard_event_peek_moment (event)->has_time);
     }
+  if (lacks_time)
+    safeguard_result_take_warning (
+        result, g_strdup ("The quorum may be wrong, because a time is missing. Add the time when "
+                          "the meeting started, and when each person arrived or left."));
+}
 
-  int redated = safeguard_procedure_find_act (ruling->procedure, "redated", NULL);
+void
+safeguard_unused_events_check_meeting (SafeguardResult *result)
+{
+  g_autoptr (GPtrArray) events = safeguard_history_sort_events (result->context.history);
+  SafeguardEvent *opened = safeguard_meeting_events_find (events, SAFEGUARD_MEETING_OPENED);
 
-  if (redated != SAFEGUARD_NO_ACT && ruling->progress->counts[redated] > 0)
-    safeguard_summary_add_notice (parts, "The event 'redated' has no effect on due dates.");
-  if (ruling->progress->pauses->len > 0)
-    add_findings (result, parts);
+  if (opened != NULL)
+    check_movements (result, events, opened);
+  else if (safeguard_meeting_events_find (events, SAFEGUARD_MEETING_ATTENDED) != NULL
+           || safeguard_meeting_events_find (events, SAFEGUARD_MEETING_ITEM) != NULL)
+    safeguard_result_take_warning (
+        result,
+        g_strdup ("Attendance and agenda items are not counted until you record which group met."));
+}
+
+/* --- funds */
+
+static gint
+get_year (const SafeguardFundAct *act)
+{
+  return act->year != 0 ? act->year : safeguard_day_number_get_financial_year (act->moment.day);
+}
+
+/* What @act sets, or NULL if repeating it has an effect. (transfer full) */
+static char *
+make_subject (const SafeguardFundAct *act)
+{
+  switch (act->type)
+    {
+    case SAFEGUARD_FUND_REVIEW_STARTED:
+    case SAFEGUARD_FUND_REVIEW_ENDED:
+      return g_strconcat ("review ", act->review, NULL);
+    case SAFEGUARD_FUND_PERIOD_LOCKED:
+      return g_strdup_printf ("period %u %u", act->first_quarter, act->n_quarters);
+    case SAFEGUARD_FUND_BUDGETED:
+    case SAFEGUARD_FUND_CUT_NOTIFIED:
+    case SAFEGUARD_FUND_PRICE_INDEX:
+      return g_strdup_printf ("%d %d %d %d", (int)act->type, get_year (act), act->contributor,
+                              act->heading);
+    case SAFEGUARD_FUND_BUDGET_PROPOSED:
+    case SAFEGUARD_FUND_UPLIFT_AGREED:
+    case SAFEGUARD_FUND_CONTRIBUTIONS_AGREED:
+      return g_strdup_printf ("shares %d", get_year (act));
+    default:
+      return NULL;
+    }
+}
+
+/* @latest has the last act about each subject. */
+static gboolean
+is_repeat (GHashTable *latest, const SafeguardFundAct *act)
+{
+  char *subject = make_subject (act);
+  const SafeguardFundAct *last = subject != NULL ? g_hash_table_lookup (latest, subject) : NULL;
+
+  if (subject != NULL)
+    g_hash_table_insert (latest, subject, (gpointer)act);
+  else if (act->type == SAFEGUARD_FUND_CORRECTED)
+    g_hash_table_remove_all (latest);
+
+  return last != NULL && last->type == act->type && last->pence == act->pence
+         && last->index == act->index && last->moment.day <= act->moment.day;
+}
+
+/* A fund lasts for years, so only this financial year's events get a notice. */
+void
+safeguard_unused_events_check_fund (SafeguardResult *result, const SafeguardFund *fund)
+{
+  gint year = safeguard_day_number_get_financial_year (result->context.at.day);
+  g_autoptr (GHashTable) latest = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, NULL);
+  g_autoptr (GHashTable) promised = g_hash_table_new (NULL, NULL);
+  gboolean has_shares = FALSE;
+
+  for (guint i = 0; i < fund->acts->len; i++)
+    {
+      const SafeguardFundAct *act = fund->acts->pdata[i];
+
+      has_shares |= act->type == SAFEGUARD_FUND_CONTRIBUTIONS_AGREED
+                    || act->type == SAFEGUARD_FUND_UPLIFT_AGREED;
+      if (act->type == SAFEGUARD_FUND_PLEDGED || act->type == SAFEGUARD_FUND_UNDERTAKEN
+          || (act->type == SAFEGUARD_FUND_DUE && act->pence > 0))
+        g_hash_table_add (promised, GINT_TO_POINTER (act->contributor));
+    }
+  for (guint i = 0; i < fund->acts->len; i++)
+    {
+      const SafeguardFundAct *act = fund->acts->pdata[i];
+      const char *reason = NULL;
+
+      if (act->type != SAFEGUARD_FUND_DUE
+          && safeguard_moment_compare (&act->moment, &result->context.at) > 0)
+        continue;
+      if (is_repeat (latest, act))
+        reason = "it repeats an earlier entry";
+      else if ((act->type == SAFEGUARD_FUND_DUE
+                || (act->type == SAFEGUARD_FUND_CONTRIBUTION_REQUESTED && !has_shares))
+               && !g_hash_table_contains (promised, GINT_TO_POINTER (act->contributor)))
+        reason = "the record has no promise from that contributor";
+      if (reason != NULL && safeguard_day_number_get_financial_year (act->moment.day) == year)
+        add_notice (result, safeguard_fund_type_text (act->type), &act->moment, reason);
+    }
 }

@@ -38,7 +38,12 @@ SafeguardJson *
 safeguard_command_begin (SafeguardCommand *self)
 {
   SafeguardJson *request = safeguard_json_new ();
-  g_autofree char *day = safeguard_cli_today ();
+  SafeguardMoment at;
+  /* "--at now" is the start of this minute, and must still count what was recorded since. */
+  gboolean is_now = self->at != NULL && !self->at_is_default
+                    && safeguard_moment_parse (self->at, NULL, &at, NULL)
+                    && at.instant == safeguard_cli_this_minute ().instant;
+  g_autofree char *day = is_now ? g_strdup (self->at) : safeguard_cli_today ();
 
   safeguard_json_begin_object (request);
   safeguard_json_set_name (request, "safeguard-request");

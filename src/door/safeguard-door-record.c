@@ -11,6 +11,7 @@
 #include "safeguard-door-files-private.h"
 #include "safeguard-event-fields-private.h"
 #include "safeguard-event-types-private.h"
+#include "safeguard-fields-schema-private.h"
 #include "safeguard-held-records-private.h"
 #include "safeguard-newest-private.h"
 #include "safeguard-outlook-private.h"
@@ -396,7 +397,7 @@ describe_all (Opened *self, SafeguardJson *json, GError **error)
       const SafeguardFields *fields = all->pdata[i];
 
       safeguard_json_set_name (json, fields->type);
-      safeguard_fields_write_schema (fields, json);
+      safeguard_area_record_write_schema (self->held->record, fields, json);
     }
   safeguard_json_end_object (json);
   write_starts (all, json);
@@ -425,7 +426,7 @@ safeguard_door_record_describe (SafeguardRequest *request, SafeguardJson *builde
     return FALSE;
   safeguard_door_begin_answer (builder);
   safeguard_json_set_name (builder, "schema");
-  safeguard_fields_write_schema (fields, builder);
+  safeguard_area_record_write_schema (self.held->record, fields, builder);
   safeguard_answer_summary_printf (request, builder, "These are the fields of the event '%s'.",
                                    fields->type);
   safeguard_json_end_object (builder);
@@ -454,16 +455,19 @@ evaluate (Opened *self, GError **error)
   SafeguardHeldRecord *held = self->held;
   gint64 at = get_instant (self->request, "at", safeguard_area_get_now (self->area).instant);
   gint64 known = get_instant (self->request, "known", G_MAXINT64);
+  gboolean is_now = safeguard_node_get (self->request->root, "at") == NULL;
 
   if (!safeguard_request_check (self->request, error))
     return NULL;
-  if (held->at != at || held->known != known)
+  if (held->at != at || held->known != known || held->is_now != is_now)
     g_clear_object (&held->result);
   held->at = at;
+  held->is_now = is_now;
   held->known = known;
   if (held->result == NULL)
-    held->result = safeguard_area_record_evaluate_at (
-        held->record, safeguard_moment_from_instant (at), known, error);
+    held->result
+        = (is_now ? safeguard_area_record_evaluate_now : safeguard_area_record_evaluate_at) (
+            held->record, safeguard_moment_from_instant (at), known, error);
 
   return held->result;
 }

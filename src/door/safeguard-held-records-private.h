@@ -13,6 +13,7 @@ typedef struct
   /* The last result of this revision, and what it was evaluated for; or NULL. */
   SafeguardResult *result;
   gint64 at, known;
+  gboolean is_now;
 } SafeguardHeldRecord;
 
 void safeguard_held_record_free (SafeguardHeldRecord *self);

@@ -366,12 +366,45 @@ apply (Reader *self, SafeguardAuditAgency *agency, SafeguardEvent *event, Safegu
   return TRUE;
 }
 
+/* Why @event cannot change anything for @agency, or NULL if it can. */
+static const char *
+find_no_effect (const SafeguardAudit *self,
+                const SafeguardAuditAgency *agency,
+                SafeguardEvent *event)
+{
+  const SafeguardAuditRequest *request = &agency->request;
+  const SafeguardNode *fields = safeguard_event_peek_payload (event, NULL);
+
+  if (fields != NULL)
+    SAFEGUARD_NODE_FOREACH (field, fields)
+      if (safeguard_audit_scheme_find_standard (self->scheme, field->key) != NULL)
+        return NULL;
+  switch (safeguard_audit_event_get_type_of (event))
+    {
+    case SAFEGUARD_AUDIT_RETURN_REQUESTED:
+    case SAFEGUARD_AUDIT_RETURN_RECEIVED:
+      return request->asked != NULL && request->received != NULL
+                 ? "the return had already been received"
+                 : NULL;
+    case SAFEGUARD_AUDIT_EXCUSED:
+      return (request->received != NULL || request->excused != NULL)
+                     && agency->open_evidence->len == 0
+                 ? "no return or evidence was awaited on its date"
+                 : NULL;
+    case SAFEGUARD_AUDIT_MODERATED:
+      return request->received == NULL ? "no return had been received by its date" : NULL;
+    default:
+      return NULL;
+    }
+}
+
 /* Counts as much of @event as it can, and sets @error to the first problem. */
 static void
 read_agency_event (Reader *self, SafeguardEvent *event, const char *field, GError **error)
 {
   g_autoptr (GPtrArray) names = safeguard_audit_event_list_agencies (event);
   SafeguardDayNumber due = 0;
+  const char *no_effect = NULL;
 
   if (names->len == 0)
     safeguard_audit_error (error, SAFEGUARD_ERROR_MISSING_KEY, field, "the field is required",
@@ -384,6 +417,8 @@ read_agency_event (Reader *self, SafeguardEvent *event, const char *field, GErro
       SafeguardAuditAgency *agency = g_hash_table_lookup (self->audit->by_key, key);
       GError **first = *error == NULL ? error : NULL;
 
+      if (agency != NULL && (i == 0 || no_effect != NULL))
+        no_effect = find_no_effect (self->audit, agency, event);
       if (agency == NULL)
         safeguard_audit_reject_unasked (field, NULL, first);
       else if (!apply (self, agency, event, due))
@@ -391,6 +426,9 @@ read_agency_event (Reader *self, SafeguardEvent *event, const char *field, GErro
                                "no request for this evidence was open on its date",
                                "Check the date and the standard, or add the request.");
     }
+  if (no_effect != NULL && *error == NULL)
+    safeguard_audit_error (error, SAFEGUARD_ERROR_WRONG_VALUE, NULL, no_effect,
+                           "Check its date and its agency, or retract it.");
 }
 
 static void

@@ -535,6 +535,8 @@ fill_in (SafeguardNextStep *step, gboolean all_fields)
                                            json_object_get_array_member (field, "oneOf"), 0),
                                        "enum"),
                                    0));
+      else if (g_str_equal (name->data, "time"))
+        g_string_append (line, "08:30");
       else
         g_string_append_printf (line, "%u",
                                 json_object_has_member (field, "minimum") ? 1 : ++number);

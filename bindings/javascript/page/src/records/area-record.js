@@ -24,13 +24,30 @@ export class Rejected extends Error {
 }
 
 /**
- * The app asks for pounds, so a field's title must not say "in pence".
+ * Leaves out the parts of a property that only allow for stored values, which the app shows in its own way.
+ * The app asks for pounds, so a title must not say "in pence".
+ * @param {import('./types').Property} property
+ */
+function adaptProperty(property) {
+  property.title = property['x-label'] ?? property.title;
+  property.type = [property.type].flat()[0];
+  if (property['x-format'])
+    property.format = 'date';
+  const holder = property.items ?? property;
+  holder.oneOf = holder.oneOf?.filter(choice => !choice['x-unlisted']);
+}
+
+/**
+ * The app takes a date and its time in one box.
  * @param {{schema?: Schema, schemas?: Record<string, Schema>, result?: {next_steps: {schema: Schema}[]}}} answer
  */
-function dropUnits({schema, schemas = {}, result}) {
+function adaptSchemas({schema, schemas = {}, result}) {
   for (const one of [schema, ...Object.values(schemas), ...result?.next_steps.map(step => step.schema) ?? []]) {
-    for (const property of Object.values(one?.properties ?? {}))
-      property.title = property['x-label'] ?? property.title;
+    Object.values(one?.properties ?? {}).forEach(adaptProperty);
+    if (one?.properties.time && !one.properties.time.oneOf) {
+      one.properties.at.description = 'Include the time, because it can change the result.';
+      delete one.properties.time;
+    }
   }
 }
 
@@ -43,7 +60,7 @@ async function ask(library, verb, request) {
   const answer = await library.ask({verb: `record-${verb}`, now: library.now(), ...request});
   if (answer.error)
     throw new Rejected(answer);
-  dropUnits(answer);
+  adaptSchemas(answer);
   return answer;
 }
 

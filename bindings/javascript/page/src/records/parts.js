@@ -49,7 +49,8 @@ function withDistinctIds(records) {
  * @param {import('../types').Tools} tools
  */
 export async function saveCalendar(records, tools) {
-  const diary = await tools.ask({verb: 'diary', at: tools.now(), stamp: tools.now(), icalendar: true, inputs: withDistinctIds(records)});
+  const now = tools.now();
+  const diary = await tools.ask({verb: 'diary', at: now, today: now, stamp: now, icalendar: true, inputs: withDistinctIds(records)});
   if (diary.error)
     throw new Rejected(diary);
   saveFile(fileName(['due-dates', records.length === 1 ? records[0].id : null], 'ics', tools), diary.icalendar, 'text/calendar');

@@ -16,6 +16,8 @@ export interface Choice {
   enum: [string];
   title: string;
   description?: string;
+  /** A stored value that the rules do not offer. */
+  'x-unlisted'?: boolean;
 }
 
 /** One field of a step's schema. */
@@ -26,6 +28,7 @@ export interface Property {
   description?: string;
   type: 'string' | 'integer' | 'array';
   format?: 'date';
+  'x-format'?: 'date-or-time';
   default?: Value;
   minimum?: number;
   maximum?: number;

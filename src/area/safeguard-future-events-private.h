@@ -1,0 +1,27 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#pragma once
+
+#include "safeguard-area-record-private.h"
+
+/* One evaluation of a record. Everything is borrowed. */
+typedef struct
+{
+  SafeguardAreaRecord *record;
+  SafeguardArea *area;
+  SafeguardMoment at;
+  gint64 known;
+  gboolean is_now;
+  guint n_stored; /* when it began. Another thread may add more events */
+} SafeguardEvaluation;
+
+/* Applies the rules to the events of @history that had happened by the time of @self. */
+typedef SafeguardResult *(*SafeguardEvaluateFunc) (const SafeguardEvaluation *self,
+                                                   SafeguardHistory *history,
+                                                   GError **error);
+
+/* Calls @evaluate, more than once if a wrong clock or date may have put an event of @history in the
+ * future. The result has a notice for each event that is moved or left out. (transfer full) */
+SafeguardResult *safeguard_future_events_evaluate (SafeguardEvaluation evaluation,
+                                                   SafeguardHistory *history,
+                                                   SafeguardEvaluateFunc evaluate,
+                                                   GError **error);
