@@ -3,7 +3,7 @@
 /* global globalThis */
 'use strict';
 // Open an area, create or load a record, add or correct events, evaluate, and save.
-const {checkOptions, checkText, openForRecords, refuse, write, SafeguardError} = require('./door.cjs');
+const {checkOptions, checkText, membersOf, openForRecords, refuse, typeOf, write, SafeguardError} = require('./door.cjs');
 const {parse, readWhen, Result} = require('./values.cjs');
 
 // The library keeps a longer record between requests, so that adding an event does not read all the others.
@@ -41,8 +41,8 @@ class Client {
    * @param {{now?: unknown, packs?: string | readonly string[], packs_version?: string, packsVersion?: string}} options
    */
   constructor(name, options) {
-    const {now, packs} = checkOptions(options, ['now', 'packs', 'packs_version', 'packsVersion']);
-    const packsVersion = options.packsVersion ?? options.packs_version;
+    const {now, packs, ...versions} = checkOptions(options, ['now', 'packs', 'packs_version', 'packsVersion']);
+    const packsVersion = versions.packsVersion ?? versions.packs_version;
     if (packsVersion !== undefined && packsVersion !== null)
       textKey('packs_version', packsVersion);
     this.#start = `{"safeguard-request":1${textKey('policy', name)},"verb":"record-`;
@@ -163,13 +163,13 @@ function writeExactly(value) {
  * Returns the error for fields that JSON cannot hold, with any danger that the rest of the event names.
  * @param {Client} client
  * @param {string} keys
- * @param {object} fields
+ * @param {Map<unknown, unknown>} fields
  * @param {unknown} error
  */
 function explainUnwritten(client, keys, fields, error) {
   if (!(error instanceof SafeguardError))
     return error;
-  const others = new Map(fields instanceof Map ? fields : Object.entries(fields));
+  const others = new Map(fields);
   for (const [name, value] of others) {
     try {
       write(value);
@@ -178,6 +178,7 @@ function explainUnwritten(client, keys, fields, error) {
       others.delete(name);
     }
   }
+  error.path ??= 'fields';
   try {
     client.ask('add', `${keys},"fields":${write(others)}`);
   } catch (rejection) {
@@ -270,7 +271,7 @@ class AreaRecord {
    * @param {unknown} [known]
    */
   evaluate(at, known) {
-    if (at?.constructor === Object)
+    if (['Object', 'Map'].includes(typeOf(at)) && !at.toJSON)
       ({at, known} = checkOptions(at, ['at', 'known']));
     const revision = this.#revision;
     const keys = revision.client.now() + optionalKey('at', at) + optionalKey('known', known);
@@ -307,11 +308,13 @@ class AreaRecord {
    */
   #change(keys, fields) {
     const old = this.#revision;
+    let given = new Map();
     let written;
     try {
-      written = optionalKey('fields', fields && emptyNulls(fields));
+      given = readFields(fields ?? {});
+      written = optionalKey('fields', given);
     } catch (error) {
-      throw explainUnwritten(old.client, keys, fields ?? {}, error);
+      throw explainUnwritten(old.client, keys, given, error);
     }
     const answer = old.ask('add', old.client.now() + keys + written);
     // JavaScript joins long strings without copying them.
@@ -322,12 +325,10 @@ class AreaRecord {
 
 /**
  * A request ignores a null, but in a correction it must remove the field, as an empty string does.
- * @param {object} fields
+ * @param {any} fields
  */
-function emptyNulls(fields) {
-  const entries = fields instanceof Map ? [...fields] : Object.entries(fields);
-  if (entries.every(([, value]) => value !== null))
-    return fields;
+function readFields(fields) {
+  const entries = membersOf(typeof fields.toJSON === 'function' ? fields.toJSON() : fields);
   return new Map(entries.map(([name, value]) => [name, value === null ? '' : value]));
 }
 

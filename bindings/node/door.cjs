@@ -69,6 +69,54 @@ function writeNumber(number) {
 }
 
 /**
+ * Unlike instanceof, this also works for an object from another frame or context.
+ * @param {unknown} value
+ */
+function typeOf(value) {
+  return Object.prototype.toString.call(value).slice('[object '.length, -1);
+}
+
+/**
+ * The prototypes that an object has from its class, without Object's own.
+ * @param {object} object
+ * @returns {object[]}
+ */
+function prototypesOf(object) {
+  const prototype = Object.getPrototypeOf(object);
+  if (prototype === null || Object.getPrototypeOf(prototype) === null && 'isPrototypeOf' in prototype)
+    return [];
+  return [prototype, ...prototypesOf(prototype)];
+}
+
+/**
+ * Reads all the members of an object, or rejects it. A name that a form repeats gets a list.
+ * @param {any} object
+ * @returns {[any, any][]}
+ */
+function membersOf(object) {
+  const type = typeOf(object);
+  if (type === 'Map')
+    return [...object];
+  if (type === 'FormData' || type === 'URLSearchParams') {
+    const lists = new Map([...object.keys()].map(name => [name, /** @type {unknown[]} */ ([])]));
+    for (const [name, value] of object)
+      lists.get(name)?.push(value);
+    return [...lists].map(([name, values]) => [name, values.length > 1 ? values : values[0]]);
+  }
+  if (typeof object !== 'object' || object === null || Symbol.iterator in object || typeof object.then === 'function')
+    refuse('wrong-type', `expected an object, a Map or form data, but found ${type}`);
+  const prototypes = prototypesOf(object);
+  if (prototypes.length === 0)
+    return Object.entries(object);
+  const inherited = prototypes.flatMap(prototype => Object.entries(Object.getOwnPropertyDescriptors(prototype))
+    .filter(([, {get, enumerable, value}]) => get || enumerable && typeof value !== 'function').map(([name]) => name));
+  const names = new Set([...Object.keys(object), ...inherited]);
+  if (type !== 'Object' || names.size === 0)
+    refuse('wrong-type', `the contents of this ${type} cannot be read. Use a plain object`);
+  return [...names].map(name => [name, object[name]]);
+}
+
+/**
  * JSON.stringify() for what it would lose: BigInts, sets and maps.
  * @param {any} value
  * @param {number} depth
@@ -77,7 +125,7 @@ function writeNumber(number) {
 function write(value, depth = 0) {
   if (depth > TOO_DEEP)
     refuse('too-deep', 'the request is nested too deeply or has a circular reference');
-  if (value instanceof Date && Number.isNaN(value.getTime()))
+  if (typeof value === 'object' && typeOf(value) === 'Date' && Number.isNaN(value.getTime()))
     refuse('wrong-type', 'the Date is not valid');
   if (typeof value?.toJSON === 'function')
     value = value.toJSON();
@@ -98,10 +146,9 @@ function write(value, depth = 0) {
   }
   if (value === null)
     return 'null';
-  if (Array.isArray(value) || value instanceof Set)
+  if (Array.isArray(value) || typeOf(value) === 'Set')
     return `[${Array.from(value, item => write(item, depth + 1)).join()}]`;
-  const members = value instanceof Map ? [...value] : Object.entries(value);
-  return `{${members.filter(([, member]) => member !== undefined)
+  return `{${membersOf(value).filter(([, member]) => member !== undefined)
     .map(([key, member]) => `${JSON.stringify(String(key))}:${write(member, depth + 1)}`).join()}}`;
 }
 
@@ -166,7 +213,7 @@ function checkText(text) {
 function checkObject(options) {
   if (typeof options !== 'object' || options === null || Array.isArray(options))
     refuse('wrong-type', `expected an options object, but found ${options === null ? 'null' : Array.isArray(options) ? 'array' : typeof options}`);
-  return options;
+  return /** @type {Options} */ (Object.fromEntries(membersOf(options)));
 }
 
 /**
@@ -176,7 +223,8 @@ function checkObject(options) {
  * @returns {Options}
  */
 function checkOptions(options, known) {
-  const unknown = Object.keys(checkObject(options)).find(name => !known.includes(name));
+  options = checkObject(options);
+  const unknown = Object.keys(options).find(name => !known.includes(name));
   if (unknown)
     refuse('unknown-key', `there is no option '${unknown}'. The options are: ${known.join(', ')}`);
   return options;
@@ -420,7 +468,8 @@ function filesRequest(verb, files, options) {
   if (!Array.isArray(files) || files.some(file => typeof file?.name !== 'string' || !(file.data instanceof Uint8Array)))
     refuse('wrong-type', 'expected an array of files, each with a name (a string) and data (a Uint8Array)');
   const own = {'safeguard-request': 1, verb, files: files.map(file => file.name)};
-  const taken = Object.keys(checkObject(options)).find(name => Object.keys(own).includes(name));
+  options = checkObject(options);
+  const taken = Object.keys(options).find(name => [...Object.keys(own), 'signal'].includes(name));
   if (taken)
     refuse('unknown-key', `there is no option '${taken}'`);
   // `on: null` asks for an answer without a date.
@@ -456,8 +505,12 @@ function today() {
  * @param {any} options
  */
 function now(record, options) {
-  const isDated = record?.date || ['on', 'at', 'known-on', 'today'].some(name => options?.[name]);
-  return isDated ? {} : {at: new Date()};
+  const given = checkObject(options);
+  const at = new Date();
+  if (record?.date || record?.get?.('date') || ['on', 'at', 'known-on', 'today'].some(name => given[name]))
+    return {};
+  // The same time in both tells the library to count all that a stored record has.
+  return record?.['safeguard-record'] || record?.toJson ? {at, today: at} : {at};
 }
 
 /** @param {any} request */
@@ -470,4 +523,4 @@ function open(options = {}) {
   return new Door(checkOptions(options, ['packs']).packs);
 }
 
-module.exports = {answerBy, checkOptions, checkText, open, openForRecords, refuse, write, Door, SafeguardError};
+module.exports = {answerBy, checkObject, checkOptions, checkText, membersOf, open, openForRecords, refuse, typeOf, write, Door, SafeguardError};

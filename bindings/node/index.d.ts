@@ -866,7 +866,12 @@ export function open(options?: {packs?: string | readonly string[]}): Door;
 export type RecordKind = 'concern' | 'incident' | 'dispute' | 'meeting' | 'fund' | 'audit';
 
 /** The fields of an event, by the names in its schema. They come from the packs, so they are checked at run time. */
-export type Fields = Readonly<Record<string, unknown>> | ReadonlyMap<string, unknown>;
+export type Fields = Readonly<Record<string, unknown>> | ReadonlyMap<string, unknown> | FormFields;
+
+/** FormData or URLSearchParams. A repeated name gives a list. */
+export interface FormFields {
+  getAll(name: string): unknown[];
+}
 
 /** The fields of a type of event, as flat JSON Schema (draft 7). */
 export interface EventSchema {

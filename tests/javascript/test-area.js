@@ -149,4 +149,19 @@ await test('`new` gives a working object or throws', () => {
     assertEqual(made.sort(), ['Catalogue', 'Chronology', 'Diary', 'Statistics']);
 });
 
+await test('times are read by the library', () => {
+    assertEqual(Safeguard.parse_time('2026-07-02 00:30:00.25 +01:00').toISOString(), '2026-07-01T23:30:00.250Z');
+    assertEqual(notifyPanel(makeIncident().evaluate('2027-01-05T09:00Z[Europe/London]')).overdue, true);
+    for (const at of [new Date('2026-07-01T23:00Z'), imports.gi.GLib.DateTime.new_utc(2026, 7, 1, 23, 0, 0)])
+        assertEqual(makeIncident(at).events[0].at, '2026-07-02');
+});
+
+await test('an object is read or rejected', () => {
+    const record = stored(makeIncident());
+    assertEqual(stored(leeds.load({...record, events: record.events.map(event => new Map(Object.entries(event)))})), record);
+    assertEqual(new Safeguard.Concern(policy.thresholds, new Map([['present', ['neglect']]])).get_fact('neglect'), 'present');
+    for (const contents of [Promise.resolve({}), {facts: Promise.resolve({})}, {events: new WeakMap()}])
+        assertThrows(() => new Safeguard.Concern(policy.thresholds, contents), error => error instanceof TypeError);
+});
+
 done();

@@ -29,9 +29,9 @@ await test('all that an event can hold', () => {
     assertEqual([event.id, event.by, event.payload], ['e-1', 'police', '{"n":1}']);
     assertEqual(event.recorded.toISOString(), '2019-10-08T11:00:00.000Z');
     assertThrows(() => Safeguard.Event.new_full('partners-aware', '2019-10-09', null,
-        '2019-03-31T01:30', null, null), /does not exist in London/);
+        '2019-03-31T01:30', null, null), /recorded: .*clocks go forward/);
     assertThrows(() => Safeguard.Event.new_full('partners-aware', '2019-10-09', null,
-        'yesterday', null, null), /ISO 8601/);
+        'yesterday', null, null), /recorded: a relative date/);
 });
 
 await test('of an hour that comes twice the first is meant', () => {

@@ -109,3 +109,26 @@ test('a record can be larger than a request', async () => {
     fund.add('received', {...PENNY, 'x-text': 'a'.repeat(900000)});
   assert.equal(area.load(JSON.stringify(fund)).evaluate().fund.incomeTotal, 10);
 });
+
+test('an object is read or rejected', async () => {
+  const record = (await opened).create('incident');
+  const pairs = [['agencies', 'police'], ['agencies', 'health']];
+  const form = new global.FormData();
+  pairs.forEach(pair => form.append(...pair));
+  const foreign = require('node:vm').runInNewContext('new Map([["agencies", new Set(["police", "health"])]])');
+  class Request {
+    get agencies() {
+      return ['police', 'health'];
+    }
+  }
+  for (const fields of [form, new URLSearchParams(pairs), foreign, new Request(), Object.create({agencies: ['police', 'health']})]) {
+    record.add('information-requested', fields);
+    assert.deepEqual(record.events.at(-1).toJSON().agencies, ['police', 'health']);
+  }
+  for (const fields of [Promise.resolve({}), new Set(), new WeakMap(), pairs.values(), new class {}(), {'x-file': new global.Blob(['a'])},
+    new URLSearchParams('in-area=yes&in-area=no'), {at: require('node:vm').runInNewContext('new Date(NaN)')}])
+    assert.throws(() => record.add('facts', fields), {code: 'wrong-type'});
+  assert.throws(() => record.evaluate(new Map([['when', '2026-12-01']])), {code: 'unknown-key'});
+  record.add('authority-aware', {at: new Date('2026-07-01T23:00Z')});
+  assert.equal(record.events.at(-1).at, '2026-07-02');
+});

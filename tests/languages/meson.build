@@ -132,6 +132,15 @@ records_env.set('SAFEGUARD_DOORS', '{}')
 test('languages-records', python, args: files('test_records.py'), depends: language_programs + records_needs,
   env: records_env, suite: ['languages', 'conformance'], timeout: 120)
 
+input_env = records_env
+input_env.set('SAFEGUARD', safeguard_cli.full_path())
+test('languages-input', python, args: files('test_input.py'), depends: language_programs + records_needs + [safeguard_cli],
+  env: input_env, suite: 'languages', timeout: 120)
+if has_node
+  test('languages-ajv', node, args: [files('ajv.cjs'), node_package], depends: node_addon_files, env: language_env,
+    suite: ['languages', 'extended'], timeout: 120)
+endif
+
 first_programs = []
 foreach kind : ['concern', 'meeting', 'incident', 'dispute', 'fund']
   first_programs += executable('example-area-' + kind, '..' / '..' / 'examples' / 'area' / kind + '.c',

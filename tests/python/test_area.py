@@ -208,6 +208,9 @@ class Values(unittest.TestCase):
                          [True, True, False, False, True, True, False, True])
         self.assertEqual(Safeguard.enum_get_id(Safeguard.ClockState, state), 'met-late')
 
+    def test_a_date_is_parsed_as_the_end_of_its_day(self):
+        self.assertEqual(Safeguard.parse_time('2 July 2026').isoformat(), '2026-07-02T23:59:59.999999+01:00')
+
     def test_the_truth_of_an_answer_is_kept_and_warns(self):
         for value, truth in [(Safeguard.Answer.NO, True), (Safeguard.Quorate.NO, True), (Safeguard.Ballot.NO, True),
                              (Safeguard.VoteOutcome.NOT_CARRIED, True), (Safeguard.RowState.NO, False)]:

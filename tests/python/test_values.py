@@ -102,7 +102,7 @@ class Moments(unittest.TestCase):
         for known, n in ((datetime.date(2019, 10, 7), 0), (datetime.date(2019, 10, 8), 1),
                          ('2019-10-08', 1), ('2019-10-08T08:59', 0), ('2019-10-08T08:00:00Z', 1)):
             self.assertEqual(len(record.as_known(known).events), n, known)
-        with self.assertRaisesRegex(ValueError, 'known must be an ISO 8601 date and time'):
+        with self.assertRaisesRegex(ValueError, 'known: .*impossible-date'):
             record.as_known('yesterday')
         with self.assertRaisesRegex(TypeError, 'known must be a datetime'):
             record.as_known(20191008)

@@ -2,7 +2,7 @@
 /* eslint-env browser */
 /* global LIBRARY_VERSION */
 import {Area as SharedArea, AreaRecord} from '../../node/area.cjs';
-import {answerBy, checkOptions, refuse, Door as SharedDoor, SafeguardError} from '../../node/door.cjs';
+import {answerBy, checkObject, checkOptions, refuse, Door as SharedDoor, SafeguardError} from '../../node/door.cjs';
 import {answer, load, parts, version as versionOf, watchedBy, writeFile} from './engine.mjs';
 import {answerLater, close, open as openPacks} from './later.mjs';
 
@@ -51,7 +51,7 @@ let folders = 0;
  */
 function keep(packs) {
   const folder = `/packs-${++folders}`;
-  return Object.entries(packs).map(([name, data]) => {
+  return Object.entries(checkObject(packs)).map(([name, data]) => {
     if (typeof data !== 'string' && !(data instanceof Uint8Array))
       refuse('wrong-type', `expected the contents of a pack as a string or Uint8Array, but found ${typeof data}`);
     const path = `${folder}/${name.replaceAll('/', '-')}`;
@@ -63,7 +63,6 @@ function keep(packs) {
 /** @param {{packs?: Record<string, string | Uint8Array>, worker?: () => Worker}} options */
 export async function open(options = {}) {
   const {packs = {}, worker = parts.worker} = checkOptions(options, ['packs', 'worker']);
-  checkOptions(packs, Object.keys(packs ?? {}));
   if (typeof worker !== 'function')
     refuse('wrong-type', `expected a function that starts a worker, but found ${typeof worker}`);
   parts.worker = worker;
@@ -77,8 +76,7 @@ export class Area extends SharedArea {
    * @param {{packs?: Record<string, string | Uint8Array>}} options
    */
   static async open(name, options = {}) {
-    const {packs = {}, ...others} = checkOptions(options, Object.keys(options ?? {}));
-    checkOptions(packs, Object.keys(packs ?? {}));
+    const {packs = {}, ...others} = checkObject(options);
     await load();
     return super.open(name, {...others, packs: keep(packs)});
   }

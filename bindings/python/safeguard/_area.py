@@ -16,7 +16,7 @@ from . import _library
 from ._door import pack_names
 from ._error import Error, refusal
 from ._event import Event
-from ._request import Path, Written, encode, members
+from ._request import Path, Written, encode, members, read_mapping
 from .results import Result
 
 When = Union[str, datetime.date]
@@ -254,9 +254,9 @@ class AreaRecord:
         return f'<safeguard.AreaRecord {self._kind} {self._id}>'
 
     def _write_fields(self, keys: str, fields: Optional[Fields], named: Dict[str, Any]) -> str:
-        if fields is not None and not hasattr(fields, 'keys'):
+        if fields is not None and (not hasattr(fields, 'keys') or getattr(fields, 'ndim', 1) == 2):
             raise refusal('wrong-type', f'expected a dict of fields, but found {type(fields).__name__}', 'fields')
-        given = {} if fields is None else dict(fields)
+        given = {} if fields is None else read_mapping(fields)
         if named:
             given.update(members(named))
         if _PLAIN_TYPES.issuperset(map(type, given.values())) and _PLAIN_TYPES.issuperset(map(type, given)):

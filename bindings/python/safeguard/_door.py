@@ -92,6 +92,8 @@ class Door:
         is_dated = isinstance(record, os.PathLike) or (hasattr(record, 'keys') and 'date' in record.keys())
         if not is_dated and all(said.get(key) is None for key in ('on', 'at', 'known-on', 'today')):
             said['at'] = datetime.datetime.now(datetime.timezone.utc).replace(microsecond=0)
+            if hasattr(record, 'keys') and 'safeguard-record' in record.keys():
+                said['today'] = said['at']  # so the library counts all that has been recorded
         return self.ask(verb, **said)
 
     def assess(self, policy: str, contact: Record, **keys: Any) -> Answer:

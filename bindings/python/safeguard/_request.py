@@ -19,6 +19,8 @@ _DEEPEST = 150
 _MONEY = ('pence', 'flat', 'least', 'most')
 # Keys of a request that take no time of day.
 _DAYS = ('on', 'date', 'to', 'year')
+# Without these the library would use the current time, or every entry.
+_TIMES = ('at', 'fields.at', 'now', 'known')
 
 
 def _day_of(moment: datetime.datetime) -> datetime.date:
@@ -91,8 +93,27 @@ def _plain(value: Any) -> Any:
     if hasattr(value, 'columns') and hasattr(value, 'to_dict'):
         return value.to_dict('records')
     if kind == 'Series' and len(value) > 0 and all(isinstance(label, str) for label in value.index):
-        return value.to_dict()  # a row; a column is a list
+        return read_mapping(value)  # a row; a column is a list
     return os.fsdecode(value) if isinstance(value, os.PathLike) else value
+
+
+def read_mapping(mapping: Any) -> Dict[Any, Any]:
+    """Like dict(), but a name that a form or a row repeats gets a list, so that no value is lost."""
+    if type(mapping) is dict:
+        return dict(mapping)
+    get_all = getattr(type(mapping), 'getlist', None) or getattr(type(mapping), 'getall', None)
+    lists: Dict[Any, List[Any]] = {}
+    if get_all is not None:
+        lists = {name: list(get_all(mapping, name)) for name in mapping.keys()}
+    else:
+        for name, value in (mapping if hasattr(type(mapping), 'items') else dict(mapping)).items():
+            lists.setdefault(name, []).append(value)
+    return {name: given[0] if len(given) == 1 else given for name, given in lists.items()}
+
+
+def is_empty_cell(value: Any) -> bool:
+    """Whether it is NaN, NaT or NA."""
+    return value is not None and _plain(value) is None
 
 
 def _moment(moment: datetime.datetime) -> str:
@@ -119,6 +140,8 @@ class Written:
         return 'null'
 
     def _write(self, value: Any, path: str, around: Tuple[int, ...]) -> str:
+        if path in _TIMES and is_empty_cell(value):
+            return '"NaT"'  # for the library to reject
         value = _plain(value)
         if value is None or isinstance(value, (str, int)):
             return json.dumps(value)
@@ -133,8 +156,9 @@ class Written:
         if id(value) in around or len(around) > _DEEPEST:
             return self._refuse('too-deep', 'the request is nested too deeply or has a circular reference', path)
         around = (*around, id(value))
-        if isinstance(value, collections.abc.Mapping):
-            return '{' + ','.join(self._write_member(key, one, path, around) for key, one in value.items()) + '}'
+        if hasattr(value, 'keys') and type(value).__name__ != 'Series':
+            pairs = read_mapping(value).items()
+            return '{' + ','.join(self._write_member(key, one, path, around) for key, one in pairs) + '}'
         items = sorted(value, key=str) if isinstance(value, (set, frozenset)) else value
         return '[' + ','.join(self._write(one, f'{path}[{i}]', around) for i, one in enumerate(items)) + ']'
 

@@ -33,8 +33,11 @@
 const {GLib} = imports.gi;
 const {FUNCTIONS, CLASSES} = imports.overrides.SafeguardSignatures;
 const {SafeguardArea, SafeguardJson} = imports.overrides;
+const {readObject} = SafeguardArea;
 
 const LONDON = 'Europe/London';
+// The library's own function, which returns a GLib.DateTime.
+let parseTime;
 
 // --- values on their way in
 
@@ -60,19 +63,11 @@ function momentToGlib(value, name) {
     }
     if (typeof value !== 'string')
         return value;
-    if (/^\d{4}-\d{2}-\d{2}$/.test(value))
-        return momentToGlib(`${value}T23:59:59.999999`, name);
-    // GLib wants seconds; people write none.
-    const complete = value.replace(/^(\d{4}-\d{2}-\d{2}[T ]\d{2}:\d{2})(?!:)/, '$1:00');
-    const moment = GLib.DateTime.new_from_iso8601(complete, GLib.TimeZone.new_identifier(LONDON));
-    if (moment === null)
-        throw new RangeError(`${name} must be an ISO 8601 date and time, not "${value}"`);
-    const wall = time => time.format('%Y-%m-%dT%H:%M');
-    if (wall(moment) !== value.slice(0, 16).replace(' ', 'T'))
-        throw new RangeError(`${name}: "${value}" does not exist in London`);
-    // Of an hour that comes twice, GLib gives the second and we mean the first.
-    const earlier = moment.add_hours(-1);
-    return wall(earlier) === wall(moment) ? earlier : moment;
+    try {
+        return parseTime(SafeguardArea.wholeText(name, value));
+    } catch (error) {
+        throw error instanceof GLib.Error ? new RangeError(`${name}: ${error.message}`) : error;
+    }
 }
 
 function wholeNumber(value, name) {
@@ -231,11 +226,12 @@ function addFact(record, fact, value) {
 // An event as the JSON door reads it: what is not its own is its payload. A list is
 // [type, at] or [type, at, by].
 function makeEvent(event) {
+    event = Array.isArray(event) ? event : readObject(event, 'an event');
     const [type, at, by] = Array.isArray(event) ? event : [event.type, event.at, event.by];
     const {type: _type, at: _at, by: _by, id = null, recorded = null, ...payload} =
         Array.isArray(event) ? {} : event;
     return imports.gi.Safeguard.Event.new_full(type, at, id, recorded, by ?? null,
-        Object.keys(payload).length > 0 ? JSON.stringify(payload) : null);
+        Object.keys(payload).length > 0 ? SafeguardArea.toJson(payload) : null);
 }
 
 function listOf(facts, name) {
@@ -254,11 +250,11 @@ function fill(record, {present, absent, facts, events, ...others}) {
         record.add_absent(fact);
     if (typeof facts === 'string' || (facts?.[Symbol.iterator] && !(facts instanceof Map)))
         throw new TypeError('facts must be an object or a Map that gives the value of each fact');
-    for (const [fact, value] of facts instanceof Map ? facts : Object.entries(facts ?? {}))
+    for (const [fact, value] of facts instanceof Map ? facts : Object.entries(readObject(facts ?? {}, 'facts')))
         addFact(record, fact, value);
     events = events ?? {};
     const {Event} = imports.gi.Safeguard;
-    for (const event of events[Symbol.iterator] ? events : Object.entries(events))
+    for (const event of events[Symbol.iterator] ? events : Object.entries(readObject(events, 'events')))
         record.append(event instanceof Event ? event : makeEvent(event));
     return record;
 }
@@ -271,7 +267,7 @@ function addFilling(klass, signature) {
         const early = values.slice(0, signature.length).findIndex(SafeguardArea.isPlainObject);
         const n = early >= 0 ? early : signature.length;
         const given = values.slice(0, n);
-        const contents = {...values[n]};
+        const contents = {...readObject(values[n] ?? {}, 'the contents')};
         for (const [name] of signature.slice(n)) {
             given.push(contents[name] ?? null);
             delete contents[name];
@@ -350,6 +346,7 @@ function adaptClass(klass, name, signatures, Record) {
 }
 
 function _init() {
+    parseTime = this.parse_time;
     adaptFunctions(this, FUNCTIONS);
     for (const [name, signatures] of Object.entries(CLASSES))
         adaptClass(this[name], name, signatures, this.Record);

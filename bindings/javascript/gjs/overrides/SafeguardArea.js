@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: LGPL-2.1-or-later
 // The Area API in GJS, with the same calls as in Node.js: fields and options are objects.
 
-/* exported adapt, isPlainObject */
+/* exported adapt, isPlainObject, readObject, toJson, wholeText */
 const {GLib} = imports.gi;
 
 /**
@@ -11,6 +11,42 @@ const {GLib} = imports.gi;
 function isPlainObject(value) {
     return typeof value === 'object' && value !== null &&
         [Object.prototype, null].includes(Object.getPrototypeOf(value));
+}
+
+/**
+ * Returns all the members of an object as a plain object, or rejects it.
+ *
+ * @param {any} value
+ * @param {string} name for an error
+ * @returns {Record<string, any>}
+ */
+function readObject(value, name) {
+    if (value instanceof Map)
+        return Object.fromEntries(value);
+    if (isPlainObject(value))
+        return value;
+    let isReadable = typeof value === 'object' && value !== null && !(Symbol.iterator in value) && Object.keys(value).length > 0;
+    for (let at = isReadable && Object.getPrototypeOf(value); at && at !== Object.prototype; at = Object.getPrototypeOf(at))
+        isReadable = isReadable && Object.values(Object.getOwnPropertyDescriptors(at)).every(one => typeof one.value === 'function');
+    if (!isReadable)
+        throw new TypeError(`${name} must be a plain object or a Map`);
+    return {...value};
+}
+
+/**
+ * JSON.stringify() would write a Map or a Set as {}, and an invalid Date as null.
+ *
+ * @param {unknown} whole
+ * @returns {string}
+ */
+function toJson(whole) {
+    return JSON.stringify(whole, function (name, value) {
+        if (value === null && this[name] instanceof Date)
+            throw new RangeError(`${name} is not a valid Date`);
+        if (value instanceof Set)
+            return [...value];
+        return typeof value === 'object' && value !== null && !Array.isArray(value) ? readObject(value, name || 'the record') : value;
+    });
 }
 
 /**
@@ -49,6 +85,8 @@ function toVariant(name, value) {
             throw new RangeError(`${name} is not a valid Date`);
         return Variant.new_string(value.toISOString());
     }
+    if (value instanceof GLib.DateTime)
+        return Variant.new_string(value.format_iso8601());
     if (Array.isArray(value) || value instanceof Set)
         return new Variant('av', Array.from(value, item => toVariant(name, item)));
     if (!(value instanceof Map) && !isPlainObject(value))
@@ -142,7 +180,7 @@ function adaptArea({Area, Catalogue}) {
     replace(Area.prototype, 'create', (create, kind, id) => create(kind, id ?? null));
     replace(Area.prototype, 'find_policy', (find, on) => find(on ?? null));
     replace(Area.prototype, 'load', (load, stored, kind) =>
-        load(typeof stored === 'string' ? wholeText('json', stored) : JSON.stringify(stored), kind ?? null));
+        load(typeof stored === 'string' ? wholeText('json', stored) : toJson(stored), kind ?? null));
 }
 
 /** @param {any} prototype */

@@ -309,7 +309,7 @@ def _fill_case(case, present, absent, facts):
     if absent is not None:
         _add_flags(case, absent, 'add_absent')
     if facts is not None:
-        for fact, value in dict(facts).items():
+        for fact, value in (values.read_mapping(facts) if hasattr(facts, 'keys') else dict(facts)).items():
             _add_fact(case, fact, value)
 
 

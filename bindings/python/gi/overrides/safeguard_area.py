@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
 """The Area API in Python: keyword fields, schemas as dicts, and records and events that pickle."""
 import collections.abc
+import datetime
 import functools
 import json
 import os
@@ -52,6 +53,21 @@ def _to_variant(name: str, value: Any) -> Any:
         for key, item in value.items()])
 
 
+def _is_empty_cell(value: Any) -> bool:
+    return value is not None and values.plain(value) is None
+
+
+def _time(name: str, value: Any) -> Any:
+    """The time of a result, as `import safeguard` takes it. A column of pandas has midnight for a date."""
+    if _is_empty_cell(value):
+        raise ValueError(f'{name} is an empty cell, not a date')
+    is_from_column = type(value).__name__ in ('Timestamp', 'datetime64')
+    value = values.plain(value)
+    is_date = is_from_column and isinstance(value, datetime.datetime) and value.tzinfo is None \
+        and value.time() == datetime.time()
+    return value.date() if is_date else value
+
+
 def _pack(fields: Any, named: Dict[str, Any]) -> Any:
     """Joins a dict and keyword arguments. `in_area` becomes `in-area`, and `from_` becomes `from`."""
     if fields is None:
@@ -60,10 +76,15 @@ def _pack(fields: Any, named: Dict[str, Any]) -> Any:
         if not named:
             return fields
         fields = fields.unpack()
-    if fields is not None and not hasattr(fields, 'keys'):
+    if fields is not None and (not hasattr(fields, 'keys') or getattr(fields, 'ndim', 1) == 2):
         raise TypeError(f'the fields must be a dict or keyword arguments, not {type(fields).__name__}')
-    joined = {} if fields is None else dict(fields)
+    joined = {} if fields is None else values.read_mapping(fields)
     joined.update((name.rstrip('_').replace('_', '-'), value) for name, value in named.items())
+    for name in [name for name, value in joined.items() if _is_empty_cell(value)]:
+        if name == 'at':
+            joined[name] = 'NaT'  # for the library to reject
+        else:
+            del joined[name]  # in a correction, only None or '' removes a field
     return _to_variant('fields', values.payload('fields', joined))
 
 
@@ -170,6 +191,7 @@ def _adapt_area(klass: Any) -> None:
         now: a fixed current time. A date means the end of that day in London
         """
         paths = [] if packs is None else values.texts('packs', [packs] if values.is_path(packs) else packs)
+        now = _time('now', now)
         catalogue = None
         if packs_version is not None:
             catalogue = _raw.Catalogue.new_pinned(packs_version, paths, None)
@@ -194,6 +216,7 @@ def _adapt_area(klass: Any) -> None:
 def _adapt_record(klass: Any) -> None:
     add_variant, correct_variant, retract_variant, describe_text = \
         klass.add, klass.correct, klass.retract, klass.describe
+    evaluate_at, make_document = klass.evaluate, klass.document
 
     def add(self: Any, type: Optional[str] = None, fields: Fields = None, /, **named: Any) -> Any:
         type = _argument('type', type, named)
@@ -212,7 +235,13 @@ def _adapt_record(klass: Any) -> None:
     def describe(self: Any, type: str) -> Any:
         return json.loads(describe_text(self, type))
 
-    for method in (add, correct, retract, describe):
+    def evaluate(self: Any, at: Any = None, known: Any = None) -> Any:
+        return evaluate_at(self, _time('at', at), _time('known', known))
+
+    def document(self: Any, name: str, format: Optional[str] = None, to: Optional[str] = None, at: Any = None) -> Any:
+        return make_document(self, name, format, to, _time('at', at))
+
+    for method in (add, correct, retract, describe, evaluate, document):
         _replace(klass, method)  # type: ignore[arg-type]
     for name in ('add', 'correct', 'retract', 'describe', 'document', 'evaluate'):
         setattr(klass, name, _with_path(getattr(klass, name)))

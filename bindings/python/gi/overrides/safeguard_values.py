@@ -41,6 +41,20 @@ def plain(value: Any) -> Any:
     return value
 
 
+def read_mapping(mapping: Any) -> Dict[Any, Any]:
+    """Like dict(), but a name that a form or a row repeats gets a list, so that no value is lost."""
+    if type(mapping) is dict:
+        return dict(mapping)
+    get_all = getattr(type(mapping), 'getlist', None) or getattr(type(mapping), 'getall', None)
+    lists: Dict[Any, list] = {}
+    if get_all is not None:
+        lists = {name: list(get_all(mapping, name)) for name in mapping.keys()}
+    else:
+        for name, value in (mapping if hasattr(type(mapping), 'items') else dict(mapping)).items():
+            lists.setdefault(name, []).append(value)
+    return {name: given[0] if len(given) == 1 else given for name, given in lists.items()}
+
+
 # --- days and moments
 
 def aware(moment: datetime.datetime) -> datetime.datetime:
@@ -158,6 +172,8 @@ def yes_or_no(name: str, value: Any) -> bool:
 
 def text(_name: str, value: Any) -> Any:
     """Where C takes a day or a time as text, Python's own will do; so will a path."""
+    if isinstance(value, (GLib.DateTime, GLib.Date)):
+        value = from_glib(value) or 'NaT'
     if isinstance(value, datetime.datetime):
         return aware(value).isoformat()
     if isinstance(value, datetime.date):
@@ -196,15 +212,19 @@ def day(name: str, value: Any) -> Any:
     raise ValueError(f'{name} must be a valid date in the form YYYY-MM-DD, not {value!r}')
 
 
-def _read_moment(name: str, value: str) -> datetime.date:
+def _read_moment(name: str, value: str) -> Any:
+    from gi.repository import Safeguard  # which imports this module
+    try:
+        return Safeguard.parse_time(value.replace('\0', '?'))
+    except GLib.Error as error:
+        problem = error.message
+    # Python also reads rarer forms of ISO 8601, such as week dates.
     try:
         if len(value) == len('2019-10-07'):
             return datetime.date.fromisoformat(value)
-        # Python 3.10 and older do not know the Z.
         return datetime.datetime.fromisoformat(re.sub('[Zz]$', '+00:00', value))
     except ValueError:
-        raise ValueError(f'{name} must be an ISO 8601 date and time, such as 2019-10-07T14:30, '
-                         f'not {value!r}') from None
+        raise ValueError(f'{name}: {problem}') from None
 
 
 def moment(name: str, value: Any) -> Any:
@@ -372,8 +392,8 @@ def without_progress_data(function: Callable[..., Any], names: list) -> Callable
 
 def payload(name: str, value: Any) -> Any:
     value = plain(value)
-    if hasattr(value, 'items'):
-        return {key: payload(key, one) for key, one in value.items()}
+    if hasattr(value, 'keys'):
+        return {key: payload(key, one) for key, one in read_mapping(value).items()}
     if hasattr(value, '__iter__') and not isinstance(value, (str, bytes)):
         return [payload(name, one) for one in value]
     if isinstance(value, decimal.Decimal) or (name in MONEY and isinstance(value, float)):
