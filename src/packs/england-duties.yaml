@@ -928,7 +928,7 @@ thresholds:
           emergency-service: ambulance
           steps:
             - {do: "Call 999. Say what was taken, how much and when. Stay with the child.", who: anyone present, by: now}
-            - {do: "Tell children's social care too.", who: the caller, by: today, contact: true, not-for: social-worker}
+            - {do: "Tell children's social care too.", who: the caller, by: once help is coming, contact: true, not-for: social-worker}
           family: Tell the parents where the child is, unless that could put anyone at risk.
           tell-family: "yes"
       do: >-

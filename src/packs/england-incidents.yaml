@@ -76,6 +76,16 @@ facts:
     also: [expected-death]
     cite: {document: child-death-guidance, verified: false, because: it has not been checked which deaths need a joint agency response}
 
+thresholds:
+  # For a concern that records one of these facts.
+  beside-any-duty:
+    - when: {any: [child-died, child-seriously-harmed]}
+      steps:
+        - {do: Make sure any siblings or other children in the household are safe., who: social worker, by: today, anywhere: true}
+    - when: {any: [abuse-or-neglect-known-or-suspected, child-seriously-harmed]}
+      family: Agree with children's social care and the police who will raise the concern with the family. Do not do it first.
+      tell-family: not-first
+
 reviews:
   # Before anybody knows whether it is notified. The children who are still there come first.
   at-once:

@@ -7,8 +7,9 @@
 /* What a sign asks for beside whatever comes first: what the family is told, and what is not to be
  * forgotten. From `thresholds.beside-any-duty` of the packs:
  *   - {when: condition, family: text or id under families, steps: [...]}
- * While the child is in danger only the family's words count, if they are cautious or `in-danger:
- * true`. Immutable; not to outlive the layers. */
+ * While the child is in danger the family's words count if they are cautious or `in-danger: true`,
+ * and only the steps marked `anywhere`, which protect a child directly.
+ * Immutable; not to outlive the layers. */
 typedef struct _SafeguardSignAdvice SafeguardSignAdvice;
 
 SafeguardSignAdvice *safeguard_sign_advice_compile (SafeguardLayers *layers,

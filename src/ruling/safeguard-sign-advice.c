@@ -213,17 +213,18 @@ safeguard_sign_advice_give (const SafeguardSignAdvice *self,
 
       if (!safeguard_table_is_met (advice->when, facts))
         continue;
-      if (!said && replaces_family (advice, out))
+      if ((!said || advice->tell_family > out->tell_family) && replaces_family (advice, out))
         {
           safeguard_summary_set_family (out, advice->family, advice->tell_family);
           said = TRUE;
         }
       place.next = 0;
-      for (guint j = 0; acts && !out->danger && j < advice->steps->len; j++)
+      for (guint j = 0; acts && j < advice->steps->len; j++)
         {
           const SafeguardNode *step = g_ptr_array_index (advice->steps, j);
 
-          if (told == NULL || g_strcmp0 (step->key, told) != 0)
+          if ((told == NULL || g_strcmp0 (step->key, told) != 0)
+              && (!out->danger || safeguard_step_read_anywhere (step, NULL)))
             add_step (step, find, of, contact, &place, out);
         }
     }

@@ -160,6 +160,12 @@ void safeguard_duty_take_case (SafeguardDuty *self, SafeguardTable *when, Safegu
 /* The duty in the words that fit what is @known, as the law means it. Borrowed. */
 SafeguardDuty *
 safeguard_duty_tell (SafeguardDuty *self, const SafeguardFacts *known, SafeguardTold how);
+/* Only one wording is used, but several may fit. Replaces *@told, which the caller owns, with a
+ * copy that also has the urgent steps of each wording of @duty that fits. @duty may be NULL. */
+void safeguard_duty_keep_urgent_steps (SafeguardDuty **told,
+                                       SafeguardDuty *duty,
+                                       const SafeguardFacts *known,
+                                       SafeguardTold how);
 const SafeguardDutyTexts *safeguard_duty_peek_texts (SafeguardDuty *self);
 SafeguardUrgency safeguard_duty_peek_urgency (SafeguardDuty *self);
 /* Of SafeguardDutyStep; NULL: it has none but what it says itself. */

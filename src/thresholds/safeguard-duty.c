@@ -235,6 +235,78 @@ safeguard_duty_tell (SafeguardDuty *self, const SafeguardFacts *known, Safeguard
   return found != NULL ? found : self;
 }
 
+static gboolean
+is_for_now (const SafeguardDutyStep *step)
+{
+  return g_strcmp0 (step->by, "now") == 0;
+}
+
+/* One call to children's social care covers every sign. */
+static gboolean
+covers_step (gconstpointer a, gconstpointer b)
+{
+  const SafeguardDutyStep *step = a, *other = b;
+
+  return g_strcmp0 (step->act, other->act) == 0 || (step->contacts && other->contacts);
+}
+
+static gpointer
+copy_step (gconstpointer data, gpointer unused)
+{
+  SafeguardDutyStep *step = g_memdup2 (data, sizeof *step);
+
+  step->act = g_strdup (step->act);
+  step->who = g_strdup (step->who);
+  step->by = g_strdup (step->by);
+  step->clock = g_strdup (step->clock);
+
+  return step;
+}
+
+static void
+keep_steps_of (SafeguardDuty **told, SafeguardDuty *other)
+{
+  for (guint i = 0; other != *told && other->steps != NULL && i < other->steps->len; i++)
+    {
+      const SafeguardDutyStep *step = other->steps->pdata[i];
+
+      if (!(is_for_now (step) || step->anywhere)
+          || g_ptr_array_find_with_equal_func ((*told)->steps, step, covers_step, NULL))
+        continue;
+
+      g_autoptr (SafeguardDuty) before = *told;
+      g_autoptr (GPtrArray) steps = g_ptr_array_copy (before->steps, copy_step, NULL);
+      guint place = 0;
+
+      while (place < steps->len
+             && (is_for_now (steps->pdata[place])
+                 || ((SafeguardDutyStep *)steps->pdata[place])->contacts))
+        place++;
+      g_ptr_array_insert (steps, (int)place, copy_step (step, NULL));
+      *told = safeguard_duty_new_reworded (before, before->urgency, &before->texts, steps);
+    }
+}
+
+void
+safeguard_duty_keep_urgent_steps (SafeguardDuty **told,
+                                  SafeguardDuty *duty,
+                                  const SafeguardFacts *known,
+                                  SafeguardTold how)
+{
+  if (duty == NULL || (*told)->steps == NULL)
+    return;
+  if (duty->told[how] != NULL)
+    keep_steps_of (told, safeguard_duty_tell (duty, known, how));
+  else
+    for (guint i = 0; duty->cases != NULL && i < duty->cases->len; i++)
+      {
+        const Case *one = duty->cases->pdata[i];
+
+        if (safeguard_table_is_met (one->when, known))
+          keep_steps_of (told, one->told);
+      }
+}
+
 SafeguardUrgency
 safeguard_duty_peek_urgency (SafeguardDuty *self)
 {

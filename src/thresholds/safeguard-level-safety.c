@@ -424,7 +424,13 @@ tell_duty (SafeguardLevelRuling *self, SafeguardConcern *concern, SafeguardDuty 
       = self->harm.answer == SAFEGUARD_ANSWER_UNDETERMINED ? "ask-of-harm" : "ask-of-danger";
 
   if (!is_low (self->thresholds->duties, duty) || !safeguard_level_ruling_is_open (self))
-    return g_object_ref (safeguard_duty_tell (duty, self->in_law, how));
+    {
+      SafeguardDuty *told = g_object_ref (safeguard_duty_tell (duty, self->in_law, how));
+
+      if (self->harm.stands && self->harm.danger != SAFEGUARD_ANSWER_YES)
+        safeguard_duty_keep_urgent_steps (&told, find_duty_of_signs (self), self->in_law, how);
+      return told;
+    }
 
   g_autofree char *act
       = safeguard_phrase_fill ("ask-first", "question", safeguard_phrase (question), "act",

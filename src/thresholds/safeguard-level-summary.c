@@ -154,17 +154,19 @@ add_also (SafeguardLevelRuling *self,
           SafeguardSummaryParts *out)
 {
   const GPtrArray *steps = safeguard_duty_peek_steps (duty);
+  guint first = out->danger ? 1 : 0;
 
   for (guint i = 0; i < steps->len; i++)
     {
       const SafeguardDutyStep *step = g_ptr_array_index (steps, i);
+      guint last = out->steps->len;
 
       if (is_told (out, step))
         continue;
       add_step (self, step, safeguard_duty_get_by (duty), contact, out);
-      if (safeguard_duty_stays (duty) && g_strcmp0 (step->by, "now") == 0)
-        g_ptr_array_insert (out->steps, 0,
-                            g_ptr_array_steal_index (out->steps, out->steps->len - 1));
+      if (out->steps->len > last && safeguard_duty_stays (duty) && g_strcmp0 (step->by, "now") == 0)
+        g_ptr_array_insert (out->steps, (int)MIN (first++, last),
+                            g_ptr_array_steal_index (out->steps, last));
     }
 }
 
@@ -188,8 +190,10 @@ add_steps (SafeguardLevelRuling *self, const char *contact, SafeguardSummaryPart
     {
       SafeguardDuty *duty = safeguard_list_peek (self->also_owed, i);
 
-      /* Whoever rings 999 stays with the child as well. */
-      if (out->danger && safeguard_duty_stays (duty))
+      /* In an emergency only medical help cannot wait, and an ambulance provides that. */
+      if (out->danger && safeguard_duty_stays (duty)
+          && (safeguard_duty_peek_urgency (duty) != SAFEGUARD_URGENCY_NOW
+              || out->service == SAFEGUARD_EMERGENCY_SERVICE_AMBULANCE))
         continue;
       if (safeguard_duty_peek_steps (duty) != NULL)
         {
