@@ -17,6 +17,8 @@ safeguard_judgement_event_apply (SafeguardEvent *event, SafeguardConcern *concer
 void safeguard_judgement_event_add_steps (SafeguardResult *result,
                                           SafeguardLevelRuling *ruling,
                                           GPtrArray *out);
+/* Whether @event is a judgement that calls for a new strategy discussion. */
+gboolean safeguard_judgement_event_reports_harm (SafeguardEvent *event, SafeguardConcern *concern);
 
 /* --- safeguard-concern-timescales.c */
 

@@ -201,3 +201,69 @@ safeguard_judgement_event_apply (SafeguardEvent *event, SafeguardConcern *concer
              || safeguard_concern_record_judgement (concern, safeguard_level_get_number (level), by,
                                                     when, reason, error));
 }
+
+/* --- its place in the history */
+
+/* A concern with only the judgements of @event, or NULL if it has none. The evaluation reports a
+ * judgement that cannot be read. (transfer full) */
+static SafeguardConcern *
+read_alone (SafeguardEvent *event, SafeguardThresholds *thresholds)
+{
+  if (strcmp (safeguard_event_get_event_type (event), SAFEGUARD_EVENT_JUDGEMENT) != 0)
+    return NULL;
+
+  g_autoptr (SafeguardConcern) alone = safeguard_concern_new (thresholds);
+
+  return safeguard_judgement_event_apply (event, alone, NULL) ? g_steal_pointer (&alone) : NULL;
+}
+
+/* About the 15 working days from a strategy discussion to the conference. */
+#define DAYS_OF_ENQUIRY 21
+
+/* Whether a strategy discussion was held shortly before @day, and its work had not ended. */
+static gboolean
+is_during_enquiry (SafeguardRecord *record, SafeguardDayNumber day)
+{
+  static const char *const ends[]
+      = {"section-47-enquiry-completed", "conference-not-required", NULL};
+  SafeguardDayNumber held = 0, ended = 0;
+
+  for (guint i = 0; i < safeguard_record_get_n_events (record); i++)
+    {
+      SafeguardEvent *event = safeguard_record_peek_event (record, i);
+      SafeguardDayNumber on = safeguard_event_peek_moment (event)->day;
+
+      if (on <= day && strcmp (safeguard_event_get_event_type (event), "strategy-discussion") == 0)
+        held = MAX (held, on);
+      else if (on <= day && g_strv_contains (ends, safeguard_event_get_event_type (event)))
+        ended = MAX (ended, on);
+    }
+
+  return held > ended && day - held <= DAYS_OF_ENQUIRY;
+}
+
+gboolean
+safeguard_judgement_event_reports_harm (SafeguardEvent *event, SafeguardConcern *concern)
+{
+  const SafeguardDuties *duties = concern->thresholds->duties;
+  g_autoptr (SafeguardConcern) alone = read_alone (event, concern->thresholds);
+
+  for (guint i = 0; alone != NULL && i < alone->judgements->len; i++)
+    {
+      SafeguardDuty *duty
+          = safeguard_judgement_find_duty (alone->judgements->pdata[i], concern->thresholds);
+      SafeguardDecider who = safeguard_signs_get_decider (safeguard_duties_peek_signs (duties),
+                                                          safeguard_event_get_by (event));
+
+      if (duty == NULL || who == SAFEGUARD_DECIDER_FAMILY
+          || safeguard_duties_get_action (duties, duty) < SAFEGUARD_ACTION_REFER_TODAY)
+        continue;
+
+      /* During the enquiry, social care's judgement is the outcome of the discussion. */
+      return who != SAFEGUARD_DECIDER_SOCIAL_CARE
+             || !is_during_enquiry (SAFEGUARD_RECORD (concern),
+                                    safeguard_event_peek_moment (event)->day);
+    }
+
+  return FALSE;
+}

@@ -173,22 +173,34 @@ safeguard_concern_event_is_decision (SafeguardEvent *event)
 }
 
 static gboolean
-is_discussed (SafeguardResult *result)
+is_discussed (SafeguardResult *result, SafeguardConcern *concern)
 {
   const GPtrArray *events = safeguard_history_get_events (result->context.history);
   const SafeguardEpisodes *episodes = safeguard_case_events_peek_episodes (result);
-  SafeguardDayNumber referred = 0;
+  SafeguardEntry latest = {0};
 
   for (guint i = 0; i < events->len; i++)
-    if (is_step (events->pdata[i], SAFEGUARD_STEP_REFERRAL))
-      referred = MAX (referred, safeguard_event_peek_moment (events->pdata[i])->day);
-  for (guint i = events->len; i-- > 0;)
-    if (is_step (events->pdata[i], SAFEGUARD_STEP_ENQUIRY)
-        && safeguard_event_peek_moment (events->pdata[i])->day >= referred
-        && safeguard_episodes_are_covered (episodes, events->pdata[i], SAFEGUARD_NO_FACT))
-      return TRUE;
+    {
+      SafeguardEntry entry = safeguard_episodes_find_entry (episodes, events->pdata[i]);
 
-  return FALSE;
+      if (is_step (entry.event, SAFEGUARD_STEP_ENQUIRY)
+          && (latest.event == NULL || !safeguard_entry_is_dated_before (&entry, &latest)))
+        latest = entry;
+    }
+  if (latest.event == NULL)
+    return FALSE;
+  for (guint i = 0; i < events->len; i++)
+    {
+      SafeguardEntry entry = safeguard_episodes_find_entry (episodes, events->pdata[i]);
+
+      if (is_step (entry.event, SAFEGUARD_STEP_REFERRAL)
+              ? safeguard_entry_get_day (&entry) > safeguard_entry_get_day (&latest)
+              : !safeguard_entry_covers (&latest, &entry)
+                    && safeguard_judgement_event_reports_harm (entry.event, concern))
+        return FALSE;
+    }
+
+  return safeguard_episodes_are_covered (episodes, latest.event, SAFEGUARD_NO_FACT);
 }
 
 static gboolean
@@ -218,7 +230,7 @@ safeguard_concern_progress_follow (SafeguardResult *result, SafeguardConcern *co
 
   Progress *progress = g_new (Progress, 1);
 
-  *progress = (Progress){journey, is_discussed (result), is_only_steps (result, concern)};
+  *progress = (Progress){journey, is_discussed (result, concern), is_only_steps (result, concern)};
   g_object_set_qdata_full (G_OBJECT (result), progress_quark (), progress, progress_free);
 }
 

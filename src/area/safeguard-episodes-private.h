@@ -82,6 +82,9 @@ gboolean safeguard_episodes_would_expire (const SafeguardEpisodes *self,
  * cover all reports, and the first news of anything else that brings a statutory duty. */
 gboolean
 safeguard_episodes_are_covered (const SafeguardEpisodes *self, SafeguardEvent *event, int fact);
+/* Whether the last answer about danger covers @event. */
+gboolean safeguard_episodes_is_danger_answered (const SafeguardEpisodes *self,
+                                                SafeguardEvent *event);
 /* The date of the last report, or 0. */
 SafeguardDayNumber safeguard_episodes_get_last_day (const SafeguardEpisodes *self);
 /* Whether a report is new since the referral in @event. */

@@ -543,6 +543,15 @@ safeguard_episodes_are_covered (const SafeguardEpisodes *self, SafeguardEvent *e
   return covers_all (&decision, self->reports, fact) && covers_all (&decision, self->needs, fact);
 }
 
+gboolean
+safeguard_episodes_is_danger_answered (const SafeguardEpisodes *self, SafeguardEvent *event)
+{
+  const Item *answer = self->danger != SAFEGUARD_NO_FACT ? self->states[self->danger].answer : NULL;
+  SafeguardEntry entry = safeguard_episodes_find_entry (self, event);
+
+  return answer != NULL && covers (self, &answer->said, &entry);
+}
+
 SafeguardDayNumber
 safeguard_episodes_get_last_day (const SafeguardEpisodes *self)
 {

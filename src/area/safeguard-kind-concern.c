@@ -70,12 +70,21 @@ typedef struct
 } Decisions;
 
 static gboolean
-covers (SafeguardJudgement *judgement, guint sign, gpointer data)
+covers (SafeguardJudgement *judgement, int sign, gpointer data)
 {
   const Decisions *decisions = data;
 
-  return safeguard_episodes_are_covered (
-      decisions->episodes, g_hash_table_lookup (decisions->events, judgement), (int)sign);
+  return safeguard_episodes_are_covered (decisions->episodes,
+                                         g_hash_table_lookup (decisions->events, judgement), sign);
+}
+
+static gboolean
+is_answered (SafeguardJudgement *judgement, gpointer data)
+{
+  const Decisions *decisions = data;
+
+  return safeguard_episodes_is_danger_answered (decisions->episodes,
+                                                g_hash_table_lookup (decisions->events, judgement));
 }
 
 static gboolean
@@ -100,8 +109,9 @@ evaluate (const SafeguardContext *context, SafeguardResult *result, GError **err
   safeguard_concern_progress_follow (result, concern);
 
   Decisions decisions = {safeguard_case_events_peek_episodes (result), judgements};
-  SafeguardConcernHistory history = {covers, &decisions, safeguard_concern_is_referred (result),
-                                     safeguard_episodes_get_last_day (decisions.episodes)};
+  SafeguardConcernHistory history
+      = {covers, is_answered, &decisions, safeguard_concern_is_referred (result),
+         safeguard_episodes_get_last_day (decisions.episodes)};
 
   concern->history = &history;
   safeguard_result_take_part (

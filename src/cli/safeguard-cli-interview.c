@@ -343,14 +343,18 @@ ask_next (JsonObject *form, const Told *told, JsonObject *question)
   return kinds->len > MOST_KINDS ? ask_which (told, kinds) : ask (told, question);
 }
 
-/* Danger is acted on at once, and enquiries settle the rest. */
+/* Danger is acted on at once, and enquiries settle the rest unless the family may be told. */
 static gboolean
 is_settled (JsonObject *answer)
 {
   JsonObject *result = safeguard_json_object (answer, "result");
 
   return json_object_has_member (answer, "error") || safeguard_json_boolean (result, "emergency")
-         || g_strcmp0 (safeguard_json_text (result, "harm"), "yes") == 0;
+         || (g_strcmp0 (safeguard_json_text (result, "harm"), "yes") == 0
+             && g_strcmp0 (
+                    safeguard_json_text (safeguard_json_object (answer, "summary"), "tell_family"),
+                    "not-first")
+                    == 0);
 }
 
 /* Asks the next question of the form; FALSE if none is left, or at the end of what is typed. */

@@ -7,6 +7,7 @@
 #include "safeguard-diary-entry-private.h"
 #include "safeguard-issue-remedy-private.h"
 #include "safeguard-json-private.h"
+#include "safeguard-level-ruling-private.h"
 #include "safeguard-list-private.h"
 #include "safeguard-policy-show-private.h"
 #include "safeguard-proceeding-private.h"
@@ -373,6 +374,27 @@ has_started_clock (SafeguardRuling *ruling)
   return FALSE;
 }
 
+/* A judgement of harm starts no timescale, so only an alarm can put it in the diary. */
+static void
+add_judgement_alarm (GArray *alarms, guint first, const char *record, SafeguardRuling *ruling)
+{
+  SafeguardRuling *lead = ruling->lead != NULL ? ruling->lead : ruling;
+
+  if (!SAFEGUARD_IS_LEVEL_RULING (lead) || !SAFEGUARD_LEVEL_RULING (lead)->judged.leads)
+    return;
+
+  g_autoptr (SafeguardSummary) summary = safeguard_ruling_get_summary (ruling);
+
+  if (safeguard_summary_is_danger (summary)
+      || safeguard_summary_get_action (summary) < SAFEGUARD_ACTION_REFER_TODAY)
+    return;
+
+  Alarm alarm = {record, 1, g_strdup (safeguard_summary_get_headline (summary))};
+
+  g_array_set_size (alarms, first);
+  g_array_append_val (alarms, alarm);
+}
+
 /* A result's summary has the alarm in the right words if it depends on a note. A concern that needs
  * action today is an alarm too, until a timescale starts and puts it in the diary. */
 static void
@@ -432,6 +454,7 @@ static gboolean
 gather (SafeguardKeptRecord *record, gpointer data, GError **error)
 {
   Gathered *self = data;
+  guint first = self->alarms->len;
 
   if (!safeguard_diary_put (self->diary, record->id, record->ruling, error))
     return FALSE;
@@ -439,6 +462,7 @@ gather (SafeguardKeptRecord *record, gpointer data, GError **error)
     add_result_alarms (self->alarms, record->id, record->ruling);
   else
     add_alarms (self->alarms, record->id, record->ruling);
+  add_judgement_alarm (self->alarms, first, record->id, record->ruling);
   if (!SAFEGUARD_IS_DUTIES_RULING (record->ruling))
     g_set_object (&record->ruling, (SafeguardRuling *)find_matter (record));
 

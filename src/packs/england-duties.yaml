@@ -708,7 +708,7 @@ thresholds:
       family: Let the child know who you must tell. Only tell parents once social care agrees.
       tell-family: not-first
       in-danger: true
-    - when: sexual-abuse
+    - when: {any: [sexual-abuse, {all: [sexual-activity, {age: {under: 13}}]}]}
       family: not-first
       tell-family: not-first
       in-danger: true
@@ -716,6 +716,9 @@ thresholds:
       family: not-first
       tell-family: not-first
       in-danger: true
+    - when: access-refused
+      family: &access-family Agree with the manager and the police what to tell them. A warning could put the child at risk.
+      tell-family: not-first
     - when: allegation-against-staff
       family: With the designated officer, agree who will tell the family.
       tell-family: not-first
@@ -971,7 +974,7 @@ thresholds:
               by: now
               contact: true
             - apply-for-order
-          family: &access-family Agree with the manager and the police what to tell them. A warning could put the child at risk.
+          family: *access-family
           tell-family: not-first
           why: &access-why "Access to the child was refused during the enquiry (Children Act 1989, section 47(6))"
           once-referred:

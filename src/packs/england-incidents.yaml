@@ -82,8 +82,12 @@ thresholds:
     - when: {any: [child-died, child-seriously-harmed]}
       steps:
         - {do: Make sure any siblings or other children in the household are safe., who: social worker, by: today, anywhere: true}
-    - when: {any: [abuse-or-neglect-known-or-suspected, child-seriously-harmed]}
-      family: Agree with children's social care and the police who will raise the concern with the family. Do not do it first.
+    - when:
+        all:
+          - any: [abuse-or-neglect-known-or-suspected, child-seriously-harmed]
+          # These have their own wording, which is just as cautious.
+          - none: [harmful-practice, fgm-found, forced-marriage, honour-based-abuse, harm-of-long-ago, child-told]
+      family: Do not ask or tell the parents first. Children's social care decides who tells them, and when.
       tell-family: not-first
 
 reviews:

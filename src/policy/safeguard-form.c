@@ -160,8 +160,11 @@ add_questions (Filling *self, GListModel *questions)
             for (place = of + 1; g_strcmp0 (narrows_at (self, place), narrows) == 0;)
               place++;
           g_ptr_array_insert (self->order, (int)place, g_object_ref (question));
+          next += place < next ? 1 : 0;
         }
-      for (next = place + 1; narrows_at (self, next) != NULL;)
+      /* A kind is listed further up, and must not take the questions after it along. */
+      for (next = narrows != NULL ? MAX (next, place + 1) : place + 1;
+           narrows_at (self, next) != NULL;)
         next++;
     }
 }

@@ -250,3 +250,22 @@ safeguard_sign_advice_add_clocks (const SafeguardSignAdvice *self,
         }
     }
 }
+
+void
+safeguard_sign_advice_list_more_cautious (const SafeguardSignAdvice *self,
+                                          const SafeguardFacts *facts,
+                                          SafeguardTellFamily *tell,
+                                          GPtrArray *out)
+{
+  for (guint i = 0; i < self->list->len; i++)
+    {
+      const Advice *advice = &g_array_index (self->list, Advice, i);
+
+      if (advice->family != NULL && advice->tell_family > *tell
+          && safeguard_table_is_met (advice->when, facts))
+        *tell = advice->tell_family;
+    }
+  for (guint i = 0; i < self->list->len; i++)
+    if (g_array_index (self->list, Advice, i).tell_family > *tell)
+      g_ptr_array_add (out, g_array_index (self->list, Advice, i).when);
+}

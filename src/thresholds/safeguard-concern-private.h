@@ -7,8 +7,11 @@
 /* A stored record knows when each sign was reported and entered, which a concern does not. */
 typedef struct
 {
-  /* Whether @judgement took account of every report of @sign. */
-  gboolean (*covers) (SafeguardJudgement *judgement, guint sign, gpointer data);
+  /* Whether @judgement took account of every report of @sign, or of all signs if that is
+   * SAFEGUARD_NO_FACT. */
+  gboolean (*covers) (SafeguardJudgement *judgement, int sign, gpointer data);
+  /* Whether the question about danger was answered after @judgement. */
+  gboolean (*is_answered) (SafeguardJudgement *judgement, gpointer data);
   gpointer data;
   gboolean is_referred;        /* children's social care has had a referral since the last report */
   SafeguardDayNumber reported; /* the date of the last report, or 0 */
@@ -47,3 +50,6 @@ SafeguardJudgement *safeguard_judgement_new (int level,
                                              const SafeguardMoment *when,
                                              const char *reason);
 const SafeguardMoment *safeguard_judgement_peek_when (SafeguardJudgement *self);
+/* The duty that was decided on, or that the chosen level carries. Borrowed, or NULL. */
+SafeguardDuty *safeguard_judgement_find_duty (SafeguardJudgement *self,
+                                              SafeguardThresholds *thresholds);

@@ -160,8 +160,8 @@ check_said (const char *by, const char *reason, GError **error)
  * @error: return location for an error
  *
  * Records a professional's own decision on the level. It is kept beside what
- * the rules say, whether it agrees with them or not; a later judgement does not
- * replace an earlier one.
+ * the rules say, whether it agrees with them or not. A higher level raises the advice, until
+ * children's social care or the same role decides otherwise. Every judgement stays in the record.
  *
  * Errors: %SAFEGUARD_ERROR_UNKNOWN_LEVEL,
  * %SAFEGUARD_ERROR_INCOMPLETE_JUDGEMENT if @by or @reason is empty,

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
-#include "safeguard-duties-private.h"
+#include "safeguard-duty-list-private.h"
 
 /**
  * SafeguardDuty:
@@ -203,6 +203,19 @@ SafeguardDuty *
 safeguard_duty_peek_told (SafeguardDuty *self, SafeguardTold how)
 {
   return self->told[how];
+}
+
+SafeguardDuty *
+safeguard_duty_peek_case (SafeguardDuty *self, guint index, SafeguardTable **when)
+{
+  if (self->cases == NULL || index >= self->cases->len)
+    return NULL;
+
+  const Case *one = self->cases->pdata[index];
+
+  *when = one->when;
+
+  return one->told;
 }
 
 static SafeguardDuty *

@@ -2,6 +2,8 @@
 /* What a level of need means, and which assessment it requires. */
 #include "safeguard-thresholds-private.h"
 
+#include <string.h>
+
 #include "safeguard-list-private.h"
 #include "safeguard-phrase-private.h"
 #include "safeguard-summary-private.h"
@@ -80,6 +82,84 @@ safeguard_thresholds_find_duty_of (SafeguardThresholds *self, SafeguardLevel *le
     }
 
   return least;
+}
+
+/* The level that the area's table gives if only the fact @id is known; or NULL. */
+static SafeguardLevel *
+find_level_of_fact (SafeguardThresholds *thresholds, const char *id)
+{
+  int fact = safeguard_vocabulary_find (thresholds->vocabulary, id);
+
+  if (fact == SAFEGUARD_NO_FACT)
+    return NULL;
+
+  g_autoptr (SafeguardFacts) facts = safeguard_facts_new (thresholds->vocabulary);
+  g_autofree SafeguardMatch *match = g_malloc (safeguard_table_get_match_size (thresholds->table));
+
+  safeguard_facts_set_flag (facts, (guint)fact, TRUE, NULL);
+  safeguard_table_match (thresholds->table, facts, match);
+  if (match->winner == SAFEGUARD_NO_ROW)
+    return NULL;
+
+  return safeguard_thresholds_find_level (
+      thresholds, safeguard_rank_to_level (
+                      safeguard_table_get_row (thresholds->table, (guint)match->winner)->rank));
+}
+
+/* The level that the pack ties to @duty, or to the fact that is the test for it; or NULL. The
+ * order of the levels is not enough, because areas divide the duties between them differently. */
+SafeguardLevel *
+safeguard_thresholds_match_level (SafeguardThresholds *thresholds, const char *duty)
+{
+  static const char *const tests[][2] = {
+      {SAFEGUARD_DUTY_ENQUIRIES, "significant-harm"},
+      {SAFEGUARD_DUTY_CHILD_IN_NEED, "health-or-development-impaired"},
+      {SAFEGUARD_DUTY_EARLY_HELP, "additional-need"},
+      {SAFEGUARD_DUTY_UNIVERSAL, "good-progress"},
+  };
+  SafeguardLevel *tied = safeguard_thresholds_find_level_of (thresholds, duty);
+
+  for (guint i = 0; tied == NULL && i < G_N_ELEMENTS (tests); i++)
+    if (strcmp (tests[i][0], duty) == 0)
+      tied = find_level_of_fact (thresholds, tests[i][1]);
+
+  return tied;
+}
+
+/* An indicator must lead to advice even where the pack ties no duty to its level. The level then
+ * asks for no less than the one below it, and the highest level asks for a referral. */
+const char *
+safeguard_thresholds_infer_duty (SafeguardThresholds *self, SafeguardLevel *level)
+{
+  const char *duty = safeguard_thresholds_find_duty_of (self, level);
+  int number = safeguard_level_get_number (level);
+  SafeguardLevel *below = safeguard_thresholds_find_level (self, number - 1);
+
+  if (duty != NULL)
+    return duty;
+  if (number == 1)
+    return SAFEGUARD_DUTY_UNIVERSAL;
+  duty = below != NULL ? safeguard_thresholds_infer_duty (self, below) : NULL;
+  if (safeguard_duties_is_statutory (duty))
+    return duty;
+
+  return number > 2 && safeguard_thresholds_find_level (self, number + 1) == NULL
+             ? SAFEGUARD_DUTY_CHILD_IN_NEED
+             : SAFEGUARD_DUTY_EARLY_HELP;
+}
+
+const char *
+safeguard_thresholds_find_judged_duty (SafeguardThresholds *self, SafeguardLevel *level)
+{
+  const char *duty = safeguard_thresholds_infer_duty (self, level);
+
+  for (guint i = 0;
+       safeguard_thresholds_find_duty_of (self, level) == NULL && i < G_N_ELEMENTS (national); i++)
+    if ((int)i >= find_national (duty)
+        && safeguard_thresholds_match_level (self, national[i].duty) == level)
+      return national[i].duty;
+
+  return duty;
 }
 
 const SafeguardNode *

@@ -65,48 +65,6 @@ find_status (SafeguardLevelRuling *advice)
                                                      : NULL;
 }
 
-/* The level that the area's table gives if only the fact @id is known; or NULL. */
-static SafeguardLevel *
-find_level_of_fact (SafeguardThresholds *thresholds, const char *id)
-{
-  int fact = safeguard_vocabulary_find (thresholds->vocabulary, id);
-
-  if (fact == SAFEGUARD_NO_FACT)
-    return NULL;
-
-  g_autoptr (SafeguardFacts) facts = safeguard_facts_new (thresholds->vocabulary);
-  g_autofree SafeguardMatch *match = g_malloc (safeguard_table_get_match_size (thresholds->table));
-
-  safeguard_facts_set_flag (facts, (guint)fact, TRUE, NULL);
-  safeguard_table_match (thresholds->table, facts, match);
-  if (match->winner == SAFEGUARD_NO_ROW)
-    return NULL;
-
-  return safeguard_thresholds_find_level (
-      thresholds, safeguard_rank_to_level (
-                      safeguard_table_get_row (thresholds->table, (guint)match->winner)->rank));
-}
-
-/* The level that the pack ties to @duty, or to the fact that is the test for it; or NULL. The
- * order of the levels is not enough, because areas divide the duties between them differently. */
-static SafeguardLevel *
-find_level_of_duty (SafeguardThresholds *thresholds, const char *duty)
-{
-  static const char *const tests[][2] = {
-      {SAFEGUARD_DUTY_ENQUIRIES, "significant-harm"},
-      {SAFEGUARD_DUTY_CHILD_IN_NEED, "health-or-development-impaired"},
-      {SAFEGUARD_DUTY_EARLY_HELP, "additional-need"},
-      {SAFEGUARD_DUTY_UNIVERSAL, "good-progress"},
-  };
-  SafeguardLevel *tied = safeguard_thresholds_find_level_of (thresholds, duty);
-
-  for (guint i = 0; tied == NULL && i < G_N_ELEMENTS (tests); i++)
-    if (strcmp (tests[i][0], duty) == 0)
-      tied = find_level_of_fact (thresholds, tests[i][1]);
-
-  return tied;
-}
-
 static gboolean
 is_highest (SafeguardThresholds *thresholds, SafeguardLevel *level)
 {
@@ -153,7 +111,7 @@ place (SafeguardLevelRuling *self)
     return placing;
   /* Several levels can share early help, so the area's own table comes first. */
   if (safeguard_duties_is_statutory (placing.duty) || advice->points_to == NULL)
-    could = find_level_of_duty (self->thresholds, placing.duty);
+    could = safeguard_thresholds_match_level (self->thresholds, placing.duty);
   placing.is_unmapped = could == NULL && safeguard_duties_is_statutory (placing.duty)
                         && !is_highest (self->thresholds, placing.reached)
                         && !is_highest (self->thresholds, advice->points_to);

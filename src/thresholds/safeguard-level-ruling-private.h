@@ -6,6 +6,18 @@
 #include "safeguard-started-clocks-private.h"
 #include "safeguard-whom-to-ring-private.h"
 
+/* The highest of the professionals' judgements that still count. All zero if there is none. */
+typedef struct
+{
+  SafeguardJudgement *judgement; /* borrowed */
+  SafeguardDuty *duty;           /* borrowed */
+  gboolean is_social_care;
+  gboolean has_later_report;
+  gboolean leads;               /* the facts bring no higher duty */
+  gboolean raises;              /* and they bring a lower one, or none */
+  gboolean is_with_social_care; /* so nobody needs to refer the child */
+} SafeguardJudged;
+
 struct _SafeguardLevelRuling
 {
   SafeguardRuling parent_instance;
@@ -15,6 +27,8 @@ struct _SafeguardLevelRuling
   SafeguardFacts *in_law; /* see safeguard_duties_project() */
   SafeguardMatch *match;
   GListModel *judgements; /* NULL: none */
+  SafeguardJudged judged;
+  guint64 *decided; /* the signs that a decision ended, as a set of flags; or NULL */
   SafeguardStartedClocks clocks;
   SafeguardDayNumber reported; /* as in SafeguardConcernHistory */
   SafeguardHarm harm;
@@ -66,6 +80,12 @@ void safeguard_level_ruling_judge_safety (SafeguardLevelRuling *self, SafeguardC
 /* Whether a decision ended the question that each of its signs put. */
 gboolean safeguard_level_ruling_is_ended (SafeguardLevelRuling *self,
                                           SafeguardJudgement *judgement);
+/* Whether harm, or anything else that brings a statutory duty, was reported after @judgement. */
+gboolean safeguard_level_ruling_has_later_report (SafeguardLevelRuling *self,
+                                                  SafeguardConcern *concern,
+                                                  SafeguardJudgement *judgement);
+/* Whether a decision ended the sign @fact. */
+gboolean safeguard_level_ruling_is_decided (SafeguardLevelRuling *self, guint fact);
 /* Whether what is owed is low, and told only after the question of danger and harm. */
 gboolean safeguard_level_ruling_asks_before_low (SafeguardLevelRuling *self);
 /* Whether the record says something of which nobody knows yet whether it is a sign. */
@@ -100,6 +120,27 @@ void safeguard_level_ruling_write_result (SafeguardRuling *ruling, SafeguardJson
 void safeguard_level_ruling_write_headline (SafeguardRuling *ruling, SafeguardJson *builder);
 /* "Known: neglect", from the facts behind the duty; NULL if there are none. (transfer full) */
 char *safeguard_level_ruling_name_known (SafeguardLevelRuling *self);
+
+/* --- safeguard-level-judgements.c */
+
+/* Sets `judged`, and the danger if that is what was decided. Adds additional duties to @staying. */
+void safeguard_level_ruling_take_judgements (SafeguardLevelRuling *self,
+                                             SafeguardConcern *concern,
+                                             GSList **staying);
+/* The higher of the judged duty and @of_facts, which may be NULL. */
+SafeguardDuty *safeguard_level_ruling_raise_duty (SafeguardLevelRuling *self,
+                                                  SafeguardDuty *of_facts);
+/* Says that a judgement is the reason for the advice, or that the facts call for more. */
+void safeguard_level_ruling_summarise_judgement (SafeguardLevelRuling *self,
+                                                 SafeguardSummaryParts *out);
+
+/* --- safeguard-level-unknowns.c */
+
+/* Whether harm is suspected, but too little is known to say that the parents can be told. */
+gboolean safeguard_level_ruling_lacks_kind_of_harm (SafeguardLevelRuling *self);
+void safeguard_level_ruling_ask_what_could_raise (SafeguardLevelRuling *self,
+                                                  const char *from,
+                                                  GPtrArray *out);
 
 /* --- safeguard-level-row.c */
 

@@ -27,6 +27,7 @@ safeguard_level_ruling_finalize (GObject *object)
   g_clear_pointer (&self->in_law, safeguard_facts_free);
   g_clear_pointer (&self->match, g_free);
   g_clear_object (&self->judgements);
+  g_free (self->decided);
   g_clear_object (&self->duty);
   g_clear_object (&self->also_owed);
   g_slist_free_full (self->ended, g_object_unref);
@@ -58,6 +59,32 @@ safeguard_level_ruling_add_clocks (SafeguardRuling *ruling, GPtrArray *out)
   safeguard_started_clocks_add_clocks (&safeguard_level_ruling_peek_advice (self)->clocks, out);
 }
 
+/* Once a referral is advised, a question that leads only to a lower duty makes the form longer.
+ * It stays if the council has put it in its order of questions. */
+static void
+add_duty_questions (SafeguardLevelRuling *self, GPtrArray *out)
+{
+  const SafeguardDuties *duties = self->thresholds->duties;
+  const SafeguardVocabulary *vocabulary = self->thresholds->vocabulary;
+
+  safeguard_duties_add_questions (duties, self->in_law, out);
+  for (guint i = out->len; self->action >= SAFEGUARD_ACTION_REFER_TODAY && i > 0; i--)
+    {
+      const char *const *to = safeguard_question_get_to (out->pdata[i - 1]);
+      int fact
+          = safeguard_vocabulary_find (vocabulary, safeguard_question_get_fact (out->pdata[i - 1]));
+
+      while (*to != NULL
+             && safeguard_duties_find_place (duties, safeguard_duties_find (duties, *to))
+                    >= safeguard_duties_find_place (duties, self->duty))
+        to++;
+      if (*to == NULL
+          && (fact == SAFEGUARD_NO_FACT
+              || safeguard_vocabulary_get_fact (vocabulary, (guint)fact)->rank == 0))
+        g_ptr_array_remove_index (out, i - 1);
+    }
+}
+
 static void
 add_own_questions (SafeguardLevelRuling *self, GPtrArray *out)
 {
@@ -71,7 +98,7 @@ add_own_questions (SafeguardLevelRuling *self, GPtrArray *out)
   if (safeguard_table_get_n_rows (self->thresholds->table) > 0 && !self->thresholds->suggested)
     safeguard_explained_add_questions (&explained, from, others);
   else
-    safeguard_duties_add_questions (self->thresholds->duties, self->in_law, others);
+    add_duty_questions (self, others);
 
   guint first = out->len;
   for (guint i = 0; i < others->len; i++)
@@ -84,6 +111,7 @@ add_own_questions (SafeguardLevelRuling *self, GPtrArray *out)
                                         safeguard_question_get_fact (question)))
         g_ptr_array_add (out, g_object_ref (question));
     }
+  safeguard_level_ruling_ask_what_could_raise (self, from, out);
 }
 
 static void
@@ -342,7 +370,11 @@ find_reporter (SafeguardLevelRuling *self)
 SafeguardAudience
 safeguard_level_ruling_get_audience (SafeguardLevelRuling *self)
 {
-  return safeguard_reporter_get_audience (find_reporter (self));
+  const char *reporter = find_reporter (self);
+
+  return reporter == NULL && self->judged.is_with_social_care
+             ? SAFEGUARD_AUDIENCE_SOCIAL_WORKER
+             : safeguard_reporter_get_audience (reporter);
 }
 
 SafeguardWhomToRing *
@@ -609,8 +641,8 @@ safeguard_level_ruling_get_harm (SafeguardLevelRuling *self)
  * @self: a ruling
  *
  * Gets what is owed to the child whatever the area's own levels are: the most
- * serious duty that the known facts bring. If the concern has a note, this is the
- * cautious duty, which assumes the facts that the note suggests.
+ * serious duty that the known facts or a professional's judgement bring. If the concern has a note,
+ * this is the cautious duty, which assumes the facts that the note suggests.
  *
  * Returns: (transfer none) (nullable): the duty, or %NULL if none is certain; a
  *   low one is not told before a known sign of harm has been looked into

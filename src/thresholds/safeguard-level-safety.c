@@ -96,13 +96,15 @@ safeguard_level_ruling_ask_of_safety (SafeguardLevelRuling *self, const char *fr
   g_autofree char *to
       = level != NULL ? g_strdup_printf ("%d", safeguard_level_get_number (level)) : NULL;
 
-  if (self->harm.danger == SAFEGUARD_ANSWER_UNDETERMINED)
+  if (self->harm.danger == SAFEGUARD_ANSWER_UNDETERMINED
+      || (self->judged.leads && thresholds->danger != NULL))
     for (guint i = 0; i < safeguard_vocabulary_get_n_facts (thresholds->vocabulary); i++)
       if (safeguard_table_uses (thresholds->danger, i))
         ask (self, i, from, NULL, out);
   if (self->harm.answer != SAFEGUARD_ANSWER_YES)
     ask_what_it_means (self, from, out);
-  if (self->harm.answer == SAFEGUARD_ANSWER_YES)
+  if (self->harm.answer == SAFEGUARD_ANSWER_YES
+      && !safeguard_level_ruling_lacks_kind_of_harm (self))
     return;
   if (!self->harm.sign && safeguard_signs_get_first (signs) != SAFEGUARD_NO_FACT)
     ask (self, (guint)safeguard_signs_get_first (signs), from, NULL, out);
@@ -201,13 +203,31 @@ covers_sign (SafeguardLevelRuling *self,
              const char *sign)
 {
   if (concern->history != NULL)
-    return concern->history->covers (
-        judgement, (guint)safeguard_vocabulary_find (self->thresholds->vocabulary, sign),
-        concern->history->data);
+    return concern->history->covers (judgement,
+                                     safeguard_vocabulary_find (self->thresholds->vocabulary, sign),
+                                     concern->history->data);
 
   SafeguardMoment since = known_since (self, concern, sign);
 
   return was_made_after (safeguard_judgement_peek_when (judgement), &since);
+}
+
+gboolean
+safeguard_level_ruling_has_later_report (SafeguardLevelRuling *self,
+                                         SafeguardConcern *concern,
+                                         SafeguardJudgement *judgement)
+{
+  const SafeguardVocabulary *vocabulary = self->thresholds->vocabulary;
+
+  if (concern->history != NULL)
+    return !concern->history->covers (judgement, SAFEGUARD_NO_FACT, concern->history->data);
+  for (guint i = 0; i < safeguard_vocabulary_get_n_facts (vocabulary); i++)
+    if (safeguard_duties_is_grave (self->thresholds->duties, i)
+        && safeguard_facts_get_flag (self->facts, i) == SAFEGUARD_TRUTH_PRESENT
+        && !covers_sign (self, concern, judgement, safeguard_vocabulary_get_ids (vocabulary)[i]))
+      return TRUE;
+
+  return FALSE;
 }
 
 /* A sign that is reason by itself is ended by children's social care alone, a baby's bruise only
@@ -234,13 +254,11 @@ ends (SafeguardLevelRuling *self,
              || safeguard_facts_get_flag (self->facts, (guint)needed) == SAFEGUARD_TRUTH_PRESENT);
 }
 
-/* Adds the signs on which somebody decided, and gives the most serious duty that was decided on. */
-static SafeguardDuty *
+/* Adds the signs on which somebody decided. */
+static void
 take_decisions (SafeguardLevelRuling *self, SafeguardConcern *concern, guint64 *decided)
 {
-  const SafeguardDuties *duties = self->thresholds->duties;
   SafeguardVocabulary *vocabulary = self->thresholds->vocabulary;
-  SafeguardDuty *most = NULL;
 
   for (guint i = 0; i < concern->judgements->len; i++)
     {
@@ -257,15 +275,18 @@ take_decisions (SafeguardLevelRuling *self, SafeguardConcern *concern, guint64 *
                 vocabulary, (guint)safeguard_vocabulary_find (vocabulary, signs[j]));
 
             decided[slot / 64] |= G_GUINT64_CONSTANT (1) << (slot % 64);
-            most = safeguard_duties_pick (
-                duties, most,
-                safeguard_duties_find (duties, safeguard_judgement_get_duty (judgement)));
           }
       if (all)
         self->ended = g_slist_prepend (self->ended, g_object_ref (judgement));
     }
+}
 
-  return most;
+gboolean
+safeguard_level_ruling_is_decided (SafeguardLevelRuling *self, guint fact)
+{
+  guint slot = safeguard_vocabulary_get_slot (self->thresholds->vocabulary, fact);
+
+  return self->decided != NULL && (self->decided[slot / 64] >> (slot % 64) & 1) != 0;
 }
 
 /* Whether the only ones who said what is to follow are the family, or whoever is suspected. */
@@ -335,15 +356,28 @@ find_duty_of_signs (SafeguardLevelRuling *self)
   return safeguard_duties_find (self->thresholds->duties, id);
 }
 
-/* The most serious of what the facts bring, what the level carries, what signs of harm call for and
- * what was decided on. */
+/* Without this, a child's earlier needs would decide the answer to their death. */
 static SafeguardDuty *
-find_duty (SafeguardLevelRuling *self, SafeguardDuty *brought, SafeguardDuty *decided)
+find_duty_after_death (SafeguardLevelRuling *self)
+{
+  int fact = safeguard_vocabulary_find (self->thresholds->vocabulary, "child-died");
+
+  return fact != SAFEGUARD_NO_FACT
+                 && safeguard_facts_get_flag (self->facts, (guint)fact) == SAFEGUARD_TRUTH_PRESENT
+             ? safeguard_duties_find (self->thresholds->duties, SAFEGUARD_DUTY_POSSIBLE_HARM)
+             : NULL;
+}
+
+/* The most serious of what the facts bring, what the level carries, what signs of harm call for and
+ * what a note hints at. */
+static SafeguardDuty *
+find_duty (SafeguardLevelRuling *self, SafeguardDuty *brought, SafeguardDuty *hinted)
 {
   const SafeguardDuties *duties = self->thresholds->duties;
   const SafeguardLevelRow *row = safeguard_level_ruling_peek_row (self);
   SafeguardDuty *national = safeguard_duties_pick (
-      duties, safeguard_duties_pick (duties, brought, find_duty_of_signs (self)), decided);
+      duties, safeguard_duties_pick (duties, brought, find_duty_of_signs (self)),
+      safeguard_duties_pick (duties, hinted, find_duty_after_death (self)));
   SafeguardDuty *duty = safeguard_duties_pick (
       duties, national, safeguard_duties_find (duties, row != NULL ? row->duty : NULL));
 
@@ -417,7 +451,7 @@ static SafeguardDuty *
 tell_duty (SafeguardLevelRuling *self, SafeguardConcern *concern, SafeguardDuty *duty)
 {
   SafeguardTold how = safeguard_level_ruling_get_audience (self) == SAFEGUARD_AUDIENCE_SOCIAL_WORKER
-                              || is_referred (concern)
+                              || self->judged.is_with_social_care || is_referred (concern)
                           ? SAFEGUARD_TOLD_ONCE_REFERRED
                           : SAFEGUARD_TOLD_TO_ALL;
   const char *question
@@ -573,24 +607,26 @@ void
 safeguard_level_ruling_judge_safety (SafeguardLevelRuling *self, SafeguardConcern *concern)
 {
   SafeguardThresholds *thresholds = self->thresholds;
-  g_autofree guint64 *decided
+  g_autoptr (GSList) staying = NULL;
+  SafeguardDuty *brought = safeguard_duties_match (thresholds->duties, self->in_law, &staying);
+
+  self->decided
       = concern->judgements->len > 0
             ? g_new0 (guint64, safeguard_vocabulary_get_n_flag_words (thresholds->vocabulary) + 1)
             : NULL;
-  SafeguardDuty *named = take_decisions (self, concern, decided);
-
+  take_decisions (self, concern, self->decided);
   self->not_understood = find_not_understood (self, concern->not_understood);
   self->harm = safeguard_thresholds_get_harm (thresholds, safeguard_facts_peek_words (self->facts),
-                                              decided);
+                                              self->decided);
+  safeguard_level_ruling_take_judgements (self, concern, &staying);
   if (self->harm.answer == SAFEGUARD_ANSWER_NO && only_family_decided (self, concern))
     self->harm.answer = SAFEGUARD_ANSWER_UNDETERMINED;
   /* A note can reopen the question of harm. */
   if (self->harm.answer == SAFEGUARD_ANSWER_NO && self->cautious != NULL
       && self->cautious->harm.answer != SAFEGUARD_ANSWER_NO)
     self->harm.answer = SAFEGUARD_ANSWER_UNDETERMINED;
-  named
-      = safeguard_duties_pick (thresholds->duties, named, safeguard_level_ruling_take_hint (self));
 
+  SafeguardDuty *hinted = safeguard_level_ruling_take_hint (self);
   gint32 winner = safeguard_thresholds_raise (thresholds, self->harm, self->match->winner);
   if (winner != self->match->winner)
     {
@@ -609,9 +645,7 @@ safeguard_level_ruling_judge_safety (SafeguardLevelRuling *self, SafeguardConcer
         safeguard_level_get_number (safeguard_level_ruling_peek_row (self)->level));
   self->points_to = find_pointed_to (self);
 
-  g_autoptr (GSList) staying = NULL;
-  SafeguardDuty *brought = safeguard_duties_match (thresholds->duties, self->in_law, &staying);
-  SafeguardDuty *duty = find_duty (self, brought, named);
+  SafeguardDuty *duty = safeguard_level_ruling_raise_duty (self, find_duty (self, brought, hinted));
 
   if (duty != NULL && !holds_duty_back (self, duty))
     self->duty = tell_duty (self, concern, duty);

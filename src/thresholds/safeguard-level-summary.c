@@ -154,7 +154,7 @@ add_also (SafeguardLevelRuling *self,
           SafeguardSummaryParts *out)
 {
   const GPtrArray *steps = safeguard_duty_peek_steps (duty);
-  guint first = out->danger ? 1 : 0;
+  guint first = out->danger && out->steps->len > 0 ? 1 : 0;
 
   for (guint i = 0; i < steps->len; i++)
     {
@@ -165,8 +165,7 @@ add_also (SafeguardLevelRuling *self,
         continue;
       add_step (self, step, safeguard_duty_get_by (duty), contact, out);
       if (out->steps->len > last && safeguard_duty_stays (duty) && g_strcmp0 (step->by, "now") == 0)
-        g_ptr_array_insert (out->steps, (int)MIN (first++, last),
-                            g_ptr_array_steal_index (out->steps, last));
+        g_ptr_array_insert (out->steps, (int)first++, g_ptr_array_steal_index (out->steps, last));
     }
 }
 
@@ -303,7 +302,11 @@ add_level_to_why (SafeguardLevelRuling *self, SafeguardSummaryParts *out)
 static gboolean
 keeps_to_decision (SafeguardLevelRuling *self)
 {
-  return self->harm.weighed && self->ended != NULL;
+  return self->harm.weighed && self->ended != NULL
+         && safeguard_duty_peek_urgency (self->duty) < SAFEGUARD_URGENCY_TODAY
+         && (self->action <= SAFEGUARD_ACTION_EARLY_HELP
+             || (self->judged.leads && !self->judged.has_later_report
+                 && self->judged.judgement == self->ended->data));
 }
 
 /* Packs before 1.3 ask for an ambulance in their headline, but have no `emergency-service`. */
@@ -464,6 +467,23 @@ may_wait (SafeguardLevelRuling *self, const SafeguardSummaryParts *out)
   return FALSE;
 }
 
+/* The facts that still need steps when every sign has been decided on. A decision that there may
+ * be harm leaves the signs' steps in place. (transfer full) */
+static SafeguardFacts *
+list_undecided (SafeguardLevelRuling *self)
+{
+  const SafeguardDuties *duties = self->thresholds->duties;
+  g_autoptr (SafeguardFacts) facts = safeguard_facts_copy (self->facts);
+  gboolean is_harm = self->judged.leads && self->action >= SAFEGUARD_ACTION_REFER_TODAY;
+
+  for (guint i = 0; !is_harm && i < safeguard_vocabulary_get_n_facts (self->thresholds->vocabulary);
+       i++)
+    if (safeguard_signs_has (safeguard_duties_peek_signs (duties), i))
+      safeguard_facts_clear (facts, i);
+
+  return safeguard_duties_project (duties, facts);
+}
+
 /* What is known beside the duty asks for something too, also where no duty is certain yet. */
 static void
 advise (SafeguardLevelRuling *self, const char *contact, SafeguardSummaryParts *out)
@@ -471,7 +491,18 @@ advise (SafeguardLevelRuling *self, const char *contact, SafeguardSummaryParts *
   Timing timing = {self, out};
 
   safeguard_duties_advise (self->thresholds->duties, self->in_law, time_step, &timing, contact,
-                           self->harm.sign || !self->harm.weighed, out);
+                           !self->harm.weighed, out);
+  if (self->harm.weighed)
+    {
+      g_autoptr (SafeguardFacts) rest = list_undecided (self);
+
+      safeguard_duties_advise (self->thresholds->duties, rest, time_step, &timing, contact, TRUE,
+                               out);
+    }
+  if (out->tell_family != SAFEGUARD_TELL_FAMILY_NOT_FIRST
+      && safeguard_level_ruling_lacks_kind_of_harm (self))
+    safeguard_summary_set_family (out, safeguard_phrase ("summary-family-unknown-harm"),
+                                  SAFEGUARD_TELL_FAMILY_NOT_FIRST);
 }
 
 static void
@@ -537,6 +568,7 @@ summarise (SafeguardLevelRuling *confirmed, SafeguardSummaryParts *out)
     out->why = say_why (confirmed);
   if (confirmed != self)
     safeguard_level_ruling_summarise_notes (confirmed, out);
+  safeguard_level_ruling_summarise_judgement (confirmed, out);
   add_level_to_why (confirmed, out);
   safeguard_level_ruling_summarise_level (confirmed, out);
 }
@@ -546,8 +578,9 @@ safeguard_level_ruling_get_headline (SafeguardLevelRuling *self)
 {
   SafeguardSummaryParts parts = {0};
 
-  /* A time limit that runs may make it more urgent. A note or a reporter changes the wording. */
-  if (self->clocks.clocks->len > 0 || self->cautious != NULL
+  /* A time limit that runs may make it more urgent. A note, a judgement or a reporter changes the
+   * wording. */
+  if (self->clocks.clocks->len > 0 || self->cautious != NULL || self->judgements != NULL
       || safeguard_level_ruling_get_audience (self) != SAFEGUARD_AUDIENCE_ANYONE)
     return safeguard_ruling_get_summary (SAFEGUARD_RULING (self));
   say_headline (self, &parts);

@@ -164,6 +164,14 @@ char *safeguard_thresholds_name_assessment (SafeguardThresholds *self,
                                             const char *duty);
 /* The least serious duty that the level or one of its rows carries; or NULL. */
 const char *safeguard_thresholds_find_duty_of (SafeguardThresholds *self, SafeguardLevel *level);
+/* The same, but from the level's position if it carries none. Never NULL. */
+const char *safeguard_thresholds_infer_duty (SafeguardThresholds *self, SafeguardLevel *level);
+/* The duty that a professional chooses with @level. It also uses the compiled table. */
+const char *safeguard_thresholds_find_judged_duty (SafeguardThresholds *self,
+                                                   SafeguardLevel *level);
+/* The level for @duty; borrowed, or NULL. */
+SafeguardLevel *safeguard_thresholds_match_level (SafeguardThresholds *thresholds,
+                                                  const char *duty);
 /* The `unnumbered-levels` of an area that has no numbered ones, and the @definitions that their
  * keys name; or NULL. */
 const SafeguardNode *safeguard_thresholds_find_unnumbered (SafeguardThresholds *self,

@@ -90,7 +90,7 @@ class Members(AdviceTest):
                 (['immediate-danger'], 'emergency', None, 'not-first'),
                 (['overdose'], 'emergency', 'ambulance', 'yes'),
                 (['overdose', 'abuse'], 'emergency', 'ambulance', 'not-first'),
-                (['likely-significant-harm'], 'refer-now', None, 'yes'),
+                (['likely-significant-harm'], 'refer-now', None, 'not-first'),
                 (['child-told'], 'refer-now', None, 'not-first'),
                 (['suicidal'], 'refer-now', None, 'yes'),
                 (['sexual-abuse'], 'refer-today', None, 'not-first'),

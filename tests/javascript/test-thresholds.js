@@ -66,7 +66,7 @@ await test('a ruling has a first screen', () => {
     assertEqual([summary.get_urgency(), summary.is_danger()], [Safeguard.Urgency.NOW, false]);
     assert(summary.get_headline().length >= summary.get_short().length);
     assert(summary.get_why().includes('Children Act 1989'));
-    assert(summary.get_family().includes('unless that could put anyone at risk'));
+    assert(summary.get_family().includes('Do not tell the parents first'));
     assert([...summary.get_notices()][0].includes('Call 999'));
     assert([...summary.get_questions()].length <= 3);
     const [first] = [...summary.get_steps()];

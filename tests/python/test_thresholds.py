@@ -154,7 +154,7 @@ class Rulings(ThresholdsCase):
         summary = ruling.get_summary()
         self.assertEqual((summary.get_urgency(), summary.is_danger()), (Safeguard.Urgency.NOW, False))
         self.assertIn('Children Act 1989', summary.get_why())
-        self.assertIn('unless that could put anyone at risk', summary.get_family())
+        self.assertIn('Do not tell the parents first', summary.get_family())
         self.assertLess(len(summary.get_short()), 50)
         self.assertIn('Call 999', list(summary.get_notices())[0])
         self.assertLessEqual(len(list(summary.get_questions())), 3)

@@ -368,11 +368,11 @@ test_questions (void)
     }
   g_assert_true (harm_asked);
 
-  /* Where the level is settled, nothing more matters to it. */
+  /* Where the level is settled, only the kind of harm is left to ask. */
   g_autoptr (SafeguardConcern) harmed = note ("+significant-harm -immediate-danger");
   g_autoptr (SafeguardLevelRuling) settled = assess (harmed);
   g_autofree char *asked = join_questions (settled);
-  g_assert_cmpstr (asked, ==, "");
+  g_assert_cmpstr (asked, ==, "signs-of-harm");
 }
 
 static void

@@ -49,6 +49,7 @@ class SignPairsTest(unittest.TestCase):
     def test_every_pair(self):
         self.check((sign, [other], is_referred)
                    for sign, other, is_referred in itertools.product(SIGNS + ['nobody-to-care'], FACTS, (False, True)))
+        self.check(('child-died', [other]) for other in CIRCUMSTANCES)
 
     def test_larger_sets(self):
         dice = random.Random(1)
