@@ -474,11 +474,13 @@ list_undecided (SafeguardLevelRuling *self)
 {
   const SafeguardDuties *duties = self->thresholds->duties;
   g_autoptr (SafeguardFacts) facts = safeguard_facts_copy (self->facts);
+  /* A decision about this child does not cover the other children. */
+  int serious = safeguard_vocabulary_find (self->thresholds->vocabulary, "child-seriously-harmed");
   gboolean is_harm = self->judged.leads && self->action >= SAFEGUARD_ACTION_REFER_TODAY;
 
   for (guint i = 0; !is_harm && i < safeguard_vocabulary_get_n_facts (self->thresholds->vocabulary);
        i++)
-    if (safeguard_signs_has (safeguard_duties_peek_signs (duties), i))
+    if (safeguard_signs_has (safeguard_duties_peek_signs (duties), i) && (int)i != serious)
       safeguard_facts_clear (facts, i);
 
   return safeguard_duties_project (duties, facts);

@@ -64,7 +64,8 @@ class JudgementsTest(unittest.TestCase):
                 ([judge(4, by='teacher'), judge(2, 11, 'nurse')], 'refer-now'),
                 ([judge(4, by='teacher'), judge(2, 11, 'Teacher')], 'early-help'),
                 ([judge(4, by='teacher'), judge(2, 11)], 'early-help'),
-                ([signs, judge('section-47', signs=['abuse']), judge('early-help', 11, signs=['neglect'])], 'refer-now'),
+                ([signs, judge('section-47', signs=['abuse']), judge('early-help', 11, signs=['neglect'])],
+                 'refer-now'),
                 ([danger], 'emergency'),
                 ([danger, {'at': '2026-12-10', 'immediate-danger': False}], 'refer-now')):
             self.assertEqual(summarise(NEED, *events).action, action, events)
@@ -121,7 +122,8 @@ class JudgementsTest(unittest.TestCase):
         for choice in ({'duty': 'section-47'}, {'level': 4}):
             judgement = {**choice, 'by': 'social worker', 'when': '2026-12-10', 'reason': 'Seen at home'}
             answer = DOOR.assess('kent', {'present': ['additional-need'], 'judgements': [judgement]}, on=NOW[:10])
-            self.assertEqual((answer['summary']['action'], answer['summary']['headline']), ('refer-now', DISCUSS.headline))
+            self.assertEqual((answer['summary']['action'], answer['summary']['headline']),
+                             ('refer-now', DISCUSS.headline))
 
 
 if __name__ == '__main__':

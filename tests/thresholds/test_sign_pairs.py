@@ -62,7 +62,9 @@ class SignPairsTest(unittest.TestCase):
             self.assertEqual(answer(frozenset([sign, 'immediate-danger']), False, 'rutland').steps[0].act, call)
 
     def test_other_children_get_a_step(self):
-        histories = [[], [NO_HARM], [{'immediate-danger': True}], [{'abuse': True}, ('strategy-discussion', {})]]
+        decision = {'duty': 'early-help', 'signs': ['child-seriously-harmed'], 'by': 'nurse', 'reason': 'An accident'}
+        histories = [[], [NO_HARM], [{'immediate-danger': True}], [{'abuse': True}, ('strategy-discussion', {})],
+                     [('judgement', decision)]]
         for fact, history in itertools.product(('child-died', 'child-seriously-harmed'), histories):
             steps = summarise({fact: True}, *history).steps
             self.assertEqual([step.by for step in steps if 'other children' in step.act], ['today'], (fact, history))
