@@ -8,6 +8,7 @@
 #include "safeguard-policy-private.h"
 #include "safeguard-result-private.h"
 #include "safeguard-stored-note-private.h"
+#include "safeguard-unused-events-private.h"
 
 /* A result keeps the fields of the reviews that its notes need. */
 static GQuark
@@ -165,15 +166,9 @@ void
 safeguard_case_events_warn_of_empty (SafeguardResult *result, SafeguardEvent *event)
 {
   /* Converting a file can leave an empty event, which nobody entered. */
-  if (safeguard_event_peek_recorded (event) == G_MININT64)
-    return;
-
-  g_autofree char *date = safeguard_day_number_to_text (safeguard_event_peek_moment (event)->day);
-
-  safeguard_result_take_warning (
-      result, g_strdup_printf ("The event '%s' on %s has no effect, because it has no answers. Add "
-                               "the answers, or retract it.",
-                               safeguard_event_get_event_type (event), date));
+  if (safeguard_event_peek_recorded (event) != G_MININT64)
+    safeguard_unused_events_add (result, event,
+                                 "it has no answers. Add the answers, or retract it");
 }
 
 gboolean

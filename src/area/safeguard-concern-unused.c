@@ -6,6 +6,7 @@
 #include "safeguard-journey-private.h"
 #include "safeguard-result-private.h"
 #include "safeguard-timescale-events-private.h"
+#include "safeguard-unused-events-private.h"
 
 /* The types of event that matter to a timescale that has started, or to the course of the case.
  * (transfer container) */
@@ -62,8 +63,6 @@ safeguard_concern_warn_of_unused (SafeguardResult *result,
       else if (!g_ptr_array_find_with_equal_func (used, type, g_str_equal, NULL))
         reason = "no timescale in this record uses it. Check whether an earlier step is missing";
       if (reason != NULL)
-        safeguard_result_take_warning (
-            result, g_strdup_printf ("The event '%s' on %s has no effect, because %s.", type, date,
-                                     reason));
+        safeguard_unused_events_add (result, events->pdata[i], reason);
     }
 }

@@ -18,7 +18,7 @@ add_notice (SafeguardResult *result,
 
   safeguard_result_take_warning (
       result,
-      g_strdup_printf ("The event '%s' of %s has no effect, because %s.", type, date, reason));
+      g_strdup_printf ("The event '%s' on %s has no effect, because %s.", type, date, reason));
 }
 
 void
@@ -43,7 +43,7 @@ safeguard_unused_events_check_text (SafeguardResult *result)
 
           safeguard_result_take_warning (
               result,
-              g_strdup_printf ("The text in the event '%s' of %s is too long, so it was not read. "
+              g_strdup_printf ("The text in the event '%s' on %s is too long, so it was not read. "
                                "Read it yourself, and call 999 if a child is in danger.",
                                safeguard_event_get_event_type (events->pdata[i]), date));
           break;

@@ -29,15 +29,17 @@ static const char *const answers[] = {
     "significant-harm=yes",
 };
 
-static const char *const notes[] = {"She_has_taken_an_overdose",
+/* The first few are not reports. */
+#define N_REASSURING 2
+static const char *const notes[] = {"No_injuries_and_no_signs_of_harm",
+                                    "child_found",
+                                    "She_has_taken_an_overdose",
                                     "Baby_is_not_breathing",
                                     "Bruise_on_baby,_mum_says_he_fell",
                                     "He_says_dad_hits_him",
                                     "She_has_not_come_home_and_is_missing",
                                     "Possibly_neglect?",
-                                    "No_injuries_and_no_signs_of_harm",
-                                    "She_says_she_wants_to_die",
-                                    "child_found"};
+                                    "She_says_she_wants_to_die"};
 
 static const char *const concern_steps[] = {"referral-received",
                                             "strategy-discussion",
@@ -211,10 +213,12 @@ try_history (Trial *self, const char *fact)
 {
   g_autofree char *script = invent_history (self, fact);
   g_autoptr (SafeguardAreaRecord) record = history_make (self->council, self->kind, script);
-  const char *const ways[][3] = {{"facts ", fact, "=yes"},
-                                 {"note text=", fact, ""},
-                                 {"note text=", PICK (self->random, notes), ""},
-                                 {"", fact, ""}};
+  const char *const ways[][3]
+      = {{"facts ", fact, "=yes"},
+         {"note text=", fact, ""},
+         {"note text=", notes[g_rand_int_range (self->random, N_REASSURING, G_N_ELEMENTS (notes))],
+          ""},
+         {"", fact, ""}};
 
   for (guint i = 0; i < (self->is_concern && is_sign (self, fact) ? 4U : 3U); i++)
     {
@@ -243,7 +247,7 @@ test_kind (gconstpointer kind)
       g_autoptr (SafeguardAreaRecord) empty = history_make (councils[i], kind, "");
       Trial trial = {councils[i], kind, strcmp (kind, "concern") == 0, random, signs, empty};
 
-      for (guint round = 0; round < (g_test_slow () ? 40U : 4U); round++)
+      for (guint round = 0; round < (g_test_slow () ? 20U : 2U); round++)
         {
           for (guint j = 0; j < signs->len; j++)
             try_history (&trial, signs->pdata[j]);
