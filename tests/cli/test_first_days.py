@@ -87,7 +87,7 @@ class FirstDaysTest(CommandTest):
     def test_hours_from_a_day_without_a_time(self):
         """72 hours end on a known day, whatever the hour."""
         (_, answer), = self.journeys(['child-found-or-returned'], [TODAY], ['england'])
-        self.assertEqual(answer['summary']['headline'], 'Hold the return home interview by Sun 27 Dec 2026')
+        self.assertEqual(answer['summary']['headline'], 'Hold the return home interview by Sun 27 Dec 2026 00:00')
 
     def test_a_serious_incident_is_notified_and_then_reviewed(self):
         for _, answer in self.journeys(['authority-aware'], [TODAY], self.areas()):

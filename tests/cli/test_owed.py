@@ -62,8 +62,8 @@ BEGAN = (
      'Sun 27 Dec 2026 02:00'),
     ('goes-missing', {'goes-missing': '2026-12-22', 'child-found-or-returned': '2026-12-23T20:00'}, '2026-12-26',
      'Sat 26 Dec 2026 20:00'),
-    ('in-police-protection', {'taken-into-police-protection': '2026-12-23'}, '2026-12-26', 'Sat 26 Dec 2026'),
-    ('goes-missing', {'child-found-or-returned': '2026-12-23'}, '2026-12-26', 'Sat 26 Dec 2026'),
+    ('in-police-protection', {'taken-into-police-protection': '2026-12-23'}, '2026-12-26', 'Sat 26 Dec 2026 00:00'),
+    ('goes-missing', {'child-found-or-returned': '2026-12-23'}, '2026-12-26', 'Sat 26 Dec 2026 00:00'),
     ('fgm-found', {'fgm-found': '2026-12-23'}, '2026-12-24', 'Thu 24 Dec 2026'),
 )
 # What people call it, and the first line of the answer for 23 December 2026, 10 o'clock.

@@ -29,6 +29,11 @@ escalation:
         - {id: board, name: The board, holder: parties, final: true, cite: *own}
       cite: *own
 '''
+LATER_DECISION = '''
+timescales:
+  referral-decision: {limit: 10 working days, starts: referral-received, met-by: referral-decided,
+                      cite: {document: own}}
+'''
 OWN_STEP = OVERLAY + '''
 timescales:
   agency-returns: {limit: 7 working days, starts: notification-sent, met-by: returns-complete, cite: {document: own}}
@@ -207,11 +212,16 @@ class SuggestedDatesTest(CommandTest):
         self.assertIn('Ask for them by Thu 7 Jan 2027', json.dumps(summary))
 
     def test_a_later_local_limit_is_not_credited_to_the_law(self):
-        options = self.overlay('timescales: {referral-decision: {limit: 10 working days, starts: referral-received, '
-                               'met-by: referral-decided, cite: {document: own}}}')
+        edition = OVERLAY.replace('overlays:', 'builds-on: [england]\narea:') + LATER_DECISION
+        options = '--model', '--packs', self.file('own.yaml', edition)
         summary = self.ask('assess', HULL, {'present': ['neglect']}, '2026-12-14', *options)['summary']
         self.assertIn("due date is from Kingston upon Hull's arrangements", summary['rule'])
         self.assertTrue(any('15 Dec 2026' in notice for notice in summary['notices']))
+
+    def test_an_overlay_does_not_delay_the_advice(self):
+        summary = self.ask('assess', HULL, {'present': ['neglect']}, '2026-12-14',
+                           *self.overlay(LATER_DECISION))['summary']
+        self.assertIn('2026-12-15', [step['due'] for step in summary['steps']])
 
     def test_a_disagreement_raised_before_adoption_gives_the_date(self):
         overlay = OVERLAY.replace('2026-04-01', '2026-12-15') + 'adopts: {model: 2026, by: the executive}'

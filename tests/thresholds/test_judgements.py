@@ -79,7 +79,8 @@ class JudgementsTest(unittest.TestCase):
         self.assertEqual(list_alarms(record), [])
 
     def test_diary_and_checklist(self):
-        closed = [step('strategy-discussion', 1), step('section-47-enquiry-completed', 3), step('conference-not-required', 3)]
+        closed = [step('strategy-discussion', 1), step('section-47-enquiry-completed', 3),
+                  step('conference-not-required', 3)]
         for history in ([], [step('referral-received', 9)], closed):
             record = concern(NEED, *history, judge('section-47'))
             self.assertEqual(list_alarms(record), [DISCUSS.headline], history)
