@@ -189,10 +189,9 @@ add_steps (SafeguardLevelRuling *self, const char *contact, SafeguardSummaryPart
     {
       SafeguardDuty *duty = safeguard_list_peek (self->also_owed, i);
 
-      /* In an emergency only medical help cannot wait, and an ambulance provides that. */
+      /* In an emergency only medical help cannot wait. The ambulance may be for an old report. */
       if (out->danger && safeguard_duty_stays (duty)
-          && (safeguard_duty_peek_urgency (duty) != SAFEGUARD_URGENCY_NOW
-              || out->service == SAFEGUARD_EMERGENCY_SERVICE_AMBULANCE))
+          && safeguard_duty_peek_urgency (duty) != SAFEGUARD_URGENCY_NOW)
         continue;
       if (safeguard_duty_peek_steps (duty) != NULL)
         {

@@ -32,8 +32,7 @@ def find_losses(sign, others, is_referred=False, area='rutland'):
     for step in answer(frozenset([sign]), False, area).steps:
         is_kept = any(other.act == step.act or step.contact and other.contact and (other.by == 'now' or both.danger)
                       for other in both.steps)
-        has_medical_help = sign == 'suicidal' and (both.emergency_service == 'ambulance'
-                                                   or is_referred and both.steps[0].act == alone.steps[0].act)
+        has_medical_help = sign == 'suicidal' and is_referred and both.steps[0].act == alone.steps[0].act
         is_urgent = (step.by == 'now' and not (is_referred and step.contact)
                      or step.by == 'before the child goes home' and not (is_referred or both.danger))
         if is_urgent and not is_kept and not has_medical_help:
