@@ -18,3 +18,8 @@ const char *safeguard_layers_get_left_out (const SafeguardLayers *self, guint n)
 gboolean safeguard_model_leave_out_failed (SafeguardLayers *layers,
                                            const SafeguardPack *model,
                                            const SafeguardIssueLog *log);
+/* Whether the layers include a user's copy of a national pack. */
+gboolean safeguard_layers_has_own_national_pack (const SafeguardLayers *layers);
+/* The advice in a published national pack may name a fact that such a copy lacks. This treats the
+ * fact as never reported. Call it before any other amendment. */
+void safeguard_layers_fit_advice (SafeguardLayers *self);

@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
-/* Finds the units of the model that do not fit a user's packs. */
+/* Leaves out the bundled rules that do not fit a user's packs. */
 #include "safeguard-model-left-out-private.h"
 
+#include "safeguard-amendment-private.h"
 #include "safeguard-list-private.h"
 
 #include <string.h>
@@ -48,4 +49,91 @@ safeguard_model_leave_out_failed (SafeguardLayers *layers,
     }
 
   return found;
+}
+
+gboolean
+safeguard_layers_has_own_national_pack (const SafeguardLayers *layers)
+{
+  for (guint i = 0; i < safeguard_layers_get_n_packs (layers); i++)
+    {
+      const SafeguardPack *pack = safeguard_layers_get_pack (layers, i);
+
+      if (safeguard_pack_get_basis (pack) == SAFEGUARD_BASIS_GUIDANCE
+          && !safeguard_pack_is_published (pack))
+        return TRUE;
+    }
+
+  return FALSE;
+}
+
+/* Replaces each name that is not in @facts with a condition that is never met. */
+static void
+replace_unknown_facts (SafeguardAmendment *amendment,
+                       const SafeguardNode *condition,
+                       GHashTable *facts)
+{
+  static const char *const operators[] = {"all", "any", "none", "not", NULL};
+
+  if (condition == NULL)
+    return;
+  SAFEGUARD_NODE_FOREACH (part, condition)
+    if (part->key == NULL || g_strv_contains (operators, part->key))
+      replace_unknown_facts (amendment, part, facts);
+  if (condition->kind != SAFEGUARD_NODE_SCALAR || g_hash_table_contains (facts, condition->text))
+    return;
+
+  SafeguardNode *never = (SafeguardNode *)condition;
+
+  never->kind = SAFEGUARD_NODE_MAP;
+  never->text = NULL;
+  safeguard_amendment_add (
+      amendment, safeguard_amendment_add (amendment, never, "not", SAFEGUARD_NODE_MAP, never),
+      "all", SAFEGUARD_NODE_LIST, never);
+}
+
+static SafeguardPack *
+fit_advice (SafeguardPack *pack, GHashTable *facts)
+{
+  static const char *const sections[] = {"thresholds.beside-any-duty", "reviews.at-once"};
+  SafeguardAmendment *amendment = safeguard_amendment_new (pack);
+  g_autoptr (GPtrArray) kin = g_ptr_array_new ();
+
+  for (guint i = 0; i < G_N_ELEMENTS (sections); i++)
+    {
+      const SafeguardNode *rules
+          = safeguard_node_find_path (safeguard_amendment_get_root (amendment), sections[i]);
+
+      if (rules == NULL)
+        continue;
+      SAFEGUARD_NODE_FOREACH (rule, rules)
+        {
+          replace_unknown_facts (amendment, safeguard_node_get (rule, "when"), facts);
+          replace_unknown_facts (amendment, safeguard_node_get (rule, "unless"), facts);
+        }
+    }
+
+  return safeguard_amendment_end (amendment, kin);
+}
+
+void
+safeguard_layers_fit_advice (SafeguardLayers *self)
+{
+  if (!safeguard_layers_has_own_national_pack (self))
+    return;
+
+  /* Errors in the facts are reported when they are compiled. */
+  g_autoptr (SafeguardIssueLog) log = safeguard_issue_log_new (FALSE);
+  g_autoptr (GArray) rules = safeguard_layers_collect (self, "facts", log);
+  g_autoptr (GHashTable) facts = g_hash_table_new (g_str_hash, g_str_equal);
+
+  for (guint i = 0; i < rules->len; i++)
+    g_hash_table_add (facts, (gpointer)g_array_index (rules, SafeguardRule, i).id);
+  for (guint i = 0; i < safeguard_layers_get_n_packs (self); i++)
+    {
+      SafeguardPack *pack = safeguard_layers_get_pack (self, i);
+
+      if (safeguard_pack_get_basis (pack) == SAFEGUARD_BASIS_GUIDANCE
+          && safeguard_pack_is_published (pack))
+        safeguard_layers_replace_pack (self, i, fit_advice (pack, facts));
+    }
 }

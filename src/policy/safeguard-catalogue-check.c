@@ -10,6 +10,7 @@
 #include "safeguard-bundled-model-private.h"
 #include "safeguard-decides-private.h"
 #include "safeguard-issue-trial-private.h"
+#include "safeguard-model-left-out-private.h"
 #include "safeguard-node-remedy-private.h"
 #include "safeguard-pack-check-private.h"
 
@@ -254,23 +255,6 @@ check_later_days (const SafeguardEditions *editions,
 }
 
 /* Returns FALSE if @pack cannot be used on @day. */
-/* The model may not fit a user's copy of a national pack, which is no fault of the pack that is
- * being checked. */
-static gboolean
-has_own_national_pack (const SafeguardLayers *layers)
-{
-  for (guint i = 0; i < safeguard_layers_get_n_packs (layers); i++)
-    {
-      const SafeguardPack *pack = safeguard_layers_get_pack (layers, i);
-
-      if (safeguard_pack_get_basis (pack) == SAFEGUARD_BASIS_GUIDANCE
-          && !safeguard_pack_is_published (pack))
-        return TRUE;
-    }
-
-  return FALSE;
-}
-
 static gboolean
 compiles (const SafeguardEditions *editions,
           const SafeguardPack *pack,
@@ -282,7 +266,8 @@ compiles (const SafeguardEditions *editions,
 
   if (layers == NULL)
     return FALSE;
-  if (with_model && !has_own_national_pack (layers))
+  /* The model may not fit a user's copy of a national pack, which is not the fault of @pack. */
+  if (with_model && !safeguard_layers_has_own_national_pack (layers))
     safeguard_bundled_model_suggest (layers);
 
   g_autoptr (SafeguardPolicy) policy = safeguard_policy_compile (layers, log);

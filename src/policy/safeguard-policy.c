@@ -276,6 +276,7 @@ compile_ground (SafeguardPolicy *self, SafeguardIssueLog *log)
 {
   guint errors = safeguard_issue_log_get_n_errors (log);
 
+  safeguard_layers_fit_advice (self->layers);
   safeguard_layers_decide (self->layers, log);
   safeguard_layers_keep_national (self->layers);
   safeguard_layers_keep_switched_off (self->layers);
