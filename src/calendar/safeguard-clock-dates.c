@@ -84,10 +84,8 @@ collect_changes (const SafeguardCircumstances *self,
 
 /* What is done during a pause ends it: nothing is left to wait for. */
 static void
-end_with (GArray *pauses, const SafeguardTimescaleRule *rule, const SafeguardMoment *met)
+end_with (GArray *pauses, const SafeguardMoment *met)
 {
-  gboolean hours = rule->limit.unit == SAFEGUARD_UNIT_HOURS;
-
   while (pauses->len > 0 && met->day != 0)
     {
       SafeguardPause *last = &g_array_index (pauses, SafeguardPause, pauses->len - 1);
@@ -95,7 +93,7 @@ end_with (GArray *pauses, const SafeguardTimescaleRule *rule, const SafeguardMom
       if (safeguard_moment_compare (&last->from, met) <= 0)
         {
           if (last->until.day == 0 || safeguard_moment_compare (&last->until, met) > 0)
-            last->until = hours && !met->has_time ? last->from : *met;
+            last->until = *met;
           return;
         }
       g_array_set_size (pauses, pauses->len - 1);
@@ -128,7 +126,7 @@ safeguard_circumstances_find_pauses (const SafeguardCircumstances *self,
         }
       paused = !paused;
     }
-  end_with (pauses, rule, met);
+  end_with (pauses, met);
 
   return pauses;
 }

@@ -39,6 +39,18 @@ safeguard_pauses_cover (const GArray *pauses, SafeguardDayNumber day)
   return first > 0 && covers (nth (pauses, first - 1), day);
 }
 
+static gint64
+get_earliest (const SafeguardMoment *moment)
+{
+  return moment->has_time ? moment->instant : safeguard_day_number_to_instant (moment->day);
+}
+
+static gint64
+get_latest (const SafeguardMoment *moment)
+{
+  return moment->has_time ? moment->instant : safeguard_day_number_to_instant (moment->day + 1);
+}
+
 gint64
 safeguard_pauses_span (const GArray *pauses, gint64 first, gint64 last)
 {
@@ -48,11 +60,10 @@ safeguard_pauses_span (const GArray *pauses, gint64 first, gint64 last)
     {
       const SafeguardPause *pause = nth (pauses, i);
 
-      /* One without times lies behind what is asked about: safeguard_pauses_move() needs them. */
-      if (!pause->from.has_time || pause->from.instant >= last)
+      if (get_earliest (&pause->from) >= last)
         break;
-      gint64 from = MAX (pause->from.instant, first);
-      gint64 until = !pause->until.has_time ? last : MIN (pause->until.instant, last);
+      gint64 from = MAX (get_latest (&pause->from), first);
+      gint64 until = goes_on (pause) ? last : MIN (get_earliest (&pause->until), last);
 
       sum += MAX (until - from, 0);
     }
@@ -72,47 +83,28 @@ stop (SafeguardDue *due, const SafeguardPause *pause, gint64 left)
 }
 
 static gboolean
-check_time (const SafeguardMoment *moment, const SafeguardTimescaleRule *rule, GError **error)
-{
-  if (moment->has_time)
-    return TRUE;
-
-  safeguard_error_set (
-      error, SAFEGUARD_ERROR_NEEDS_TIME, NULL, NULL,
-      "'%s' counts hours, so the start and end of a pause need a time as well as a date", rule->id);
-  return FALSE;
-}
-
-static gboolean
-move_hours (const GArray *pauses,
-            const SafeguardTimescaleRule *rule,
-            SafeguardCalendar *calendar,
-            SafeguardDue *due,
-            GError **error)
+move_hours (const GArray *pauses, SafeguardCalendar *calendar, SafeguardDue *due, GError **error)
 {
   for (guint i = 0; i < pauses->len; i++)
     {
       const SafeguardPause *pause = nth (pauses, i);
+      gint64 left = MAX (due->instant - get_latest (&pause->from), 0);
 
-      if (pause->from.day > safeguard_due_to_latest (due).day)
-        break;
-      if (!check_time (&pause->from, rule, error))
-        return FALSE;
       /* At the very instant at which it is due nothing is left that could be paused. */
-      if (pause->from.instant >= safeguard_due_get_last_instant (due))
+      if (get_earliest (&pause->from) >= safeguard_due_get_last_instant (due))
         break;
       if (goes_on (pause))
         {
-          stop (due, pause, MAX (due->instant - pause->from.instant, 0));
+          stop (due, pause, left);
           return TRUE;
         }
-      if (!check_time (&pause->until, rule, error))
-        return FALSE;
-      /* A pause that starts within the range moves only the latest time. */
-      if (pause->from.instant >= due->instant)
-        due->range += pause->until.instant - pause->from.instant;
-      else
-        due->instant += pause->until.instant - pause->from.instant;
+
+      /* The earliest due time moves only by the time that was certainly paused before it. */
+      gint64 shortest
+          = left > 0 ? MAX (get_earliest (&pause->until) - get_latest (&pause->from), 0) : 0;
+
+      due->instant += shortest;
+      due->range += MAX (get_latest (&pause->until) - get_earliest (&pause->from) - shortest, 0);
       due->day = safeguard_moment_from_instant (due->instant).day;
     }
 
@@ -165,7 +157,7 @@ safeguard_pauses_move (const GArray *pauses,
   if (due->day == 0 || pauses->len == 0 || unit == SAFEGUARD_UNIT_AT_ONCE)
     return TRUE;
   if (unit == SAFEGUARD_UNIT_HOURS)
-    return move_hours (pauses, rule, calendar, due, error);
+    return move_hours (pauses, calendar, due, error);
 
   /* Weeks, months and years are taken as the days that they have from this start. */
   SafeguardDayNumber before = rule->day_one_same ? due->from - 1 : due->from;

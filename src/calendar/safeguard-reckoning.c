@@ -118,15 +118,8 @@ find_day_of_receipt (const SafeguardTimescaleRule *rule,
     return TRUE;
 
   late = !safeguard_counting_counts (&counting, start->day);
-  if (!late && time == NULL)
-    {
-      safeguard_error_set (error, SAFEGUARD_ERROR_NEEDS_TIME, NULL, NULL,
-                           "'%s' needs a time as well as a date, because an out-of-hours event "
-                           "counts from the next working day",
-                           rule->id);
-      return FALSE;
-    }
-  if (!late)
+  /* A date with no time counts as within hours, which gives the earlier due date. */
+  if (!late && time != NULL)
     late = g_date_time_get_hour (time) * 60 + g_date_time_get_minute (time) >= rule->after_hours;
 
   return !late || safeguard_counting_add (&counting, start->day, 1, out, error);

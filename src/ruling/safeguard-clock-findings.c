@@ -40,9 +40,11 @@ make_range_finding (SafeguardClock *clock, const SafeguardDue *due)
   g_autofree char *earliest = safeguard_moment_to_text (&first);
   g_autofree char *latest = safeguard_moment_to_text (&last);
 
-  return safeguard_finding_new ("start-time-not-known", NULL, NULL, "name",
-                                safeguard_clock_get_name (clock), "earliest", earliest, "latest",
-                                latest, (char *)NULL);
+  return safeguard_finding_new (
+      "start-time-not-known", NULL, NULL, "name", safeguard_clock_get_name (clock), "time",
+      clock->started.has_time && clock->rule->paused_by != NULL ? "the time of a pause"
+                                                                : "the start time",
+      "earliest", earliest, "latest", latest, (char *)NULL);
 }
 
 char *
@@ -460,6 +462,11 @@ add_doubts (SafeguardClock *clock, GPtrArray *findings)
                                                       due, "clock", name, NULL));
   if (clock->dates.due.range != 0)
     g_ptr_array_add (findings, make_range_finding (clock, &clock->dates.due));
+  if (due != NULL && clock->rule->after_hours >= 0 && !clock->started.has_time
+      && !clock->dates.due.has_time && clock->dates.due.from == clock->started.day
+      && clock->state != SAFEGUARD_CLOCK_STATE_MET)
+    g_ptr_array_add (findings, safeguard_finding_new ("start-assumed-within-hours", NULL, NULL,
+                                                      "name", name, NULL));
   if (safeguard_clock_is_start_doubled (clock))
     g_ptr_array_add (findings,
                      safeguard_finding_new ("doubled-hour", NULL, NULL, "name", name, NULL));

@@ -407,18 +407,19 @@ add_own_limit (SafeguardRuling *self, SafeguardSummaryParts *parts)
   safeguard_summary_add_to_rule (parts, sentence);
 }
 
-/* What was read of the area's own document more than a year ago may be otherwise by now. */
+/* These findings say why a rule or a due date may be wrong. */
 static void
-add_age (SafeguardRuling *self, SafeguardSummaryParts *parts)
+add_caveats (SafeguardRuling *self, SafeguardSummaryParts *parts)
 {
+  static const char *const codes[]
+      = {"read-long-ago", "old-text", "holiday-from-overlay", "start-assumed-within-hours", NULL};
   g_autoptr (GListModel) findings = safeguard_ruling_get_findings (self);
 
   for (guint i = 0, n = g_list_model_get_n_items (findings); i < n; i++)
     {
       SafeguardFinding *finding = safeguard_list_peek (findings, i);
 
-      if (strcmp (safeguard_finding_get_code (finding), "read-long-ago") == 0
-          || strcmp (safeguard_finding_get_code (finding), "old-text") == 0)
+      if (g_strv_contains (codes, safeguard_finding_get_code (finding)))
         safeguard_summary_add_notice (parts, safeguard_finding_get_message (finding));
     }
 }
@@ -462,7 +463,7 @@ fill_all (SafeguardRuling *self, SafeguardSummaryParts *parts)
 {
   add_pinned (self, parts);
   safeguard_summary_add_notice (parts, safeguard_layers_get_notice (self->layers));
-  add_age (self, parts);
+  add_caveats (self, parts);
   if (SAFEGUARD_RULING_GET_CLASS (self)->summarise != NULL)
     SAFEGUARD_RULING_GET_CLASS (self)->summarise (self, parts);
   fill (self, parts);

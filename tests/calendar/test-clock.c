@@ -60,6 +60,7 @@ test_due (void)
        "2025-09-30"},
       {"meetings", "year-began=2019-04-01", "2020-03-31"},
       {"office-hours", "referral-received=2019-10-07T16:59", "2019-10-08"},
+      {"office-hours", "referral-received=2019-10-07", "2019-10-08"},
       {"office-hours", "referral-received=2019-10-07T17:00", "2019-10-09"},
       {"office-hours", "referral-received=2019-10-11T18:00", "2019-10-15"},
       {"office-hours", "referral-received=2019-10-12T10:00", "2019-10-15"},
@@ -232,7 +233,6 @@ test_refused (void)
     const char *events;
     SafeguardError code;
   } rows[] = {
-      {"office-hours", "referral-received=2019-10-07", SAFEGUARD_ERROR_NEEDS_TIME},
       {"missing-from-school", "first-day-absent=2019-10-07", SAFEGUARD_ERROR_NEEDS_SCHOOL_CALENDAR},
       {"notify-panel", "authority-aware=1066-10-14", SAFEGUARD_ERROR_OUTSIDE_CALENDAR},
       {"notify-panel", "authority-aware=2099-12-31", SAFEGUARD_ERROR_OUTSIDE_CALENDAR},

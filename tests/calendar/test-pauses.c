@@ -114,7 +114,6 @@ test_hours (void)
 {
   g_test_summary ("Of hours, the time between the pause and its end does not count");
 
-  static const char asked[] = "asked=2019-10-07T09:00";
   static const StateRow rows[] = {
       {"in-hours", "asked=2019-10-07T09:00 paused=2019-10-07T21:00 resumed=2019-10-08T03:30",
        "2019-10-08T03:30", "running", "2019-10-09T15:30:00+01:00", "36 hours"},
@@ -124,6 +123,8 @@ test_hours (void)
        "paused with 30 minutes left"},
       {"in-hours", "asked=2019-10-07T09:00 paused=2019-10-09T09:01", "2019-10-20", "overdue",
        "2019-10-09T09:00:00+01:00", "255 hours late"},
+      {"in-hours", "asked=2019-10-07T09:00 paused=2019-10-08", "2019-10-20", "paused", NULL,
+       "paused with 9 hours left"},
       /* Two on one day, recorded in the wrong order. */
       {"in-hours",
        "asked=2019-10-07T09:00 paused=2019-10-07T12:00 resumed=2019-10-07T13:00 "
@@ -137,13 +138,8 @@ test_hours (void)
        "2019-10-08", "met", "2019-10-09T11:00:00+01:00", NULL},
   };
   g_autoptr (SafeguardTimescales) set = timescales_with (replies);
-  g_autofree char *events = g_strconcat (asked, " paused=2019-10-08", NULL);
-  g_autoptr (SafeguardRecord) record = record_of (events);
-  g_autoptr (GError) error = NULL;
 
   assert_states (set, rows, G_N_ELEMENTS (rows));
-  g_assert_null (safeguard_timescales_start (set, "in-hours", record, G_MININT64, &error));
-  g_assert_error (error, SAFEGUARD_ERROR, SAFEGUARD_ERROR_NEEDS_TIME);
 }
 
 static void

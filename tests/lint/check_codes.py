@@ -12,6 +12,8 @@ import sys
 ERRORS = re.compile(r'^ISSUE \((\w+), "([a-z0-9-]+)"', re.M)
 FINDINGS = re.compile(r'^FINDING \("([a-z-]+)"', re.M)
 PHRASES = re.compile(r'^PHRASE \("(?:(?:term)-)?([a-z-]+)"', re.M)
+# Released codes stay in the registry after their last use.
+RETIRED = {'needs-time'}
 TEXTS = {'.c', '.h', '.py', '.js', '.json', '.yaml'}
 
 
@@ -31,6 +33,11 @@ def main(root):
     names += [(code, (f'"{code}"', f"'{code}'")) for code in FINDINGS.findall(findings)]
     complaints = 0
     for code, spellings in names:
+        if code in RETIRED:
+            if any(spelling in source for spelling in spellings):
+                print(f'{code}: it is retired, but something raises it')
+                complaints += 1
+            continue
         for what, text in (('nothing raises it', source), ('no test names it', tests)):
             if not any(spelling in text for spelling in spellings):
                 print(f'{code}: {what}')

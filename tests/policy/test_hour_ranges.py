@@ -19,6 +19,7 @@ timescales:
   lado-informed: {limit: 36 hours, starts: allegation-known, met-by: designated-officer-informed}
   wait: {limit: 24 hours, starts: asked, met-by: done, kind: not-before}
   reply: {limit: 24 hours, starts: asked, met-by: done, pauses: {from: paused, until: resumed}}
+  call: {limit: 1 working day, starts: referral-received, met-by: called, after-hours: "17:00"}
 escalation:
   ladders:
     between-practitioners: [The practitioners: 24 hours, Service managers: no limit]
@@ -119,6 +120,22 @@ class LocalLimits(unittest.TestCase):
 
     def due(self, timescale, **events):
         return self.door.due(timescale, '2026-12-01', policy='slough', at=NOW, events=events)
+
+    def test_a_pause_with_no_times_lasts_from_one_to_three_days(self):
+        clock = self.door.due('reply', '2026-12-01T09:00', policy='slough', at=NOW,
+                              events={'paused': '2026-12-01', 'resumed': '2026-12-03'})
+        self.assertEqual((clock['due'], clock['due_at_latest'], clock['state']),
+                         ('2026-12-03T09:00:00+00:00', '2026-12-05T09:00:00+00:00', 'overdue'))
+
+    def test_done_on_a_date_during_a_pause_is_not_late(self):
+        self.assertEqual(self.due('reply', paused='2026-12-01T10:00', done='2026-12-10')['state'], 'undecided')
+
+    def test_a_date_counts_as_within_office_hours(self):
+        for start, due, assumed in (('2026-12-01', '2026-12-02', 1), ('2026-12-01T18:00', '2026-12-03', 0)):
+            result = concern(self.area, referral_received=start).evaluate()
+            self.assertIn(('call', due, True), [(clock.id, clock.due_text, clock.overdue) for clock in result.due])
+            messages = [finding.message for finding in result.findings if finding.code == 'start-assumed-within-hours']
+            self.assertEqual([message in result.summary.notices for message in messages], [True] * assumed)
 
     def test_a_waiting_period(self):
         self.assertEqual([self.due('wait', done=f'2026-12-0{day}')['state'] for day in (1, 2, 3)],
