@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "safeguard-nearest-private.h"
+#include "safeguard-overlay-area-private.h"
 
 /* What is held of one area. */
 typedef struct
@@ -399,6 +400,22 @@ safeguard_editions_with (SafeguardEditions *self,
   safeguard_editions_add (with, pack, log);
 
   return with;
+}
+
+void
+safeguard_editions_move_overlay (SafeguardEditions *self, SafeguardPack *overlay, const char *area)
+{
+  const GPtrArray *packs = list_packs (self);
+  GPtrArray *overlays = change_area (self, area)->overlays;
+  int position = 0;
+
+  for (guint i = 0; packs->pdata[i] != overlay; i++)
+    if (safeguard_pack_is_overlay (packs->pdata[i])
+        && g_str_equal (safeguard_pack_get_area (packs->pdata[i]), area))
+      position++;
+  g_ptr_array_insert (overlays, position, safeguard_pack_ref (overlay));
+  g_ptr_array_remove (change_area (self, safeguard_pack_get_area (overlay))->overlays, overlay);
+  safeguard_pack_set_area (overlay, area);
 }
 
 void

@@ -13,6 +13,7 @@
 #include "safeguard-place-names-private.h"
 #include "safeguard-releases-private.h"
 #include "safeguard-trusted-keys-private.h"
+#include "safeguard-overlay-area-private.h"
 
 #define BUNDLED "/org/safeguard/packs"
 
@@ -265,6 +266,33 @@ add_file (const Loading *loading, const char *path)
   take_pack (loading, pack, FALSE, signed_by);
 }
 
+/* Returns the id of the area if @pack is an overlay that uses another name for it, or NULL. */
+static const char *
+find_overlaid_area (SafeguardCatalogue *self, const SafeguardPack *pack)
+{
+  const char *name = safeguard_pack_get_area (pack);
+  const char *area = safeguard_pack_is_overlay (pack) && !safeguard_pack_is_published (pack)
+                             && safeguard_authorities_has (name)
+                         ? safeguard_catalogue_find_area (self, name)
+                         : NULL;
+
+  return g_strcmp0 (area, name) != 0 ? area : NULL;
+}
+
+/* This waits until all packs are read, because an edition may use the short name too. */
+static void
+move_overlays (SafeguardCatalogue *self)
+{
+  for (guint i = 0; i < safeguard_editions_get_n_packs (self->editions); i++)
+    {
+      SafeguardPack *pack = safeguard_editions_get_pack (self->editions, i);
+      const char *area = find_overlaid_area (self, pack);
+
+      if (area != NULL)
+        safeguard_editions_move_overlay (self->editions, pack, area);
+    }
+}
+
 SafeguardPack *
 safeguard_catalogue_read_pack (SafeguardCatalogue *self,
                                const SafeguardPackText *text,
@@ -272,7 +300,10 @@ safeguard_catalogue_read_pack (SafeguardCatalogue *self,
 {
   char *signed_by;
   SafeguardPack *pack = read_text (self->keys, text, NULL, &signed_by, log);
+  const char *area = pack != NULL ? find_overlaid_area (self, pack) : NULL;
 
+  if (area != NULL)
+    safeguard_pack_set_area (pack, area);
   if (pack != NULL)
     safeguard_pack_set_origin (pack, FALSE, signed_by);
   else
@@ -375,6 +406,7 @@ safeguard_catalogue_load (const SafeguardPackSources *sources, GError **error)
       add_directory (&loading, paths[i], TRUE);
     else
       add_file (&loading, paths[i]);
+  move_overlays (self);
   safeguard_editions_check_overlays (self->editions, safeguard_authorities_has, log);
   if (!safeguard_issue_log_check (log, error))
     return NULL;

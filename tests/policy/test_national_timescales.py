@@ -210,7 +210,16 @@ class NationalTimescales(unittest.TestCase):
             result = self.incident({'calendar': {'one-offs': {'extra': {'date': date,
                                                                         'name': 'An extra bank holiday'}}}})
             self.assertEqual(self.notification(result), [(due, 'overdue')])
-            self.assertEqual('holiday-from-overlay' in [finding.code for finding in result.findings], reported)
+            messages = [finding.message for finding in result.findings if finding.code == 'holiday-from-overlay']
+            self.assertEqual([message in result.summary.notices for message in messages], [True] * reported)
+
+    def test_an_overlay_can_use_a_short_name(self):
+        for names in (('hull', 'kingston-upon-hull'), ('kingston-upon-hull', 'hull')):
+            packs = self.write(*({'overlays': name, 'timescales': {'notify-panel': limit}}
+                                 for name, limit in zip(names, ('3 days', '2 days'))))
+            record = safeguard.Area.open('hull', packs=packs, now=NOW).create('incident')
+            record.add('authority-aware', at='2026-06-01')
+            self.assertEqual(self.notification(record.evaluate()), [('2026-06-03', 'overdue')])
 
     def test_the_yearly_report_is_still_due_in_september(self):
         own = {**NATIONAL['yearly-report'], 'repeats': {'every-year': '1 December'}}
