@@ -155,7 +155,8 @@ safeguard_case_events_describe_repeats (SafeguardResult *result)
         vocabulary)[((SafeguardFactEntry *)repeats->pdata[i])->fact];
 
   g_autofree char *names = safeguard_vocabulary_name_facts (vocabulary, ids);
-  g_autofree char *date = safeguard_day_number_to_text (safeguard_entry_get_day (&first->entry));
+  g_autofree char *date
+      = safeguard_moment_to_text (safeguard_event_peek_moment (first->entry.event));
 
   return g_strdup_printf ("An entry dated %s repeats an earlier report: %s. This advice treats it "
                           "as new. Answer no only if nothing new has happened.",

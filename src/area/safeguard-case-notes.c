@@ -266,6 +266,59 @@ remove_expired (Notes *self, Note *note)
     }
 }
 
+/* The earlier report still counts. Only a review takes away a hint of danger. */
+static void
+remove_resent (Notes *self, Note *note)
+{
+  SafeguardNotes *read = note->read;
+
+  if (!safeguard_episodes_is_resent_note (self->fill->episodes, note->event)
+      || read->hint == SAFEGUARD_LEADS_TO_DANGER)
+    return;
+  if (read->hint >= SAFEGUARD_LEADS_TO_SIGN)
+    read->hint = SAFEGUARD_LEADS_TO_NONE;
+  for (guint i = read->suggestions->len; i-- > 0;)
+    if (is_present (self, ((SafeguardSuggestion *)read->suggestions->pdata[i])->fact))
+      g_ptr_array_remove_index (read->suggestions, i);
+}
+
+/* An earlier "yes" does not say who is behind the abuse in a new note. */
+static void
+keep_caution (Notes *self, Note *note)
+{
+  for (guint i = 0; i < note->read->suggestions->len; i++)
+    {
+      const SafeguardSuggestion *one = note->read->suggestions->pdata[i];
+
+      if (one->is_abuse && one->said != SAFEGUARD_MENTION_DENIED && is_present (self, one->fact)
+          && !is_rejected (note, one->fact)
+          && !safeguard_episodes_is_answered (
+              self->fill->episodes, note->event,
+              safeguard_vocabulary_find (self->vocabulary, one->fact)))
+        note->read->traits.implicates_family = TRUE;
+    }
+}
+
+/* An earlier emergency does not choose the service for a new one. */
+static void
+remove_earlier_services (Notes *self)
+{
+  SafeguardEvent *last = NULL;
+
+  for (guint i = self->notes->len; i-- > 0;)
+    {
+      Note *note = self->notes->pdata[i];
+
+      if (note->read->traits.service == SAFEGUARD_EMERGENCY_SERVICE_NONE
+          || is_rejected (note, SAFEGUARD_FACT_DANGER))
+        continue;
+      if (last == NULL)
+        last = note->event;
+      if (safeguard_episodes_is_earlier_emergency (self->fill->episodes, note->event, last))
+        note->read->traits.service = SAFEGUARD_EMERGENCY_SERVICE_NONE;
+    }
+}
+
 static void
 ask_about (const Notes *self, const Note *note, const char *fact, GPtrArray *open)
 {
@@ -382,11 +435,14 @@ safeguard_case_notes_fill (SafeguardFactsFill *fill, const GPtrArray *events)
   for (guint i = 0; i < notes->len; i++)
     add_reports (&self, notes->pdata[i]);
   safeguard_facts_fill_finish (fill);
+  remove_earlier_services (&self);
   for (guint i = 0; i < notes->len; i++)
     {
       Note *note = notes->pdata[i];
 
       remove_expired (&self, note);
+      remove_resent (&self, note);
+      keep_caution (&self, note);
       settle (&self, note);
 
       g_autoptr (GPtrArray) open = list_open (&self, note);

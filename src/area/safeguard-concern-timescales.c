@@ -127,18 +127,39 @@ safeguard_timescale_event_describe (SafeguardThresholds *thresholds,
   return fields;
 }
 
+/* The event of @type with the latest date, or NULL. */
+static SafeguardEvent *
+find_latest (SafeguardResult *result, const char *type)
+{
+  const GPtrArray *events = safeguard_history_get_events (result->context.history);
+  SafeguardEvent *latest = NULL;
+
+  for (guint i = 0; i < events->len; i++)
+    if (strcmp (safeguard_event_get_event_type (events->pdata[i]), type) == 0
+        && (latest == NULL
+            || safeguard_moment_compare (safeguard_event_peek_moment (events->pdata[i]),
+                                         safeguard_event_peek_moment (latest))
+                   >= 0))
+      latest = events->pdata[i];
+
+  return latest;
+}
+
 gboolean
 safeguard_concern_is_referred (SafeguardResult *result)
 {
-  const GPtrArray *events = safeguard_history_get_events (result->context.history);
+  const SafeguardEpisodes *episodes = safeguard_case_events_peek_episodes (result);
+  SafeguardEvent *referral = find_latest (result, SAFEGUARD_EVENT_REFERRAL);
+  SafeguardEvent *assessment = find_latest (result, "assessment-completed");
 
-  for (guint i = events->len; i-- > 0;)
-    if (strcmp (safeguard_event_get_event_type (events->pdata[i]), SAFEGUARD_EVENT_REFERRAL) == 0
-        && !safeguard_episodes_need_referral (safeguard_case_events_peek_episodes (result),
-                                              events->pdata[i]))
-      return TRUE;
+  if (referral == NULL || safeguard_episodes_need_referral (episodes, referral))
+    return FALSE;
 
-  return FALSE;
+  /* A new need, such as homelessness, is part of the referral until its assessment is complete. */
+  return assessment == NULL || safeguard_event_peek_recorded (assessment) == G_MININT64
+         || safeguard_event_peek_moment (assessment)->day
+                <= safeguard_event_peek_moment (referral)->day
+         || safeguard_episodes_are_covered (episodes, assessment, SAFEGUARD_NO_FACT);
 }
 
 /* @seen has the types that are recorded or already listed. */

@@ -85,6 +85,18 @@ safeguard_episodes_are_covered (const SafeguardEpisodes *self, SafeguardEvent *e
 /* Whether the last answer about danger covers @event. */
 gboolean safeguard_episodes_is_danger_answered (const SafeguardEpisodes *self,
                                                 SafeguardEvent *event);
+/* The same for any @fact. */
+gboolean
+safeguard_episodes_is_answered (const SafeguardEpisodes *self, SafeguardEvent *event, int fact);
+/* Whether the note in @event only repeats signs that have not happened again. */
+gboolean safeguard_episodes_is_resent_note (const SafeguardEpisodes *self, SafeguardEvent *event);
+/* Whether a separate emergency has been reported since the note in @event. @last_note is the last
+ * note that calls for an emergency service. */
+gboolean safeguard_episodes_is_earlier_emergency (const SafeguardEpisodes *self,
+                                                  SafeguardEvent *event,
+                                                  SafeguardEvent *last_note);
+/* Whether harm or danger of an unknown kind has been reported since the last named sign. */
+gboolean safeguard_episodes_has_unexplained_report (const SafeguardEpisodes *self);
 /* The date of the last report, or 0. */
 SafeguardDayNumber safeguard_episodes_get_last_day (const SafeguardEpisodes *self);
 /* Whether a report is new since the referral in @event. */

@@ -2,6 +2,7 @@
 #include "safeguard-episodes-private.h"
 
 #include "safeguard-case-private.h"
+#include "safeguard-stored-note-private.h"
 
 typedef struct
 {
@@ -24,7 +25,7 @@ struct _SafeguardEpisodes
   SafeguardThresholds *thresholds;
   const SafeguardSigns *signs; /* NULL if @thresholds is */
   gboolean is_concern;
-  int danger, death;
+  int danger, death, any_sign, no_carer;
   SafeguardEntryOrder *order;
   GArray *items;
   State *states;
@@ -32,9 +33,10 @@ struct _SafeguardEpisodes
 
   /* These point into @items, in the order of entry. */
   GPtrArray *reports;
-  GPtrArray *needs;   /* the first news of a lasting fact that brings a statutory duty */
-  GPtrArray *repeats; /* those that nobody has said are new or resent */
-  GPtrArray *resent;  /* those that the last "not again" was about */
+  GPtrArray *needs;         /* the first news of a lasting fact that brings a statutory duty */
+  GPtrArray *repeats;       /* those that nobody has said are new or resent */
+  GPtrArray *resent;        /* those that the last "not again" was about */
+  GHashTable *resent_notes; /* the events of the notes that report nothing new */
 
   /* Only during safeguard_episodes_resolve(). */
   SafeguardIgnoredFunc ignored;
@@ -54,6 +56,8 @@ safeguard_episodes_new (SafeguardThresholds *thresholds,
   self->signs = thresholds != NULL ? safeguard_duties_peek_signs (thresholds->duties) : NULL;
   self->danger = safeguard_vocabulary_find (vocabulary, SAFEGUARD_FACT_DANGER);
   self->death = safeguard_vocabulary_find (vocabulary, "child-died");
+  self->any_sign = safeguard_vocabulary_find (vocabulary, SAFEGUARD_FACT_ANY_SIGN);
+  self->no_carer = safeguard_vocabulary_find (vocabulary, "nobody-to-care");
   self->order = safeguard_entry_order_new (history);
   self->items = g_array_new (FALSE, FALSE, sizeof (Item));
   self->states = g_new0 (State, safeguard_vocabulary_get_n_facts (vocabulary));
@@ -61,6 +65,7 @@ safeguard_episodes_new (SafeguardThresholds *thresholds,
   self->needs = g_ptr_array_new ();
   self->repeats = g_ptr_array_new ();
   self->resent = g_ptr_array_new ();
+  self->resent_notes = g_hash_table_new (NULL, NULL);
 
   return self;
 }
@@ -75,6 +80,7 @@ safeguard_episodes_free (SafeguardEpisodes *self)
   g_ptr_array_unref (self->needs);
   g_ptr_array_unref (self->repeats);
   g_ptr_array_unref (self->resent);
+  g_hash_table_unref (self->resent_notes);
   g_free (self);
 }
 
@@ -108,7 +114,7 @@ is_danger (const SafeguardEpisodes *self, int fact)
 static gboolean
 is_episodic (const SafeguardEpisodes *self, int fact)
 {
-  return is_danger (self, fact)
+  return is_danger (self, fact) || fact == self->no_carer
          || (self->thresholds != NULL
              && safeguard_duties_is_about_harm (self->thresholds->duties, (guint)fact));
 }
@@ -274,12 +280,33 @@ safeguard_episodes_list_repeats (const SafeguardEpisodes *self)
 }
 
 static gboolean
-is_same_fact (gconstpointer a, gconstpointer b)
+is_same_form (const SafeguardEntry *one, const SafeguardEntry *other)
 {
-  return ((const SafeguardFactEntry *)a)->fact == ((const SafeguardFactEntry *)b)->fact;
+  return one->number == other->number || safeguard_entry_is_close_to (one, other);
 }
 
-/* The answer is about the signs that were asked about, however often they were sent that day. */
+/* Answers for @asked, however often one form sent it. A "no" leaves an earlier report open, because
+ * it may only mean "not since this morning". */
+static void
+answer_repeat (SafeguardEpisodes *self, const SafeguardFactEntry *asked, gboolean is_resent)
+{
+  for (guint i = self->repeats->len; i-- > 0;)
+    {
+      Item *repeat = self->repeats->pdata[i];
+
+      if (is_resent && !is_same_form (&repeat->said.entry, &asked->entry))
+        break;
+      if (repeat->said.fact != asked->fact || is_settled (self, repeat)
+          || (is_resent && repeat->said.says != asked->says))
+        continue;
+      repeat->is_resent = is_resent;
+      if (is_resent)
+        g_ptr_array_add (self->resent, repeat);
+      g_ptr_array_remove_index (self->repeats, i);
+    }
+}
+
+/* The answer is only about the signs that were asked about. */
 static void
 answer_repeats (SafeguardEpisodes *self, const SafeguardFactEntry *answer)
 {
@@ -299,21 +326,30 @@ answer_repeats (SafeguardEpisodes *self, const SafeguardFactEntry *answer)
   for (guint i = 0; changes_answer && i < self->resent->len; i++)
     ((Item *)self->resent->pdata[i])->is_resent = FALSE;
   g_ptr_array_set_size (self->resent, 0);
-  for (guint i = self->repeats->len; i-- > 0;)
-    {
-      Item *repeat = self->repeats->pdata[i];
+  for (guint i = 0; i < asked->len; i++)
+    answer_repeat (self, asked->pdata[i], is_resent);
+}
 
-      if (is_settled (self, repeat)
-          || !g_ptr_array_find_with_equal_func (asked, &repeat->said, is_same_fact, NULL)
-          || (is_resent
-              && safeguard_entry_get_day (&repeat->said.entry)
-                     != safeguard_entry_get_day (&last->entry)))
-        continue;
-      repeat->is_resent = is_resent;
-      if (is_resent)
-        g_ptr_array_add (self->resent, repeat);
-      g_ptr_array_remove_index (self->repeats, i);
-    }
+/* A note that names a sign also hints at harm in general. The hint is not new if no sign is. */
+static void
+find_resent_notes (SafeguardEpisodes *self)
+{
+  Item **reports = (Item **)self->reports->pdata;
+
+  for (guint i = 0; i < self->reports->len; i++)
+    if (reports[i]->is_resent && reports[i]->said.says == SAFEGUARD_SAYS_SUGGESTED)
+      g_hash_table_add (self->resent_notes, reports[i]->said.entry.event);
+  for (guint i = 0; i < self->reports->len; i++)
+    if (!reports[i]->is_resent && reports[i]->said.fact != self->any_sign)
+      g_hash_table_remove (self->resent_notes, reports[i]->said.entry.event);
+  for (guint i = 0; i < self->reports->len; i++)
+    reports[i]->is_resent |= safeguard_episodes_is_resent_note (self, reports[i]->said.entry.event);
+}
+
+gboolean
+safeguard_episodes_is_resent_note (const SafeguardEpisodes *self, SafeguardEvent *event)
+{
+  return g_hash_table_contains (self->resent_notes, event);
 }
 
 /* --- reading the entries */
@@ -352,6 +388,8 @@ read_report (SafeguardEpisodes *self, Item *item, const Item *again)
       = item->is_repeat && again != NULL && again->said.says == SAFEGUARD_SAYS_NOT_AGAIN;
   if (item->is_repeat && again == NULL)
     g_ptr_array_add (self->repeats, item);
+  else if (item->is_repeat)
+    answer_repeat (self, &item->said, item->is_resent);
   state->report = item;
 }
 
@@ -465,6 +503,7 @@ safeguard_episodes_resolve (SafeguardEpisodes *self,
         start = end;
       }
   read_entry (self, items + start, n - start, n_facts);
+  find_resent_notes (self);
   for (guint i = 0; i < n; i++)
     {
       const SafeguardFactEntry *said = &items[i].said;
@@ -546,10 +585,80 @@ safeguard_episodes_are_covered (const SafeguardEpisodes *self, SafeguardEvent *e
 gboolean
 safeguard_episodes_is_danger_answered (const SafeguardEpisodes *self, SafeguardEvent *event)
 {
-  const Item *answer = self->danger != SAFEGUARD_NO_FACT ? self->states[self->danger].answer : NULL;
+  return safeguard_episodes_is_answered (self, event, self->danger);
+}
+
+gboolean
+safeguard_episodes_is_answered (const SafeguardEpisodes *self, SafeguardEvent *event, int fact)
+{
+  const Item *answer = fact != SAFEGUARD_NO_FACT ? self->states[fact].answer : NULL;
   SafeguardEntry entry = safeguard_episodes_find_entry (self, event);
 
   return answer != NULL && covers (self, &answer->said, &entry);
+}
+
+gboolean
+safeguard_episodes_is_earlier_emergency (const SafeguardEpisodes *self,
+                                         SafeguardEvent *event,
+                                         SafeguardEvent *last_note)
+{
+  if (self->danger == SAFEGUARD_NO_FACT)
+    return FALSE;
+
+  const State *state = &self->states[self->danger];
+  SafeguardEntry entry = safeguard_entry_order_find (self->order, event, SAFEGUARD_FIELD_NOTE_TEXT);
+  SafeguardEntry last = safeguard_episodes_find_entry (self, last_note);
+
+  if (state->report != NULL && state->report->said.entry.number > last.number)
+    last = state->report->said.entry;
+
+  /* An emergency can run past midnight. */
+  return last.number > entry.number && !safeguard_entry_is_dated_before (&last, &entry)
+         && (safeguard_entry_get_day (&last) > safeguard_entry_get_day (&entry) + 1
+             || (entry.number < state->settled && state->settled < last.number));
+}
+
+/* How long after a sign "yes" to significant harm is taken to be about that sign. */
+#define MAX_DAYS_TO_ANSWER 7
+
+static gboolean
+explains (const SafeguardEpisodes *self,
+          const SafeguardEntry *sign,
+          const SafeguardFactEntry *report)
+{
+  return is_same_form (sign, &report->entry) || report->entry.recorded == G_MININT64
+         || (can_rule_out_harm (self, report->fact)
+             && safeguard_entry_get_day (&report->entry)
+                    <= safeguard_entry_get_day (sign) + MAX_DAYS_TO_ANSWER);
+}
+
+gboolean
+safeguard_episodes_has_unexplained_report (const SafeguardEpisodes *self)
+{
+  const SafeguardFactEntry *sign = NULL;
+  gboolean is_unexplained = FALSE;
+
+  for (guint i = 0; self->signs != NULL && i < self->reports->len; i++)
+    {
+      const Item *report = self->reports->pdata[i];
+      const SafeguardFactEntry *said = &report->said;
+      const Item *answer = self->states[said->fact].answer;
+
+      if (report->is_resent
+          || (answer != NULL && answer->said.says == SAFEGUARD_SAYS_NO
+              && safeguard_entry_covers (&answer->said.entry, &said->entry)))
+        continue;
+      if (said->fact != self->any_sign && said->says != SAFEGUARD_SAYS_DOUBTED
+          && safeguard_signs_has (self->signs, (guint)said->fact))
+        {
+          sign = said;
+          is_unexplained = FALSE;
+        }
+      else if (sign != NULL && said->fact != self->no_carer && !explains (self, &sign->entry, said))
+        is_unexplained = TRUE;
+    }
+
+  return is_unexplained;
 }
 
 SafeguardDayNumber

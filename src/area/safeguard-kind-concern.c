@@ -110,8 +110,12 @@ evaluate (const SafeguardContext *context, SafeguardResult *result, GError **err
 
   Decisions decisions = {safeguard_case_events_peek_episodes (result), judgements};
   SafeguardConcernHistory history
-      = {covers, is_answered, &decisions, safeguard_concern_is_referred (result),
-         safeguard_episodes_get_last_day (decisions.episodes)};
+      = {covers,
+         is_answered,
+         &decisions,
+         safeguard_concern_is_referred (result),
+         safeguard_episodes_get_last_day (decisions.episodes),
+         safeguard_episodes_has_unexplained_report (decisions.episodes)};
 
   concern->history = &history;
   safeguard_result_take_part (

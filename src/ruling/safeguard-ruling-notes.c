@@ -221,9 +221,12 @@ safeguard_ruling_summarise_assumed (SafeguardRuling *self, SafeguardSummaryParts
       = self->baseline != NULL ? safeguard_ruling_get_summary (self->baseline) : NULL;
   const char *headline = confirmed != NULL ? safeguard_summary_get_headline (confirmed) : NULL;
 
-  out->provisional = TRUE;
-  if (out->danger || g_strcmp0 (headline, out->headline) != 0)
+  out->provisional |= self->assumes;
+  /* A note that only repeats known facts can still name a service, or implicate the family. */
+  if (self->assumes && (out->danger || g_strcmp0 (headline, out->headline) != 0))
     safeguard_summary_depend_on_notes (out, self->notes, NULL);
+  else if (out->danger && self->notes->traits.service != SAFEGUARD_EMERGENCY_SERVICE_NONE)
+    safeguard_summary_word_emergency (out, self->notes, TRUE);
   if (out->conditional && confirmed != NULL)
     safeguard_summary_add_in_any_case (out, headline, safeguard_summary_get_urgency (confirmed));
   if (safeguard_notes_implicate_family (self->notes)

@@ -471,7 +471,7 @@ fill_all (SafeguardRuling *self, SafeguardSummaryParts *parts)
     fill_rule (self, parts);
   if (self->notes != NULL && safeguard_notes_has_pending (self->notes))
     parts->provisional = TRUE;
-  if (self->assumes)
+  if (self->assumes || (self->notes != NULL && self->confirmed != NULL))
     safeguard_ruling_summarise_assumed (self, parts);
   add_sooner (self, parts);
   add_ranges (self, parts);

@@ -15,6 +15,7 @@ typedef struct
   gpointer data;
   gboolean is_referred;        /* children's social care has had a referral since the last report */
   SafeguardDayNumber reported; /* the date of the last report, or 0 */
+  gboolean has_unexplained_report; /* the named signs are from before the last report */
 } SafeguardConcernHistory;
 
 struct _SafeguardConcern

@@ -261,6 +261,22 @@ word_raised (SafeguardLevelRuling *self, SafeguardSummaryParts *out)
     safeguard_summary_add_in_any_case (out, headline, safeguard_duty_peek_urgency (self->duty));
 }
 
+/* The ambulance for an overdose does not deal with an attack or a fire. */
+static void
+add_second_service (SafeguardEmergencyService service, SafeguardSummaryParts *out)
+{
+  if (!out->danger || service <= SAFEGUARD_EMERGENCY_SERVICE_AMBULANCE || service == out->service)
+    return;
+
+  g_autofree char *first = g_steal_pointer (&out->headline);
+
+  out->headline = safeguard_phrase_fill (
+      "summary-second-service", "first", first, "service",
+      safeguard_phrase (service == SAFEGUARD_EMERGENCY_SERVICE_POLICE ? "summary-service-police"
+                                                                      : "summary-service-fire"),
+      (char *)NULL);
+}
+
 void
 safeguard_level_ruling_summarise_notes (SafeguardLevelRuling *self, SafeguardSummaryParts *out)
 {
@@ -279,6 +295,7 @@ safeguard_level_ruling_summarise_notes (SafeguardLevelRuling *self, SafeguardSum
     safeguard_summary_word_emergency (out, notes, !raised || notes->traits.is_plain_danger);
   else if (raised)
     word_raised (self, out);
+  add_second_service (notes->traits.service, out);
   if (notes->is_set_aside && out->action < SAFEGUARD_ACTION_REFER_TODAY)
     safeguard_summary_advise_second_opinion (out);
   advise_on_family (self, out);

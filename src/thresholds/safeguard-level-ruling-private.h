@@ -30,7 +30,8 @@ struct _SafeguardLevelRuling
   SafeguardJudged judged;
   guint64 *decided; /* the signs that a decision ended, as a set of flags; or NULL */
   SafeguardStartedClocks clocks;
-  SafeguardDayNumber reported; /* as in SafeguardConcernHistory */
+  SafeguardDayNumber reported;     /* as in SafeguardConcernHistory */
+  gboolean has_unexplained_report; /* the same */
   SafeguardHarm harm;
   SafeguardDuty *duty;   /* as it is told here; NULL: none is certain */
   GListModel *also_owed; /* of SafeguardDuty: what stays owed beside it */

@@ -247,6 +247,8 @@ begin (SafeguardThresholds *thresholds,
   self->facts = facts;
   self->reporter = concern->reporter;
   self->reported = concern->history != NULL ? concern->history->reported : 0;
+  self->has_unexplained_report
+      = concern->history != NULL && concern->history->has_unexplained_report;
   self->match = g_malloc (safeguard_table_get_match_size (thresholds->table));
   safeguard_level_ruling_add_dated_signs (self, concern);
 

@@ -61,6 +61,21 @@ static const Case cases[] = {
     {"again/only-that-day",
      OVERDOSE "12-14T10:00 facts overdose=yes; facts overdose=yes; facts " AGAIN "=no", EMERGENCY,
      AGAIN},
+    {"again/not-since-this-morning",
+     OVERDOSE "12-15T09:00 facts overdose=yes; facts overdose=yes; facts " AGAIN "=no", EMERGENCY,
+     AGAIN},
+    {"again/not-the-note", OVERDOSE "note text=overdose; facts overdose=yes; facts " AGAIN "=no",
+     EMERGENCY, AGAIN},
+    {"again/whole-form", OVERDOSE "facts overdose=yes; facts overdose=yes " AGAIN "=no", EARLY_HELP,
+     NULL, AGAIN},
+    {"again/note", NEGLECT "note text=The_child_is_neglected; facts " AGAIN "=no", EARLY_HELP, NULL,
+     AGAIN},
+    {"again/note-with-hint",
+     "facts unexplained-injury=yes;" DECISION "unexplained-injury;"
+     "note text=Unexplained_bruise_on_arm; facts " AGAIN "=no",
+     EARLY_HELP, NULL, AGAIN},
+    {"again/note-with-news", NEGLECT "note text=Neglect._She_took_an_overdose; facts " AGAIN "=no",
+     EMERGENCY},
     {"again/only-that-sign",
      NEGLECT OVERDOSE "facts overdose=yes; facts neglect=yes; facts " AGAIN "=no", EMERGENCY,
      AGAIN},
@@ -215,6 +230,73 @@ test_new_steps (void)
   g_assert_cmpuint (n_referrals, ==, 1);
 }
 
+static SafeguardSummary *
+summarise (const char *script)
+{
+  g_autoptr (SafeguardAreaRecord) record = history_make ("rutland", "concern", "");
+  g_autoptr (SafeguardResult) result = history_evaluate (record, script);
+
+  return safeguard_ruling_get_summary (SAFEGUARD_RULING (result));
+}
+
+#define BABY "note text=Baby_is_not_breathing;"
+#define KNIFE "note text=Dad_has_a_knife_and_is_attacking_her_now;"
+
+static void
+test_family_and_service (void)
+{
+  static const struct
+  {
+    const char *script;
+    gboolean tells_family;
+    SafeguardEmergencyService service;
+  } rows[] = {
+      {NEGLECT "facts signs-of-harm=yes", FALSE},
+      {"12-15T09:00 neglect; facts signs-of-harm=yes", FALSE},
+      {NEGLECT "facts signs-of-harm=yes; neglect", TRUE},
+      {NEGLECT "facts significant-harm=yes", FALSE},
+      {"12-14T09:00 neglect; facts significant-harm=yes", TRUE},
+      {"03-02T10:00 " BABY "facts immediate-danger=yes", FALSE},
+      {"12-15T14:00 " BABY "facts immediate-danger=yes", TRUE,
+       SAFEGUARD_EMERGENCY_SERVICE_AMBULANCE},
+      {"03-02T10:00 " BABY KNIFE, FALSE, SAFEGUARD_EMERGENCY_SERVICE_POLICE},
+      {BABY "facts immediate-danger=no;" KNIFE, FALSE, SAFEGUARD_EMERGENCY_SERVICE_POLICE},
+      {BABY KNIFE, FALSE, SAFEGUARD_EMERGENCY_SERVICE_AMBULANCE},
+  };
+
+  for (guint i = 0; i < G_N_ELEMENTS (rows); i++)
+    {
+      g_autoptr (SafeguardSummary) summary = summarise (rows[i].script);
+
+      g_test_message ("%s", rows[i].script);
+      g_assert_cmpint (safeguard_summary_get_tell_family (summary), ==,
+                       rows[i].tells_family ? SAFEGUARD_TELL_FAMILY_YES
+                                            : SAFEGUARD_TELL_FAMILY_NOT_FIRST);
+      g_assert_cmpint (safeguard_summary_get_emergency_service (summary), ==, rows[i].service);
+    }
+}
+
+static void
+test_two_services (void)
+{
+  g_autoptr (SafeguardSummary) summary = summarise ("03-02T10:00 overdose;" KNIFE);
+
+  g_assert_nonnull (strstr (safeguard_summary_get_headline (summary), "ambulance"));
+  g_assert_nonnull (strstr (safeguard_summary_get_headline (summary), "police"));
+}
+
+static void
+test_need_after_assessment (void)
+{
+  g_autoptr (SafeguardSummary) alone = summarise ("facts family-without-a-home=yes");
+  g_autoptr (SafeguardSummary) after
+      = summarise ("03-02T10:00 referral-received; 04-02T10:00 assessment-completed;"
+                   "facts family-without-a-home=yes");
+
+  g_assert_cmpstr (safeguard_summary_get_headline (after), ==,
+                   safeguard_summary_get_headline (alone));
+}
+
 int
 main (int argc, char **argv)
 {
@@ -227,6 +309,9 @@ main (int argc, char **argv)
       g_test_add_data_func (path, &cases[i], test_case);
     }
   g_test_add_func ("/episodes/new-steps", test_new_steps);
+  g_test_add_func ("/episodes/family-and-service", test_family_and_service);
+  g_test_add_func ("/episodes/two-services", test_two_services);
+  g_test_add_func ("/episodes/need-after-assessment", test_need_after_assessment);
 
   return g_test_run ();
 }

@@ -53,6 +53,8 @@ static const char *const incident_steps[]
     = {"authority-aware",      "criteria-not-met", "notification-sent",   "rapid-review-sent",
        "local-review-decided", "review-closed",    "immediate-risk-ended"};
 
+/* A recent sign can say what kind of harm a report is about. One at the first few times cannot. */
+#define N_OLD_TIMES 4
 static const char *const times[] = {"03-02T10:00", "03-02T16:00", "03-04T10:00", "09-21T10:00",
                                     "12-14T20:00", "12-15T09:00", "12-15T14:55", HISTORY_NOW};
 
@@ -123,11 +125,11 @@ add_event (Trial *self, const char *fact, GString *script)
 
 /* (transfer full) */
 static char *
-invent_history (Trial *self, const char *fact)
+invent_history (Trial *self, const char *fact, gboolean is_recent)
 {
   GString *script = g_string_new (NULL);
 
-  for (guint i = 0; i < G_N_ELEMENTS (times); i++)
+  for (guint i = 0; i < (is_recent ? G_N_ELEMENTS (times) : N_OLD_TIMES); i++)
     {
       if (i > 0 && g_rand_int_range (self->random, 0, 3) == 0)
         continue;
@@ -139,8 +141,8 @@ invent_history (Trial *self, const char *fact)
       g_string_append (script, "; ");
     }
   if (g_rand_int_range (self->random, 0, 4) == 0)
-    g_string_append (script,
-                     g_rand_boolean (self->random) ? "retract e1;" : "correct e1 at=12-15;");
+    g_string_append (script, !is_recent || g_rand_boolean (self->random) ? "retract e1;"
+                                                                         : "correct e1 at=12-15;");
 
   return g_string_free (script, FALSE);
 }
@@ -209,9 +211,9 @@ summarise (SafeguardAreaRecord *record, const char *report)
 }
 
 static void
-try_history (Trial *self, const char *fact)
+try_history (Trial *self, const char *fact, gboolean is_recent)
 {
-  g_autofree char *script = invent_history (self, fact);
+  g_autofree char *script = invent_history (self, fact, is_recent);
   g_autoptr (SafeguardAreaRecord) record = history_make (self->council, self->kind, script);
   const char *const ways[][3]
       = {{"facts ", fact, "=yes"},
@@ -228,6 +230,10 @@ try_history (Trial *self, const char *fact)
       g_autoptr (SafeguardSummary) after = summarise (record, report);
       const char *loss = find_loss (alone, after);
 
+      if (loss == NULL && !is_recent
+          && safeguard_summary_get_tell_family (alone)
+                 > MAX (safeguard_summary_get_tell_family (after), SAFEGUARD_TELL_FAMILY_YES))
+        loss = "the caution about the family";
       if (loss == NULL)
         continue;
       g_test_message ("Lost: %s | %s %s | %s %s", loss, self->council, self->kind, script, report);
@@ -247,12 +253,12 @@ test_kind (gconstpointer kind)
       g_autoptr (SafeguardAreaRecord) empty = history_make (councils[i], kind, "");
       Trial trial = {councils[i], kind, strcmp (kind, "concern") == 0, random, signs, empty};
 
-      for (guint round = 0; round < (g_test_slow () ? 20U : 2U); round++)
+      for (guint round = 0; round < (g_test_slow () ? 30U : 3U); round++)
         {
           for (guint j = 0; j < signs->len; j++)
-            try_history (&trial, signs->pdata[j]);
+            try_history (&trial, signs->pdata[j], round % 3 != 2);
           for (guint j = 0; j < G_N_ELEMENTS (other_reports); j++)
-            try_history (&trial, other_reports[j]);
+            try_history (&trial, other_reports[j], round % 3 != 2);
         }
     }
 }
