@@ -258,9 +258,9 @@ timescales:
      starts: {due-of: publish-local-review}, met-by: report-shared-with-family, falls-away-with: *published,
      holder: business-manager, proposed: true, cite: *reviews}
   review-last-date-for-panel:
-    {name: Send the report to the national panel and the Secretary of State, stage: local-review,
+    {name: Send the report to the national panel in time to publish, stage: local-review,
      limit: 7 working days, direction: before,
-     starts: {due-of: publish-local-review}, met-by: report-sent-before-publication, falls-away-with: local-review-published,
+     starts: {due-of: publish-local-review}, met-by: report-sent-before-publication, falls-away-with: *published,
      holder: safeguarding-partners, proposed: true, cite: *reviews}
 
 # ---------------------------------------------------------------------------------------------------- Reviews
