@@ -11,6 +11,7 @@ typedef struct
   const SafeguardMoment *when;
   guint position;
   guint act;
+  gint64 recorded;
 } Report;
 
 /* One replay under way. */
@@ -251,16 +252,27 @@ static void
 report_risk (const Replay *replay, Report *report, gboolean *is_open)
 {
   if (!*is_open || report->when->day < replay->when->day || report->position < replay->position)
-    *report = (Report){replay->when, replay->position, replay->act};
+    *report = (Report){replay->when, replay->position, replay->act,
+                       safeguard_event_peek_recorded (replay->event)};
   *is_open = TRUE;
 }
 
-/* On the same day, nothing ends a report that was entered after it, whatever their times are. */
+static gboolean
+was_entered_next_day (const Report *report)
+{
+  return report->recorded != G_MININT64
+         && safeguard_moment_from_instant (report->recorded).day == report->when->day + 1;
+}
+
+/* An ending does not cover a report that was entered after it, if the report is about the same day
+ * or is news of yesterday. */
 static void
 end_risk (Replay *replay, const Report *report, gboolean *is_open)
 {
   gboolean was_entered_first = *is_open && replay->position < report->position;
-  gboolean stays_open = was_entered_first && replay->when->day == report->when->day;
+  gboolean stays_open
+      = was_entered_first
+        && (replay->when->day == report->when->day || was_entered_next_day (report));
 
   if (was_entered_first && !stays_open)
     {
