@@ -38,6 +38,9 @@ static const struct
   const char *id, *name, *who, *act;
   const char *step; /* NULL if the summary already has one */
 } tasks[] = {
+    {safeguard_incident_history_has_open_overdose, "overdose",
+     "Check that the child who took an overdose has been seen at a hospital", "anyone involved",
+     SAFEGUARD_EVENT_ACTION_AGREED, NULL},
     {needs_action, "new-concern", "Act on the new concern about a child", "anyone involved",
      SAFEGUARD_EVENT_ACTION_AGREED,
      "Tell children's social care about the new concern, and record the action agreed. Call 999 if "
@@ -112,6 +115,24 @@ explain_decisions (SafeguardResult *result, SafeguardSummaryParts *parts)
                      parts->headline, NULL));
 }
 
+/* The overdose may be the harm that is under review, so this does not state an emergency. */
+static void
+lead_with_overdose (SafeguardSummaryParts *parts)
+{
+  take_text (&parts->headline,
+             g_strconcat (
+                 "Call 999 now if the child who took an overdose has not been seen at a hospital. ",
+                 parts->headline, NULL));
+  take_text (&parts->brief, g_strdup ("Now: check whether a child needs an ambulance"));
+  parts->urgency = SAFEGUARD_URGENCY_NOW;
+  parts->conditional = FALSE;
+  g_ptr_array_insert (
+      parts->steps, 0,
+      safeguard_summary_step_new ("Call 999 for an ambulance, unless the child has been seen at a "
+                                  "hospital. Record the hospital visit or the action agreed.",
+                                  "anyone involved", safeguard_phrase ("summary-now"), 0, NULL));
+}
+
 void
 safeguard_incident_follow_up_summarise (SafeguardResult *result, SafeguardSummaryParts *parts)
 {
@@ -124,9 +145,13 @@ safeguard_incident_follow_up_summarise (SafeguardResult *result, SafeguardSummar
         continue;
       safeguard_summary_add_step (parts, tasks[i].step, tasks[i].who,
                                   safeguard_phrase ("summary-today"), result->context.at.day);
-      safeguard_summary_sort_steps (parts);
       if (parts->urgency >= SAFEGUARD_URGENCY_TODAY)
-        continue;
+        {
+          safeguard_summary_sort_steps (parts);
+          continue;
+        }
+      g_ptr_array_insert (parts->steps, 0,
+                          g_ptr_array_steal_index (parts->steps, parts->steps->len - 1));
       parts->urgency = SAFEGUARD_URGENCY_TODAY;
       take_text (&parts->headline, g_strconcat (tasks[i].name, " today.", NULL));
       take_text (&parts->brief, g_strdup (tasks[i].name));
@@ -135,6 +160,8 @@ safeguard_incident_follow_up_summarise (SafeguardResult *result, SafeguardSummar
       safeguard_summary_add_to_rule (parts, "Acting today is libsafeguard's advice.");
     }
   explain_decisions (result, parts);
+  if (safeguard_incident_history_has_open_overdose (result))
+    lead_with_overdose (parts);
 }
 
 void

@@ -37,3 +37,5 @@ gboolean safeguard_incident_history_has_later_death (SafeguardResult *result, gb
 void safeguard_incident_follow_up_summarise (SafeguardResult *result, SafeguardSummaryParts *parts);
 void safeguard_incident_follow_up_add_steps (SafeguardResult *result, GPtrArray *out);
 void safeguard_incident_follow_up_add_checklist (SafeguardResult *result, GPtrArray *out);
+/* Whether an overdose was reported, and nothing shows that anyone has responded. */
+gboolean safeguard_incident_history_has_open_overdose (SafeguardResult *result);

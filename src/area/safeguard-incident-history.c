@@ -471,6 +471,23 @@ safeguard_incident_history_has_new_sign (SafeguardResult *result)
 }
 
 gboolean
+safeguard_incident_history_has_open_overdose (SafeguardResult *result)
+{
+  const History *self = get_history (result);
+  SafeguardReportTime time = get_reports (self, "overdose").answered;
+  SafeguardFactReports death = get_reports (self, DIED);
+
+  /* An overdose that is reported after a death may be another child's. */
+  return time.at.day != 0 && get_reports (self, "seen-at-hospital").since == 0
+         && (death.since == 0 || death.changed.position < time.position)
+         && find_covering (self,
+                           TYPES (SAFEGUARD_EVENT_ACTION_AGREED, "immediate-risk-ended", NOTIFIED,
+                                  REVIEWED, CLOSED),
+                           time)
+                == NULL;
+}
+
+gboolean
 safeguard_incident_history_has_later_death (SafeguardResult *result, gboolean *is_told)
 {
   const History *self = get_history (result);

@@ -340,7 +340,7 @@ count_described_danger (SafeguardDispute *dispute, SafeguardEvent *event, GPtrAr
     {
       const char *text = safeguard_event_peek_particular (event, fields[i]);
 
-      if (text != NULL && safeguard_words_state_present_danger (text))
+      if (text != NULL && safeguard_words_state_present_danger (text, FALSE))
         g_ptr_array_add (texts, (gpointer)text);
     }
   /* Every process has this event, and the date has already been accepted. */
@@ -384,7 +384,7 @@ assume_danger (const SafeguardContext *context,
   g_autoptr (SafeguardVocabulary) dangers
       = safeguard_catalogue_list_dangers (newest != NULL ? newest : catalogue);
 
-  safeguard_dispute_ruling_assume_danger (ruling, dangers, texts);
+  safeguard_ruling_assume_danger (SAFEGUARD_RULING (ruling), dangers, texts);
 }
 
 static gboolean

@@ -9,6 +9,7 @@
 #include "safeguard-case-events-private.h"
 #include "safeguard-checklist-item-private.h"
 #include "safeguard-clock-private.h"
+#include "safeguard-dispute-extras-private.h"
 #include "safeguard-event-types-private.h"
 #include "safeguard-list-private.h"
 #include "safeguard-local-events-private.h"
@@ -266,6 +267,17 @@ restart_clocks (SafeguardResult *result, SafeguardIncidentRuling *ruling)
     restart_clocks (result, SAFEGUARD_INCIDENT_RULING (SAFEGUARD_RULING (ruling)->baseline));
 }
 
+static SafeguardReviewRuling *
+follow (SafeguardReviews *reviews,
+        SafeguardReview *review,
+        SafeguardRuling *view,
+        GDateTime *at,
+        GError **error)
+{
+  return view != NULL ? safeguard_reviews_follow_with_view (reviews, review, view, at, error)
+                      : safeguard_reviews_follow_at (reviews, review, at, error);
+}
+
 static gboolean
 evaluate (const SafeguardContext *context, SafeguardResult *result, GError **error)
 {
@@ -307,10 +319,21 @@ evaluate (const SafeguardContext *context, SafeguardResult *result, GError **err
   safeguard_result_take_part (result, facts);
   if (review != NULL)
     {
-      SafeguardReviewRuling *position
-          = view != NULL ? safeguard_reviews_follow_with_view (reviews, review, view, at, error)
-                         : safeguard_reviews_follow_at (reviews, review, at, error);
+      SafeguardReviewRuling *position = follow (reviews, review, view, at, error);
+      g_autoptr (GPtrArray) returns = safeguard_text_danger_list_returns (context);
 
+      /* Plain, present danger in a return is a provisional immediate risk. */
+      if (position != NULL && returns->len > 0
+          && !SAFEGUARD_PROCEEDING_RULING (position)->progress->risk)
+        {
+          safeguard_record_append_at (SAFEGUARD_RECORD (review), SAFEGUARD_EVENT_IMMEDIATE_RISK,
+                                      &context->at, NULL);
+          g_object_unref (position);
+          position = follow (reviews, review, view, at, error);
+          if (position != NULL)
+            safeguard_ruling_assume_danger (SAFEGUARD_RULING (position), reviews->vocabulary,
+                                            returns);
+        }
       if (position == NULL)
         return FALSE;
       safeguard_incident_history_restart (result, &SAFEGUARD_PROCEEDING_RULING (position)->clocks);
@@ -425,6 +448,8 @@ warn_of_unused_events (SafeguardResult *result, SafeguardSummaryParts *parts)
 
   if (safeguard_incident_history_has_later_death (result, &is_told) && is_told)
     used[n++] = "notification-sent";
+  if (safeguard_text_danger_is_described (&result->context))
+    used[n++] = "information-received";
   if (review != NULL && safeguard_review_ruling_count (review, "publication-withheld") > 0
       && safeguard_review_ruling_count (review, SAFEGUARD_EVENT_REPORT_SENT) == 1)
     used[n] = SAFEGUARD_EVENT_REPORT_SENT;
@@ -435,12 +460,13 @@ warn_of_unused_events (SafeguardResult *result, SafeguardSummaryParts *parts)
 static void
 explain_danger (SafeguardResult *result, SafeguardSummaryParts *parts)
 {
-  const SafeguardProceedingRuling *review
+  SafeguardProceedingRuling *review
       = safeguard_result_find_part (result, SAFEGUARD_TYPE_REVIEW_RULING);
   SafeguardTruth fact
       = safeguard_incident_ruling_get_danger (safeguard_result_get_incident (result));
 
-  if (review != NULL && review->progress->risk && fact == SAFEGUARD_TRUTH_ABSENT)
+  if (review != NULL && review->progress->risk && !SAFEGUARD_RULING (review)->assumes
+      && fact == SAFEGUARD_TRUTH_ABSENT)
     safeguard_summary_add_notice (parts,
                                   "Answering 'no' about danger does not end the immediate risk. "
                                   "Record 'immediate-risk-ended' when the child is safe.");

@@ -12,5 +12,8 @@ gboolean safeguard_text_danger_is_unchecked (const SafeguardContext *context);
  * unchecked, it also makes checking the first thing to do. */
 void safeguard_text_danger_summarise (const SafeguardContext *context,
                                       SafeguardSummaryParts *parts);
+/* The text of each agency's return that plainly describes present danger and has no answer.
+ * (transfer container) */
+GPtrArray *safeguard_text_danger_list_returns (const SafeguardContext *context);
 /* The set of events that no answer about danger covers. (transfer full) */
 GHashTable *safeguard_text_danger_find_unanswered (const SafeguardContext *context);

@@ -32,13 +32,28 @@ find_field (SafeguardEvent *event, SafeguardEvent *earlier)
   return NULL;
 }
 
+/* Reading text is slow and an event never changes, so the event keeps the answer. */
+static const char *
+get_field (SafeguardEvent *event)
+{
+  GQuark quark = g_quark_from_static_string ("safeguard-danger-field");
+  const char *field = g_object_get_qdata (G_OBJECT (event), quark);
+
+  if (field != NULL)
+    return *field != '\0' ? field : NULL;
+  field = find_field (event, NULL);
+  g_object_set_qdata (G_OBJECT (event), quark, (gpointer)(field != NULL ? field : ""));
+
+  return field;
+}
+
 gboolean
 safeguard_text_danger_is_described (const SafeguardContext *context)
 {
   const GPtrArray *events = safeguard_history_get_events (context->history);
 
   for (guint i = 0; i < events->len; i++)
-    if (find_field (events->pdata[i], NULL) != NULL)
+    if (get_field (events->pdata[i]) != NULL)
       return TRUE;
 
   return FALSE;
@@ -53,7 +68,7 @@ add_notice (const SafeguardContext *context, SafeguardSummaryParts *parts)
     return;
   for (guint i = events->len; i-- > 0;)
     {
-      const char *field = find_field (events->pdata[i], NULL);
+      const char *field = get_field (events->pdata[i]);
 
       if (field == NULL)
         continue;
@@ -204,10 +219,37 @@ safeguard_text_danger_is_unchecked (const SafeguardContext *context)
 
   for (guint i = events->len; i-- > 0;)
     if (g_hash_table_contains (unanswered, events->pdata[i])
-        && find_field (events->pdata[i], NULL) != NULL)
+        && get_field (events->pdata[i]) != NULL)
       return TRUE;
 
   return FALSE;
+}
+
+GPtrArray *
+safeguard_text_danger_list_returns (const SafeguardContext *context)
+{
+  const GPtrArray *events = safeguard_history_get_events (context->history);
+  g_autoptr (GHashTable) unanswered = NULL;
+  GPtrArray *texts = g_ptr_array_new ();
+
+  for (guint i = 0; i < events->len; i++)
+    {
+      SafeguardEvent *event = events->pdata[i];
+
+      if (!g_str_equal (safeguard_event_get_event_type (event), "information-received")
+          || get_field (event) == NULL)
+        continue;
+      if (unanswered == NULL)
+        unanswered = safeguard_text_danger_find_unanswered (context);
+
+      const char *text = safeguard_event_peek_particular (event, get_field (event));
+
+      if (g_hash_table_contains (unanswered, event)
+          && safeguard_words_state_present_danger (text, TRUE))
+        g_ptr_array_add (texts, (gpointer)text);
+    }
+
+  return texts;
 }
 
 /* A reason or an agency's return often describes what has already happened. So the summary asks for

@@ -145,7 +145,7 @@ assume_danger (const SafeguardSubject *subject, const char *note, SafeguardRulin
     }
   if (note != NULL)
     g_ptr_array_add (texts, (gpointer)note);
-  safeguard_dispute_ruling_assume_danger (SAFEGUARD_DISPUTE_RULING (ruling), dangers, texts);
+  safeguard_ruling_assume_danger (ruling, dangers, texts);
 }
 
 SafeguardRuling *

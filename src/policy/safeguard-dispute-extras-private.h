@@ -12,6 +12,6 @@ void safeguard_dispute_ruling_find_adoption (SafeguardDisputeRuling *self,
                                              SafeguardCatalogue *catalogue);
 /* Makes the result provisional, because only @texts suggest the danger. @facts are the facts that
  * they can suggest. */
-void safeguard_dispute_ruling_assume_danger (SafeguardDisputeRuling *self,
-                                             SafeguardVocabulary *facts,
-                                             const GPtrArray *texts);
+void safeguard_ruling_assume_danger (SafeguardRuling *self,
+                                     SafeguardVocabulary *facts,
+                                     const GPtrArray *texts);

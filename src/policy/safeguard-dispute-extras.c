@@ -16,11 +16,10 @@ safeguard_dispute_ruling_find_adoption (SafeguardDisputeRuling *self, SafeguardC
 }
 
 void
-safeguard_dispute_ruling_assume_danger (SafeguardDisputeRuling *self,
-                                        SafeguardVocabulary *facts,
-                                        const GPtrArray *texts)
+safeguard_ruling_assume_danger (SafeguardRuling *self,
+                                SafeguardVocabulary *facts,
+                                const GPtrArray *texts)
 {
-  SafeguardRuling *ruling = SAFEGUARD_RULING (self);
   g_autoptr (SafeguardNotes) notes = safeguard_notes_new ();
   g_autoptr (SafeguardFacts) confirmed = safeguard_facts_new (facts);
 
@@ -31,6 +30,6 @@ safeguard_dispute_ruling_assume_danger (SafeguardDisputeRuling *self,
 
       safeguard_notes_add (notes, facts, taken, &traits);
     }
-  ruling->notes = safeguard_notes_settle (notes, confirmed);
-  ruling->assumes = ruling->notes != NULL;
+  self->notes = safeguard_notes_settle (notes, confirmed);
+  self->assumes = self->notes != NULL;
 }

@@ -168,6 +168,7 @@ show_danger (SafeguardSummary *summary, SafeguardSummaryParts *parts)
 
   lead_with (summary, parts);
   parts->danger = TRUE;
+  parts->provisional |= safeguard_summary_is_provisional (summary);
   parts->action = safeguard_summary_get_action (summary);
   parts->service = safeguard_summary_get_emergency_service (summary);
   parts->tell_family = safeguard_summary_get_tell_family (summary);

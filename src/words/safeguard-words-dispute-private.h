@@ -31,8 +31,9 @@ gboolean safeguard_words_are_only_business (const char *text);
 gboolean safeguard_words_name_a_concern (const char *text);
 /* Whether @text may describe immediate danger. */
 gboolean safeguard_words_suggest_danger (const char *text);
-/* Whether @text plainly says that a child is in danger now. */
-gboolean safeguard_words_state_present_danger (const char *text);
+/* Whether @text plainly says that a child is in danger now. If @is_history, as in an agency's
+ * return, words with no tense or date are about the past. */
+gboolean safeguard_words_state_present_danger (const char *text, gboolean is_history);
 /* Returns the words that say that a child is at risk, or NULL. (transfer full) */
 char *safeguard_words_find_at_risk (const char *text);
 /* Returns @text with spaces in place of "no" wherever "no response" means that an agency has not

@@ -328,7 +328,7 @@ safeguard_words_suggest_danger (const char *text)
         return TRUE;
     }
 
-  return FALSE;
+  return says (text, &PATTERN_IN_DANGER_OF);
 }
 
 static gboolean
@@ -342,7 +342,7 @@ is_plain_danger (const char *text)
 }
 
 static gboolean
-is_about_now (const char *clause)
+is_about_now (const char *clause, gboolean is_history)
 {
   if (has (clause, &PATTERN_JUST_NOW))
     return TRUE;
@@ -351,13 +351,14 @@ is_about_now (const char *clause)
   if (has (clause, &PATTERN_PAST))
     return has (clause, &PATTERN_EMERGENCY);
 
-  return has (clause, &PATTERN_PRESENT_TENSE) || !has (clause, &PATTERN_PAST_TENSE);
+  return has (clause, &PATTERN_PRESENT_TENSE)
+         || (!is_history && !has (clause, &PATTERN_PAST_TENSE));
 }
 
 /* A challenge argues from what has happened and what might happen. The danger must still be plain
  * without the clauses that do so. */
 gboolean
-safeguard_words_state_present_danger (const char *text)
+safeguard_words_state_present_danger (const char *text, gboolean is_history)
 {
   if (!safeguard_words_suggest_danger (text) || says (text, &PATTERN_ONLY_NO_RESPONSE))
     return FALSE;
@@ -368,8 +369,10 @@ safeguard_words_state_present_danger (const char *text)
 
   for (guint i = 0; sentences[i] != NULL; i++)
     {
-      g_autofree char *plain = blank_out (normalise (sentences[i]), &PATTERN_FIGURE_OF_SPEECH);
-      gboolean is_mixed = has (plain, &PATTERN_PAST) || has (plain, &PATTERN_POSSIBLE);
+      g_autofree char *plain = blank_out (
+          blank_out (normalise (sentences[i]), &PATTERN_FIGURE_OF_SPEECH), &PATTERN_BACKGROUND);
+      gboolean is_mixed
+          = is_history || has (plain, &PATTERN_PAST) || has (plain, &PATTERN_POSSIBLE);
 
       if (!is_mixed)
         {
@@ -381,7 +384,7 @@ safeguard_words_state_present_danger (const char *text)
       g_auto (GStrv) clauses = g_strsplit (plain, ",", -1);
 
       for (guint j = 0; clauses[j] != NULL; j++)
-        if (is_about_now (clauses[j]))
+        if (is_about_now (clauses[j], is_history))
           g_string_append_printf (present, "%s, ", clauses[j]);
     }
 

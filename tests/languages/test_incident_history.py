@@ -150,6 +150,7 @@ class Duties(unittest.TestCase):
                           event('review-written', 4), event('publication-withheld', 4, reason='Privacy'), *ending)
             self.assertIn(sent, to_do(record) & offered(record))
             self.assertIn('Secretary of State', summary(record).headline)
+            self.assertNotIn('review-last-date-for-panel', due(record))
             record.add(sent)
             self.assertNotIn(sent, to_do(record) | offered(record))
             self.assertNotIn('Secretary of State', steps(record))
@@ -168,6 +169,7 @@ class Words(unittest.TestCase):
         'Dad threatened mum with a knife three weeks ago.',
         'We emailed the social worker twice, no response.',
         'No response.',
+        'A girl with a history of overdose is still waiting for CAMHS.',
         'He was unconscious when the ambulance arrived.',
     ]
     PRESENT = [
@@ -182,6 +184,8 @@ class Words(unittest.TestCase):
         'As I said last week the child is in immediate danger.',
         'Baby floppy and blue, we raised this last week.',
         'She can’t breathe.',
+        'A girl with a history of self harm has taken an overdose.',
+        'A boy who previously went missing is on a bridge threatening to jump.',
     ]
 
     def test_every_field(self):
@@ -191,6 +195,26 @@ class Words(unittest.TestCase):
                 with self.subTest(field=field, text=text):
                     record = make('dispute', RAISED, event(name, 10, **{field: text}))
                     self.assertEqual(summary(record).danger, text in self.PRESENT)
+
+    def test_returns(self):
+        past = ['The baby was found not breathing and an ambulance was called.', 'Baby unresponsive on arrival.']
+        for text in self.ORDINARY + past + self.PRESENT[:9]:
+            for answer in event('immediate-risk-ended', 10), event('facts', 10, immediate_danger=False):
+                with self.subTest(text=text, answer=answer):
+                    events = [*HARMED, answer, event('information-received', 10, by='police', summary=text)]
+                    result = summary(make('incident', *events))
+                    self.assertEqual([result.danger, result.provisional], [text in self.PRESENT] * 2)
+                    self.assertNotEqual(summary(make('incident', *events, answer)).urgency, 'now')
+
+    def test_return_after_closure(self):
+        late = event('information-received', 10, by='police', summary=self.PRESENT[1])
+        result = summary(make('incident', *HARMED, *REVIEWED, CLOSED, late))
+        self.assertTrue(result.danger)
+        self.assertNotIn('no effect', str(result.notices))
+
+    def test_immediate_danger_of_something(self):
+        challenge = event('escalated', 10, challenge='She is in immediate danger of being taken abroad.')
+        self.assertEqual(summary(make('dispute', RAISED, challenge)).urgency, 'now')
 
     def test_one_answer_ends_the_check(self):
         record = make('dispute', RAISED, event('escalated', 10, challenge=self.ORDINARY[1]))
@@ -237,6 +261,32 @@ class NewReports(unittest.TestCase):
                    + [('facts', {fact: True}) for fact in facts],
                    [(name, {}) for name in ['immediate-risk-ended', 'criteria-not-met', 'notification-sent',
                                             'rapid-review-sent', 'review-closed']] + [('facts', ABUSE)])
+
+    def test_news_of_last_night(self):
+        ended = event('immediate-risk-ended', 10, 'T09:00')
+        for kind, start in ('incident', AWARE), ('dispute', RAISED):
+            for day in 8, 9:
+                record = make(kind, start, event('immediate-risk', 3), ended, event('immediate-risk', day, 'T23:00'))
+                self.assertEqual(summary(record).danger, day == 9)
+                record.add('immediate-risk-ended')
+                self.assertFalse(summary(record).danger)
+
+    def test_new_overdose(self):
+        for history in [[], [event('facts', 2, overdose=True, seen_at_hospital=True)],
+                        [event('facts', 2, overdose=True, child_died=True)],
+                        [*HARMED, event('facts', 2, overdose=True), *REVIEWED, CLOSED]]:
+            for name, fields in event('facts', 10, seen_at_hospital=True), event('immediate-action-determined', 10):
+                record = make('incident', *history)
+                self.assertNotIn('overdose', to_do(record))
+                record.add('facts', overdose=True)
+                self.assertEqual(summary(record).urgency, 'now')
+                self.assertIn('ambulance', summary(record).steps[0].act)
+                record.add(name, fields)
+                self.assertNotIn('overdose', to_do(record))
+
+    def test_new_concern_is_the_first_step(self):
+        record = make('incident', AWARE, NOT_MET, event('facts', 10, self_harm=True))
+        self.assertIn('new concern', summary(record).steps[0].act)
 
     def test_risk_after_a_no(self):
         record = make('incident', event('facts', 10, 'T15:00', immediate_danger=False),
