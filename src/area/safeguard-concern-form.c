@@ -139,7 +139,7 @@ notes_point_to (const SafeguardNotes *notes, const char *fact)
 
 /* A "no" does not cancel a note or a step's reason, because it may be older than they are. */
 static void
-write_contradicted (const Form *self, const SafeguardContext *context, SafeguardJson *json)
+write_contradicted (const Form *self, SafeguardResult *result, SafeguardJson *json)
 {
   const SafeguardNotes *notes = SAFEGUARD_RULING (self->ruling)->notes;
 
@@ -148,12 +148,11 @@ write_contradicted (const Form *self, const SafeguardContext *context, Safeguard
     {
       const char *id = safeguard_vocabulary_get_ids (self->vocabulary)[i];
 
-      if (!is_flag (self, i)
-          || safeguard_facts_get_flag (get_confirmed (self), i) != SAFEGUARD_TRUTH_ABSENT)
+      if (!safeguard_episodes_was_denied (safeguard_case_events_peek_episodes (result), i))
         continue;
       if ((notes != NULL && self->is_reviewable[i] && notes_point_to (notes, id))
           || (strcmp (id, SAFEGUARD_FACT_DANGER) == 0
-              && safeguard_text_danger_is_unchecked (context)))
+              && safeguard_text_danger_is_unchecked (&result->context)))
         safeguard_json_put_text (json, id);
     }
   safeguard_json_end_array (json);
@@ -332,7 +331,7 @@ safeguard_concern_form_write (SafeguardResult *result, SafeguardJson *json)
     if (is_type (events->pdata[i], SAFEGUARD_EVENT_NOTE))
       write_note (&self, events->pdata[i], json);
   safeguard_json_end_array (json);
-  write_contradicted (&self, &result->context, json);
+  write_contradicted (&self, result, json);
   write_signs (&self, json);
   write_contacts (&self, json);
   write_level (&self, json);

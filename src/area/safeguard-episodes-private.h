@@ -71,6 +71,8 @@ void safeguard_episodes_resolve (SafeguardEpisodes *self,
 GPtrArray *safeguard_episodes_list_entries (const SafeguardEpisodes *self);
 /* The entry that first added @event, which is in the history. */
 SafeguardEntry safeguard_episodes_find_entry (const SafeguardEpisodes *self, SafeguardEvent *event);
+/* Whether the last answer about @fact was "no", even if that has expired. */
+gboolean safeguard_episodes_was_denied (const SafeguardEpisodes *self, guint fact);
 /* Whether the last answer about @fact belongs to an earlier episode. */
 gboolean safeguard_episodes_has_expired (const SafeguardEpisodes *self, guint fact);
 /* Whether it would, if @event had given the answer @says. */

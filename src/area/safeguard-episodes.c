@@ -543,6 +543,14 @@ safeguard_episodes_find_entry (const SafeguardEpisodes *self, SafeguardEvent *ev
 }
 
 gboolean
+safeguard_episodes_was_denied (const SafeguardEpisodes *self, guint fact)
+{
+  const Item *answer = self->states[fact].answer;
+
+  return answer != NULL && answer->said.says == SAFEGUARD_SAYS_NO;
+}
+
+gboolean
 safeguard_episodes_has_expired (const SafeguardEpisodes *self, guint fact)
 {
   return self->states[fact].has_expired;

@@ -42,6 +42,7 @@ class HonestAnswersTest(unittest.TestCase):
 
     def check(self, ask, area, truths, at_once, known=()):
         fields = concern(area=area).describe('facts')['properties']
+        del fields['happened-again']  # It is about a record's entries, not the child.
         flags = [name for name, field in fields.items() if ['yes'] in [one['enum'] for one in field.get('oneOf', [])]]
         lower = []
         for truth in truths:
