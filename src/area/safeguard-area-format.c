@@ -133,8 +133,8 @@ import_event (SafeguardAreaRecord *self,
   g_autoptr (SafeguardDocument) payload
       = safeguard_document_copy_except ("payload", node, not_in_payload);
 
-  /* The older files have no such limits. Once saved, their events have an id but no "recorded". */
-  if (!is_converted && (parts.id == NULL || recorded != NULL)
+  /* Version 1.3 loaded or converted an event of any size, and then saved it with an id. */
+  if (!is_converted && parts.id == NULL
       && !safeguard_event_check_size (safeguard_document_get_root (payload), error))
     return FALSE;
   parts.when = read_midnight (parts.when, at);

@@ -237,8 +237,9 @@ class UnusedTest(unittest.TestCase):
         with self.assertRaises(safeguard.Error) as caught:
             load(1_100_000)
         self.assertEqual(caught.exception.code, 'too-large')
-        # This is how an event that was converted from an older file is saved.
+        # Version 1.3 could save both of these.
         self.assertEqual(count_notices(load(1_100_000, id='e1')), 1)
+        self.assertEqual(count_notices(load(1_100_000, id='e1', recorded='2026-12-21T09:00:00Z')), 1)
 
 
 if __name__ == '__main__':
