@@ -130,7 +130,7 @@ G_BEGIN_DECLS
  *   owed; Since: 1.2
  * @SAFEGUARD_ERROR_PACKS_NOT_HELD: no packs of the version that is pinned are held; Since: 1.2
  * @SAFEGUARD_ERROR_CONTRADICTION: the same fact is recorded as present and as absent
- * @SAFEGUARD_ERROR_NEEDS_TIME: a clock that counts hours was given a day without a time
+ * @SAFEGUARD_ERROR_NEEDS_TIME: a timescale needed a time of day. Not returned since 1.4
  * @SAFEGUARD_ERROR_NEEDS_SCHOOL_CALENDAR: school days were asked for and no school calendar is
  * loaded
  * @SAFEGUARD_ERROR_OUTSIDE_CALENDAR: a date lies outside the years that the calendar covers

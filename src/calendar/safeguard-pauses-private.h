@@ -13,7 +13,7 @@ typedef struct
 
 /* Moves @due, as reckoned without pauses, on by the @pauses (in order, none within another) that
  * begin before it is over. Where one goes on, @due loses its day and says how much was left. FALSE
- * with OUTSIDE_CALENDAR, NEEDS_SCHOOL_CALENDAR or, for hours, NEEDS_TIME. */
+ * with OUTSIDE_CALENDAR or NEEDS_SCHOOL_CALENDAR. */
 gboolean safeguard_pauses_move (const GArray *pauses,
                                 const SafeguardTimescaleRule *rule,
                                 SafeguardCalendar *calendar,

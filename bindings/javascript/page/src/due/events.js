@@ -10,7 +10,6 @@ import {createRecord} from '../records/new-record.js';
 
 /** @type {Record<string, {message: string, path: string}>} */
 const PROBLEMS = {
-  'needs-time': {path: 'at', message: 'This timescale depends on the time of day. Include the time, for example 24/12/2026 14:30'},
   'needs-school-calendar': {path: 'timescale',
     message: 'This timescale counts school days, and this page does not have your term dates. Ask the school to work out the due date'},
 };
