@@ -7,5 +7,5 @@
  * ids of the acts that the caller counts even if they are repeated or follow closure. It ends in
  * NULL. */
 void safeguard_unused_acts_summarise (SafeguardResult *result,
-                                        const char *const *used,
-                                        SafeguardSummaryParts *parts);
+                                      const char *const *used,
+                                      SafeguardSummaryParts *parts);

@@ -103,8 +103,8 @@ add_findings (SafeguardResult *result, SafeguardSummaryParts *parts)
 
 void
 safeguard_unused_acts_summarise (SafeguardResult *result,
-                                   const char *const *used,
-                                   SafeguardSummaryParts *parts)
+                                 const char *const *used,
+                                 SafeguardSummaryParts *parts)
 {
   const SafeguardProceedingRuling *ruling = safeguard_result_find_part (
       result, safeguard_result_get_dispute (result) != NULL ? SAFEGUARD_TYPE_DISPUTE_RULING

@@ -245,17 +245,19 @@ class Values(unittest.TestCase):
 
 
 class Warnings(unittest.TestCase):
-    def count_notices(self, text):
+    def count_notices(self, text, is_danger=False):
         record = make_incident()
         record.add('information-requested', at='2026-12-21', agencies=['school'])
         record.add('information-received', at='2026-12-21', by='school', summary=text)
         summary = record.evaluate().summary
-        self.assertFalse(summary.danger)
+        self.assertEqual(summary.danger, is_danger)
         return len(summary.notices)
 
     def test_danger_in_a_return_gives_a_notice(self):
-        self.assertEqual(self.count_notices('The child is not breathing'),
-                         self.count_notices('Attendance has fallen') + 1)
+        usual = self.count_notices('Attendance has fallen')
+        self.assertEqual(self.count_notices('The child took an overdose in September'), usual + 1)
+        # Here the notice replaces the usual question about danger.
+        self.assertEqual(self.count_notices('The child is not breathing', is_danger=True), usual)
 
     def test_danger_in_a_reason_gives_a_notice(self):
         def count(kind, events, reason):
