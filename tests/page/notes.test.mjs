@@ -114,7 +114,8 @@ test('rejected danger comes back as soon as more is typed', async () => {
     const page = await withNote(DANGER);
     await answer(page, id, 'no');
     await page.locator('.sg-999--now').waitFor({state: 'detached'});
-    assert.equal(entries(await savedRecord(page)).at(-1)['immediate-danger'], 'rejected');
+    assert.deepEqual(entries(await savedRecord(page)).slice(1).map(event => [event.type, event['immediate-danger']]),
+      [['note-reviewed', 'rejected'], ...id === 'fact-immediate-danger' ? [['facts', 'no']] : []]);
     // The page must not wait for a pause in the typing.
     await page.evaluate(() => {
       window.setTimeout = () => 0;

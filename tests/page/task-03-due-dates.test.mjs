@@ -99,7 +99,9 @@ task('other events and single timescales', () => pages, async ({open, check}) =>
   await page.getByLabel('Which event?').selectOption({label: 'The child was found or returned'});
   await send(page, '23/12/2026');
   assert.ok((await dates(page)).includes('Saturday 26 December 2026 at 00:00'));
-  await send(page, '23/12/2026 22:00');
+  await page.getByRole('button', {name: /^Change.*found or returned/}).click();
+  await page.getByLabel('Why are you changing this?').fill('The time is now known');
+  await send(page, '23/12/2026 22:00', 'Save the correction');
   assert.ok((await dates(page)).includes('Saturday 26 December 2026 at 22:00'));
 });
 
