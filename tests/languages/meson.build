@@ -165,7 +165,7 @@ test('python-plain-area', python, args: files('test_python_area.py'), depends: l
   suite: 'languages', timeout: 120)
 foreach name : ['hour_ranges', 'national_timescales', 'older_packs']
   test('policy-' + name.replace('_', '-'), python, args: files('..' / 'policy' / 'test_' + name + '.py'),
-    depends: libsafeguard, env: language_env, suite: 'policy', timeout: 120)
+    depends: libsafeguard, env: language_env, suite: ['languages', 'policy'], timeout: 120)
 endforeach
 
 language_env.set('SAFEGUARD_PLAIN', language_plain.full_path())
