@@ -20,6 +20,7 @@ typedef struct
   int closed_on;
   gboolean raised; /* at any time */
   gboolean begun, anything, risk;
+  GPtrArray *reports; /* of risk, not yet ended */
   GString *visits;
   GPtrArray *said;
 } World;
@@ -280,6 +281,24 @@ move_common (World *world, const NaiveEvent *event)
     }
 }
 
+/* On the same day, an ending does not cancel a report that was entered after it. The events are in
+ * one array, in the order of entry. */
+static void
+update_risk (World *world, const NaiveEvent *event)
+{
+  if (event->what == NAIVE_RISK)
+    g_ptr_array_add (world->reports, (gpointer)event);
+  else
+    for (guint i = world->reports->len; i-- > 0;)
+      {
+        const NaiveEvent *report = g_ptr_array_index (world->reports, i);
+
+        if (report->day < event->day || report < event)
+          g_ptr_array_remove_index (world->reports, i);
+      }
+  world->risk = world->reports->len > 0;
+}
+
 static void
 happen (World *world, const NaiveEvent *event)
 {
@@ -312,7 +331,7 @@ happen (World *world, const NaiveEvent *event)
     judge_common (world, event);
   world->happened[event->what]++;
   if (risk)
-    world->risk = event->what == NAIVE_RISK;
+    update_risk (world, event);
   if (own)
     move_own (world, event);
   else
@@ -364,6 +383,7 @@ naive_evaluate (const NaiveProcedure *procedure,
   g_autofree int *order = g_new (int, MAX (n_events, 1));
   char *text;
 
+  world.reports = g_ptr_array_new ();
   world.visits = g_string_new (NULL);
   world.said = g_ptr_array_new_with_free_func (g_free);
   order_events (events, n_events, order);
@@ -386,6 +406,7 @@ naive_evaluate (const NaiveProcedure *procedure,
   text = describe (&world);
   g_string_free (world.visits, TRUE);
   g_ptr_array_unref (world.said);
+  g_ptr_array_unref (world.reports);
 
   return text;
 }
