@@ -325,6 +325,9 @@ safeguard_timescales_check_event (SafeguardTimescales *self,
 
   if (g_strv_contains (events, event))
     return TRUE;
+  /* Finding the nearest name is slow, and is only for the message. */
+  if (error == NULL)
+    return FALSE;
 
   safeguard_error_set (error, SAFEGUARD_ERROR_UNKNOWN_EVENT, place,
                        safeguard_nearest (event, events),
