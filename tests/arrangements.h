@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #pragma once
 
+#include "london-zone.h"
+
 #include <safeguard/safeguard.h>
 
 /* What tests of rulings ask over and over. Facts are written as a person would note them:
@@ -56,10 +58,7 @@ record_events (gpointer record, const char *events)
 static inline GDateTime *
 london_time (const char *iso)
 {
-  g_autoptr (GTimeZone) zone = g_time_zone_new_identifier ("Europe/London");
-
-  g_assert_nonnull (zone);
-  GDateTime *time = g_date_time_new_from_iso8601 (iso, zone);
+  GDateTime *time = g_date_time_new_from_iso8601 (iso, london_zone ());
   g_assert_nonnull (time);
 
   return time;

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "history-fixture.h"
 
+#include "../london-zone.h"
+
 #include <string.h>
 
 static SafeguardArea *
@@ -9,8 +11,7 @@ open_area (const char *council, const char *time)
   static SafeguardCatalogue *catalogue;
   g_autoptr (GError) error = NULL;
   g_autofree char *text = g_strconcat ("2026-", time, ":00", NULL);
-  g_autoptr (GTimeZone) london = g_time_zone_new_identifier ("Europe/London");
-  g_autoptr (GDateTime) now = g_date_time_new_from_iso8601 (text, london);
+  g_autoptr (GDateTime) now = g_date_time_new_from_iso8601 (text, london_zone ());
 
   g_assert_nonnull (now);
   if (catalogue == NULL)

@@ -1,5 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 /* Records of the kind "concern". The request "assess" is the reference for their results. */
+#include "../london-zone.h"
+
 #include <json-glib/json-glib.h>
 #include <safeguard/safeguard.h>
 #include <string.h>
@@ -14,9 +16,8 @@ static GDateTime *
 parse_time (const char *day, const char *time)
 {
   g_autofree char *text = g_strconcat (day, "T", time, NULL);
-  g_autoptr (GTimeZone) london = g_time_zone_new_identifier ("Europe/London");
 
-  return g_date_time_new_from_iso8601 (text, london);
+  return g_date_time_new_from_iso8601 (text, london_zone ());
 }
 
 static SafeguardArea *

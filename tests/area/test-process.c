@@ -1,5 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 /* Records of the kinds "dispute" and "incident". */
+#include "../london-zone.h"
+
 #include <json-glib/json-glib.h>
 #include <safeguard/safeguard.h>
 #include <string.h>
@@ -48,8 +50,7 @@ static SafeguardResult *
 evaluate_at (SafeguardAreaRecord *record, const char *text)
 {
   g_autoptr (GError) error = NULL;
-  g_autoptr (GTimeZone) london = g_time_zone_new_identifier ("Europe/London");
-  g_autoptr (GDateTime) at = g_date_time_new_from_iso8601 (text, london);
+  g_autoptr (GDateTime) at = g_date_time_new_from_iso8601 (text, london_zone ());
   SafeguardResult *result = safeguard_area_record_evaluate (record, at, NULL, &error);
 
   g_assert_no_error (error);
@@ -585,8 +586,7 @@ compare_vector (SafeguardDoor *door, JsonObject *vector, const char *verb)
   gboolean is_dispute = strcmp (verb, "dispute") == 0;
   const char *name = json_object_get_string_member (vector, "name");
   g_autoptr (GError) error = NULL;
-  g_autoptr (GTimeZone) london = g_time_zone_new_identifier ("Europe/London");
-  g_autoptr (GDateTime) now = g_date_time_new_from_iso8601 (time, london);
+  g_autoptr (GDateTime) now = g_date_time_new_from_iso8601 (time, london_zone ());
   g_autoptr (SafeguardArea) area = safeguard_area_open_full (
       json_object_get_string_member (request, "policy"), catalogue, now, NULL);
   g_autofree char *file = json_to_string (json_object_get_member (request, "input"), FALSE);
