@@ -25,12 +25,20 @@ src_inc = include_directories(room_folders)
 # What the oldest supported GLib lacks, under GLib's names: before every source of the library.
 library_args = ['-DSAFEGUARD_COMPILATION', '-include', 'safeguard-glib-private.h']
 
+# The tests call private functions through a shared library of their own, which has the same objects. So those
+# functions stay visible wherever libsafeguard.map is enough to hide them from users.
+share_internals = get_option('default_library') == 'shared' and host_machine.system() == 'linux' and not python_wheel
+visibility = share_internals ? 'default' : 'hidden'
+if share_internals
+  library_args += cc.get_supported_arguments('-fno-semantic-interposition')
+endif
+
 # Compiled apart from the rest, because it has to define _GNU_SOURCE before any header is included.
 output_system_objects = static_library('safeguard-output-system', output_system_source,
   include_directories: [root_inc, src_inc],
   dependencies: public_deps,
   c_args: '-DSAFEGUARD_COMPILATION',
-  gnu_symbol_visibility: 'hidden',
+  gnu_symbol_visibility: visibility,
   pic: get_option('b_staticpic'),
 ).extract_objects(output_system_source)
 
@@ -43,7 +51,7 @@ safeguard_reader = static_library('safeguard-reader', reader_sources + reader_ge
   dependencies: public_deps + private_deps,
   c_args: library_args,
   c_pch: 'pch/safeguard-pch.h',
-  gnu_symbol_visibility: 'hidden',
+  gnu_symbol_visibility: visibility,
   pic: get_option('b_staticpic'),
 )
 image_sources = []
@@ -81,8 +89,7 @@ if is_variable('pack_images')
   image_args = ['-DSAFEGUARD_PACK_IMAGES']
 endif
 
-# One compilation, two libraries: the tests of the inside link the static one,
-# so that the shared one never exports a symbol for their sake.
+# The installed libraries, the command and the tests' library all share this compilation.
 safeguard_internal = static_library('safeguard-internal',
   safeguard_sources + safeguard_generated,
   objects: [safeguard_reader.extract_objects(reader_sources), output_system_objects, image_objects],
@@ -90,7 +97,7 @@ safeguard_internal = static_library('safeguard-internal',
   dependencies: public_deps + private_deps,
   c_args: library_args + image_args,
   c_pch: 'pch/safeguard-pch.h',
-  gnu_symbol_visibility: 'hidden',
+  gnu_symbol_visibility: visibility,
   pic: get_option('b_staticpic'),
 )
 internal_dep = declare_dependency(

@@ -5,6 +5,21 @@ fatal_env = environment({'G_DEBUG': 'gc-friendly,fatal-warnings', 'MALLOC_CHECK_
 # What is installed on this machine is nothing to the tests of the command.
 no_installed_packs = {'XDG_DATA_HOME': '/nonexistent', 'XDG_DATA_DIRS': '/nonexistent'}
 test_inc = include_directories('.')
+
+static_internal_dep = internal_dep
+optimised_safeguard_dep = safeguard_dep
+if share_internals
+  # Otherwise each test of private functions would have its own copy of the library.
+  internal_dep = declare_dependency(
+    link_with: shared_library('safeguard-for-tests', dependencies: internal_dep, link_args: '-Wl,-Bsymbolic-functions'),
+    dependencies: [internal_dep.partial_dependency(compile_args: true, includes: true), public_deps, private_deps],
+  )
+endif
+# Optimising a test's own code takes longer than running it. _FORTIFY_SOURCE needs optimisation.
+unoptimised = ['-O0', '-U_FORTIFY_SOURCE']
+internal_dep = declare_dependency(dependencies: internal_dep, compile_args: unoptimised)
+safeguard_dep = declare_dependency(dependencies: safeguard_dep, compile_args: unoptimised)
+
 subdir('fuzz')
 subdir('lint')
 if get_option('introspection')
@@ -48,6 +63,8 @@ subdir('conformance')
 subdir('languages')
 subdir('page')
 if get_option('benchmarks')
+  internal_dep = static_internal_dep
+  safeguard_dep = optimised_safeguard_dep
   subdir('bench')
 endif
 subdir('installed')

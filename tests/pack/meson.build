@@ -7,6 +7,7 @@ endforeach
 if meson.can_run_host_binaries()
   test('pack-document-image',
     executable('test-document-image', 'test-document-image.c', pack_resources[1], image_sources[1],
-      dependencies: internal_dep),
+      # The resources are hidden in any shared library.
+      dependencies: static_internal_dep),
     suite: ['unit', 'pack'], protocol: 'tap')
 endif
