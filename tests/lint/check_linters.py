@@ -12,6 +12,7 @@ import subprocess
 import sys
 
 import house
+import used_declarations
 
 HERE = pathlib.Path(__file__).parent
 OLDER = HERE / 'older-files.txt'
@@ -27,7 +28,7 @@ ESLINT = ['eslint', '--no-eslintrc', f'--config={HERE / "eslint.json"}', '--form
 CPPCHECK = ['cppcheck', '--quiet', '--std=c11', '--language=c', '--enable=warning,performance,portability',
             '--library=gtk', '--inline-suppr', '--template=gcc', '--error-exitcode=1', '-j2',
             '--suppress=memleak', '--suppress=leakNoVarFunctionCall', '--suppress=allocaCalled',
-            '--suppress=assignmentInAssert', '-DSAFEGUARD_COMPILATION', '-DG_GNUC_PRINTF(a,b)=', '-Iinclude',
+            '--suppress=assignmentInAssert', '-DSAFEGUARD_COMPILATION', '-DG_GNUC_PRINTF(a,b)=',
             '-DG_DEFINE_ENUM_TYPE(...)=']
 ENDINGS = {'c': ('.c',), 'python': ('.py',), 'javascript': ('.js', '.cjs', '.mjs')}
 
@@ -47,21 +48,24 @@ def new_files(root, older, language):
 
 
 def commands(root, language, names, cache):
-    """(command, what it checks)."""
+    """Yields each command, the files that it checks and the folder that it runs in."""
     if language == 'c':
-        rooms = [f'-I{path.relative_to(root)}' for path in sorted((root / 'src').glob('*/'))]
-        yield [*CPPCHECK, *rooms, f'--cppcheck-build-dir={cache}'], names
+        folders = (root / 'include', *sorted({path.parent for path in (root / 'src').rglob('*.h')}))
+        copies = pathlib.Path(cache) / 'sources'
+        for name in names:
+            used_declarations.copy(root / name, copies / name, folders)
+        yield [*CPPCHECK, *(f'-I{folder}' for folder in folders), '--cppcheck-build-dir=..'], names, copies
     elif language == 'javascript':
-        yield ESLINT, names
+        yield ESLINT, names, root
     else:
-        yield FLAKE8, names
-        yield MYPY, [name for name in names if not name.startswith('tests/')]
+        yield FLAKE8, names, root
+        yield MYPY, [name for name in names if not name.startswith('tests/')], root
 
 
 def complaints(root, language, names, cache):
-    for command, checked in commands(root, language, names, cache):
+    for command, checked, folder in commands(root, language, names, cache):
         if checked:
-            done = subprocess.run([*command, *checked], cwd=root, env=ENVIRONMENT, capture_output=True, text=True,
+            done = subprocess.run([*command, *checked], cwd=folder, env=ENVIRONMENT, capture_output=True, text=True,
                                   check=False)
             if done.returncode:
                 yield done.stdout + done.stderr

@@ -264,6 +264,15 @@ class Linters(unittest.TestCase):
         self.assertEqual(names, ['src/new.c'])
         self.assertIn("src/new.c:6:11: warning: Array 'a[2]' accessed at index 2", said)
 
+    @unittest.skipUnless(shutil.which('cppcheck'), 'cppcheck is not installed')
+    def test_c_with_a_type_from_a_header(self):
+        _, said = self.said_of(
+            'c', include__size_h='#pragma once\n/* A } in a comment. */\n#define SAFEGUARD_SIZE \\\n  2\n',
+            src__pair_h='#include <size.h>\ntypedef struct _SafeguardPair SafeguardPair;\n'
+                        'struct _SafeguardPair\n{\n  int a[SAFEGUARD_SIZE];\n};\n',
+            src__new_c='#include "pair.h"\nint\nf (SafeguardPair pair)\n{\n  return pair.a[2];\n}\n')
+        self.assertIn("src/new.c:5:16: warning: Array 'pair.a[2]' accessed at index 2", said)
+
     @unittest.skipUnless(shutil.which('eslint'), 'eslint is not installed')
     def test_javascript(self):
         wrong = 'const a = await b ?? 1;\n'
