@@ -30,8 +30,11 @@ check_type (SafeguardThresholds *thresholds, const char *type, GError **error)
   g_autoptr (GError) failure = NULL;
 
   if (safeguard_thresholds_is_sign (thresholds, type)
-      || safeguard_timescales_check_event (thresholds->timescales, type, NULL, &failure))
+      || safeguard_timescales_check_event (thresholds->timescales, type, NULL,
+                                           error != NULL ? &failure : NULL))
     return TRUE;
+  if (error == NULL)
+    return FALSE;
 
   const char *nearest = safeguard_nearest (type, others);
 

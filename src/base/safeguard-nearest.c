@@ -67,12 +67,14 @@ find_spelt (const char *name, const char *const *candidates)
   for (gsize i = 0; candidates != NULL && candidates[i] != NULL; i++)
     {
       gsize other = strlen (candidates[i]);
+      guint most = most_wrong (name, length, candidates[i]);
 
-      if (other > MAX_LENGTH)
+      /* The distance is at least the difference in length. */
+      if (other > MAX_LENGTH || MAX (length, other) - MIN (length, other) > most)
         continue;
 
       guint here = distance (name, length, candidates[i], other);
-      if (here < least && here <= most_wrong (name, length, candidates[i]))
+      if (here < least && here <= most)
         {
           least = here;
           nearest = candidates[i];

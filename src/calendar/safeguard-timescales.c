@@ -321,13 +321,23 @@ safeguard_timescales_check_event (SafeguardTimescales *self,
                                   const SafeguardPlace *place,
                                   GError **error)
 {
-  g_autofree const char **events = safeguard_timescales_list_events (self);
+  g_autoptr (GPtrArray) of_rule = g_ptr_array_new ();
 
-  if (g_strv_contains (events, event))
+  /* Listing every event is slow, because the list has no duplicates. */
+  for (guint i = 0; i < self->rules->len; i++)
+    {
+      g_ptr_array_set_size (of_rule, 0);
+      add_events (of_rule, g_ptr_array_index (self->rules, i));
+      if (g_ptr_array_find_with_equal_func (of_rule, event, g_str_equal, NULL))
+        return TRUE;
+    }
+  if (g_str_equal (event, SAFEGUARD_EVENT_PAUSED) || g_str_equal (event, SAFEGUARD_EVENT_RESUMED))
     return TRUE;
   /* Finding the nearest name is slow, and is only for the message. */
   if (error == NULL)
     return FALSE;
+
+  g_autofree const char **events = safeguard_timescales_list_events (self);
 
   safeguard_error_set (error, SAFEGUARD_ERROR_UNKNOWN_EVENT, place,
                        safeguard_nearest (event, events),
