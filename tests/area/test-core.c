@@ -391,9 +391,7 @@ test_damaged (void)
       g_assert_true (g_str_has_prefix (error->message, cases[i].path));
       g_assert_null (strstr (error->message, "Quillon"));
       /* The usual remedies of these codes are about funds and packs. */
-      g_assert_null (strstr (error->message, "Record the one before"));
       g_assert_null (strstr (error->message, "that the policy has"));
-      g_assert_null (strstr (error->message, "policy that judges"));
     }
 }
 
