@@ -113,6 +113,14 @@ class RunTest(unittest.TestCase):
     def test_web_in_a_fresh_clone(self):
         self.check_results_stay('web', 'build')
 
+    def test_only_test_web_runs_the_web_tests(self):
+        write(self.clone, {'tests/web/test_web.py': 'raise SystemExit(1)'})
+        self.call('./run web')
+        self.assertFalse((self.installed / 'chromium').exists())
+        self.call('./run test-web', status=1)
+        write(self.clone, {'tests/web/test_web.py': ''})
+        self.call('./run test-web')
+
     def test_demo_and_build_keep_the_packages(self):
         self.check_results_stay('tarball', 'deb', 'demo', 'build')
 
