@@ -26,7 +26,7 @@ CLOSED_TO_THE_COMMAND = {'sheet', 'output', 'disclosure', 'notes', 'authoring', 
 # The command resolves "yesterday" in its options itself, so that it can say what it guessed.
 OPEN_TO_THE_COMMAND = 'safeguard-relative-date-private.h'
 _INCLUDE = re.compile(r'^\s*#\s*include\s+["<]([^">]+)[">]', re.M)
-_MEMBER = re.compile(r'^(?:.*/)?(?P<room>[a-z]+)_safeguard-[\w-]+\.c\.o:')
+_MEMBER = re.compile(r'^(?:.*/)?(?P<room>[a-z]+)(?:_[a-z]+)?_safeguard-[\w-]+\.c\.o:')
 
 
 def forbidden(user, used):
@@ -80,6 +80,8 @@ def judge(edges):
 
 def room_of(path, source):
     parts = path.relative_to(source).parts
+    if parts[0] == 'kinds':
+        return 'area'
     return parts[0] if len(parts) > 1 else None
 
 
@@ -102,7 +104,7 @@ def call_edges(listing):
     for line in listing.splitlines():
         member = _MEMBER.match(line)
         if member:
-            room = member['room']
+            room = member['room'].replace('kinds', 'area')
             continue
         words = line.split()
         if room is None or len(words) < 2 or not words[-1].startswith('safeguard_'):

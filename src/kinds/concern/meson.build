@@ -1,0 +1,12 @@
+# SPDX-License-Identifier: LGPL-2.1-or-later
+safeguard_sources += files(
+  'safeguard-concern-checklist.c',
+  'safeguard-concern-convert.c',
+  'safeguard-concern-dates.c',
+  'safeguard-concern-form.c',
+  'safeguard-concern-judgement.c',
+  'safeguard-concern-progress.c',
+  'safeguard-concern-timescales.c',
+  'safeguard-concern-unused.c',
+  'safeguard-kind-concern.c',
+)

@@ -1,0 +1,8 @@
+# SPDX-License-Identifier: LGPL-2.1-or-later
+safeguard_sources += files(
+  'safeguard-dispute-checklist.c',
+  'safeguard-dispute-dates.c',
+  'safeguard-dispute-log.c',
+  'safeguard-dispute-table.c',
+  'safeguard-kind-dispute.c',
+)

@@ -1,0 +1,9 @@
+# SPDX-License-Identifier: LGPL-2.1-or-later
+safeguard_sources += files(
+  'safeguard-fund-change.c',
+  'safeguard-fund-checklist.c',
+  'safeguard-fund-convert.c',
+  'safeguard-fund-fields.c',
+  'safeguard-fund-posted.c',
+  'safeguard-kind-fund.c',
+)

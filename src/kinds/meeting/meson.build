@@ -1,0 +1,12 @@
+# SPDX-License-Identifier: LGPL-2.1-or-later
+safeguard_sources += files(
+  'safeguard-kind-meeting.c',
+  'safeguard-meeting-check.c',
+  'safeguard-meeting-checklist.c',
+  'safeguard-meeting-convert.c',
+  'safeguard-meeting-events.c',
+  'safeguard-meeting-fields.c',
+  'safeguard-meeting-members.c',
+  'safeguard-meeting-result-summary.c',
+  'safeguard-meeting-votes.c',
+)

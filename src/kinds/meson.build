@@ -1,0 +1,9 @@
+# SPDX-License-Identifier: LGPL-2.1-or-later
+safeguard_sources += files(
+  'safeguard-event-types.c',
+  'safeguard-kinds.c',
+)
+foreach kind : ['common', 'concern', 'incident', 'dispute', 'meeting', 'fund', 'audit']
+  room_folders += 'kinds' / kind
+  subdir(kind)
+endforeach
