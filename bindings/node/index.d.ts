@@ -998,6 +998,7 @@ export namespace results {
   type Mention = 'denied' | 'doubted' | 'stated';
   type Outcome = 'decided' | 'undetermined' | 'undecided' | 'disputed' | 'conflict';
   type Quorate = 'yes' | 'no' | 'chair-decides' | 'undetermined' | 'undecided';
+  type RecordStatus = 'open' | 'on-hold' | 'closed';
   type RowState = 'no' | 'open' | 'disputed' | 'yes';
   type StepAnswer = 'open' | 'undetermined' | 'undecided' | 'no-holder';
   type SuggestionState = 'open' | 'confirmed' | 'rejected';
@@ -1031,6 +1032,8 @@ export namespace results {
   }
   interface Result extends Ruling {
     readonly provisional: boolean;
+    readonly status: RecordStatus;
+    readonly statusId: RecordStatus;
     readonly due: readonly Clock[];
     readonly nextSteps: readonly NextStep[];
     readonly checklist: readonly ChecklistItem[];
@@ -1130,6 +1133,10 @@ export namespace results {
     readonly family: string | null;
     readonly headline: string;
     readonly notices: string[];
+    readonly safetyNotices: string[];
+    readonly otherNotices: string[];
+    readonly caveat: string | null;
+    readonly shownSteps: readonly SummaryStep[];
     readonly questions: readonly Question[];
     readonly rowNames: string[];
     readonly rule: string | null;
@@ -1179,6 +1186,7 @@ export namespace results {
     readonly due: string | Date;
     readonly overdue: boolean;
     readonly holderName: string | null;
+    readonly checklistId: string | null;
   }
   interface NextStep extends Value {
     readonly act: string;
@@ -1192,6 +1200,7 @@ export namespace results {
     readonly to: string | null;
     readonly schema: EventSchema;
     readonly clock: Clock | null;
+    readonly checklistId: string | null;
   }
   interface ChecklistItem extends Value {
     readonly id: string;
@@ -1205,6 +1214,16 @@ export namespace results {
     readonly done: string | null;
     readonly act: string | null;
     readonly subject: string | null;
+    readonly toDoLabel: string;
+    readonly doneLabel: string;
+    readonly urgency: Urgency;
+    readonly urgencyId: Urgency;
+    readonly basis: Basis;
+    readonly basisId: Basis;
+    readonly citations: readonly Citation[];
+    readonly startedBy: string | null;
+    readonly endedBy: string | null;
+    readonly endedBecause: string | null;
   }
   interface DocumentInfo extends Value {
     readonly name: string;
@@ -1327,6 +1346,7 @@ export namespace results {
     readonly contact: string | null;
     readonly dueDay: string | null;
     readonly who: string | null;
+    readonly checklistId: string | null;
   }
   interface Day extends Value {
     readonly date: string;

@@ -25,6 +25,7 @@ module.exports = {
   ]},
   Result: {parent: 'Ruling', attributes: [
     ['provisional', 'BOOLEAN', 'LATER'],
+    ['status', 'ENUM', 'LATER', 'RecordStatus'],
     ['due', 'LIST', 'LATER', 'Clock'],
     ['next_steps', 'LIST', 'LATER', 'NextStep'],
     ['checklist', 'LIST', 'LATER', 'ChecklistItem'],
@@ -113,6 +114,10 @@ module.exports = {
     ['family', 'TEXT', 'NOW'],
     ['headline', 'TEXT', 'NOW'],
     ['notices', 'TEXTS', 'NOW'],
+    ['safety_notices', 'TEXTS', 'NOW'],
+    ['other_notices', 'TEXTS', 'NOW'],
+    ['caveat', 'TEXT', 'NOW'],
+    ['shown_steps', 'LIST', 'NOW', 'SummaryStep'],
     ['questions', 'LIST', 'LATER', 'Question'],
     ['row_names', 'TEXTS', 'NOW'],
     ['rule', 'TEXT', 'NOW'],
@@ -158,6 +163,7 @@ module.exports = {
     ['due', 'WHEN', 'NOW'],
     ['overdue', 'BOOLEAN', 'NOW'],
     ['holder_name', 'TEXT', 'NOW'],
+    ['checklist_id', 'TEXT', 'NOW'],
   ]},
   NextStep: {parent: null, attributes: [
     ['act', 'TEXT', 'NOW'],
@@ -170,6 +176,7 @@ module.exports = {
     ['to', 'TEXT', 'NOW'],
     ['schema', 'JSON', 'NOW'],
     ['clock', 'OBJECT', 'NOW', 'Clock'],
+    ['checklist_id', 'TEXT', 'NOW'],
   ]},
   ChecklistItem: {parent: null, attributes: [
     ['id', 'TEXT', 'NOW'],
@@ -182,6 +189,14 @@ module.exports = {
     ['done', 'DATE', 'NOW'],
     ['act', 'TEXT', 'NOW'],
     ['subject', 'TEXT', 'NOW'],
+    ['to_do_label', 'TEXT', 'NOW'],
+    ['done_label', 'TEXT', 'NOW'],
+    ['urgency', 'ENUM', 'NOW', 'Urgency'],
+    ['basis', 'ENUM', 'NOW', 'Basis'],
+    ['citations', 'LIST', 'NOW', 'Citation'],
+    ['started_by', 'TEXT', 'NOW'],
+    ['ended_by', 'TEXT', 'NOW'],
+    ['ended_because', 'TEXT', 'NOW'],
   ]},
   DocumentInfo: {parent: null, attributes: [
     ['name', 'TEXT', 'NOW'],
@@ -298,6 +313,7 @@ module.exports = {
     ['contact', 'TEXT', 'NOW'],
     ['due_day', 'DATE', 'NOW'],
     ['who', 'TEXT', 'NOW'],
+    ['checklist_id', 'TEXT', 'NOW'],
   ]},
   Day: {parent: null, attributes: [
     ['date', 'DATE', 'NOW'],

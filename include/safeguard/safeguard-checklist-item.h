@@ -6,6 +6,8 @@
 #endif
 
 #include <glib-object.h>
+#include <safeguard/safeguard-citation.h>
+#include <safeguard/safeguard-summary.h>
 #include <safeguard/safeguard-version-macros.h>
 
 G_BEGIN_DECLS
@@ -73,5 +75,21 @@ const char *safeguard_checklist_item_get_act (SafeguardChecklistItem *self);
 
 SAFEGUARD_AVAILABLE_IN_1_3
 const char *safeguard_checklist_item_get_subject (SafeguardChecklistItem *self);
+SAFEGUARD_AVAILABLE_IN_1_4
+const char *safeguard_checklist_item_get_to_do_label (SafeguardChecklistItem *self);
+SAFEGUARD_AVAILABLE_IN_1_4
+const char *safeguard_checklist_item_get_done_label (SafeguardChecklistItem *self);
+SAFEGUARD_AVAILABLE_IN_1_4
+SafeguardUrgency safeguard_checklist_item_get_urgency (SafeguardChecklistItem *self);
+SAFEGUARD_AVAILABLE_IN_1_4
+SafeguardBasis safeguard_checklist_item_get_basis (SafeguardChecklistItem *self);
+SAFEGUARD_AVAILABLE_IN_1_4
+GListModel *safeguard_checklist_item_get_citations (SafeguardChecklistItem *self);
+SAFEGUARD_AVAILABLE_IN_1_4
+const char *safeguard_checklist_item_get_started_by (SafeguardChecklistItem *self);
+SAFEGUARD_AVAILABLE_IN_1_4
+const char *safeguard_checklist_item_get_ended_by (SafeguardChecklistItem *self);
+SAFEGUARD_AVAILABLE_IN_1_4
+const char *safeguard_checklist_item_get_ended_because (SafeguardChecklistItem *self);
 
 G_END_DECLS

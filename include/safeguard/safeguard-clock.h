@@ -180,5 +180,7 @@ gboolean safeguard_clock_is_overdue (SafeguardClock *self);
 
 SAFEGUARD_AVAILABLE_IN_1_3
 const char *safeguard_clock_get_holder_name (SafeguardClock *self);
+SAFEGUARD_AVAILABLE_IN_1_4
+const char *safeguard_clock_get_checklist_id (SafeguardClock *self);
 
 G_END_DECLS

@@ -16,6 +16,28 @@
 
 G_BEGIN_DECLS
 
+/**
+ * SafeguardRecordStatus:
+ * @SAFEGUARD_RECORD_STATUS_OPEN: work continues, or has not begun
+ * @SAFEGUARD_RECORD_STATUS_ON_HOLD: an event has paused the work
+ * @SAFEGUARD_RECORD_STATUS_CLOSED: the work has ended. A new event can open the record again
+ *
+ * The status of a record at the time of a [class@Result].
+ *
+ * Since: 1.4
+ */
+typedef enum
+{
+  SAFEGUARD_RECORD_STATUS_OPEN = 0,
+  SAFEGUARD_RECORD_STATUS_ON_HOLD = 1,
+  SAFEGUARD_RECORD_STATUS_CLOSED = 2,
+} SafeguardRecordStatus;
+
+#define SAFEGUARD_TYPE_RECORD_STATUS (safeguard_record_status_get_type ())
+
+SAFEGUARD_AVAILABLE_IN_1_4
+GType safeguard_record_status_get_type (void) G_GNUC_CONST;
+
 #define SAFEGUARD_TYPE_RESULT (safeguard_result_get_type ())
 
 SAFEGUARD_AVAILABLE_IN_1_3
@@ -62,5 +84,7 @@ GListModel *safeguard_result_get_votes (SafeguardResult *self);
 
 SAFEGUARD_AVAILABLE_IN_1_3
 GListModel *safeguard_result_get_documents (SafeguardResult *self);
+SAFEGUARD_AVAILABLE_IN_1_4
+SafeguardRecordStatus safeguard_result_get_status (SafeguardResult *self);
 
 G_END_DECLS

@@ -93,5 +93,7 @@ const char *safeguard_next_step_get_schema (SafeguardNextStep *self);
 
 SAFEGUARD_AVAILABLE_IN_1_3
 SafeguardClock *safeguard_next_step_get_clock (SafeguardNextStep *self);
+SAFEGUARD_AVAILABLE_IN_1_4
+const char *safeguard_next_step_get_checklist_id (SafeguardNextStep *self);
 
 G_END_DECLS

@@ -201,5 +201,15 @@ const char *const *safeguard_summary_get_row_names (SafeguardSummary *self);
 
 SAFEGUARD_AVAILABLE_IN_1_3
 const char *safeguard_summary_get_row (SafeguardSummary *self, const char *name);
+SAFEGUARD_AVAILABLE_IN_1_4
+const char *safeguard_summary_step_get_checklist_id (SafeguardSummaryStep *self);
+SAFEGUARD_AVAILABLE_IN_1_4
+const char *const *safeguard_summary_get_safety_notices (SafeguardSummary *self);
+SAFEGUARD_AVAILABLE_IN_1_4
+const char *const *safeguard_summary_get_other_notices (SafeguardSummary *self);
+SAFEGUARD_AVAILABLE_IN_1_4
+const char *safeguard_summary_get_caveat (SafeguardSummary *self);
+SAFEGUARD_AVAILABLE_IN_1_4
+GListModel *safeguard_summary_get_shown_steps (SafeguardSummary *self);
 
 G_END_DECLS

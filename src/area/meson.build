@@ -14,11 +14,15 @@ safeguard_sources += files(
   'safeguard-fields.c',
   'safeguard-future-events.c',
   'safeguard-history.c',
+  'safeguard-plan-summary.c',
+  'safeguard-plan-views.c',
+  'safeguard-plan.c',
   'safeguard-random-id.c',
   'safeguard-record-text.c',
   'safeguard-result-steps.c',
   'safeguard-result-table.c',
   'safeguard-result.c',
+  'safeguard-step-done.c',
   'safeguard-unused-events.c',
 )
 install_data('safeguard-record.schema.json', install_dir: schemas_folder)

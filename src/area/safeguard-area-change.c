@@ -11,6 +11,7 @@
 #include "safeguard-fields-schema-private.h"
 #include "safeguard-variant-fields-private.h"
 #include "safeguard-event-types-private.h"
+#include "safeguard-plan-private.h"
 
 #define IS_USABLE(self) (SAFEGUARD_IS_AREA_RECORD (self) && (self)->kind != NULL)
 
@@ -68,6 +69,8 @@ describe (SafeguardAreaRecord *self,
     safeguard_field_error_with_remedy (error, SAFEGUARD_ERROR_UNKNOWN_EVENT, "type",
                                        "Use retract() instead.",
                                        "a retraction cannot be added as an event");
+  else if (strcmp (id, SAFEGUARD_EVENT_STEP_DONE) == 0)
+    return safeguard_step_done_describe (NULL);
   else
     return self->kind->describe (context, id, error);
 
@@ -129,7 +132,9 @@ check (SafeguardAreaRecord *self,
        SafeguardEvent *replaced,
        GError **error)
 {
-  if (self->kind->check == NULL)
+  if (self->kind->check == NULL
+      || g_str_equal (safeguard_event_get_event_type (replaced != NULL ? replaced : stored),
+                      SAFEGUARD_EVENT_STEP_DONE))
     return TRUE;
 
   g_autoptr (SafeguardEvent) event
@@ -419,6 +424,7 @@ safeguard_area_record_list_fields (SafeguardAreaRecord *self, GError **error)
   GPtrArray *all = g_ptr_array_new_with_free_func ((GDestroyNotify)safeguard_fields_unref);
 
   self->kind->add_types (&context, builder);
+  g_strv_builder_add (builder, SAFEGUARD_EVENT_STEP_DONE);
 
   g_auto (GStrv) types = g_strv_builder_end (builder);
 

@@ -20,12 +20,40 @@ typedef struct
   const char *act;
   const char *subject;
   const char *subject_field; /* the field of @act that takes @subject; a static string */
+
+  const char *to_do_label;   /* an instruction with a full stop. The default is @name */
+  const char *done_label;    /* the default is @name */
+  SafeguardUrgency urgency;  /* at least. A due date can raise it */
+  SafeguardBasis basis;      /* if there are no citations. Law needs one, so 0 means the model */
+  GListModel *citations;     /* the default is those of @clock */
+  SafeguardClock *clock;     /* listed in `due` while the item is open, or waits with a date */
+  const char *started_by;    /* the id of an event */
+  const char *ended_by;      /* the id of an event */
+  const char *ended_because; /* a sentence, for an item that ended without being done */
+
+  /* How the summary shows the item while it is open. */
+  const char *by; /* the default comes from the due date or the urgency */
+  const char *contact;
+  gboolean anywhere;    /* it applies outside England too */
+  gboolean is_minor;    /* left out, unless it is overdue or for today */
+  gboolean is_forecast; /* shown although it waits for an earlier step */
+  guint advice_place;   /* from 1, among the steps of the plan's answer; otherwise 0 */
+  /* Used if the item comes first and the plan's answer does not ask for it. */
+  const char *headline; /* the default comes from @to_do_label and the due date */
+  const char *brief;
+  const char *why;
+  SafeguardAction action;
 } SafeguardItemParts;
 
 /* Copies the strings. An item with a suggested date is made due instead of overdue. */
 SafeguardChecklistItem *safeguard_checklist_item_new (const SafeguardItemParts *parts);
 const SafeguardItemParts *safeguard_checklist_item_peek_parts (SafeguardChecklistItem *self);
 void safeguard_checklist_item_write (gpointer item, SafeguardJson *json);
+/* Only for an item that has not been shared. @parts may borrow from the item. */
+void safeguard_checklist_item_set_parts (SafeguardChecklistItem *self,
+                                         const SafeguardItemParts *parts);
+/* Whether it is due or overdue. */
+gboolean safeguard_item_parts_is_open (const SafeguardItemParts *parts);
 
 /* Done, overdue or due, from the dates in @parts. */
 SafeguardItemState safeguard_item_parts_find_state (const SafeguardItemParts *parts,

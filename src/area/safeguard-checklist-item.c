@@ -2,6 +2,7 @@
 #include "safeguard-checklist-item-private.h"
 
 #include "safeguard-clock-private.h"
+#include "safeguard-list-private.h"
 
 G_DEFINE_ENUM_TYPE (SafeguardItemState,
                     safeguard_item_state,
@@ -64,17 +65,29 @@ dup_date (SafeguardDayNumber day)
   return day != 0 ? safeguard_day_number_to_date (day) : NULL;
 }
 
+#define TEXT(member) G_STRUCT_OFFSET (SafeguardItemParts, member)
+
+static const glong texts[]
+    = {TEXT (id),         TEXT (name),     TEXT (section),       TEXT (who),
+       TEXT (act),        TEXT (subject),  TEXT (to_do_label),   TEXT (done_label),
+       TEXT (started_by), TEXT (ended_by), TEXT (ended_because), TEXT (by),
+       TEXT (contact),    TEXT (headline), TEXT (brief),         TEXT (why)};
+
+static void
+clear_parts (SafeguardItemParts *parts)
+{
+  for (guint i = 0; i < G_N_ELEMENTS (texts); i++)
+    g_free (G_STRUCT_MEMBER (char *, parts, texts[i]));
+  g_clear_object (&parts->citations);
+  g_clear_object (&parts->clock);
+}
+
 static void
 safeguard_checklist_item_finalize (GObject *object)
 {
   SafeguardChecklistItem *self = SAFEGUARD_CHECKLIST_ITEM (object);
 
-  g_free ((char *)self->parts.id);
-  g_free ((char *)self->parts.name);
-  g_free ((char *)self->parts.section);
-  g_free ((char *)self->parts.who);
-  g_free ((char *)self->parts.act);
-  g_free ((char *)self->parts.subject);
+  clear_parts (&self->parts);
 
   G_OBJECT_CLASS (safeguard_checklist_item_parent_class)->finalize (object);
 }
@@ -236,23 +249,44 @@ dup_unless_empty (const char *text)
   return text != NULL && *text != '\0' ? g_strdup (text) : NULL;
 }
 
+void
+safeguard_checklist_item_set_parts (SafeguardChecklistItem *self, const SafeguardItemParts *parts)
+{
+  SafeguardItemParts copy = *parts;
+
+  for (guint i = 0; i < G_N_ELEMENTS (texts); i++)
+    G_STRUCT_MEMBER (char *, &copy, texts[i])
+        = dup_unless_empty (G_STRUCT_MEMBER (char *, &copy, texts[i]));
+  if (copy.clock != NULL)
+    g_object_ref (copy.clock);
+  if (copy.citations != NULL && g_list_model_get_n_items (copy.citations) > 0)
+    g_object_ref (copy.citations);
+  else
+    copy.citations = copy.clock != NULL ? safeguard_clock_get_citations (copy.clock)
+                                        : safeguard_list_new_empty (SAFEGUARD_TYPE_CITATION);
+  copy.basis = safeguard_citations_get_basis (
+      copy.citations, copy.basis == SAFEGUARD_BASIS_LAW ? SAFEGUARD_BASIS_MODEL : copy.basis);
+  if (copy.suggested && copy.state == SAFEGUARD_ITEM_STATE_OVERDUE)
+    copy.state = SAFEGUARD_ITEM_STATE_DUE;
+  copy.suggested = copy.suggested && copy.due != 0;
+  clear_parts (&self->parts);
+  self->parts = copy;
+}
+
 SafeguardChecklistItem *
 safeguard_checklist_item_new (const SafeguardItemParts *parts)
 {
   SafeguardChecklistItem *self = g_object_new (SAFEGUARD_TYPE_CHECKLIST_ITEM, NULL);
 
-  self->parts = *parts;
-  self->parts.id = g_strdup (parts->id);
-  self->parts.name = g_strdup (parts->name);
-  self->parts.section = dup_unless_empty (parts->section);
-  self->parts.who = dup_unless_empty (parts->who);
-  self->parts.act = g_strdup (parts->act);
-  self->parts.subject = dup_unless_empty (parts->subject);
-  self->parts.suggested = parts->suggested && parts->due != 0;
-  if (parts->suggested && parts->state == SAFEGUARD_ITEM_STATE_OVERDUE)
-    self->parts.state = SAFEGUARD_ITEM_STATE_DUE;
+  safeguard_checklist_item_set_parts (self, parts);
 
   return self;
+}
+
+gboolean
+safeguard_item_parts_is_open (const SafeguardItemParts *parts)
+{
+  return parts->state == SAFEGUARD_ITEM_STATE_DUE || parts->state == SAFEGUARD_ITEM_STATE_OVERDUE;
 }
 
 const SafeguardItemParts *
@@ -298,6 +332,7 @@ find_clock_state (SafeguardClock *clock)
 void
 safeguard_item_parts_use_clock (SafeguardItemParts *parts, SafeguardClock *clock)
 {
+  parts->clock = clock;
   parts->state = find_clock_state (clock);
   parts->due = parts->state != SAFEGUARD_ITEM_STATE_NOT_NEEDED ? clock->dates.due.day : 0;
   parts->suggested
@@ -323,9 +358,19 @@ safeguard_checklist_item_write (gpointer item, SafeguardJson *json)
   safeguard_json_add_day (json, "done", parts->done);
   safeguard_json_add_text (json, "act", parts->act);
   safeguard_json_add_text (json, "subject", parts->subject);
+  safeguard_json_add_text (json, "to_do_label", safeguard_checklist_item_get_to_do_label (item));
+  safeguard_json_add_text (json, "done_label", safeguard_checklist_item_get_done_label (item));
+  safeguard_json_add_nick (json, "urgency", SAFEGUARD_TYPE_URGENCY, (int)parts->urgency);
+  safeguard_basis_write (parts->basis, json);
+  safeguard_json_add_list (json, "citations", parts->citations, safeguard_citation_write);
+  safeguard_json_add_text (json, "started_by", parts->started_by);
+  safeguard_json_add_text (json, "ended_by", parts->ended_by);
+  safeguard_json_add_text (json, "ended_because", parts->ended_because);
   safeguard_json_set_name (json, "fields");
   safeguard_json_begin_object (json);
-  if (parts->subject != NULL && parts->subject_field != NULL)
+  if (g_strcmp0 (parts->act, SAFEGUARD_EVENT_STEP_DONE) == 0)
+    safeguard_json_add_text (json, SAFEGUARD_FIELD_STEP, parts->id);
+  else if (parts->subject != NULL && parts->subject_field != NULL)
     safeguard_json_add_text (json, parts->subject_field, parts->subject);
   safeguard_json_end_object (json);
   safeguard_json_end_object (json);
@@ -509,4 +554,148 @@ safeguard_checklist_item_get_subject (SafeguardChecklistItem *self)
   g_return_val_if_fail (IS_USABLE (self), NULL);
 
   return self->parts.subject;
+}
+
+/**
+ * safeguard_checklist_item_get_to_do_label:
+ * @self: an item
+ *
+ * Gets the step as an instruction, such as "Notify the national panel."
+ *
+ * Returns: (transfer none): the label to show while the item is open
+ *
+ * Since: 1.4
+ */
+const char *
+safeguard_checklist_item_get_to_do_label (SafeguardChecklistItem *self)
+{
+  g_return_val_if_fail (IS_USABLE (self), NULL);
+
+  return self->parts.to_do_label != NULL ? self->parts.to_do_label : self->parts.name;
+}
+
+/**
+ * safeguard_checklist_item_get_done_label:
+ * @self: an item
+ *
+ * Gets the step as something that has happened, such as "National panel notified".
+ *
+ * Returns: (transfer none): the label to show once the item is done
+ *
+ * Since: 1.4
+ */
+const char *
+safeguard_checklist_item_get_done_label (SafeguardChecklistItem *self)
+{
+  g_return_val_if_fail (IS_USABLE (self), NULL);
+
+  return self->parts.done_label != NULL ? self->parts.done_label : self->parts.name;
+}
+
+/**
+ * safeguard_checklist_item_get_urgency:
+ * @self: an item
+ *
+ * Gets how soon the step must be done.
+ *
+ * Returns: the urgency, or %SAFEGUARD_URGENCY_UNKNOWN unless the item is due or overdue
+ *
+ * Since: 1.4
+ */
+SafeguardUrgency
+safeguard_checklist_item_get_urgency (SafeguardChecklistItem *self)
+{
+  g_return_val_if_fail (IS_USABLE (self), SAFEGUARD_URGENCY_UNKNOWN);
+
+  return self->parts.urgency;
+}
+
+/**
+ * safeguard_checklist_item_get_basis:
+ * @self: an item
+ *
+ * Gets whose rule asks for the step.
+ *
+ * Returns: the basis
+ *
+ * Since: 1.4
+ */
+SafeguardBasis
+safeguard_checklist_item_get_basis (SafeguardChecklistItem *self)
+{
+  g_return_val_if_fail (IS_USABLE (self), SAFEGUARD_BASIS_MODEL);
+
+  return self->parts.basis;
+}
+
+/**
+ * safeguard_checklist_item_get_citations:
+ * @self: an item
+ *
+ * Gets the sources of the rule that asks for the step.
+ *
+ * Returns: (transfer none): a list of [class@Citation], which may be empty
+ *
+ * Since: 1.4
+ */
+GListModel *
+safeguard_checklist_item_get_citations (SafeguardChecklistItem *self)
+{
+  g_return_val_if_fail (IS_USABLE (self), NULL);
+
+  return self->parts.citations;
+}
+
+/**
+ * safeguard_checklist_item_get_started_by:
+ * @self: an item
+ *
+ * Gets the event that made the step necessary.
+ *
+ * Returns: (transfer none) (nullable): the id of the event, or %NULL if no single event did
+ *
+ * Since: 1.4
+ */
+const char *
+safeguard_checklist_item_get_started_by (SafeguardChecklistItem *self)
+{
+  g_return_val_if_fail (IS_USABLE (self), NULL);
+
+  return self->parts.started_by;
+}
+
+/**
+ * safeguard_checklist_item_get_ended_by:
+ * @self: an item
+ *
+ * Gets the event that completed the item, or that made it unnecessary.
+ *
+ * Returns: (transfer none) (nullable): the id of the event, or %NULL if no single event did
+ *
+ * Since: 1.4
+ */
+const char *
+safeguard_checklist_item_get_ended_by (SafeguardChecklistItem *self)
+{
+  g_return_val_if_fail (IS_USABLE (self), NULL);
+
+  return self->parts.ended_by;
+}
+
+/**
+ * safeguard_checklist_item_get_ended_because:
+ * @self: an item
+ *
+ * Gets the reason why an item that was not done is no longer open.
+ *
+ * Returns: (transfer none) (nullable): a sentence, or %NULL if the item has not ended in that way
+ *
+ * Since: 1.4
+ */
+const char *
+safeguard_checklist_item_get_ended_because (SafeguardChecklistItem *self)
+{
+  g_return_val_if_fail (IS_USABLE (self), NULL);
+
+  return self->parts.ended_because;
 }

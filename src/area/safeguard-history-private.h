@@ -11,6 +11,8 @@ typedef struct _SafeguardHistory SafeguardHistory;
 #define SAFEGUARD_FIELD_CORRECTS "corrects"
 #define SAFEGUARD_FIELD_REASON "correction-reason"
 #define SAFEGUARD_FIELD_RECORDED_BY "recorded-by"
+#define SAFEGUARD_EVENT_STEP_DONE "step-done"
+#define SAFEGUARD_FIELD_STEP "step"
 
 SafeguardHistory *safeguard_history_new (void);
 void safeguard_history_free (SafeguardHistory *self);
@@ -22,6 +24,8 @@ void safeguard_history_apply (SafeguardHistory *self, SafeguardEvent *stored);
  * others are added to @later, which gets a reference. If @at is NULL, it has all the events. */
 SafeguardHistory *
 safeguard_history_until (SafeguardHistory *self, const SafeguardMoment *at, GPtrArray *later);
+/* Removes the events of @type from such a history, before it is shared. (transfer full) */
+GPtrArray *safeguard_history_steal_type (SafeguardHistory *self, const char *type);
 /* The events in the order in which they were first added. Borrowed until the next change. */
 const GPtrArray *safeguard_history_get_events (SafeguardHistory *self);
 /* The same in the order in which they happened. (transfer container) */

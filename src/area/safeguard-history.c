@@ -146,6 +146,21 @@ safeguard_history_until (SafeguardHistory *self, const SafeguardMoment *at, GPtr
   return until;
 }
 
+GPtrArray *
+safeguard_history_steal_type (SafeguardHistory *self, const char *type)
+{
+  GPtrArray *stolen = g_ptr_array_new_with_free_func (g_object_unref);
+  gsize n;
+  g_autofree gpointer *events = g_ptr_array_steal (self->slots, &n);
+
+  for (gsize i = 0; i < n; i++)
+    g_ptr_array_add (g_str_equal (safeguard_event_get_event_type (events[i]), type) ? stolen
+                                                                                    : self->slots,
+                     events[i]);
+
+  return stolen;
+}
+
 const GPtrArray *
 safeguard_history_get_versions (SafeguardHistory *self)
 {

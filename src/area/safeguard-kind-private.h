@@ -10,6 +10,8 @@
 /* A kind of record: concern, incident, dispute, meeting, fund or audit. It describes its events,
  * and turns them into the records that the rules of its domain module take. */
 
+typedef struct _SafeguardPlan SafeguardPlan;
+
 /* What a kind is given to work with. Everything is borrowed. */
 typedef struct
 {
@@ -49,6 +51,8 @@ typedef struct
   GDestroyNotify free_state;
   /* Adds the parts of @result. A record with no events has a result too. */
   gboolean (*evaluate) (const SafeguardContext *context, SafeguardResult *result, GError **error);
+  /* Proposes the items of the checklist; see safeguard-plan-private.h. */
+  void (*propose) (const SafeguardContext *context, SafeguardResult *result, SafeguardPlan *plan);
   /* Changes the summary of the first part, or writes one if there is no part. May be NULL. */
   void (*summarise) (const SafeguardContext *context,
                      SafeguardResult *result,

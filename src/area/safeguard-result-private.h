@@ -12,12 +12,14 @@ struct _SafeguardResult
   SafeguardContext context; /* the result owns everything in it */
   guint revision;           /* how many stored events were known */
   GPtrArray *warnings;      /* of char *, about events that were not counted; or NULL */
+  GPtrArray *steps_done;    /* the "step-done" events, which are not in the context's history */
 
   /* For a request that asks about one part. They are set before the result is shared. */
   SafeguardRuling *shown; /* the part whose details replace the result's own in JSON; or NULL */
   char *shown_notice;     /* for the summary; or NULL */
 
   /* Each is NULL until it is asked for. */
+  SafeguardPlan *plan;
   GListModel *due;
   GListModel *next_steps;
   GListModel *votes;
@@ -52,6 +54,8 @@ void safeguard_result_add_step (SafeguardResult *self,
                                 SafeguardNextStep *step);
 /* Adds a step for each event that would meet a due date, unless @out has one. */
 void safeguard_result_add_due_steps (SafeguardResult *self, GPtrArray *out);
+/* Whether someone still has to meet @clock. */
+gboolean safeguard_result_is_clock_unmet (SafeguardResult *self, SafeguardClock *clock);
 
 /* --- lists that are made when they are first needed; (transfer full) */
 

@@ -91,6 +91,12 @@ compare_due (gconstpointer a, gconstpointer b)
   return compare_clocks (*(SafeguardClock *const *)a, *(SafeguardClock *const *)b);
 }
 
+gboolean
+safeguard_result_is_clock_unmet (SafeguardResult *self, SafeguardClock *clock)
+{
+  return is_unmet (clock) && !has_lapsed (self, clock);
+}
+
 GPtrArray *
 safeguard_result_list_due (SafeguardResult *self)
 {

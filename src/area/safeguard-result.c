@@ -4,14 +4,22 @@
 
 #include "safeguard-case-events-private.h"
 #include "safeguard-checklist-item-private.h"
+#include "safeguard-clock-private.h"
 #include "safeguard-dispute-provisional-private.h"
 #include "safeguard-list-private.h"
+#include "safeguard-plan-private.h"
 #include "safeguard-question-private.h"
 #include "safeguard-stage-private.h"
 #include "safeguard-timescales-private.h"
 
 /* The findings list any further warnings. */
 #define MAX_WARNINGS_SHOWN 3
+
+G_DEFINE_ENUM_TYPE (SafeguardRecordStatus,
+                    safeguard_record_status,
+                    G_DEFINE_ENUM_VALUE (SAFEGUARD_RECORD_STATUS_OPEN, "open"),
+                    G_DEFINE_ENUM_VALUE (SAFEGUARD_RECORD_STATUS_ON_HOLD, "on-hold"),
+                    G_DEFINE_ENUM_VALUE (SAFEGUARD_RECORD_STATUS_CLOSED, "closed"))
 
 /**
  * SafeguardResult:
@@ -70,6 +78,8 @@ safeguard_result_finalize (GObject *object)
   g_clear_object (&self->checklist);
   g_clear_object (&self->tables);
   g_free (self->shown_notice);
+  g_clear_pointer (&self->plan, safeguard_plan_free);
+  g_clear_pointer (&self->steps_done, g_ptr_array_unref);
   g_clear_pointer (&self->warnings, g_ptr_array_unref);
   g_clear_pointer (&self->context.history, safeguard_history_free);
   g_clear_object (&self->context.policy);
@@ -160,6 +170,22 @@ summarise (SafeguardRuling *ruling, SafeguardSummaryParts *parts)
             "There are %u of these warnings in total. They are listed in the findings.", n));
 }
 
+static gboolean
+write_summary (SafeguardRuling *ruling, SafeguardSummaryParts *parts)
+{
+  SafeguardResult *self = SAFEGUARD_RESULT (ruling);
+
+  if (self->kind->propose == NULL
+      || (SAFEGUARD_IS_VOTE_RULING (self->shown) && ruling->lead == self->shown))
+    return FALSE;
+  *parts = safeguard_plan_summarise (safeguard_result_peek_plan (self));
+  parts->is_past = ruling->is_past;
+  safeguard_summary_add_safety_notice (parts, ruling->by_newest);
+  summarise (ruling, parts);
+
+  return TRUE;
+}
+
 static void
 write_ruling (gpointer ruling, SafeguardJson *json)
 {
@@ -193,8 +219,9 @@ write_result (SafeguardRuling *ruling, SafeguardJson *json)
   safeguard_json_add_text (json, "id", self->context.id);
   safeguard_json_add_integer (json, "revision", self->revision);
   safeguard_json_add_boolean (json, "provisional", safeguard_result_is_provisional (self));
-  safeguard_json_set_name (json, "due");
-  safeguard_clocks_write (safeguard_result_get_due (self), json, FALSE);
+  safeguard_json_add_nick (json, "status", SAFEGUARD_TYPE_RECORD_STATUS,
+                           (int)safeguard_result_get_status (self));
+  safeguard_json_add_list (json, "due", safeguard_result_get_due (self), safeguard_clock_write_due);
   safeguard_json_add_list (json, "next_steps", safeguard_result_get_next_steps (self),
                            safeguard_next_step_write);
   for (guint i = 0; i < G_N_ELEMENTS (parts); i++)
@@ -219,6 +246,7 @@ safeguard_result_class_init (SafeguardResultClass *klass)
   klass->parent_class.add_findings = add_findings;
   klass->parent_class.add_questions = add_questions;
   klass->parent_class.summarise = summarise;
+  klass->parent_class.write_summary = write_summary;
   klass->parent_class.write_result = write_result;
 
   /**
@@ -359,6 +387,7 @@ safeguard_result_new (const SafeguardKind *kind,
   safeguard_ruling_set_up (SAFEGUARD_RULING (self), safeguard_policy_peek_layers (policy), at);
   SAFEGUARD_RULING (self)->parts = g_ptr_array_new_with_free_func (g_object_unref);
   self->kind = kind;
+  self->steps_done = safeguard_history_steal_type (history, SAFEGUARD_EVENT_STEP_DONE);
   self->context = (SafeguardContext){.area = g_object_ref (area),
                                      .id = g_strdup (id),
                                      .policy = g_object_ref (policy),
@@ -446,7 +475,9 @@ safeguard_result_get_due (SafeguardResult *self)
 {
   g_return_val_if_fail (IS_USABLE (self), NULL);
 
-  return peek_list (self, &self->due, SAFEGUARD_TYPE_CLOCK, safeguard_result_list_due);
+  return peek_list (self, &self->due, SAFEGUARD_TYPE_CLOCK,
+                    self->kind->propose != NULL ? safeguard_plan_list_due
+                                                : safeguard_result_list_due);
 }
 
 /**
@@ -466,7 +497,9 @@ safeguard_result_get_next_steps (SafeguardResult *self)
 {
   g_return_val_if_fail (IS_USABLE (self), NULL);
 
-  return peek_list (self, &self->next_steps, SAFEGUARD_TYPE_NEXT_STEP, safeguard_result_list_steps);
+  return peek_list (self, &self->next_steps, SAFEGUARD_TYPE_NEXT_STEP,
+                    self->kind->propose != NULL ? safeguard_plan_list_steps
+                                                : safeguard_result_list_steps);
 }
 
 static GPtrArray *
@@ -475,7 +508,10 @@ list_checklist (SafeguardResult *self)
   const GPtrArray *parts = SAFEGUARD_RULING (self)->parts;
   GPtrArray *items = g_ptr_array_new_with_free_func (g_object_unref);
 
-  if (self->kind->add_checklist != NULL)
+  if (self->kind->propose != NULL)
+    g_ptr_array_extend (items, safeguard_result_peek_plan (self)->items, safeguard_list_copy_object,
+                        NULL);
+  else if (self->kind->add_checklist != NULL)
     self->kind->add_checklist (&self->context, self, items);
   else
     for (guint i = 0; i < parts->len; i++)
@@ -703,4 +739,23 @@ safeguard_result_get_fund (SafeguardResult *self)
   g_return_val_if_fail (IS_USABLE (self), NULL);
 
   return safeguard_result_find_part (self, SAFEGUARD_TYPE_FUND_RULING);
+}
+
+/**
+ * safeguard_result_get_status:
+ * @self: a result
+ *
+ * Gets whether the record is open, on hold or closed. A record is always open while a child is in
+ * danger.
+ *
+ * Returns: the status
+ *
+ * Since: 1.4
+ */
+SafeguardRecordStatus
+safeguard_result_get_status (SafeguardResult *self)
+{
+  g_return_val_if_fail (IS_USABLE (self), SAFEGUARD_RECORD_STATUS_OPEN);
+
+  return safeguard_result_peek_plan (self)->status;
 }

@@ -112,6 +112,7 @@ struct _SafeguardClock
   /* Once somebody asked for them. */
   char *started_text, *due_text, *opens_text, *met_text, *holder_name;
   char *left;
+  char *checklist_id; /* set once, if a result lists it as due */
   int slack;
   const char *slack_unit;
 };
@@ -153,3 +154,5 @@ gboolean safeguard_clock_suggests (const SafeguardClock *self, SafeguardDayNumbe
 gboolean safeguard_clock_is_open_suggestion (const SafeguardClock *self);
 /* Fills in state, slack and what is left, once start, due day and what met it are known. */
 void safeguard_clock_judge (SafeguardClock *self);
+/* Writes an entry of a result's due dates. */
+void safeguard_clock_write_due (gpointer clock, SafeguardJson *builder);

@@ -115,14 +115,19 @@ write_limit (const SafeguardTimescaleRule *rule, SafeguardJson *builder)
     safeguard_json_add_boolean (builder, "no_limit", TRUE);
 }
 
-void
-safeguard_clock_write (SafeguardClock *clock, SafeguardJson *builder, gboolean with_days)
+static void
+write_clock (SafeguardClock *clock,
+             const char *checklist_id,
+             SafeguardJson *builder,
+             gboolean with_days)
 {
   const SafeguardTimescaleRule *rule = clock->rule;
   g_autoptr (GListModel) citations = safeguard_clock_get_citations (clock);
 
   safeguard_json_begin_object (builder);
   safeguard_json_add_text (builder, "id", rule->id);
+  if (checklist_id != NULL)
+    safeguard_json_add_text (builder, "checklist_id", checklist_id);
   safeguard_json_add_text (builder, "name", safeguard_clock_get_name (clock));
   safeguard_json_add_text (builder, "holder", safeguard_clock_get_holder (clock));
   safeguard_json_add_text (builder, "holder_name", safeguard_clock_get_holder_name (clock));
@@ -166,4 +171,16 @@ safeguard_clocks_write (GListModel *clocks, SafeguardJson *builder, gboolean wit
   for (guint i = 0; i < g_list_model_get_n_items (clocks); i++)
     safeguard_clock_write (safeguard_list_peek (clocks, i), builder, with_days);
   safeguard_json_end_array (builder);
+}
+
+void
+safeguard_clock_write (SafeguardClock *clock, SafeguardJson *builder, gboolean with_days)
+{
+  write_clock (clock, NULL, builder, with_days);
+}
+
+void
+safeguard_clock_write_due (gpointer clock, SafeguardJson *builder)
+{
+  write_clock (clock, safeguard_clock_get_checklist_id (clock), builder, FALSE);
 }

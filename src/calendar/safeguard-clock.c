@@ -64,6 +64,7 @@ safeguard_clock_finalize (GObject *object)
   safeguard_dates_clear (&self->dates);
   g_free (self->met_text);
   g_free (self->left);
+  g_free (self->checklist_id);
 
   G_OBJECT_CLASS (safeguard_clock_parent_class)->finalize (object);
 }
@@ -732,4 +733,22 @@ safeguard_clock_is_overdue (SafeguardClock *self)
   g_return_val_if_fail (SAFEGUARD_IS_CLOCK (self), FALSE);
 
   return self->state == SAFEGUARD_CLOCK_STATE_OVERDUE;
+}
+
+/**
+ * safeguard_clock_get_checklist_id:
+ * @self: a clock from [method@Result.get_due]
+ *
+ * Gets the [class@ChecklistItem] that has this due date.
+ *
+ * Returns: (transfer none) (nullable): the item's id. Any other clock may give %NULL
+ *
+ * Since: 1.4
+ */
+const char *
+safeguard_clock_get_checklist_id (SafeguardClock *self)
+{
+  g_return_val_if_fail (SAFEGUARD_IS_CLOCK (self), NULL);
+
+  return g_atomic_pointer_get (&self->checklist_id);
 }

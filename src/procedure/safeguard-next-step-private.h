@@ -10,3 +10,5 @@ SafeguardNextStep *safeguard_next_step_new_form (SafeguardNextStep *step,
                                                  const char *name,
                                                  char *schema,
                                                  SafeguardClock *clock);
+/* Call it at most once, before the step is shared. @clock may be NULL. */
+void safeguard_next_step_set_item (SafeguardNextStep *self, const char *id, SafeguardClock *clock);

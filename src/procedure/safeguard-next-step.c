@@ -33,6 +33,7 @@ struct _SafeguardNextStep
   GListModel *citations;
   char *schema;          /* or NULL */
   SafeguardClock *clock; /* or NULL */
+  char *checklist_id;    /* or NULL */
 };
 
 G_DEFINE_FINAL_TYPE (SafeguardNextStep, safeguard_next_step, G_TYPE_OBJECT)
@@ -59,6 +60,7 @@ safeguard_next_step_finalize (GObject *object)
   g_free (self->by_name);
   g_clear_object (&self->citations);
   g_free (self->schema);
+  g_free (self->checklist_id);
   g_clear_object (&self->clock);
 
   G_OBJECT_CLASS (safeguard_next_step_parent_class)->finalize (object);
@@ -430,6 +432,7 @@ safeguard_next_step_write (gpointer step, SafeguardJson *builder)
       g_assert (schema != NULL);
       safeguard_json_set_name (builder, "schema");
       safeguard_node_append_json (safeguard_document_get_root (schema), builder);
+      safeguard_json_add_text (builder, "checklist_id", self->checklist_id);
       safeguard_json_set_name (builder, "clock");
       if (self->clock != NULL)
         safeguard_clock_write (self->clock, builder, FALSE);
@@ -437,4 +440,30 @@ safeguard_next_step_write (gpointer step, SafeguardJson *builder)
         safeguard_json_put_null (builder);
     }
   safeguard_json_end_object (builder);
+}
+
+/**
+ * safeguard_next_step_get_checklist_id:
+ * @self: a step
+ *
+ * Gets the most urgent [class@ChecklistItem] that the step would complete.
+ *
+ * Returns: (transfer none) (nullable): the item's id, or %NULL if no open item needs the step
+ *
+ * Since: 1.4
+ */
+const char *
+safeguard_next_step_get_checklist_id (SafeguardNextStep *self)
+{
+  g_return_val_if_fail (SAFEGUARD_IS_NEXT_STEP (self), NULL);
+
+  return self->checklist_id;
+}
+
+void
+safeguard_next_step_set_item (SafeguardNextStep *self, const char *id, SafeguardClock *clock)
+{
+  self->checklist_id = g_strdup (id);
+  if (clock != NULL)
+    g_set_object (&self->clock, clock);
 }

@@ -37,6 +37,7 @@ safeguard_sources += files(
   'safeguard-stance.c',
   'safeguard-started-clocks.c',
   'safeguard-summary-outside.c',
+  'safeguard-summary-parts.c',
   'safeguard-summary-past.c',
   'safeguard-summary-rule.c',
   'safeguard-summary-text.c',

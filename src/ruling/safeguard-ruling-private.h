@@ -72,6 +72,8 @@ struct _SafeguardRulingClass
   /* Fills in what its first screen says; what is left empty follows from findings and clocks. NULL:
    * all of it does. */
   void (*summarise) (SafeguardRuling *self, SafeguardSummaryParts *out);
+  /* If this is set, it writes the whole summary instead. @out is not initialised. */
+  gboolean (*write_summary) (SafeguardRuling *self, SafeguardSummaryParts *out);
   /* Fills in subject and answer, and the moment where it is not the ruling's own. NULL: it gives no
    * yes or no. */
   void (*conclude) (SafeguardRuling *self, SafeguardConclusion *out);
@@ -89,6 +91,8 @@ struct _SafeguardRulingClass
 /* For a room's constructor; references @layers. */
 void safeguard_ruling_set_up (SafeguardRuling *self, SafeguardLayers *layers, SafeguardMoment at);
 gboolean safeguard_ruling_is_filled (gpointer ruling);
+/* Adds its answer, steps and notices to @parts, which must be newly initialised. */
+void safeguard_ruling_fill_summary (SafeguardRuling *self, SafeguardSummaryParts *parts);
 /* FALSE if it gives no yes or no. */
 gboolean safeguard_ruling_conclude (SafeguardRuling *self, SafeguardConclusion *out);
 /* @with_days: each clock explains its date day by day. */

@@ -12,6 +12,7 @@
 #include "safeguard-ruling-findings-private.h"
 #include "safeguard-summary-outside-private.h"
 #include "safeguard-summary-questions-private.h"
+#include "safeguard-summary-step-private.h"
 
 /* The first screen of a ruling: what its room says, and what every ruling says where the room
  * leaves it to that. */
@@ -60,8 +61,12 @@ safeguard_summary_step_new_timed (
 {
   SafeguardDayNumber due = clock != NULL ? clock->dates.due.day : 0;
   g_autofree char *said = due != 0 ? safeguard_summary_say_by (clock) : NULL;
+  SafeguardSummaryStep *step
+      = safeguard_summary_step_new (act, who, said != NULL ? said : by, due, contact);
 
-  return safeguard_summary_step_new (act, who, said != NULL ? said : by, due, contact);
+  g_set_object (&step->clock, clock);
+
+  return step;
 }
 
 void
@@ -79,14 +84,13 @@ safeguard_summary_add_clocks (SafeguardSummaryParts *self,
     {
       SafeguardClock *clock = g_ptr_array_index (owed, i);
       gboolean late = safeguard_clock_get_state (clock) == SAFEGUARD_CLOCK_STATE_OVERDUE;
-      g_autofree char *by = safeguard_summary_say_by (clock);
       g_autofree char *who = g_strdup (safeguard_clock_get_holder (clock));
 
       if (who != NULL)
         g_strdelimit (who, "-", ' ');
       safeguard_summary_rest_on (self, layers, clock);
-      safeguard_summary_add_step (self, safeguard_clock_get_name (clock), who, by,
-                                  clock->dates.due.day);
+      g_ptr_array_add (self->steps, safeguard_summary_step_new_timed (
+                                        safeguard_clock_get_name (clock), who, NULL, clock, NULL));
       if (late || self->urgency < SAFEGUARD_URGENCY_BY)
         self->urgency = MAX (self->urgency, late ? SAFEGUARD_URGENCY_TODAY : SAFEGUARD_URGENCY_BY);
     }
@@ -458,8 +462,8 @@ safeguard_ruling_list_first_questions (SafeguardRuling *self, gboolean danger)
   return safeguard_list_new_take (SAFEGUARD_TYPE_QUESTION, first);
 }
 
-static void
-fill_all (SafeguardRuling *self, SafeguardSummaryParts *parts)
+void
+safeguard_ruling_fill_summary (SafeguardRuling *self, SafeguardSummaryParts *parts)
 {
   add_pinned (self, parts);
   safeguard_summary_add_notice (parts, safeguard_layers_get_notice (self->layers));
@@ -497,17 +501,22 @@ safeguard_ruling_get_summary (SafeguardRuling *self)
 {
   g_return_val_if_fail (SAFEGUARD_IS_RULING (self) && self->layers != NULL, NULL);
 
-  SafeguardSummaryParts parts
-      = {.is_past = self->is_past, .notices = g_ptr_array_new (), .steps = g_ptr_array_new ()};
+  SafeguardRulingClass *klass = SAFEGUARD_RULING_GET_CLASS (self);
+  SafeguardSummaryParts parts;
 
-  fill_all (self->lead != NULL ? self->lead : self, &parts);
-  if (self->lead != NULL)
+  if (klass->write_summary == NULL || !klass->write_summary (self, &parts))
     {
-      safeguard_summary_add_notice (&parts, self->by_newest);
-      SAFEGUARD_RULING_GET_CLASS (self)->summarise (self, &parts);
-      g_clear_object (&parts.limits);
-      settle_headline (&parts);
+      safeguard_summary_parts_init (&parts);
+      parts.is_past = self->is_past;
+      safeguard_ruling_fill_summary (self->lead != NULL ? self->lead : self, &parts);
+      if (self->lead != NULL)
+        {
+          safeguard_summary_add_notice (&parts, self->by_newest);
+          klass->summarise (self, &parts);
+          g_clear_object (&parts.limits);
+        }
     }
+  settle_headline (&parts);
   if (safeguard_layers_are_outside_england (self->layers))
     {
       safeguard_summary_reword_outside_england (&parts, self->layers);

@@ -23,8 +23,9 @@ typedef struct
   SafeguardAudience audience; /* steps that are not for them are left out */
   char *brief;                /* under 50 letters; NULL: the headline is */
   char *headline;
-  GPtrArray *notices; /* of char *, what changes what somebody does */
-  GPtrArray *steps;   /* of SafeguardSummaryStep */
+  GPtrArray *notices;                  /* of char *, what changes what somebody does */
+  GPtrArray *safety_notices, *caveats; /* copies of some of the notices; or NULL */
+  GPtrArray *steps;                    /* of SafeguardSummaryStep */
   char *family;
   char *why;
   SafeguardBasis basis; /* set with @rule */
@@ -33,6 +34,12 @@ typedef struct
   GListModel *limits;  /* citations of a time limit that nobody checked in its newer edition */
   const char *officer; /* while steps are added: how the designated officer is rung, or NULL */
 } SafeguardSummaryParts;
+
+void safeguard_summary_parts_init (SafeguardSummaryParts *self);
+/* Copies everything but the steps. */
+SafeguardSummaryParts safeguard_summary_parts_copy (const SafeguardSummaryParts *self);
+void safeguard_summary_parts_clear (SafeguardSummaryParts *self);
+G_DEFINE_AUTO_CLEANUP_CLEAR_FUNC (SafeguardSummaryParts, safeguard_summary_parts_clear)
 
 /* So many letters a line of a list holds. */
 #define SAFEGUARD_BRIEF_MAX_LETTERS 49
@@ -59,6 +66,10 @@ void safeguard_summary_keep_steps (SafeguardSummaryParts *self, guint n);
 /* Moves each step with a due date in front of those that are due later. */
 void safeguard_summary_sort_steps (SafeguardSummaryParts *self);
 void safeguard_summary_add_notice (SafeguardSummaryParts *self, const char *notice);
+/* A notice about a child's safety, which is shown before the first step. @notice may be NULL. */
+void safeguard_summary_add_safety_notice (SafeguardSummaryParts *self, const char *notice);
+/* A notice about a source, which is shown at the end. @notice may be NULL. */
+void safeguard_summary_add_caveat (SafeguardSummaryParts *self, const char *notice);
 /* A notice of what a gap @says; nothing if that is NULL. */
 void safeguard_summary_add_open (SafeguardSummaryParts *self, const char *says);
 /* Replaces the headline with a phrase, and its short form with another, or with none if @brief is

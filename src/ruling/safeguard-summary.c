@@ -9,6 +9,9 @@
 #include "safeguard-question-private.h"
 #include "safeguard-summary-questions-private.h"
 #include "safeguard-summary-reason-private.h"
+#include "safeguard-summary-step-private.h"
+
+#define MAX_STEPS_SHOWN 5
 
 G_DEFINE_ENUM_TYPE (SafeguardUrgency,
                     safeguard_urgency,
@@ -75,18 +78,6 @@ safeguard_emergency_service_read (const SafeguardNode *node, SafeguardIssueLog *
  *
  * Since: 1.2
  */
-struct _SafeguardSummaryStep
-{
-  GObject parent_instance;
-
-  char *act;
-  char *who;
-  char *by;
-  SafeguardDayNumber due; /* 0: no day is set */
-  char *contact;
-  gboolean anywhere;
-};
-
 G_DEFINE_FINAL_TYPE (SafeguardSummaryStep, safeguard_summary_step, G_TYPE_OBJECT)
 
 static void
@@ -98,6 +89,11 @@ safeguard_summary_step_finalize (GObject *object)
   g_free (self->who);
   g_free (self->by);
   g_free (self->contact);
+  g_free (self->rule);
+  g_free (self->event);
+  g_clear_object (&self->clock);
+  g_clear_object (&self->citations);
+  g_free (self->checklist_id);
 
   G_OBJECT_CLASS (safeguard_summary_step_parent_class)->finalize (object);
 }
@@ -255,6 +251,8 @@ write_step (gpointer step, SafeguardJson *builder)
   safeguard_json_add_text (builder, "by", self->by);
   safeguard_json_add_text (builder, "due", due);
   safeguard_json_add_text (builder, "contact", self->contact);
+  if (self->checklist_id != NULL)
+    safeguard_json_add_text (builder, "checklist_id", self->checklist_id);
   safeguard_json_end_object (builder);
 }
 
@@ -291,6 +289,9 @@ struct _SafeguardSummary
   char *brief;
   char *headline;
   char **notices;
+  char **safety_notices, **other_notices;
+  char *caveat;
+  GListModel *shown_steps;
   GListModel *steps;
   char *family;
   char *why;
@@ -311,6 +312,10 @@ safeguard_summary_finalize (GObject *object)
   g_free (self->brief);
   g_free (self->headline);
   g_strfreev (self->notices);
+  g_strfreev (self->safety_notices);
+  g_strfreev (self->other_notices);
+  g_free (self->caveat);
+  g_clear_object (&self->shown_steps);
   g_clear_object (&self->steps);
   g_free (self->family);
   g_free (self->why);
@@ -461,11 +466,61 @@ end_texts (GPtrArray *texts)
   return (char **)g_ptr_array_free (texts, FALSE);
 }
 
+static gboolean
+has_text (GPtrArray *texts, const char *text)
+{
+  return texts != NULL && g_ptr_array_find_with_equal_func (texts, text, g_str_equal, NULL);
+}
+
+static void
+group_notices (SafeguardSummary *self, SafeguardSummaryParts *parts)
+{
+  g_autoptr (GPtrArray) safety = g_steal_pointer (&parts->safety_notices);
+  g_autoptr (GPtrArray) caveats = g_steal_pointer (&parts->caveats);
+  GPtrArray *first = g_ptr_array_new (), *others = g_ptr_array_new (), *last = g_ptr_array_new ();
+
+  for (guint i = 0; i < parts->notices->len; i++)
+    {
+      const char *notice = parts->notices->pdata[i];
+
+      g_ptr_array_add (has_text (safety, notice)    ? first
+                       : has_text (caveats, notice) ? last
+                                                    : others,
+                       g_strdup (notice));
+    }
+
+  g_auto (GStrv) sentences = end_texts (last);
+
+  self->safety_notices = end_texts (first);
+  self->other_notices = end_texts (others);
+  self->caveat = sentences[0] != NULL ? g_strjoinv (" ", sentences) : NULL;
+}
+
+/* Only steps from a checklist are ranked, so any others are all shown. */
+static GListModel *
+list_shown_steps (const GPtrArray *steps)
+{
+  GPtrArray *shown = g_ptr_array_new ();
+
+  for (guint i = 0; i < steps->len; i++)
+    {
+      SafeguardSummaryStep *step = steps->pdata[i];
+
+      if (i < MAX_STEPS_SHOWN || step->checklist_id == NULL
+          || step->urgency >= SAFEGUARD_URGENCY_TODAY)
+        g_ptr_array_add (shown, g_object_ref (step));
+    }
+
+  return safeguard_list_new_take (SAFEGUARD_TYPE_SUMMARY_STEP, shown);
+}
+
 SafeguardSummary *
 safeguard_summary_new_take (SafeguardSummaryParts *parts, GListModel *questions)
 {
   SafeguardSummary *self = g_object_new (SAFEGUARD_TYPE_SUMMARY, NULL);
 
+  group_notices (self, parts);
+  self->shown_steps = list_shown_steps (parts->steps);
   g_ptr_array_add (parts->notices, NULL);
   self->danger = parts->danger;
   self->urgency = parts->urgency;
@@ -955,4 +1010,96 @@ safeguard_summary_get_row (SafeguardSummary *self, const char *name)
       return self->rows[i];
 
   return NULL;
+}
+
+/**
+ * safeguard_summary_step_get_checklist_id:
+ * @self: a step
+ *
+ * Gets the [class@ChecklistItem] that the step shows.
+ *
+ * Returns: (transfer none) (nullable): the item's id, or %NULL unless the summary is that of a
+ *   [class@Result]
+ *
+ * Since: 1.4
+ */
+const char *
+safeguard_summary_step_get_checklist_id (SafeguardSummaryStep *self)
+{
+  g_return_val_if_fail (SAFEGUARD_IS_SUMMARY_STEP (self), NULL);
+
+  return self->checklist_id;
+}
+
+/**
+ * safeguard_summary_get_safety_notices:
+ * @self: a summary
+ *
+ * Gets the notices about a child's safety. Show them before the first step.
+ *
+ * Returns: (transfer none) (array zero-terminated=1): the notices
+ *
+ * Since: 1.4
+ */
+const char *const *
+safeguard_summary_get_safety_notices (SafeguardSummary *self)
+{
+  g_return_val_if_fail (SAFEGUARD_IS_SUMMARY (self), NULL);
+
+  return (const char *const *)self->safety_notices;
+}
+
+/**
+ * safeguard_summary_get_other_notices:
+ * @self: a summary
+ *
+ * Gets the notices that are not about safety or sources. Show them after the steps.
+ *
+ * Returns: (transfer none) (array zero-terminated=1): the notices
+ *
+ * Since: 1.4
+ */
+const char *const *
+safeguard_summary_get_other_notices (SafeguardSummary *self)
+{
+  g_return_val_if_fail (SAFEGUARD_IS_SUMMARY (self), NULL);
+
+  return (const char *const *)self->other_notices;
+}
+
+/**
+ * safeguard_summary_get_caveat:
+ * @self: a summary
+ *
+ * Gets the notices about sources as one line, to show at the end.
+ *
+ * Returns: (transfer none) (nullable): the line, or %NULL if there are none
+ *
+ * Since: 1.4
+ */
+const char *
+safeguard_summary_get_caveat (SafeguardSummary *self)
+{
+  g_return_val_if_fail (SAFEGUARD_IS_SUMMARY (self), NULL);
+
+  return self->caveat;
+}
+
+/**
+ * safeguard_summary_get_shown_steps:
+ * @self: a summary
+ *
+ * Gets the steps to show to a person: every step that is overdue or for today, then others up to
+ * five in all. [method@Summary.get_steps] has them all.
+ *
+ * Returns: (transfer none): a list of [class@SummaryStep]
+ *
+ * Since: 1.4
+ */
+GListModel *
+safeguard_summary_get_shown_steps (SafeguardSummary *self)
+{
+  g_return_val_if_fail (SAFEGUARD_IS_SUMMARY (self), NULL);
+
+  return self->shown_steps;
 }

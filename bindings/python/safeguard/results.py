@@ -37,6 +37,7 @@ class Ruling(v.Value):
 class Result(Ruling, v.FindsTables):
     __slots__ = ()
     provisional: v.Attribute[bool] = v.Attribute(is_later=True)
+    status: v.Attribute[v.Id] = v.Attribute(v.enum, is_later=True)
     due: v.Attribute[Tuple[Clock, ...]] = v.Attribute(v.objects('Clock'), is_later=True)
     next_steps: v.Attribute[Tuple[NextStep, ...]] = v.Attribute(v.objects('NextStep'), is_later=True)
     checklist: v.Attribute[Tuple[ChecklistItem, ...]] = v.Attribute(v.objects('ChecklistItem'), is_later=True)
@@ -143,6 +144,10 @@ class Summary(v.Value):
     family: v.Attribute[Optional[str]] = v.Attribute()
     headline: v.Attribute[str] = v.Attribute()
     notices: v.Attribute[List[str]] = v.Attribute(v.texts)
+    safety_notices: v.Attribute[List[str]] = v.Attribute(v.texts)
+    other_notices: v.Attribute[List[str]] = v.Attribute(v.texts)
+    caveat: v.Attribute[Optional[str]] = v.Attribute()
+    shown_steps: v.Attribute[Tuple[SummaryStep, ...]] = v.Attribute(v.objects('SummaryStep'))
     questions: v.Attribute[Tuple[Question, ...]] = v.Attribute(v.objects('Question'), is_later=True)
     row_names: v.Attribute[List[str]] = v.Attribute(v.texts)
     rule: v.Attribute[Optional[str]] = v.Attribute()
@@ -190,6 +195,7 @@ class Clock(v.Value):
     due: v.Attribute[datetime.date] = v.Attribute(v.when)
     overdue: v.Attribute[bool] = v.Attribute()
     holder_name: v.Attribute[Optional[str]] = v.Attribute()
+    checklist_id: v.Attribute[Optional[str]] = v.Attribute()
 
 
 class NextStep(v.Value):
@@ -204,6 +210,7 @@ class NextStep(v.Value):
     to: v.Attribute[Optional[str]] = v.Attribute()
     schema: v.Attribute[Dict[str, Any]] = v.Attribute(v.parsed)
     clock: v.Attribute[Union[Clock, MaybeNone]] = v.Attribute(v.objects('Clock'))
+    checklist_id: v.Attribute[Optional[str]] = v.Attribute()
 
 
 class ChecklistItem(v.Value):
@@ -218,6 +225,14 @@ class ChecklistItem(v.Value):
     done: v.Attribute[Optional[datetime.date]] = v.Attribute(v.when)
     act: v.Attribute[Optional[str]] = v.Attribute()
     subject: v.Attribute[Optional[str]] = v.Attribute()
+    to_do_label: v.Attribute[str] = v.Attribute()
+    done_label: v.Attribute[str] = v.Attribute()
+    urgency: v.Attribute[v.Id] = v.Attribute(v.enum)
+    basis: v.Attribute[v.Id] = v.Attribute(v.enum)
+    citations: v.Attribute[Tuple[Citation, ...]] = v.Attribute(v.objects('Citation'))
+    started_by: v.Attribute[Optional[str]] = v.Attribute()
+    ended_by: v.Attribute[Optional[str]] = v.Attribute()
+    ended_because: v.Attribute[Optional[str]] = v.Attribute()
 
 
 class DocumentInfo(v.Value):
@@ -364,6 +379,7 @@ class SummaryStep(v.Value):
     contact: v.Attribute[Optional[str]] = v.Attribute()
     due_day: v.Attribute[Optional[datetime.date]] = v.Attribute(v.when)
     who: v.Attribute[Optional[str]] = v.Attribute()
+    checklist_id: v.Attribute[Optional[str]] = v.Attribute()
 
 
 class Day(v.Value):

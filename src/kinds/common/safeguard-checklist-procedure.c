@@ -48,8 +48,7 @@ safeguard_checklist_add_clock (SafeguardResult *result,
 {
   SafeguardItemParts parts
       = {.id = clock->rule->id, .name = safeguard_clock_get_name (clock), .section = section};
-  const GPtrArray *due = safeguard_list_peek_all (safeguard_result_get_due (result));
-  gboolean is_due = g_ptr_array_find ((GPtrArray *)due, clock, NULL);
+  gboolean is_due = safeguard_result_is_clock_unmet (result, clock);
 
   safeguard_item_parts_use_clock (&parts, clock);
   if (parts.state == SAFEGUARD_ITEM_STATE_LATER && is_due)

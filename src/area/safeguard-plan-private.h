@@ -1,0 +1,59 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#pragma once
+
+#include "safeguard-checklist-item-private.h"
+#include "safeguard-summary-step-private.h"
+
+/* Everything that must be done about a record. Each view of a result is drawn from it.
+ *
+ * A kind's propose() fills in the answer, the items and the status. It must not ask the result for
+ * its summary, checklist, due dates or next steps, because they are made afterwards. */
+struct _SafeguardPlan
+{
+  SafeguardResult *result; /* which owns the plan */
+
+  /* The subject's own answer: any danger, the headline, the reason, notices and rows. Its steps
+   * reach the summary only as items, and so does its urgency. */
+  SafeguardSummaryParts answer;
+  /* The headline answers a question, such as whether a meeting is quorate. Only an item that is
+   * overdue or for today replaces it. */
+  gboolean is_verdict;
+  GPtrArray *items; /* of SafeguardChecklistItem, in the order of the process */
+  SafeguardRecordStatus status;
+
+  /* Set after propose(). */
+  GPtrArray *ranked; /* the open items, most urgent first, then those that wait; borrowed */
+};
+
+/* --- for the kinds */
+
+/* An item's id, from the ids of its rule and of the event that started it. @subject and @started_by
+ * may be NULL. (transfer full) */
+char *safeguard_item_make_id (const char *rule, const char *subject, const char *started_by);
+/* An open item with no act is completed by "step-done". The plan owns the new item. */
+SafeguardChecklistItem *safeguard_plan_add (SafeguardPlan *self, const SafeguardItemParts *parts);
+/* Puts @step on the checklist, and returns its item. If an item has the step's clock or id, or is
+ * open and has its event, that item gets the wording. @place is the item's advice_place.
+ * @started_by may be NULL. */
+SafeguardChecklistItem *safeguard_plan_add_step (SafeguardPlan *self,
+                                                 SafeguardSummaryStep *step,
+                                                 const char *started_by,
+                                                 guint place);
+/* Does that for each step of the answer. Call it after adding the other items. */
+void safeguard_plan_add_answer_steps (SafeguardPlan *self, const char *started_by);
+
+/* --- for the views */
+
+const SafeguardPlan *safeguard_result_peek_plan (SafeguardResult *result);
+void safeguard_plan_free (SafeguardPlan *self);
+SafeguardSummaryParts safeguard_plan_summarise (const SafeguardPlan *self);
+/* (transfer full) */
+GPtrArray *safeguard_plan_list_due (SafeguardResult *result);
+GPtrArray *safeguard_plan_list_steps (SafeguardResult *result);
+
+/* --- the event "step-done" */
+
+/* With @plan, the field "step" offers the open items. (transfer full) */
+SafeguardFields *safeguard_step_done_describe (const SafeguardPlan *plan);
+/* Completes the items that the record's events name. */
+void safeguard_step_done_apply (SafeguardPlan *plan);

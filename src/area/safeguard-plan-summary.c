@@ -1,0 +1,158 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Writes a result's summary from its ranked checklist. */
+#include "safeguard-plan-private.h"
+
+#include <string.h>
+
+#include "safeguard-clock-private.h"
+#include "safeguard-phrase-private.h"
+
+/* (transfer full) (nullable) */
+static char *
+say_when (const SafeguardItemParts *item, SafeguardDayNumber today)
+{
+  if (item->by != NULL)
+    return g_strdup (item->by);
+  if (item->urgency == SAFEGUARD_URGENCY_NOW && item->state != SAFEGUARD_ITEM_STATE_OVERDUE)
+    return g_strdup (safeguard_phrase ("summary-now"));
+  if (item->urgency >= SAFEGUARD_URGENCY_TODAY && (item->due == 0 || item->due > today))
+    return g_strdup (safeguard_phrase ("summary-today"));
+  if (item->due == 0)
+    return NULL;
+  if (item->clock != NULL && item->clock->dates.due.day == item->due
+      && (item->due >= today || item->clock->state == SAFEGUARD_CLOCK_STATE_OVERDUE))
+    return safeguard_summary_say_by (item->clock);
+
+  g_autofree char *day = safeguard_day_number_to_text (item->due);
+
+  if (item->suggested)
+    return item->due < today
+               ? g_strdup_printf ("as soon as you can (the suggested date was %s)", day)
+               : g_strdup_printf ("by %s (suggested)", day);
+
+  return safeguard_phrase_fill (item->due < today ? "summary-was-due" : "summary-by", "day", day,
+                                (char *)NULL);
+}
+
+static SafeguardSummaryStep *
+make_step (SafeguardChecklistItem *item, SafeguardDayNumber today)
+{
+  const SafeguardItemParts *parts = safeguard_checklist_item_peek_parts (item);
+  g_autofree char *when = say_when (parts, today);
+  SafeguardSummaryStep *step
+      = safeguard_summary_step_new (safeguard_checklist_item_get_to_do_label (item), parts->who,
+                                    when, parts->due, parts->contact);
+
+  step->anywhere = parts->anywhere;
+  step->urgency = parts->urgency;
+  step->checklist_id = g_strdup (parts->id);
+
+  return step;
+}
+
+/* While a child is in danger, nothing else may distract from it. */
+static gboolean
+is_in_summary (const SafeguardPlan *plan, const SafeguardItemParts *item)
+{
+  if (!safeguard_item_parts_is_open (item) && !item->is_forecast)
+    return FALSE;
+  if (plan->answer.danger)
+    return item->advice_place != 0 || item->urgency == SAFEGUARD_URGENCY_NOW;
+
+  return !item->is_minor || item->urgency >= SAFEGUARD_URGENCY_TODAY;
+}
+
+/* (transfer full) */
+static char *
+make_headline (const SafeguardSummaryStep *step)
+{
+  const char *stop
+      = g_str_has_suffix (step->act, ".") || g_str_has_suffix (step->act, "?") ? "" : ".";
+
+  return step->by != NULL && (step->due != 0 || step->urgency >= SAFEGUARD_URGENCY_TODAY)
+             ? g_strdup_printf ("%s%s Do this %s.", step->act, stop, step->by)
+             : g_strconcat (step->act, stop, NULL);
+}
+
+static void
+take_text (char **place, char *text)
+{
+  g_free (*place);
+  *place = text;
+}
+
+static void
+lead_with (const SafeguardPlan *plan,
+           const SafeguardItemParts *item,
+           SafeguardSummaryParts *summary)
+{
+  take_text (&summary->headline, item->headline != NULL ? g_strdup (item->headline)
+                                                        : make_headline (summary->steps->pdata[0]));
+  take_text (&summary->brief, g_strdup (item->brief));
+  /* A later step of the same advice has the same reason, and is as uncertain. */
+  if (item->advice_place != 0 && item->why == NULL)
+    return;
+  summary->conditional = FALSE;
+  take_text (&summary->why, item->why != NULL ? g_strdup (item->why)
+                                              : safeguard_summary_cite (NULL, item->citations));
+  if (g_list_model_get_n_items (item->citations) > 0)
+    safeguard_summary_set_rule (summary, SAFEGUARD_RULING (plan->result)->layers, item->citations,
+                                NULL, "rule for this");
+}
+
+/* The item that the answer's headline asks for, or NULL. */
+static const SafeguardItemParts *
+find_asked (const SafeguardPlan *plan)
+{
+  for (guint i = 0; i < plan->items->len; i++)
+    if (safeguard_checklist_item_peek_parts (plan->items->pdata[i])->advice_place == 1)
+      return safeguard_checklist_item_peek_parts (plan->items->pdata[i]);
+
+  return NULL;
+}
+
+/* @first is the first open item in the summary, or NULL. */
+static gboolean
+keeps_headline (const SafeguardPlan *plan, const SafeguardItemParts *first)
+{
+  if (plan->answer.headline == NULL)
+    return FALSE;
+  if (plan->answer.danger || first == find_asked (plan))
+    return TRUE;
+
+  return plan->is_verdict && (first == NULL || first->urgency < SAFEGUARD_URGENCY_TODAY);
+}
+
+SafeguardSummaryParts
+safeguard_plan_summarise (const SafeguardPlan *self)
+{
+  SafeguardSummaryParts summary = safeguard_summary_parts_copy (&self->answer);
+  const SafeguardItemParts *first = NULL;
+
+  for (guint i = 0; i < self->ranked->len; i++)
+    {
+      const SafeguardItemParts *item = safeguard_checklist_item_peek_parts (self->ranked->pdata[i]);
+
+      if (!is_in_summary (self, item))
+        continue;
+      g_ptr_array_add (summary.steps,
+                       make_step (self->ranked->pdata[i], self->result->context.at.day));
+      if (!safeguard_item_parts_is_open (item))
+        continue;
+      first = first != NULL ? first : item;
+      summary.action = MAX (summary.action, item->action);
+    }
+  summary.urgency = first != NULL ? first->urgency : MIN (summary.urgency, SAFEGUARD_URGENCY_NEXT);
+  if (keeps_headline (self, first))
+    return summary;
+  if (first != NULL)
+    {
+      lead_with (self, first, &summary);
+      return summary;
+    }
+  take_text (&summary.headline,
+             g_strdup ("Nothing more is due. Record anything new that happens."));
+  take_text (&summary.brief, g_strdup ("Nothing more is due"));
+
+  return summary;
+}

@@ -1,0 +1,113 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* A result's due dates and next steps, from its ranked checklist. */
+#include "safeguard-plan-private.h"
+
+#include "safeguard-clock-private.h"
+#include "safeguard-next-step-private.h"
+
+static gint64
+get_deadline (const SafeguardClock *clock)
+{
+  if (clock->dates.due.day == 0)
+    return G_MAXINT64;
+
+  return clock->dates.due.has_time ? clock->dates.due.instant
+                                   : safeguard_day_number_to_instant (clock->dates.due.day + 1) - 1;
+}
+
+static int
+compare_due (gconstpointer a, gconstpointer b)
+{
+  gint64 first = get_deadline (*(gpointer const *)a), second = get_deadline (*(gpointer const *)b);
+
+  return (first > second) - (first < second);
+}
+
+static gboolean
+has_due_date (const SafeguardPlan *plan, const SafeguardItemParts *item)
+{
+  return item->clock != NULL
+         && (safeguard_item_parts_is_open (item)
+             || safeguard_result_is_clock_unmet (plan->result, item->clock));
+}
+
+GPtrArray *
+safeguard_plan_list_due (SafeguardResult *result)
+{
+  const SafeguardPlan *plan = safeguard_result_peek_plan (result);
+  g_autoptr (GHashTable) listed = g_hash_table_new (NULL, NULL);
+  GPtrArray *due = g_ptr_array_new ();
+
+  for (guint i = 0; i < plan->ranked->len; i++)
+    {
+      const SafeguardItemParts *item = safeguard_checklist_item_peek_parts (plan->ranked->pdata[i]);
+
+      if (!has_due_date (plan, item) || !g_hash_table_add (listed, item->clock))
+        continue;
+
+      char *id = g_strdup (item->id);
+
+      if (!g_atomic_pointer_compare_and_exchange (&item->clock->checklist_id, NULL, id))
+        g_free (id);
+      g_ptr_array_add (due, g_object_ref (item->clock));
+    }
+  g_ptr_array_sort (due, compare_due);
+
+  return due;
+}
+
+static gboolean
+has_act (gconstpointer step, gconstpointer act)
+{
+  return g_str_equal (safeguard_next_step_get_act ((SafeguardNextStep *)step), act);
+}
+
+/* Takes the kind's own form for @act from @offered, or makes one. Returns NULL if the record does
+ * not accept the event. */
+static SafeguardNextStep *
+take_step (const SafeguardPlan *plan, GPtrArray *offered, const char *act)
+{
+  SafeguardResult *result = plan->result;
+  guint place;
+
+  if (g_ptr_array_find_with_equal_func (offered, act, has_act, &place))
+    return g_ptr_array_steal_index (offered, place);
+
+  g_autoptr (SafeguardFields) fields = g_str_equal (act, SAFEGUARD_EVENT_STEP_DONE)
+                                           ? safeguard_step_done_describe (plan)
+                                           : result->kind->describe (&result->context, act, NULL);
+
+  if (fields == NULL)
+    return NULL;
+  safeguard_result_add_step (result, offered, fields, NULL);
+
+  return g_ptr_array_steal_index (offered, offered->len - 1);
+}
+
+GPtrArray *
+safeguard_plan_list_steps (SafeguardResult *result)
+{
+  const SafeguardPlan *plan = safeguard_result_peek_plan (result);
+  GPtrArray *offered = g_ptr_array_new_with_free_func (g_object_unref);
+  GPtrArray *steps = g_ptr_array_new_with_free_func (g_object_unref);
+
+  result->kind->add_steps (&result->context, result, offered);
+  for (guint i = 0; i < plan->ranked->len; i++)
+    {
+      const SafeguardItemParts *item = safeguard_checklist_item_peek_parts (plan->ranked->pdata[i]);
+
+      if (!safeguard_item_parts_is_open (item)
+          || g_ptr_array_find_with_equal_func (steps, item->act, has_act, NULL))
+        continue;
+
+      SafeguardNextStep *step = take_step (plan, offered, item->act);
+
+      if (step == NULL)
+        continue;
+      safeguard_next_step_set_item (step, item->id, item->clock);
+      g_ptr_array_add (steps, step);
+    }
+  g_ptr_array_extend_and_steal (steps, offered);
+
+  return steps;
+}

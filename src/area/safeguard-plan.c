@@ -1,0 +1,198 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Collects and ranks the items that a kind proposes. */
+#include "safeguard-plan-private.h"
+
+#include "safeguard-clock-private.h"
+
+char *
+safeguard_item_make_id (const char *rule, const char *subject, const char *started_by)
+{
+  GString *id = g_string_new (rule);
+
+  if (subject != NULL)
+    g_string_append_printf (id, "/%s", subject);
+  if (started_by != NULL)
+    g_string_append_printf (id, "@%s", started_by);
+
+  return g_string_free (id, FALSE);
+}
+
+SafeguardChecklistItem *
+safeguard_plan_add (SafeguardPlan *self, const SafeguardItemParts *parts)
+{
+  SafeguardChecklistItem *item = safeguard_checklist_item_new (parts);
+
+  g_ptr_array_add (self->items, item);
+
+  return item;
+}
+
+static SafeguardChecklistItem *
+find_item (const SafeguardPlan *self, const SafeguardSummaryStep *step, const char *id)
+{
+  SafeguardChecklistItem *with_event = NULL;
+
+  for (guint i = 0; i < self->items->len; i++)
+    {
+      const SafeguardItemParts *parts = safeguard_checklist_item_peek_parts (self->items->pdata[i]);
+
+      if (g_str_equal (parts->id, id))
+        return self->items->pdata[i];
+      if (parts->advice_place != 0)
+        continue;
+      if (step->clock != NULL && parts->clock == step->clock)
+        return self->items->pdata[i];
+      if (with_event == NULL && step->event != NULL && g_strcmp0 (parts->act, step->event) == 0
+          && safeguard_item_parts_is_open (parts))
+        with_event = self->items->pdata[i];
+    }
+
+  return with_event;
+}
+
+SafeguardChecklistItem *
+safeguard_plan_add_step (SafeguardPlan *self,
+                         SafeguardSummaryStep *step,
+                         const char *started_by,
+                         guint place)
+{
+  g_return_val_if_fail (step->rule != NULL || step->clock != NULL, NULL);
+
+  g_autofree char *id = safeguard_item_make_id (
+      step->rule != NULL ? step->rule : step->clock->rule->id, NULL, started_by);
+  SafeguardChecklistItem *item = find_item (self, step, id);
+  SafeguardItemParts parts = {.id = id,
+                              .name = step->act,
+                              .due = step->due,
+                              .act = step->event,
+                              .basis = self->answer.basis,
+                              .citations = step->citations,
+                              .started_by = started_by};
+
+  if (item != NULL)
+    parts = *safeguard_checklist_item_peek_parts (item);
+  else if (step->clock != NULL)
+    safeguard_item_parts_use_clock (&parts, step->clock);
+  else
+    parts.state = safeguard_item_parts_find_state (&parts, self->result->context.at.day);
+  parts.to_do_label = step->act;
+  parts.who = parts.who != NULL ? parts.who : step->who;
+  parts.by = parts.due == 0 || parts.due == step->due ? step->by : NULL;
+  parts.contact = step->contact;
+  parts.anywhere = step->anywhere;
+  parts.urgency = MAX (parts.urgency, step->urgency);
+  parts.is_minor = FALSE;
+  parts.is_forecast = TRUE;
+  parts.advice_place = place;
+  if (item == NULL)
+    return safeguard_plan_add (self, &parts);
+  safeguard_checklist_item_set_parts (item, &parts);
+
+  return item;
+}
+
+void
+safeguard_plan_add_answer_steps (SafeguardPlan *self, const char *started_by)
+{
+  for (guint i = 0; i < self->answer.steps->len; i++)
+    safeguard_plan_add_step (self, self->answer.steps->pdata[i], started_by, i + 1);
+}
+
+static SafeguardUrgency
+find_urgency (const SafeguardItemParts *parts, SafeguardDayNumber today)
+{
+  gboolean has_deadline = parts->due != 0 && !parts->suggested;
+
+  if (!safeguard_item_parts_is_open (parts))
+    return SAFEGUARD_URGENCY_UNKNOWN;
+  if (parts->state == SAFEGUARD_ITEM_STATE_OVERDUE || (has_deadline && parts->due == today))
+    return MAX (parts->urgency, SAFEGUARD_URGENCY_TODAY);
+
+  return MAX (parts->urgency, has_deadline ? SAFEGUARD_URGENCY_BY : SAFEGUARD_URGENCY_NEXT);
+}
+
+/* Zero means none, and comes last. */
+static int
+compare_numbers (guint a, guint b)
+{
+  return (a - 1 > b - 1) - (a - 1 < b - 1);
+}
+
+/* The one ranking. GLib's sort keeps equal items in the order of the process. */
+static int
+compare_items (gconstpointer a, gconstpointer b)
+{
+  const SafeguardItemParts *one = safeguard_checklist_item_peek_parts (*(gpointer const *)a);
+  const SafeguardItemParts *other = safeguard_checklist_item_peek_parts (*(gpointer const *)b);
+  int by_advice = compare_numbers (one->advice_place, other->advice_place);
+  int by_date = compare_numbers (one->due, other->due);
+
+  if (one->urgency != other->urgency)
+    return (int)other->urgency - (int)one->urgency;
+  if (one->is_minor != other->is_minor)
+    return one->is_minor - other->is_minor;
+  if (one->urgency == SAFEGUARD_URGENCY_BY && by_date != 0)
+    return by_date;
+
+  return by_advice != 0 ? by_advice : by_date;
+}
+
+static void
+rank (SafeguardPlan *self)
+{
+  for (guint i = 0; i < self->items->len; i++)
+    {
+      /* Nobody else has the item yet. */
+      SafeguardItemParts *parts
+          = (SafeguardItemParts *)safeguard_checklist_item_peek_parts (self->items->pdata[i]);
+
+      parts->urgency = find_urgency (parts, self->result->context.at.day);
+      if (safeguard_item_parts_is_open (parts) || parts->state == SAFEGUARD_ITEM_STATE_LATER)
+        g_ptr_array_add (self->ranked, self->items->pdata[i]);
+    }
+  g_ptr_array_sort (self->ranked, compare_items);
+}
+
+static SafeguardPlan *
+make_plan (SafeguardResult *result)
+{
+  SafeguardPlan *self = g_new0 (SafeguardPlan, 1);
+
+  self->result = result;
+  self->items = g_ptr_array_new_with_free_func (g_object_unref);
+  self->ranked = g_ptr_array_new ();
+  safeguard_summary_parts_init (&self->answer);
+  self->answer.is_past = SAFEGUARD_RULING (result)->is_past;
+  if (result->kind->propose != NULL)
+    result->kind->propose (&result->context, result, self);
+  safeguard_step_done_apply (self);
+  rank (self);
+  if (self->answer.danger)
+    self->status = SAFEGUARD_RECORD_STATUS_OPEN;
+
+  return self;
+}
+
+/* Threads that ask at once each make a plan, and the first one is kept. */
+const SafeguardPlan *
+safeguard_result_peek_plan (SafeguardResult *result)
+{
+  if (g_atomic_pointer_get (&result->plan) == NULL)
+    {
+      SafeguardPlan *plan = make_plan (result);
+
+      if (!g_atomic_pointer_compare_and_exchange (&result->plan, NULL, plan))
+        safeguard_plan_free (plan);
+    }
+
+  return g_atomic_pointer_get (&result->plan);
+}
+
+void
+safeguard_plan_free (SafeguardPlan *self)
+{
+  safeguard_summary_parts_clear (&self->answer);
+  g_ptr_array_unref (self->ranked);
+  g_ptr_array_unref (self->items);
+  g_free (self);
+}

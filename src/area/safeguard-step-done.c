@@ -1,0 +1,106 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* The event that completes advice that has no event of its own. */
+#include "safeguard-plan-private.h"
+
+static gboolean
+takes_step_done (const SafeguardItemParts *item)
+{
+  return item->act == NULL || g_str_equal (item->act, SAFEGUARD_EVENT_STEP_DONE);
+}
+
+SafeguardFields *
+safeguard_step_done_describe (const SafeguardPlan *plan)
+{
+  SafeguardFields *fields = safeguard_fields_new (SAFEGUARD_EVENT_STEP_DONE, "Step done");
+  SafeguardField *step
+      = safeguard_fields_add (fields, SAFEGUARD_FIELD_STEP, "Which step was done?",
+                              plan != NULL ? SAFEGUARD_FIELD_CHOICE : SAFEGUARD_FIELD_TEXT);
+
+  step->is_required = TRUE;
+  if (plan == NULL)
+    step->description = g_strdup ("The id of an item on the checklist.");
+  for (guint i = 0; plan != NULL && i < plan->ranked->len; i++)
+    {
+      const SafeguardItemParts *item = safeguard_checklist_item_peek_parts (plan->ranked->pdata[i]);
+
+      if (!safeguard_item_parts_is_open (item) || !takes_step_done (item))
+        continue;
+      if (step->preset == NULL)
+        step->preset = g_strdup (item->id);
+      safeguard_field_add_choice (
+          step, item->id, safeguard_checklist_item_get_to_do_label (plan->ranked->pdata[i]));
+    }
+  safeguard_fields_add (fields, "by", "Who did this?", SAFEGUARD_FIELD_TEXT);
+
+  return fields;
+}
+
+/* From an item's id to the earliest event that names it. (transfer container) */
+static GHashTable *
+index_events (const SafeguardResult *result)
+{
+  GHashTable *events = g_hash_table_new (g_str_hash, g_str_equal);
+
+  for (guint i = 0; i < result->steps_done->len; i++)
+    {
+      SafeguardEvent *event = result->steps_done->pdata[i];
+      const char *id = safeguard_event_peek_particular (event, SAFEGUARD_FIELD_STEP);
+      SafeguardEvent *other = id != NULL ? g_hash_table_lookup (events, id) : NULL;
+      const SafeguardMoment *latest
+          = other != NULL ? safeguard_event_peek_moment (other) : &result->context.at;
+
+      if (id != NULL && safeguard_moment_compare (safeguard_event_peek_moment (event), latest) <= 0)
+        g_hash_table_insert (events, (gpointer)id, event);
+    }
+
+  return events;
+}
+
+static void
+warn_of_unused (SafeguardPlan *plan, GHashTable *unused)
+{
+  const GPtrArray *events = plan->result->steps_done;
+
+  for (guint i = events->len; i-- > 0;)
+    {
+      const char *id = safeguard_event_peek_particular (events->pdata[i], SAFEGUARD_FIELD_STEP);
+
+      if (id != NULL && !g_hash_table_contains (unused, id))
+        continue;
+      g_ptr_array_add (
+          plan->answer.notices,
+          g_strdup_printf ("Entry %s marks a step as done, but has no effect. That step is not on "
+                           "the checklist, or needs its own type of entry.",
+                           safeguard_event_get_id (events->pdata[i])));
+      return;
+    }
+}
+
+void
+safeguard_step_done_apply (SafeguardPlan *plan)
+{
+  g_autoptr (GHashTable) events = index_events (plan->result);
+
+  for (guint i = 0; i < plan->items->len; i++)
+    {
+      SafeguardItemParts item = *safeguard_checklist_item_peek_parts (plan->items->pdata[i]);
+      SafeguardEvent *event = g_hash_table_lookup (events, item.id);
+      gboolean is_open = safeguard_item_parts_is_open (&item);
+
+      if (takes_step_done (&item) || !is_open)
+        g_hash_table_remove (events, item.id);
+      if (!takes_step_done (&item) || item.state == SAFEGUARD_ITEM_STATE_DONE
+          || (event == NULL && !is_open))
+        continue;
+      item.act = SAFEGUARD_EVENT_STEP_DONE;
+      if (event != NULL)
+        {
+          item.state = SAFEGUARD_ITEM_STATE_DONE;
+          item.done = safeguard_event_peek_moment (event)->day;
+          item.ended_by = safeguard_event_get_id (event);
+          item.ended_because = NULL;
+        }
+      safeguard_checklist_item_set_parts (plan->items->pdata[i], &item);
+    }
+  warn_of_unused (plan, events);
+}

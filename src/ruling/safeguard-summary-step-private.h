@@ -1,0 +1,32 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#pragma once
+
+#include "safeguard-summary-private.h"
+
+/* Only the code that makes a step may change it. */
+struct _SafeguardSummaryStep
+{
+  GObject parent_instance;
+
+  char *act;
+  char *who;
+  char *by;
+  SafeguardDayNumber due; /* or 0 */
+  char *contact;
+  gboolean anywhere;
+
+  /* What the step is, whatever its wording. Each may be unset. */
+  char *rule;  /* the id of the step in its pack */
+  char *event; /* the type of event that completes it */
+  SafeguardUrgency urgency;
+  SafeguardClock *clock;
+  GListModel *citations;
+  char *checklist_id;
+};
+
+/* Identifies the step that was added last. @event may be NULL. If @urgency is unknown, a checklist
+ * works it out from the due date. */
+void safeguard_summary_identify_step (SafeguardSummaryParts *parts,
+                                      const char *rule,
+                                      const char *event,
+                                      SafeguardUrgency urgency);
