@@ -24,5 +24,6 @@ safeguard_sources += files(
   'safeguard-result.c',
   'safeguard-step-done.c',
   'safeguard-unused-events.c',
+  'safeguard-variant-fields.c',
 )
 install_data('safeguard-record.schema.json', install_dir: schemas_folder)

@@ -99,8 +99,7 @@ read_stored (const SafeguardFields *fields, const GPtrArray *all)
 static gboolean
 names_event (char *const *events, const SafeguardKind *kind, const char *type)
 {
-  gboolean enters_stage = kind == &safeguard_kind_dispute
-                          && (strcmp (type, "raised") == 0 || strcmp (type, "escalated") == 0);
+  gboolean enters_stage = kind->stage_types != NULL && g_strv_contains (kind->stage_types, type);
 
   for (; events != NULL && *events != NULL; events++)
     if (strcmp (*events, type) == 0 || (enters_stage && g_str_has_prefix (*events, "entered-")))
@@ -113,8 +112,8 @@ names_event (char *const *events, const SafeguardKind *kind, const char *type)
 static gboolean
 needs_time (const SafeguardKind *kind, SafeguardPolicy *policy, const char *type)
 {
-  if (kind == &safeguard_kind_meeting)
-    return strcmp (type, "attended") != 0 && strcmp (type, "signed-off") != 0;
+  if (kind->untimed_types != NULL)
+    return !g_strv_contains (kind->untimed_types, type);
 
   SafeguardTimescales *timescales = safeguard_policy_peek_timescales (policy);
 

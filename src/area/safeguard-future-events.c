@@ -2,9 +2,8 @@
 /* Events that are dated in the future. A fast clock or a mistyped date must not hide a report. */
 #include "safeguard-future-events-private.h"
 
-#include "safeguard-acts-private.h"
-#include "safeguard-concern-events-private.h"
 #include "safeguard-document-write-private.h"
+#include "safeguard-level-ruling-private.h"
 #include "safeguard-progress-private.h"
 #include "safeguard-result-private.h"
 
@@ -227,10 +226,15 @@ is_report (const Search *self, SafeguardEvent *event)
 {
   const char *type = safeguard_event_get_event_type (event);
   SafeguardLevelRuling *concern = safeguard_result_get_concern (self->result);
+  static const char *const reports[] = {SAFEGUARD_EVENT_FACTS,
+                                        SAFEGUARD_EVENT_NOTE,
+                                        SAFEGUARD_EVENT_NOTE_REVIEWED,
+                                        SAFEGUARD_EVENT_IMMEDIATE_RISK,
+                                        SAFEGUARD_EVENT_AT_RISK,
+                                        SAFEGUARD_EVENT_JUDGEMENT,
+                                        NULL};
 
-  return safeguard_is_case_event (type) || g_str_equal (type, SAFEGUARD_EVENT_IMMEDIATE_RISK)
-         || g_str_equal (type, SAFEGUARD_EVENT_AT_RISK)
-         || g_str_equal (type, SAFEGUARD_EVENT_JUDGEMENT)
+  return g_strv_contains (reports, type)
          || (concern != NULL && safeguard_thresholds_is_sign (concern->thresholds, type));
 }
 
@@ -240,7 +244,9 @@ is_answer (SafeguardEvent *event)
 {
   const char *type = safeguard_event_get_event_type (event);
 
-  return g_str_equal (type, SAFEGUARD_EVENT_FACTS) || g_str_has_suffix (type, "-risk-ended");
+  return g_str_equal (type, SAFEGUARD_EVENT_FACTS)
+         || g_str_equal (type, SAFEGUARD_EVENT_AT_RISK_ENDED)
+         || g_str_equal (type, "immediate-risk-ended");
 }
 
 static gboolean
@@ -385,7 +391,7 @@ safeguard_future_events_evaluate (SafeguardEvaluation evaluation,
 
   guint n_from_fast_clocks = moves->len;
 
-  if (safeguard_kind_is_about_child (evaluation.record->kind))
+  if (evaluation.record->kind->is_about_child)
     {
       order_early_answers (&self);
       count_early_reports (&self);

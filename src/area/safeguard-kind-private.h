@@ -10,6 +10,20 @@
 /* A kind of record: concern, incident, dispute, meeting, fund or audit. It describes its events,
  * and turns them into the records that the rules of its domain module take. */
 
+/* Reports about a child. A record treats these in the same way, whatever its kind. */
+
+#define SAFEGUARD_EVENT_JUDGEMENT "judgement"
+
+/* The field of a `facts` event that says whether a repeated "yes" is a new occurrence. */
+#define SAFEGUARD_FIELD_AGAIN "happened-again"
+#define SAFEGUARD_ASK_AGAIN "Has it happened again?"
+
+#define SAFEGUARD_EVENT_FACTS "facts"
+#define SAFEGUARD_EVENT_NOTE "note"
+#define SAFEGUARD_EVENT_NOTE_REVIEWED "note-reviewed"
+
+#define SAFEGUARD_EVENT_IMMEDIATE_RISK "immediate-risk"
+
 typedef struct _SafeguardPlan SafeguardPlan;
 
 /* What a kind is given to work with. Everything is borrowed. */
@@ -29,6 +43,7 @@ typedef struct
 {
   const char *name;
   guint max_events;
+  gboolean is_about_child;
   /* The date whose policy applies to @events, or @otherwise if they give none. If this is NULL, the
    * policy is that of the evaluation, or of today. */
   SafeguardDayNumber (*find_day) (const GPtrArray *events, SafeguardDayNumber otherwise);
@@ -75,6 +90,14 @@ typedef struct
   /* The type of event that is normally dated in the future, or NULL. If there is one, evaluate() is
    * given the later events too, and leaves them out itself. */
   const char *planned_type;
+  /* The types of event that begin a stage, ending in NULL; or NULL. */
+  const char *const *stage_types;
+  /* If this is set, the form of every other type of event asks for the time. It ends in NULL. */
+  const char *const *untimed_types;
+  /* Whether a note needs a review. May be NULL. */
+  gboolean (*needs_review) (SafeguardResult *result);
+  /* Says which signs were reported again, or returns NULL. May be NULL. (transfer full) */
+  char *(*describe_repeats) (SafeguardResult *result);
 } SafeguardKind;
 
 /* The most events in a record that is not a fund or an audit. */
@@ -89,5 +112,3 @@ extern const SafeguardKind safeguard_kind_audit;
 
 /* Fails with UNKNOWN_KIND. */
 const SafeguardKind *safeguard_kind_find (const char *name, GError **error);
-/* Whether it is a concern, an incident or a dispute. */
-gboolean safeguard_kind_is_about_child (const SafeguardKind *kind);

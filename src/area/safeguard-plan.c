@@ -2,6 +2,7 @@
 /* Collects and ranks the items that a kind proposes. */
 #include "safeguard-plan-private.h"
 
+#include "safeguard-agreed-date-private.h"
 #include "safeguard-clock-private.h"
 
 char *
@@ -137,6 +138,28 @@ compare_items (gconstpointer a, gconstpointer b)
   return by_advice != 0 ? by_advice : by_date;
 }
 
+/* A deadline that no timescale sets still belongs among the due dates. (transfer full) */
+static SafeguardClock *
+start_clock (const SafeguardContext *context, const SafeguardItemParts *item)
+{
+  SafeguardEvent *start = item->started_by != NULL
+                              ? safeguard_history_find (context->history, item->started_by)
+                              : NULL;
+  SafeguardDayNumber latest = MIN (item->due, context->at.day);
+  SafeguardAgreedDate date
+      = {.id = item->id,
+         .name = item->name,
+         .starts = "date-set",
+         .met_by = item->act,
+         .owner = item->who,
+         .agreed = start != NULL ? MIN (safeguard_event_peek_moment (start)->day, latest) : latest,
+         .due = item->due,
+         .citations = item->citations};
+
+  return safeguard_agreed_date_start_clock (
+      &date, safeguard_policy_peek_timescales (context->policy), context->at.instant);
+}
+
 static void
 rank (SafeguardPlan *self)
 {
@@ -147,6 +170,9 @@ rank (SafeguardPlan *self)
           = (SafeguardItemParts *)safeguard_checklist_item_peek_parts (self->items->pdata[i]);
 
       parts->urgency = find_urgency (parts, self->result->context.at.day);
+      if (safeguard_item_parts_is_open (parts) && parts->clock == NULL && parts->due != 0
+          && !parts->suggested)
+        parts->clock = start_clock (&self->result->context, parts);
       if (safeguard_item_parts_is_open (parts) || parts->state == SAFEGUARD_ITEM_STATE_LATER)
         g_ptr_array_add (self->ranked, self->items->pdata[i]);
     }

@@ -2,7 +2,6 @@
 #include "safeguard-listing-table-private.h"
 #include "safeguard-result-private.h"
 
-#include "safeguard-case-events-private.h"
 #include "safeguard-checklist-item-private.h"
 #include "safeguard-clock-private.h"
 #include "safeguard-dispute-provisional-private.h"
@@ -125,11 +124,18 @@ add_findings (SafeguardRuling *ruling, GPtrArray *out)
                                                  warnings->pdata[i], (char *)NULL));
 }
 
+/* (transfer full) (nullable) */
+static char *
+describe_repeats (SafeguardResult *self)
+{
+  return self->kind->describe_repeats != NULL ? self->kind->describe_repeats (self) : NULL;
+}
+
 static void
 add_questions (SafeguardRuling *ruling, GPtrArray *out)
 {
   static const char *const to[] = {NULL};
-  g_autofree char *repeats = safeguard_case_events_describe_repeats (SAFEGUARD_RESULT (ruling));
+  g_autofree char *repeats = describe_repeats (SAFEGUARD_RESULT (ruling));
 
   /* Only danger is asked about sooner. */
   gboolean is_second
@@ -148,7 +154,7 @@ summarise (SafeguardRuling *ruling, SafeguardSummaryParts *parts)
   SafeguardResult *self = SAFEGUARD_RESULT (ruling);
   guint n = self->warnings != NULL ? self->warnings->len : 0;
   gboolean is_about_vote = SAFEGUARD_IS_VOTE_RULING (self->shown) && ruling->lead == self->shown;
-  g_autofree char *repeats = safeguard_case_events_describe_repeats (self);
+  g_autofree char *repeats = describe_repeats (self);
 
   if (self->kind->summarise != NULL && !is_about_vote)
     self->kind->summarise (&self->context, self, parts);
@@ -595,7 +601,7 @@ safeguard_result_is_provisional (SafeguardResult *self)
   SafeguardDisputeRuling *dispute = safeguard_result_get_dispute (self);
 
   return dispute != NULL ? safeguard_dispute_ruling_is_provisional (dispute)
-                         : safeguard_case_events_need_review (self);
+                         : self->kind->needs_review != NULL && self->kind->needs_review (self);
 }
 
 static GPtrArray *

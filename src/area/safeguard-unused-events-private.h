@@ -8,7 +8,9 @@
 /* @reason follows "because". */
 void
 safeguard_unused_events_add (SafeguardResult *result, SafeguardEvent *event, const char *reason);
+void safeguard_unused_events_add_type (SafeguardResult *result,
+                                       const char *type,
+                                       const SafeguardMoment *at,
+                                       const char *reason);
 /* Text that is too long to read. */
 void safeguard_unused_events_check_text (SafeguardResult *result);
-void safeguard_unused_events_check_meeting (SafeguardResult *result);
-void safeguard_unused_events_check_fund (SafeguardResult *result, const SafeguardFund *fund);

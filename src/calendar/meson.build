@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
 safeguard_sources += files(
+  'safeguard-agreed-date.c',
   'safeguard-calendar-queries.c',
   'safeguard-calendar.c',
   'safeguard-circumstances.c',

@@ -29,10 +29,3 @@ safeguard_kind_find (const char *name, GError **error)
 
   return NULL;
 }
-
-gboolean
-safeguard_kind_is_about_child (const SafeguardKind *kind)
-{
-  return kind == &safeguard_kind_concern || kind == &safeguard_kind_incident
-         || kind == &safeguard_kind_dispute;
-}

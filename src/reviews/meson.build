@@ -2,7 +2,6 @@
 safeguard_sources += files(
   'safeguard-action-plan-summary.c',
   'safeguard-action-plan.c',
-  'safeguard-agreed-date.c',
   'safeguard-incident-acts.c',
   'safeguard-incident-events.c',
   'safeguard-incident-ruling-findings.c',

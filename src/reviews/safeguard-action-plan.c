@@ -300,7 +300,8 @@ start_clock (SafeguardActionPlan *self, const SafeguardPlanAction *action, gint6
          .done = action->completed,
          .has_lapsed = action->status != SAFEGUARD_PLAN_OPEN && action->completed == 0};
 
-  return safeguard_agreed_date_start_clock (&date, self->procedure, at);
+  return safeguard_agreed_date_start_clock (
+      &date, safeguard_procedure_peek_timescales (self->procedure), at);
 }
 
 void

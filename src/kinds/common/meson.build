@@ -12,6 +12,5 @@ safeguard_sources += files(
   'safeguard-stored-note.c',
   'safeguard-text-danger.c',
   'safeguard-unused-acts.c',
-  'safeguard-variant-fields.c',
   'safeguard-vote-event.c',
 )

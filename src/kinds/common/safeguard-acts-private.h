@@ -7,7 +7,6 @@
 
 /* The events that disputes and incidents share: the acts of a procedure. */
 
-#define SAFEGUARD_EVENT_IMMEDIATE_RISK "immediate-risk"
 #define SAFEGUARD_FIELD_SUGGESTED_BY "suggested-by"
 
 /* The act with the id or listed name @type, or NULL. A near name would be a guess. */

@@ -7,10 +7,6 @@
 
 /* The events that concerns and incidents share. They fill in any SafeguardCase. */
 
-#define SAFEGUARD_EVENT_FACTS "facts"
-#define SAFEGUARD_EVENT_NOTE "note"
-#define SAFEGUARD_EVENT_NOTE_REVIEWED "note-reviewed"
-
 /* Whether @type is one of those three. */
 gboolean safeguard_is_case_event (const char *type);
 /* The fields of @type, which must be one of them. (transfer full) */

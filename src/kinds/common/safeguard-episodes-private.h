@@ -8,10 +8,6 @@
  * an episode, and a reassuring answer from an earlier episode expires. */
 typedef struct _SafeguardEpisodes SafeguardEpisodes;
 
-/* The field of a `facts` event that says whether a repeated "yes" is a new occurrence. */
-#define SAFEGUARD_FIELD_AGAIN "happened-again"
-#define SAFEGUARD_ASK_AGAIN "Has it happened again?"
-
 typedef enum
 {
   /* The statements of one entry are read in this order. */

@@ -8,8 +8,6 @@
 
 /* --- safeguard-concern-judgement.c */
 
-#define SAFEGUARD_EVENT_JUDGEMENT "judgement"
-
 /* (transfer full) */
 SafeguardFields *safeguard_judgement_event_describe (SafeguardThresholds *thresholds);
 gboolean

@@ -147,6 +147,9 @@ add_steps (const SafeguardContext *context, SafeguardResult *result, GPtrArray *
 
 const SafeguardKind safeguard_kind_concern = {
     .name = "concern",
+    .is_about_child = TRUE,
+    .needs_review = safeguard_case_events_need_review,
+    .describe_repeats = safeguard_case_events_describe_repeats,
     .max_events = SAFEGUARD_CASE_MAX_EVENTS,
     .add_types = safeguard_concern_add_types,
     .describe = describe,

@@ -747,6 +747,8 @@ convert (SafeguardAreaRecord *record, const char *text, GError **error)
 
 const SafeguardKind safeguard_kind_dispute = {
     .name = "dispute",
+    .is_about_child = TRUE,
+    .stage_types = (const char *const[]){"raised", "escalated", NULL},
     .max_events = SAFEGUARD_CASE_MAX_EVENTS,
     .find_day = safeguard_events_find_first_day,
     .add_types = safeguard_dispute_add_types,

@@ -5,5 +5,6 @@ safeguard_sources += files(
   'safeguard-fund-convert.c',
   'safeguard-fund-fields.c',
   'safeguard-fund-posted.c',
+  'safeguard-fund-unused.c',
   'safeguard-kind-fund.c',
 )

@@ -65,3 +65,6 @@ void safeguard_fund_add_checklist (const SafeguardContext *context,
                                    SafeguardResult *result,
                                    GPtrArray *out);
 gboolean safeguard_fund_convert (SafeguardAreaRecord *record, const char *text, GError **error);
+
+/* Adds a notice for each event that has no effect. */
+void safeguard_unused_events_check_fund (SafeguardResult *result, const SafeguardFund *fund);

@@ -702,6 +702,9 @@ convert (SafeguardAreaRecord *record, const char *text, GError **error)
 
 const SafeguardKind safeguard_kind_incident = {
     .name = "incident",
+    .is_about_child = TRUE,
+    .needs_review = safeguard_case_events_need_review,
+    .describe_repeats = safeguard_case_events_describe_repeats,
     .max_events = SAFEGUARD_CASE_MAX_EVENTS,
     .find_day = find_day,
     .add_types = safeguard_incident_add_types,

@@ -10,7 +10,9 @@ add_clock (SafeguardReviewRuling *review, const SafeguardAgreedDate *date)
   if (review->agreed_clocks == NULL)
     review->agreed_clocks = g_ptr_array_new_with_free_func (g_object_unref);
   g_ptr_array_add (review->agreed_clocks, safeguard_agreed_date_start_clock (
-                                              date, SAFEGUARD_PROCEEDING_RULING (review)->procedure,
+                                              date,
+                                              safeguard_procedure_peek_timescales (
+                                                  SAFEGUARD_PROCEEDING_RULING (review)->procedure),
                                               SAFEGUARD_RULING (review)->at.instant));
 }
 

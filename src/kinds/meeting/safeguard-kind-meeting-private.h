@@ -74,3 +74,6 @@ void safeguard_meeting_write_members (const SafeguardContext *context,
                                       SafeguardResult *result,
                                       SafeguardJson *json);
 gboolean safeguard_meeting_convert (SafeguardAreaRecord *record, const char *text, GError **error);
+
+/* Adds a notice for each event that has no effect. */
+void safeguard_unused_events_check_meeting (SafeguardResult *result);

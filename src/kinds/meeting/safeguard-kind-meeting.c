@@ -132,6 +132,7 @@ add_steps (const SafeguardContext *context, SafeguardResult *result, GPtrArray *
 
 const SafeguardKind safeguard_kind_meeting = {
     .name = "meeting",
+    .untimed_types = (const char *const[]){"attended", "signed-off", NULL},
     .max_events = SAFEGUARD_CASE_MAX_EVENTS,
     .find_day = safeguard_meeting_events_find_day,
     .add_types = safeguard_meeting_add_types,

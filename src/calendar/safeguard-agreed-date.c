@@ -30,6 +30,8 @@ make_rule (const SafeguardAgreedDate *self)
   rule->kind = SAFEGUARD_TIMESCALE_KIND_DUTY;
   rule->stated = rule->limit = (SafeguardLimit){SAFEGUARD_UNIT_DAY, self->due};
   rule->verified = TRUE;
+  if (self->citations != NULL)
+    g_set_object (&rule->citations, self->citations);
   rule->start.kind = SAFEGUARD_START_EVENT;
   replace_texts (&rule->start.events, (const char *[]){self->starts, NULL});
   replace_texts (&rule->met_by, (const char *[]){self->met_by, NULL});
@@ -49,7 +51,7 @@ append_day (SafeguardRecord *chronology, const char *type, SafeguardDayNumber da
 
 SafeguardClock *
 safeguard_agreed_date_start_clock (const SafeguardAgreedDate *self,
-                                   SafeguardProcedure *procedure,
+                                   SafeguardTimescales *timescales,
                                    gint64 at)
 {
   g_autoptr (SafeguardRecord) chronology = SAFEGUARD_RECORD (safeguard_chronology_new ());
@@ -60,8 +62,8 @@ safeguard_agreed_date_start_clock (const SafeguardAgreedDate *self,
               self->done != 0 ? MIN (self->agreed, self->done) : self->agreed);
   append_day (chronology, self->met_by, self->done);
 
-  g_autoptr (SafeguardCircumstances) circumstances = safeguard_circumstances_new (
-      safeguard_procedure_peek_timescales (procedure), chronology, NULL, NULL, at);
+  g_autoptr (SafeguardCircumstances) circumstances
+      = safeguard_circumstances_new (timescales, chronology, NULL, NULL, at);
   SafeguardClock *clock = self->has_lapsed
                               ? safeguard_clock_new_not_applicable (circumstances, rule)
                               : safeguard_clock_new (circumstances, rule, rule, NULL);

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #pragma once
 
-#include "safeguard-reviews-private.h"
+#include "safeguard-timescales-private.h"
 
 /* A due date that people set themselves, so no pack has a timescale for it. The strings are
  * borrowed, and the date 0 means none. */
@@ -12,10 +12,11 @@ typedef struct
   const char *starts, *met_by; /* types of event */
   const char *owner;           /* or NULL */
   SafeguardDayNumber agreed, due, done;
-  gboolean has_lapsed; /* it is no longer needed, and was not recorded as done */
+  gboolean has_lapsed;   /* it is no longer needed, and was not recorded as done */
+  GListModel *citations; /* or NULL */
 } SafeguardAgreedDate;
 
 /* @at is in microseconds since 1970. (transfer full) */
 SafeguardClock *safeguard_agreed_date_start_clock (const SafeguardAgreedDate *self,
-                                                   SafeguardProcedure *procedure,
+                                                   SafeguardTimescales *timescales,
                                                    gint64 at);

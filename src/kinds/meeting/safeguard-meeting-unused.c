@@ -1,0 +1,51 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Notices about the events of a meeting that have no effect. */
+#include "safeguard-kind-meeting-private.h"
+
+#include "safeguard-unused-events-private.h"
+
+static void
+check_movements (SafeguardResult *result, const GPtrArray *events, SafeguardEvent *opened)
+{
+  const SafeguardMoment *start = safeguard_event_peek_moment (opened);
+  g_autoptr (GHashTable) last = g_hash_table_new (g_str_hash, g_str_equal);
+  gboolean lacks_time = FALSE;
+
+  for (guint i = 0; i < events->len; i++)
+    {
+      SafeguardEvent *event = events->pdata[i];
+      const char *type = safeguard_event_get_event_type (event);
+      const char *person = safeguard_event_get_by (event);
+
+      if (!safeguard_meeting_event_is_movement (event) || person == NULL)
+        continue;
+      if (g_strcmp0 (g_hash_table_lookup (last, person), type) == 0)
+        safeguard_unused_events_add (result, event,
+                                     safeguard_meeting_event_get_type_of (event)
+                                             == SAFEGUARD_MEETING_LEFT
+                                         ? "the person had already left"
+                                         : "the person had already arrived");
+      g_hash_table_insert (last, (gpointer)person, (gpointer)type);
+      lacks_time |= safeguard_event_peek_moment (event)->day == start->day
+                    && (!start->has_time || !safeguard_event_peek_moment (event)->has_time);
+    }
+  if (lacks_time)
+    safeguard_result_take_warning (
+        result, g_strdup ("The quorum may be wrong, because a time is missing. Add the time when "
+                          "the meeting started, and when each person arrived or left."));
+}
+
+void
+safeguard_unused_events_check_meeting (SafeguardResult *result)
+{
+  g_autoptr (GPtrArray) events = safeguard_history_sort_events (result->context.history);
+  SafeguardEvent *opened = safeguard_meeting_events_find (events, SAFEGUARD_MEETING_OPENED);
+
+  if (opened != NULL)
+    check_movements (result, events, opened);
+  else if (safeguard_meeting_events_find (events, SAFEGUARD_MEETING_ATTENDED) != NULL
+           || safeguard_meeting_events_find (events, SAFEGUARD_MEETING_ITEM) != NULL)
+    safeguard_result_take_warning (
+        result,
+        g_strdup ("Attendance and agenda items are not counted until you record which group met."));
+}
