@@ -17,3 +17,8 @@ void safeguard_text_danger_summarise (const SafeguardContext *context,
 GPtrArray *safeguard_text_danger_list_returns (const SafeguardContext *context);
 /* The set of events that no answer about danger covers. (transfer full) */
 GHashTable *safeguard_text_danger_find_unanswered (const SafeguardContext *context);
+/* Adds a notice about such text, and an item for each entry that has it. An unchecked entry comes
+ * first and keeps the record open. @act is the event that rules out danger. Call it last. */
+void safeguard_text_danger_propose (const SafeguardContext *context,
+                                    SafeguardPlan *plan,
+                                    const char *act);

@@ -6,6 +6,8 @@
 #include "safeguard-case-events-private.h"
 #include "safeguard-concern-private.h"
 #include "safeguard-phrase-private.h"
+#include "safeguard-plan-private.h"
+#include "safeguard-safety-notice-private.h"
 #include "safeguard-words-dispute-private.h"
 
 /* The name of the first field of @event that describes danger, or NULL. It skips text that is the
@@ -76,11 +78,12 @@ add_notice (const SafeguardContext *context, SafeguardSummaryParts *parts)
       g_autofree char *day
           = safeguard_day_number_to_text (safeguard_event_peek_moment (events->pdata[i])->day);
 
-      g_ptr_array_insert (
-          parts->notices, 0,
-          g_strdup_printf ("An entry dated %s may describe immediate danger, in its '%s' field. "
-                           "If a child is in danger now, call 999.",
-                           day, field));
+      g_autofree char *notice
+          = g_strdup_printf ("An entry dated %s may describe immediate danger, in its '%s' field. "
+                             "If a child is in danger now, call 999.",
+                             day, field);
+
+      safeguard_summary_put_safety_notice_first (parts, notice);
       return;
     }
 }
@@ -189,6 +192,19 @@ covers (const Entry *answer, const Entry *entry)
                                                       : answered->day >= happened->day);
 }
 
+/* The latest of @answers that covers @event, or NULL. */
+static SafeguardEvent *
+find_answer (const GPtrArray *answers, GHashTable *entries, SafeguardEvent *event)
+{
+  const Entry *entry = g_hash_table_lookup (entries, safeguard_event_get_id (event));
+
+  for (guint i = answers->len; i-- > 0;)
+    if (covers (answers->pdata[i], entry))
+      return ((const Entry *)answers->pdata[i])->event;
+
+  return NULL;
+}
+
 GHashTable *
 safeguard_text_danger_find_unanswered (const SafeguardContext *context)
 {
@@ -198,15 +214,8 @@ safeguard_text_danger_find_unanswered (const SafeguardContext *context)
   GHashTable *unanswered = g_hash_table_new (NULL, NULL);
 
   for (guint i = events->len; i-- > 0;)
-    {
-      const Entry *entry = g_hash_table_lookup (entries, safeguard_event_get_id (events->pdata[i]));
-      gboolean is_covered = FALSE;
-
-      for (guint j = answers->len; !is_covered && j-- > 0;)
-        is_covered = covers (answers->pdata[j], entry);
-      if (!is_covered)
-        g_hash_table_add (unanswered, events->pdata[i]);
-    }
+    if (find_answer (answers, entries, events->pdata[i]) == NULL)
+      g_hash_table_add (unanswered, events->pdata[i]);
 
   return unanswered;
 }
@@ -277,4 +286,84 @@ safeguard_text_danger_summarise (const SafeguardContext *context, SafeguardSumma
       safeguard_summary_step_new ("Call 999 if a child is in danger now. If not, record that there "
                                   "is no immediate danger, or correct the entry.",
                                   NULL, safeguard_phrase ("summary-now"), 0, NULL));
+}
+
+/* A reason or an agency's return often describes what has already happened. So this asks for a
+ * check, and does not state that there is an emergency. */
+static const SafeguardItemParts check = {
+    .name = "Check whether a child is in danger",
+    .to_do_label = "Call 999 if a child is in danger now. If not, record that there is no "
+                   "immediate danger, or correct the entry.",
+    .done_label = "Immediate danger ruled out",
+    .headline = "Check now whether a child is in danger, and call 999 if so.",
+    .brief = "Now: check whether a child is in danger",
+    .why = "An entry may describe immediate danger, and nobody has ruled it out since.",
+    .who = "anyone who reads this record",
+    .state = SAFEGUARD_ITEM_STATE_DUE,
+    .urgency = SAFEGUARD_URGENCY_NOW,
+    .anywhere = TRUE,
+};
+
+/* The check goes before the subject's own advice, however urgent that is. */
+static void
+put_first (SafeguardPlan *plan, SafeguardItemParts *parts)
+{
+  for (guint i = 0; i < plan->items->len; i++)
+    {
+      SafeguardItemParts other = *safeguard_checklist_item_peek_parts (plan->items->pdata[i]);
+
+      if (other.advice_place++ != 0)
+        safeguard_checklist_item_set_parts (plan->items->pdata[i], &other);
+    }
+  parts->advice_place = 1;
+  g_clear_pointer (&plan->answer.headline, g_free);
+  plan->status = SAFEGUARD_RECORD_STATUS_OPEN;
+}
+
+void
+safeguard_text_danger_propose (const SafeguardContext *context,
+                               SafeguardPlan *plan,
+                               const char *act)
+{
+  if (!safeguard_text_danger_is_described (context))
+    return;
+
+  const GPtrArray *events = safeguard_history_get_events (context->history);
+  g_autoptr (GHashTable) entries = index_entries (context->history);
+  g_autoptr (GPtrArray) answers = list_answers (events, entries);
+  gboolean is_asked = FALSE;
+
+  add_notice (context, &plan->answer);
+  for (guint i = 0; i < events->len; i++)
+    {
+      if (get_field (events->pdata[i]) == NULL)
+        continue;
+
+      SafeguardEvent *answer = find_answer (answers, entries, events->pdata[i]);
+      const char *started_by = safeguard_event_get_id (events->pdata[i]);
+      g_autofree char *id = safeguard_item_make_id ("check-for-danger", NULL, started_by);
+      SafeguardItemParts parts = check;
+
+      parts.id = id;
+      parts.started_by = started_by;
+      parts.act = act;
+      if (answer != NULL)
+        {
+          parts.state = SAFEGUARD_ITEM_STATE_DONE;
+          parts.done = safeguard_event_peek_moment (answer)->day;
+          parts.ended_by = safeguard_event_get_id (answer);
+        }
+      else if (plan->answer.danger || is_asked)
+        {
+          parts.state = SAFEGUARD_ITEM_STATE_NOT_NEEDED;
+          parts.ended_because = is_asked ? "The check for an earlier entry covers this one too."
+                                         : "The record already shows immediate danger.";
+        }
+      else
+        {
+          put_first (plan, &parts);
+          is_asked = TRUE;
+        }
+      safeguard_plan_add (plan, &parts);
+    }
 }

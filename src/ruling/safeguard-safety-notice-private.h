@@ -1,0 +1,15 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#pragma once
+
+#include "safeguard-summary-private.h"
+
+/* Adds a safety notice in front of all the other notices. */
+static inline void
+safeguard_summary_put_safety_notice_first (SafeguardSummaryParts *self, const char *notice)
+{
+  guint place = self->notices->len;
+
+  safeguard_summary_add_safety_notice (self, notice);
+  if (self->notices->len > place)
+    g_ptr_array_insert (self->notices, 0, g_ptr_array_steal_index (self->notices, place));
+}
