@@ -1,9 +1,10 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 /* Evaluating a record. */
-#include "safeguard-area-record-private.h"
+#include "safeguard-area-request-private.h"
 
 #include "safeguard-future-events-private.h"
 #include "safeguard-phrase-private.h"
+#include "safeguard-plan-private.h"
 #include "safeguard-result-private.h"
 #include "safeguard-unused-events-private.h"
 
@@ -60,6 +61,8 @@ evaluate_snapshot (const SafeguardEvaluation *evaluation,
   g_autoptr (SafeguardResult) result
       = safeguard_result_new (self->kind, area, self->id, policy, at, g_steal_pointer (&history));
 
+  if (evaluation->is_untimed)
+    SAFEGUARD_RULING (result)->at = SAFEGUARD_MOMENT_NONE;
   if (is_too_early)
     {
       g_autofree char *date = safeguard_day_number_to_text (day);
@@ -137,7 +140,31 @@ evaluate_with_newest (SafeguardEvaluation evaluation, GError **error)
   SafeguardResult *result
       = safeguard_day_number_check (evaluation.at.day, error) ? evaluate (evaluation, error) : NULL;
 
-  return result != NULL ? compare_with_newest (evaluation, result) : NULL;
+  if (result == NULL)
+    return NULL;
+  if (!safeguard_area_has_one_policy (evaluation.area))
+    result = compare_with_newest (evaluation, result);
+  /* Comparing results made a plan, but a request may still change what it depends on. */
+  g_clear_pointer (&result->plan, safeguard_plan_free);
+
+  return result;
+}
+
+SafeguardResult *
+safeguard_area_record_evaluate_untimed (SafeguardAreaRecord *self, gint64 known, GError **error)
+{
+  const GPtrArray *events = SAFEGUARD_RECORD (self)->events;
+  gint64 last = G_MININT64;
+
+  for (guint i = 0; i < events->len; i++)
+    if (safeguard_event_peek_recorded (events->pdata[i]) <= known)
+      last = MAX (last, safeguard_moment_end (safeguard_event_peek_moment (events->pdata[i])));
+
+  SafeguardMoment at = last != G_MININT64 ? safeguard_moment_from_instant (last)
+                                          : safeguard_area_get_now (self->area);
+
+  return evaluate_with_newest (
+      (SafeguardEvaluation){self, self->area, at, known, .is_untimed = TRUE}, error);
 }
 
 SafeguardResult *
@@ -146,7 +173,8 @@ safeguard_area_record_evaluate_at (SafeguardAreaRecord *self,
                                    gint64 known,
                                    GError **error)
 {
-  return evaluate_with_newest ((SafeguardEvaluation){self, self->area, at, known, FALSE, 0}, error);
+  return evaluate_with_newest ((SafeguardEvaluation){self, self->area, at, known, .is_now = FALSE},
+                               error);
 }
 
 SafeguardResult *
@@ -155,7 +183,8 @@ safeguard_area_record_evaluate_now (SafeguardAreaRecord *self,
                                     gint64 known,
                                     GError **error)
 {
-  return evaluate_with_newest ((SafeguardEvaluation){self, self->area, now, known, TRUE, 0}, error);
+  return evaluate_with_newest ((SafeguardEvaluation){self, self->area, now, known, .is_now = TRUE},
+                               error);
 }
 
 /**

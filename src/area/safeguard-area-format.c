@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 /* The stored format of a record. safeguard-record.schema.json describes it. */
-#include "safeguard-area-record-private.h"
+#include "safeguard-area-request-private.h"
 
 #include <string.h>
 
@@ -185,6 +185,38 @@ safeguard_area_record_import_written (SafeguardAreaRecord *self,
 
   return event != NULL
          && safeguard_area_record_import (self, safeguard_document_get_root (event), error);
+}
+
+gboolean
+safeguard_area_record_import_event (SafeguardAreaRecord *self,
+                                    SafeguardEvent *event,
+                                    GError **error)
+{
+  static const char *const without[] = {SAFEGUARD_FIELD_CORRECTS, NULL};
+
+  if (!safeguard_area_record_check_room (self, error))
+    return FALSE;
+
+  const char *own = safeguard_event_get_id (event);
+  g_autofree char *id = own != NULL && !safeguard_record_has_id (SAFEGUARD_RECORD (self), own)
+                            ? g_strdup (own)
+                            : safeguard_area_record_make_event_id (self);
+  const SafeguardNode *fields = safeguard_event_peek_payload (event, NULL);
+  g_autoptr (SafeguardDocument) payload
+      = fields != NULL ? safeguard_document_copy_except ("payload", fields, without)
+                       : safeguard_document_read_record ("payload", "{}", 2, NULL);
+  SafeguardEventParts parts = {.type = safeguard_event_get_event_type (event),
+                               .when = *safeguard_event_peek_moment (event),
+                               .id = id,
+                               .recorded = safeguard_event_get_recorded (event),
+                               .by = safeguard_event_get_by (event),
+                               .read = payload};
+  g_autoptr (SafeguardEvent) copy = safeguard_event_make (&parts, error);
+
+  if (copy != NULL)
+    safeguard_record_store (SAFEGUARD_RECORD (self), copy);
+
+  return copy != NULL;
 }
 
 static gboolean

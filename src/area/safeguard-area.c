@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "safeguard-area-day-private.h"
 
+#include "safeguard-area-request-private.h"
 #include "safeguard-event-fields-private.h"
 
 /**
@@ -39,6 +40,7 @@ struct _SafeguardArea
   SafeguardPolicy *policy; /* on the day when the area was opened, which most calls need */
   SafeguardDayNumber day;
   SafeguardDayNumber policy_day; /* 0: each record has its own */
+  gboolean has_one_policy;
 };
 
 G_DEFINE_FINAL_TYPE (SafeguardArea, safeguard_area, G_TYPE_OBJECT)
@@ -105,6 +107,17 @@ safeguard_area_init (SafeguardArea *self)
 {
 }
 
+/* If @id is NULL, the policy gives it. */
+static void
+set_names (SafeguardArea *self, const char *id)
+{
+  const SafeguardLayers *layers = safeguard_policy_peek_layers (self->policy);
+  const char *called = safeguard_layers_get_called (layers);
+
+  self->id = g_strdup (id != NULL ? id : safeguard_layers_get_area (layers));
+  self->name = g_strdup (called != NULL ? called : "England");
+}
+
 SafeguardArea *
 safeguard_area_new (const char *name,
                     SafeguardCatalogue *catalogue,
@@ -123,14 +136,32 @@ safeguard_area_new (const char *name,
   if (self->policy == NULL)
     return NULL;
 
-  const SafeguardLayers *layers = safeguard_policy_peek_layers (self->policy);
-  const char *id = safeguard_catalogue_find_area (catalogue, name);
-  const char *called = safeguard_layers_get_called (layers);
-
-  self->id = g_strdup (id != NULL ? id : safeguard_layers_get_area (layers));
-  self->name = g_strdup (called != NULL ? called : "England");
+  set_names (self, safeguard_catalogue_find_area (catalogue, name));
 
   return g_steal_pointer (&self);
+}
+
+SafeguardArea *
+safeguard_area_new_with_policy (SafeguardCatalogue *catalogue,
+                                SafeguardPolicy *policy,
+                                SafeguardMoment now)
+{
+  SafeguardArea *self = g_object_new (SAFEGUARD_TYPE_AREA, NULL);
+
+  self->catalogue = g_object_ref (catalogue);
+  self->policy = g_object_ref (policy);
+  self->has_one_policy = TRUE;
+  self->now = now;
+  set_names (self, NULL);
+  self->opened_name = g_strdup (self->id);
+
+  return self;
+}
+
+gboolean
+safeguard_area_has_one_policy (SafeguardArea *self)
+{
+  return self->has_one_policy;
 }
 
 /**
@@ -268,7 +299,7 @@ safeguard_area_get_policy (SafeguardArea *self, SafeguardDayNumber day, GError *
 {
   if (self->policy_day != 0)
     day = self->policy_day;
-  if (day == self->day)
+  if (self->has_one_policy || day == self->day)
     return g_object_ref (self->policy);
 
   return safeguard_day_number_check (day, error)

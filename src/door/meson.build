@@ -59,6 +59,7 @@ safeguard_sources += files(
   'safeguard-request-inputs.c',
   'safeguard-request-left-out.c',
   'safeguard-request-note.c',
+  'safeguard-request-record.c',
   'safeguard-request-types.c',
   'safeguard-request-unread.c',
   'safeguard-request-words.c',

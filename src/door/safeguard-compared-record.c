@@ -5,6 +5,7 @@
 
 #include "safeguard-record-kinds-private.h"
 #include "safeguard-request-keys-private.h"
+#include "safeguard-request-record-private.h"
 
 /* One record under two policies. Each judges it by its own rules, as the verb of that name does;
  * what only one of them has a place for is told, and what neither has is refused. */
@@ -159,7 +160,8 @@ compare (const Compared *compared, SafeguardPolicyDiff *diff, GError **error)
       || !check_covered (compared, policies, rulings, not_covered, error))
     return NULL;
 
-  return safeguard_policy_comparison_new (diff, first, second, not_covered);
+  return safeguard_policy_comparison_new (diff, safeguard_ruling_peek_shown (first),
+                                          safeguard_ruling_peek_shown (second), not_covered);
 }
 
 /* A concern, of which the comparison itself makes the rulings; its events and judgements are not

@@ -10,6 +10,7 @@
 #include "safeguard-newest-private.h"
 #include "safeguard-request-keys-private.h"
 #include "safeguard-request-note-private.h"
+#include "safeguard-request-record-private.h"
 #include "safeguard-stored-input-private.h"
 
 /* Every kind of record, once. A new kind is one entry and the function that judges it. A RECORD
@@ -521,7 +522,7 @@ safeguard_door_judge (SafeguardRequest *request,
   else
     safeguard_ruling_write (ruling, builder, request->explain);
   if (request->draws)
-    request->picture = safeguard_ruling_to_svg (ruling);
+    request->picture = safeguard_ruling_to_svg (safeguard_ruling_peek_shown (ruling));
 
   return safeguard_request_check_unread (request, &own, error);
 }

@@ -9,6 +9,7 @@
 #include "safeguard-document-write-private.h"
 #include "safeguard-encoding-private.h"
 #include "safeguard-record-text-private.h"
+#include "safeguard-request-record-private.h"
 #include "safeguard-result-private.h"
 
 void
@@ -120,17 +121,6 @@ find_time (const SafeguardRequest *request)
   return day.day != 0 ? safeguard_moment_from_instant (safeguard_moment_end (&day)) : day;
 }
 
-/* Whether @at is the current time, and not one that somebody chose. */
-static gboolean
-is_now (const SafeguardRequest *request, const SafeguardMoment *at)
-{
-  const char *today = safeguard_node_say (request->root, "today");
-  SafeguardMoment now;
-
-  return today != NULL && safeguard_moment_parse (today, NULL, &now, NULL) && at->day == now.day
-         && (request->at_is_default || at->instant >= safeguard_moment_end (&now));
-}
-
 /* (transfer full) */
 static SafeguardArea *
 open_area (SafeguardRequest *request, const char *name, GHashTable *areas, GError **error)
@@ -232,10 +222,7 @@ safeguard_stored_input_evaluate (const SafeguardStoredInput *self,
   if (!safeguard_request_check (request, error))
     return NULL;
 
-  SafeguardResult *result
-      = is_now (request, &at)
-            ? safeguard_area_record_evaluate_now (record, at, request->known, error)
-            : safeguard_area_record_evaluate_at (record, at, request->known, error);
+  SafeguardResult *result = safeguard_request_evaluate (request, record, at, error);
 
   if (result == NULL)
     {

@@ -1,0 +1,21 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#pragma once
+
+#include "safeguard-area-record-private.h"
+
+/* Records that are made to answer one request, and are never stored. */
+
+/* An area that uses @policy on every date. It does not compare a result with the newest packs. @now
+ * has a time. (transfer full) */
+SafeguardArea *safeguard_area_new_with_policy (SafeguardCatalogue *catalogue,
+                                               SafeguardPolicy *policy,
+                                               SafeguardMoment now);
+gboolean safeguard_area_has_one_policy (SafeguardArea *self);
+/* Stores a copy of @event without checking its fields. It gets an id if it needs one. */
+gboolean safeguard_area_record_import_event (SafeguardAreaRecord *self,
+                                             SafeguardEvent *event,
+                                             GError **error);
+/* For a request that gives no time. The context has the time of the last event, so every event
+ * counts. The result's own time has no day. (transfer full) */
+SafeguardResult *
+safeguard_area_record_evaluate_untimed (SafeguardAreaRecord *self, gint64 known, GError **error);

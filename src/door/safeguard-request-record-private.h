@@ -1,0 +1,27 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#pragma once
+
+#include "safeguard-area-request-private.h"
+#include "safeguard-record-kinds-private.h"
+
+/* A request such as "assess" turns its input into a record, and evaluates that. */
+
+/* An empty record with the input's id, under the subject's policy. (transfer full) */
+SafeguardAreaRecord *safeguard_subject_new_record (const SafeguardSubject *subject,
+                                                   const char *kind);
+/* The same, with the events that the kind's convert() finds in the input. (transfer full) */
+SafeguardAreaRecord *
+safeguard_subject_convert (const SafeguardSubject *subject, const char *kind, GError **error);
+/* Evaluates @record at the subject's time, if it has one. In JSON, the member "result" describes
+ * the last part of the type @shown. (transfer full): a SafeguardResult */
+SafeguardRuling *safeguard_subject_evaluate (const SafeguardSubject *subject,
+                                             SafeguardAreaRecord *record,
+                                             GType shown,
+                                             GError **error);
+/* That part, or @ruling itself if it has none. @ruling may be NULL. Borrowed. */
+SafeguardRuling *safeguard_ruling_peek_shown (SafeguardRuling *ruling);
+/* Evaluates @record at @at, which may be the current time. (transfer full) */
+SafeguardResult *safeguard_request_evaluate (const SafeguardRequest *request,
+                                             SafeguardAreaRecord *record,
+                                             SafeguardMoment at,
+                                             GError **error);

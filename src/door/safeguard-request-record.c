@@ -1,0 +1,114 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Makes and evaluates the record for a request whose input is a simple file. */
+#include "safeguard-request-record-private.h"
+
+#include "safeguard-event-fields-private.h"
+#include "safeguard-result-private.h"
+
+/* With no time, anything undated happened on the date of the policy. */
+static SafeguardMoment
+find_now (const SafeguardSubject *subject)
+{
+  if (subject->at != NULL)
+    return safeguard_moment_from_date_time (subject->at);
+
+  SafeguardMoment day = safeguard_moment_from_day (
+      safeguard_layers_get_on (safeguard_policy_peek_layers (subject->policy)));
+
+  return safeguard_moment_from_instant (safeguard_moment_end (&day));
+}
+
+SafeguardAreaRecord *
+safeguard_subject_new_record (const SafeguardSubject *subject, const char *kind)
+{
+  g_autoptr (SafeguardArea) area = safeguard_area_new_with_policy (
+      subject->request->catalogue, subject->policy, find_now (subject));
+  SafeguardAreaRecord *record = safeguard_area_create (area, kind, kind, NULL);
+  const char *id = safeguard_node_say (subject->record, "id");
+
+  /* A request accepts ids that a stored record does not. */
+  if (id != NULL && *id != '\0')
+    {
+      g_free (record->id);
+      record->id = g_strdup (id);
+    }
+
+  return record;
+}
+
+SafeguardAreaRecord *
+safeguard_subject_convert (const SafeguardSubject *subject, const char *kind, GError **error)
+{
+  g_autoptr (SafeguardAreaRecord) record = safeguard_subject_new_record (subject, kind);
+  g_autoptr (SafeguardJson) json = safeguard_json_new_line ();
+
+  safeguard_json_begin_object (json);
+  SAFEGUARD_NODE_FOREACH (member, subject->record)
+    if (!g_str_equal (member->key, "id"))
+      {
+        safeguard_json_set_name (json, member->key);
+        safeguard_field_write_value (member, json);
+      }
+  safeguard_json_end_object (json);
+
+  g_autofree char *text = safeguard_json_to_text (json);
+
+  if (record->kind->convert (record, text, error))
+    return g_steal_pointer (&record);
+  safeguard_request_locate (subject->record, error);
+
+  return NULL;
+}
+
+/* Whether @at is the current time, and not one that somebody chose. */
+static gboolean
+is_now (const SafeguardRequest *request, const SafeguardMoment *at)
+{
+  const char *today = safeguard_node_say (request->root, "today");
+  SafeguardMoment now;
+
+  return today != NULL && safeguard_moment_parse (today, NULL, &now, NULL) && at->day == now.day
+         && (request->at_is_default || at->instant >= safeguard_moment_end (&now));
+}
+
+SafeguardResult *
+safeguard_request_evaluate (const SafeguardRequest *request,
+                            SafeguardAreaRecord *record,
+                            SafeguardMoment at,
+                            GError **error)
+{
+  return is_now (request, &at)
+             ? safeguard_area_record_evaluate_now (record, at, request->known, error)
+             : safeguard_area_record_evaluate_at (record, at, request->known, error);
+}
+
+SafeguardRuling *
+safeguard_subject_evaluate (const SafeguardSubject *subject,
+                            SafeguardAreaRecord *record,
+                            GType shown,
+                            GError **error)
+{
+  SafeguardResult *result
+      = subject->at != NULL
+            ? safeguard_request_evaluate (subject->request, record, find_now (subject), error)
+            : safeguard_area_record_evaluate_untimed (record, subject->request->known, error);
+
+  if (result == NULL)
+    return NULL;
+
+  const GPtrArray *parts = SAFEGUARD_RULING (result)->parts;
+
+  for (guint i = 0; i < parts->len; i++)
+    if (G_OBJECT_TYPE (parts->pdata[i]) == shown)
+      result->shown = parts->pdata[i];
+
+  return SAFEGUARD_RULING (result);
+}
+
+SafeguardRuling *
+safeguard_ruling_peek_shown (SafeguardRuling *ruling)
+{
+  return SAFEGUARD_IS_RESULT (ruling) && SAFEGUARD_RESULT (ruling)->shown != NULL
+             ? SAFEGUARD_RESULT (ruling)->shown
+             : ruling;
+}
