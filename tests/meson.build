@@ -61,6 +61,7 @@ subdir('picture')
 subdir('examples')
 subdir('conformance')
 subdir('languages')
+subdir('walk')
 subdir('page')
 if get_option('benchmarks')
   internal_dep = static_internal_dep

@@ -1,0 +1,173 @@
+# SPDX-License-Identifier: LGPL-2.1-or-later
+"""Invariants about the checklist."""
+from __future__ import annotations
+
+import collections
+import re
+from dataclasses import replace
+
+import safeguard
+from history import CASES, History, OPEN
+from invariants import Faults, SKIPPED, duties, invariant, without_numbers
+from user import RECURRING, do_item, finish
+
+
+@invariant()
+def an_open_checklist_item_is_a_next_step(history: History) -> Faults:
+    offered = {step.act for step in history.result.next_steps}
+    for item in history.result.checklist:
+        if item.state in OPEN and item.act and item.act not in offered:
+            yield item.act, f'"{item.name}" is {item.state}, but the next steps are {sorted(offered)}'
+
+
+@invariant(share=0.3)
+def recording_a_checklist_item_completes_it(history: History) -> Faults:
+    for item in history.result.checklist:
+        is_single = sum((other.act, other.subject) == (item.act, item.subject)
+                        for other in history.result.checklist) == 1
+        if item.state in OPEN and is_single and item.act not in (None, 'facts', 'note-reviewed', *RECURRING):
+            try:
+                after = do_item(history.later(1), item)
+            except safeguard.Error as error:
+                if error.code != 'unknown-actor':  # The name was made up.
+                    yield f'{item.act} is rejected', str(error)
+                continue
+            if any((new.id, new.name, new.due) == (item.id, item.name, item.due) and new.state in OPEN
+                   for new in after.result.checklist):
+                yield item.act, f'"{item.name}" is still open after {after.entries[-1].fields}'
+
+
+@invariant(*CASES, 'audit', share=0.12)
+def doing_everything_clears_the_summary(history: History) -> Faults:
+    end = finish(history)
+    if end.result.summary.urgency in ('now', 'today') and not end.result.summary.danger:
+        if 'find out' not in end.result.summary.headline.lower():  # Answering a question clears that.
+            yield without_numbers(end.result.summary.headline), \
+                f'after {[e.act for e in end.entries[len(history.entries):]]}'
+
+
+@invariant('incident', 'dispute', 'audit', share=0.12)
+def a_process_can_reach_its_end(history: History) -> Faults:
+    end = finish(history)
+    if not end.is_closed and end.result.summary.steps:
+        yield without_numbers(end.result.summary.headline), \
+            f'after {[e.act for e in end.entries[len(history.entries):]]}'
+
+
+@invariant()
+def every_due_date_is_open_on_the_checklist(history: History) -> Faults:
+    listed = {str(item.due)[:10] for item in history.result.checklist if item.state in (*OPEN, 'later')}
+    for clock in duties(history):
+        if str(clock.due)[:10] not in listed:
+            yield clock.id, f'"{clock.name}" is {clock.state}, due {clock.due}'
+
+
+@invariant()
+def every_checklist_deadline_is_in_due(history: History) -> Faults:
+    listed = {str(clock.due)[:10] for clock in history.result.due}
+    for item in history.result.checklist:
+        if item.state in OPEN and item.due and not item.suggested \
+                and str(item.due)[:10] not in listed | {str(history.today)}:
+            yield str(item.act), f'"{item.name}" is {item.state}, due {item.due}'
+
+
+@invariant('concern', 'incident', 'fund', 'audit')
+def checklist_and_due_name_the_same_person(history: History) -> Faults:
+    """A dispute's checklist rightly names whichever side has the next move."""
+    for step in history.result.next_steps:
+        items = [item for item in history.result.checklist if item.act == step.act and item.state in OPEN]
+        if step.clock and len(items) == 1 and items[0].due and items[0].due == step.clock.due and not items[0].subject:
+            if items[0].who != step.clock.holder_name:
+                yield step.act, f'{items[0].who}, but {step.clock.holder_name} in due'
+
+
+@invariant(*CASES)
+def what_the_headline_asks_for_is_a_next_step(history: History) -> Faults:
+    acts = {'[Hh]old (a|the) strategy discussion': ('strategy-discussion', 'immediate-action-done'),
+            'Notify the national panel': ('notification-sent',), 'Send the rapid review': ('rapid-review-sent',),
+            '^Escalate': ('escalated',), '^Publish': ('local-review-published',), 'Report the FGM': ('fgm-reported',),
+            'designated officer|LADO': ('designated-officer-informed', 'resolved')}
+    offered = {step.act for step in history.result.next_steps}
+    for words, wanted in acts.items():
+        if re.search(words, history.result.summary.headline) and offered.isdisjoint(wanted) \
+                and not history.result.provisional:
+            yield wanted[0], f'"{history.result.summary.headline}", but the next steps are {sorted(offered)}'
+
+
+@invariant(*CASES, 'audit')
+def every_due_date_has_a_next_step(history: History) -> Faults:
+    offered = {step.clock.id for step in history.result.next_steps if step.clock}
+    days = {step.clock.due for step in history.result.next_steps if step.clock}
+    for clock in duties(history):
+        if clock.id not in offered and clock.overdue and not any(day and str(day) <= str(clock.due) for day in days):
+            yield clock.id, f'the next steps are {[step.act for step in history.result.next_steps]}'
+
+
+@invariant()
+def every_view_names_an_item(history: History) -> Faults:
+    result = history.result
+    items = {item.id: item for item in result.checklist}
+    if len(items) < len(result.checklist):
+        yield 'repeated id', str(collections.Counter(item.id for item in result.checklist).most_common(1))
+    for label, entry in [(step.act, step) for step in result.summary.steps] + [(clock.id, clock)
+                                                                               for clock in result.due]:
+        item = items.get(entry.checklist_id)
+        if item is None or item.state not in (*OPEN, 'later'):
+            yield without_numbers(label), f'{entry.checklist_id} is not open'
+        elif entry.due_day != item.due:
+            yield without_numbers(label), f'{entry.due_day}, but {item.due} on the checklist'
+
+
+@invariant()
+def the_first_next_step_records_the_first_step(history: History) -> Faults:
+    result = history.result
+    first = next((item for item in result.checklist
+                  for step in result.summary.steps[:1] if item.id == step.checklist_id), None)
+    if first and first.state in OPEN and [step.act for step in result.next_steps[:1]] != [first.act]:
+        yield str(first.act), str([step.act for step in result.next_steps])
+
+
+@invariant()
+def the_summary_is_as_urgent_as_the_checklist(history: History) -> Faults:
+    summary = history.result.summary
+    urgent = [item for item in history.result.checklist if item.urgency in ('now', 'today')]
+    if bool(urgent) != (summary.urgency in ('now', 'today')):
+        yield 'urgency', f'{summary.urgency}, but the urgent items are {[item.id for item in urgent]}'
+    shown = {step.checklist_id for step in summary.shown_steps}
+    for item in urgent:
+        if item.id not in shown and not summary.danger:
+            yield without_numbers(item.id), 'is not shown'
+    if len(shown) > max(5, len(urgent)):
+        yield 'too many steps', history.text
+
+
+@invariant()
+def an_item_ends_for_a_reason(history: History) -> Faults:
+    if len(history.entries) < 2 or history.entries[-1].act in ('correct', 'retract'):
+        yield SKIPPED
+        return
+    after = {item.id: item for item in history.result.checklist}
+    for old in replace(history, entries=history.entries[:-1]).result.checklist:
+        new = after.get(old.id)
+        if old.state in OPEN and new is None:
+            yield f'{without_numbers(old.id)} is gone after {history.entries[-1].act}', old.name
+        elif old.state in OPEN and new.state in ('not-needed', 'not-recorded') and not (new.ended_by
+                                                                                        or new.ended_because):
+            yield f'{without_numbers(old.id)} has no reason after {history.entries[-1].act}', old.name
+
+
+@invariant('concern', share=0.5)
+def a_concern_closes_and_a_new_report_opens_it(history: History) -> Faults:
+    closed = history.later(1).add('case-closed', {})
+    if history.result.summary.danger:
+        if not closed.result.summary.danger or closed.is_closed:
+            yield 'closure hides danger', closed.text
+        return
+    if not closed.is_closed:
+        yield 'still open', closed.text
+    for clock in closed.later(100).result.due:
+        if clock.id in ('referral-decision', 'assessment', 'initial-conference'):
+            yield clock.id, 'is due after closure'
+    again = closed.later(30).add('facts', {'sexual-abuse': 'yes', 'happened-again': 'yes'})
+    if again.is_closed or again.result.summary.urgency not in ('now', 'today'):
+        yield 'closure hides a new report', again.text

@@ -1,0 +1,167 @@
+# SPDX-License-Identifier: LGPL-2.1-or-later
+"""Invariants about what time, repeats, corrections and new reports may change."""
+from __future__ import annotations
+
+import random
+from dataclasses import replace
+
+from history import CASES, Entry, History, MovingArea, area_of
+from invariants import (Faults, REPORTS, SKIPPED, after_each_step, differences, duties, invariant, is_forecast,
+                        is_national, is_valid, without_numbers)
+from user import NOTIFIABLE, fill
+
+
+@invariant('incident')
+def a_notifiable_incident_is_notified_or_due(history: History) -> Faults:
+    acts = {event['type'] for event in history.events}
+    if 'notification-sent' in acts or 'authority-aware' not in acts:
+        yield SKIPPED
+        return
+    after = (history.try_add('criteria-not-met', {}) or history).later(1).add('facts',
+                                                                              {**NOTIFIABLE, 'child-died': 'yes'})
+    if after.result.incident.notifiable == 'yes' and all(clock.id != 'notify-panel' for clock in after.result.due):
+        yield 'a death after criteria-not-met', after.text
+
+
+@invariant()
+def nothing_is_done_without_an_event(history: History) -> Faults:
+    days = {event['at'][:10] for event in history.events}
+    for item in history.result.checklist:
+        if item.state == 'done' and item.done and str(item.done)[:10] not in days:
+            yield str(item.act), f'"{item.name}" was done on {item.done}'
+
+
+@invariant('concern', 'incident', share=0.4)
+def a_national_duty_never_silently_disappears(history: History) -> Faults:
+    facts = {key: value for event in history.events if event['type'] == 'facts' for key, value in event.items()}
+    implied = ('referral-decision',)  # Any later step shows that this was done.
+    owed = [clock for clock in duties(history) if is_national(clock) and clock.id not in implied]
+    if not owed:
+        yield SKIPPED
+        return
+    news = [history.add('referral-received', {})] if history.kind == 'concern' else []
+    for after in news + [after for _, after in after_each_step(history)]:
+        for clock in owed:
+            is_ruled_out = history.kind == 'incident' and not NOTIFIABLE.items() <= facts.items()
+            if not is_ruled_out and all(new.id != clock.id or new.state in ('not-applicable', 'not-started')
+                                        for new in after.result.clocks):
+                yield f'{clock.id} after {after.entries[-1].act}', after.result.summary.headline
+
+
+@invariant(*CASES, share=0.5)
+def a_more_serious_fact_never_lowers_the_urgency(history: History) -> Faults:
+    def rank(history: History) -> int:
+        return {'now': 3, 'today': 2}.get(str(history.result.summary.urgency), 0) + history.result.summary.danger
+    facts = {'concern': ('significant-harm', 'sexual-abuse', 'neglect', 'immediate-danger'),
+             'incident': ('child-died', 'immediate-danger'), 'dispute': ('at-risk', 'immediate-risk')}
+    for fact in facts[history.kind]:
+        after = history.try_add(fact, {}) if history.kind == 'dispute' else history.try_add('facts', {fact: 'yes'})
+        is_question = history.result.summary.headline.startswith('Find out')
+        if after and (rank(after) < rank(history) and not is_question or 'immediate' in fact
+                      and not after.result.summary.danger):
+            yield fact, f'"{history.result.summary.headline}" became "{after.result.summary.headline}"'
+
+
+@invariant('concern', 'dispute', share=0.5)
+def new_harm_needs_action_today(history: History) -> Faults:
+    tomorrow = history.later(1)
+    after = tomorrow.try_add('at-risk', {}) if history.kind == 'dispute' else tomorrow.try_add('facts',
+                                                                                               {'sexual-abuse': 'yes'})
+    if after and after.result.summary.urgency not in ('now', 'today'):
+        yield without_numbers(after.result.summary.headline), str(after.result.summary.urgency)
+
+
+@invariant(share=0.5)
+def entry_order_does_not_matter(history: History) -> Faults:
+    """Days are entered latest first. Events on one day keep their order.
+
+    A decision covers only the reports that were entered before it, so a late report rightly asks for more.
+    """
+    reports = [event for event in history.events if event['type'] in REPORTS]
+    if history.kind in CASES and any(report['at'][:10] != history.events[0]['at'][:10] for report in reports):
+        yield SKIPPED
+        return
+    others = [event for event in history.events if event not in reports]
+    forwards, backwards = (history.retyped(reports + sorted(others, key=lambda event: event['at'][:10],
+                                                            reverse=reverse))
+                           for reverse in (False, True))
+    if is_valid(forwards) and is_valid(backwards):  # An event can need an earlier one to exist.
+        yield from differences(forwards, backwards)
+    else:
+        yield SKIPPED
+
+
+@invariant(share=0.5)
+def a_corrected_record_equals_one_typed_correctly(history: History) -> Faults:
+    corrected = replace(history, entries=tuple(replace(entry, entered=history.today) for entry in history.entries))
+    if len(history.events) < len(history.entries) and is_valid(clean := history.retyped(history.events)):
+        yield from differences(corrected, clean)
+    else:
+        yield SKIPPED
+
+
+@invariant(share=0.3)
+def adding_then_retracting_changes_nothing(history: History) -> Faults:
+    rng = random.Random(str(history.today))
+    for step in rng.sample(history.result.next_steps, min(2, len(history.result.next_steps))):
+        if after := history.try_add(step.act, fill(step.schema, history.today, rng, 0.5)):
+            undone = after.with_entry(Entry(after.entries[-1].id, 'retract', {}, history.today))
+            yield from differences(history, undone)
+            if undone.text != history.text:
+                yield step.act, undone.text
+
+
+@invariant('incident', 'dispute', 'concern', share=0.4)
+def repeating_an_event_never_clears_an_overdue_duty(history: History) -> Faults:
+    late = {clock.id for clock in duties(history) if clock.overdue}
+    starts = {clock.starts for clock in duties(history) if clock.overdue} - {'escalated'}
+    for entry in history.retyped(history.events).entries:
+        if entry.act in starts and (after := history.try_add(entry.act, {**entry.fields, 'at': str(history.today)})):
+            for lost in sorted(late - {clock.id
+                                       for clock in after.result.clocks if clock.state in ('overdue', 'met-late')}):
+                yield f'{lost} after another {entry.act}', after.result.summary.headline
+
+
+@invariant(share=0.2)
+def saving_and_loading_changes_nothing(history: History) -> Faults:
+    record = area_of(history.setting).create(history.kind, 'R1')
+    for entry in history.entries:
+        entry.apply(record)
+    MovingArea.today = history.today
+    if record.evaluate().to_json() != history.result.to_json() or record.to_json() != history.record.to_json():
+        yield 'result', 'the loaded record differs'
+
+
+@invariant(share=0.6)
+def time_alone_never_clears_work(history: History) -> Faults:
+    for days in (10, 200):
+        after = history.later(days)
+        for clock in duties(history):
+            if clock.overdue and not any(new.id == clock.id and new.overdue for new in after.result.due):
+                yield clock.id, f'not overdue after {days} more days'
+        for item in history.result.checklist:
+            if item.state == 'overdue' and not any(new.id == item.id and new.state == 'overdue'
+                                                   for new in after.result.checklist):
+                yield f'checklist {item.act}', f'"{item.name}" is not overdue after {days} more days'
+        if history.result.summary.danger and not after.result.summary.danger:
+            yield 'danger', f'gone after {days} days'
+
+
+@invariant(*CASES, share=0.6)
+def a_deadline_does_not_move_with_the_date(history: History) -> Faults:
+    later = {step.act: step for step in history.later(14).result.summary.steps}
+    for step in history.result.summary.steps:
+        new = later.get(step.act)
+        if new and step.due_day and new.due_day and new.due_day > step.due_day > history.today:
+            if not is_forecast(history, step) and not is_forecast(history, new):
+                yield without_numbers(step.act), f'"{step.by}" is "{new.by}" 14 days later'
+
+
+@invariant('meeting', share=0.5)
+def another_partner_attending_never_loses_the_quorum(history: History) -> Faults:
+    if history.result.meeting and history.result.meeting.quorate == 'yes':
+        after = history.add('attended', {'person': 'Member Z', 'agency': 'police', 'at': history.events[0]['at']})
+        if after.result.meeting.quorate != 'yes':
+            yield 'quorum', after.result.summary.headline
+    else:
+        yield SKIPPED

@@ -1,0 +1,12 @@
+# SPDX-License-Identifier: LGPL-2.1-or-later
+# One invariant compares the command, PyGObject and Node.js.
+if has_node and get_option('introspection')
+  walk_env = first_env
+  walk_env.set('SAFEGUARD', safeguard_cli.full_path())
+  foreach kind : ['concern', 'incident', 'dispute', 'meeting', 'fund', 'audit']
+    test('walk-' + kind, python,
+      args: [files('walk.py'), '--kind', kind, '--walks', '2', '--shrink', '1', '--seed', '1 2 3 4 5 6 7 8 9 10'.split()],
+      depends: [language_programs, records_needs, safeguard_cli], env: walk_env, suite: ['languages', 'walk'], timeout: 300)
+  endforeach
+endif
+benchmark('record-growth', python, args: files('growth.py'), depends: libsafeguard, env: language_env, timeout: 300)

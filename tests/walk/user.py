@@ -1,0 +1,178 @@
+# SPDX-License-Identifier: LGPL-2.1-or-later
+"""A user who follows the next steps at random, and makes mistakes."""
+from __future__ import annotations
+
+import functools
+import random
+import re
+from datetime import date
+from typing import Any
+
+import safeguard
+from history import CASES, DAY, Entry, History, Json, OPEN, PARTNERS, Setting
+
+AGENCIES = ('police', 'health', 'Elm Academy', 'probation')
+NOTES = ('She has an unexplained bruise on her arm.', 'He is often hungry and his clothes are dirty.',
+         'Mum would like help with bedtime routines.')
+WORDS: dict[str, tuple[str, ...]] = {
+    'text': NOTES, 'person': tuple(f'Member {letter}' for letter in 'ABCDEFGHIJKLMN'), 'by': AGENCIES,
+    'owner': AGENCIES,
+    'agency': AGENCIES, 'agencies': AGENCIES, 'parties': PARTNERS, 'action': ('A1', 'A2', 'A3', 'A4'),
+    'item': ('Budget', 'Training plan'), 'review': ('Review A', 'Review B'), 'name': ('Autumn round',),
+    'what': ('Update the guidance',)}
+USUALLY_GIVEN = ('agency', 'agencies', 'action', 'due', 'owner', 'pence', 'parties', 'agree-rest', *PARTNERS)
+LEFT_EMPTY = ('standards', 'grades', 'lowest-met', 'clause', 'year', 'years', 'for', 'basis-points', 'case',
+              'commitment', 'time')
+RARE = re.compile('risk$|danger|withdrawn|not-met|closed|dropped|paused|^note$|excused|locked|against|secretary')
+NOT_WORK = ('facts', 'note', 'immediate-risk', 'at-risk', 'vote', 'paused', 'withdrawn', 'criteria-not-met')
+RECURRING = ('review-conference-held', 'looked-after-child-visited')
+SUBJECT_FIELDS = ('action', 'from', 'agency', 'agencies', 'note', 'review', 'decision', 'by')
+NOTIFIABLE = {'child-seriously-harmed': 'yes', 'abuse-or-neglect-known-or-suspected': 'yes', 'in-area': 'yes'}
+CONCERN_NEWS = ('referral-received', 'referral-received', 'strategy-discussion', 'significant-harm-suspected',
+                'initial-conference-held', 'became-looked-after', 'taken-into-police-protection')
+CONCERN_TURNS = ('no-further-action', 'case-closed', 'early-help-began', 'child-protection-plan-began')
+
+
+def choices_of(schema: Json) -> list[Any]:
+    return [choice['enum'][0] for choice in schema.get('oneOf', ())]
+
+
+def value_for(name: str, schema: Json, today: date, rng: random.Random) -> Any:
+    if 'default' in schema:
+        return schema['default']
+    if schema.get('type') == 'array':
+        values = choices_of(schema['items'])[:6] or list(WORDS.get(name, AGENCIES))
+        return rng.sample(values, min(len(values), 2 if name == 'parties' else rng.randint(1, 3)))
+    if choices := choices_of(schema):
+        if 'yes' in choices and 'no' in choices:
+            chance = 0.03 if 'danger' in name else 0.75 if name in (*PARTNERS, *NOTIFIABLE, 'agree-rest') else 0.15
+            return 'yes' if rng.random() < chance else 'no'
+        partners = [choice for choice in choices if choice in PARTNERS]
+        return rng.choice(partners if partners and len(choices) > 20 else choices)
+    if schema.get('format') == 'date':
+        return str(today + rng.randint(2, 30) * DAY)
+    if schema.get('type') in ('integer', 'number'):
+        return rng.randint(1, 400) * 12_345 if name == 'pence' else max(schema.get('minimum', 0),
+                                                                        min(schema.get('maximum', 9), 9))
+    return rng.choice(WORDS.get(name, ('Agreed by telephone.',)))
+
+
+def fill(schema: Json, today: date, rng: random.Random, optional: float = 0.0) -> Json:
+    """Fills in the required fields, and this share of the others."""
+    def is_given(name: str) -> bool:
+        if name in schema['required']:
+            return True
+        return optional > 0 and name not in LEFT_EMPTY and rng.random() < (0.85 if name in USUALLY_GIVEN else optional)
+    return {name: value_for(name, part, today, rng)
+            for name, part in schema['properties'].items() if name != 'at' and is_given(name)}
+
+
+def fill_to_complete(history: History, schema: Json) -> Json:
+    """Fills in a form with the answers that complete the step."""
+    fields = fill(schema, history.today, random.Random(len(history.entries)))
+    answers = {'involved-in-case': 'no', 'works-for-agency': 'no', 'conflict-of-interest': 'no', 'agree-rest': 'yes',
+               'reason': 'Agreed by telephone.', 'pence': 90_000_000}
+    for name, part in schema['properties'].items():
+        good = [choice for choice in choices_of(part) if choice in ('accepted', 'confirmed', 'met')]
+        if good or name in answers:
+            fields[name] = good[0] if good else answers[name]
+        elif name == 'heading' and name in fields and choices_of(part):
+            fields[name] = choices_of(part)[-1]
+    return fields
+
+
+def do_item(history: History, item: Any) -> History:
+    """Records a checklist item as done."""
+    offered = next((step for step in history.result.next_steps if step.act == item.act), None)
+    schema = offered.schema if offered else history.record.describe(item.act)
+    fields = fill_to_complete(history, schema)
+    name = next((name for name in SUBJECT_FIELDS if name in schema['properties']), None)
+    if item.act == 'step-done':
+        fields['step'] = item.id
+    elif item.subject and name:
+        fields[name] = [item.subject] if name == 'agencies' else item.subject
+    if (year := re.search(r'\d{4}-\d\d', item.id)) and 'year' in schema['properties']:
+        fields['year'] = year[0]
+    return history.add(item.act, fields)
+
+
+def make_mistake(history: History, rng: random.Random) -> History:
+    event = rng.choice(history.events)
+    act = rng.choice(('repeat', 'correct', 'retract'))
+    if act == 'repeat':
+        return history.add(event['type'], {**history.retyped([event]).entries[0].fields, 'at': str(history.today)})
+    day = min(history.today, date.fromisoformat(event['at'][:10]) + rng.randint(-3, 3) * DAY)
+    return history.with_entry(Entry(event['id'], act, {'at': str(day)} if act == 'correct' else {}, history.today))
+
+
+def take_step(history: History, rng: random.Random, is_messy: bool) -> History:
+    if is_messy and len(history.events) > 1 and rng.random() < 0.2:
+        return make_mistake(history, rng)
+    if history.kind == 'incident' and len(history.entries) == 1 and rng.random() < 0.8:
+        return history.add('facts', {**NOTIFIABLE,
+                                     **rng.choice(({}, {}, {'child-died': 'yes', 'looked-after': 'yes'}))})
+    if history.kind == 'meeting' and 1 <= len(history.entries) <= 3 and rng.random() < 0.9:
+        number = len(history.entries) - 1
+        return history.add('attended', {'person': f'Partner {number}', 'agency': PARTNERS[number]})
+    if history.kind == 'concern' and history.entries and rng.random() < 0.25:
+        return history.add(rng.choice(CONCERN_NEWS + CONCERN_TURNS), {})
+    if is_messy and history.kind in CASES and history.entries and rng.random() < 0.1:
+        act = rng.choice(history.record.list_event_types())
+        return history.add(act, fill(history.record.describe(act), history.today, rng))
+    if history.entries and rng.random() < 0.3:
+        items = [item for item in history.result.checklist if item.state in OPEN and item.act not in (None, 'resolved')]
+        if items:
+            return do_item(history, rng.choice(items))
+    steps = history.result.next_steps
+    if not steps:
+        return history
+    weights = [0.3 if RARE.search(step.act) or step.act == 'resolved' else 5 if step.clock or step.act == 'attended'
+               else 1
+               for step in steps]
+    step = rng.choices(steps, weights)[0] if history.entries else steps[0]
+    fields = fill(step.schema, history.today, rng, 0.8 if step.act in ('facts', 'note-reviewed', 'return-received')
+                  else 0.3)
+    if is_messy and history.kind != 'meeting' and rng.random() < 0.25:
+        fields['at'] = str(history.today - rng.randint(1, 5) * DAY)
+    if history.kind in CASES and rng.random() < 0.3:
+        fields['time'] = rng.choice(('00:00', '09:15', '12:00', '16:00'))
+    return history.add(step.act, fields)
+
+
+def walk(setting: Setting, kind: str, rng: random.Random) -> list[History]:
+    """Returns the history after each step."""
+    history = History(setting, kind, setting.first_day + rng.randrange(150) * DAY)
+    is_messy = rng.random() < 0.5
+    gaps = {'meeting': (0,), 'fund': (0, 5, 20, 45)}.get(kind, (0, 0, 1, 1, 2, 4, 9))
+    seen = []
+    for _ in range(rng.randint(6, {'incident': 36, 'concern': 12, 'dispute': 9}.get(kind, 14))):
+        try:
+            history = take_step(history.later(rng.choice(gaps)), rng, is_messy)
+        except safeguard.Error:
+            continue
+        seen.append(history)
+    return seen
+
+
+@functools.lru_cache(maxsize=1)
+def finish(history: History) -> History:
+    """Does everything on the checklist, then each other piece of work that is offered, until the record closes."""
+    tried: set[str] = set()
+    for _ in range(70):
+        item = next((item for item in history.result.checklist
+                     if item.state in OPEN and item.act and item.act != 'facts'
+                     and item.id + item.name not in tried), None)
+        try:
+            if item:
+                tried.add(item.id + item.name)
+                history = do_item(history.later(history.kind == 'concern'), item)
+                continue
+            steps = [step for step in history.result.next_steps if step.act not in (*NOT_WORK, 'judgement', *tried)]
+            if history.is_closed or not steps:
+                break
+            step = max(steps, key=lambda step: (step.act in ('review-closed', 'signed-off'), bool(step.to)))
+            tried.add(step.act)
+            history = history.add(step.act, fill_to_complete(history, step.schema))
+        except safeguard.Error:
+            continue
+    return history
