@@ -15,6 +15,7 @@ safeguard_sources += files(
   'safeguard-london.c',
   'safeguard-moment.c',
   'safeguard-monitor.c',
+  'safeguard-name-key.c',
   'safeguard-names.c',
   'safeguard-nearest.c',
   'safeguard-nick.c',

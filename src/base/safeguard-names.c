@@ -6,6 +6,7 @@
 #include "safeguard-issue-remedy-private.h"
 #include "safeguard-name-words-private.h"
 #include "safeguard-nearest-private.h"
+#include "safeguard-name-key-private.h"
 
 /* Initials shorter than this could be anybody's. */
 #define LEAST_INITIALS 3
@@ -433,6 +434,27 @@ safeguard_names_find_called (SafeguardNames *self, const char *said, gboolean or
   id = find_fitting (self, words, are_same);
 
   return id != NULL || !or_initials ? id : find_fitting (self, words, are_initials);
+}
+
+const char *
+safeguard_names_find_agency (SafeguardNames *names, const char *name)
+{
+  g_autofree char *key = safeguard_name_make_key (name, SAFEGUARD_NAME_OF_AGENCY);
+  const char *found = NULL;
+
+  for (guint i = 0; i < names->names->len; i++)
+    {
+      const Name *one = &g_array_index (names->names, Name, i);
+      g_autofree char *own = safeguard_name_make_key (one->said, SAFEGUARD_NAME_OF_AGENCY);
+
+      if (!g_str_equal (own, key))
+        continue;
+      if (found != NULL && !g_str_equal (found, one->id))
+        return NULL;
+      found = one->id;
+    }
+
+  return found;
 }
 
 char *

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 /* Lists the documents that a record offers, and makes one of them. */
 #include "safeguard-documents-private.h"
+#include "safeguard-name-key-private.h"
 
 #include <string.h>
 
@@ -61,32 +62,22 @@ safeguard_addressees_add (SafeguardAddressees *self, const char *id, const char 
   g_hash_table_insert (self->names, copy, g_strdup (name != NULL ? name : id));
 }
 
-/* "The Local-Authority" gives "local authority". */
-static char *
-make_key (const char *name)
-{
-  g_autofree char *key = g_strstrip (g_strdelimit (g_ascii_strdown (name, -1), "-_", ' '));
-
-  return g_strdup (g_str_has_prefix (key, "the ") ? key + strlen ("the ") : key);
-}
-
 /* The id that @to is, or else the only one whose id or name it spells. Otherwise NULL. */
 static const char *
 find_addressee (const SafeguardAddressees *self, const char *to)
 {
-  g_autofree char *wanted = make_key (to);
   const char *found = NULL;
   guint n_found = 0;
 
   for (guint i = 0; i < self->ids->len; i++)
     {
       const char *id = self->ids->pdata[i];
-      g_autofree char *by_id = make_key (id);
-      g_autofree char *by_name = make_key (g_hash_table_lookup (self->names, id));
 
       if (strcmp (id, to) == 0)
         return id;
-      if (strcmp (by_id, wanted) == 0 || strcmp (by_name, wanted) == 0)
+      if (safeguard_name_matches (id, to, SAFEGUARD_NAME_OF_AGENCY)
+          || safeguard_name_matches (g_hash_table_lookup (self->names, id), to,
+                                     SAFEGUARD_NAME_OF_AGENCY))
         {
           found = id;
           n_found++;

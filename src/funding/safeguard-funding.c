@@ -5,6 +5,7 @@
 #include "safeguard-fund-ruling-private.h"
 #include "safeguard-names-private.h"
 #include "safeguard-same-private.h"
+#include "safeguard-name-key-private.h"
 
 #include <string.h>
 
@@ -170,6 +171,9 @@ work_out_contributor (const SafeguardFunding *self, const char *said)
     }
 
   const char *called = safeguard_names_find_called (names, said, FALSE);
+
+  if (called == NULL)
+    called = safeguard_names_find_agency (names, said);
 
   return called != NULL ? called : found != NULL ? found : others;
 }

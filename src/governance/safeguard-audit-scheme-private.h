@@ -68,7 +68,7 @@ const SafeguardAuditGrade *safeguard_audit_scheme_find_grade (const SafeguardAud
 /* Whether the field @name of a return or a moderation can only be meant as a standard. */
 gboolean safeguard_audit_field_is_standard (const char *name);
 
-/* The same key for names that differ only in case, punctuation or a leading "the". It is empty if
+/* The form of a name in ids. Look it up in a safeguard_name_table_new(). It is empty if
  * @name has no letter or digit. (transfer full) */
 char *safeguard_audit_scheme_make_key (const SafeguardAuditScheme *self, const char *name);
 /* The name of the actor whose id is @name, or otherwise @name. */

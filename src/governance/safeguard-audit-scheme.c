@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "safeguard-list-private.h"
+#include "safeguard-name-key-private.h"
 
 const char *const safeguard_audit_duties[] = {"section-11", "section-175", NULL};
 const char *const safeguard_audit_titles[] = {"Section 11 audit", "Section 175 audit", NULL};
@@ -367,7 +368,7 @@ safeguard_audit_scheme_new (SafeguardGovernance *governance, SafeguardEvent *ope
   self->standards = g_array_new (FALSE, FALSE, sizeof (SafeguardAuditStandard));
   self->grades = g_array_new (FALSE, FALSE, sizeof (SafeguardAuditGrade));
   self->positions = g_hash_table_new (g_str_hash, g_str_equal);
-  self->actor_keys = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, g_free);
+  self->actor_keys = safeguard_name_table_new (SAFEGUARD_NAME_OF_AGENCY, g_free, g_free);
   g_array_set_clear_func (self->standards, clear_standard);
   g_array_set_clear_func (self->grades, clear_grade);
   if (!read_duty (self, error) || !read_own_standards (self, standards, error)

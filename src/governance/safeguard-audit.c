@@ -4,6 +4,7 @@
 
 #include "safeguard-issue-remedy-private.h"
 #include "safeguard-list-private.h"
+#include "safeguard-name-key-private.h"
 
 const char *const safeguard_audit_event_types[] = {"opened",
                                                    "return-requested",
@@ -513,7 +514,7 @@ safeguard_audit_new (SafeguardAuditScheme *scheme,
   self->agencies = g_ptr_array_new_with_free_func (free_agency);
   self->returns = g_ptr_array_new ();
   self->evidence = g_ptr_array_new_with_free_func (g_free);
-  self->by_key = g_hash_table_new (g_str_hash, g_str_equal);
+  self->by_key = safeguard_name_table_new (SAFEGUARD_NAME_OF_AGENCY, NULL, NULL);
   self->ratings = safeguard_ratings_new ();
   g_ptr_array_extend (self->events, (GPtrArray *)events, safeguard_list_copy_object, NULL);
   /* A return still counts if its request was retracted, or has a later date. */

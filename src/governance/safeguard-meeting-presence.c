@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "safeguard-meeting-private.h"
+#include "safeguard-name-key-private.h"
 
 #include <string.h>
 
@@ -19,7 +20,7 @@ struct _SafeguardRoll
 static gboolean
 is_there (const SafeguardRoll *self, const char *person)
 {
-  return !g_hash_table_contains (self->away, person);
+  return g_hash_table_size (self->away) == 0 || !g_hash_table_contains (self->away, person);
 }
 
 /* Those who arrive were not there before; those who leave were there until then. */
@@ -28,7 +29,7 @@ call_people (SafeguardRoll *self, const SafeguardMoment *at)
 {
   SafeguardRecord *record = SAFEGUARD_RECORD (self->meeting);
   g_autofree guint *order = safeguard_record_order (record);
-  g_autoptr (GHashTable) seen = g_hash_table_new (g_str_hash, g_str_equal);
+  g_autoptr (GHashTable) seen = safeguard_name_table_new (SAFEGUARD_NAME_OF_PERSON, NULL, NULL);
 
   for (guint i = 0; i < safeguard_record_get_n_events (record); i++)
     {
@@ -59,7 +60,7 @@ safeguard_roll_new (SafeguardMeeting *meeting, const SafeguardMoment *at)
   SafeguardRoll *self = g_new0 (SafeguardRoll, 1);
 
   self->meeting = meeting;
-  self->away = g_hash_table_new (g_str_hash, g_str_equal);
+  self->away = safeguard_name_table_new (SAFEGUARD_NAME_OF_PERSON, NULL, NULL);
   self->members = g_hash_table_new (NULL, NULL);
   call_people (self, at);
   for (guint i = 0; i < meeting->attendees->len; i++)

@@ -40,9 +40,9 @@ struct _SafeguardMeeting
   SafeguardBody *unlisted; /* the same as @body if the policy does not list it; otherwise NULL */
   SafeguardNaming naming;
   SafeguardMoment moment;
-  GPtrArray *attendees;   /* of SafeguardAttendee */
-  SafeguardIndex *people; /* the last entry of each */
-  GPtrArray *items;       /* of SafeguardMeetingItem */
+  GPtrArray *attendees; /* of SafeguardAttendee */
+  GHashTable *people;   /* the last entry of each */
+  GPtrArray *items;     /* of SafeguardMeetingItem */
   SafeguardIndex *item_ids;
   gboolean is_attendance_unknown; /* it has no attendees because none has been entered yet */
 };

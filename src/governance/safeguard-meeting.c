@@ -3,6 +3,7 @@
 #include "safeguard-offices-private.h"
 
 #include "safeguard-nearest-private.h"
+#include "safeguard-name-key-private.h"
 
 #include <string.h>
 
@@ -77,7 +78,7 @@ safeguard_meeting_finalize (GObject *object)
 {
   SafeguardMeeting *self = SAFEGUARD_MEETING (object);
 
-  g_clear_pointer (&self->people, safeguard_index_free);
+  g_clear_pointer (&self->people, g_hash_table_unref);
   g_clear_pointer (&self->item_ids, safeguard_index_free);
   g_clear_pointer (&self->attendees, g_ptr_array_unref);
   g_clear_pointer (&self->items, g_ptr_array_unref);
@@ -91,11 +92,8 @@ safeguard_meeting_finalize (GObject *object)
 static void
 add_attendee (SafeguardMeeting *self, SafeguardAttendee *attendee)
 {
-  int before = safeguard_index_find (self->people, attendee->person);
-
-  attendee->before
-      = before != SAFEGUARD_NOWHERE ? g_ptr_array_index (self->attendees, (guint)before) : NULL;
-  safeguard_index_put (self->people, attendee->person, self->attendees->len);
+  attendee->before = g_hash_table_lookup (self->people, attendee->person);
+  g_hash_table_insert (self->people, attendee->person, attendee);
   g_ptr_array_add (self->attendees, attendee);
 }
 
@@ -156,12 +154,10 @@ safeguard_meeting_copy (SafeguardMeeting *self)
 static SafeguardAttendee *
 find_attendee (SafeguardMeeting *self, const char *person, GError **error)
 {
-  int found = safeguard_index_find (self->people, person);
+  SafeguardAttendee *found = g_hash_table_lookup (self->people, person);
 
-  if (found != SAFEGUARD_NOWHERE)
-    return g_ptr_array_index (self->attendees, (guint)found);
-  if (error == NULL)
-    return NULL;
+  if (found != NULL || error == NULL)
+    return found;
 
   g_autoptr (GPtrArray) people = g_ptr_array_new ();
   for (guint i = self->attendees->len; i > 0; i--)
@@ -212,7 +208,7 @@ static void
 safeguard_meeting_init (SafeguardMeeting *self)
 {
   self->attendees = g_ptr_array_new_with_free_func ((GDestroyNotify)attendee_free);
-  self->people = safeguard_index_new ();
+  self->people = safeguard_name_table_new (SAFEGUARD_NAME_OF_PERSON, NULL, NULL);
   self->items = g_ptr_array_new_with_free_func ((GDestroyNotify)item_free);
   self->item_ids = safeguard_index_new ();
 }
@@ -369,8 +365,10 @@ safeguard_meeting_add_attendee (SafeguardMeeting *self,
     }
 
   SafeguardAttendee *attendee = g_new0 (SafeguardAttendee, 1);
+  const SafeguardAttendee *earlier = find_attendee (self, person, NULL);
 
-  attendee->person = g_strdup (person);
+  /* All of a person's entries have the first spelling, so they are counted once. */
+  attendee->person = g_strdup (earlier != NULL ? earlier->person : person);
   attendee->as = as;
   attendee->agency = g_strdup (own);
   attendee->role = g_strdup (role);

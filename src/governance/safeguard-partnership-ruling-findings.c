@@ -2,6 +2,7 @@
 #include "safeguard-partnership-private.h"
 
 #include "safeguard-assurance-private.h"
+#include "safeguard-name-key-private.h"
 
 #include <string.h>
 
@@ -177,9 +178,9 @@ share_a_holder (const GPtrArray *holders, const GPtrArray *others)
 {
   for (guint i = 0; i < holders->len; i++)
     for (guint j = 0; j < others->len; j++)
-      if (strcmp (((const SafeguardTerm *)g_ptr_array_index (holders, i))->who,
-                  ((const SafeguardTerm *)g_ptr_array_index (others, j))->who)
-          == 0)
+      if (safeguard_name_matches (((const SafeguardTerm *)g_ptr_array_index (holders, i))->who,
+                                  ((const SafeguardTerm *)g_ptr_array_index (others, j))->who,
+                                  SAFEGUARD_NAME_OF_PERSON))
         return TRUE;
 
   return FALSE;
@@ -222,7 +223,8 @@ is_in_seat (SafeguardPartnershipRuling *self,
       = safeguard_partnership_list_terms (self->partnership, kind, attendee->seat->id, day);
 
   for (guint i = 0; i < terms->len; i++)
-    if (strcmp (((const SafeguardTerm *)g_ptr_array_index (terms, i))->who, attendee->person) == 0)
+    if (safeguard_name_matches (((const SafeguardTerm *)terms->pdata[i])->who, attendee->person,
+                                SAFEGUARD_NAME_OF_PERSON))
       return TRUE;
 
   return FALSE;

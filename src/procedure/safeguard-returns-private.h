@@ -13,7 +13,7 @@ typedef struct
 {
   char *said;          /* as the record first names it */
   char *name;          /* for a sentence */
-  char *key;           /* the same for every spelling of the name */
+  char *key;           /* for ids; compare with safeguard_name_matches() */
   const char *type;    /* the id of its actor, or NULL */
   gboolean is_general; /* "school" or "the council", but not "Elm Academy" or "midwife" */
   guint n_asked, n_received, n_reminders;

@@ -3,6 +3,7 @@
 
 #include "safeguard-common-names-private.h"
 #include "safeguard-summary-private.h"
+#include "safeguard-name-key-private.h"
 
 #include <string.h>
 
@@ -72,10 +73,10 @@ skip_article (const char *name)
   return name;
 }
 
-/* Ignores letter case, spacing, full stops and apostrophes: "St. Mary's" is "st marys".
+/* The form of a name in ids, which calendars keep: "St. Mary's" is "st marys".
  * (transfer full) */
 static char *
-make_key (const char *name)
+make_id (const char *name)
 {
   g_autofree char *composed = g_utf8_normalize (name, -1, G_NORMALIZE_ALL_COMPOSE);
   g_autofree char *folded = g_utf8_casefold (composed, -1);
@@ -97,9 +98,7 @@ make_key (const char *name)
 static gboolean
 has_key (const char *name, const char *key)
 {
-  g_autofree char *own = name != NULL ? make_key (name) : NULL;
-
-  return g_strcmp0 (own, key) == 0;
+  return safeguard_name_matches (name, key, SAFEGUARD_NAME_OF_AGENCY);
 }
 
 static const char *
@@ -113,7 +112,7 @@ agency_new (const SafeguardActors *actors, const char *written)
 {
   Agency *self = g_new0 (Agency, 1);
   g_autofree char *said = g_strstrip (g_strdup (written));
-  g_autofree char *key = make_key (said);
+  g_autofree char *key = make_id (said);
   const char *type = safeguard_actors_understand (actors, said, NULL);
   const char *name = NULL;
   g_autofree char *own = NULL;
@@ -127,7 +126,7 @@ agency_new (const SafeguardActors *actors, const char *written)
                      || (type != NULL && safeguard_actors_is_partner (actors, type)
                          && called.kind == SAFEGUARD_CALLED_AGENCY && !called.leads_to
                          && safeguard_actors_find_called (actors, said, NULL) == type);
-  self->key = name != NULL ? make_key (type) : NULL;
+  self->key = name != NULL ? make_id (type) : NULL;
   /* One school was asked, not "a school or other education setting". */
   if (name != NULL && strstr (name, " or ") != NULL && has_key (type, key))
     name = own = g_strconcat ("the ", key, NULL);
@@ -141,7 +140,7 @@ agency_new (const SafeguardActors *actors, const char *written)
                    ? g_strconcat ("the ", skip_article (name), NULL)
                    : g_strdup (name != NULL ? name : said);
   if (self->key == NULL)
-    self->key = make_key (self->name);
+    self->key = make_id (self->name);
   /* A post in one word, such as "GP", is not a proper name. */
   if (name == NULL && called.name != NULL && called.kind == SAFEGUARD_CALLED_POST
       && strchr (said, ' ') == NULL)
@@ -417,10 +416,11 @@ compare (SafeguardReturns *self,
 {
   GPtrArray *agencies = self->agencies;
   g_autoptr (GPtrArray) unasked = g_ptr_array_new ();
-  g_autoptr (GHashTable) by_key = g_hash_table_new (g_str_hash, g_str_equal);
+  g_autoptr (GHashTable) by_key = safeguard_name_table_new (SAFEGUARD_NAME_OF_AGENCY, NULL, NULL);
   g_autoptr (GHashTable) by_type = g_hash_table_new (g_str_hash, g_str_equal);
   g_autoptr (GHashTable) by_general = g_hash_table_new (g_str_hash, g_str_equal);
-  g_autoptr (GHashTable) senders = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, NULL);
+  g_autoptr (GHashTable) senders
+      = safeguard_name_table_new (SAFEGUARD_NAME_OF_AGENCY, g_free, NULL);
   Tally tally = {safeguard_procedure_peek_actors (procedure),
                  agencies,
                  by_key,
@@ -524,7 +524,7 @@ safeguard_returns_find (const SafeguardReturns *self,
 
       if (agency->n_asked == 0)
         break;
-      if (strcmp (agency->key, named->key) == 0)
+      if (has_key (agency->key, named->key))
         return agency;
       if (agency->type != NULL)
         add_to_type (by_type, agency);

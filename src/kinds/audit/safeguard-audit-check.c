@@ -4,6 +4,7 @@
 
 #include "safeguard-nearest-private.h"
 #include "safeguard-policy-private.h"
+#include "safeguard-name-key-private.h"
 
 /* What is kept between changes, so that adding an event does not read the earlier ones. */
 typedef struct
@@ -154,7 +155,7 @@ peek_agencies (State *self, const SafeguardContext *context)
     read_agencies (self, context->stored, self->n_read);
   else
     {
-      self->agencies = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, g_free);
+      self->agencies = safeguard_name_table_new (SAFEGUARD_NAME_OF_AGENCY, g_free, g_free);
       read_agencies (self, safeguard_history_get_events (context->history), 0);
     }
   self->n_read = context->stored->len;
@@ -192,7 +193,7 @@ check_agencies (State *self, const SafeguardContext *context, SafeguardEvent *ev
   const char *field = safeguard_audit_get_agency_field (type);
   GHashTable *agencies = peek_agencies (self, context);
   g_autoptr (GPtrArray) names = safeguard_audit_event_list_agencies (event);
-  g_autoptr (GHashTable) seen = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, NULL);
+  g_autoptr (GHashTable) seen = safeguard_name_table_new (SAFEGUARD_NAME_OF_AGENCY, g_free, NULL);
   guint n_agencies = g_hash_table_size (agencies);
 
   if (field != NULL && names->len == 0)

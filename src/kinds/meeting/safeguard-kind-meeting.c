@@ -14,13 +14,16 @@ typedef struct
   GError *error;
 } Evaluation;
 
-/* A person's attendance can be dated after the evaluation, when their departure is not. */
+/* A person's attendance can be dated after the evaluation, when their departure is not. Version 1.3
+ * could store one person twice, with two spellings. */
 static void
 reject (SafeguardEvent *event, GError *failure, gpointer evaluation)
 {
   Evaluation *self = evaluation;
 
-  if (g_error_matches (failure, SAFEGUARD_ERROR, SAFEGUARD_ERROR_UNKNOWN_PERSON))
+  if (g_error_matches (failure, SAFEGUARD_ERROR, SAFEGUARD_ERROR_UNKNOWN_PERSON)
+      || (g_error_matches (failure, SAFEGUARD_ERROR, SAFEGUARD_ERROR_DUPLICATE_ID)
+          && safeguard_meeting_event_get_type_of (event) == SAFEGUARD_MEETING_ATTENDED))
     safeguard_result_skip_event (self->result, event, &failure);
   else if (self->error != NULL)
     g_error_free (failure);

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 /* Checks a change to the record of a meeting. */
 #include "safeguard-kind-meeting-private.h"
+#include "safeguard-name-key-private.h"
 
 typedef struct
 {
@@ -55,10 +56,21 @@ get_subject (SafeguardEvent *event)
   return safeguard_meeting_event_is_movement (event) ? safeguard_event_get_by (event) : NULL;
 }
 
-static gboolean
-is_same_subject (const char *subject, SafeguardEvent *event)
+/* (transfer full) (nullable) */
+static char *
+make_subject_key (SafeguardEvent *event)
 {
-  return subject != NULL && event != NULL && g_strcmp0 (subject, get_subject (event)) == 0;
+  const char *subject = event != NULL ? get_subject (event) : NULL;
+
+  return subject != NULL ? safeguard_name_make_key (subject, SAFEGUARD_NAME_OF_PERSON) : NULL;
+}
+
+static gboolean
+is_same_subject (const char *key, SafeguardEvent *event)
+{
+  g_autofree char *other = key != NULL ? make_subject_key (event) : NULL;
+
+  return other != NULL && g_str_equal (key, other);
 }
 
 /* The events that the change can affect or depend on. All of them depend on the event that sets the
@@ -69,8 +81,8 @@ list_related (const GPtrArray *events, SafeguardEvent *event, SafeguardEvent *re
   SafeguardEvent *first = safeguard_meeting_events_find (events, SAFEGUARD_MEETING_OPENED);
   SafeguardMeetingEventType type
       = safeguard_meeting_event_get_type_of (event != NULL ? event : replaced);
-  const char *new_subject = event != NULL ? get_subject (event) : NULL;
-  const char *old_subject = replaced != NULL ? get_subject (replaced) : NULL;
+  g_autofree char *new_subject = make_subject_key (event);
+  g_autofree char *old_subject = make_subject_key (replaced);
   GPtrArray *related = g_ptr_array_new ();
 
   if (first == NULL)

@@ -149,7 +149,7 @@ add_movement (SafeguardMeeting *meeting, SafeguardEvent *event, GError **error)
 {
   const char *person = require (event, "by", error);
 
-  if (person != NULL && safeguard_index_find (meeting->people, person) == SAFEGUARD_NOWHERE)
+  if (person != NULL && !g_hash_table_contains (meeting->people, person))
     return safeguard_field_error_with_remedy (error, SAFEGUARD_ERROR_UNKNOWN_PERSON, "by",
                                               "Add an 'attended' event for them first.",
                                               "the person is not recorded as attending");
