@@ -4,6 +4,7 @@
 #include "safeguard-clock-private.h"
 #include "safeguard-clock-findings-private.h"
 #include "safeguard-phrase-private.h"
+#include "safeguard-summary-step-private.h"
 #include "safeguard-whom-to-ring-private.h"
 
 #include <string.h>
@@ -78,6 +79,7 @@ add_dated_step (const SafeguardScreenSubject *subject,
   safeguard_summary_rest_on (out, subject->layers, clock);
   safeguard_summary_add_step (out, safeguard_node_say (step->said, "do"),
                               safeguard_node_say (step->said, "who"), by, day);
+  g_set_object (&SAFEGUARD_SUMMARY_STEP (out->steps->pdata[out->steps->len - 1])->clock, clock);
 }
 
 /* Nothing where the clock is done with, or was never started. */
@@ -114,11 +116,33 @@ any_holds (const SafeguardScreenSubject *subject, char **rules)
   return FALSE;
 }
 
+/* NULL for an entry of a list that has no `id`. */
+static const char *
+get_id (const SafeguardNode *node)
+{
+  if (node->kind == SAFEGUARD_NODE_SCALAR)
+    return node->text;
+
+  return node->key != NULL ? node->key : safeguard_node_say (node, "id");
+}
+
+/* A step with no id is named after its place in the pack, which no record can change. */
+static void
+identify (const SafeguardScreen *screen, guint place, SafeguardSummaryStep *step)
+{
+  const char *id = get_id (((SafeguardScreenStep *)screen->steps->pdata[place])->said);
+
+  if (step->rule == NULL)
+    step->rule
+        = id != NULL ? g_strdup (id) : g_strdup_printf ("%s-%u", get_id (screen->said), place + 1);
+}
+
 static void
 add_steps (const SafeguardScreenSubject *subject,
-           const GPtrArray *steps,
+           const SafeguardScreen *screen,
            SafeguardSummaryParts *out)
 {
+  const GPtrArray *steps = screen->steps;
   g_autoptr (SafeguardWhomToRing) ring = safeguard_whom_to_ring (
       subject->layers,
       subject->timescales != NULL ? safeguard_timescales_peek_calendar (subject->timescales) : NULL,
@@ -127,6 +151,7 @@ add_steps (const SafeguardScreenSubject *subject,
   for (guint i = 0; i < steps->len; i++)
     {
       const SafeguardScreenStep *step = g_ptr_array_index (steps, i);
+      guint n = out->steps->len;
 
       if (step->fits != NULL && !any_holds (subject, step->fits))
         continue;
@@ -140,6 +165,8 @@ add_steps (const SafeguardScreenSubject *subject,
                                                      safeguard_node_say (step->said, "who"),
                                                      safeguard_node_say (step->said, "by"), 0,
                                                      step->contacts ? ring->says : NULL));
+      if (out->steps->len > n)
+        identify (screen, i, out->steps->pdata[n]);
     }
 }
 
@@ -210,7 +237,7 @@ show (const SafeguardScreen *screen,
   out->tell_family
       = safeguard_tell_family_read (safeguard_node_get (screen->said, "tell-family"), NULL);
   out->why = why != NULL ? safeguard_summary_cite (why, screen->citations) : NULL;
-  add_steps (subject, screen->steps, out);
+  add_steps (subject, screen, out);
 }
 
 void
@@ -250,6 +277,17 @@ safeguard_screen_show_danger (const SafeguardScreenSubject *subject, SafeguardSu
   g_autoptr (SafeguardScreen) screen = safeguard_screen_read_danger (subject->layers);
 
   out->danger = TRUE;
-  if (screen != NULL)
-    show (screen, subject, out);
+  if (screen == NULL)
+    return;
+
+  guint first = out->steps->len;
+
+  show (screen, subject, out);
+  for (guint i = first; i < out->steps->len; i++)
+    {
+      SafeguardSummaryStep *step = out->steps->pdata[i];
+
+      step->urgency = SAFEGUARD_URGENCY_NOW;
+      g_set_object (&step->citations, screen->citations);
+    }
 }

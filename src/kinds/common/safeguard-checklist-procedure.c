@@ -5,11 +5,11 @@
 #include "safeguard-acts-private.h"
 #include "safeguard-clock-private.h"
 #include "safeguard-list-private.h"
-#include "safeguard-local-events-private.h"
 
 typedef struct
 {
   SafeguardDayNumber done; /* the date of its first event, or 0 */
+  const char *done_by;     /* the id of that event */
   gboolean is_required;    /* another act or a timescale needs it */
   gboolean is_choice;      /* it leads to a stage that not every record reaches */
   gboolean is_passed;      /* an act that should follow it has been recorded */
@@ -258,9 +258,6 @@ mark_done (Walk *walk)
 
   for (guint i = 0; i < events->len; i++)
     {
-      if (safeguard_event_is_about_action (events->pdata[i]))
-        continue;
-
       const SafeguardActRule *act = safeguard_acts_find (
           walk->procedure, safeguard_event_get_event_type (events->pdata[i]));
       SafeguardDayNumber day = safeguard_event_peek_moment (events->pdata[i])->day;
@@ -272,7 +269,10 @@ mark_done (Walk *walk)
       Step *step = &walk->steps[position];
 
       if (walk->progress->counts[position] > 0 && (step->done == 0 || day < step->done))
-        step->done = day;
+        {
+          step->done = day;
+          step->done_by = safeguard_event_get_id (events->pdata[i]);
+        }
     }
 }
 
@@ -427,7 +427,9 @@ add_act (const Walk *walk, guint position, const SafeguardStageRule *stage)
                               .section = stage != NULL ? stage->name : NULL,
                               .state = SAFEGUARD_ITEM_STATE_LATER,
                               .who = who,
-                              .act = act->id};
+                              .act = act->id,
+                              .citations = clock == NULL ? act->citations : NULL,
+                              .ended_by = step->done_by};
 
   if (clock != NULL)
     safeguard_item_parts_use_clock (&parts, clock);
