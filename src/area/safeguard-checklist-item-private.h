@@ -20,6 +20,8 @@ typedef struct
   const char *act;
   const char *subject;
   const char *subject_field; /* the field of @act that takes @subject; a static string */
+  const char *detail;        /* a second value that @act needs, such as a financial year */
+  const char *detail_field;  /* a static string */
 
   const char *to_do_label;   /* an instruction with a full stop. The default is @name */
   const char *done_label;    /* the default is @name */
@@ -34,10 +36,12 @@ typedef struct
   /* How the summary shows the item while it is open. */
   const char *by; /* the default comes from the due date or the urgency */
   const char *contact;
-  gboolean anywhere;    /* it applies outside England too */
-  gboolean is_minor;    /* left out, unless it is overdue or for today */
-  gboolean is_forecast; /* shown although it waits for an earlier step */
-  guint advice_place;   /* from 1, among the steps of the plan's answer; otherwise 0 */
+  gboolean anywhere;       /* it applies outside England too */
+  gboolean is_minor;       /* left out, unless it is overdue or for today */
+  gboolean is_forecast;    /* shown although it waits for an earlier step */
+  guint advice_place;      /* from 1, among the steps of the plan's answer; otherwise 0 */
+  const char *group;       /* an id. The summary shows only the first item of a group */
+  const char *group_label; /* what it then says. The default is @to_do_label */
   /* Used if the item comes first and the plan's answer does not ask for it. */
   const char *headline; /* the default comes from @to_do_label and the due date */
   const char *brief;

@@ -71,7 +71,8 @@ static const glong texts[]
     = {TEXT (id),         TEXT (name),     TEXT (section),       TEXT (who),
        TEXT (act),        TEXT (subject),  TEXT (to_do_label),   TEXT (done_label),
        TEXT (started_by), TEXT (ended_by), TEXT (ended_because), TEXT (by),
-       TEXT (contact),    TEXT (headline), TEXT (brief),         TEXT (why)};
+       TEXT (contact),    TEXT (headline), TEXT (brief),         TEXT (why),
+       TEXT (detail),     TEXT (group),    TEXT (group_label)};
 
 static void
 clear_parts (SafeguardItemParts *parts)
@@ -372,6 +373,8 @@ safeguard_checklist_item_write (gpointer item, SafeguardJson *json)
     safeguard_json_add_text (json, SAFEGUARD_FIELD_STEP, parts->id);
   else if (parts->subject != NULL && parts->subject_field != NULL)
     safeguard_json_add_text (json, parts->subject_field, parts->subject);
+  if (parts->detail != NULL)
+    safeguard_json_add_text (json, parts->detail_field, parts->detail);
   safeguard_json_end_object (json);
   safeguard_json_end_object (json);
 }

@@ -18,8 +18,10 @@ struct _SafeguardPlan
   /* The headline answers a question, such as whether a meeting is quorate. Only an item that is
    * overdue or for today replaces it. */
   gboolean is_verdict;
-  GPtrArray *items; /* of SafeguardChecklistItem, in the order of the process */
+  gboolean is_statement; /* no item replaces the headline, such as a fund's balance */
+  GPtrArray *items;      /* of SafeguardChecklistItem, in the order of the process */
   SafeguardRecordStatus status;
+  gboolean closes_when_done; /* the status becomes "closed" if no item is open */
 
   /* Set after propose(). */
   GPtrArray *ranked; /* the open items, most urgent first, then those that wait; borrowed */

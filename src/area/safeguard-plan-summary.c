@@ -39,9 +39,10 @@ make_step (SafeguardChecklistItem *item, SafeguardDayNumber today)
 {
   const SafeguardItemParts *parts = safeguard_checklist_item_peek_parts (item);
   g_autofree char *when = say_when (parts, today);
-  SafeguardSummaryStep *step
-      = safeguard_summary_step_new (safeguard_checklist_item_get_to_do_label (item), parts->who,
-                                    when, parts->due, parts->contact);
+  SafeguardSummaryStep *step = safeguard_summary_step_new (
+      parts->group_label != NULL ? parts->group_label
+                                 : safeguard_checklist_item_get_to_do_label (item),
+      parts->who, when, parts->due, parts->contact);
 
   step->anywhere = parts->anywhere;
   step->urgency = parts->urgency;
@@ -117,7 +118,7 @@ keeps_headline (const SafeguardPlan *plan, const SafeguardItemParts *first)
 {
   if (plan->answer.headline == NULL)
     return FALSE;
-  if (plan->answer.danger || first == find_asked (plan))
+  if (plan->answer.danger || plan->is_statement || first == find_asked (plan))
     return TRUE;
 
   return plan->is_verdict && (first == NULL || first->urgency < SAFEGUARD_URGENCY_TODAY);
@@ -128,12 +129,14 @@ safeguard_plan_summarise (const SafeguardPlan *self)
 {
   SafeguardSummaryParts summary = safeguard_summary_parts_copy (&self->answer);
   const SafeguardItemParts *first = NULL;
+  g_autoptr (GHashTable) groups = g_hash_table_new (g_str_hash, g_str_equal);
 
   for (guint i = 0; i < self->ranked->len; i++)
     {
       const SafeguardItemParts *item = safeguard_checklist_item_peek_parts (self->ranked->pdata[i]);
 
-      if (!is_in_summary (self, item))
+      if (!is_in_summary (self, item)
+          || (item->group != NULL && !g_hash_table_add (groups, (gpointer)item->group)))
         continue;
       g_ptr_array_add (summary.steps,
                        make_step (self->ranked->pdata[i], self->result->context.at.day));

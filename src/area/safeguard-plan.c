@@ -193,6 +193,11 @@ make_plan (SafeguardResult *result)
     result->kind->propose (&result->context, result, self);
   safeguard_step_done_apply (self);
   rank (self);
+  if (self->closes_when_done
+      && (self->ranked->len == 0
+          || !safeguard_item_parts_is_open (
+              safeguard_checklist_item_peek_parts (self->ranked->pdata[0]))))
+    self->status = SAFEGUARD_RECORD_STATUS_CLOSED;
   if (self->answer.danger)
     self->status = SAFEGUARD_RECORD_STATUS_OPEN;
 
