@@ -8,25 +8,25 @@
 #include "safeguard-result-private.h"
 #include "safeguard-unused-events-private.h"
 
-/* All the events, as they were known. */
+/* All the events, as they were known. @known gets the stored events that were used. */
 static SafeguardHistory *
-take_snapshot (SafeguardEvaluation *evaluation, guint *revision)
+take_snapshot (SafeguardEvaluation *evaluation, GPtrArray *known)
 {
   SafeguardAreaRecord *self = evaluation->record;
   SAFEGUARD_HOLD_RECORD (self);
   const GPtrArray *stored = SAFEGUARD_RECORD (self)->events;
 
-  *revision = evaluation->n_stored = stored->len;
+  evaluation->n_stored = stored->len;
+  for (guint i = 0; i < stored->len; i++)
+    if (safeguard_event_peek_recorded (stored->pdata[i]) <= evaluation->known)
+      g_ptr_array_add (known, g_object_ref (stored->pdata[i]));
   if (evaluation->known == G_MAXINT64)
     return safeguard_history_until (safeguard_area_record_peek_history (self), NULL, NULL);
 
   SafeguardHistory *history = safeguard_history_new ();
 
-  for (guint i = 0; i < stored->len; i++)
-    if (safeguard_event_peek_recorded (stored->pdata[i]) <= evaluation->known)
-      safeguard_history_apply (history, stored->pdata[i]);
-    else
-      --*revision;
+  for (guint i = 0; i < known->len; i++)
+    safeguard_history_apply (history, known->pdata[i]);
 
   return history;
 }
@@ -80,14 +80,15 @@ evaluate_snapshot (const SafeguardEvaluation *evaluation,
 static SafeguardResult *
 evaluate (SafeguardEvaluation evaluation, GError **error)
 {
-  guint revision;
-  g_autoptr (SafeguardHistory) history = take_snapshot (&evaluation, &revision);
+  g_autoptr (GPtrArray) known = g_ptr_array_new_with_free_func (g_object_unref);
+  g_autoptr (SafeguardHistory) history = take_snapshot (&evaluation, known);
   SafeguardResult *result
       = safeguard_future_events_evaluate (evaluation, history, evaluate_snapshot, error);
 
   if (result == NULL)
     return NULL;
-  result->revision = revision;
+  result->revision = known->len;
+  result->stored = g_steal_pointer (&known);
 
   return result;
 }

@@ -11,6 +11,7 @@ struct _SafeguardResult
   const SafeguardKind *kind;
   SafeguardContext context; /* the result owns everything in it */
   guint revision;           /* how many stored events were known */
+  GPtrArray *stored;        /* those events, including corrections */
   GPtrArray *warnings;      /* of char *, about events that were not counted; or NULL */
   GPtrArray *steps_done;    /* the "step-done" events, which are not in the context's history */
 

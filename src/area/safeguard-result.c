@@ -79,6 +79,7 @@ safeguard_result_finalize (GObject *object)
   g_free (self->shown_notice);
   g_clear_pointer (&self->plan, safeguard_plan_free);
   g_clear_pointer (&self->steps_done, g_ptr_array_unref);
+  g_clear_pointer (&self->stored, g_ptr_array_unref);
   g_clear_pointer (&self->warnings, g_ptr_array_unref);
   g_clear_pointer (&self->context.history, safeguard_history_free);
   g_clear_object (&self->context.policy);

@@ -28,7 +28,8 @@ make_rule (const SafeguardAgreedDate *self)
   replace_text (&rule->starts_text, self->starts);
   replace_text (&rule->name, self->name);
   rule->kind = SAFEGUARD_TIMESCALE_KIND_DUTY;
-  rule->stated = rule->limit = (SafeguardLimit){SAFEGUARD_UNIT_DAY, self->due};
+  if (self->due != 0)
+    rule->stated = rule->limit = (SafeguardLimit){SAFEGUARD_UNIT_DAY, self->due};
   rule->verified = TRUE;
   if (self->citations != NULL)
     g_set_object (&rule->citations, self->citations);

@@ -20,6 +20,16 @@ struct _SafeguardDiaryEntry
   /* Of an earlier entry: the instant from which on it is none; G_MININT64: it is none already. */
   gint64 until;
   char *due_text; /* once somebody asked: few of the entries of a query are ever written out */
+  SafeguardMoment done; /* of an earlier entry that was completed */
+  gboolean is_replaced; /* an earlier entry whose duty is still due, under another UID */
+
+  /* From the checklist item, if there is one. */
+  char *key; /* what names the calendar event; NULL for the id of the timescale */
+  SafeguardUrgency urgency;
+  SafeguardBasis basis;
+  guint
+      pressing_rank; /* on the checklist, from 1, if it is urgent whatever its date; otherwise 0 */
+  gboolean has_no_timescale;
 };
 
 /* Whether there is something to do, or an ending to be aware of: started and not met. */
@@ -38,6 +48,16 @@ gboolean safeguard_diary_entry_find_next_due (const SafeguardDiaryEntry *self, S
 /* So many rounds after that of @self, which is round 0 and itself. */
 SafeguardDiaryEntry *
 safeguard_diary_entry_new_round (SafeguardDiaryEntry *self, guint round, const SafeguardDue *due);
+
+/* The same entry with the dates of @clock, which has not been shared. */
+SafeguardDiaryEntry *safeguard_diary_entry_new_moved (SafeguardDiaryEntry *self,
+                                                      SafeguardClock *clock);
+
+const char *safeguard_diary_entry_get_key (const SafeguardDiaryEntry *self);
+/* A set that borrows entries of one record. Those with the same calendar event are equal. */
+GHashTable *safeguard_diary_entry_new_set (void);
+/* Adds @self to @set, and a reference to @out, if it has a date and @set does not have it. */
+void safeguard_diary_entry_add_once (SafeguardDiaryEntry *self, GHashTable *set, GPtrArray *out);
 
 gboolean safeguard_diary_entry_has_day (const SafeguardDiaryEntry *self);
 gboolean safeguard_diary_entry_repeats (const SafeguardDiaryEntry *self);

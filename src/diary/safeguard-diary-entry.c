@@ -25,6 +25,7 @@ safeguard_diary_entry_finalize (GObject *object)
   g_clear_pointer (&self->layers, safeguard_layers_unref);
   g_clear_object (&self->clock);
   g_free (self->due_text);
+  g_free (self->key);
 
   G_OBJECT_CLASS (safeguard_diary_entry_parent_class)->finalize (object);
 }
@@ -134,6 +135,7 @@ entry_new (char *record, SafeguardClock *clock, guint place, const SafeguardDue 
   self->clock = g_object_ref (clock);
   self->place = place;
   self->due = *due;
+  self->done = clock->dates.met;
   self->late_from = find_late_from (due);
 
   return self;
@@ -191,6 +193,74 @@ safeguard_diary_entry_find_next_due (const SafeguardDiaryEntry *self, SafeguardD
   return find_next (self->clock, due);
 }
 
+static void
+copy_details (SafeguardDiaryEntry *self, const SafeguardDiaryEntry *other)
+{
+  safeguard_diary_entry_set_rules (self, other->area, other->layers);
+  self->key = g_strdup (other->key);
+  self->is_replaced = other->is_replaced;
+}
+
+SafeguardDiaryEntry *
+safeguard_diary_entry_new_moved (SafeguardDiaryEntry *self, SafeguardClock *clock)
+{
+  SafeguardDiaryEntry *entry = safeguard_diary_entry_new (self->record, clock, self->place);
+
+  clock->checklist_id = g_strdup (safeguard_clock_get_checklist_id (self->clock));
+  copy_details (entry, self);
+  entry->urgency = self->urgency;
+  entry->pressing_rank = self->pressing_rank;
+
+  return entry;
+}
+
+const char *
+safeguard_diary_entry_get_key (const SafeguardDiaryEntry *self)
+{
+  return self->key != NULL ? self->key : self->clock->rule->id;
+}
+
+static gint64
+get_occurrence (const SafeguardDiaryEntry *self)
+{
+  return safeguard_diary_entry_repeats (self) ? self->late_from : 0;
+}
+
+static guint
+hash_event (gconstpointer entry)
+{
+  const SafeguardDiaryEntry *self = entry;
+  gint64 occurrence = get_occurrence (self);
+
+  return g_str_hash (safeguard_diary_entry_get_key (self)) ^ self->place
+         ^ g_int64_hash (&occurrence);
+}
+
+static gboolean
+is_same_event (gconstpointer a, gconstpointer b)
+{
+  const SafeguardDiaryEntry *one = a, *other = b;
+
+  return one->place == other->place && get_occurrence (one) == get_occurrence (other)
+         && g_str_equal (safeguard_diary_entry_get_key (one),
+                         safeguard_diary_entry_get_key (other));
+}
+
+GHashTable *
+safeguard_diary_entry_new_set (void)
+{
+  return g_hash_table_new (hash_event, is_same_event);
+}
+
+void
+safeguard_diary_entry_add_once (SafeguardDiaryEntry *self, GHashTable *set, GPtrArray *out)
+{
+  if (!safeguard_diary_entry_has_day (self) || g_hash_table_contains (set, self))
+    return;
+  g_hash_table_add (set, self);
+  g_ptr_array_add (out, g_object_ref (self));
+}
+
 SafeguardDiaryEntry *
 safeguard_diary_entry_new_round (SafeguardDiaryEntry *self, guint round, const SafeguardDue *due)
 {
@@ -198,7 +268,7 @@ safeguard_diary_entry_new_round (SafeguardDiaryEntry *self, guint round, const S
     return g_object_ref (self);
 
   SafeguardDiaryEntry *entry = entry_new (self->record, self->clock, self->place, due);
-  safeguard_diary_entry_set_rules (entry, self->area, self->layers);
+  copy_details (entry, self);
   entry->round = self->round + round;
   entry->until = self->until;
 
@@ -247,11 +317,18 @@ int
 safeguard_diary_entry_compare (const SafeguardDiaryEntry *a, const SafeguardDiaryEntry *b)
 {
   int order = (a->late_from > b->late_from) - (a->late_from < b->late_from);
+  gboolean is_undated = a->due.day == 0;
 
+  if (order == 0 && is_undated)
+    order = (b->pressing_rank != 0) - (a->pressing_rank != 0);
   if (order == 0 && a->record != b->record)
     order = strcmp (a->record, b->record);
+  if (order == 0 && is_undated)
+    order = (int)a->pressing_rank - (int)b->pressing_rank;
   if (order == 0)
     order = strcmp (a->clock->rule->id, b->clock->rule->id);
+  if (order == 0)
+    order = g_strcmp0 (a->key, b->key);
   if (order == 0)
     order = (a->place > b->place) - (a->place < b->place);
 
@@ -280,7 +357,8 @@ safeguard_diary_entry_get_record (SafeguardDiaryEntry *self)
  * safeguard_diary_entry_get_clock:
  * @self: an entry
  *
- * Gets the clock: its kind, where it comes from, and why it is due when it is.
+ * Gets the clock: its kind, where it comes from, and why it is due when it is. If the entry
+ * comes from a checklist, [method@Clock.get_checklist_id] gives its item.
  *
  * Returns: (transfer none): the clock
  *
@@ -349,6 +427,9 @@ safeguard_diary_entry_get_limit (SafeguardDiaryEntry *self)
 {
   g_return_val_if_fail (SAFEGUARD_IS_DIARY_ENTRY (self), NULL);
   g_return_val_if_fail (self->clock != NULL, NULL);
+
+  if (self->has_no_timescale)
+    return self->urgency == SAFEGUARD_URGENCY_NOW ? "now" : "today";
 
   return self->clock->rule->limit_text;
 }

@@ -27,7 +27,7 @@ make_uid (SafeguardDiaryEntry *entry)
       = safeguard_diary_entry_repeats (entry) ? safeguard_diary_entry_get_due_text (entry) : NULL;
 
   return safeguard_icalendar_make_uid ((const char *const[]){
-      entry->area, entry->record, entry->clock->rule->id, place, round, NULL});
+      entry->area, entry->record, safeguard_diary_entry_get_key (entry), place, round, NULL});
 }
 
 /* Its event stands on the last day of a period that was counted from an assumed first day. */
@@ -210,13 +210,16 @@ add_cancelled_event (GString *calendar,
                      const char *uid,
                      gint64 stamp)
 {
-  const SafeguardMoment *met = &entry->clock->dates.met;
+  const SafeguardMoment *met = &entry->done;
   gboolean done = met->day != 0 && !safeguard_diary_entry_repeats (entry);
   g_autofree char *when = done ? safeguard_moment_to_text (met) : NULL;
   g_autofree char *what = make_summary (entry);
-  g_autofree char *summary = g_strconcat (done ? "Done: " : "No longer due: ", what, NULL);
+  const char *state = entry->is_replaced ? "Replaced: " : done ? "Done: " : "No longer due: ";
+  g_autofree char *summary = g_strconcat (state, what, NULL);
   g_autofree char *description
-      = done ? g_strdup_printf ("Done: %s\n", when) : g_strdup ("No longer due on this date\n");
+      = entry->is_replaced ? g_strdup ("This is still due. Another event replaces this one.\n")
+        : done             ? g_strdup_printf ("Done: %s\n", when)
+                           : g_strdup ("No longer due on this date\n");
 
   begin_event (calendar, entry, uid, summary, description, TRUE, stamp);
   safeguard_icalendar_end_event (calendar);
@@ -248,8 +251,8 @@ write_calendar (GPtrArray *entries, GPtrArray *earlier, gint64 stamp)
       SafeguardDiaryEntry *entry = g_ptr_array_index (entries, i);
       char *uid = make_uid (entry);
 
-      add_open_event (text, entry, uid, stamp);
-      g_hash_table_add (uids, uid);
+      if (g_hash_table_add (uids, uid))
+        add_open_event (text, entry, uid, stamp);
     }
   add_cancelled (text, earlier, uids, stamp);
 
@@ -274,6 +277,9 @@ write_calendar (GPtrArray *entries, GPtrArray *earlier, gint64 stamp)
  * now, as cancelled events: what was met or fell away, and the rounds of a clock that
  * have another day now. Where there is neither, the file has a time zone alone, for a
  * calendar without any component is none.
+ *
+ * For a [class@Result], dates that a correction or a retraction removed are cancelled too. Finding
+ * them evaluates up to 50 earlier revisions of the record.
  *
  * The same diary and stamp give the same text. An event keeps its UID when its date
  * moves, and its SEQUENCE and LAST-MODIFIED grow with the stamp, so that a calendar

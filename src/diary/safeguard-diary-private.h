@@ -20,6 +20,8 @@ struct _SafeguardDiary
   /* GRefString -> GPtrArray of SafeguardDiaryEntry: what a calendar may still have of a record,
    * though it is met, or has its round on another day. */
   GHashTable *earlier;
+  GHashTable *revisions;  /* GRefString -> SafeguardRevisions */
+  gboolean skips_earlier; /* set before first use, if no calendar file will be written */
   SafeguardDueWheel *wheel;
 };
 

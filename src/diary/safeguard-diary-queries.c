@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "safeguard-diary-private.h"
 
+#include "safeguard-diary-checklist-private.h"
 #include "safeguard-list-private.h"
 
 /* Days further away than these have no clock, and no next day to reckon with. */
@@ -150,6 +151,12 @@ pick_earlier (SafeguardDiary *self)
   return entries;
 }
 
+static void
+pick_revisions (gpointer record, gpointer revisions, gpointer out)
+{
+  g_ptr_array_add (out, g_atomic_rc_box_acquire (revisions));
+}
+
 /* Entries do not change: under the lock they are only taken hold of. */
 GPtrArray *
 safeguard_diary_find (SafeguardDiary *self,
@@ -163,6 +170,7 @@ safeguard_diary_find (SafeguardDiary *self,
       = to != 0 && to < LAST_DAY_NUMBER ? safeguard_day_number_to_instant (to + 1) : G_MAXINT64;
   g_autoptr (GPtrArray) repeating = NULL;
   g_autoptr (GPtrArray) gone = NULL;
+  g_autoptr (GPtrArray) revisions = g_ptr_array_new_with_free_func (safeguard_revisions_unref);
   GPtrArray *entries;
 
   {
@@ -170,8 +178,12 @@ safeguard_diary_find (SafeguardDiary *self,
     entries = collect (self, after, upto, is_dated_by_wheel);
     repeating = pick_set (self, self->repeating);
     gone = earlier != NULL ? pick_earlier (self) : NULL;
+    if (earlier != NULL)
+      g_hash_table_foreach (self->revisions, pick_revisions, revisions);
   }
 
+  for (guint i = 0; i < revisions->len; i++)
+    safeguard_revisions_list_entries (revisions->pdata[i], gone);
   add_all_rounds (repeating, from, to, entries);
   sort_entries (entries);
   if (earlier != NULL)
@@ -220,6 +232,8 @@ safeguard_diary_get_entries (SafeguardDiary *self, const GDate *from, const GDat
  * Gets what has to be done and has no date: the source gives no limit, or does not
  * say what starts the clock, or the date cannot be worked out, such as of hours that
  * are counted from an event of which only the day is recorded.
+ *
+ * Checklist items that must be done now or today come first, in the order of each checklist.
  *
  * Returns: (transfer full): a list of [class@DiaryEntry] by record, then by clock
  *

@@ -8,14 +8,12 @@
 static SafeguardDiaryEntry *
 redate_entry (SafeguardDiaryEntry *entry, SafeguardCalendar *calendar, GError **error)
 {
+  if (entry->has_no_timescale)
+    return g_object_ref (entry);
+
   g_autoptr (SafeguardClock) clock = safeguard_clock_redate (entry->clock, calendar, error);
-  SafeguardDiaryEntry *moved
-      = clock != NULL ? safeguard_diary_entry_new (entry->record, clock, entry->place) : NULL;
 
-  if (moved != NULL)
-    safeguard_diary_entry_set_rules (moved, entry->area, entry->layers);
-
-  return moved;
+  return clock != NULL ? safeguard_diary_entry_new_moved (entry, clock) : NULL;
 }
 
 /* For each slot the entry to be, or NULL for one that is free; NULL with the errors of

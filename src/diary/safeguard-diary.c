@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "safeguard-diary-private.h"
 
+#include "safeguard-diary-checklist-private.h"
 #include "safeguard-list-private.h"
 #include "safeguard-ruling-private.h"
 
@@ -14,6 +15,9 @@
  * nothing else: put the rulings of the same records again, after a restart or in
  * another order, and it is the same diary. It judges nothing anew and reads no
  * clock, so put a record's new ruling whenever something happened to the record.
+ *
+ * For a [class@Result], the diary has its due dates, and the other items on its checklist that
+ * must be done now or today. An older result has no checklist, so the diary has its open clocks.
  *
  * A clock is open if it started and what meets it has not happened. One that repeats
  * stays open. The ending of a power or protection is listed, so that somebody is
@@ -47,6 +51,7 @@ safeguard_diary_finalize (GObject *object)
   g_hash_table_unref (self->undated);
   g_hash_table_unref (self->repeating);
   g_hash_table_unref (self->earlier);
+  g_hash_table_unref (self->revisions);
   safeguard_due_wheel_free (self->wheel);
   g_rec_mutex_clear (&self->lock);
 
@@ -72,6 +77,8 @@ safeguard_diary_init (SafeguardDiary *self)
   self->earlier
       = g_hash_table_new_full (g_str_hash, g_str_equal, (GDestroyNotify)g_ref_string_release,
                                (GDestroyNotify)g_ptr_array_unref);
+  self->revisions = g_hash_table_new_full (
+      g_str_hash, g_str_equal, (GDestroyNotify)g_ref_string_release, safeguard_revisions_unref);
   self->wheel = safeguard_due_wheel_new ();
 }
 
@@ -185,7 +192,8 @@ hash_entry (gconstpointer item)
 {
   const SafeguardDiaryEntry *entry = item;
 
-  return g_str_hash (entry->clock->rule->id) ^ g_int64_hash (&entry->late_from) ^ entry->place;
+  return g_str_hash (safeguard_diary_entry_get_key (entry)) ^ g_int64_hash (&entry->late_from)
+         ^ entry->place;
 }
 
 static gboolean
@@ -211,50 +219,6 @@ find_told (SafeguardDiary *self, const char *record)
     }
 
   return told;
-}
-
-/* Where the national rules stand in for an area, it is still that area's. */
-static void
-set_area (GPtrArray *entries, SafeguardRuling *ruling)
-{
-  const char *asked = safeguard_layers_get_asked (ruling->layers);
-  const char *area = g_intern_string (asked != NULL ? asked : safeguard_ruling_get_area (ruling));
-
-  for (guint i = 0; i < entries->len; i++)
-    safeguard_diary_entry_set_rules (entries->pdata[i], area, ruling->layers);
-}
-
-/* What a ruling has for the diary: the open entries, and those that are settled. */
-static GPtrArray *
-make_entries (char *record, SafeguardRuling *ruling, GPtrArray *earlier)
-{
-  g_autoptr (GListModel) clocks = safeguard_ruling_get_clocks (ruling);
-  /* A ruling that a binding made, and no room filled, has no clocks. */
-  guint n = clocks != NULL ? g_list_model_get_n_items (clocks) : 0;
-  GPtrArray *entries = g_ptr_array_new_full (n, g_object_unref);
-  /* How many clocks of an id there were so far. */
-  g_autoptr (GHashTable) places = g_hash_table_new (g_str_hash, g_str_equal);
-
-  for (guint i = 0; i < n; i++)
-    {
-      SafeguardClock *clock = safeguard_list_peek (clocks, i);
-      gpointer id = (gpointer)safeguard_clock_get_id (clock);
-      guint place = GPOINTER_TO_UINT (g_hash_table_lookup (places, id)) + 1;
-      SafeguardDiaryEntry *before = safeguard_diary_entry_new_earlier (record, clock, place);
-
-      g_hash_table_insert (places, id, GUINT_TO_POINTER (place));
-      if (safeguard_diary_entry_is_open (clock))
-        g_ptr_array_add (entries, safeguard_diary_entry_new (record, clock, place));
-      if (before != NULL)
-        g_ptr_array_add (earlier, before);
-    }
-  if (n > 0)
-    {
-      set_area (entries, ruling);
-      set_area (earlier, ruling);
-    }
-
-  return entries;
 }
 
 static gboolean
@@ -284,16 +248,22 @@ check_record (const char *record, GError **error)
   return is_id;
 }
 
-/* What the diary had of a record, the earlier entries too, goes to @gone. */
+/* What the diary had of a record, the earlier entries too, goes to @gone and @revisions. */
 static gboolean
-remove_record (SafeguardDiary *self, const char *record, GPtrArray *gone)
+remove_record (SafeguardDiary *self,
+               const char *record,
+               GPtrArray *gone,
+               SafeguardRevisions **revisions)
 {
   GArray *slots = g_hash_table_lookup (self->records, record);
   GPtrArray *earlier = g_hash_table_lookup (self->earlier, record);
+  gpointer key;
 
   if (earlier != NULL)
     g_ptr_array_extend (gone, earlier, safeguard_list_copy_object, NULL);
   g_hash_table_remove (self->earlier, record);
+  if (g_hash_table_steal_extended (self->revisions, record, &key, (gpointer *)revisions))
+    g_ref_string_release (key);
   if (slots == NULL)
     return FALSE;
 
@@ -334,7 +304,13 @@ safeguard_diary_put (SafeguardDiary *self,
 
   g_autoptr (GRefString) name = g_ref_string_new (record);
   g_autoptr (GPtrArray) earlier = g_ptr_array_new_with_free_func (g_object_unref);
-  g_autoptr (GPtrArray) entries = make_entries (name, ruling, earlier);
+  g_autoptr (GPtrArray) entries = g_ptr_array_new_with_free_func (g_object_unref);
+
+  safeguard_diary_list_entries (name, ruling, entries, self->skips_earlier ? NULL : earlier);
+
+  SafeguardRevisions *revisions
+      = self->skips_earlier ? NULL : safeguard_revisions_new (name, ruling, entries, earlier);
+  g_autoptr (SafeguardRevisions) replaced = NULL;
   g_autoptr (GPtrArray) gone = g_ptr_array_new_with_free_func (g_object_unref);
   SAFEGUARD_HOLD (&self->lock);
   g_autoptr (GHashTable) all_told = find_told (self, record);
@@ -342,7 +318,9 @@ safeguard_diary_put (SafeguardDiary *self,
 
   for (guint i = 0; i < entries->len; i++)
     told[i] = g_hash_table_contains (all_told, g_ptr_array_index (entries, i));
-  remove_record (self, record, gone);
+  remove_record (self, record, gone, &replaced);
+  if (revisions != NULL)
+    g_hash_table_insert (self->revisions, g_ref_string_acquire (name), revisions);
   for (guint i = 0; i < earlier->len; i++)
     safeguard_diary_keep_earlier (self, g_ptr_array_index (earlier, i));
 
@@ -380,9 +358,10 @@ safeguard_diary_remove (SafeguardDiary *self, const char *record)
   g_return_val_if_fail (record != NULL, FALSE);
 
   g_autoptr (GPtrArray) gone = g_ptr_array_new_with_free_func (g_object_unref);
+  g_autoptr (SafeguardRevisions) revisions = NULL;
   SAFEGUARD_HOLD (&self->lock);
 
-  return remove_record (self, record, gone);
+  return remove_record (self, record, gone, &revisions);
 }
 
 /**

@@ -4,11 +4,13 @@
 #include "safeguard-answer-summary-private.h"
 #include "safeguard-clock-holiday-end-private.h"
 #include "safeguard-clock-rounds-private.h"
-#include "safeguard-diary-entry-private.h"
+#include "safeguard-diary-checklist-private.h"
+#include "safeguard-diary-private.h"
 #include "safeguard-issue-remedy-private.h"
 #include "safeguard-json-private.h"
 #include "safeguard-level-ruling-private.h"
 #include "safeguard-list-private.h"
+#include "safeguard-plan-private.h"
 #include "safeguard-policy-show-private.h"
 #include "safeguard-proceeding-private.h"
 #include "safeguard-request-keys-private.h"
@@ -96,6 +98,8 @@ write_entry (const SafeguardRequest *request,
   safeguard_json_begin_object (builder);
   safeguard_json_add_text (builder, "record", safeguard_diary_entry_get_record (entry));
   safeguard_json_add_text (builder, "clock", safeguard_clock_get_id (clock));
+  safeguard_json_add_text (builder, "checklist_id", safeguard_clock_get_checklist_id (clock));
+  safeguard_json_add_nick (builder, "urgency", SAFEGUARD_TYPE_URGENCY, (int)entry->urgency);
   safeguard_json_add_text (builder, "name", safeguard_diary_entry_get_name (entry));
   safeguard_json_add_nick (builder, "kind", SAFEGUARD_TYPE_TIMESCALE_KIND,
                            (int)safeguard_clock_get_kind (clock));
@@ -114,7 +118,9 @@ write_entry (const SafeguardRequest *request,
   safeguard_json_add_boolean (builder, "later_round", later);
   safeguard_json_add_boolean (builder, "assumed", safeguard_diary_entry_is_assumed (entry));
   safeguard_json_add_boolean (builder, "proposed", safeguard_diary_entry_is_proposed (entry));
-  safeguard_basis_write (safeguard_timescale_rule_get_basis (clock->rule), builder);
+  safeguard_basis_write (entry->has_no_timescale ? entry->basis
+                                                 : safeguard_timescale_rule_get_basis (clock->rule),
+                         builder);
   safeguard_json_add_text (builder, "last", safeguard_clock_get_met_text (clock));
   safeguard_clock_write_at_once (clock, builder);
   safeguard_json_add_list (builder, "citations", citations, safeguard_citation_write);
@@ -134,28 +140,23 @@ write_entries (const SafeguardRequest *request,
   safeguard_json_end_array (builder);
 }
 
-static gboolean
-has_open_clock (SafeguardProceedingRuling *ruling)
-{
-  for (guint i = 0; i < ruling->clocks.clocks->len; i++)
-    if (safeguard_diary_entry_is_open (g_ptr_array_index (ruling->clocks.clocks, i)))
-      return TRUE;
-
-  return FALSE;
-}
-
 /* What is open and has no time limit is somebody's move all the same: an action plan, an audit.
  * NULL if the record is no such matter. */
 static SafeguardProceedingRuling *
-find_matter (const SafeguardKeptRecord *record)
+find_matter (SafeguardDiary *diary, const SafeguardKeptRecord *record)
 {
   SafeguardProceedingRuling *ruling = safeguard_ruling_find_proceeding (record->ruling);
 
-  if (ruling == NULL || ruling->progress->outcome != NULL
-      || ruling->progress->stage == SAFEGUARD_NO_STAGE || has_open_clock (ruling))
+  if (ruling == NULL || ruling->progress->stage == SAFEGUARD_NO_STAGE
+      || g_hash_table_contains (diary->records, record->id))
     return NULL;
 
-  return ruling;
+  gboolean is_closed = safeguard_ruling_has_checklist (record->ruling)
+                           ? safeguard_result_get_status (SAFEGUARD_RESULT (record->ruling))
+                                 == SAFEGUARD_RECORD_STATUS_CLOSED
+                           : ruling->progress->outcome != NULL;
+
+  return is_closed ? NULL : ruling;
 }
 
 static void
@@ -165,7 +166,7 @@ write_matters (const GPtrArray *records, SafeguardJson *builder)
   for (guint i = 0; i < records->len; i++)
     {
       const SafeguardKeptRecord *record = g_ptr_array_index (records, i);
-      SafeguardProceedingRuling *ruling = find_matter (record);
+      SafeguardProceedingRuling *ruling = safeguard_ruling_find_proceeding (record->ruling);
 
       if (ruling == NULL)
         continue;
@@ -335,12 +336,14 @@ typedef struct
   const char *record;
   guint code; /* its place among them */
   char *message;
+  char *checklist_id; /* or NULL */
 } Alarm;
 
 static void
 alarm_clear (gpointer alarm)
 {
   g_free (((Alarm *)alarm)->message);
+  g_free (((Alarm *)alarm)->checklist_id);
 }
 
 static void
@@ -423,6 +426,34 @@ add_result_alarms (GArray *alarms, const char *record, SafeguardRuling *result)
     }
 }
 
+/* Danger is an alarm in any record. So is a concern's first item that cannot wait. */
+static void
+add_checklist_alarm (GArray *alarms, const char *record, SafeguardResult *result)
+{
+  const SafeguardPlan *plan = safeguard_result_peek_plan (result);
+  const GPtrArray *ranked = plan->ranked;
+  guint i = 0;
+
+  while (i < ranked->len
+         && !safeguard_diary_is_pressing (safeguard_checklist_item_peek_parts (ranked->pdata[i]),
+                                          result->context.at.day))
+    i++;
+
+  SafeguardChecklistItem *item = i < ranked->len ? ranked->pdata[i] : NULL;
+
+  if (!plan->answer.danger && (item == NULL || result->kind != &safeguard_kind_concern))
+    return;
+
+  g_autoptr (SafeguardSummary) summary = safeguard_ruling_get_summary (SAFEGUARD_RULING (result));
+  Alarm alarm
+      = {record, plan->answer.danger ? 0 : 1,
+         g_strdup (plan->answer.danger || i == 0 ? safeguard_summary_get_headline (summary)
+                                                 : safeguard_checklist_item_get_to_do_label (item)),
+         item != NULL ? g_strdup (safeguard_checklist_item_get_id (item)) : NULL};
+
+  g_array_append_val (alarms, alarm);
+}
+
 /* What is gathered from the records, one at a time. */
 typedef struct
 {
@@ -431,10 +462,13 @@ typedef struct
 } Gathered;
 
 static Gathered
-gathered_new (void)
+gathered_new (const SafeguardRequest *request)
 {
   Gathered self = {safeguard_diary_new (), g_array_new (FALSE, FALSE, sizeof (Alarm))};
+  gboolean has_calendar = FALSE;
 
+  safeguard_node_as_boolean (safeguard_node_get (request->root, "icalendar"), NULL, &has_calendar);
+  self.diary->skips_earlier = !has_calendar;
   g_array_set_clear_func (self.alarms, alarm_clear);
 
   return self;
@@ -458,13 +492,16 @@ gather (SafeguardKeptRecord *record, gpointer data, GError **error)
 
   if (!safeguard_diary_put (self->diary, record->id, record->ruling, error))
     return FALSE;
-  if (record->ruling->parts != NULL)
+  if (safeguard_ruling_has_checklist (record->ruling))
+    add_checklist_alarm (self->alarms, record->id, SAFEGUARD_RESULT (record->ruling));
+  else if (record->ruling->parts != NULL)
     add_result_alarms (self->alarms, record->id, record->ruling);
   else
     add_alarms (self->alarms, record->id, record->ruling);
-  add_judgement_alarm (self->alarms, first, record->id, record->ruling);
+  if (!safeguard_ruling_has_checklist (record->ruling))
+    add_judgement_alarm (self->alarms, first, record->id, record->ruling);
   if (!SAFEGUARD_IS_DUTIES_RULING (record->ruling))
-    g_set_object (&record->ruling, (SafeguardRuling *)find_matter (record));
+    g_set_object (&record->ruling, (SafeguardRuling *)find_matter (self->diary, record));
 
   return TRUE;
 }
@@ -484,6 +521,7 @@ write_alarms (const GArray *alarms, SafeguardJson *builder)
         safeguard_json_add_text (builder, "record", alarm->record);
         safeguard_json_add_text (builder, "code", alarm_codes[code]);
         safeguard_json_add_text (builder, "message", alarm->message);
+        safeguard_json_add_text (builder, "checklist_id", alarm->checklist_id);
         safeguard_json_end_object (builder);
       }
   safeguard_json_end_array (builder);
@@ -566,6 +604,38 @@ summarise_at_once (SafeguardSummaryParts *parts, GListModel *entries)
       safeguard_summary_add_step (parts, text, who, NULL, 0);
       parts->urgency = MAX (parts->urgency, SAFEGUARD_URGENCY_TODAY);
     }
+}
+
+/* Urgent work that is not an alarm still goes before the due dates. */
+static void
+summarise_pressing (SafeguardSummaryParts *parts, GListModel *undated, GListModel *entries)
+{
+  const GPtrArray *lists[] = {safeguard_list_peek_all (undated), safeguard_list_peek_all (entries)};
+  guint n = 0;
+
+  for (guint list = 0; list < G_N_ELEMENTS (lists); list++)
+    for (guint i = 0; i < lists[list]->len; i++)
+      {
+        SafeguardDiaryEntry *entry = lists[list]->pdata[i];
+
+        if (entry->pressing_rank == 0 || ++n > MAX_STEPS)
+          continue;
+
+        g_autofree char *text
+            = g_strdup_printf ("%s: %s", entry->record, safeguard_diary_entry_get_name (entry));
+
+        safeguard_summary_add_step (parts, text, safeguard_clock_get_holder_name (entry->clock),
+                                    NULL, 0);
+      }
+  if (n == 0)
+    return;
+
+  g_autofree char *items = safeguard_headline_count (n, "item needs", "items need");
+  g_autofree char *due = g_steal_pointer (&parts->headline);
+
+  g_ptr_array_insert (parts->notices, 0, safeguard_summary_make_sentence (due));
+  parts->headline = g_strdup_printf ("%s action today.", items);
+  parts->urgency = SAFEGUARD_URGENCY_TODAY;
 }
 
 /* Alarms go first, and what is due becomes a notice. */
@@ -683,6 +753,8 @@ write_diary (SafeguardRequest *request,
     safeguard_answer_summary_set_source (&parts, window->summary);
   if (alarms->len > 0)
     summarise_alarms (&parts, alarms);
+  else
+    summarise_pressing (&parts, undated, entries);
   summarise_at_once (&parts, undated);
   summarise_at_once (&parts, entries);
   safeguard_answer_summary_write (request, &parts, builder);
@@ -698,7 +770,7 @@ safeguard_door_diary (SafeguardRequest *request, SafeguardJson *builder, GError 
 {
   Window window = {NULL, NULL, FALSE};
   gboolean good = read_window (request, &window, error);
-  g_auto (Gathered) gathered = gathered_new ();
+  g_auto (Gathered) gathered = gathered_new (request);
   g_autoptr (GPtrArray) records
       = good ? safeguard_request_judge_each (request, gather, &gathered, error) : NULL;
 
@@ -784,7 +856,7 @@ write_duties (SafeguardRequest *request,
               GError **error)
 {
   g_autoptr (SafeguardRuling) duties = judge_duties (request, policy, error);
-  g_auto (Gathered) gathered = gathered_new ();
+  g_auto (Gathered) gathered = gathered_new (request);
   g_autoptr (GDateTime) at = safeguard_moment_to_date_time (&request->at);
   g_autoptr (GPtrArray) records = g_ptr_array_new ();
   SafeguardKeptRecord record = {safeguard_policy_get_area (policy), policy, duties};

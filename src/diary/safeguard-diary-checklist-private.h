@@ -1,0 +1,27 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#pragma once
+
+#include "safeguard-checklist-item-private.h"
+#include "safeguard-diary-entry-private.h"
+
+gboolean safeguard_ruling_has_checklist (SafeguardRuling *ruling);
+/* Adds the entries of @ruling to @open, which is empty. Unless @ended is NULL, it gets the entries
+ * that an earlier calendar file may have. @record is a GRefString. */
+void safeguard_diary_list_entries (char *record,
+                                   SafeguardRuling *ruling,
+                                   GPtrArray *open,
+                                   GPtrArray *ended);
+/* Whether @item must be done now or today, for a reason other than its due date. */
+gboolean safeguard_diary_is_pressing (const SafeguardItemParts *item, SafeguardDayNumber today);
+
+/* The earlier revisions of a record whose due dates may have left no trace on its checklist.
+ * Immutable, and counted with g_atomic_rc_box_acquire(). */
+typedef struct _SafeguardRevisions SafeguardRevisions;
+
+/* Returns NULL if there are none. It keeps @open and @ended, the entries of @ruling. */
+SafeguardRevisions *
+safeguard_revisions_new (char *record, SafeguardRuling *ruling, GPtrArray *open, GPtrArray *ended);
+void safeguard_revisions_unref (gpointer self);
+G_DEFINE_AUTOPTR_CLEANUP_FUNC (SafeguardRevisions, safeguard_revisions_unref)
+/* Evaluates the revisions, and adds the entries that only they have to @out. */
+void safeguard_revisions_list_entries (const SafeguardRevisions *self, GPtrArray *out);

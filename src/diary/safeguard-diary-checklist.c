@@ -1,0 +1,256 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* A record's diary entries. They come from its checklist, or from the clocks of an older result. */
+#include "safeguard-diary-checklist-private.h"
+
+#include "safeguard-agreed-date-private.h"
+#include "safeguard-list-private.h"
+#include "safeguard-plan-private.h"
+
+static void
+list_clocks (char *record, SafeguardRuling *ruling, GPtrArray *open, GPtrArray *ended)
+{
+  g_autoptr (GListModel) clocks = safeguard_ruling_get_clocks (ruling);
+  g_autoptr (GHashTable) places = g_hash_table_new (g_str_hash, g_str_equal);
+
+  /* An empty result that a binding made has no clocks. */
+  for (guint i = 0, n = clocks != NULL ? g_list_model_get_n_items (clocks) : 0; i < n; i++)
+    {
+      SafeguardClock *clock = safeguard_list_peek (clocks, i);
+      guint place = GPOINTER_TO_UINT (g_hash_table_lookup (places, clock->rule->id)) + 1;
+      SafeguardDiaryEntry *before
+          = ended != NULL ? safeguard_diary_entry_new_earlier (record, clock, place) : NULL;
+
+      g_hash_table_insert (places, clock->rule->id, GUINT_TO_POINTER (place));
+      if (safeguard_diary_entry_is_open (clock))
+        g_ptr_array_add (open, safeguard_diary_entry_new (record, clock, place));
+      if (before != NULL)
+        g_ptr_array_add (ended, before);
+    }
+}
+
+gboolean
+safeguard_diary_is_pressing (const SafeguardItemParts *item, SafeguardDayNumber today)
+{
+  if (item->urgency != SAFEGUARD_URGENCY_TODAY)
+    return item->urgency == SAFEGUARD_URGENCY_NOW;
+
+  return item->due == 0 || item->due > today || item->suggested
+         || item->action >= SAFEGUARD_ACTION_REFER_TODAY;
+}
+
+/* Every entry has a clock, so an item with no timescale needs one. @due may be 0. (transfer full)
+ */
+static SafeguardClock *
+make_clock (const SafeguardContext *context, const SafeguardItemParts *item, SafeguardDayNumber due)
+{
+  SafeguardAgreedDate date = {.id = item->id,
+                              .name = item->name,
+                              .starts = "date-set",
+                              .met_by = item->act,
+                              .owner = item->who,
+                              .agreed = MIN (due, context->at.day),
+                              .due = due,
+                              .citations = item->citations};
+  SafeguardClock *clock = safeguard_agreed_date_start_clock (
+      &date, safeguard_policy_peek_timescales (context->policy), context->at.instant);
+
+  clock->checklist_id = g_strdup (item->id);
+
+  return clock;
+}
+
+/* Version 1.3 named a calendar event after its timescale, and after the date too if it recurs. That
+ * still identifies a recurring duty, and a step that happens only once. */
+static gboolean
+is_named_by_timescale (const SafeguardDiaryEntry *entry, const SafeguardItemParts *item)
+{
+  return safeguard_diary_entry_repeats (entry) ? item->subject == NULL
+                                               : g_strcmp0 (item->id, item->act) == 0;
+}
+
+static void
+set_item (SafeguardDiaryEntry *entry, const SafeguardItemParts *item)
+{
+  entry->key = is_named_by_timescale (entry, item) ? NULL : g_strdup (item->id);
+  entry->urgency = item->urgency;
+  entry->basis = item->basis;
+  if (item->done != entry->done.day)
+    entry->done = item->done != 0 ? safeguard_moment_from_day (item->done) : SAFEGUARD_MOMENT_NONE;
+}
+
+/* Returns NULL if the item has no date to cancel. */
+static SafeguardDiaryEntry *
+make_ended (char *record, const SafeguardContext *context, const SafeguardItemParts *item)
+{
+  if (item->clock != NULL && item->clock->dates.due.day != 0)
+    return safeguard_diary_entry_new (record, item->clock, 1);
+  if (item->due == 0 || item->suggested)
+    return item->clock != NULL ? safeguard_diary_entry_new_earlier (record, item->clock, 1) : NULL;
+
+  g_autoptr (SafeguardClock) clock = make_clock (context, item, item->due);
+
+  return safeguard_diary_entry_new (record, clock, 1);
+}
+
+/* The entries of one result, while they are listed. The sets borrow their members. */
+typedef struct
+{
+  char *record;
+  SafeguardResult *result;
+  GPtrArray *open, *ended;
+  GHashTable *events; /* every entry so far, by its calendar event */
+  GHashTable *due;    /* the clocks that the result lists as due */
+} Listing;
+
+static gboolean
+is_due (const Listing *self, const SafeguardItemParts *item)
+{
+  return g_hash_table_contains (self->due, item->clock)
+         && g_strcmp0 (safeguard_clock_get_checklist_id (item->clock), item->id) == 0;
+}
+
+static void
+add_open_items (Listing *self)
+{
+  const GPtrArray *ranked = safeguard_result_peek_plan (self->result)->ranked;
+  const SafeguardContext *context = &self->result->context;
+
+  for (guint i = 0; i < ranked->len; i++)
+    {
+      const SafeguardItemParts *item = safeguard_checklist_item_peek_parts (ranked->pdata[i]);
+      gboolean is_pressing = safeguard_diary_is_pressing (item, context->at.day);
+
+      if (!is_due (self, item) && !is_pressing)
+        continue;
+
+      g_autoptr (SafeguardClock) clock
+          = is_due (self, item) ? g_object_ref (item->clock) : make_clock (context, item, 0);
+      SafeguardDiaryEntry *entry = safeguard_diary_entry_new (self->record, clock, 1);
+
+      set_item (entry, item);
+      entry->pressing_rank = is_pressing ? i + 1 : 0;
+      entry->has_no_timescale = clock != item->clock;
+      if (entry->key == NULL && g_hash_table_contains (self->events, entry))
+        entry->key = g_strdup (item->id);
+      if (safeguard_diary_entry_has_day (entry))
+        g_hash_table_add (self->events, entry);
+      g_ptr_array_add (self->open, entry);
+    }
+}
+
+static void
+add_ended_items (Listing *self)
+{
+  const GPtrArray *items = safeguard_result_peek_plan (self->result)->items;
+
+  for (guint i = 0; i < items->len; i++)
+    {
+      const SafeguardItemParts *item = safeguard_checklist_item_peek_parts (items->pdata[i]);
+
+      /* A forecast has not been in a calendar. */
+      if (item->state == SAFEGUARD_ITEM_STATE_LATER && item->due != 0)
+        continue;
+
+      g_autoptr (SafeguardDiaryEntry) entry
+          = make_ended (self->record, &self->result->context, item);
+
+      if (entry == NULL)
+        continue;
+      set_item (entry, item);
+      safeguard_diary_entry_add_once (entry, self->events, self->ended);
+    }
+}
+
+/* The end of a power or a waiting period is a date to know, although nobody has to do anything. */
+static gboolean
+is_for_information (const Listing *self, const SafeguardDiaryEntry *entry)
+{
+  const SafeguardPlan *plan = safeguard_result_peek_plan (self->result);
+
+  if (safeguard_diary_entry_is_duty (entry) || g_hash_table_contains (self->due, entry->clock)
+      || plan->status == SAFEGUARD_RECORD_STATUS_CLOSED)
+    return FALSE;
+  for (guint i = 0; i < plan->items->len; i++)
+    {
+      const SafeguardItemParts *item = safeguard_checklist_item_peek_parts (plan->items->pdata[i]);
+
+      if (item->clock == entry->clock)
+        return item->state == SAFEGUARD_ITEM_STATE_LATER;
+    }
+
+  return TRUE;
+}
+
+/* Version 1.3 gave each open clock a calendar event. Those that no item has kept are cancelled. */
+static void
+add_other_clocks (Listing *self)
+{
+  g_autoptr (GPtrArray) running = g_ptr_array_new_with_free_func (g_object_unref);
+  g_autoptr (GPtrArray) stopped = g_ptr_array_new_with_free_func (g_object_unref);
+
+  list_clocks (self->record, SAFEGUARD_RULING (self->result), running,
+               self->ended != NULL ? stopped : NULL);
+  for (guint i = 0; i < running->len; i++)
+    {
+      SafeguardDiaryEntry *entry = running->pdata[i];
+
+      entry->is_replaced = g_hash_table_contains (self->due, entry->clock);
+      if (is_for_information (self, entry))
+        safeguard_diary_entry_add_once (entry, self->events, self->open);
+      else if (self->ended != NULL)
+        safeguard_diary_entry_add_once (entry, self->events, self->ended);
+    }
+  for (guint i = 0; i < stopped->len; i++)
+    safeguard_diary_entry_add_once (stopped->pdata[i], self->events, self->ended);
+}
+
+static void
+list_checklist (char *record, SafeguardResult *result, GPtrArray *open, GPtrArray *ended)
+{
+  const GPtrArray *clocks = safeguard_list_peek_all (safeguard_result_get_due (result));
+  g_autoptr (GHashTable) events = safeguard_diary_entry_new_set ();
+  g_autoptr (GHashTable) due = g_hash_table_new (NULL, NULL);
+  Listing self = {record, result, open, ended, events, due};
+
+  for (guint i = 0; i < clocks->len; i++)
+    g_hash_table_add (due, clocks->pdata[i]);
+  add_open_items (&self);
+  if (ended != NULL)
+    add_ended_items (&self);
+  add_other_clocks (&self);
+}
+
+/* An area that uses the national rules still has its own calendar events. */
+static void
+set_area (GPtrArray *entries, SafeguardRuling *ruling)
+{
+  if (entries == NULL || entries->len == 0)
+    return;
+
+  const char *asked = safeguard_layers_get_asked (ruling->layers);
+  const char *area = g_intern_string (asked != NULL ? asked : safeguard_ruling_get_area (ruling));
+
+  for (guint i = 0; i < entries->len; i++)
+    safeguard_diary_entry_set_rules (entries->pdata[i], area, ruling->layers);
+}
+
+void
+safeguard_diary_list_entries (char *record,
+                              SafeguardRuling *ruling,
+                              GPtrArray *open,
+                              GPtrArray *ended)
+{
+  if (safeguard_ruling_has_checklist (ruling))
+    list_checklist (record, SAFEGUARD_RESULT (ruling), open, ended);
+  else
+    list_clocks (record, ruling, open, ended);
+  set_area (open, ruling);
+  set_area (ended, ruling);
+}
+
+gboolean
+safeguard_ruling_has_checklist (SafeguardRuling *ruling)
+{
+  return SAFEGUARD_IS_RESULT (ruling) && SAFEGUARD_RESULT (ruling)->kind != NULL
+         && SAFEGUARD_RESULT (ruling)->kind->propose != NULL;
+}

@@ -1,0 +1,159 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Finds due dates that a record used to have, so that a calendar file can cancel them. */
+#include "safeguard-diary-checklist-private.h"
+
+#include "safeguard-area-record-private.h"
+#include "safeguard-plan-private.h"
+
+/* Each revision costs one evaluation. */
+#define MAX_REVISIONS 50
+/* No further revision is evaluated once they have this many events in total. */
+#define MAX_REPLAYED_EVENTS 20000
+
+struct _SafeguardRevisions
+{
+  char *record; /* a GRefString */
+  SafeguardArea *area;
+  const SafeguardKind *kind;
+  SafeguardMoment at;
+  GPtrArray *stored;
+  GArray *lengths; /* of guint: how many stored events each revision has, in ascending order */
+  GPtrArray *open, *ended;
+};
+
+/* The ids of the events that ended an item and left it without a date. (transfer container) */
+static GHashTable *
+find_endings (SafeguardResult *result)
+{
+  const GPtrArray *items = safeguard_result_peek_plan (result)->items;
+  GHashTable *ids = g_hash_table_new (g_str_hash, g_str_equal);
+
+  for (guint i = 0; i < items->len; i++)
+    {
+      const SafeguardItemParts *item = safeguard_checklist_item_peek_parts (items->pdata[i]);
+
+      if (item->ended_by != NULL && item->due == 0 && item->state != SAFEGUARD_ITEM_STATE_DONE)
+        g_hash_table_add (ids, (gpointer)item->ended_by);
+    }
+
+  return ids;
+}
+
+/* A correction, a retraction or an event that is entered out of order can change which event
+ * started an item, and so its id. */
+static GArray *
+find_lengths (SafeguardResult *result)
+{
+  g_autoptr (GHashTable) endings = find_endings (result);
+  GArray *lengths = g_array_new (FALSE, FALSE, sizeof (guint));
+  const SafeguardMoment *latest = NULL;
+
+  for (guint i = 0; i < result->stored->len; i++)
+    {
+      SafeguardEvent *event = result->stored->pdata[i];
+      const SafeguardMoment *at = safeguard_event_peek_moment (event);
+      gboolean is_late = latest != NULL && safeguard_moment_compare (at, latest) < 0;
+
+      if (is_late || safeguard_event_peek_particular (event, SAFEGUARD_FIELD_CORRECTS) != NULL
+          || g_hash_table_contains (endings, safeguard_event_get_id (event)))
+        g_array_append_val (lengths, i);
+      if (!is_late && at->day <= result->context.at.day)
+        latest = at;
+    }
+  if (lengths->len > MAX_REVISIONS)
+    g_array_remove_range (lengths, 0, lengths->len - MAX_REVISIONS);
+
+  return lengths;
+}
+
+SafeguardRevisions *
+safeguard_revisions_new (char *record, SafeguardRuling *ruling, GPtrArray *open, GPtrArray *ended)
+{
+  SafeguardResult *result = SAFEGUARD_IS_RESULT (ruling) ? SAFEGUARD_RESULT (ruling) : NULL;
+  g_autoptr (GArray) lengths
+      = result != NULL && result->stored != NULL ? find_lengths (result) : NULL;
+
+  if (lengths == NULL || lengths->len == 0)
+    return NULL;
+
+  SafeguardRevisions self = {.record = g_ref_string_acquire (record),
+                             .area = g_object_ref (result->context.area),
+                             .kind = result->kind,
+                             .at = result->context.at,
+                             .stored = g_ptr_array_ref (result->stored),
+                             .lengths = g_steal_pointer (&lengths),
+                             .open = g_ptr_array_ref (open),
+                             .ended = g_ptr_array_ref (ended)};
+
+  return g_atomic_rc_box_dup (sizeof self, &self);
+}
+
+static void
+clear_revisions (gpointer data)
+{
+  SafeguardRevisions *self = data;
+
+  g_ref_string_release (self->record);
+  g_object_unref (self->area);
+  g_ptr_array_unref (self->stored);
+  g_array_unref (self->lengths);
+  g_ptr_array_unref (self->open);
+  g_ptr_array_unref (self->ended);
+}
+
+void
+safeguard_revisions_unref (gpointer self)
+{
+  g_atomic_rc_box_release_full (self, clear_revisions);
+}
+
+/* A revision that the rules reject gave no calendar file, so it has nothing to cancel. */
+static void
+add_revision (const SafeguardRevisions *self, guint length, GHashTable *events, GPtrArray *out)
+{
+  g_autoptr (SafeguardAreaRecord) record
+      = safeguard_area_create (self->area, self->kind->name, "earlier", NULL);
+
+  for (guint i = 0; i < length; i++)
+    g_ptr_array_add (SAFEGUARD_RECORD (record)->events, g_object_ref (self->stored->pdata[i]));
+
+  g_autoptr (SafeguardResult) result
+      = safeguard_area_record_evaluate_at (record, self->at, G_MAXINT64, NULL);
+
+  if (result == NULL)
+    return;
+
+  g_autoptr (GPtrArray) entries = g_ptr_array_new_with_free_func (g_object_unref);
+  GPtrArray *ended = g_ptr_array_new_with_free_func (g_object_unref);
+
+  safeguard_diary_list_entries (self->record, SAFEGUARD_RULING (result), entries, ended);
+  g_ptr_array_extend_and_steal (entries, ended);
+  for (guint i = 0; i < entries->len; i++)
+    {
+      SafeguardDiaryEntry *entry = entries->pdata[i];
+
+      entry->done = SAFEGUARD_MOMENT_NONE;
+      entry->is_replaced = FALSE;
+      safeguard_diary_entry_add_once (entry, events, out);
+    }
+}
+
+void
+safeguard_revisions_list_entries (const SafeguardRevisions *self, GPtrArray *out)
+{
+  g_autoptr (GHashTable) events = safeguard_diary_entry_new_set ();
+  guint n_events = 0;
+
+  for (guint i = 0; i < self->open->len; i++)
+    if (safeguard_diary_entry_has_day (self->open->pdata[i]))
+      g_hash_table_add (events, self->open->pdata[i]);
+  for (guint i = 0; i < self->ended->len; i++)
+    g_hash_table_add (events, self->ended->pdata[i]);
+  for (guint i = self->lengths->len; i-- > 0 && n_events < MAX_REPLAYED_EVENTS;)
+    {
+      guint length = g_array_index (self->lengths, guint, i);
+
+      add_revision (self, length, events, out);
+      n_events += length;
+    }
+}
