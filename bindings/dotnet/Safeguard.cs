@@ -155,6 +155,10 @@ namespace Safeguard
         /// <summary>The due date, such as "2026-01-12", or null if there is none.</summary>
         [DataMember(Name = "due")] public string Due { get; private set; }
         [DataMember(Name = "contact")] public string Contact { get; private set; }
+        [DataMember(Name = "checklist_id")] public string ChecklistId { get; private set; }
+
+        /// <summary>Whether a screen should count the step instead of showing it.</summary>
+        [DataMember(Name = "hidden")] public bool Hidden { get; private set; }
     }
 
     /// <summary>A question that could change the answer.</summary>
@@ -187,6 +191,9 @@ namespace Safeguard
         [DataMember(Name = "short")] public string Short { get; private set; }
         [DataMember(Name = "headline")] public string Headline { get; private set; }
         [DataMember(Name = "notices")] public IList<string> Notices { get; private set; }
+        [DataMember(Name = "safety_notices")] public IList<string> SafetyNotices { get; private set; }
+        [DataMember(Name = "other_notices")] public IList<string> OtherNotices { get; private set; }
+        [DataMember(Name = "caveat")] public string Caveat { get; private set; }
         [DataMember(Name = "steps")] public IList<Step> Steps { get; private set; }
         [DataMember(Name = "rows")] public IList<SummaryRow> Rows { get; private set; }
         [DataMember(Name = "family")] public string Family { get; private set; }

@@ -236,8 +236,15 @@ export interface Summary {
   /** A short form of the headline, for use in lists. */
   short: string;
   headline: string;
+  /** Every notice in full. `safety_notices`, `other_notices` and `caveat` divide them by where to show them. */
   notices: string[];
+  /** Show these before the first step. */
+  safety_notices: string[];
   steps: SummaryStep[];
+  /** Show these after the steps. */
+  other_notices: string[];
+  /** One line about the sources, to show at the end. */
+  caveat: string | null;
   family: string | null;
   why: string | null;
   /** `why` without the level, if they differ. Show it instead of `why` if you show `rows`. */
@@ -270,6 +277,10 @@ export interface SummaryStep {
   /** The due date, or null if there is none. */
   due: string | null;
   contact: string | null;
+  /** The checklist item that the step shows, if the answer is about a record. */
+  checklist_id?: string;
+  /** Present if a screen should count the step instead of showing it. */
+  hidden?: true;
 }
 
 /** The questions to ask about a contact or an incident, and the summary so far. */

@@ -6,6 +6,7 @@
 
 #include "safeguard-checklist-item-private.h"
 #include "safeguard-list-private.h"
+#include "safeguard-summary-private.h"
 
 /* In this file the name means a table of results, and not a decision table. */
 #undef SafeguardTable
@@ -37,8 +38,11 @@ safeguard_result_find_table (SafeguardResult *self, const char *id)
 }
 
 static void
-put_item (SafeguardListing *listing, const SafeguardItemParts *item)
+put_item (SafeguardListing *listing, SafeguardChecklistItem *object)
 {
+  const SafeguardItemParts *item = safeguard_checklist_item_peek_parts (object);
+  g_autofree char *source = safeguard_summary_cite (NULL, item->citations);
+
   safeguard_listing_put_text (listing, item->section);
   safeguard_listing_put_text (listing, item->name);
   safeguard_listing_put_text (listing,
@@ -50,6 +54,16 @@ put_item (SafeguardListing *listing, const SafeguardItemParts *item)
   safeguard_listing_put_text (listing, item->subject);
   safeguard_listing_put_text (listing, item->act);
   safeguard_listing_put_text (listing, item->id);
+  safeguard_listing_put_text (listing, safeguard_checklist_item_get_to_do_label (object));
+  safeguard_listing_put_text (listing, safeguard_checklist_item_get_done_label (object));
+  safeguard_listing_put_text (listing,
+                              safeguard_enum_get_id (SAFEGUARD_TYPE_URGENCY, (int)item->urgency));
+  safeguard_listing_put_text (listing,
+                              safeguard_enum_get_id (SAFEGUARD_TYPE_BASIS, (int)item->basis));
+  safeguard_listing_put_text (listing, source);
+  safeguard_listing_put_text (listing, item->started_by);
+  safeguard_listing_put_text (listing, item->ended_by);
+  safeguard_listing_put_text (listing, item->ended_because);
 }
 
 GObject *
@@ -66,13 +80,21 @@ safeguard_result_make_checklist_table (SafeguardResult *self)
       {"subject", "About", SAFEGUARD_COLUMN_TEXT},
       {"act", "Event type", SAFEGUARD_COLUMN_TEXT},
       {"id", "Id", SAFEGUARD_COLUMN_TEXT},
+      {"to_do_label", "To do", SAFEGUARD_COLUMN_TEXT},
+      {"done_label", "Wording when done", SAFEGUARD_COLUMN_TEXT},
+      {"urgency", "Urgency", SAFEGUARD_COLUMN_TEXT},
+      {"basis", "Basis", SAFEGUARD_COLUMN_TEXT},
+      {"source", "Source", SAFEGUARD_COLUMN_TEXT},
+      {"started_by", "Started by entry", SAFEGUARD_COLUMN_TEXT},
+      {"ended_by", "Ended by entry", SAFEGUARD_COLUMN_TEXT},
+      {"ended_because", "Why it ended", SAFEGUARD_COLUMN_TEXT},
       {NULL},
   };
   const GPtrArray *items = safeguard_list_peek_all (safeguard_result_get_checklist (self));
   SafeguardListing *listing = safeguard_listing_new ("checklist", "Checklist", columns);
 
   for (guint i = 0; i < items->len; i++)
-    put_item (listing, safeguard_checklist_item_peek_parts (items->pdata[i]));
+    put_item (listing, items->pdata[i]);
 
   return G_OBJECT (safeguard_listing_into_table (listing));
 }

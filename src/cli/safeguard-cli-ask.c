@@ -572,6 +572,7 @@ safeguard_command_print (SafeguardCommand *self, JsonNode *answer, SafeguardCliP
     return print_error (self, object, notice);
 
   safeguard_page_open (&page, stdout);
+  page.shows_all_steps = self->explain;
   if (self->json)
     /* Closing the page reports a failed write. */
     safeguard_json_node_print (answer, stdout);

@@ -58,7 +58,7 @@ safeguard_page_cut (SafeguardPage *self, guint below)
   guint lines = safeguard_page_count_lines (self, 0), most = SAFEGUARD_FIRST_SCREEN - below;
   gsize end = 0;
 
-  if (lines <= most)
+  if (lines <= MAX (most, self->n_advice_lines))
     return;
 
   guint kept = most - 1;
@@ -66,10 +66,13 @@ safeguard_page_cut (SafeguardPage *self, guint below)
   /* Half a question is no use. */
   while (kept > 0 && (self->continued & (1U << kept)) != 0)
     kept--;
+  kept = MAX (kept, self->n_advice_lines);
   for (guint n = 0; n < kept; end++)
     n += self->text->str[end] == '\n' ? 1 : 0;
   g_string_truncate (self->text, end);
-  safeguard_page_more (self, lines - kept, "lines (see --explain)");
+  /* Advice that exactly fills the screen leaves no room for the count. */
+  if (kept != most)
+    safeguard_page_more (self, lines - kept, "lines (see --explain)");
 }
 
 gboolean

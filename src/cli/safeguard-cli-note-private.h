@@ -15,6 +15,8 @@ void safeguard_cli_print_events (JsonObject *answer, SafeguardPage *page);
 /* Returns FALSE, and reports it, if --confirm or --reject is given without a note. */
 gboolean safeguard_cli_check_answers (SafeguardCommand *command);
 
+/* Prints the notices in the member @group of @summary, one paragraph each. */
+void safeguard_cli_print_notices (JsonObject *summary, const char *group, SafeguardPage *page);
 /* Whether the note states or doubts the fact, and nobody has confirmed or rejected it. */
 gboolean safeguard_cli_is_pending (JsonObject *suggestion);
 /* The fact that confirms harm or danger which a note only hints at, or NULL if there is none. */

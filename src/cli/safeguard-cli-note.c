@@ -155,15 +155,13 @@ find_next (JsonObject *answer, GHashTable *asked)
 static void
 print_headline (JsonObject *summary)
 {
-  JsonArray *notices = json_object_get_array_member (summary, "notices");
   SafeguardPage page;
 
   safeguard_page_open (&page, stdout);
   safeguard_page_paragraph (&page, SAFEGUARD_TONE_STRONG, "",
                             safeguard_json_text (summary, "headline"));
-  for (guint i = 0; i < json_array_get_length (notices); i++)
-    safeguard_page_paragraph (&page, SAFEGUARD_TONE_PLAIN, "",
-                              json_array_get_string_element (notices, i));
+  safeguard_cli_print_notices (summary, "safety_notices", &page);
+  safeguard_cli_print_notices (summary, "other_notices", &page);
   safeguard_page_close (&page, stdout);
 }
 

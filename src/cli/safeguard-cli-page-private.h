@@ -10,9 +10,11 @@ typedef struct
   GString *text;
   gboolean colour;
   glong width;
-  gboolean alarmed;    /* it says already that somebody is in danger */
-  gboolean summarised; /* the first screen of the answer stands there */
-  guint32 continued;   /* bit n is set if line n, from 0, continues the question above it */
+  gboolean alarmed;     /* it says already that somebody is in danger */
+  gboolean summarised;  /* the first screen of the answer stands there */
+  guint32 continued;    /* bit n is set if line n, from 0, continues the question above it */
+  guint n_advice_lines; /* the lines at the top that are never cut */
+  gboolean shows_all_steps;
 } SafeguardPage;
 
 typedef enum

@@ -47,6 +47,8 @@ safeguard_page_open (SafeguardPage *self, FILE *stream)
   self->alarmed = FALSE;
   self->summarised = FALSE;
   self->continued = 0;
+  self->n_advice_lines = 0;
+  self->shows_all_steps = FALSE;
   self->colour = isatty (fileno (stream)) && (no_colour == NULL || *no_colour == '\0')
                  && g_strcmp0 (g_getenv ("TERM"), "dumb") != 0;
 }

@@ -97,7 +97,9 @@ print_item (SafeguardTable *checklist, guint row, SafeguardPage *page)
   const char *who = safeguard_cli_get_cell (checklist, row, "who");
   g_autofree char *label = g_strdelimit (g_strdup_printf ("  %-13s", state), "-", ' ');
   g_autofree char *date = describe_date (checklist, row);
-  g_autoptr (GString) text = g_string_new (safeguard_cli_get_cell (checklist, row, "name"));
+  const char *ended_because = safeguard_cli_get_cell (checklist, row, "ended_because");
+  const char *wording = g_str_equal (state, "done") ? "done_label" : "to_do_label";
+  g_autoptr (GString) text = g_string_new (safeguard_cli_get_cell (checklist, row, wording));
   gboolean is_overdue = g_str_equal (state, "overdue");
   gboolean is_open = is_overdue || g_str_equal (state, "due");
 
@@ -106,6 +108,8 @@ print_item (SafeguardTable *checklist, guint row, SafeguardPage *page)
   if (who != NULL || date != NULL)
     g_string_append_printf (text, " (%s%s%s)", who != NULL ? who : "",
                             who != NULL && date != NULL ? ", " : "", date != NULL ? date : "");
+  if (ended_because != NULL)
+    g_string_append_printf (text, " - %s", ended_because);
   safeguard_page_paragraph (page,
                             is_overdue ? SAFEGUARD_TONE_STRONG
                             : is_open  ? SAFEGUARD_TONE_PLAIN
@@ -134,24 +138,8 @@ print_checklist (SafeguardTable *checklist, SafeguardPage *page)
 }
 
 static void
-print_headline (JsonObject *answer, SafeguardPage *page)
+print_tables (SafeguardCommand *command, SafeguardPage *page)
 {
-  JsonObject *summary = safeguard_json_object (answer, "summary");
-
-  safeguard_page_paragraph (page, SAFEGUARD_TONE_STRONG, "",
-                            safeguard_json_text (summary, "headline"));
-  for (guint i = 0; i < safeguard_json_length (summary, "notices"); i++)
-    safeguard_page_paragraph (
-        page, SAFEGUARD_TONE_PLAIN, "",
-        json_array_get_string_element (json_object_get_array_member (summary, "notices"), i));
-}
-
-static void
-print_text (SafeguardCommand *command, JsonObject *answer, SafeguardPage *page)
-{
-  /* If a child is in danger, the whole summary has been printed. */
-  if (!page->summarised)
-    print_headline (answer, page);
   for (guint i = 0; i < tables->len; i++)
     {
       SafeguardTable *table = tables->pdata[i];
@@ -172,6 +160,29 @@ print_text (SafeguardCommand *command, JsonObject *answer, SafeguardPage *page)
     }
   if (options.tables && tables->len == 1)
     safeguard_page_heading (page, "This record has no tables.");
+}
+
+static void
+print_text (SafeguardCommand *command, JsonObject *answer, SafeguardPage *page)
+{
+  JsonObject *summary = safeguard_json_object (answer, "summary");
+  const char *caveat = safeguard_json_text (summary, "caveat");
+
+  /* If a child is in danger, the whole summary has been printed. */
+  if (page->summarised)
+    {
+      print_tables (command, page);
+      return;
+    }
+  safeguard_page_paragraph (page, SAFEGUARD_TONE_STRONG, "",
+                            safeguard_json_text (summary, "headline"));
+  safeguard_cli_print_notices (summary, "safety_notices", page);
+  print_tables (command, page);
+  if (caveat != NULL || safeguard_json_length (summary, "other_notices") > 0)
+    safeguard_page_break (page);
+  safeguard_cli_print_notices (summary, "other_notices", page);
+  if (caveat != NULL)
+    safeguard_page_paragraph (page, SAFEGUARD_TONE_FAINT, "", caveat);
 }
 
 /* --- for programs */

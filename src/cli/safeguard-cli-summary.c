@@ -41,7 +41,7 @@ print_field (SafeguardPage *page, gboolean is_tight, const char *name, const cha
 static void
 print_steps (JsonObject *summary, gboolean is_tight, SafeguardPage *page)
 {
-  guint n = safeguard_json_length (summary, "steps");
+  guint n = safeguard_json_length (summary, "steps"), n_hidden = 0;
   JsonObject *first = n > 0 ? safeguard_json_element (summary, "steps", 0) : NULL;
 
   print_field (page, is_tight, "do", safeguard_json_text (first, "do"));
@@ -50,12 +50,35 @@ print_steps (JsonObject *summary, gboolean is_tight, SafeguardPage *page)
   print_field (page, is_tight, "contact", safeguard_json_text (first, "contact"));
   for (guint i = 1; i < n; i++)
     {
+      JsonObject *step = safeguard_json_element (summary, "steps", i);
       /* Whom to contact is said once. */
-      g_autofree char *text = say_step (safeguard_json_element (summary, "steps", i),
-                                        safeguard_json_text (first, "contact"));
+      g_autofree char *text = say_step (step, safeguard_json_text (first, "contact"));
 
-      print_field (page, is_tight, "then", text);
+      if (safeguard_json_boolean (step, "hidden") && !page->shows_all_steps)
+        n_hidden++;
+      else
+        print_field (page, is_tight, "then", text);
     }
+  if (n_hidden == 0)
+    return;
+
+  g_autofree char *more
+      = safeguard_cli_count (n_hidden, "more step (see --explain)", "more steps (see --explain)");
+
+  print_field (page, is_tight, "and", more);
+}
+
+static const char *
+get_notice (JsonObject *summary, const char *group, guint i)
+{
+  return json_array_get_string_element (json_object_get_array_member (summary, group), i);
+}
+
+void
+safeguard_cli_print_notices (JsonObject *summary, const char *group, SafeguardPage *page)
+{
+  for (guint i = 0; i < safeguard_json_length (summary, group); i++)
+    safeguard_page_paragraph (page, SAFEGUARD_TONE_PLAIN, "", get_notice (summary, group, i));
 }
 
 static gboolean
@@ -124,6 +147,11 @@ print_body (JsonObject *answer, gboolean is_tight, SafeguardPage *page)
   JsonObject *summary = safeguard_json_object (answer, "summary");
 
   print_steps (summary, is_tight, page);
+  if (safeguard_json_length (summary, "steps") == 0)
+    safeguard_cli_print_notices (summary, "other_notices", page);
+  else
+    for (guint i = 0; i < safeguard_json_length (summary, "other_notices"); i++)
+      print_field (page, is_tight, "note", get_notice (summary, "other_notices", i));
   for (guint i = 0; i < safeguard_json_length (summary, "rows"); i++)
     print_field (page, is_tight,
                  safeguard_json_text (safeguard_json_element (summary, "rows", i), "name"),
@@ -133,6 +161,8 @@ print_body (JsonObject *answer, gboolean is_tight, SafeguardPage *page)
       page, is_tight, "why",
       safeguard_json_text (summary, json_object_has_member (summary, "reason") ? "reason" : "why"));
   print_field (page, is_tight, "rule", safeguard_json_text (summary, "rule"));
+  print_field (page, is_tight, "sources", safeguard_json_text (summary, "caveat"));
+  page->n_advice_lines = safeguard_page_count_lines (page, 0);
   if (!json_object_has_member (answer, "suggested"))
     print_questions (answer, is_tight, page);
 }
@@ -142,7 +172,6 @@ safeguard_cli_print_summary (JsonObject *answer, SafeguardPage *page)
 {
   JsonObject *summary = safeguard_json_object (answer, "summary");
   gboolean danger = safeguard_json_boolean (summary, "danger");
-  JsonArray *notices = summary != NULL ? json_object_get_array_member (summary, "notices") : NULL;
 
   /* Danger is told before everything else, and once. */
   if (summary == NULL || page->summarised)
@@ -156,9 +185,7 @@ safeguard_cli_print_summary (JsonObject *answer, SafeguardPage *page)
   safeguard_page_paragraph (page, danger ? SAFEGUARD_TONE_ALARM : SAFEGUARD_TONE_STRONG,
                             danger ? "!!! " : "", safeguard_json_text (summary, "headline"));
   page->alarmed = page->alarmed || danger;
-  for (guint i = 0; i < json_array_get_length (notices); i++)
-    safeguard_page_paragraph (page, SAFEGUARD_TONE_PLAIN, "",
-                              json_array_get_string_element (notices, i));
+  safeguard_cli_print_notices (summary, "safety_notices", page);
 
   gsize start = page->text->len;
 

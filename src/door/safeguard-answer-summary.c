@@ -13,14 +13,6 @@ safeguard_answer_summary_begin (void)
                                  .steps = g_ptr_array_new ()};
 }
 
-static void
-add_notice_once (SafeguardSummaryParts *parts, const char *notice)
-{
-  if (notice != NULL
-      && !g_ptr_array_find_with_equal_func (parts->notices, notice, g_str_equal, NULL))
-    safeguard_summary_add_notice (parts, notice);
-}
-
 void
 safeguard_answer_summary_set_source (SafeguardSummaryParts *parts, SafeguardSummary *other)
 {
@@ -35,9 +27,10 @@ add_request_notices (SafeguardSummaryParts *parts, const SafeguardRequest *reque
   guint n_unread = (request->left_out != NULL ? request->left_out->len : 0)
                    + (request->cut != NULL ? request->cut->len : 0);
 
-  add_notice_once (parts, safeguard_catalogue_get_pin_notice (request->catalogue));
+  safeguard_summary_add_caveat (parts, safeguard_catalogue_get_pin_notice (request->catalogue));
   for (guint i = 0; request->stand_ins != NULL && i < request->stand_ins->len; i++)
-    add_notice_once (parts, safeguard_policy_get_notice (request->stand_ins->pdata[i]));
+    safeguard_summary_add_caveat (parts,
+                                  safeguard_policy_get_notice (request->stand_ins->pdata[i]));
   if (n_unread > 0)
     {
       g_autofree char *items = safeguard_headline_count (n_unread, "item", "items");

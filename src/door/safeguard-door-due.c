@@ -127,7 +127,7 @@ tell_clock (SafeguardRuling *ruling, SafeguardSummaryParts *out)
           out->headline = g_steal_pointer (&ended);
           return;
         }
-      safeguard_summary_add_notice (out, ended);
+      safeguard_summary_add_safety_notice (out, ended);
       out->headline
           = safeguard_phrase_fill ("summary-find-child", "when", screen.when, (char *)NULL);
       g_ptr_array_add (out->steps,
@@ -160,7 +160,7 @@ tell_clock (SafeguardRuling *ruling, SafeguardSummaryParts *out)
   if (out->urgency == SAFEGUARD_URGENCY_BY)
     safeguard_limit_screen_add_notices (&screen, clock, clock);
   else
-    safeguard_summary_add_notice (out, safeguard_phrase ("summary-danger"));
+    safeguard_summary_add_safety_notice (out, safeguard_phrase ("summary-danger"));
 }
 
 /* A day that rests on one reading of the document is not told as certain. */

@@ -9,6 +9,7 @@
 #include "safeguard-issue-remedy-private.h"
 #include "safeguard-nearest-private.h"
 #include "safeguard-phrase-private.h"
+#include "safeguard-summary-caveats-private.h"
 #include "safeguard-place-names-private.h"
 
 /* What answers for an area that has nothing in force: its last edition on today's national rules,
@@ -102,20 +103,12 @@ day_to_text (SafeguardDayNumber day)
   return g_strdup (strchr (text, ' ') + 1);
 }
 
-/* "Stockport's 2019 arrangements had expired by 31 Dec 2024" */
 static char *
 tell_ended (const SafeguardLayers *layers)
 {
-  const SafeguardPack *own = safeguard_layers_get_own (layers);
   g_autofree char *name = safeguard_area_to_name (safeguard_layers_get_area (layers));
-  g_autofree char *to = day_to_text (safeguard_pack_get_to (own));
-  guint year, month, day;
 
-  safeguard_day_number_to_ymd (safeguard_pack_get_from (own), &year, &month, &day);
-
-  return g_strdup_printf (
-      "%s's %u arrangements %s %s", name, year,
-      safeguard_pack_is_in_force_verified (own) ? "expired on" : "had expired by", to);
+  return safeguard_summary_describe_expiry (layers, name);
 }
 
 static void

@@ -430,7 +430,7 @@ safeguard_limit_screen_tell_end (const SafeguardLimitScreen *self,
                                "later", later != NULL ? later : "", (char *)NULL);
 
   self->out->urgency = now ? SAFEGUARD_URGENCY_NOW : SAFEGUARD_URGENCY_BY;
-  safeguard_summary_add_notice (self->out, ends);
+  safeguard_summary_add_safety_notice (self->out, ends);
   if (unsure)
     safeguard_summary_add_step (self->out, safeguard_phrase ("summary-check-order"),
                                 "social worker", "now", 0);
@@ -454,7 +454,7 @@ ask_until (const SafeguardLimitScreen *self, SafeguardClock *clock)
   g_autofree char *text = safeguard_phrase_fill ("summary-safe-until", "day", day, "ring",
                                                  at_once->ring->says, (char *)NULL);
 
-  safeguard_summary_add_notice (self->out, text);
+  safeguard_summary_add_safety_notice (self->out, text);
 }
 
 /* Whoever sends invitations counts on weeks that holidays cut short. */
@@ -495,7 +495,7 @@ safeguard_limit_screen_add_notices (const SafeguardLimitScreen *self,
   const char *by;
 
   if (soonest == NULL || safeguard_clock_peek_at_once (soonest, &by) != NULL)
-    safeguard_summary_add_notice (self->out, safeguard_phrase ("summary-last-day"));
+    safeguard_summary_add_safety_notice (self->out, safeguard_phrase ("summary-last-day"));
   if (clock != NULL)
     tell_holidays (self, clock);
   if (soonest != NULL && !self->out->is_past)

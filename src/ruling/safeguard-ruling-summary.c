@@ -10,6 +10,7 @@
 #include "safeguard-list-private.h"
 #include "safeguard-phrase-private.h"
 #include "safeguard-ruling-findings-private.h"
+#include "safeguard-summary-caveats-private.h"
 #include "safeguard-summary-outside-private.h"
 #include "safeguard-summary-questions-private.h"
 #include "safeguard-summary-step-private.h"
@@ -113,28 +114,6 @@ safeguard_summary_cite (const char *text, GListModel *citations)
              : safeguard_phrase_fill ("summary-why", "text", text, "source", source, (char *)NULL);
 }
 
-static char *
-year_of (const SafeguardPack *pack)
-{
-  guint year;
-  guint month;
-  guint day;
-
-  safeguard_day_number_to_ymd (safeguard_pack_get_from (pack), &year, &month, &day);
-
-  return g_strdup_printf ("%u", year);
-}
-
-static const SafeguardPack *
-find_edition (const SafeguardLayers *layers, const char *id)
-{
-  for (guint i = 0; i < safeguard_layers_get_n_packs (layers); i++)
-    if (g_strcmp0 (safeguard_pack_get_id (safeguard_layers_get_pack (layers, i)), id) == 0)
-      return safeguard_layers_get_pack (layers, i);
-
-  return NULL;
-}
-
 /* The sooner of two clocks, of which @other is dropped or taken. */
 static void
 take_sooner (SafeguardClock **soonest, SafeguardDayNumber own, SafeguardClock *other)
@@ -226,28 +205,6 @@ safeguard_summary_rest_on (SafeguardSummaryParts *self,
   else if (self->limits == NULL && g_list_model_get_n_items (citations) > 0
            && safeguard_layers_find_unchecked (layers, safeguard_list_peek (citations, 0)) != NULL)
     self->limits = g_steal_pointer (&citations);
-}
-
-/* That the days are those of an older edition stands behind the reason. */
-static void
-add_edition (SafeguardSummaryParts *parts, const SafeguardLayers *layers)
-{
-  SafeguardCitation *first = parts->limits != NULL ? safeguard_list_peek (parts->limits, 0) : NULL;
-  const SafeguardPack *newer
-      = first != NULL ? safeguard_layers_find_unchecked (layers, first) : NULL;
-  const SafeguardPack *older
-      = newer != NULL ? find_edition (layers, safeguard_citation_get_edition (first)) : NULL;
-
-  if (older == NULL || parts->why == NULL)
-    return;
-
-  g_autofree char *why = g_steal_pointer (&parts->why);
-  g_autofree char *year = year_of (older);
-  g_autofree char *year_of_newer = year_of (newer);
-
-  parts->why = safeguard_phrase_fill (
-      g_str_has_suffix (why, ".") ? "summary-edition-of" : "summary-edition", "text", why, "year",
-      year, "newer", year_of_newer, (char *)NULL);
 }
 
 char *
@@ -411,35 +368,6 @@ add_own_limit (SafeguardRuling *self, SafeguardSummaryParts *parts)
   safeguard_summary_add_to_rule (parts, sentence);
 }
 
-/* These findings say why a rule or a due date may be wrong. */
-static void
-add_caveats (SafeguardRuling *self, SafeguardSummaryParts *parts)
-{
-  static const char *const codes[]
-      = {"read-long-ago", "old-text", "holiday-from-overlay", "start-assumed-within-hours", NULL};
-  g_autoptr (GListModel) findings = safeguard_ruling_get_findings (self);
-
-  for (guint i = 0, n = g_list_model_get_n_items (findings); i < n; i++)
-    {
-      SafeguardFinding *finding = safeguard_list_peek (findings, i);
-
-      if (g_strv_contains (codes, safeguard_finding_get_code (finding)))
-        safeguard_summary_add_notice (parts, safeguard_finding_get_message (finding));
-    }
-}
-
-/* Packs that are pinned may lack a duty that newer ones know. */
-static void
-add_pinned (SafeguardRuling *self, SafeguardSummaryParts *parts)
-{
-  const char *notice = NULL;
-
-  for (guint i = 0; notice == NULL && i < safeguard_layers_get_n_packs (self->layers); i++)
-    notice = safeguard_pack_get_pin_notice (safeguard_layers_get_pack (self->layers, i));
-  safeguard_summary_add_notice (parts, notice);
-  safeguard_summary_add_notice (parts, self->by_newest);
-}
-
 /* The findings list any further names. */
 static void
 add_matched (SafeguardRuling *self, SafeguardSummaryParts *parts)
@@ -465,9 +393,11 @@ safeguard_ruling_list_first_questions (SafeguardRuling *self, gboolean danger)
 void
 safeguard_ruling_fill_summary (SafeguardRuling *self, SafeguardSummaryParts *parts)
 {
-  add_pinned (self, parts);
-  safeguard_summary_add_notice (parts, safeguard_layers_get_notice (self->layers));
-  add_caveats (self, parts);
+  g_autoptr (GListModel) findings = safeguard_ruling_get_findings (self);
+
+  safeguard_summary_add_layer_caveats (parts, self->layers);
+  safeguard_summary_add_safety_notice (parts, self->by_newest);
+  safeguard_summary_add_finding_caveats (parts, self->layers, findings);
   if (SAFEGUARD_RULING_GET_CLASS (self)->summarise != NULL)
     SAFEGUARD_RULING_GET_CLASS (self)->summarise (self, parts);
   fill (self, parts);
@@ -480,7 +410,7 @@ safeguard_ruling_fill_summary (SafeguardRuling *self, SafeguardSummaryParts *par
   add_sooner (self, parts);
   add_ranges (self, parts);
   add_own_limit (self, parts);
-  add_edition (parts, self->layers);
+  safeguard_summary_add_edition_caveat (parts, self->layers);
   g_clear_object (&parts->limits);
   add_matched (self, parts);
 }
@@ -511,7 +441,7 @@ safeguard_ruling_get_summary (SafeguardRuling *self)
       safeguard_ruling_fill_summary (self->lead != NULL ? self->lead : self, &parts);
       if (self->lead != NULL)
         {
-          safeguard_summary_add_notice (&parts, self->by_newest);
+          safeguard_summary_add_safety_notice (&parts, self->by_newest);
           klass->summarise (self, &parts);
           g_clear_object (&parts.limits);
         }

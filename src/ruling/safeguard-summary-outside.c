@@ -62,7 +62,7 @@ safeguard_summary_reword_outside_england (SafeguardSummaryParts *self,
     {
       self->conditional = FALSE;
       safeguard_summary_set_headline (self, headline, headline);
-      safeguard_summary_add_notice (self, safeguard_phrase ("outside-danger"));
+      safeguard_summary_add_safety_notice (self, safeguard_phrase ("outside-danger"));
     }
   g_ptr_array_insert (
       self->steps, (int)position,

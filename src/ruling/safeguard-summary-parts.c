@@ -2,6 +2,8 @@
 /* The parts of a summary that is being written. */
 #include "safeguard-summary-step-private.h"
 
+#include "safeguard-phrase-private.h"
+
 void
 safeguard_summary_parts_init (SafeguardSummaryParts *self)
 {
@@ -68,27 +70,15 @@ safeguard_summary_parts_clear (SafeguardSummaryParts *self)
   *self = (SafeguardSummaryParts){0};
 }
 
-static void
-add_to_group (SafeguardSummaryParts *self, GPtrArray **group, const char *notice)
-{
-  if (notice == NULL)
-    return;
-  if (*group == NULL)
-    *group = g_ptr_array_new_with_free_func (g_free);
-  g_ptr_array_add (*group, g_strdup (notice));
-  safeguard_summary_add_notice (self, notice);
-}
-
 void
 safeguard_summary_add_safety_notice (SafeguardSummaryParts *self, const char *notice)
 {
-  add_to_group (self, &self->safety_notices, notice);
-}
-
-void
-safeguard_summary_add_caveat (SafeguardSummaryParts *self, const char *notice)
-{
-  add_to_group (self, &self->caveats, notice);
+  if (notice == NULL)
+    return;
+  if (self->safety_notices == NULL)
+    self->safety_notices = g_ptr_array_new_with_free_func (g_free);
+  g_ptr_array_add (self->safety_notices, g_strdup (notice));
+  safeguard_summary_add_notice (self, notice);
 }
 
 void
@@ -104,4 +94,72 @@ safeguard_summary_identify_step (SafeguardSummaryParts *parts,
   step->rule = g_strdup (rule);
   step->event = g_strdup (event);
   step->urgency = urgency;
+}
+
+void
+safeguard_summary_add_step (SafeguardSummaryParts *self,
+                            const char *act,
+                            const char *who,
+                            const char *by,
+                            SafeguardDayNumber due)
+{
+  g_ptr_array_add (self->steps, safeguard_summary_step_new (act, who, by, due, NULL));
+}
+
+void
+safeguard_summary_keep_steps (SafeguardSummaryParts *self, guint n)
+{
+  while (self->steps->len > n)
+    g_object_unref (g_ptr_array_steal_index (self->steps, self->steps->len - 1));
+}
+
+void
+safeguard_summary_sort_steps (SafeguardSummaryParts *self)
+{
+  for (guint i = 1; i < self->steps->len; i++)
+    {
+      SafeguardDayNumber due = SAFEGUARD_SUMMARY_STEP (self->steps->pdata[i])->due;
+      guint place = 0;
+
+      while (place < i && SAFEGUARD_SUMMARY_STEP (self->steps->pdata[place])->due <= due)
+        place++;
+      if (due != 0 && place < i)
+        g_ptr_array_insert (self->steps, (int)place, g_ptr_array_steal_index (self->steps, i));
+    }
+}
+
+void
+safeguard_summary_add_notice (SafeguardSummaryParts *self, const char *notice)
+{
+  if (notice != NULL)
+    g_ptr_array_add (self->notices, g_strdup (notice));
+}
+
+void
+safeguard_summary_add_open (SafeguardSummaryParts *self, const char *says)
+{
+  if (says != NULL)
+    g_ptr_array_add (self->notices,
+                     safeguard_phrase_fill ("summary-left-open", "says", says, (char *)NULL));
+}
+
+void
+safeguard_summary_set_headline (SafeguardSummaryParts *self,
+                                const char *headline,
+                                const char *brief)
+{
+  g_free (self->headline);
+  g_free (self->brief);
+  self->headline = g_strdup (safeguard_phrase (headline));
+  self->brief = brief != NULL ? g_strdup (safeguard_phrase (brief)) : NULL;
+}
+
+void
+safeguard_summary_set_family (SafeguardSummaryParts *self,
+                              const char *text,
+                              SafeguardTellFamily tell)
+{
+  g_free (self->family);
+  self->family = g_strdup (text);
+  self->tell_family = tell;
 }

@@ -3,6 +3,8 @@
  * advice about today. The packs word their advice for the present, so it is reworded here. */
 #include "safeguard-ruling-private.h"
 
+#include "safeguard-summary-step-private.h"
+
 /* (transfer full) (nullable) */
 static char *
 reword (const char *text)
@@ -32,15 +34,23 @@ reword_steps (GPtrArray *steps)
   for (guint i = 0; i < steps->len; i++)
     {
       g_autoptr (SafeguardSummaryStep) step = g_ptr_array_index (steps, i);
-      g_autofree char *act = reword (safeguard_summary_step_get_act (step));
-      g_autofree char *by = reword (safeguard_summary_step_get_by (step));
-      g_autoptr (GDate) due = safeguard_summary_step_get_due_day (step);
+      SafeguardSummaryStep *copy
+          = safeguard_summary_step_new (step->act, step->who, step->by, step->due, step->contact);
 
-      steps->pdata[i]
-          = safeguard_summary_step_new (act, safeguard_summary_step_get_who (step), by,
-                                        due != NULL ? safeguard_day_number_from_date (due) : 0,
-                                        safeguard_summary_step_get_contact (step));
+      reword_in_place (&copy->act);
+      reword_in_place (&copy->by);
+      copy->urgency = step->urgency;
+      copy->checklist_id = g_strdup (step->checklist_id);
+      steps->pdata[i] = copy;
     }
+}
+
+/* @texts may be NULL. */
+static void
+reword_all (GPtrArray *texts)
+{
+  for (guint i = 0; texts != NULL && i < texts->len; i++)
+    reword_in_place ((char **)&texts->pdata[i]);
 }
 
 static void
@@ -52,8 +62,8 @@ reword_advice (SafeguardSummaryParts *out)
   g_free (out->brief);
   out->brief = safeguard_summary_shorten (brief);
   reword_steps (out->steps);
-  for (guint i = 0; i < out->notices->len; i++)
-    reword_in_place ((char **)&out->notices->pdata[i]);
+  reword_all (out->notices);
+  reword_all (out->safety_notices);
 }
 
 void
@@ -64,9 +74,12 @@ safeguard_summary_word_as_past (SafeguardSummaryParts *out, SafeguardDayNumber d
     return;
 
   g_autofree char *date = safeguard_day_number_to_text (day);
+  g_autofree char *notice = g_strdup_printf ("This is the advice as at %s. %s", date,
+                                             out->danger ? "If the danger may not be over, act now."
+                                                         : "\"Today\" means that date.");
 
-  g_ptr_array_add (out->notices,
-                   g_strdup_printf ("This is the advice as at %s. %s", date,
-                                    out->danger ? "If the danger may not be over, act now."
-                                                : "\"Today\" means that date."));
+  if (out->danger)
+    safeguard_summary_add_safety_notice (out, notice);
+  else
+    safeguard_summary_add_notice (out, notice);
 }

@@ -38,7 +38,9 @@ say_step (SafeguardSummaryStep *step, const char *told)
 static void
 add_steps (SafeguardSummary *self, GString *text)
 {
-  GListModel *steps = safeguard_summary_get_steps (self);
+  GListModel *steps = safeguard_summary_get_shown_steps (self);
+  guint n_hidden = g_list_model_get_n_items (safeguard_summary_get_steps (self))
+                   - g_list_model_get_n_items (steps);
   const char *contact = NULL;
 
   for (guint i = 0; i < g_list_model_get_n_items (steps); i++)
@@ -55,6 +57,19 @@ add_steps (SafeguardSummary *self, GString *text)
       add_row (text, "when", safeguard_summary_step_get_by (step));
       add_row (text, "contact", contact);
     }
+  if (n_hidden > 0)
+    g_string_append_printf (text, "  %-*s%u more %s on the checklist\n", WIDTH, "and", n_hidden,
+                            n_hidden == 1 ? "step" : "steps");
+}
+
+static void
+add_notices (GString *text, const char *const *notices, gboolean as_rows)
+{
+  for (guint i = 0; notices[i] != NULL; i++)
+    if (as_rows)
+      add_row (text, "note", notices[i]);
+    else
+      g_string_append_printf (text, "%s\n", notices[i]);
 }
 
 /**
@@ -63,6 +78,8 @@ add_steps (SafeguardSummary *self, GString *text)
  *
  * Formats the summary as plain text, for example for a terminal or a message. To lay it out
  * yourself, use [method@Summary.get_headline] and the other getters.
+ *
+ * The text has the steps of [method@Summary.get_shown_steps], and counts the rest.
  *
  * Returns: (transfer full): the text, with a newline at the end of each line
  *
@@ -74,19 +91,20 @@ safeguard_summary_to_text (SafeguardSummary *self)
   g_return_val_if_fail (SAFEGUARD_IS_SUMMARY (self), NULL);
   g_return_val_if_fail (safeguard_summary_get_headline (self) != NULL, NULL);
 
-  const char *const *notices = safeguard_summary_get_notices (self);
+  gboolean has_steps = g_list_model_get_n_items (safeguard_summary_get_steps (self)) > 0;
   GListModel *questions = safeguard_summary_get_questions (self);
   GString *text = g_string_new (safeguard_summary_get_headline (self));
 
   g_string_append_c (text, '\n');
-  for (guint i = 0; notices[i] != NULL; i++)
-    g_string_append_printf (text, "%s\n", notices[i]);
+  add_notices (text, safeguard_summary_get_safety_notices (self), FALSE);
   add_steps (self, text);
+  add_notices (text, safeguard_summary_get_other_notices (self), has_steps);
   for (const char *const *name = safeguard_summary_get_row_names (self); *name != NULL; name++)
     add_row (text, *name, safeguard_summary_get_row (self, *name));
   add_row (text, "family", safeguard_summary_get_family (self));
   add_row (text, "why", safeguard_summary_peek_reason (self));
   add_row (text, "rule", safeguard_summary_get_rule (self));
+  add_row (text, "sources", safeguard_summary_get_caveat (self));
   if (g_list_model_get_n_items (questions) > 0)
     g_string_append (text, "\nWhat could change this answer\n");
   for (guint i = 0; i < g_list_model_get_n_items (questions); i++)

@@ -3,9 +3,9 @@
 
 #include "safeguard-json-summary-private.h"
 #include "safeguard-list-private.h"
+#include "safeguard-summary-caveats-private.h"
 #include "safeguard-summary-lines-private.h"
 #include "safeguard-nick-private.h"
-#include "safeguard-phrase-private.h"
 #include "safeguard-question-private.h"
 #include "safeguard-summary-questions-private.h"
 #include "safeguard-summary-reason-private.h"
@@ -66,194 +66,6 @@ safeguard_emergency_service_read (const SafeguardNode *node, SafeguardIssueLog *
   static const char *const nicks[] = {"ambulance", "police", "fire", NULL};
 
   return (SafeguardEmergencyService)read_nick (node, nicks, log);
-}
-
-/**
- * SafeguardSummaryStep:
- *
- * One step in a [class@Summary]: the action, who is responsible, the due date and who to
- * contact.
- *
- * Immutable; may be shared between threads.
- *
- * Since: 1.2
- */
-G_DEFINE_FINAL_TYPE (SafeguardSummaryStep, safeguard_summary_step, G_TYPE_OBJECT)
-
-static void
-safeguard_summary_step_finalize (GObject *object)
-{
-  SafeguardSummaryStep *self = SAFEGUARD_SUMMARY_STEP (object);
-
-  g_free (self->act);
-  g_free (self->who);
-  g_free (self->by);
-  g_free (self->contact);
-  g_free (self->rule);
-  g_free (self->event);
-  g_clear_object (&self->clock);
-  g_clear_object (&self->citations);
-  g_free (self->checklist_id);
-
-  G_OBJECT_CLASS (safeguard_summary_step_parent_class)->finalize (object);
-}
-
-static void
-safeguard_summary_step_class_init (SafeguardSummaryStepClass *klass)
-{
-  G_OBJECT_CLASS (klass)->finalize = safeguard_summary_step_finalize;
-}
-
-static void
-safeguard_summary_step_init (SafeguardSummaryStep *self)
-{
-}
-
-SafeguardSummaryStep *
-safeguard_summary_step_new (
-    const char *act, const char *who, const char *by, SafeguardDayNumber due, const char *contact)
-{
-  SafeguardSummaryStep *self = g_object_new (SAFEGUARD_TYPE_SUMMARY_STEP, NULL);
-
-  self->act = g_strdup (act);
-  self->who = g_strdup (who);
-  self->by = g_strdup (by);
-  self->due = due;
-  self->contact = g_strdup (contact);
-
-  return self;
-}
-
-void
-safeguard_summary_step_set_anywhere (SafeguardSummaryStep *step, gboolean anywhere)
-{
-  step->anywhere = anywhere;
-}
-
-gboolean
-safeguard_summary_step_is_anywhere (SafeguardSummaryStep *step)
-{
-  return step->anywhere;
-}
-
-gboolean
-safeguard_step_read_anywhere (const SafeguardNode *node, SafeguardIssueLog *log)
-{
-  gboolean anywhere = FALSE;
-
-  safeguard_node_as_boolean (safeguard_node_get (node, "anywhere"), log, &anywhere);
-
-  return anywhere;
-}
-
-/**
- * safeguard_summary_step_get_act:
- * @self: a step
- *
- * Gets the action to take.
- *
- * Returns: (transfer none): a sentence
- *
- * Since: 1.2
- */
-const char *
-safeguard_summary_step_get_act (SafeguardSummaryStep *self)
-{
-  g_return_val_if_fail (SAFEGUARD_IS_SUMMARY_STEP (self), NULL);
-
-  return self->act;
-}
-
-/**
- * safeguard_summary_step_get_who:
- * @self: a step
- *
- * Gets who is responsible for the step.
- *
- * Returns: (transfer none) (nullable): a role, or %NULL if none is named
- *
- * Since: 1.2
- */
-const char *
-safeguard_summary_step_get_who (SafeguardSummaryStep *self)
-{
-  g_return_val_if_fail (SAFEGUARD_IS_SUMMARY_STEP (self), NULL);
-
-  return self->who;
-}
-
-/**
- * safeguard_summary_step_get_by:
- * @self: a step
- *
- * Gets when the step is due, as text for display. For the date, use
- * [method@SummaryStep.get_due_day].
- *
- * Returns: (transfer none) (nullable): text such as "today", or %NULL if no time is set
- *
- * Since: 1.2
- */
-const char *
-safeguard_summary_step_get_by (SafeguardSummaryStep *self)
-{
-  g_return_val_if_fail (SAFEGUARD_IS_SUMMARY_STEP (self), NULL);
-
-  return self->by;
-}
-
-/**
- * safeguard_summary_step_get_due_day:
- * @self: a step
- *
- * Gets the due date, which is the last date on which the step is on time.
- *
- * Returns: (transfer full) (nullable): a new date, or %NULL if the step has no due date and so
- *   cannot be overdue
- *
- * Since: 1.2
- */
-GDate *
-safeguard_summary_step_get_due_day (SafeguardSummaryStep *self)
-{
-  g_return_val_if_fail (SAFEGUARD_IS_SUMMARY_STEP (self), NULL);
-
-  return self->due != 0 ? safeguard_day_number_to_date (self->due) : NULL;
-}
-
-/**
- * safeguard_summary_step_get_contact:
- * @self: a step
- *
- * Gets who to contact for the step.
- *
- * Returns: (transfer none) (nullable): the contact, with a telephone number if one is known, or
- *   %NULL if the step needs no contact
- *
- * Since: 1.2
- */
-const char *
-safeguard_summary_step_get_contact (SafeguardSummaryStep *self)
-{
-  g_return_val_if_fail (SAFEGUARD_IS_SUMMARY_STEP (self), NULL);
-
-  return self->contact;
-}
-
-static void
-write_step (gpointer step, SafeguardJson *builder)
-{
-  SafeguardSummaryStep *self = step;
-  g_autofree char *due = self->due != 0 ? safeguard_day_number_to_iso (self->due) : NULL;
-
-  safeguard_json_begin_object (builder);
-  safeguard_json_add_text (builder, "do", self->act);
-  safeguard_json_add_text (builder, "who", self->who);
-  safeguard_json_add_text (builder, "by", self->by);
-  safeguard_json_add_text (builder, "due", due);
-  safeguard_json_add_text (builder, "contact", self->contact);
-  if (self->checklist_id != NULL)
-    safeguard_json_add_text (builder, "checklist_id", self->checklist_id);
-  safeguard_json_end_object (builder);
 }
 
 /**
@@ -387,74 +199,6 @@ safeguard_summary_init (SafeguardSummary *self)
 {
 }
 
-void
-safeguard_summary_add_step (SafeguardSummaryParts *self,
-                            const char *act,
-                            const char *who,
-                            const char *by,
-                            SafeguardDayNumber due)
-{
-  g_ptr_array_add (self->steps, safeguard_summary_step_new (act, who, by, due, NULL));
-}
-
-void
-safeguard_summary_keep_steps (SafeguardSummaryParts *self, guint n)
-{
-  while (self->steps->len > n)
-    g_object_unref (g_ptr_array_steal_index (self->steps, self->steps->len - 1));
-}
-
-void
-safeguard_summary_sort_steps (SafeguardSummaryParts *self)
-{
-  for (guint i = 1; i < self->steps->len; i++)
-    {
-      SafeguardDayNumber due = SAFEGUARD_SUMMARY_STEP (self->steps->pdata[i])->due;
-      guint place = 0;
-
-      while (place < i && SAFEGUARD_SUMMARY_STEP (self->steps->pdata[place])->due <= due)
-        place++;
-      if (due != 0 && place < i)
-        g_ptr_array_insert (self->steps, (int)place, g_ptr_array_steal_index (self->steps, i));
-    }
-}
-
-void
-safeguard_summary_add_notice (SafeguardSummaryParts *self, const char *notice)
-{
-  if (notice != NULL)
-    g_ptr_array_add (self->notices, g_strdup (notice));
-}
-
-void
-safeguard_summary_add_open (SafeguardSummaryParts *self, const char *says)
-{
-  if (says != NULL)
-    g_ptr_array_add (self->notices,
-                     safeguard_phrase_fill ("summary-left-open", "says", says, (char *)NULL));
-}
-
-void
-safeguard_summary_set_headline (SafeguardSummaryParts *self,
-                                const char *headline,
-                                const char *brief)
-{
-  g_free (self->headline);
-  g_free (self->brief);
-  self->headline = g_strdup (safeguard_phrase (headline));
-  self->brief = brief != NULL ? g_strdup (safeguard_phrase (brief)) : NULL;
-}
-
-void
-safeguard_summary_set_family (SafeguardSummaryParts *self,
-                              const char *text,
-                              SafeguardTellFamily tell)
-{
-  g_free (self->family);
-  self->family = g_strdup (text);
-  self->tell_family = tell;
-}
-
 /* Takes @texts, which may be NULL. */
 static char **
 end_texts (GPtrArray *texts)
@@ -475,41 +219,48 @@ has_text (GPtrArray *texts, const char *text)
 static void
 group_notices (SafeguardSummary *self, SafeguardSummaryParts *parts)
 {
-  g_autoptr (GPtrArray) safety = g_steal_pointer (&parts->safety_notices);
-  g_autoptr (GPtrArray) caveats = g_steal_pointer (&parts->caveats);
-  GPtrArray *first = g_ptr_array_new (), *others = g_ptr_array_new (), *last = g_ptr_array_new ();
+  GPtrArray *safety = g_ptr_array_new (), *others = g_ptr_array_new ();
+  GPtrArray *caveats = g_ptr_array_new ();
 
   for (guint i = 0; i < parts->notices->len; i++)
     {
       const char *notice = parts->notices->pdata[i];
+      const char *caveat = safeguard_summary_find_caveat (parts, notice);
 
-      g_ptr_array_add (has_text (safety, notice)    ? first
-                       : has_text (caveats, notice) ? last
-                                                    : others,
-                       g_strdup (notice));
+      if (has_text (parts->safety_notices, notice))
+        g_ptr_array_add (safety, g_strdup (notice));
+      else if (caveat == NULL)
+        g_ptr_array_add (others, g_strdup (notice));
+      else if (*caveat != '\0' && !has_text (caveats, caveat))
+        g_ptr_array_add (caveats, g_strdup (caveat));
     }
 
-  g_auto (GStrv) sentences = end_texts (last);
+  g_auto (GStrv) sentences = end_texts (caveats);
 
-  self->safety_notices = end_texts (first);
+  self->safety_notices = end_texts (safety);
   self->other_notices = end_texts (others);
   self->caveat = sentences[0] != NULL ? g_strjoinv (" ", sentences) : NULL;
+  g_clear_pointer (&parts->safety_notices, g_ptr_array_unref);
+  g_clear_pointer (&parts->caveats, g_ptr_array_unref);
 }
 
-/* Only steps from a checklist are ranked, so any others are all shown. */
+/* Steps from a checklist are ranked, with the urgent ones first. Any others are all shown, because
+ * the reader could not find them anywhere else. */
+static gboolean
+is_shown (const SafeguardSummaryStep *step, guint position)
+{
+  return position < MAX_STEPS_SHOWN || step->checklist_id == NULL
+         || step->urgency >= SAFEGUARD_URGENCY_TODAY;
+}
+
 static GListModel *
 list_shown_steps (const GPtrArray *steps)
 {
   GPtrArray *shown = g_ptr_array_new ();
 
   for (guint i = 0; i < steps->len; i++)
-    {
-      SafeguardSummaryStep *step = steps->pdata[i];
-
-      if (i < MAX_STEPS_SHOWN || step->checklist_id == NULL
-          || step->urgency >= SAFEGUARD_URGENCY_TODAY)
-        g_ptr_array_add (shown, g_object_ref (step));
-    }
+    if (is_shown (steps->pdata[i], i))
+      g_ptr_array_add (shown, g_object_ref (steps->pdata[i]));
 
   return safeguard_list_new_take (SAFEGUARD_TYPE_SUMMARY_STEP, shown);
 }
@@ -730,7 +481,8 @@ safeguard_summary_get_headline (SafeguardSummary *self)
  * @self: a summary
  *
  * Gets the warnings to display with the answer, for example that the area's own arrangements
- * have expired.
+ * have expired. [method@Summary.get_safety_notices], [method@Summary.get_other_notices] and
+ * [method@Summary.get_caveat] divide them by where to show them.
  *
  * Returns: (transfer none) (array zero-terminated=1): the notices; often empty
  *
@@ -848,6 +600,24 @@ safeguard_summary_peek_reason (SafeguardSummary *self)
   return why != NULL ? why + start : NULL;
 }
 
+static void
+write_step (const SafeguardSummaryStep *step, guint position, SafeguardJson *builder)
+{
+  g_autofree char *due = step->due != 0 ? safeguard_day_number_to_iso (step->due) : NULL;
+
+  safeguard_json_begin_object (builder);
+  safeguard_json_add_text (builder, "do", step->act);
+  safeguard_json_add_text (builder, "who", step->who);
+  safeguard_json_add_text (builder, "by", step->by);
+  safeguard_json_add_text (builder, "due", due);
+  safeguard_json_add_text (builder, "contact", step->contact);
+  if (step->checklist_id != NULL)
+    safeguard_json_add_text (builder, "checklist_id", step->checklist_id);
+  if (!is_shown (step, position))
+    safeguard_json_add_boolean (builder, "hidden", TRUE);
+  safeguard_json_end_object (builder);
+}
+
 /* Leaves the object open. */
 static void
 begin_json (SafeguardSummary *self, SafeguardJson *builder)
@@ -865,7 +635,12 @@ begin_json (SafeguardSummary *self, SafeguardJson *builder)
   safeguard_json_add_text (builder, "short", self->brief);
   safeguard_json_add_text (builder, "headline", self->headline);
   safeguard_json_add_texts (builder, "notices", (const char *const *)self->notices);
-  safeguard_json_add_list (builder, "steps", self->steps, write_step);
+  safeguard_json_add_texts (builder, "safety_notices", (const char *const *)self->safety_notices);
+  safeguard_json_begin_list (builder, "steps");
+  for (guint i = 0; i < g_list_model_get_n_items (self->steps); i++)
+    write_step (safeguard_list_peek (self->steps, i), i, builder);
+  safeguard_json_end_array (builder);
+  safeguard_json_add_texts (builder, "other_notices", (const char *const *)self->other_notices);
   safeguard_json_begin_list (builder, "rows");
   for (guint i = 0; self->rows[i] != NULL; i++)
     {
@@ -881,6 +656,7 @@ begin_json (SafeguardSummary *self, SafeguardJson *builder)
     safeguard_json_add_text (builder, "reason", safeguard_summary_peek_reason (self));
   safeguard_basis_write (self->basis, builder);
   safeguard_json_add_text (builder, "rule", self->rule);
+  safeguard_json_add_text (builder, "caveat", self->caveat);
   safeguard_json_add_list (builder, "questions", safeguard_summary_get_questions (self),
                            safeguard_question_write);
 }
@@ -1013,25 +789,6 @@ safeguard_summary_get_row (SafeguardSummary *self, const char *name)
 }
 
 /**
- * safeguard_summary_step_get_checklist_id:
- * @self: a step
- *
- * Gets the [class@ChecklistItem] that the step shows.
- *
- * Returns: (transfer none) (nullable): the item's id, or %NULL unless the summary is that of a
- *   [class@Result]
- *
- * Since: 1.4
- */
-const char *
-safeguard_summary_step_get_checklist_id (SafeguardSummaryStep *self)
-{
-  g_return_val_if_fail (SAFEGUARD_IS_SUMMARY_STEP (self), NULL);
-
-  return self->checklist_id;
-}
-
-/**
  * safeguard_summary_get_safety_notices:
  * @self: a summary
  *
@@ -1071,7 +828,8 @@ safeguard_summary_get_other_notices (SafeguardSummary *self)
  * safeguard_summary_get_caveat:
  * @self: a summary
  *
- * Gets the notices about sources as one line, to show at the end.
+ * Gets the notices about sources, shortened to one line to show at the end.
+ * [method@Summary.get_notices] has them in full.
  *
  * Returns: (transfer none) (nullable): the line, or %NULL if there are none
  *

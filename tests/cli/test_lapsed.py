@@ -39,7 +39,7 @@ class LapsedTest(CommandTest):
         overlay = os.path.join(os.environ['SAFEGUARD_SOURCE_ROOT'], 'examples', 'overlay')
         first, shown = self.first_lines('assess', '--policy', 'stockport', '--packs', overlay,
                                         *TODAY, self.file('concern.json', DANGER))
-        self.assertIn('national duties and timescales in force on 18 Dec 2026', first)
+        self.assertIn('had expired by 31 Dec 2024, so national duties apply', first)
         self.assertIn('999', shown)
 
     def test_what_is_in_force_is_told_as_ever(self):

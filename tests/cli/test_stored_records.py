@@ -38,7 +38,8 @@ class Checklist(CommandTest):
         shown = ' '.join(self.text(*review).split())
         self.assertIn('30 Dec 2026', shown)
         for one in items:
-            self.assertIn(f'{one["state"].replace("-", " ")} {one["name"]}', shown)
+            label = one['done_label' if one['state'] == 'done' else 'to_do_label']
+            self.assertIn(f'{one["state"].replace("-", " ")} {label}', shown)
 
     def test_each_kind_of_record(self):
         for *words, kind in (('assess', 'concern'), ('incident', 'incident'), ('dispute', 'dispute'),

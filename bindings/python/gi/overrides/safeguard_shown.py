@@ -155,13 +155,19 @@ def page_of(ruling: Any) -> str:
     summary = ruling.summary
     # A summary pickled by 1.2 has neither.
     row_names, rule = getattr(summary, 'row_names', ()), getattr(summary, 'rule', None)
+    # A summary pickled by 1.3 does not group its notices or steps.
+    steps, caveat = getattr(summary, 'shown_steps', summary.steps), getattr(summary, 'caveat', None)
+    n_hidden = len(summary.steps) - len(steps)
     asked = [question.ask for question in summary.questions if question.ask]
     parts = [_picture(ruling), f'<p><strong>{_line(summary.headline)}</strong></p>',
-             _list(summary.notices), _steps(summary.steps),
+             _list(getattr(summary, 'safety_notices', summary.notices)), _steps(steps),
+             f'<p>And {n_hidden} more on the checklist.</p>' if n_hidden else '',
+             _list(getattr(summary, 'other_notices', ())),
              *(f'<p>{_line(name.capitalize())}: {_line(summary.get_row(name))}</p>' for name in row_names),
              f'<p>{_line(summary.family)}</p>' if summary.family else '',
              f'<p><em>{_line(summary.why)}</em></p>' if summary.why else '',
              f'<p>{_line(rule)}</p>' if rule else '',
+             f'<p>{_line(caveat)}</p>' if caveat else '',
              f'<p>What could change this answer</p>{_list(asked)}' if asked else '',
              _table(ruling.clocks), f'<p>{_line(ruling.edition)}, {_line(ruling.on)}</p>',
              '<details><summary>Why</summary>',

@@ -1,0 +1,24 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#pragma once
+
+#include "safeguard-summary-private.h"
+
+/* Adds @notice once, with the form that it takes in the summary's last line. If @brief is empty,
+ * that line leaves it out. @notice may be NULL. */
+void safeguard_summary_add_short_caveat (SafeguardSummaryParts *self,
+                                         const char *notice,
+                                         const char *brief);
+/* The short form of @notice, or NULL if it is not a caveat. */
+const char *safeguard_summary_find_caveat (const SafeguardSummaryParts *self, const char *notice);
+/* Says if the packs are pinned, and if the area's arrangements have expired or are not included. */
+void safeguard_summary_add_layer_caveats (SafeguardSummaryParts *self,
+                                          const SafeguardLayers *layers);
+/* Adds the @findings that say why a rule or a due date may be wrong. */
+void safeguard_summary_add_finding_caveats (SafeguardSummaryParts *self,
+                                            const SafeguardLayers *layers,
+                                            GListModel *findings);
+/* Says if the summary's due dates come from an older edition of the guidance. */
+void safeguard_summary_add_edition_caveat (SafeguardSummaryParts *self,
+                                           const SafeguardLayers *layers);
+/* "Stockport's 2019 arrangements had expired by 31 Dec 2024" (transfer full) */
+char *safeguard_summary_describe_expiry (const SafeguardLayers *layers, const char *name);
