@@ -39,10 +39,12 @@ make_step (SafeguardChecklistItem *item, SafeguardDayNumber today)
 {
   const SafeguardItemParts *parts = safeguard_checklist_item_peek_parts (item);
   g_autofree char *when = say_when (parts, today);
+  /* A group's label names all its subjects, so the first must not seem to answer for the rest. */
+  gboolean is_named = parts->group_label != NULL && g_strcmp0 (parts->who, parts->subject) == 0;
   SafeguardSummaryStep *step = safeguard_summary_step_new (
       parts->group_label != NULL ? parts->group_label
                                  : safeguard_checklist_item_get_to_do_label (item),
-      parts->who, when, parts->due, parts->contact);
+      is_named ? NULL : parts->who, when, parts->due, parts->contact);
 
   step->anywhere = parts->anywhere;
   step->urgency = parts->urgency;

@@ -303,7 +303,9 @@ safeguard_stored_input_read_fund (const SafeguardStoredInput *self,
   GPtrArray *events = g_ptr_array_new_full (current->len, g_object_unref);
 
   for (guint i = 0; i < current->len; i++)
-    g_ptr_array_add (events, safeguard_event_for_rules (current->pdata[i]));
+    if (!g_str_equal (safeguard_event_get_event_type (current->pdata[i]),
+                      SAFEGUARD_EVENT_STEP_DONE))
+      g_ptr_array_add (events, safeguard_event_for_rules (current->pdata[i]));
 
   return events;
 }

@@ -20,7 +20,8 @@ typedef struct
   SafeguardDayNumber due;
   SafeguardDayNumber received_last;
   SafeguardDayNumber given_up_last;
-  gint64 other_income; /* the part of @received that is not under the contributor's own heading */
+  gint64 other_income;   /* the part of @received that is not under the contributor's own heading */
+  SafeguardClock *clock; /* for @due. Only in a statement's book, and borrowed from the statement */
 } SafeguardPromise;
 
 /* What one contributor paid in under its own heading during one financial year. */

@@ -26,6 +26,20 @@ copy_commitments (SafeguardBook *copy, const SafeguardBook *self)
 }
 
 static void
+copy_cases (SafeguardBook *copy, const SafeguardBook *self)
+{
+  for (guint i = 0; i < self->cases->len; i++)
+    {
+      SafeguardSpendingCase *one
+          = g_memdup2 (self->cases->pdata[i], sizeof (SafeguardSpendingCase));
+
+      one->id = g_strdup (one->id);
+      one->check = NULL;
+      g_ptr_array_add (copy->cases, one);
+    }
+}
+
+static void
 copy_exceptions (SafeguardBook *copy, const SafeguardBook *self)
 {
   for (guint i = 0; i < self->exceptions->len; i++)
@@ -73,6 +87,7 @@ safeguard_book_snapshot (const SafeguardBook *self)
   replace (&copy->talks, self->talks);
   replace (&copy->tallies, self->tallies);
   copy_commitments (copy, self);
+  copy_cases (copy, self);
   copy_exceptions (copy, self);
   safeguard_plans_copy (copy->plans, self->plans);
   copy->renewed = self->renewed;

@@ -89,8 +89,8 @@ add_notices (SafeguardSummaryParts *parts, const SafeguardLayers *layers)
 
   for (guint i = 0; pinned == NULL && i < safeguard_layers_get_n_packs (layers); i++)
     pinned = safeguard_pack_get_pin_notice (safeguard_layers_get_pack (layers, i));
-  safeguard_summary_add_notice (parts, pinned);
-  safeguard_summary_add_notice (parts, safeguard_layers_get_notice (layers));
+  safeguard_summary_add_caveat (parts, pinned);
+  safeguard_summary_add_caveat (parts, safeguard_layers_get_notice (layers));
 }
 
 SafeguardSummary *

@@ -72,7 +72,7 @@ find_contribution_timescales (const SafeguardFunding *funding)
 static void
 start_contribution (SafeguardFundRuling *self,
                     SafeguardTimescales *timescales,
-                    const SafeguardPromise *promise)
+                    SafeguardPromise *promise)
 {
   const SafeguardContributor *who
       = safeguard_funding_get_contributor (self->funding, (guint)promise->contributor);
@@ -88,6 +88,7 @@ start_contribution (SafeguardFundRuling *self,
     {
       safeguard_clock_give_name (g_ptr_array_index (one.clocks, i), name);
       safeguard_clock_give_holder (g_ptr_array_index (one.clocks, i), who->id);
+      promise->clock = one.clocks->pdata[i];
     }
   safeguard_started_clocks_add_clocks (&one, self->clocks.clocks);
   safeguard_started_clocks_add_failures (&one, self->clocks.failures);
@@ -137,7 +138,7 @@ safeguard_fund_ruling_start_clocks (SafeguardFundRuling *self)
   for (guint i = 0;
        self->funding->contribution_clock != NULL && i < self->book->promises_by_year->len; i++)
     {
-      const SafeguardPromise *promise
+      SafeguardPromise *promise
           = &g_array_index (self->book->promises_by_year, SafeguardPromise, i);
 
       if (promise->due != 0 && promise->pledged > 0 && promise->year <= self->year)

@@ -122,8 +122,8 @@ gboolean safeguard_audit_request_is_open (const SafeguardAuditRequest *self);
 GPtrArray *safeguard_audit_list_open (const GPtrArray *requests);
 /* Whether its return has come and is not moderated in full. */
 gboolean safeguard_audit_agency_needs_moderation (const SafeguardAuditAgency *self);
-/* The requests for the returns that can be moderated now. (transfer container) */
-GPtrArray *safeguard_audit_list_to_moderate (const SafeguardAudit *self);
+/* The agencies of @requests: "A, B and C", or "A, B, C and 12 more". (transfer full) */
+char *safeguard_audit_name_agencies (const GPtrArray *requests);
 /* Whether only the sign-off remains. */
 gboolean safeguard_audit_is_ready (const SafeguardAudit *self);
 /* The date of @event, or 0 if it is NULL. */

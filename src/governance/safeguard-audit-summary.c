@@ -1,16 +1,14 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
-/* The summary of an audit. */
+/* The headline, notices and rows of an audit's summary. Its steps come from the checklist. */
 #include "safeguard-audit-private.h"
 
 #include "safeguard-headline-private.h"
-#include "safeguard-phrase-private.h"
 
 /* The checklist and the tables name every agency. */
 #define MAX_NAMES 4
 
-/* The agencies of @requests: "A, B and C", or "A, B, C and 12 more". (transfer full) */
-static char *
-name_agencies (const GPtrArray *requests)
+char *
+safeguard_audit_name_agencies (const GPtrArray *requests)
 {
   g_autoptr (GHashTable) seen = g_hash_table_new (NULL, NULL);
   const char *names[MAX_NAMES] = {NULL};
@@ -44,18 +42,6 @@ filter (const SafeguardAudit *self, const GPtrArray *requests, Test test)
       g_ptr_array_add (some, requests->pdata[i]);
 
   return some;
-}
-
-static gboolean
-is_overdue (const SafeguardAudit *audit, const SafeguardAuditRequest *request)
-{
-  return request->state == SAFEGUARD_AUDIT_REQUEST_OVERDUE;
-}
-
-static gboolean
-is_waiting (const SafeguardAudit *audit, const SafeguardAuditRequest *request)
-{
-  return request->state == SAFEGUARD_AUDIT_REQUEST_WAITING;
 }
 
 static gboolean
@@ -112,11 +98,12 @@ describe_returns (const SafeguardAudit *self, const GPtrArray *open, char **brie
     {
       *brief = n == 0   ? g_strdup ("Every agency has been excused")
                : n == 1 ? g_strdup ("The return has been received")
+               : n == 2 ? g_strdup ("Both returns have been received")
                         : g_strdup_printf ("All %u returns have been received", n);
       return g_strconcat (*brief, ".", NULL);
     }
 
-  g_autofree char *names = name_agencies (missing);
+  g_autofree char *names = safeguard_audit_name_agencies (missing);
 
   *brief = g_strdup_printf ("%u of %u %s %s missing", missing->len, n,
                             n == 1 ? "return" : "returns", missing->len == 1 ? "is" : "are");
@@ -145,71 +132,10 @@ set_headline (const SafeguardAudit *self, const GPtrArray *open, SafeguardSummar
   g_autofree char *date = safeguard_day_number_to_text (safeguard_audit_get_day (self->signed_off));
 
   parts->headline = g_strdup_printf ("The audit was signed off on %s. %s", date, returns);
-  if (parts->steps->len > 0)
+  if (open->len > 0)
     return;
   g_free (parts->brief);
   parts->brief = g_strdup ("The audit has been signed off");
-}
-
-/* --- steps */
-
-/* @requests are in order of their due dates. */
-static void
-add_request_step (SafeguardSummaryParts *parts, const GPtrArray *requests, const char *what)
-{
-  if (requests->len == 0)
-    return;
-
-  const SafeguardAuditRequest *first = requests->pdata[0],
-                              *last = requests->pdata[requests->len - 1];
-  gboolean is_late = first->state == SAFEGUARD_AUDIT_REQUEST_OVERDUE;
-  g_autofree char *names = name_agencies (requests);
-  g_autofree char *act = g_strdup_printf (
-      is_late ? "Chase the overdue %s from %s" : "Collect the %s from %s", what, names);
-  g_autofree char *date = first->due != 0 ? safeguard_day_number_to_text (first->due) : NULL;
-  g_autofree char *by = NULL;
-
-  if (date != NULL && first->due == last->due)
-    by = safeguard_phrase_fill (is_late ? "summary-was-due" : "summary-by", "day", date,
-                                (char *)NULL);
-  else if (date != NULL)
-    by = g_strdup_printf (is_late ? "today: the first was due on %s" : "the first is due by %s",
-                          date);
-  safeguard_summary_add_step (parts, act, NULL, by, first->due);
-  if (date != NULL)
-    parts->urgency = MAX (parts->urgency, is_late ? SAFEGUARD_URGENCY_TODAY : SAFEGUARD_URGENCY_BY);
-}
-
-static void
-add_steps (const SafeguardAudit *self, const GPtrArray *open, SafeguardSummaryParts *parts)
-{
-  static const Test tests[] = {is_overdue, is_waiting};
-  g_autoptr (GPtrArray) open_evidence = safeguard_audit_list_open (self->evidence);
-  g_autoptr (GPtrArray) to_moderate = safeguard_audit_list_to_moderate (self);
-
-  parts->urgency = SAFEGUARD_URGENCY_NEXT;
-  if (self->agencies->len == 0)
-    safeguard_summary_add_step (parts, "Record which agencies must make a return, and by when",
-                                NULL, NULL, 0);
-  for (guint i = 0; i < G_N_ELEMENTS (tests); i++)
-    {
-      g_autoptr (GPtrArray) returns = filter (self, open, tests[i]);
-      g_autoptr (GPtrArray) evidence = filter (self, open_evidence, tests[i]);
-
-      add_request_step (parts, returns, returns->len == 1 ? "return" : "returns");
-      add_request_step (parts, evidence, "evidence");
-    }
-  safeguard_summary_sort_steps (parts);
-  if (to_moderate->len > 0)
-    {
-      g_autofree char *names = name_agencies (to_moderate);
-      g_autofree char *act = g_strdup_printf ("Moderate the %s from %s",
-                                              to_moderate->len == 1 ? "return" : "returns", names);
-
-      safeguard_summary_add_step (parts, act, self->scheme->overseer, NULL, 0);
-    }
-  if (safeguard_audit_is_ready (self))
-    safeguard_summary_add_step (parts, "Sign off the audit", self->scheme->overseer, NULL, 0);
 }
 
 /* --- notices and rows */
@@ -219,7 +145,7 @@ static char *
 list_after (const SafeguardAudit *self, const GPtrArray *requests, Test test, const char *start)
 {
   g_autoptr (GPtrArray) some = filter (self, requests, test);
-  g_autofree char *names = name_agencies (some);
+  g_autofree char *names = safeguard_audit_name_agencies (some);
 
   return some->len > 0 ? g_strdup_printf ("%s %s.", start, names) : NULL;
 }
@@ -321,7 +247,7 @@ safeguard_audit_summarise (const SafeguardAudit *self,
 {
   g_autoptr (GPtrArray) open = safeguard_audit_list_open (self->returns);
 
-  add_steps (self, open, parts);
+  parts->urgency = SAFEGUARD_URGENCY_NEXT;
   set_headline (self, open, parts);
   add_notices (self, parts);
   add_rows (self, parts);

@@ -609,22 +609,6 @@ safeguard_audit_agency_needs_moderation (const SafeguardAuditAgency *self)
   return self->request.received != NULL && !self->is_moderated;
 }
 
-GPtrArray *
-safeguard_audit_list_to_moderate (const SafeguardAudit *self)
-{
-  GPtrArray *returns = g_ptr_array_new ();
-
-  for (guint i = 0; self->signed_off == NULL && i < self->agencies->len; i++)
-    {
-      SafeguardAuditAgency *agency = self->agencies->pdata[i];
-
-      if (safeguard_audit_agency_needs_moderation (agency) && agency->open_evidence->len == 0)
-        g_ptr_array_add (returns, &agency->request);
-    }
-
-  return returns;
-}
-
 gboolean
 safeguard_audit_is_ready (const SafeguardAudit *self)
 {

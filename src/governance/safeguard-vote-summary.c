@@ -4,10 +4,19 @@
 
 #include "safeguard-clock-private.h"
 #include "safeguard-ruling-findings-private.h"
+#include "safeguard-summary-step-private.h"
+#include "safeguard-vote-steps-private.h"
 
 #include <string.h>
 
 #define NOTIFY_TIMESCALE "notify-panel"
+
+static void
+add_step (SafeguardSummaryParts *out, const char *rule, const char *act, const char *who)
+{
+  safeguard_summary_add_step (out, act, who, NULL, 0);
+  safeguard_summary_identify_step (out, rule, NULL, SAFEGUARD_URGENCY_UNKNOWN);
+}
 
 static void
 add_clause (SafeguardVoteRuling *self, GPtrArray *clauses, char **ids, const char *did)
@@ -127,20 +136,22 @@ add_notify_step (SafeguardVoteRuling *self,
 
   if (self->counted == SAFEGUARD_VOTE_OUTCOME_CARRIED
       || did_council_vote (self, SAFEGUARD_BALLOT_YES))
-    safeguard_summary_add_step (out, "Notify the national panel.", "the council", by, due);
+    {
+      safeguard_summary_add_step (out, "Notify the national panel.", "the council", by, due);
+      safeguard_summary_identify_step (out, SAFEGUARD_VOTE_STEP_NOTIFY, "notification-sent",
+                                       SAFEGUARD_URGENCY_BY);
+    }
   else if (!did_council_vote (self, SAFEGUARD_BALLOT_NO))
-    safeguard_summary_add_step (
-        out, "Ask the council for its decision today. The due date does not change.", NULL, NULL,
-        0);
+    add_step (out, SAFEGUARD_VOTE_STEP_ASK_COUNCIL,
+              "Ask the council for its decision today. The due date does not change.", NULL);
   else if (self->outcome != SAFEGUARD_VOTE_OUTCOME_NOT_CARRIED || in_favour[0] != NULL)
-    safeguard_summary_add_step (
-        out,
-        "If you still disagree, go to the lead safeguarding partners today. "
-        "The due date does not change.",
-        NULL, NULL, 0);
+    add_step (out, SAFEGUARD_VOTE_STEP_CHALLENGE,
+              "If you still disagree, go to the lead safeguarding partners today. "
+              "The due date does not change.",
+              NULL);
   else
-    safeguard_summary_add_step (out, "Record why the criteria are not met.", "the council", NULL,
-                                0);
+    add_step (out, SAFEGUARD_VOTE_STEP_REASONS, "Record why the criteria are not met.",
+              "the council");
 }
 
 /* The due date comes first under every rule. An area's own rule keeps its outcome and source. */
@@ -231,6 +242,7 @@ set_headline (SafeguardVoteRuling *self, SafeguardSummaryParts *out)
 
 static void
 add_step_for (SafeguardVoteRuling *self,
+              const char *rule,
               const char *before,
               const char *actor,
               const char *after,
@@ -239,7 +251,7 @@ add_step_for (SafeguardVoteRuling *self,
   g_autofree char *act = g_strconcat (
       before, safeguard_actors_name (self->vote->governance->actors, actor), after, NULL);
 
-  safeguard_summary_add_step (out, act, NULL, NULL, 0);
+  add_step (out, rule, act, NULL);
 }
 
 static void
@@ -277,10 +289,10 @@ add_quorum (SafeguardVoteRuling *self, gboolean is_notifying, SafeguardSummaryPa
     safeguard_summary_add_notice (
         out, "Do not wait for a quorate meeting before notifying. The due date does not change.");
   else if (self->outcome != self->counted)
-    safeguard_summary_add_step (out,
-                                is_inquorate ? "Confirm the decision at a quorate meeting."
-                                             : "Check the quorum before you act on the vote.",
-                                NULL, NULL, 0);
+    add_step (out, SAFEGUARD_VOTE_STEP_CONFIRM,
+              is_inquorate ? "Confirm the decision at a quorate meeting."
+                           : "Check the quorum before you act on the vote.",
+              NULL);
 }
 
 void
@@ -303,7 +315,7 @@ safeguard_vote_ruling_summarise (SafeguardRuling *ruling, SafeguardSummaryParts 
       const char *code = safeguard_finding_get_code (finding);
 
       if (strcmp (code, "vote-duty-stands") == 0 && !is_notifying)
-        safeguard_summary_add_step (out, safeguard_finding_get_message (finding), NULL, NULL, 0);
+        add_step (out, SAFEGUARD_VOTE_STEP_DUTY, safeguard_finding_get_message (finding), NULL);
       else if (strcmp (code, "vote-right-open") == 0)
         safeguard_summary_add_notice (out, safeguard_finding_get_message (finding));
     }
@@ -315,10 +327,10 @@ safeguard_vote_ruling_summarise (SafeguardRuling *ruling, SafeguardSummaryParts 
     summarise_notifying (self, timescale, out);
   add_quorum (self, is_notifying, out);
   if (referee != NULL && !(is_notifying && follows_law (rule)))
-    add_step_for (self, "Refer it to ", referee, ".", out);
+    add_step_for (self, SAFEGUARD_VOTE_STEP_REFER, "Refer it to ", referee, ".", out);
   if (is_notifying || rule->about == NULL || self->row == SAFEGUARD_NO_ROW)
     return;
   set_headline (self, out);
   if (has_finding (self, "sign-off-needed"))
-    add_step_for (self, "Ask ", rule->sign_off, " to sign it off.", out);
+    add_step_for (self, SAFEGUARD_VOTE_SIGNED_OFF, "Ask ", rule->sign_off, " to sign it off.", out);
 }

@@ -181,7 +181,7 @@ test_returns (void)
   /* A return is in time until the end of its due date. */
   g_autoptr (SafeguardResult) on_time = evaluate (record, 11);
 
-  assert_summary (on_time, SAFEGUARD_URGENCY_BY,
+  assert_summary (on_time, SAFEGUARD_URGENCY_TODAY,
                   "2 of 3 returns are missing: Housing and St. Mary's.");
   assert_state (on_time, "return-received/police", DONE);
   assert_state (on_time, "return-received/housing", DUE);
@@ -199,7 +199,7 @@ test_returns (void)
 
   g_autoptr (SafeguardResult) end = evaluate (record, 21);
 
-  assert_summary (end, SAFEGUARD_URGENCY_NEXT, "All 2 returns have been received.");
+  assert_summary (end, SAFEGUARD_URGENCY_NEXT, "Moderate the returns from the police and Housing.");
   assert_state (end, "return-received/st-marys", NOT_NEEDED);
   assert_due (end, "");
   assert_cell (end, "returns", 0, "status", "Received");

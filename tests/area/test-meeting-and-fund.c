@@ -518,6 +518,9 @@ fill_in (SafeguardNextStep *step, gboolean all_fields)
   GString *line = g_string_new (safeguard_next_step_get_act (step));
   static guint number;
 
+  /* A flat form cannot say that it needs either a total or an uplift. */
+  if (g_str_equal (line->str, "budget-proposed"))
+    return g_string_free (g_string_append (line, " pence=100"), FALSE);
   for (GList *name = names; name != NULL; name = name->next)
     {
       JsonObject *field = json_object_get_object_member (properties, name->data);

@@ -129,13 +129,15 @@ def the_first_next_step_records_the_first_step(history: History) -> Faults:
 
 @invariant()
 def the_summary_is_as_urgent_as_the_checklist(history: History) -> Faults:
+    """One step of an audit speaks for all the overdue returns, because there can be hundreds."""
     summary = history.result.summary
     urgent = [item for item in history.result.checklist if item.urgency in ('now', 'today')]
     if bool(urgent) != (summary.urgency in ('now', 'today')):
         yield 'urgency', f'{summary.urgency}, but the urgent items are {[item.id for item in urgent]}'
     shown = {step.checklist_id for step in summary.shown_steps}
+    shared = {(item.act, item.state) for item in urgent if item.id in shown and history.kind == 'audit'}
     for item in urgent:
-        if item.id not in shown and not summary.danger:
+        if item.id not in shown and (item.act, item.state) not in shared and not summary.danger:
             yield without_numbers(item.id), 'is not shown'
     if len(shown) > max(5, len(urgent)):
         yield 'too many steps', history.text

@@ -251,6 +251,18 @@ check_moderation (const SafeguardAuditScheme *scheme, SafeguardEvent *event, GEr
       "the event moderates no grade");
 }
 
+static gboolean
+has_later_steps (const GPtrArray *events)
+{
+  guint n = 0;
+
+  for (guint i = 0; i < events->len; i++)
+    n += !g_str_equal (safeguard_event_get_event_type (events->pdata[i]),
+                       SAFEGUARD_EVENT_STEP_DONE);
+
+  return n > 1;
+}
+
 /* A change to the standards or grades must not lose a grade that counts now. */
 static gboolean
 check_opening (const SafeguardContext *context,
@@ -264,7 +276,7 @@ check_opening (const SafeguardContext *context,
   if (first != NULL && first != replaced)
     return event == NULL || safeguard_audit_reject_second_opening (error);
   if (event == NULL)
-    return events->len == 1
+    return !has_later_steps (events)
            || safeguard_field_error_with_remedy (error, SAFEGUARD_ERROR_WRONG_VALUE, NULL,
                                                  "Correct it instead.",
                                                  "the audit's other events depend on this one");

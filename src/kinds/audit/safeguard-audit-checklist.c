@@ -2,139 +2,317 @@
 /* The checklist of an audit. */
 #include "safeguard-kind-audit-private.h"
 
-#include "safeguard-checklist-item-private.h"
+#include "safeguard-clock-private.h"
+#include "safeguard-list-private.h"
 
-static const SafeguardItemState request_states[] = {
-    [SAFEGUARD_AUDIT_REQUEST_WAITING] = SAFEGUARD_ITEM_STATE_DUE,
-    [SAFEGUARD_AUDIT_REQUEST_OVERDUE] = SAFEGUARD_ITEM_STATE_OVERDUE,
-    [SAFEGUARD_AUDIT_REQUEST_LAPSED] = SAFEGUARD_ITEM_STATE_NOT_RECORDED,
-    [SAFEGUARD_AUDIT_REQUEST_RECEIVED] = SAFEGUARD_ITEM_STATE_DONE,
-    [SAFEGUARD_AUDIT_REQUEST_RECEIVED_LATE] = SAFEGUARD_ITEM_STATE_DONE,
-    [SAFEGUARD_AUDIT_REQUEST_EXCUSED] = SAFEGUARD_ITEM_STATE_NOT_NEEDED,
+/* Why an event ends an item that it does not complete. */
+static const char *const endings[SAFEGUARD_AUDIT_UNKNOWN_EVENT] = {
+    [SAFEGUARD_AUDIT_EXCUSED] = "The agency was excused.",
+    [SAFEGUARD_AUDIT_RETURN_RECEIVED] = "A return was received without a request.",
+    [SAFEGUARD_AUDIT_SIGNED_OFF] = "The audit was signed off without it.",
 };
 
-/* The id is the act, followed by @suffix unless that is NULL. The item is done if @event is given.
- */
+typedef struct
+{
+  SafeguardPlan *plan;
+  const SafeguardAudit *audit; /* NULL until it is opened */
+} Checklist;
+
+/* The id is the act, followed by @suffix unless that is NULL. @end is the event that completed or
+ * ended the item, or NULL. */
 static void
-add_item (GPtrArray *out,
+add_item (const Checklist *self,
           SafeguardAuditEventType act,
           const char *suffix,
-          SafeguardEvent *event,
+          SafeguardEvent *end,
           SafeguardItemParts parts)
 {
-  g_autofree char *id = g_strjoin ("/", safeguard_audit_event_types[act], suffix, NULL);
+  g_autofree char *id = safeguard_item_make_id (safeguard_audit_event_types[act], suffix, NULL);
 
   parts.id = id;
   parts.act = safeguard_audit_event_types[act];
   parts.subject_field = safeguard_audit_get_agency_field (act);
-  parts.done = safeguard_audit_get_day (event);
-  if (event != NULL)
-    parts.state = SAFEGUARD_ITEM_STATE_DONE;
-  g_ptr_array_add (out, safeguard_checklist_item_new (&parts));
+  /* The partnership chooses the agencies and the dates, even if the standards are the model's. */
+  parts.basis = SAFEGUARD_BASIS_LOCAL;
+  parts.why = self->plan->answer.why;
+  if (parts.who == NULL && self->audit != NULL)
+    parts.who = self->audit->scheme->overseer;
+  if (end != NULL)
+    {
+      SafeguardAuditEventType type = safeguard_audit_event_get_type_of (end);
+
+      parts.ended_by = safeguard_event_get_id (end);
+      parts.state = type == act                       ? SAFEGUARD_ITEM_STATE_DONE
+                    : type == SAFEGUARD_AUDIT_EXCUSED ? SAFEGUARD_ITEM_STATE_NOT_NEEDED
+                                                      : SAFEGUARD_ITEM_STATE_NOT_RECORDED;
+      parts.done = type == act ? safeguard_audit_get_day (end) : 0;
+      parts.ended_because = type == act ? NULL : endings[type];
+    }
+  safeguard_plan_add (self->plan, &parts);
 }
 
 static void
-add_start (const SafeguardAudit *audit, GPtrArray *out)
+add_start (const Checklist *self)
 {
-  const SafeguardAuditRequest *first
-      = audit != NULL && audit->returns->len > 0 ? audit->returns->pdata[0] : NULL;
+  const SafeguardAudit *audit = self->audit;
+  SafeguardEvent *end = audit != NULL ? audit->signed_off : NULL;
 
-  add_item (out, SAFEGUARD_AUDIT_OPENED, NULL, audit != NULL ? audit->scheme->opened : NULL,
+  if (audit != NULL && audit->returns->len > 0)
+    {
+      const SafeguardAuditRequest *first = audit->returns->pdata[0];
+
+      end = first->asked != NULL ? first->asked : first->received;
+    }
+  add_item (
+      self, SAFEGUARD_AUDIT_OPENED, NULL, audit != NULL ? audit->scheme->opened : NULL,
+      (SafeguardItemParts){.name = "Open the audit",
+                           .to_do_label = "Record whether it is a section 11 or section 175 audit.",
+                           .done_label = "Audit opened",
+                           .brief = "Open the audit",
+                           .section = "Start",
+                           .state = SAFEGUARD_ITEM_STATE_DUE});
+  add_item (self, SAFEGUARD_AUDIT_RETURN_REQUESTED, NULL, end,
             (SafeguardItemParts){
-                .name = "Open the audit", .section = "Start", .state = SAFEGUARD_ITEM_STATE_DUE});
-  add_item (out, SAFEGUARD_AUDIT_RETURN_REQUESTED, NULL, first != NULL ? first->asked : NULL,
-            (SafeguardItemParts){.name = "Ask agencies for their returns",
-                                 .section = "Start",
-                                 .state = audit == NULL   ? SAFEGUARD_ITEM_STATE_LATER
-                                          : first == NULL ? SAFEGUARD_ITEM_STATE_DUE
-                                                          : SAFEGUARD_ITEM_STATE_NOT_RECORDED});
+                .name = "Ask agencies for their returns",
+                .to_do_label = "Ask agencies for their returns, and set a due date.",
+                .done_label = "Returns requested",
+                .brief = "Ask agencies for their returns",
+                .section = "Start",
+                .state = audit == NULL ? SAFEGUARD_ITEM_STATE_LATER : SAFEGUARD_ITEM_STATE_DUE});
+}
+
+/* --- returns and evidence */
+
+/* The open requests of one type that share a step of the summary. */
+typedef struct
+{
+  char *id, *label;
+  char *by; /* NULL unless their dates differ */
+  const SafeguardAuditRequest *first;
+} Group;
+
+static void
+group_clear (Group *self)
+{
+  g_free (self->id);
+  g_free (self->label);
+  g_free (self->by);
+}
+
+G_DEFINE_AUTO_CLEANUP_CLEAR_FUNC (Group, group_clear)
+
+/* (transfer full) */
+static char *
+ask_for (SafeguardAuditEventType act, gboolean is_late, guint count, const char *names)
+{
+  return g_strdup_printf ("%s %s from %s.", is_late ? "Chase the overdue" : "Collect the",
+                          act == SAFEGUARD_AUDIT_EVIDENCE_RECEIVED ? "evidence"
+                          : count == 1                             ? "return"
+                                                                   : "returns",
+                          names);
+}
+
+static Group
+make_group (SafeguardAuditEventType act,
+            const GPtrArray *requests,
+            SafeguardAuditRequestState state)
+{
+  gboolean is_late = state == SAFEGUARD_AUDIT_REQUEST_OVERDUE;
+  g_autoptr (GPtrArray) open = safeguard_audit_list_open (requests);
+  g_autoptr (GPtrArray) members = g_ptr_array_new ();
+
+  for (guint i = 0; i < open->len; i++)
+    if (((const SafeguardAuditRequest *)open->pdata[i])->state == state)
+      g_ptr_array_add (members, open->pdata[i]);
+  if (members->len < 2)
+    return (Group){NULL};
+
+  const SafeguardAuditRequest *last = members->pdata[members->len - 1];
+  g_autofree char *names = safeguard_audit_name_agencies (members);
+  Group group = {.id = safeguard_item_make_id (safeguard_audit_event_types[act],
+                                               is_late ? "overdue" : NULL, NULL),
+                 .label = ask_for (act, is_late, members->len, names),
+                 .first = members->pdata[0]};
+
+  if (group.first->due != last->due)
+    {
+      g_autofree char *date = safeguard_day_number_to_text (group.first->due);
+
+      group.by = g_strdup_printf (
+          is_late ? "today: the first was due on %s" : "by %s for the first", date);
+    }
+
+  return group;
+}
+
+/* From a due date to the clock that @act meets. (transfer container) */
+static GHashTable *
+index_clocks (GListModel *clocks, SafeguardAuditEventType act)
+{
+  GHashTable *by_date = g_hash_table_new (NULL, NULL);
+
+  for (guint i = 0; i < g_list_model_get_n_items (clocks); i++)
+    {
+      SafeguardClock *clock = safeguard_list_peek (clocks, i);
+
+      if (clock->dates.due.day != 0
+          && g_str_equal (clock->rule->met_by[0], safeguard_audit_event_types[act]))
+        g_hash_table_insert (by_date, GUINT_TO_POINTER (clock->dates.due.day), clock);
+    }
+
+  return by_date;
+}
+
+static SafeguardEvent *
+find_end (const SafeguardAudit *audit, const SafeguardAuditRequest *request)
+{
+  if (request->state == SAFEGUARD_AUDIT_REQUEST_LAPSED)
+    return audit->signed_off;
+
+  return request->state == SAFEGUARD_AUDIT_REQUEST_EXCUSED ? request->excused : request->received;
 }
 
 static void
-add_request (GPtrArray *out,
+add_request (const Checklist *self,
              SafeguardAuditEventType act,
-             const char *suffix,
-             const char *name,
-             const SafeguardAuditRequest *request)
+             const SafeguardAuditRequest *request,
+             const Group *group,
+             SafeguardClock *clock)
 {
-  add_item (out, act, suffix, request->received,
+  gboolean is_return = act == SAFEGUARD_AUDIT_RETURN_RECEIVED;
+  gboolean is_late = request->state == SAFEGUARD_AUDIT_REQUEST_OVERDUE;
+  const char *asked = request->asked != NULL ? safeguard_event_get_id (request->asked) : NULL;
+  g_autofree char *suffix = g_strjoin ("/", request->agency->key, is_return ? NULL : asked, NULL);
+  g_autofree char *from
+      = g_strjoin (": ", request->agency->name,
+                   request->standard != NULL ? request->standard->provision->name : NULL, NULL);
+  g_autofree char *name = g_strconcat (is_return ? "Return" : "Evidence", " from ", from, NULL);
+  g_autofree char *done
+      = g_strconcat (is_return ? "Return" : "Evidence", " received from ", from, NULL);
+  g_autofree char *to_do = ask_for (act, is_late, 1, from);
+
+  /* The headline already names the agencies whose returns are missing. */
+  self->plan->is_statement |= is_return && safeguard_audit_request_is_open (request)
+                              && request->due != 0
+                              && request->due <= self->plan->result->context.at.day;
+  self->plan->is_verdict |= is_return && safeguard_audit_request_is_open (request);
+  add_item (self, act, suffix, find_end (self->audit, request),
             (SafeguardItemParts){
                 .name = name,
-                .section = act == SAFEGUARD_AUDIT_RETURN_RECEIVED ? "Returns" : "More evidence",
-                .state = request_states[request->state],
+                .to_do_label = to_do,
+                .done_label = done,
+                .section = is_return ? "Returns" : "More evidence",
+                .state = is_late ? SAFEGUARD_ITEM_STATE_OVERDUE : SAFEGUARD_ITEM_STATE_DUE,
                 .who = request->agency->name,
                 .due = request->due,
-                .subject = request->agency->name});
+                .clock = clock,
+                .started_by = asked,
+                .subject = request->agency->name,
+                .detail = request->standard != NULL ? request->standard->field : NULL,
+                .detail_field = "standard",
+                .group = group->id,
+                .group_label = request == group->first ? group->label : to_do,
+                .by = request == group->first ? group->by : NULL});
 }
 
 static void
-add_requests (const SafeguardAudit *audit, GPtrArray *out)
+add_requests (const Checklist *self, SafeguardAuditEventType act, const GPtrArray *requests)
 {
-  for (guint i = 0; i < audit->returns->len; i++)
-    {
-      const SafeguardAuditRequest *request = audit->returns->pdata[i];
-      g_autofree char *name = g_strconcat ("Return from ", request->agency->name, NULL);
+  g_autoptr (GListModel) clocks
+      = safeguard_ruling_get_clocks (SAFEGUARD_RULING (self->plan->result));
+  g_autoptr (GHashTable) by_date = index_clocks (clocks, act);
+  g_auto (Group) late = make_group (act, requests, SAFEGUARD_AUDIT_REQUEST_OVERDUE);
+  g_auto (Group) waiting = make_group (act, requests, SAFEGUARD_AUDIT_REQUEST_WAITING);
 
-      add_request (out, SAFEGUARD_AUDIT_RETURN_RECEIVED, request->agency->key, name, request);
-    }
-  for (guint i = 0; i < audit->evidence->len; i++)
+  for (guint i = 0; i < requests->len; i++)
     {
-      const SafeguardAuditRequest *request = audit->evidence->pdata[i];
-      g_autofree char *suffix
-          = g_strjoin ("/", request->agency->key, safeguard_event_get_id (request->asked), NULL);
-      g_autofree char *from = g_strconcat ("Evidence from ", request->agency->name, NULL);
-      g_autofree char *name = g_strjoin (
-          ": ", from, request->standard != NULL ? request->standard->provision->name : NULL, NULL);
+      const SafeguardAuditRequest *request = requests->pdata[i];
 
-      add_request (out, SAFEGUARD_AUDIT_EVIDENCE_RECEIVED, suffix, name, request);
+      add_request (self, act, request,
+                   request->state == SAFEGUARD_AUDIT_REQUEST_OVERDUE ? &late : &waiting,
+                   g_hash_table_lookup (by_date, GUINT_TO_POINTER (request->due)));
     }
 }
 
-static SafeguardItemState
-find_moderation_state (const SafeguardAudit *audit, const SafeguardAuditAgency *agency)
-{
-  if (agency->request.state == SAFEGUARD_AUDIT_REQUEST_EXCUSED)
-    return SAFEGUARD_ITEM_STATE_NOT_NEEDED;
-  if (audit->signed_off != NULL)
-    return SAFEGUARD_ITEM_STATE_NOT_RECORDED;
+/* --- moderation and sign-off */
 
-  return agency->request.received != NULL && agency->open_evidence->len == 0
-             ? SAFEGUARD_ITEM_STATE_DUE
-             : SAFEGUARD_ITEM_STATE_LATER;
+static gboolean
+can_moderate (const SafeguardAuditAgency *agency)
+{
+  return safeguard_audit_agency_needs_moderation (agency) && agency->open_evidence->len == 0;
+}
+
+/* NULL unless several returns can be moderated. (transfer full) */
+static char *
+ask_to_moderate_all (const SafeguardAudit *audit)
+{
+  g_autoptr (GPtrArray) ready = g_ptr_array_new ();
+
+  for (guint i = 0; i < audit->agencies->len; i++)
+    if (can_moderate (audit->agencies->pdata[i]))
+      g_ptr_array_add (ready, &((SafeguardAuditAgency *)audit->agencies->pdata[i])->request);
+
+  g_autofree char *names = safeguard_audit_name_agencies (ready);
+
+  return ready->len > 1 ? g_strdup_printf ("Moderate the returns from %s.", names) : NULL;
 }
 
 static void
-add_moderation (const SafeguardAudit *audit, GPtrArray *out)
+add_moderation (const Checklist *self)
 {
+  const SafeguardAudit *audit = self->audit;
+  g_autofree char *all = ask_to_moderate_all (audit);
+
   for (guint i = 0; i < audit->agencies->len; i++)
     {
       const SafeguardAuditAgency *agency = audit->agencies->pdata[i];
       g_autofree char *name = g_strconcat ("Moderate the return from ", agency->name, NULL);
+      g_autofree char *to_do = g_strconcat (name, ".", NULL);
+      g_autofree char *done = g_strdup_printf ("Return from %s moderated", agency->name);
+      SafeguardEvent *end = agency->request.state == SAFEGUARD_AUDIT_REQUEST_EXCUSED
+                                ? agency->request.excused
+                                : audit->signed_off;
 
-      add_item (out, SAFEGUARD_AUDIT_MODERATED, agency->key,
-                agency->is_moderated ? agency->moderation : NULL,
+      add_item (self, SAFEGUARD_AUDIT_MODERATED, agency->key,
+                agency->is_moderated ? agency->moderation : end,
                 (SafeguardItemParts){.name = name,
+                                     .to_do_label = to_do,
+                                     .done_label = done,
                                      .section = "Moderation",
-                                     .state = find_moderation_state (audit, agency),
-                                     .who = audit->scheme->overseer,
-                                     .subject = agency->name});
+                                     .state = can_moderate (agency) ? SAFEGUARD_ITEM_STATE_DUE
+                                                                    : SAFEGUARD_ITEM_STATE_LATER,
+                                     .subject = agency->name,
+                                     .group = "moderation",
+                                     .group_label = all});
     }
 }
 
 void
-safeguard_audit_add_checklist (const SafeguardAudit *audit, GPtrArray *out)
+safeguard_audit_propose (const SafeguardAudit *audit, SafeguardPlan *plan)
 {
-  add_start (audit, out);
+  const Checklist self = {plan, audit};
+
+  if (audit != NULL)
+    safeguard_ruling_fill_summary (
+        safeguard_result_find_part (plan->result, SAFEGUARD_TYPE_AUDIT_RULING), &plan->answer);
+  else if (safeguard_history_get_events (plan->result->context.history)->len > 0)
+    safeguard_summary_add_notice (
+        &plan->answer,
+        "The other events are not counted, because 'opened' is missing or has a later date.");
+  add_start (&self);
   if (audit != NULL)
     {
-      add_requests (audit, out);
-      add_moderation (audit, out);
+      add_requests (&self, SAFEGUARD_AUDIT_RETURN_RECEIVED, audit->returns);
+      add_requests (&self, SAFEGUARD_AUDIT_EVIDENCE_RECEIVED, audit->evidence);
+      add_moderation (&self);
     }
-  add_item (out, SAFEGUARD_AUDIT_SIGNED_OFF, NULL, audit != NULL ? audit->signed_off : NULL,
+  add_item (&self, SAFEGUARD_AUDIT_SIGNED_OFF, NULL, audit != NULL ? audit->signed_off : NULL,
             (SafeguardItemParts){.name = "Sign off the audit",
+                                 .to_do_label = "Sign off the audit.",
+                                 .done_label = "Audit signed off",
                                  .section = "Sign-off",
                                  .state = audit != NULL && safeguard_audit_is_ready (audit)
                                               ? SAFEGUARD_ITEM_STATE_DUE
-                                              : SAFEGUARD_ITEM_STATE_LATER,
-                                 .who = audit != NULL ? audit->scheme->overseer : NULL});
+                                              : SAFEGUARD_ITEM_STATE_LATER});
+  plan->closes_when_done = audit != NULL && audit->signed_off != NULL;
 }

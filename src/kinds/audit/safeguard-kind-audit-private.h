@@ -2,7 +2,7 @@
 #pragma once
 
 #include "safeguard-audit-private.h"
-#include "safeguard-result-private.h"
+#include "safeguard-plan-private.h"
 
 /* The first event "opened" in @events, or NULL. */
 SafeguardEvent *safeguard_audit_find_opened (const GPtrArray *events);
@@ -23,4 +23,4 @@ gboolean safeguard_audit_check (const SafeguardContext *context,
                                 GError **error);
 void safeguard_audit_free_state (gpointer state);
 /* @audit is NULL until it is opened. */
-void safeguard_audit_add_checklist (const SafeguardAudit *audit, GPtrArray *out);
+void safeguard_audit_propose (const SafeguardAudit *audit, SafeguardPlan *plan);

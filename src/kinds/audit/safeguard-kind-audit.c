@@ -64,62 +64,62 @@ peek_audit (SafeguardResult *result)
   return part != NULL ? safeguard_audit_ruling_peek_audit (part) : NULL;
 }
 
-static void
-summarise (const SafeguardContext *context, SafeguardResult *result, SafeguardSummaryParts *parts)
-{
-  if (peek_audit (result) != NULL)
-    return;
-  parts->urgency = SAFEGUARD_URGENCY_NEXT;
-  parts->headline = g_strdup ("The audit has not been opened.");
-  safeguard_summary_add_step (parts, "Record whether it is a section 11 or section 175 audit", NULL,
-                              NULL, 0);
-  if (safeguard_history_get_events (context->history)->len > 0)
-    safeguard_summary_add_notice (
-        parts,
-        "The other events are not counted, because 'opened' is missing or has a later date.");
-}
-
 /* --- next steps */
 
-/* Makes the agencies of @requests the choices of @field. */
+/* Makes @names, which may have repeats, the choices of @field. */
 static void
-offer_agencies (SafeguardField *field, const GPtrArray *requests)
+offer_agencies (SafeguardField *field, const GPtrArray *names)
 {
-  g_autoptr (GHashTable) seen = g_hash_table_new (NULL, NULL);
+  g_autoptr (GHashTable) seen = g_hash_table_new (g_str_hash, g_str_equal);
 
   field->type
       = field->type == SAFEGUARD_FIELD_TEXTS ? SAFEGUARD_FIELD_CHOICES : SAFEGUARD_FIELD_CHOICE;
   /* safeguard_field_add_choice() would search the list for each of thousands of schools. */
   field->choices = g_ptr_array_new_with_free_func (g_free);
   field->choice_titles = g_ptr_array_new_with_free_func (g_free);
-  for (guint i = 0; i < requests->len; i++)
-    {
-      SafeguardAuditAgency *agency = ((SafeguardAuditRequest *)requests->pdata[i])->agency;
-
-      if (!g_hash_table_add (seen, agency))
-        continue;
-      g_ptr_array_add (field->choices, g_strdup (agency->name));
-      g_ptr_array_add (field->choice_titles, g_strdup (agency->name));
-    }
+  for (guint i = 0; i < names->len; i++)
+    if (g_hash_table_add (seen, names->pdata[i]))
+      {
+        g_ptr_array_add (field->choices, g_strdup (names->pdata[i]));
+        g_ptr_array_add (field->choice_titles, g_strdup (names->pdata[i]));
+      }
 }
 
-/* The step is about one of @requests, unless that is NULL. */
+/* The agencies of the open items that @type completes. (transfer container) */
+static GPtrArray *
+list_agencies (SafeguardResult *result, SafeguardAuditEventType type)
+{
+  const GPtrArray *items = safeguard_result_peek_plan (result)->ranked;
+  GPtrArray *names = g_ptr_array_new ();
+
+  for (guint i = 0; i < items->len; i++)
+    {
+      const SafeguardItemParts *item = safeguard_checklist_item_peek_parts (items->pdata[i]);
+
+      if (safeguard_item_parts_is_open (item)
+          && g_str_equal (item->act, safeguard_audit_event_types[type]))
+        g_ptr_array_add (names, (gpointer)item->subject);
+    }
+
+  return names;
+}
+
+/* The step is about one of @agencies, unless that is NULL. */
 static void
 add_step (SafeguardResult *result,
           SafeguardAuditEventType type,
-          const GPtrArray *requests,
+          const GPtrArray *agencies,
           GPtrArray *out)
 {
-  if (requests != NULL && requests->len == 0)
+  if (agencies != NULL && agencies->len == 0)
     return;
 
   const SafeguardAudit *audit = peek_audit (result);
-  g_autoptr (SafeguardFields) fields
-      = safeguard_audit_fields_new (audit != NULL ? audit->scheme : NULL, type);
+  g_autoptr (SafeguardFields) fields = safeguard_audit_fields_new (audit->scheme, type);
 
-  if (requests != NULL)
+  if (agencies != NULL)
     offer_agencies (safeguard_fields_find (fields, safeguard_audit_get_agency_field (type)),
-                    requests);
+                    agencies);
   safeguard_result_add_step (result, out, fields, NULL);
 }
 
@@ -129,23 +129,22 @@ add_steps (const SafeguardContext *context, SafeguardResult *result, GPtrArray *
   const SafeguardAudit *audit = peek_audit (result);
 
   if (audit == NULL)
-    {
-      add_step (result, SAFEGUARD_AUDIT_OPENED, NULL, out);
-      return;
-    }
+    return;
 
-  g_autoptr (GPtrArray) returns = safeguard_audit_list_open (audit->returns);
-  g_autoptr (GPtrArray) evidence = safeguard_audit_list_open (audit->evidence);
-  g_autoptr (GPtrArray) to_moderate = safeguard_audit_list_to_moderate (audit);
+  g_autoptr (GPtrArray) returns = list_agencies (result, SAFEGUARD_AUDIT_RETURN_RECEIVED);
+  g_autoptr (GPtrArray) evidence = list_agencies (result, SAFEGUARD_AUDIT_EVIDENCE_RECEIVED);
+  g_autoptr (GPtrArray) to_moderate = list_agencies (result, SAFEGUARD_AUDIT_MODERATED);
   g_autoptr (GPtrArray) open = g_ptr_array_copy (returns, NULL, NULL);
   g_autoptr (GPtrArray) received = g_ptr_array_new ();
 
   g_ptr_array_extend (open, evidence, NULL, NULL);
   for (guint i = 0; audit->signed_off == NULL && i < audit->returns->len; i++)
-    if (((SafeguardAuditRequest *)audit->returns->pdata[i])->received != NULL)
-      g_ptr_array_add (received, audit->returns->pdata[i]);
-  if (safeguard_audit_is_ready (audit))
-    add_step (result, SAFEGUARD_AUDIT_SIGNED_OFF, NULL, out);
+    {
+      const SafeguardAuditRequest *request = audit->returns->pdata[i];
+
+      if (request->received != NULL)
+        g_ptr_array_add (received, (gpointer)request->agency->name);
+    }
   add_step (result, SAFEGUARD_AUDIT_RETURN_RECEIVED, returns, out);
   add_step (result, SAFEGUARD_AUDIT_EVIDENCE_RECEIVED, evidence, out);
   add_step (result, SAFEGUARD_AUDIT_REMINDER_SENT, open, out);
@@ -157,9 +156,9 @@ add_steps (const SafeguardContext *context, SafeguardResult *result, GPtrArray *
 }
 
 static void
-add_checklist (const SafeguardContext *context, SafeguardResult *result, GPtrArray *out)
+propose (const SafeguardContext *context, SafeguardResult *result, SafeguardPlan *plan)
 {
-  safeguard_audit_add_checklist (peek_audit (result), out);
+  safeguard_audit_propose (peek_audit (result), plan);
 }
 
 static void
@@ -187,9 +186,8 @@ const SafeguardKind safeguard_kind_audit = {
     .check = safeguard_audit_check,
     .free_state = safeguard_audit_free_state,
     .evaluate = evaluate,
-    .summarise = summarise,
     .add_steps = add_steps,
-    .add_checklist = add_checklist,
+    .propose = propose,
     .add_tables = add_tables,
     .convert = convert,
 };

@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
 safeguard_sources += files(
+  'safeguard-fund-cases.c',
   'safeguard-fund-change.c',
   'safeguard-fund-checklist.c',
   'safeguard-fund-convert.c',

@@ -1,115 +1,159 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
-/* The steps of a fund's year: collecting this year's contributions, and setting next year's. */
+/* The steps of a fund's years: setting each budget, and collecting the contributions. */
 #include "safeguard-kind-fund-private.h"
 
-#include "safeguard-checklist-item-private.h"
+#include "safeguard-clock-private.h"
 #include "safeguard-outlook-private.h"
 
 typedef struct
 {
+  SafeguardPlan *plan;
   const SafeguardBook *book;
-  SafeguardDayNumber today;
-  gint year;
-  char *year_text;
-  char *section;
-  GPtrArray *out;
+  gint year, this_year;
+  const char *year_text;
+  const char *section;
 } Section;
 
+static const struct
+{
+  const char *to_do, *done;
+} labels[SAFEGUARD_FUND_N_TYPES] = {
+    [SAFEGUARD_FUND_BUDGET_PROPOSED] = {"Propose a new total or an uplift", "Budget proposed"},
+    [SAFEGUARD_FUND_CONTRIBUTIONS_AGREED] = {"Agree the contributions", "Contributions agreed"},
+    [SAFEGUARD_FUND_PLEDGED] = {"Get a promise from", "Contribution promised by"},
+    [SAFEGUARD_FUND_BUDGETED] = {"Set the spending budget", "Spending budget set"},
+    [SAFEGUARD_FUND_CONTRIBUTION_REQUESTED] = {"Request payment from", "Payment requested from"},
+    [SAFEGUARD_FUND_RECEIVED] = {"Receive the contribution from", "Contribution received from"},
+};
+
+static const SafeguardFundAct *
+find_act (const Section *self, SafeguardFundType type, int contributor)
+{
+  return safeguard_plans_find (self->book->plans, type, contributor, self->year);
+}
+
+/* Either may be NULL. */
+static const SafeguardFundAct *
+choose_later (const SafeguardFundAct *one, const SafeguardFundAct *other)
+{
+  return one == NULL
+                 || (other != NULL && safeguard_moment_compare (&one->moment, &other->moment) <= 0)
+             ? other
+             : one;
+}
+
+static const char *
+name_host (const SafeguardFunding *funding)
+{
+  return funding->host != NULL ? safeguard_actors_name (funding->actors, funding->host) : NULL;
+}
+
+/* The id is the type, the year and the contributor, such as "received/2026-27/police". The item is
+ * done if @done is given. */
 static void
-section_clear (Section *self)
-{
-  g_free (self->year_text);
-  g_free (self->section);
-}
-
-G_DEFINE_AUTO_CLEANUP_CLEAR_FUNC (Section, section_clear)
-
-static Section
-begin_section (const SafeguardFundRuling *statement, gint year, GPtrArray *out)
-{
-  char *text = safeguard_financial_year_to_text (year);
-
-  return (Section){
-      statement->book, statement->day, year, text, g_strconcat ("Budget for ", text, NULL), out};
-}
-
-static SafeguardDayNumber
-find_date (const Section *self, SafeguardFundType type, int contributor)
-{
-  const SafeguardFundAct *act
-      = safeguard_plans_find (self->book->plans, type, contributor, self->year);
-
-  return act != NULL ? act->moment.day : 0;
-}
-
-/* The id is the type, the year and the contributor, such as "received/2026-27/police". */
-static void
-add_item (const Section *self, SafeguardFundType type, int contributor, SafeguardItemParts parts)
+add_item (const Section *self,
+          SafeguardFundType type,
+          int contributor,
+          const SafeguardFundAct *done,
+          SafeguardItemParts parts)
 {
   const SafeguardFunding *funding = self->book->funding;
   const SafeguardContributor *who
       = contributor >= 0 ? safeguard_funding_get_contributor (funding, (guint)contributor) : NULL;
+  const char *who_name = who != NULL ? who->name : NULL;
   g_autofree char *id = g_strjoin ("/", safeguard_fund_type_text (type), self->year_text,
                                    who != NULL ? who->id : NULL, NULL);
-  g_autofree char *name = g_strjoin (" ", parts.name, who != NULL ? who->name : NULL, NULL);
+  g_autofree char *name = g_strjoin (" ", labels[type].to_do, who_name, NULL);
+  g_autofree char *to_do = g_strdup_printf (
+      "%s for %s.", parts.to_do_label != NULL ? parts.to_do_label : name, self->year_text);
+  g_autofree char *done_label = g_strjoin (" ", labels[type].done, who_name, NULL);
 
   parts.id = id;
   parts.name = name;
+  parts.to_do_label = to_do;
+  parts.done_label = done_label;
   parts.section = self->section;
   parts.act = safeguard_fund_type_text (type);
   parts.subject = who != NULL ? who->id : NULL;
   parts.subject_field = "from";
-  if (who != NULL && type != SAFEGUARD_FUND_CONTRIBUTION_REQUESTED)
-    parts.who = who->name;
-  else if (funding->host != NULL && type != SAFEGUARD_FUND_CONTRIBUTIONS_AGREED)
-    parts.who = safeguard_actors_name (funding->actors, funding->host);
-  if (parts.done != 0)
-    parts.state = SAFEGUARD_ITEM_STATE_DONE;
-  g_ptr_array_add (self->out, safeguard_checklist_item_new (&parts));
+  parts.detail = self->year_text;
+  parts.detail_field = "year";
+  parts.is_minor = parts.due == 0;
+  if (parts.who == NULL)
+    parts.who = who != NULL && type != SAFEGUARD_FUND_CONTRIBUTION_REQUESTED ? who_name
+                                                                             : name_host (funding);
+  if (done != NULL)
+    {
+      parts.state = SAFEGUARD_ITEM_STATE_DONE;
+      parts.done = done->moment.day;
+      parts.ended_by = done->id;
+      parts.ended_because = NULL;
+    }
+  safeguard_plan_add (self->plan, &parts);
 }
 
-static void
-add_payment (const Section *self, int contributor, const SafeguardPromise *promise)
+/* An item that @end, which may be NULL, has ended. */
+static SafeguardItemParts
+make_ended (SafeguardItemState state, const SafeguardFundAct *end, const char *because)
 {
-  gboolean is_unpaid = safeguard_promise_outstanding (promise) > 0;
-  SafeguardItemParts payment = {.name = "Receive the contribution from", .due = promise->due};
-
-  if (is_unpaid)
-    payment.state = safeguard_item_parts_find_state (&payment, self->today);
-  else if (promise->received > 0)
-    payment.done = promise->received_last;
-  else
-    payment.state = SAFEGUARD_ITEM_STATE_NOT_NEEDED;
-  add_item (self, SAFEGUARD_FUND_CONTRIBUTION_REQUESTED, contributor,
-            (SafeguardItemParts){
-                .name = "Request payment from",
-                .state = is_unpaid ? SAFEGUARD_ITEM_STATE_DUE : SAFEGUARD_ITEM_STATE_NOT_NEEDED,
-                .done = find_date (self, SAFEGUARD_FUND_CONTRIBUTION_REQUESTED, contributor)});
-  add_item (self, SAFEGUARD_FUND_RECEIVED, contributor, payment);
+  return (SafeguardItemParts){
+      .state = state, .ended_by = end != NULL ? end->id : NULL, .ended_because = because};
 }
 
 static void
-add_payments (const Section *self, gboolean only_unpaid)
+add_payment (const Section *self, const SafeguardPromise *promise)
+{
+  int who = promise->contributor;
+  gint64 unpaid = safeguard_promise_outstanding (promise);
+  g_autofree char *amount = safeguard_pence_to_text (unpaid > 0 ? unpaid : promise->pledged);
+  g_autofree char *to_do = g_strdup_printf ("Pay the contribution of %s", amount);
+  const SafeguardFundAct *paid
+      = unpaid <= 0 && promise->received > 0 ? find_act (self, SAFEGUARD_FUND_RECEIVED, who) : NULL;
+  SafeguardItemParts parts = {.state = SAFEGUARD_ITEM_STATE_DUE};
+
+  if (paid != NULL)
+    parts = make_ended (SAFEGUARD_ITEM_STATE_NOT_NEEDED, paid, "Nothing is left to pay.");
+  else if (unpaid <= 0)
+    parts = make_ended (SAFEGUARD_ITEM_STATE_NOT_NEEDED,
+                        choose_later (find_act (self, SAFEGUARD_FUND_LAPSED, who),
+                                      find_act (self, SAFEGUARD_FUND_WAIVED, who)),
+                        "The contribution lapsed or was waived.");
+  add_item (self, SAFEGUARD_FUND_CONTRIBUTION_REQUESTED, who,
+            find_act (self, SAFEGUARD_FUND_CONTRIBUTION_REQUESTED, who), parts);
+  parts.to_do_label = to_do;
+  parts.due = promise->due;
+  parts.clock = promise->clock;
+  parts.basis = SAFEGUARD_BASIS_LOCAL;
+  if (unpaid > 0)
+    parts.state = safeguard_item_parts_find_state (&parts, self->plan->result->context.at.day);
+  add_item (self, SAFEGUARD_FUND_RECEIVED, who, paid, parts);
+}
+
+static void
+add_payments (const Section *self)
 {
   for (guint i = 0; i < self->book->promises_by_year->len; i++)
     {
       const SafeguardPromise *promise
           = &g_array_index (self->book->promises_by_year, SafeguardPromise, i);
 
-      if (promise->year == self->year && promise->pledged > 0
-          && (!only_unpaid || safeguard_promise_outstanding (promise) > 0))
-        add_payment (self, promise->contributor, promise);
+      if (promise->year == self->year && promise->pledged > 0)
+        add_payment (self, promise);
     }
 }
 
-static void
-add_spending_budget (const Section *self, SafeguardItemState otherwise)
+/* --- setting a budget */
+
+/* Setting the contributions ends when their year begins, unless a proposal is still current. */
+static SafeguardItemParts
+make_planned (const Section *self, const SafeguardProposal *proposal, gboolean is_ready)
 {
-  add_item (self, SAFEGUARD_FUND_BUDGETED, SAFEGUARD_NO_CONTRIBUTOR,
-            (SafeguardItemParts){
-                .name = "Set the spending budget",
-                .state = otherwise,
-                .done = find_date (self, SAFEGUARD_FUND_BUDGETED, SAFEGUARD_NO_CONTRIBUTOR)});
+  if (self->year <= self->this_year && proposal->year != self->year)
+    return make_ended (SAFEGUARD_ITEM_STATE_NOT_RECORDED, NULL,
+                       "The financial year began without it.");
+
+  return (SafeguardItemParts){.state
+                              = is_ready ? SAFEGUARD_ITEM_STATE_DUE : SAFEGUARD_ITEM_STATE_LATER};
 }
 
 /* Lists each partner that contributed in the year before, has a share, or has already promised. */
@@ -124,71 +168,154 @@ add_promises (const Section *self, const SafeguardProposal *proposal, gboolean i
   for (guint i = 0; i < self->book->funding->contributors->len; i++)
     {
       gboolean is_pledged = all[i].promise != NULL && all[i].promise->pledged > 0;
-      gboolean has_left = all[i].notice != NULL && all[i].notice->pence == 0;
+      SafeguardItemParts parts = make_planned (self, proposal, is_agreed);
 
-      if (is_pledged || (shares != NULL ? shares[i] > 0 : before[i].amount > 0))
+      if (is_pledged)
+        parts = make_ended (SAFEGUARD_ITEM_STATE_NOT_NEEDED, NULL,
+                            "The contribution is already recorded as due.");
+      else if (all[i].notice != NULL && all[i].notice->pence == 0)
+        parts = make_ended (SAFEGUARD_ITEM_STATE_NOT_NEEDED, all[i].notice,
+                            "The partner gave notice that it will not contribute.");
+      else if (shares != NULL && shares[i] == 0)
+        parts = make_ended (SAFEGUARD_ITEM_STATE_NOT_NEEDED, NULL,
+                            "The partner has no share in the proposal.");
+      if (is_pledged || before[i].amount > 0 || (shares != NULL && shares[i] > 0))
         add_item (self, SAFEGUARD_FUND_PLEDGED, (int)i,
-                  (SafeguardItemParts){.name = "Get a promise from",
-                                       .state = is_pledged  ? SAFEGUARD_ITEM_STATE_DONE
-                                                : has_left  ? SAFEGUARD_ITEM_STATE_NOT_NEEDED
-                                                : is_agreed ? SAFEGUARD_ITEM_STATE_DUE
-                                                            : SAFEGUARD_ITEM_STATE_LATER,
-                                       .done = find_date (self, SAFEGUARD_FUND_PLEDGED, (int)i)});
+                  find_act (self, SAFEGUARD_FUND_PLEDGED, (int)i), parts);
     }
 }
 
-/* A new proposal needs a new agreement. No rule sets a date, so 31 March is only a suggestion. */
-static void
+/* Returns whether the contributions are agreed. A new proposal needs a new agreement. No rule sets
+ * a date, so 31 March is only a suggestion. */
+static gboolean
 add_setting (const Section *self, const SafeguardProposal *proposal)
 {
-  SafeguardDayNumber proposed
-      = find_date (self, SAFEGUARD_FUND_BUDGET_PROPOSED, SAFEGUARD_NO_CONTRIBUTOR);
-  SafeguardDayNumber agreed
-      = proposal->year == self->year
-            ? proposal->agreed
-            : find_date (self, SAFEGUARD_FUND_CONTRIBUTIONS_AGREED, SAFEGUARD_NO_CONTRIBUTOR);
+  const SafeguardFundAct *proposed
+      = find_act (self, SAFEGUARD_FUND_BUDGET_PROPOSED, SAFEGUARD_NO_CONTRIBUTOR);
+  const SafeguardFundAct *agreed = choose_later (
+      find_act (self, SAFEGUARD_FUND_CONTRIBUTIONS_AGREED, SAFEGUARD_NO_CONTRIBUTOR),
+      find_act (self, SAFEGUARD_FUND_UPLIFT_AGREED, SAFEGUARD_NO_CONTRIBUTOR));
+  SafeguardItemParts agreement = make_planned (self, proposal, proposed != NULL);
 
-  add_item (self, SAFEGUARD_FUND_BUDGET_PROPOSED, SAFEGUARD_NO_CONTRIBUTOR,
-            (SafeguardItemParts){.name = "Propose a new total or an uplift",
-                                 .state = agreed != 0 ? SAFEGUARD_ITEM_STATE_NOT_RECORDED
-                                                      : SAFEGUARD_ITEM_STATE_DUE,
-                                 .done = proposed});
-  add_item (self, SAFEGUARD_FUND_CONTRIBUTIONS_AGREED, SAFEGUARD_NO_CONTRIBUTOR,
-            (SafeguardItemParts){.name = "Agree the contributions",
-                                 .state = proposed != 0 ? SAFEGUARD_ITEM_STATE_DUE
-                                                        : SAFEGUARD_ITEM_STATE_LATER,
-                                 .who = "the partners",
-                                 .due = safeguard_financial_year_end (self->year - 1),
-                                 .suggested = TRUE,
-                                 .done = agreed});
-  add_promises (self, proposal, agreed != 0);
-  add_spending_budget (self, agreed != 0 ? SAFEGUARD_ITEM_STATE_DUE : SAFEGUARD_ITEM_STATE_LATER);
+  if (choose_later (proposed, agreed) != agreed)
+    agreed = NULL;
+  add_item (self, SAFEGUARD_FUND_BUDGET_PROPOSED, SAFEGUARD_NO_CONTRIBUTOR, proposed,
+            agreed != NULL ? make_ended (SAFEGUARD_ITEM_STATE_NOT_RECORDED, agreed,
+                                         "The contributions are already agreed.")
+                           : make_planned (self, proposal, TRUE));
+  agreement.who = "the partners";
+  agreement.due = safeguard_financial_year_end (self->year - 1);
+  agreement.suggested = TRUE;
+  add_item (self, SAFEGUARD_FUND_CONTRIBUTIONS_AGREED, SAFEGUARD_NO_CONTRIBUTOR, agreed, agreement);
+  add_promises (self, proposal, agreed != NULL);
+
+  return agreed != NULL;
+}
+
+static void
+add_year (SafeguardPlan *plan, const SafeguardOutlook *outlook, gint year, gint first_year)
+{
+  g_autofree char *text = safeguard_financial_year_to_text (year);
+  g_autofree char *title = g_strconcat ("Budget for ", text, NULL);
+  const Section self = {plan, outlook->book, year, outlook->statement->year, text, title};
+  gboolean is_proposed = outlook->proposal.year == year;
+  gboolean is_agreed
+      = (year > first_year || is_proposed
+         || find_act (&self, SAFEGUARD_FUND_BUDGET_PROPOSED, SAFEGUARD_NO_CONTRIBUTOR) != NULL)
+        && add_setting (&self, &outlook->proposal);
+  SafeguardItemParts budget = {.state = is_agreed || (year == self.this_year && !is_proposed)
+                                            ? SAFEGUARD_ITEM_STATE_DUE
+                                            : SAFEGUARD_ITEM_STATE_LATER};
+
+  if (year < self.this_year)
+    budget = make_ended (SAFEGUARD_ITEM_STATE_NOT_RECORDED, NULL, "The financial year has ended.");
+  if (year >= first_year)
+    add_item (&self, SAFEGUARD_FUND_BUDGETED, SAFEGUARD_NO_CONTRIBUTOR,
+              find_act (&self, SAFEGUARD_FUND_BUDGETED, SAFEGUARD_NO_CONTRIBUTOR), budget);
+  if (year <= self.this_year)
+    add_payments (&self);
+}
+
+/* --- the whole fund */
+
+/* Returns the financial year in which the record begins. */
+static gint
+add_start (SafeguardPlan *plan, const SafeguardFundRuling *statement)
+{
+  const GPtrArray *events = safeguard_history_get_events (plan->result->context.history);
+  SafeguardItemParts parts
+      = {.id = "first-entry",
+         .name = "Make the first entry",
+         .to_do_label = "Record the contributions that were promised or received.",
+         .done_label = "First entry made",
+         .section = "Start",
+         .who = name_host (statement->funding),
+         .act = safeguard_fund_type_text (SAFEGUARD_FUND_RECEIVED)};
+
+  for (guint i = 0; i < events->len; i++)
+    {
+      SafeguardDayNumber day = safeguard_event_peek_moment (events->pdata[i])->day;
+
+      if (day > statement->day || (parts.done != 0 && day >= parts.done))
+        continue;
+      parts.done = day;
+      parts.ended_by = safeguard_event_get_id (events->pdata[i]);
+    }
+  parts.state = safeguard_item_parts_find_state (&parts, statement->day);
+  safeguard_plan_add (plan, &parts);
+
+  return parts.done != 0 ? safeguard_day_number_get_financial_year (parts.done) : statement->year;
+}
+
+/* A date in the arrangements for reviewing contributions that were frozen. */
+static void
+add_standstill (SafeguardPlan *plan, SafeguardClock *clock)
+{
+  const GPtrArray *events = safeguard_history_get_events (plan->result->context.history);
+  const char *const *met_by = (const char *const *)clock->rule->met_by;
+  SafeguardItemParts parts = {.id = clock->rule->id,
+                              .name = safeguard_clock_get_name (clock),
+                              .to_do_label = "Review the contributions for future years.",
+                              .done_label = "Future contributions reviewed",
+                              .section = "Review of contributions"};
+  SafeguardFundType type;
+
+  safeguard_item_parts_use_clock (&parts, clock);
+  for (guint i = 0; parts.act == NULL && met_by[i] != NULL; i++)
+    if (safeguard_fund_type_find (met_by[i], &type, NULL))
+      parts.act = met_by[i];
+  for (guint i = 0; parts.done != 0 && parts.ended_by == NULL && i < events->len; i++)
+    if (safeguard_event_peek_moment (events->pdata[i])->day == parts.done
+        && g_strv_contains (met_by, safeguard_event_get_event_type (events->pdata[i])))
+      parts.ended_by = safeguard_event_get_id (events->pdata[i]);
+  if (parts.state == SAFEGUARD_ITEM_STATE_NOT_NEEDED)
+    parts.ended_because = "The period has ended.";
+  else if (parts.done == 0 && safeguard_clock_get_kind (clock) != SAFEGUARD_TIMESCALE_KIND_DUTY)
+    parts.state = SAFEGUARD_ITEM_STATE_LATER;
+  safeguard_plan_add (plan, &parts);
 }
 
 void
-safeguard_fund_add_checklist (const SafeguardContext *context,
-                              SafeguardResult *result,
-                              GPtrArray *out)
+safeguard_fund_propose (const SafeguardContext *context,
+                        SafeguardResult *result,
+                        SafeguardPlan *plan)
 {
   SafeguardFundRuling *statement = safeguard_result_get_fund (result);
   g_autoptr (SafeguardOutlook) outlook = safeguard_outlook_new (statement, NULL);
-  g_auto (Section) now = begin_section (statement, statement->year, out);
+  const GPtrArray *clocks = statement->clocks.clocks;
+  gint first_year = add_start (plan, statement);
 
-  for (gint year = SAFEGUARD_LEDGER_FIRST_YEAR; year < statement->year; year++)
-    {
-      g_auto (Section) past = begin_section (statement, year, out);
-
-      add_payments (&past, TRUE);
-    }
-  if (outlook->proposal.year == now.year)
-    add_setting (&now, &outlook->proposal);
-  else
-    add_spending_budget (&now, SAFEGUARD_ITEM_STATE_DUE);
-  add_payments (&now, FALSE);
-  if (statement->year == SAFEGUARD_LEDGER_LAST_YEAR)
-    return;
-
-  g_auto (Section) next = begin_section (statement, statement->year + 1, out);
-
-  add_setting (&next, &outlook->proposal);
+  plan->is_statement = TRUE;
+  safeguard_ruling_fill_summary (SAFEGUARD_RULING (statement), &plan->answer);
+  if (safeguard_history_get_events (context->history)->len > 0)
+    safeguard_outlook_summarise (outlook, FALSE, &plan->answer);
+  for (gint year = SAFEGUARD_LEDGER_FIRST_YEAR;
+       year <= MIN (statement->year + 1, SAFEGUARD_LEDGER_LAST_YEAR); year++)
+    add_year (plan, outlook, year, first_year);
+  for (guint i = 0; i < clocks->len; i++)
+    if (g_strcmp0 (SAFEGUARD_CLOCK (clocks->pdata[i])->rule->id,
+                   statement->funding->contribution_clock)
+        != 0)
+      add_standstill (plan, clocks->pdata[i]);
+  safeguard_fund_propose_cases (plan);
 }

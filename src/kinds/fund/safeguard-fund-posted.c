@@ -84,6 +84,12 @@ safeguard_posted_add (SafeguardPosted *self, SafeguardEvent *event, GError **err
   return TRUE;
 }
 
+static gboolean
+is_step_done (SafeguardEvent *event)
+{
+  return g_str_equal (safeguard_event_get_event_type (event), SAFEGUARD_EVENT_STEP_DONE);
+}
+
 static SafeguardPosted *
 post (SafeguardPolicy *policy,
       const GPtrArray *events,
@@ -104,7 +110,7 @@ post (SafeguardPolicy *policy,
             && (until == NULL
                 || safeguard_moment_compare (safeguard_event_peek_moment (event), until) <= 0);
 
-      if (safeguard_posted_add (self, event, matters ? &self->error : NULL))
+      if (is_step_done (event) || safeguard_posted_add (self, event, matters ? &self->error : NULL))
         continue;
       g_hash_table_add (self->rejected, g_object_ref (event));
       if (matters)
@@ -165,7 +171,8 @@ find_first_day (const GPtrArray *events)
   SafeguardDayNumber first = 0;
 
   for (guint i = 0; i < events->len; i++)
-    if (first == 0 || safeguard_event_peek_moment (events->pdata[i])->day < first)
+    if (!is_step_done (events->pdata[i])
+        && (first == 0 || safeguard_event_peek_moment (events->pdata[i])->day < first))
       first = safeguard_event_peek_moment (events->pdata[i])->day;
 
   return first;

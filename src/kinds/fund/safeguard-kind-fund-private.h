@@ -2,7 +2,7 @@
 #pragma once
 
 #include "safeguard-fund-keys-private.h"
-#include "safeguard-result-private.h"
+#include "safeguard-plan-private.h"
 
 /* The parts of the kind "fund". */
 
@@ -61,9 +61,11 @@ gboolean safeguard_fund_check_change (const SafeguardContext *context,
 SafeguardFields *safeguard_fund_fields_new (const SafeguardFunding *funding,
                                             SafeguardFundType type,
                                             SafeguardDayNumber day);
-void safeguard_fund_add_checklist (const SafeguardContext *context,
-                                   SafeguardResult *result,
-                                   GPtrArray *out);
+void safeguard_fund_propose (const SafeguardContext *context,
+                             SafeguardResult *result,
+                             SafeguardPlan *plan);
+/* Adds the tests, the decision and the signature of each business case. */
+void safeguard_fund_propose_cases (SafeguardPlan *plan);
 gboolean safeguard_fund_convert (SafeguardAreaRecord *record, const char *text, GError **error);
 
 /* Adds a notice for each event that has no effect. */

@@ -2,12 +2,8 @@
 /* The kind of record "fund": a partnership's money, and its statement for a financial year. */
 #include "safeguard-kind-fund-private.h"
 
-#include "safeguard-clock-private.h"
 #include "safeguard-event-types-private.h"
-#include "safeguard-fields-schema-private.h"
 #include "safeguard-fund-ruling-private.h"
-#include "safeguard-list-private.h"
-#include "safeguard-next-step-private.h"
 #include "safeguard-outlook-private.h"
 #include "safeguard-unused-events-private.h"
 
@@ -73,22 +69,6 @@ evaluate (const SafeguardContext *context, SafeguardResult *result, GError **err
 }
 
 static void
-summarise (const SafeguardContext *context, SafeguardResult *result, SafeguardSummaryParts *parts)
-{
-  if (safeguard_history_get_events (context->history)->len == 0)
-    {
-      safeguard_summary_add_step (parts, "Record the contributions that were promised or received.",
-                                  NULL, NULL, 0);
-      return;
-    }
-
-  g_autoptr (SafeguardOutlook) outlook
-      = safeguard_outlook_new (safeguard_result_get_fund (result), NULL);
-
-  safeguard_outlook_summarise (outlook, FALSE, parts);
-}
-
-static void
 add_findings (const SafeguardContext *context, SafeguardResult *result, GPtrArray *out)
 {
   g_autoptr (SafeguardOutlook) outlook
@@ -106,44 +86,55 @@ add_tables (const SafeguardContext *context, SafeguardResult *result, GPtrArray 
   safeguard_outlook_add_tables (outlook, out);
 }
 
-/* The earliest contribution that is unpaid, or NULL. Borrowed. */
-static SafeguardClock *
-find_unpaid (SafeguardResult *result)
+/* @item is the first open item that the step completes, or NULL. */
+static void
+add_step (SafeguardResult *result,
+          SafeguardFundType type,
+          const SafeguardItemParts *item,
+          GPtrArray *out)
 {
-  const GPtrArray *due = safeguard_list_peek_all (safeguard_result_get_due (result));
+  const SafeguardFunding *funding = safeguard_result_get_fund (result)->funding;
+  g_autoptr (SafeguardFields) fields
+      = safeguard_fund_fields_new (funding, type, result->context.at.day);
 
-  for (guint i = 0; i < due->len; i++)
-    if (g_strv_contains ((const char *const *)SAFEGUARD_CLOCK (due->pdata[i])->rule->met_by,
-                         SAFEGUARD_EVENT_CONTRIBUTION_RECEIVED))
-      return due->pdata[i];
-
-  return NULL;
+  /* A flat form cannot ask for either a contributor or a heading. */
+  if (type == SAFEGUARD_FUND_RECEIVED)
+    safeguard_fields_find (fields, funding->contributors->len > 0 ? "from" : "heading")->is_required
+        = TRUE;
+  /* Nobody knows the id of a business case by heart. */
+  if (item != NULL && g_strcmp0 (item->subject_field, "case") == 0)
+    {
+      safeguard_fields_find (fields, item->subject_field)->preset = g_strdup (item->subject);
+      safeguard_fields_find (fields, item->detail_field)->preset = g_strdup (item->detail);
+    }
+  safeguard_result_add_step (result, out, fields, NULL);
 }
 
+/* Every form is made here, because only the statement has the record's own contributors. */
 static void
 add_steps (const SafeguardContext *context, SafeguardResult *result, GPtrArray *out)
 {
   static const SafeguardFundType usual[] = {SAFEGUARD_FUND_RECEIVED, SAFEGUARD_FUND_SPENT,
                                             SAFEGUARD_FUND_PLEDGED, SAFEGUARD_FUND_BUDGETED};
-  const SafeguardFunding *funding = safeguard_result_get_fund (result)->funding;
+  const GPtrArray *items = safeguard_result_peek_plan (result)->ranked;
+  gboolean is_added[SAFEGUARD_FUND_N_TYPES] = {FALSE};
 
   for (guint i = 0; i < G_N_ELEMENTS (usual); i++)
     {
-      g_autoptr (SafeguardFields) fields
-          = safeguard_fund_fields_new (funding, usual[i], context->at.day);
-      gboolean is_income = usual[i] == SAFEGUARD_FUND_RECEIVED;
-
-      /* A flat form cannot ask for either a contributor or a heading. */
-      if (is_income)
-        safeguard_fields_find (fields, funding->contributors->len > 0 ? "from" : "heading")
-            ->is_required
-            = TRUE;
-      g_ptr_array_add (out, safeguard_next_step_new_form (
-                                NULL, fields->type, fields->title,
-                                safeguard_fields_to_schema (fields, result->kind, context),
-                                is_income ? find_unpaid (result) : NULL));
+      add_step (result, usual[i], NULL, out);
+      is_added[usual[i]] = TRUE;
     }
-  safeguard_result_add_due_steps (result, out);
+  for (guint i = 0; i < items->len; i++)
+    {
+      const SafeguardItemParts *item = safeguard_checklist_item_peek_parts (items->pdata[i]);
+      SafeguardFundType type;
+
+      if (!safeguard_item_parts_is_open (item) || !safeguard_fund_type_find (item->act, &type, NULL)
+          || is_added[type])
+        continue;
+      add_step (result, type, item, out);
+      is_added[type] = TRUE;
+    }
 }
 
 const SafeguardKind safeguard_kind_fund = {
@@ -155,10 +146,9 @@ const SafeguardKind safeguard_kind_fund = {
     .check = safeguard_fund_check_change,
     .free_state = (GDestroyNotify)safeguard_posted_free,
     .evaluate = evaluate,
-    .summarise = summarise,
     .add_findings = add_findings,
     .add_steps = add_steps,
-    .add_checklist = safeguard_fund_add_checklist,
+    .propose = safeguard_fund_propose,
     .add_tables = add_tables,
     .convert = safeguard_fund_convert,
 };

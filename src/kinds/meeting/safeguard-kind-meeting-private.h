@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #pragma once
 
-#include "safeguard-result-private.h"
+#include "safeguard-plan-private.h"
 #include "safeguard-vote-event-private.h"
 
 /* The parts of the kind "meeting". */
@@ -63,12 +63,11 @@ gboolean safeguard_meeting_add_votes (const SafeguardContext *context,
                                       SafeguardMeeting *meeting,
                                       SafeguardResult *result,
                                       GError **error);
-void safeguard_meeting_summarise (const SafeguardContext *context,
-                                  SafeguardResult *result,
-                                  SafeguardSummaryParts *parts);
-void safeguard_meeting_add_checklist (const SafeguardContext *context,
-                                      SafeguardResult *result,
-                                      GPtrArray *out);
+/* Fills in the plan's answer. Returns the part whose headline it has, or NULL. */
+SafeguardRuling *safeguard_meeting_fill_answer (SafeguardPlan *plan);
+void safeguard_meeting_propose (const SafeguardContext *context,
+                                SafeguardResult *result,
+                                SafeguardPlan *plan);
 /* Adds the member "members": the attendance list of the group that met. */
 void safeguard_meeting_write_members (const SafeguardContext *context,
                                       SafeguardResult *result,

@@ -3,7 +3,6 @@
 #include "safeguard-kind-meeting-private.h"
 
 #include "safeguard-event-types-private.h"
-#include "safeguard-list-private.h"
 #include "safeguard-meeting-private.h"
 #include "safeguard-unused-events-private.h"
 #include "safeguard-vote-private.h"
@@ -93,24 +92,6 @@ add_step (const SafeguardContext *context,
     safeguard_result_add_step (result, out, own != NULL ? own : fields, NULL);
 }
 
-static gboolean
-needs_sign_off (SafeguardResult *result)
-{
-  const GPtrArray *votes = safeguard_list_peek_all (safeguard_result_get_votes (result));
-
-  for (guint i = 0; i < votes->len; i++)
-    {
-      g_autoptr (GListModel) findings = safeguard_ruling_get_findings (votes->pdata[i]);
-
-      for (guint j = 0; j < g_list_model_get_n_items (findings); j++)
-        if (g_str_equal (safeguard_finding_get_code (safeguard_list_peek (findings, j)),
-                         "sign-off-needed"))
-          return TRUE;
-    }
-
-  return FALSE;
-}
-
 static void
 add_steps (const SafeguardContext *context, SafeguardResult *result, GPtrArray *out)
 {
@@ -119,8 +100,6 @@ add_steps (const SafeguardContext *context, SafeguardResult *result, GPtrArray *
 
   if (governance == NULL)
     return;
-  if (needs_sign_off (result))
-    add_step (context, result, SAFEGUARD_MEETING_SIGNED_OFF, out);
   if (ruling != NULL || governance->bodies->len > 0)
     add_step (context, result,
               ruling != NULL ? SAFEGUARD_MEETING_ATTENDED : SAFEGUARD_MEETING_OPENED, out);
@@ -142,9 +121,8 @@ const SafeguardKind safeguard_kind_meeting = {
     .describe = safeguard_meeting_describe,
     .check = safeguard_meeting_check,
     .evaluate = evaluate,
-    .summarise = safeguard_meeting_summarise,
     .add_steps = add_steps,
-    .add_checklist = safeguard_meeting_add_checklist,
+    .propose = safeguard_meeting_propose,
     .write_details = safeguard_meeting_write_members,
     .convert = safeguard_meeting_convert,
 };

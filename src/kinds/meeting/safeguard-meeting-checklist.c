@@ -1,33 +1,204 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
-/* The checklist of a meeting: its attendance, its votes and their sign-offs. */
+/* The checklist of a meeting: its attendance, its quorum, its votes and what follows from them. */
 #include "safeguard-kind-meeting-private.h"
 
-#include "safeguard-checklist-item-private.h"
 #include "safeguard-list-private.h"
+#include "safeguard-meeting-private.h"
 #include "safeguard-vote-private.h"
+#include "safeguard-vote-steps-private.h"
 
-/* Adds an item that is done once the record has an event of @type. Returns whether it has one. */
-static gboolean
-add_entry (const GPtrArray *events,
-           SafeguardMeetingEventType type,
-           const char *name,
-           SafeguardItemState otherwise,
-           GPtrArray *out)
+#define CHAIR "the chair"
+
+/* The item is done if @event is given. */
+static void
+add_item (SafeguardPlan *plan, SafeguardEvent *event, SafeguardItemParts parts)
 {
-  SafeguardEvent *event = safeguard_meeting_events_find (events, type);
-  SafeguardItemParts parts = {.id = safeguard_meeting_event_types[type],
-                              .name = name,
-                              .section = "Meeting",
-                              .state = event != NULL ? SAFEGUARD_ITEM_STATE_DONE : otherwise,
-                              .done = event != NULL ? safeguard_event_peek_moment (event)->day : 0,
-                              .act = safeguard_meeting_event_types[type]};
-
-  g_ptr_array_add (out, safeguard_checklist_item_new (&parts));
-
-  return event != NULL;
+  if (event != NULL)
+    {
+      parts.state = SAFEGUARD_ITEM_STATE_DONE;
+      parts.done = safeguard_event_peek_moment (event)->day;
+      parts.ended_by = safeguard_event_get_id (event);
+    }
+  if (parts.state != SAFEGUARD_ITEM_STATE_NOT_NEEDED)
+    parts.ended_because = NULL;
+  safeguard_plan_add (plan, &parts);
 }
 
-static SafeguardDayNumber
+/* --- the meeting */
+
+static void
+add_quorum (SafeguardPlan *plan, SafeguardMeetingRuling *ruling)
+{
+  g_autoptr (SafeguardSummary) summary = safeguard_ruling_get_summary (SAFEGUARD_RULING (ruling));
+  g_autoptr (SafeguardSummaryStep) step
+      = g_list_model_get_item (safeguard_summary_get_steps (summary), 0);
+  const SafeguardDecision *quorum = ruling->meeting->body->quorum;
+
+  add_item (
+      plan, NULL,
+      (SafeguardItemParts){
+          .id = "quorum",
+          .name = "Decisions made without a quorum are confirmed",
+          .to_do_label = step != NULL ? step->act : "Confirm the decisions at a quorate meeting.",
+          .done_label = "Lack of a quorum dealt with",
+          .section = "Meeting",
+          .state = step != NULL ? SAFEGUARD_ITEM_STATE_DUE : SAFEGUARD_ITEM_STATE_NOT_NEEDED,
+          .citations = ruling->answer.row != SAFEGUARD_NO_ROW
+                           ? safeguard_decision_get_citations (quorum, ruling->answer.row)
+                           : NULL,
+          .who = CHAIR,
+          .ended_because = ruling->answer.answer == SAFEGUARD_QUORATE_YES
+                               ? "The meeting was quorate."
+                               : "The record does not show that a quorum was missed."});
+}
+
+static void
+add_meeting (SafeguardPlan *plan, const GPtrArray *events)
+{
+  SafeguardMeetingRuling *ruling = safeguard_result_get_meeting (plan->result);
+  SafeguardEvent *attended = safeguard_meeting_events_find (events, SAFEGUARD_MEETING_ATTENDED);
+  gboolean is_vote_only = ruling == NULL && SAFEGUARD_RULING (plan->result)->parts->len > 0;
+  SafeguardItemParts parts
+      = {.id = "opened",
+         .act = "opened",
+         .name = "The meeting is held",
+         .to_do_label = "Record which group met and who attended, or record a vote.",
+         .brief = "Record which group met",
+         .section = "Meeting",
+         .state = is_vote_only ? SAFEGUARD_ITEM_STATE_NOT_NEEDED : SAFEGUARD_ITEM_STATE_DUE,
+         .basis = plan->answer.basis,
+         .why = plan->answer.why,
+         .ended_because = "The vote was held outside a meeting."};
+
+  add_item (plan, safeguard_meeting_events_find (events, SAFEGUARD_MEETING_OPENED), parts);
+  parts.id = parts.act = "attended";
+  parts.name = "Attendance is recorded";
+  parts.to_do_label = "Record who attended, to find out whether the meeting was quorate.";
+  parts.brief = "Record who attended";
+  if (ruling == NULL && !is_vote_only)
+    parts.state = SAFEGUARD_ITEM_STATE_LATER;
+  add_item (plan, attended, parts);
+  if (ruling != NULL && attended != NULL)
+    add_quorum (plan, ruling);
+  else if (!is_vote_only)
+    plan->is_verdict = FALSE;
+}
+
+/* --- a vote */
+
+typedef struct
+{
+  SafeguardPlan *plan;
+  SafeguardVoteRuling *ruling;
+  SafeguardEvent *event;
+  guint number; /* from 1, or 0 if it is the only vote */
+  gboolean has_headline;
+} Vote;
+
+typedef struct
+{
+  const char *id, *name;
+  SafeguardUrgency urgency; /* only set for the steps after a vote on whether to notify */
+} StepRule;
+
+static const StepRule step_rules[] = {
+    {SAFEGUARD_VOTE_STEP_NOTIFY, "The national panel is notified", SAFEGUARD_URGENCY_BY},
+    {SAFEGUARD_VOTE_STEP_ASK_COUNCIL, "The council is asked whether it will notify",
+     SAFEGUARD_URGENCY_TODAY},
+    {SAFEGUARD_VOTE_STEP_CHALLENGE, "The disagreement about notifying is settled or escalated",
+     SAFEGUARD_URGENCY_TODAY},
+    {SAFEGUARD_VOTE_STEP_REASONS, "The reasons for not notifying are recorded",
+     SAFEGUARD_URGENCY_NEXT},
+    {SAFEGUARD_VOTE_STEP_DUTY, "The duty that applies whatever the vote is met"},
+    {SAFEGUARD_VOTE_STEP_REFER, "The decision is referred"},
+};
+
+static void
+add_to_vote (const Vote *self, const char *rule, SafeguardEvent *done, SafeguardItemParts parts)
+{
+  const SafeguardVoteRule *decision = self->ruling->vote->rule;
+  g_autofree char *id = safeguard_item_make_id (rule, safeguard_event_get_id (self->event), NULL);
+  g_autofree char *name = g_strjoin (
+      ": ", parts.name, parts.urgency == SAFEGUARD_URGENCY_UNKNOWN ? decision->name : NULL, NULL);
+  g_autofree char *numbered = g_strdup_printf ("Vote %u: %s", self->number, parts.to_do_label);
+
+  parts.id = id;
+  parts.name = name;
+  parts.section = "Decisions";
+  parts.subject = parts.act != NULL ? safeguard_event_get_id (self->event) : NULL;
+  parts.started_by = safeguard_event_get_id (self->event);
+  parts.citations = decision->citations;
+  if (self->number > 0 && parts.advice_place == 0)
+    parts.to_do_label = numbered;
+  add_item (self->plan, done, parts);
+}
+
+static const SafeguardSummaryStep *
+find_step (SafeguardSummary *summary, const char *rule)
+{
+  const GPtrArray *steps = safeguard_list_peek_all (safeguard_summary_get_steps (summary));
+
+  for (guint i = 0; i < steps->len; i++)
+    if (g_strcmp0 (SAFEGUARD_SUMMARY_STEP (steps->pdata[i])->rule, rule) == 0)
+      return steps->pdata[i];
+
+  return NULL;
+}
+
+/* A meeting has no event for these steps, so "step-done" completes them. */
+static void
+add_step (const Vote *self, const StepRule *rule, const SafeguardSummaryStep *step)
+{
+  SafeguardPlan *plan = self->plan;
+  SafeguardItemParts parts = {.name = rule->name,
+                              .to_do_label = step->act,
+                              .who = step->who,
+                              .due = step->due,
+                              .by = step->due == 0 ? step->by : NULL,
+                              .urgency = rule->urgency};
+
+  parts.state = safeguard_item_parts_find_state (&parts, plan->result->context.at.day);
+  if (parts.state == SAFEGUARD_ITEM_STATE_OVERDUE)
+    {
+      parts.headline = "The council must notify the national panel today if the criteria are met. "
+                       "This record does not show that it has.";
+      parts.brief = "The council must notify if the criteria are met";
+    }
+  if (self->has_headline && rule->urgency != SAFEGUARD_URGENCY_UNKNOWN)
+    {
+      parts.advice_place = 1;
+      plan->is_verdict = FALSE;
+      /* The vote's headline would give a past date as the target. */
+      if (parts.state == SAFEGUARD_ITEM_STATE_OVERDUE)
+        g_clear_pointer (&plan->answer.headline, g_free);
+    }
+  add_to_vote (self, rule->id, NULL, parts);
+}
+
+/* @step is NULL unless the quorum leaves the vote in doubt. */
+static void
+add_confirmation (const Vote *self, const SafeguardSummaryStep *step)
+{
+  SafeguardMeetingRuling *meeting = safeguard_result_get_meeting (self->plan->result);
+  gboolean is_in_doubt = self->ruling->outcome != self->ruling->counted;
+  gboolean is_covered = is_in_doubt && meeting != NULL
+                        && meeting->answer.answer == SAFEGUARD_QUORATE_NO
+                        && self->ruling->vote->quorate == SAFEGUARD_QUORATE_NO;
+
+  add_to_vote (self, SAFEGUARD_VOTE_STEP_CONFIRM, NULL,
+               (SafeguardItemParts){
+                   .name = "The decision is confirmed",
+                   .to_do_label
+                   = step != NULL ? step->act : "Check who was present before you act on the vote.",
+                   .who = CHAIR,
+                   .state = is_in_doubt && !is_covered ? SAFEGUARD_ITEM_STATE_DUE
+                                                       : SAFEGUARD_ITEM_STATE_NOT_NEEDED,
+                   .ended_because = is_covered
+                                        ? "The step for the meeting's quorum covers this decision."
+                                        : "The attendance does not change the outcome."});
+}
+
+static SafeguardEvent *
 find_sign_off (SafeguardVote *vote)
 {
   SafeguardRecord *record = SAFEGUARD_RECORD (vote);
@@ -39,10 +210,10 @@ find_sign_off (SafeguardVote *vote)
                                                      safeguard_event_get_by (event), NULL);
 
       if (g_strcmp0 (by, vote->rule->sign_off) == 0)
-        return safeguard_event_peek_moment (event)->day;
+        return event;
     }
 
-  return 0;
+  return NULL;
 }
 
 static SafeguardItemState
@@ -56,62 +227,68 @@ find_unsigned_state (SafeguardVoteRuling *ruling)
 }
 
 static void
-add_sign_off (SafeguardVoteRuling *ruling, SafeguardEvent *event, GPtrArray *out)
+add_sign_off (const Vote *self)
 {
-  SafeguardVote *vote = ruling->vote;
-  g_autofree char *id = g_strconcat ("signed-off/", safeguard_event_get_id (event), NULL);
-  g_autofree char *name = g_strconcat ("The decision is signed off: ", vote->rule->name, NULL);
-  SafeguardItemParts parts
-      = {.id = id,
-         .name = name,
-         .section = "Decisions",
-         .who = safeguard_actors_name (vote->governance->actors, vote->rule->sign_off),
-         .done = find_sign_off (vote),
-         .act = safeguard_meeting_event_types[SAFEGUARD_MEETING_SIGNED_OFF],
-         .subject = safeguard_event_get_id (event),
-         .subject_field = "vote"};
+  SafeguardVote *vote = self->ruling->vote;
 
-  parts.state = parts.done != 0 ? SAFEGUARD_ITEM_STATE_DONE : find_unsigned_state (ruling);
-  g_ptr_array_add (out, safeguard_checklist_item_new (&parts));
+  add_to_vote (self, SAFEGUARD_VOTE_SIGNED_OFF, find_sign_off (vote),
+               (SafeguardItemParts){
+                   .name = "The decision is signed off",
+                   .to_do_label = "Sign off the decision.",
+                   .who = safeguard_actors_name (vote->governance->actors, vote->rule->sign_off),
+                   .state = find_unsigned_state (self->ruling),
+                   .act = SAFEGUARD_VOTE_SIGNED_OFF,
+                   .subject_field = "vote",
+                   .detail = vote->rule->sign_off,
+                   .detail_field = "by",
+                   .ended_because = "The decision was not agreed."});
 }
 
 static void
-add_vote (SafeguardVoteRuling *ruling, SafeguardEvent *event, GPtrArray *out)
+add_vote (const Vote *self)
 {
-  g_autofree char *id = g_strconcat ("vote/", safeguard_event_get_id (event), NULL);
-  g_autofree char *name = g_strconcat ("A vote is held: ", ruling->vote->rule->name, NULL);
-  SafeguardItemParts parts = {.id = id,
-                              .name = name,
-                              .section = "Decisions",
-                              .state = SAFEGUARD_ITEM_STATE_DONE,
-                              .done = safeguard_event_peek_moment (event)->day,
-                              .act = SAFEGUARD_EVENT_VOTE,
-                              .subject = safeguard_event_get_id (event)};
+  const SafeguardVote *vote = self->ruling->vote;
+  g_autoptr (SafeguardSummary) summary
+      = safeguard_ruling_get_summary (SAFEGUARD_RULING (self->ruling));
 
-  g_ptr_array_add (out, safeguard_checklist_item_new (&parts));
-  if (ruling->vote->rule->sign_off != NULL)
-    add_sign_off (ruling, event, out);
+  add_to_vote (self, SAFEGUARD_EVENT_VOTE, self->event,
+               (SafeguardItemParts){.name = "A vote is held",
+                                    .to_do_label = "Hold the vote.",
+                                    .act = SAFEGUARD_EVENT_VOTE});
+  /* Notifying never waits for a quorum. */
+  if (vote->quorate != 0 && !safeguard_vote_rule_is_to_notify (vote->rule))
+    add_confirmation (self, find_step (summary, SAFEGUARD_VOTE_STEP_CONFIRM));
+  for (guint i = 0; i < G_N_ELEMENTS (step_rules); i++)
+    {
+      const SafeguardSummaryStep *step = find_step (summary, step_rules[i].id);
+
+      if (step != NULL)
+        add_step (self, &step_rules[i], step);
+    }
+  if (vote->rule->sign_off != NULL)
+    add_sign_off (self);
 }
 
 void
-safeguard_meeting_add_checklist (const SafeguardContext *context,
-                                 SafeguardResult *result,
-                                 GPtrArray *out)
+safeguard_meeting_propose (const SafeguardContext *context,
+                           SafeguardResult *result,
+                           SafeguardPlan *plan)
 {
   g_autoptr (GPtrArray) events = safeguard_history_sort_events (context->history);
   const GPtrArray *votes = safeguard_list_peek_all (safeguard_result_get_votes (result));
+  SafeguardRuling *lead = safeguard_meeting_fill_answer (plan);
 
-  /* A vote can be held outside a meeting. */
-  if (votes->len == 0 || safeguard_result_get_meeting (result) != NULL)
-    {
-      gboolean is_open = add_entry (events, SAFEGUARD_MEETING_OPENED, "The meeting is held",
-                                    SAFEGUARD_ITEM_STATE_DUE, out);
-
-      add_entry (events, SAFEGUARD_MEETING_ATTENDED, "Attendance is recorded",
-                 is_open ? SAFEGUARD_ITEM_STATE_DUE : SAFEGUARD_ITEM_STATE_LATER, out);
-    }
+  plan->is_verdict = TRUE;
+  /* On the day itself, the meeting may still be going on. */
+  plan->closes_when_done
+      = safeguard_meeting_events_find_day (events, context->at.day) < context->at.day;
+  add_meeting (plan, events);
   /* The result has the votes in the same order. */
   for (guint i = 0, n = 0; i < events->len && n < votes->len; i++)
     if (safeguard_meeting_event_get_type_of (events->pdata[i]) == SAFEGUARD_MEETING_VOTE)
-      add_vote (votes->pdata[n++], events->pdata[i], out);
+      {
+        add_vote (&(Vote){plan, votes->pdata[n], events->pdata[i], votes->len > 1 ? n + 1 : 0,
+                          votes->pdata[n] == lead});
+        n++;
+      }
 }

@@ -192,7 +192,8 @@ read_event (SafeguardPolicy *policy,
     case SAFEGUARD_MEETING_SIGNED_OFF:
       return check_sign_off (policy, event, error);
     default:
-      return safeguard_meeting_reject_type (safeguard_event_get_event_type (event), error);
+      return g_str_equal (safeguard_event_get_event_type (event), SAFEGUARD_EVENT_STEP_DONE)
+             || safeguard_meeting_reject_type (safeguard_event_get_event_type (event), error);
     }
 }
 

@@ -1,0 +1,176 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* The steps of a business case: its tests, the decision and the signature. */
+#include "safeguard-kind-fund-private.h"
+
+#include "safeguard-fund-ruling-private.h"
+
+typedef struct
+{
+  SafeguardPlan *plan;
+  const SafeguardFunding *funding;
+  const SafeguardSpendingCase *spending;
+  const GPtrArray *events; /* that name the case; or NULL */
+  const char *title;
+} Case;
+
+/* The latest event of @type. It must be for @test and at @moment, unless they are NULL. */
+static SafeguardEvent *
+find_event (const Case *self,
+            SafeguardFundType type,
+            const char *test,
+            const SafeguardMoment *moment)
+{
+  for (guint i = self->events != NULL ? self->events->len : 0; i-- > 0;)
+    {
+      SafeguardEvent *event = self->events->pdata[i];
+
+      if (g_str_equal (safeguard_event_get_event_type (event), safeguard_fund_type_text (type))
+          && (test == NULL
+              || g_strcmp0 (safeguard_event_peek_particular (event, "test"), test) == 0)
+          && (moment == NULL
+              || (moment->day != 0
+                  && safeguard_moment_compare (safeguard_event_peek_moment (event), moment) == 0)))
+        return event;
+    }
+
+  return NULL;
+}
+
+/* @done completed the item. Otherwise @passed, a later step, ended it. Either may be NULL. */
+static void
+add_item (const Case *self,
+          SafeguardFundType type,
+          SafeguardEvent *done,
+          SafeguardEvent *passed,
+          SafeguardItemParts parts)
+{
+  g_autofree char *id = safeguard_item_make_id (safeguard_fund_type_text (type),
+                                                type == SAFEGUARD_FUND_TESTED ? parts.detail : NULL,
+                                                self->spending->id);
+  g_autofree char *section = safeguard_summary_make_sentence (self->title);
+
+  parts.id = id;
+  parts.section = section;
+  parts.act = safeguard_fund_type_text (type);
+  parts.subject = parts.started_by = self->spending->id;
+  parts.subject_field = "case";
+  if (done != NULL || passed != NULL)
+    {
+      parts.state = done != NULL ? SAFEGUARD_ITEM_STATE_DONE : SAFEGUARD_ITEM_STATE_NOT_RECORDED;
+      parts.done = done != NULL ? safeguard_event_peek_moment (done)->day : 0;
+      parts.ended_by = safeguard_event_get_id (done != NULL ? done : passed);
+      parts.ended_because = done != NULL ? NULL : "The business case went ahead without it.";
+    }
+  safeguard_plan_add (self->plan, &parts);
+}
+
+/* Returns whether every test is answered. */
+static gboolean
+add_tests (const Case *self, SafeguardEvent *passed)
+{
+  const SafeguardChecklist *list
+      = self->funding->access->len > 0 ? self->funding->access->pdata[0] : NULL;
+  g_autofree char *all = g_strdup_printf ("Test %s.", self->title);
+  gboolean is_complete = TRUE;
+
+  for (guint i = 0; list != NULL && i < list->tests->len; i++)
+    {
+      const SafeguardChecklistTest *test = list->tests->pdata[i];
+      SafeguardEvent *done = find_event (self, SAFEGUARD_FUND_TESTED, test->id, NULL);
+
+      is_complete &= done != NULL;
+      add_item (self, SAFEGUARD_FUND_TESTED, done, passed,
+                (SafeguardItemParts){.name = test->ask != NULL ? test->ask : test->id,
+                                     .state = SAFEGUARD_ITEM_STATE_DUE,
+                                     .citations = list->citations,
+                                     .detail = test->id,
+                                     .detail_field = "test",
+                                     .group = self->spending->id,
+                                     .group_label = all});
+    }
+
+  return is_complete;
+}
+
+static void
+add_approval (const Case *self,
+              SafeguardFundType type,
+              SafeguardEvent *done,
+              SafeguardEvent *committed,
+              gboolean is_ready)
+{
+  gboolean is_decision = type == SAFEGUARD_FUND_DECIDED;
+  const char *by = is_decision ? self->funding->decision_by : self->funding->signature_by;
+  g_autofree char *to_do
+      = g_strdup_printf ("%s %s.", is_decision ? "Decide on" : "Sign off", self->title);
+
+  if (by != NULL)
+    add_item (
+        self, type, done, committed,
+        (SafeguardItemParts){
+            .name = is_decision ? "Decide on the business case" : "Sign off the business case",
+            .to_do_label = to_do,
+            .done_label = is_decision ? "Business case decided" : "Business case signed off",
+            .state = is_ready ? SAFEGUARD_ITEM_STATE_DUE : SAFEGUARD_ITEM_STATE_LATER,
+            .who = safeguard_actors_name (self->funding->actors, by),
+            .citations = safeguard_funding_cite (self->funding, "before-commitment"),
+            .detail = by,
+            .detail_field = "by"});
+}
+
+static void
+add_case (const Case *self)
+{
+  SafeguardEvent *committed = find_event (self, SAFEGUARD_FUND_COMMITTED, NULL, NULL);
+  SafeguardEvent *decided
+      = find_event (self, SAFEGUARD_FUND_DECIDED, NULL, &self->spending->decided);
+  SafeguardEvent *signature
+      = find_event (self, SAFEGUARD_FUND_SIGNED, NULL, &self->spending->signed_on);
+  gboolean is_tested = add_tests (self, decided != NULL ? decided : committed);
+
+  add_approval (self, SAFEGUARD_FUND_DECIDED, decided, committed, is_tested);
+  add_approval (self, SAFEGUARD_FUND_SIGNED, signature, committed,
+                decided != NULL || (is_tested && self->funding->decision_by == NULL));
+}
+
+/* From the id of a case to an array of the events that name it. (transfer full) */
+static GHashTable *
+index_events (const SafeguardContext *context)
+{
+  const GPtrArray *events = safeguard_history_get_events (context->history);
+  GHashTable *by_case
+      = g_hash_table_new_full (g_str_hash, g_str_equal, NULL, (GDestroyNotify)g_ptr_array_unref);
+
+  for (guint i = 0; i < events->len; i++)
+    {
+      const char *id = safeguard_event_peek_particular (events->pdata[i], "case");
+
+      if (id == NULL
+          || safeguard_moment_compare (safeguard_event_peek_moment (events->pdata[i]), &context->at)
+                 > 0)
+        continue;
+      if (!g_hash_table_contains (by_case, id))
+        g_hash_table_insert (by_case, (gpointer)id, g_ptr_array_new ());
+      g_ptr_array_add (g_hash_table_lookup (by_case, id), events->pdata[i]);
+    }
+
+  return by_case;
+}
+
+void
+safeguard_fund_propose_cases (SafeguardPlan *plan)
+{
+  const SafeguardBook *book = safeguard_result_get_fund (plan->result)->book;
+  g_autoptr (GHashTable) by_case
+      = book->cases->len > 0 ? index_events (&plan->result->context) : NULL;
+
+  for (guint i = 0; i < book->cases->len; i++)
+    {
+      const SafeguardSpendingCase *spending = book->cases->pdata[i];
+      g_autofree char *amount = safeguard_pence_to_text (spending->pence);
+      g_autofree char *title = g_strdup_printf ("business case %s, for %s", spending->id, amount);
+
+      add_case (&(Case){plan, book->funding, spending, g_hash_table_lookup (by_case, spending->id),
+                        title});
+    }
+}

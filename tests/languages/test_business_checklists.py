@@ -1,0 +1,91 @@
+# SPDX-License-Identifier: LGPL-2.1-or-later
+"""The checklists of a meeting, a fund and an audit, from the first entry to the last."""
+import json
+import unittest
+from datetime import date
+
+from safeguard import Area, Door
+
+PARTNERS = ('local-authority', 'health', 'police')
+
+
+def items(record, at=None):
+    return {item.id: item for item in record.evaluate(at).checklist}
+
+
+def steps(record, at=None):
+    return [step.checklist_id for step in record.evaluate(at).summary.steps]
+
+
+def meeting_of(agencies):
+    record = Area.open('rutland', now='2026-11-11').create('meeting')
+    record.add('opened', at='2026-11-10', body='executive')
+    for agency in agencies:
+        record.add('attended', at='2026-11-10', person=agency, agency=agency)
+    return record
+
+
+class Meeting(unittest.TestCase):
+    def test_a_late_entry_ends_the_step_for_the_quorum(self):
+        record = meeting_of(PARTNERS[:2])
+        self.assertEqual((steps(record), record.evaluate().status), (['quorum'], 'open'))
+        record.add('attended', at='2026-11-10', person='p3', agency='police')
+        self.assertEqual((items(record)['quorum'].state, record.evaluate().status), ('not-needed', 'closed'))
+
+    def test_each_vote_to_notify_stays_open_until_it_is_done(self):
+        record = meeting_of(PARTNERS)
+        record.add('vote', id='v1', at='2026-11-10', decision='notify-serious-incident', council='yes')
+        self.assertEqual([clock.due_day for clock in record.evaluate().due], [date(2026, 11, 17)])
+        self.assertEqual(items(record, '2026-11-18')['notify-panel/v1'].state, 'overdue')
+        record.add('step-done', step='notify-panel/v1')
+        self.assertEqual(record.evaluate('2026-11-18').status, 'closed')
+        record.add('vote', id='v2', at='2026-11-10', decision='notify-serious-incident', council='yes')
+        self.assertEqual(steps(record), ['notify-panel/v2'])
+
+
+class Fund(unittest.TestCase):
+    def test_a_business_case_is_tested_decided_and_signed(self):
+        record = Area.open('stockport', now='2011-10-03').create('fund')
+        record.add('received', at='2011-04-10', from_='police', pence=1000000)
+        record.add('case-submitted', id='c1', heading='projects-and-developments', pence=500000)
+        acts = []
+        while steps(record) and len(acts) < 20:
+            step = record.evaluate().next_steps[0]
+            fields = step.schema['properties']
+            record.add(step.act, {name: fields[name].get('default', 'yes')
+                                  for name in step.schema['required'] if name != 'at'})
+            acts.append(step.act)
+        self.assertEqual((set(acts[:-2]), acts[-2:]), ({'tested'}, ['decided', 'signed']))
+
+    def test_last_years_contribution_stays_listed_when_it_is_paid(self):
+        record = Area.open('rutland', now='2026-06-10').create('fund')
+        record.add('pledged', at='2026-01-05', from_='police', pence=5000)
+        record.add('due', at='2026-03-02', from_='police')
+        self.assertEqual(steps(record), ['received/2025-26/police'])
+        record.add('received', id='paid', from_='police', pence=5000, year='2025-26')
+        item = items(record)['received/2025-26/police']
+        self.assertEqual((item.state, item.ended_by, steps(record)), ('done', 'paid', []))
+
+    def test_step_done_is_not_an_entry_in_the_accounts(self):
+        record = Area.open('rutland', now='2026-06-10').create('fund')
+        record.add('step-done', step='unknown')
+        record.add('received', from_='police', pence=5000)
+        answer = Door().ask('fund-statement', input=json.loads(record.to_json()), year='2026-27', at='2026-06-10')
+        self.assertEqual(answer['result']['income_total'], 5000)
+
+
+class Audit(unittest.TestCase):
+    def test_many_returns_are_one_step_until_the_sign_off(self):
+        record = Area.open('rutland', now='2026-06-10').create('audit')
+        record.add('opened', at='2026-04-01', under='section-175')
+        record.add('return-requested', at='2026-04-01', agencies=[f'School {n}' for n in range(30)], due='2026-05-29')
+        self.assertEqual((steps(record), len(record.evaluate().due)), (['return-received/school-0'], 1))
+        record.add('signed-off', id='end', at='2026-06-01')
+        self.assertEqual(items(record)['return-received/school-29'].ended_by, 'end')
+        self.assertEqual(record.evaluate().status, 'closed')
+        record.add('evidence-requested', agency='School 3')
+        self.assertEqual(record.evaluate().status, 'open')
+
+
+if __name__ == '__main__':
+    unittest.main()
