@@ -125,6 +125,8 @@ typedef struct
   gpointer data;
   SafeguardDayNumber since; /* from which on assessments are recorded; 0: from that of the year */
   gboolean has_reviews_of_years; /* a child with none since @reviews_since had none */
+  gboolean lists_lapsed; /* a review is listed as not required if its episode ended that day */
+  gboolean is_complete;  /* no assessment is missing, so the first counts from its referral */
 } SafeguardCaseJudge;
 
 void safeguard_case_judge (SafeguardCaseJudge *self);

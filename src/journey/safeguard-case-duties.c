@@ -282,8 +282,10 @@ judge_assessment (SafeguardCaseJudge *judge,
 
   gboolean follows
       = first && referral != NULL
-        && safeguard_case_rules_count_working_days (judge->rules, referral->from, assessment->from)
-               <= (gint32)judge->rules->limits[SAFEGUARD_CASE_LIMIT_ASSESSMENT].count;
+        && ((judge->is_complete && (referral->to == 0 || referral->to >= assessment->from))
+            || safeguard_case_rules_count_working_days (judge->rules, referral->from,
+                                                        assessment->from)
+                   <= (gint32)judge->rules->limits[SAFEGUARD_CASE_LIMIT_ASSESSMENT].count);
   SafeguardCaseDuty *duty = add_counted (
       judge, follows ? SAFEGUARD_CASE_DUTY_ASSESSMENT : SAFEGUARD_CASE_DUTY_REASSESSMENT,
       SAFEGUARD_CASE_LIMIT_ASSESSMENT, assessment->episode,
@@ -447,6 +449,11 @@ judge_reviews (SafeguardCaseJudge *judge, const Reviewed *self, gboolean whole)
   if (last != 0 && (self->to == 0 || self->to > last))
     add_duty (judge, self->duty, self->limits[MIN (n, self->n_limits - 1)], self->episode, last, 0,
               self->to);
+  else if (last != 0 && judge->lists_lapsed)
+    add_duty (judge, self->duty, self->limits[MIN (n, self->n_limits - 1)], self->episode, last, 0,
+              self->to)
+        ->state
+        = SAFEGUARD_CASE_STATE_NOT_REQUIRED;
 }
 
 /* 0: there is none. */

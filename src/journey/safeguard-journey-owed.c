@@ -23,6 +23,7 @@ typedef struct
   GArray *owed;
   guint n_unknown_visits;
   SafeguardDayNumber latest_unknown_visit; /* until when it was owed */
+  GArray *lapsed;                          /* or NULL */
 } Finder;
 
 /* Once from its start until it was done, or fell away. */
@@ -31,9 +32,10 @@ typedef struct
   SafeguardMoment from, done, ended;
   const char *ended_by;
   guint strand;
-  gboolean again;             /* not the first time of one that comes back */
-  gboolean doubtful;          /* whether its day is over is not known, though it is past */
-  SafeguardDayNumber written; /* the last day as the order itself has it; 0: nobody said */
+  gboolean again;                /* not the first time of one that comes back */
+  gboolean doubtful;             /* whether its day is over is not known, though it is past */
+  SafeguardDayNumber written;    /* the last day as the order itself has it; 0: nobody said */
+  guint first_event, last_event; /* places, or SAFEGUARD_NO_EVENT */
 } Round;
 
 static void
@@ -42,7 +44,40 @@ owed_clear (gpointer data)
   g_clear_object (&((SafeguardOwed *)data)->clock);
 }
 
+static const SafeguardWayEvent *
+event_at (const Finder *self, guint i)
+{
+  return &g_array_index (self->way->events, SafeguardWayEvent, i);
+}
+
 /* --- one clock */
+
+static Round
+begin_round (SafeguardMoment from, guint strand, guint first_event)
+{
+  return (Round){.from = from,
+                 .done = SAFEGUARD_MOMENT_NONE,
+                 .ended = SAFEGUARD_MOMENT_NONE,
+                 .strand = strand,
+                 .first_event = first_event,
+                 .last_event = SAFEGUARD_NO_EVENT};
+}
+
+static void
+end_round (const Finder *self, Round *round, const SafeguardWayEvent *event)
+{
+  round->ended = event->at;
+  round->ended_by = event->type;
+  round->last_event = (guint)(event - event_at (self, 0));
+}
+
+static void
+end_with_strand (Round *round, const SafeguardStrand *strand)
+{
+  round->ended = safeguard_moment_from_day (strand->to);
+  round->ended_by = strand->ended_by;
+  round->last_event = strand->last_event;
+}
 
 static void
 append (SafeguardRecord *record, const char *type, const SafeguardMoment *moment)
@@ -125,7 +160,8 @@ add_clock (Finder *self, const SafeguardTimescaleRule *rule, const Round *round)
   g_autoptr (SafeguardRecord) record = SAFEGUARD_RECORD (safeguard_chronology_new ());
   g_autoptr (SafeguardCircumstances) circumstances = NULL;
   g_autoptr (GError) error = NULL;
-  SafeguardOwed owed = {NULL, round->strand, 0, FALSE, FALSE, FALSE};
+  SafeguardOwed owed = {
+      .strand = round->strand, .first_event = round->first_event, .last_event = round->last_event};
   gboolean asked = self->at.has_time && !round->doubtful;
 
   if (once->met_by[0] != NULL)
@@ -148,7 +184,109 @@ add_clock (Finder *self, const SafeguardTimescaleRule *rule, const Round *round)
   return &g_array_index (self->owed, SafeguardOwed, self->owed->len - 1);
 }
 
+/* Keeps a duty that the event at @ended made unnecessary, or that it shows was done. */
+static void
+add_lapsed (Finder *self,
+            const SafeguardTimescaleRule *rule,
+            const Round *round,
+            guint ended,
+            gboolean implied)
+{
+  if (self->lapsed == NULL)
+    return;
+
+  SafeguardOwed owed = *add_clock (self, rule, round);
+
+  g_object_ref (owed.clock);
+  owed.last_event = ended;
+  owed.implied = implied;
+  g_array_append_val (self->lapsed, owed);
+  g_array_set_size (self->owed, self->owed->len - 1);
+}
+
 /* --- the duties of every caseload */
+
+/* A caseload has only dates. These steps lead back from them to the events. */
+static const struct
+{
+  SafeguardStep starts, meets;
+} steps_of[SAFEGUARD_CASE_LIMIT_N] = {
+    [SAFEGUARD_CASE_LIMIT_ASSESSMENT]
+    = {SAFEGUARD_STEP_ASSESSMENT_STARTED, SAFEGUARD_STEP_ASSESSMENT_COMPLETED},
+    [SAFEGUARD_CASE_LIMIT_CONFERENCE] = {SAFEGUARD_STEP_ENQUIRY, SAFEGUARD_STEP_CONFERENCE},
+    [SAFEGUARD_CASE_LIMIT_FIRST_PLAN_REVIEW]
+    = {SAFEGUARD_STEP_CONFERENCE, SAFEGUARD_STEP_PLAN_REVIEW},
+    [SAFEGUARD_CASE_LIMIT_LATER_PLAN_REVIEW]
+    = {SAFEGUARD_STEP_PLAN_REVIEW, SAFEGUARD_STEP_PLAN_REVIEW},
+    [SAFEGUARD_CASE_LIMIT_FIRST_CARE_REVIEW] = {SAFEGUARD_STEP_CARE, SAFEGUARD_STEP_CARE_REVIEW},
+    [SAFEGUARD_CASE_LIMIT_SECOND_CARE_REVIEW]
+    = {SAFEGUARD_STEP_CARE_REVIEW, SAFEGUARD_STEP_CARE_REVIEW},
+    [SAFEGUARD_CASE_LIMIT_LATER_CARE_REVIEW]
+    = {SAFEGUARD_STEP_CARE_REVIEW, SAFEGUARD_STEP_CARE_REVIEW},
+    [SAFEGUARD_CASE_LIMIT_FIRST_VISIT] = {SAFEGUARD_STEP_PLACEMENT, SAFEGUARD_STEP_VISIT},
+    [SAFEGUARD_CASE_LIMIT_LATER_VISIT] = {SAFEGUARD_STEP_VISIT, SAFEGUARD_STEP_VISIT},
+};
+
+/* The first @step on @day, preferably in @strand. */
+static guint
+find_on_day (const Finder *self, SafeguardDayNumber day, SafeguardStep step, guint strand)
+{
+  guint found = SAFEGUARD_NO_EVENT;
+
+  for (guint i = safeguard_way_find_day (self->way, day);
+       i < self->way->events->len && event_at (self, i)->at.day == day; i++)
+    {
+      if (event_at (self, i)->step != step)
+        continue;
+      if (event_at (self, i)->strand == strand)
+        return i;
+      found = MIN (found, i);
+    }
+
+  return found;
+}
+
+static Round
+make_round_of_duty (const Finder *self, const SafeguardCaseDuty *duty, guint place)
+{
+  SafeguardStep starts = steps_of[duty->limit].starts, meets = steps_of[duty->limit].meets;
+  Round round = begin_round (safeguard_moment_from_day (duty->from), place,
+                             find_on_day (self, duty->from, starts, place));
+  const SafeguardStrand *strand
+      = place != SAFEGUARD_NO_STRAND ? safeguard_way_get_strand (self->way, place) : NULL;
+
+  if (strand != NULL
+      && (round.first_event == SAFEGUARD_NO_EVENT
+          || (starts != meets && strand->from == duty->from)))
+    round.first_event = strand->first_event;
+  if (duty->done != 0)
+    {
+      round.done = safeguard_moment_from_day (duty->done);
+      round.last_event = find_on_day (self, duty->done, meets, place);
+    }
+
+  return round;
+}
+
+/* A move to another placement does not excuse a visit that was already overdue. */
+static gboolean
+keep_missed_visit (const Finder *self, const SafeguardCaseDuty *duty, Round *round)
+{
+  if (self->lapsed == NULL || duty->state != SAFEGUARD_CASE_STATE_MISSED)
+    return FALSE;
+
+  guint visit = safeguard_way_find_step (self->way, safeguard_way_find_day (self->way, duty->due),
+                                         SAFEGUARD_STEP_BIT (VISIT));
+
+  if (visit < round->last_event)
+    {
+      *round = begin_round (round->from, round->strand, round->first_event);
+      round->done = event_at (self, visit)->at;
+      round->last_event = visit;
+    }
+
+  return TRUE;
+}
 
 /* With what a duty fell away: the end of its strand, or of what that is under, or a move to another
  * placement. */
@@ -160,21 +298,19 @@ find_end (const Finder *self, const SafeguardCaseDuty *duty, Round *round)
     {
       const SafeguardStrand *strand = safeguard_way_get_strand (self->way, i);
 
-      if (strand->to == 0)
-        continue;
-      round->ended = safeguard_moment_from_day (strand->to);
-      round->ended_by = strand->ended_by;
+      /* A closure does not end work that is still open, or that began after it. */
+      if (self->journey->held == 0 && (strand->to == 0 || strand->to < duty->from))
+        break;
+      if (strand->to != 0)
+        end_with_strand (round, strand);
     }
-  if (duty->kind == SAFEGUARD_CASE_DUTY_CARE_VISIT)
+  if (duty->kind == SAFEGUARD_CASE_DUTY_CARE_VISIT && !keep_missed_visit (self, duty, round))
     {
       const SafeguardWayEvent *moved
           = safeguard_way_turns_find_placement (self->turns, round->strand, duty->from);
 
       if (moved != NULL)
-        {
-          round->ended = moved->at;
-          round->ended_by = moved->type;
-        }
+        end_round (self, round, moved);
     }
 }
 
@@ -241,27 +377,36 @@ add_duty (Finder *self, const SafeguardCaseRow *row, const SafeguardCaseDuty *du
       = duty->state == SAFEGUARD_CASE_STATE_OVERDUE || duty->state == SAFEGUARD_CASE_STATE_MISSED;
   gboolean asked = undone && may_need_no_conference (self, duty, strand);
   gboolean unknown = asked || (undone && is_not_told_of (self, duty));
-  Round round = {safeguard_moment_from_day (duty->from),
-                 duty->done != 0 ? safeguard_moment_from_day (duty->done) : SAFEGUARD_MOMENT_NONE,
-                 SAFEGUARD_MOMENT_NONE,
-                 NULL,
-                 strand,
-                 FALSE,
-                 FALSE,
-                 0};
+
+  if (duty->from == 0 || rule == NULL)
+    return;
+
+  Round round = make_round_of_duty (self, duty, strand);
   SafeguardOwed *owed;
 
+  if (duty->state == SAFEGUARD_CASE_STATE_ENDED || duty->state == SAFEGUARD_CASE_STATE_MISSED
+      || duty->state == SAFEGUARD_CASE_STATE_NOT_REQUIRED)
+    find_end (self, duty, &round);
   /* What is not known, and not owed any more, is nobody's question. A child who moves to another
    * placement still needs the visit. */
-  if (duty->from == 0 || duty->state == SAFEGUARD_CASE_STATE_NOT_REQUIRED || rule == NULL
+  if (duty->state == SAFEGUARD_CASE_STATE_NOT_REQUIRED
       || (unknown && !asked && duty->state == SAFEGUARD_CASE_STATE_MISSED && row->to != 0))
-    return;
-  if (duty->state == SAFEGUARD_CASE_STATE_ENDED || duty->state == SAFEGUARD_CASE_STATE_MISSED)
-    find_end (self, duty, &round);
+    {
+      add_lapsed (self, rule, &round, round.last_event, FALSE);
+      return;
+    }
   if (!counts (self, row, duty, &round))
-    return;
+    {
+      add_lapsed (self, rule, &round,
+                  safeguard_way_find_step (
+                      self->way, round.first_event + 1,
+                      SAFEGUARD_STEP_BIT (VISIT) | SAFEGUARD_STEP_BIT (LASTING_PLACEMENT)
+                          | SAFEGUARD_STEP_BIT (PLACEMENT) | SAFEGUARD_STEP_BIT (CARE_ENDED)),
+                  FALSE);
+      return;
+    }
   owed = add_clock (self, rule, &round);
-  owed->missed = !unknown && duty->state == SAFEGUARD_CASE_STATE_MISSED;
+  owed->missed = !unknown && duty->state == SAFEGUARD_CASE_STATE_MISSED && round.ended.day != 0;
   owed->unknown = unknown;
   owed->unrecorded = unknown && !asked;
 }
@@ -301,19 +446,35 @@ ask_for_earlier_assessments (Finder *self)
   SAFEGUARD_FOREACH_CASE_ROW (referral, self->way->rows, SAFEGUARD_CASE_REFERRAL)
   {
     guint strand = safeguard_way_find_strand (self->way, referral->strand);
-    Round round = {safeguard_moment_from_day (referral->from),
-                   SAFEGUARD_MOMENT_NONE,
-                   SAFEGUARD_MOMENT_NONE,
-                   NULL,
-                   strand,
-                   FALSE,
-                   FALSE,
-                   0};
+    Round round
+        = begin_round (safeguard_moment_from_day (referral->from), strand, SAFEGUARD_NO_EVENT);
 
     if (referral->from < self->journey->since && referral->to == 0
         && !safeguard_way_turns_went_on (self->turns, strand))
       add_clock (self, rule, &round)->unknown = TRUE;
   }
+}
+
+/* A caseload has no duty for a referral that closed unassessed, or for a plan that was not made. */
+static void
+add_lapsed_of_strands (Finder *self)
+{
+  for (guint i = 0; i < self->way->strands->len; i++)
+    {
+      const SafeguardStrand *strand = safeguard_way_get_strand (self->way, i);
+      gboolean is_referral = strand->kind == SAFEGUARD_STRAND_REFERRAL;
+      Round round = begin_round (safeguard_moment_from_day (strand->from), i, strand->first_event);
+
+      if (strand->last_event == SAFEGUARD_NO_EVENT
+          || (is_referral ? strand->assessed != 0 : !strand->dropped))
+        continue;
+
+      const char *id = safeguard_case_limit_get_timescale (
+          is_referral ? SAFEGUARD_CASE_LIMIT_ASSESSMENT : SAFEGUARD_CASE_LIMIT_FIRST_PLAN_REVIEW);
+
+      add_lapsed (self, safeguard_timescales_find (self->journey->journeys->timescales, id, NULL),
+                  &round, strand->last_event, FALSE);
+    }
 }
 
 static void
@@ -331,6 +492,8 @@ add_duties (Finder *self)
       .duties = self->duties,
       .judged = take_duties,
       .data = self,
+      .lists_lapsed = self->lapsed != NULL,
+      .is_complete = held == 0,
       .has_reviews_of_years = (held & 1u << SAFEGUARD_CASE_KNOWS_CARE_REVIEWS) != 0,
   };
 
@@ -342,6 +505,7 @@ add_duties (Finder *self)
   safeguard_journey_tell_intervals (self->journey, self->way, self->n_unknown_visits,
                                     self->latest_unknown_visit);
   ask_for_earlier_assessments (self);
+  add_lapsed_of_strands (self);
 }
 
 /* --- every other time limit */
@@ -379,12 +543,6 @@ is_held (const Finder *self, const char *timescale)
       return (self->journey->held & kept[i].held) != 0;
 
   return TRUE;
-}
-
-static const SafeguardWayEvent *
-event_at (const Finder *self, guint i)
-{
-  return &g_array_index (self->way->events, SafeguardWayEvent, i);
 }
 
 /* That it was done follows from what came after, though nobody recorded when: a referral that was
@@ -454,6 +612,47 @@ outlasts_strand (const SafeguardWayEvent *start)
          || start->step == SAFEGUARD_STEP_PROTECTION_ORDER;
 }
 
+/* The council's own work with a child ends with the case. A report that is due to someone else,
+ * such as the police or the national panel, does not. */
+static const SafeguardWayEvent *
+find_closure (const Finder *self, const SafeguardTimescaleRule *rule, guint from, guint until)
+{
+  static const char *const of_care[]
+      = {"initial-health-assessment", "review-health-assessment", NULL};
+  static const char *const of_case[] = {"pre-birth-assessment",
+                                        "private-fostering-visit",
+                                        "private-fostering-visit-in-the-first-year",
+                                        "private-fostering-visit-later",
+                                        "return-home-interview",
+                                        "young-carers-assessment",
+                                        NULL};
+  gboolean is_of_care = g_strv_contains (of_care, rule->id);
+
+  if (!is_of_care && !g_strv_contains (of_case, rule->id))
+    return NULL;
+  for (guint i = from + 1; i < until; i++)
+    {
+      const SafeguardWayEvent *event = event_at (self, i);
+
+      if ((event->closes && event->step != SAFEGUARD_STEP_NO_FURTHER_ACTION)
+          || (is_of_care && event->step == SAFEGUARD_STEP_CARE_ENDED))
+        return event;
+    }
+
+  return NULL;
+}
+
+/* Whether @round had ended, and the timescale had started again, before the event at @done. */
+static gboolean
+is_for_later_round (const Finder *self, const Round *round, guint done)
+{
+  for (guint i = round->last_event; i < done; i++)
+    if (safeguard_way_turns_starts (self->turns, i))
+      return TRUE;
+
+  return FALSE;
+}
+
 static Round
 make_round (const Finder *self, const SafeguardTimescaleRule *rule, guint from, guint done)
 {
@@ -461,42 +660,49 @@ make_round (const Finder *self, const SafeguardTimescaleRule *rule, guint from, 
   const SafeguardStrand *strand = start->strand != SAFEGUARD_NO_STRAND
                                       ? safeguard_way_get_strand (self->way, start->strand)
                                       : NULL;
-  Round round = {start->at,
-                 SAFEGUARD_MOMENT_NONE,
-                 SAFEGUARD_MOMENT_NONE,
-                 NULL,
-                 start->strand,
-                 FALSE,
-                 FALSE,
-                 find_written_end (self, rule, from)};
+  Round round = begin_round (start->at, start->strand, from);
   const SafeguardWayEvent *fallen;
 
+  round.written = find_written_end (self, rule, from);
   /* The other area counts from when it was told, if that was later. */
   if (strcmp (rule->id, SAFEGUARD_TIMESCALE_MOVED_OUT) == 0
       && self->way->told_elsewhere.day > start->at.day)
     round.from = self->way->told_elsewhere;
   if (strcmp (rule->id, SAFEGUARD_TIMESCALE_ORDER_EXTENDED) == 0)
     round.from = find_end_of_order (self, start);
-  if (done < self->way->events->len)
-    {
-      round.done = event_at (self, done)->at;
-      return round;
-    }
   fallen = safeguard_way_turns_find_fallen (self->turns, from);
+  if (fallen == NULL && strand == NULL)
+    fallen = find_closure (self, rule, from, done);
   if (fallen != NULL)
-    {
-      round.ended = fallen->at;
-      round.ended_by = fallen->type;
-    }
+    end_round (self, &round, fallen);
   /* What protects a child for some days ends by itself, or by what says so. */
   else if (strand != NULL && strand->to != 0 && strand->to >= start->at.day
            && rule->kind == SAFEGUARD_TIMESCALE_KIND_DUTY && !outlasts_strand (start))
+    end_with_strand (&round, strand);
+  if (done < self->way->events->len && !is_for_later_round (self, &round, done))
     {
-      round.ended = safeguard_moment_from_day (strand->to);
-      round.ended_by = strand->ended_by;
+      round.done = event_at (self, done)->at;
+      round.ended = SAFEGUARD_MOMENT_NONE;
+      round.ended_by = NULL;
+      round.last_event = done;
     }
 
   return round;
+}
+
+/* The first event that shows that a referral was decided on, or that an enquiry was completed. */
+static guint
+find_outcome (const Finder *self, const Round *round)
+{
+  const SafeguardStrand *strand = safeguard_way_get_strand (self->way, round->strand);
+
+  for (guint i = round->first_event;
+       strand->kind == SAFEGUARD_STRAND_REFERRAL && i < self->way->events->len; i++)
+    if (event_at (self, i)->step > SAFEGUARD_STEP_DECISION
+        && safeguard_way_find_referral (self->way, event_at (self, i)->strand) == round->strand)
+      return i;
+
+  return strand->last_event;
 }
 
 static void
@@ -505,7 +711,10 @@ add_round (Finder *self, const SafeguardTimescaleRule *rule, const Round *round)
   SafeguardOwed *owed;
 
   if (round->done.day == 0 && was_done_by_now (self, rule->id, round->strand))
-    return;
+    {
+      add_lapsed (self, rule, round, find_outcome (self, round), TRUE);
+      return;
+    }
   owed = add_clock (self, rule, round);
   if (safeguard_clock_get_state (owed->clock) == SAFEGUARD_CLOCK_STATE_OVERDUE
       && strcmp (rule->id, "core-group") == 0)
@@ -525,6 +734,12 @@ start_clocks (Finder *self, const SafeguardTimescaleRule *rule, guint from)
 
   round.again = renews && from > 0 && safeguard_way_turns_meets (self->turns, from);
   add_round (self, rule, &round);
+  /* If it started again before it was met, the later rounds follow from that start. */
+  for (guint i = from + 1; i < done; i++)
+    if (safeguard_way_turns_starts (self->turns, i)
+        && safeguard_way_turns_find_met (self->turns, i) == done
+        && !safeguard_way_turns_is_further (self->turns, i))
+      return;
   while (!renews && rule->repeats.kind == SAFEGUARD_REPEATS_EVERY && done < self->way->events->len)
     {
       guint strand = round.strand;
@@ -605,12 +820,10 @@ add_joint (Finder *self, SafeguardRecord *everything, SafeguardTimescaleRule *ru
   SafeguardTimescales *timescales = self->journey->journeys->timescales;
   g_autoptr (SafeguardCircumstances) circumstances
       = safeguard_circumstances_new (timescales, everything, NULL, NULL, at);
-  SafeguardOwed owed = {safeguard_clock_new (circumstances, rule, rule, NULL),
-                        SAFEGUARD_NO_STRAND,
-                        0,
-                        FALSE,
-                        FALSE,
-                        FALSE};
+  SafeguardOwed owed = {.clock = safeguard_clock_new (circumstances, rule, rule, NULL),
+                        .strand = SAFEGUARD_NO_STRAND,
+                        .first_event = SAFEGUARD_NO_EVENT,
+                        .last_event = SAFEGUARD_NO_EVENT};
 
   if (owed.clock != NULL && safeguard_clock_has_begun (owed.clock))
     g_array_append_val (self->owed, owed);
@@ -648,10 +861,25 @@ add_timescale (Finder *self, SafeguardRecord *everything, SafeguardTimescaleRule
   if (!safeguard_way_turns_take_rule (self->turns, rule))
     return;
   for (guint j = 0; j < self->way->events->len; j++)
-    if (safeguard_way_turns_starts (self->turns, j)
-        && !is_dropped (self, event_at (self, j)->strand)
-        && !safeguard_way_turns_is_further (self->turns, j) && asks_for_it (self, rule, j))
-      start_clocks (self, rule, j);
+    {
+      guint strand = event_at (self, j)->strand;
+
+      if (!safeguard_way_turns_starts (self->turns, j)
+          || safeguard_way_turns_is_further (self->turns, j))
+        continue;
+      if (!is_dropped (self, strand) && asks_for_it (self, rule, j))
+        start_clocks (self, rule, j);
+      else if (strand != SAFEGUARD_NO_STRAND
+               && safeguard_way_get_strand (self->way, strand)->last_event != SAFEGUARD_NO_EVENT)
+        {
+          Round round = make_round (self, rule, j, safeguard_way_turns_find_met (self->turns, j));
+
+          add_lapsed (
+              self, rule, &round,
+              MIN (round.last_event, safeguard_way_get_strand (self->way, strand)->last_event),
+              FALSE);
+        }
+    }
 }
 
 static SafeguardOwed *
@@ -757,13 +985,17 @@ name_clocks (const Finder *self)
 GArray *
 safeguard_journey_find_owed (const SafeguardJourney *self,
                              const SafeguardWay *way,
-                             const SafeguardMoment *at)
+                             const SafeguardMoment *at,
+                             GArray *lapsed)
 {
   g_autoptr (GArray) duties = g_array_new (FALSE, FALSE, sizeof (SafeguardCaseDuty));
   g_autoptr (SafeguardWayTurns) turns = safeguard_way_turns_new (way);
   Finder finder
-      = {self, way, turns, *at, duties, g_array_new (FALSE, FALSE, sizeof (SafeguardOwed)), 0, 0};
+      = {self, way, turns, *at, duties, g_array_new (FALSE, FALSE, sizeof (SafeguardOwed)),
+         0,    0,   lapsed};
 
+  if (lapsed != NULL)
+    g_array_set_clear_func (lapsed, owed_clear);
   g_array_set_clear_func (finder.owed, owed_clear);
   add_duties (&finder);
   add_others (&finder);

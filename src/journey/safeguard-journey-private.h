@@ -53,6 +53,7 @@ struct _SafeguardJourney
   SafeguardDayNumber since;     /* 0: from the beginning */
   GPtrArray *unread;            /* of SafeguardFinding: what could not be taken */
   gboolean has_undated;         /* a sign of harm without a date has been reported */
+  gboolean is_for_checklist;    /* its result keeps every duty that ever started */
   SafeguardJourneyNotes *notes; /* NULL until it is needed */
 };
 
@@ -92,13 +93,18 @@ typedef struct
   gboolean missed;     /* never done by its day, and not owed any more */
   gboolean unknown;    /* the record does not speak of it, and goes on past its day */
   gboolean unrecorded; /* it is unknown, and overdue unless another record shows it done */
+  guint first_event;   /* the place of the event that started it, or SAFEGUARD_NO_EVENT */
+  guint last_event;    /* of the one that met or ended it */
+  gboolean implied;    /* a later step shows that it was done */
 } SafeguardOwed;
 
 /* (transfer full): of SafeguardOwed, in the order in which they began. What cannot be worked out is
- * told among the findings of the way. */
+ * told among the findings of the way. Duties that a later event made unnecessary go in @lapsed,
+ * unless that is NULL. */
 GArray *safeguard_journey_find_owed (const SafeguardJourney *self,
                                      const SafeguardWay *way,
-                                     const SafeguardMoment *at);
+                                     const SafeguardMoment *at,
+                                     GArray *lapsed);
 
 /* How far apart visits to a looked-after child may be. */
 typedef enum
@@ -171,7 +177,8 @@ struct _SafeguardJourneyRuling
   SafeguardJourneys *journeys;
   char *id;
   SafeguardWay *way;
-  GArray *owed; /* of SafeguardOwed */
+  GArray *owed;   /* of SafeguardOwed */
+  GArray *lapsed; /* the same, or NULL unless the journey is for a checklist */
   SafeguardProtection protection;
   GPtrArray *unread;
   GPtrArray *episodes, *levels; /* of SafeguardJourneyEpisode */

@@ -43,9 +43,15 @@ typedef struct
   gboolean taken_over; /* by the area that the child moved to */
   gboolean elsewhere;  /* it began in the area that the child came from */
   SafeguardDayNumber moved; /* when the child moved away with it, and it stayed here; 0: no */
+  gboolean decided;         /* of a referral: its decision is recorded */
+  guint first_event;        /* the place of the event that began it */
+  guint last_event;         /* of the one that ended or dropped it, or SAFEGUARD_NO_EVENT */
 } SafeguardStrand;
 
 #define SAFEGUARD_NO_STRAND G_MAXUINT
+#define SAFEGUARD_NO_EVENT G_MAXUINT
+/* One member of a set of steps. */
+#define SAFEGUARD_STEP_BIT(name) (G_GUINT64_CONSTANT (1) << SAFEGUARD_STEP_##name)
 
 /* One event, as the time limits of the packs know it. */
 typedef struct
@@ -54,7 +60,8 @@ typedef struct
   const char *said; /* as the record has it, which a time limit of an area may know */
   SafeguardStep step;
   SafeguardMoment at;
-  guint strand; /* its place; SAFEGUARD_NO_STRAND: it belongs to none */
+  guint strand;    /* its place; SAFEGUARD_NO_STRAND: it belongs to none */
+  gboolean closes; /* it closed the case, and left no statutory work open */
 } SafeguardWayEvent;
 
 typedef struct
@@ -89,6 +96,13 @@ SafeguardWay *safeguard_way_new (SafeguardRecord *record, gint64 at);
 void safeguard_way_free (SafeguardWay *self);
 G_DEFINE_AUTOPTR_CLEANUP_FUNC (SafeguardWay, safeguard_way_free)
 const SafeguardStrand *safeguard_way_get_strand (const SafeguardWay *self, guint place);
+/* The place of the first event on or after @day, or the number of events. */
+guint safeguard_way_find_day (const SafeguardWay *self, SafeguardDayNumber day);
+/* The place of the first event from @from on that is one of @steps, or SAFEGUARD_NO_EVENT. */
+guint safeguard_way_find_step (const SafeguardWay *self, guint from, guint64 steps);
+/* The latest strand of @kind that has not ended, or NULL. */
+const SafeguardStrand *safeguard_way_find_lasting (const SafeguardWay *self,
+                                                   SafeguardStrandKind kind);
 /* The strand whose rows have that number; SAFEGUARD_NO_STRAND if none does. */
 guint safeguard_way_find_strand (const SafeguardWay *self, guint16 number);
 /* The referral that a strand is under, itself if it is one. */

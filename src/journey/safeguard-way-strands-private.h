@@ -18,6 +18,7 @@ typedef struct
   gboolean latest;          /* there may have been others of its kind before */
   guint strand;             /* where it was put */
   SafeguardDayNumber begun; /* of what it decides or finishes: the first day; 0: it does neither */
+  guint event;              /* its place among the events */
 } SafeguardHappening;
 
 /* Goes back through the places of one kind. */

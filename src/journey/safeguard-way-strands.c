@@ -68,6 +68,48 @@ safeguard_way_find_referral (const SafeguardWay *self, guint place)
 }
 
 guint
+safeguard_way_find_day (const SafeguardWay *self, SafeguardDayNumber day)
+{
+  guint from = 0, to = self->events->len;
+
+  while (from < to)
+    {
+      guint middle = from + (to - from) / 2;
+
+      if (g_array_index (self->events, SafeguardWayEvent, middle).at.day < day)
+        from = middle + 1;
+      else
+        to = middle;
+    }
+
+  return from;
+}
+
+guint
+safeguard_way_find_step (const SafeguardWay *self, guint from, guint64 steps)
+{
+  for (guint i = from; i < self->events->len; i++)
+    if ((steps >> g_array_index (self->events, SafeguardWayEvent, i).step & 1) != 0)
+      return i;
+
+  return SAFEGUARD_NO_EVENT;
+}
+
+const SafeguardStrand *
+safeguard_way_find_lasting (const SafeguardWay *self, SafeguardStrandKind kind)
+{
+  SAFEGUARD_FOREACH_OPEN (i, self, kind)
+  {
+    const SafeguardStrand *strand = safeguard_way_strand_at (self, i);
+
+    if (strand->to == 0 && !strand->dropped)
+      return strand;
+  }
+
+  return NULL;
+}
+
+guint
 safeguard_happening_begin (SafeguardHappening *happening, SafeguardStrandKind kind, guint parent)
 {
   SafeguardWay *way = happening->way;
@@ -79,6 +121,8 @@ safeguard_happening_begin (SafeguardHappening *happening, SafeguardStrandKind ki
                       : g_strdup_printf ("%s-%u", kinds[kind].id, way->numbers[kind] + 1);
   strand->number = (guint16)MIN (way->strands->len + 1, G_MAXUINT16);
   strand->parent = parent;
+  strand->first_event = happening->event;
+  strand->last_event = SAFEGUARD_NO_EVENT;
   strand->from = happening->at.day;
   g_ptr_array_add (way->strands, strand);
   happening->strand = way->strands->len - 1;
@@ -104,6 +148,7 @@ safeguard_happening_end (SafeguardHappening *happening, guint place)
     return;
   strand->to = happening->at.day;
   strand->ended_by = happening->entry->id;
+  strand->last_event = happening->event;
 }
 
 SafeguardCaseRow *

@@ -242,7 +242,8 @@ safeguard_way_turns_take_rule (SafeguardWayTurns *self, const SafeguardTimescale
     }
   if ((all & STARTS) == 0)
     return FALSE;
-  find_next (self, STARTS | MEETS, self->met);
+  /* A duty that starts again before it is done is met by the same event both times. */
+  find_next (self, rule->kind == SAFEGUARD_TIMESCALE_KIND_DUTY ? MEETS : STARTS | MEETS, self->met);
   find_next (self, ENDS, self->ends);
 
   return TRUE;

@@ -49,30 +49,117 @@ end_what_was_left (SafeguardWay *way)
 }
 
 static gboolean
+names_strand (const SafeguardHappening *happening)
+{
+  return happening->label != NULL || happening->under != NULL;
+}
+
+/* Whether the event only repeats the start of something that is still open. */
+static gboolean
+is_repeat (SafeguardHappening *happening, SafeguardStrandKind kind)
+{
+  return !names_strand (happening)
+         && safeguard_happening_find_lasting (happening, kind) != SAFEGUARD_NO_STRAND;
+}
+
+static void
+end_referral (SafeguardHappening *happening, guint referral, guint8 says)
+{
+  SafeguardCaseRow *row = safeguard_way_own_row (happening->way, referral);
+
+  row->to = happening->at.day;
+  row->says |= says;
+  happening->strand = referral;
+  safeguard_happening_end (happening, referral);
+  end_with_referral (happening, referral);
+}
+
+static gboolean
 close_referral (SafeguardHappening *happening, guint8 says)
 {
   guint referral = safeguard_happening_find_open (happening, SAFEGUARD_STRAND_REFERRAL);
-  SafeguardCaseRow *row;
 
   if (referral == SAFEGUARD_NO_STRAND)
     return end_what_was_left (happening->way);
-  row = safeguard_way_own_row (happening->way, referral);
-  row->to = happening->at.day;
-  row->says |= says;
-  safeguard_happening_end (happening, referral);
-  end_with_referral (happening, referral);
+  end_referral (happening, referral, says);
 
   return TRUE;
 }
 
 static gboolean
+follows_contact (const SafeguardHappening *happening)
+{
+  return happening->event > 0
+         && g_array_index (happening->way->events, SafeguardWayEvent, happening->event - 1).step
+                == SAFEGUARD_STEP_CONTACT;
+}
+
+/* No further action on a new contact does not close the referral that was already open. */
+static gboolean
+take_no_action (SafeguardHappening *happening)
+{
+  return (!names_strand (happening) && follows_contact (happening))
+         || close_referral (happening, SAFEGUARD_CASE_NO_FURTHER_ACTION);
+}
+
+/* Early help goes on after social care closes its case, because that is how a case steps down. */
+static gboolean
+close_case (SafeguardHappening *happening)
+{
+  SafeguardWay *way = happening->way;
+
+  if (names_strand (happening))
+    return close_referral (happening, 0);
+
+  gboolean had_moved_in = !safeguard_way_has_plan_elsewhere (way)
+                          && safeguard_happening_end_open (happening, SAFEGUARD_STRAND_MOVED_IN);
+  gboolean had_plan = safeguard_happening_end_open (happening, SAFEGUARD_STRAND_NEED_PLAN);
+
+  end_with_referral (happening, SAFEGUARD_NO_STRAND);
+  if (safeguard_way_find_lasting (way, SAFEGUARD_STRAND_REFERRAL) == NULL)
+    {
+      end_with_referral (happening, way->latest_referral);
+      return close_referral (happening, 0) || had_moved_in || had_plan
+             || safeguard_happening_end_open (happening, SAFEGUARD_STRAND_EARLY_HELP)
+             || follows_contact (happening);
+    }
+  SAFEGUARD_FOREACH_OPEN (referral, way, SAFEGUARD_STRAND_REFERRAL)
+  if (safeguard_way_strand_at (way, referral)->to == 0)
+    end_referral (happening, referral, 0);
+
+  return TRUE;
+}
+
+/* The latest open referral that still needs this decision or assessment, or otherwise @found. */
+static guint
+find_waiting (const SafeguardHappening *happening, guint found)
+{
+  gboolean is_decision = happening->entry->step == SAFEGUARD_STEP_DECISION;
+
+  if (names_strand (happening))
+    return found;
+  SAFEGUARD_FOREACH_OPEN (i, happening->way, SAFEGUARD_STRAND_REFERRAL)
+  {
+    const SafeguardStrand *referral = safeguard_way_strand_at (happening->way, i);
+
+    if (referral->to == 0 && referral->assessed == 0 && !(is_decision && referral->decided))
+      return i;
+  }
+
+  return found;
+}
+
+static gboolean
 decide (SafeguardHappening *happening)
 {
-  guint referral = safeguard_happening_find_open (happening, SAFEGUARD_STRAND_REFERRAL);
+  guint referral = find_waiting (
+      happening, safeguard_happening_find_open (happening, SAFEGUARD_STRAND_REFERRAL));
 
   if (referral == SAFEGUARD_NO_STRAND)
     return FALSE;
+  happening->strand = referral;
   happening->begun = safeguard_way_strand_at (happening->way, referral)->from;
+  safeguard_way_strand_at (happening->way, referral)->decided = TRUE;
 
   return TRUE;
 }
@@ -98,6 +185,13 @@ complete_assessment (SafeguardHappening *happening)
 {
   guint referral = safeguard_happening_find_referral (happening);
   SafeguardCaseRow *row = safeguard_way_take_assessment (happening->way, referral);
+
+  if (row == NULL)
+    {
+      referral = find_waiting (happening, referral);
+      row = safeguard_way_take_assessment (happening->way, referral);
+    }
+
   SafeguardStrand *strand
       = referral != SAFEGUARD_NO_STRAND ? safeguard_way_strand_at (happening->way, referral) : NULL;
 
@@ -168,7 +262,7 @@ imply_plan (SafeguardHappening *happening, guint referral)
   guint plan = find_plan_under (happening->way, referral);
 
   happening->strand = plan != SAFEGUARD_NO_STRAND ? plan : referral;
-  if (plan != SAFEGUARD_NO_STRAND)
+  if (plan != SAFEGUARD_NO_STRAND || is_repeat (happening, SAFEGUARD_STRAND_PLAN))
     return;
   plan = safeguard_happening_begin (happening, SAFEGUARD_STRAND_PLAN, referral);
   safeguard_way_strand_at (happening->way, plan)->implied = TRUE;
@@ -212,6 +306,8 @@ begin_plan (SafeguardHappening *happening)
 
   if (strand == NULL || !strand->implied)
     {
+      if (is_repeat (happening, SAFEGUARD_STRAND_PLAN))
+        return TRUE;
       plan = safeguard_happening_begin (happening, SAFEGUARD_STRAND_PLAN, referral);
       safeguard_happening_add_row (happening, SAFEGUARD_CASE_PLAN, plan);
       if (safeguard_happening_find_lasting (happening, SAFEGUARD_STRAND_MOVED_IN)
@@ -245,6 +341,7 @@ make_no_plan (SafeguardHappening *happening)
   if (strand == NULL || !strand->implied)
     return FALSE;
   strand->dropped = TRUE;
+  strand->last_event = happening->event;
   /* Without a first day it is left out. */
   safeguard_way_own_row (happening->way, plan)->from = 0;
   happening->strand = strand->parent;
@@ -392,7 +489,8 @@ take_step (SafeguardHappening *happening)
           safeguard_happening_begin (happening, SAFEGUARD_STRAND_CONTACT, SAFEGUARD_NO_STRAND));
       return TRUE;
     case SAFEGUARD_STEP_EARLY_HELP:
-      safeguard_happening_begin (happening, SAFEGUARD_STRAND_EARLY_HELP, SAFEGUARD_NO_STRAND);
+      if (!is_repeat (happening, SAFEGUARD_STRAND_EARLY_HELP))
+        safeguard_happening_begin (happening, SAFEGUARD_STRAND_EARLY_HELP, SAFEGUARD_NO_STRAND);
       return TRUE;
     case SAFEGUARD_STEP_EARLY_HELP_ENDED:
       return safeguard_happening_end_open (happening, SAFEGUARD_STRAND_EARLY_HELP);
@@ -401,16 +499,17 @@ take_step (SafeguardHappening *happening)
     case SAFEGUARD_STEP_DECISION:
       return decide (happening);
     case SAFEGUARD_STEP_NO_FURTHER_ACTION:
-      return close_referral (happening, SAFEGUARD_CASE_NO_FURTHER_ACTION);
+      return take_no_action (happening);
     case SAFEGUARD_STEP_CLOSED:
-      return close_referral (happening, 0);
+      return close_case (happening);
     case SAFEGUARD_STEP_ASSESSMENT_STARTED:
       return start_assessment (happening);
     case SAFEGUARD_STEP_ASSESSMENT_COMPLETED:
       return complete_assessment (happening);
     case SAFEGUARD_STEP_NEED_PLAN:
-      safeguard_happening_begin (happening, SAFEGUARD_STRAND_NEED_PLAN,
-                                 safeguard_happening_find_referral (happening));
+      if (!is_repeat (happening, SAFEGUARD_STRAND_NEED_PLAN))
+        safeguard_happening_begin (happening, SAFEGUARD_STRAND_NEED_PLAN,
+                                   safeguard_happening_find_referral (happening));
       return TRUE;
     case SAFEGUARD_STEP_NEED_PLAN_ENDED:
       return safeguard_happening_end_open (happening, SAFEGUARD_STRAND_NEED_PLAN);
@@ -434,7 +533,7 @@ take_step (SafeguardHappening *happening)
     case SAFEGUARD_STEP_PLAN_ENDED:
       return end_with_row (happening, SAFEGUARD_STRAND_PLAN);
     case SAFEGUARD_STEP_CARE:
-      return begin_care (happening);
+      return is_repeat (happening, SAFEGUARD_STRAND_CARE) || begin_care (happening);
     case SAFEGUARD_STEP_PLACEMENT:
       return place (happening);
     case SAFEGUARD_STEP_VISIT:
@@ -463,7 +562,8 @@ take_step (SafeguardHappening *happening)
     case SAFEGUARD_STEP_PROTECTION_ORDER_ENDED:
       return safeguard_happening_end_open (happening, SAFEGUARD_STRAND_PROTECTION_ORDER);
     case SAFEGUARD_STEP_MOVED_IN:
-      return safeguard_happening_move_in (happening);
+      return is_repeat (happening, SAFEGUARD_STRAND_MOVED_IN)
+             || safeguard_happening_move_in (happening);
     case SAFEGUARD_STEP_MOVED_OUT:
       return safeguard_happening_move_out (happening);
     case SAFEGUARD_STEP_TOLD_ELSEWHERE:
@@ -557,6 +657,16 @@ typedef struct
 } Waiting;
 
 static gboolean
+has_statutory_work (const SafeguardWay *way)
+{
+  for (guint kind = SAFEGUARD_STRAND_REFERRAL; kind <= SAFEGUARD_STRAND_CARE; kind++)
+    if (safeguard_way_find_lasting (way, kind) != NULL)
+      return TRUE;
+
+  return FALSE;
+}
+
+static gboolean
 happen (SafeguardWay *way, const Waiting *waiting, SafeguardHarmWatch *harm)
 {
   const char *label = safeguard_event_peek_particular (waiting->event, "strand");
@@ -574,15 +684,24 @@ happen (SafeguardWay *way, const Waiting *waiting, SafeguardHarmWatch *harm)
       g_strcmp0 (latest, "true") == 0,
       SAFEGUARD_NO_STRAND,
       0,
+      waiting->place,
   };
-  gboolean taken = take_step (&happening);
+  SafeguardStep step = waiting->entry->step;
+  gboolean is_closure = step == SAFEGUARD_STEP_CLOSED || step == SAFEGUARD_STEP_NO_FURTHER_ACTION;
+  gboolean is_handover
+      = step == SAFEGUARD_STEP_CONFERENCE_ELSEWHERE || step == SAFEGUARD_STEP_TAKEN_OVER_ELSEWHERE;
+  /* A stored closure is not tried again, or it would close a referral that was entered later. */
+  gboolean taken = take_step (&happening)
+                   || (is_closure && safeguard_event_peek_recorded (waiting->event) != G_MININT64);
 
-  if (taken && waiting->entry != NULL && waiting->entry->step == SAFEGUARD_STEP_REFERRAL)
+  if (taken && step == SAFEGUARD_STEP_REFERRAL)
     safeguard_way_strand_at (way, happening.strand)->in_need
         = g_strcmp0 (safeguard_event_peek_particular (waiting->event, "in-need"), "true") == 0;
   if (taken)
     safeguard_harm_watch_take (harm, waiting->entry, &happening.at, happening.begun, about);
   g_array_index (way->events, SafeguardWayEvent, waiting->place).strand = happening.strand;
+  g_array_index (way->events, SafeguardWayEvent, waiting->place).closes
+      = (is_closure || (is_handover && taken)) && !has_statutory_work (way);
 
   return taken;
 }
@@ -655,9 +774,12 @@ add_event (SafeguardWay *way, SafeguardEvent *event, SafeguardHarmWatch *harm, G
   const char *type = safeguard_event_get_event_type (event);
   const SafeguardMoment *at = safeguard_event_peek_moment (event);
   const SafeguardStepEntry *entry = find_step (way, type, at);
-  SafeguardWayEvent here
-      = {entry != NULL ? entry->id : type, type, entry != NULL ? entry->step : SAFEGUARD_STEP_OTHER,
-         *at, SAFEGUARD_NO_STRAND};
+  SafeguardWayEvent here = {entry != NULL ? entry->id : type,
+                            type,
+                            entry != NULL ? entry->step : SAFEGUARD_STEP_OTHER,
+                            *at,
+                            SAFEGUARD_NO_STRAND,
+                            FALSE};
   Waiting one = {event, entry != NULL ? entry : &other, way->events->len};
 
   if (at->day != way->last)

@@ -2,6 +2,7 @@
 /* The types of event that each kind of record might accept. */
 #include "safeguard-event-types-private.h"
 
+#include "safeguard-concern-case-private.h"
 #include "safeguard-concern-events-private.h"
 #include "safeguard-escalation-private.h"
 #include "safeguard-kind-fund-private.h"
@@ -40,11 +41,8 @@ safeguard_concern_add_types (const SafeguardContext *context, GStrvBuilder *out)
   add_case_types (out);
   if (thresholds == NULL)
     return;
-
-  g_autofree const char **events = safeguard_timescales_list_events (thresholds->timescales);
-
   g_strv_builder_add (out, SAFEGUARD_EVENT_JUDGEMENT);
-  add_all (out, events);
+  safeguard_concern_case_add_types (thresholds, out);
   for (const char *const *id = safeguard_vocabulary_get_ids (thresholds->vocabulary); *id != NULL;
        id++)
     if (safeguard_thresholds_is_sign (thresholds, *id))

@@ -1,5 +1,9 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
 safeguard_sources += files(
+  'safeguard-concern-case-items.c',
+  'safeguard-concern-case-tasks.c',
+  'safeguard-concern-case.c',
+  'safeguard-concern-chronology.c',
   'safeguard-concern-checklist.c',
   'safeguard-concern-convert.c',
   'safeguard-concern-dates.c',

@@ -33,16 +33,17 @@ safeguard_concern_add_date_findings (const SafeguardContext *context,
                                      SafeguardResult *result,
                                      GPtrArray *out)
 {
-  g_autoptr (GPtrArray) due = safeguard_result_list_due (result);
+  const GPtrArray *due
+      = safeguard_level_ruling_peek_advice (safeguard_result_get_concern (result))->clocks.clocks;
 
-  g_ptr_array_set_free_func (due, g_object_unref);
   for (guint i = 0; i < due->len; i++)
     {
       SafeguardClock *clock = due->pdata[i];
       SafeguardMoment start;
 
       /* A clock that knows of the step gives the finding itself. */
-      if (clock->rule->before || clock->rule->start.events == NULL
+      if (!safeguard_result_is_clock_unmet (result, clock) || clock->rule->before
+          || clock->rule->start.events == NULL
           || safeguard_clock_find_early (clock, &start) != NULL)
         continue;
 

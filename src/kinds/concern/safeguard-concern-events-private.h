@@ -41,8 +41,6 @@ void safeguard_timescale_event_add_steps (SafeguardResult *result,
 void safeguard_concern_progress_follow (SafeguardResult *result, SafeguardConcern *concern);
 /* Whether @event is a judgement or a strategy discussion. */
 gboolean safeguard_concern_event_is_decision (SafeguardEvent *event);
-/* Gives the result's first part the journey's due dates. Call it before anything reads that. */
-void safeguard_concern_progress_add_clocks (SafeguardResult *result, SafeguardConcern *concern);
 /* Whether the record has steps such as a referral, but no facts, notes, signs or judgement. */
 gboolean safeguard_concern_progress_is_only_steps (SafeguardResult *result);
 void safeguard_concern_progress_summarise (const SafeguardContext *context,

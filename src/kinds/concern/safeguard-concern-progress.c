@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "safeguard-clock-private.h"
+#include "safeguard-concern-case-private.h"
 #include "safeguard-journey-private.h"
 #include "safeguard-journey-steps-private.h"
 #include "safeguard-layers-place-private.h"
@@ -42,117 +43,6 @@ static const Progress *
 get_progress (SafeguardResult *result)
 {
   return g_object_get_qdata (G_OBJECT (result), progress_quark ());
-}
-
-/* --- the journey */
-
-/* Returns NULL if no event starts or meets a timescale. (transfer full) */
-static SafeguardJourneyRuling *
-follow (SafeguardResult *result, SafeguardConcern *concern)
-{
-  SafeguardRecord *record = SAFEGUARD_RECORD (concern);
-  g_autoptr (SafeguardJourney) journey = NULL;
-
-  for (guint i = 0; i < safeguard_record_get_n_events (record); i++)
-    {
-      SafeguardEvent *event = safeguard_record_peek_event (record, i);
-
-      if (!safeguard_timescales_check_event (concern->thresholds->timescales,
-                                             safeguard_event_get_event_type (event), NULL, NULL))
-        continue;
-      if (journey == NULL)
-        {
-          SafeguardJourneys *rules = safeguard_policy_get_journeys (result->context.policy, NULL);
-
-          /* Without these rules, the duty's own timescales are all that is known. */
-          if (rules == NULL)
-            return NULL;
-          journey = safeguard_journey_new (rules, "concern", NULL);
-        }
-      safeguard_record_store (SAFEGUARD_RECORD (journey), event);
-    }
-
-  return journey != NULL ? safeguard_journey_ruling_new (journey, result->context.at) : NULL;
-}
-
-/* --- due dates */
-
-static gboolean
-is_open (SafeguardClock *clock)
-{
-  return clock->state == SAFEGUARD_CLOCK_STATE_RUNNING
-         || clock->state == SAFEGUARD_CLOCK_STATE_OVERDUE
-         || clock->state == SAFEGUARD_CLOCK_STATE_PAST_SUGGESTED;
-}
-
-static gboolean
-is_same_timescale (gconstpointer a, gconstpointer b)
-{
-  return strcmp (((const SafeguardClock *)a)->rule->id, ((const SafeguardClock *)b)->rule->id) == 0;
-}
-
-/* The thresholds start each of the duty's timescales once. A journey also knows about the others,
- * about those that repeat, and about steps that a later step implies. */
-static void
-merge_clocks (GPtrArray *own, SafeguardJourneyRuling *journey)
-{
-  g_autoptr (GListModel) next = safeguard_journey_ruling_get_next (journey);
-  g_autoptr (GPtrArray) added = g_ptr_array_copy (safeguard_list_peek_all (next), NULL, NULL);
-
-  g_ptr_array_set_free_func (added, NULL);
-  /* Protection ends automatically, so it is not one of the journey's next steps. */
-  if (journey->protection.clock != NULL && journey->protection.ended.day == 0)
-    g_ptr_array_add (added, journey->protection.clock);
-  for (guint i = own->len; i > 0; i--)
-    {
-      SafeguardClock *clock = own->pdata[i - 1];
-      guint place;
-
-      if (!g_ptr_array_find_with_equal_func (added, clock, is_same_timescale, &place))
-        {
-          if (is_open (clock) && clock->rule->kind != SAFEGUARD_TIMESCALE_KIND_EXPIRY)
-            g_ptr_array_remove_index (own, i - 1);
-          continue;
-        }
-
-      SafeguardClock *other = g_ptr_array_steal_index (added, place);
-
-      /* For the same start, keep the clock that has seen any pause. */
-      if (clock->started.day != other->started.day)
-        {
-          own->pdata[i - 1] = g_object_ref (other);
-          g_object_unref (clock);
-        }
-    }
-  g_ptr_array_extend (own, added, safeguard_list_copy_object, NULL);
-}
-
-static gboolean
-is_same_round (gconstpointer a, gconstpointer b)
-{
-  return is_same_timescale (a, b)
-         && ((const SafeguardClock *)a)->started.day == ((const SafeguardClock *)b)->started.day;
-}
-
-/* A step that was done stays in the result, so that it shows whether it was on time. */
-static void
-add_met_clocks (GPtrArray *own, SafeguardJourneyRuling *journey)
-{
-  guint n_own = own->len;
-
-  for (guint i = 0; i < journey->owed->len; i++)
-    {
-      SafeguardClock *clock = g_array_index (journey->owed, SafeguardOwed, i).clock;
-      gboolean is_new
-          = clock->state == SAFEGUARD_CLOCK_STATE_MET
-            || clock->state == SAFEGUARD_CLOCK_STATE_MET_LATE
-            || (clock->state == SAFEGUARD_CLOCK_STATE_UNDECIDED && clock->dates.met.day != 0);
-
-      for (guint j = 0; is_new && j < n_own; j++)
-        is_new = !is_same_round (own->pdata[j], clock);
-      if (is_new)
-        g_ptr_array_add (own, g_object_ref (clock));
-    }
 }
 
 /* --- whether the strategy discussion has been held */
@@ -203,51 +93,19 @@ is_discussed (SafeguardResult *result, SafeguardConcern *concern)
   return safeguard_episodes_are_covered (episodes, latest.event, SAFEGUARD_NO_FACT);
 }
 
-static gboolean
-is_only_steps (SafeguardResult *result, SafeguardConcern *concern)
-{
-  const GPtrArray *events = safeguard_history_get_events (result->context.history);
-
-  for (guint i = 0; i < events->len; i++)
-    {
-      const char *type = safeguard_event_get_event_type (events->pdata[i]);
-
-      if (safeguard_is_case_event (type) || strcmp (type, SAFEGUARD_EVENT_JUDGEMENT) == 0
-          || safeguard_thresholds_is_sign (concern->thresholds, type))
-        return FALSE;
-    }
-
-  return TRUE;
-}
-
 void
 safeguard_concern_progress_follow (SafeguardResult *result, SafeguardConcern *concern)
 {
-  SafeguardJourneyRuling *journey = follow (result, concern);
+  SafeguardJourneyRuling *journey = safeguard_concern_case_peek_journey (result);
 
   if (journey == NULL)
     return;
 
   Progress *progress = g_new (Progress, 1);
 
-  *progress = (Progress){journey, is_discussed (result, concern), is_only_steps (result, concern)};
+  *progress = (Progress){g_object_ref (journey), is_discussed (result, concern),
+                         safeguard_concern_case_is_only_steps (result)};
   g_object_set_qdata_full (G_OBJECT (result), progress_quark (), progress, progress_free);
-}
-
-void
-safeguard_concern_progress_add_clocks (SafeguardResult *result, SafeguardConcern *concern)
-{
-  const Progress *progress = get_progress (result);
-
-  if (progress == NULL)
-    return;
-
-  GPtrArray *clocks
-      = safeguard_level_ruling_peek_advice (safeguard_result_get_concern (result))->clocks.clocks;
-
-  safeguard_concern_warn_of_unused (result, concern, progress->journey);
-  merge_clocks (clocks, progress->journey);
-  add_met_clocks (clocks, progress->journey);
 }
 
 gboolean

@@ -1,12 +1,14 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
-/* The events of a concern that start or meet a timescale, or that date a sign of harm. */
+/* The events of a concern that are steps of the case, or that date a sign of harm. */
 #include "safeguard-concern-events-private.h"
 
 #include <string.h>
 
+#include "safeguard-acts-private.h"
+#include "safeguard-concern-course-private.h"
 #include "safeguard-layers-private.h"
 #include "safeguard-nearest-private.h"
-#include "safeguard-result-private.h"
+#include "safeguard-timescale-events-private.h"
 
 /* The events for which people most often want due dates. */
 static const struct
@@ -30,6 +32,7 @@ check_type (SafeguardThresholds *thresholds, const char *type, GError **error)
   g_autoptr (GError) failure = NULL;
 
   if (safeguard_thresholds_is_sign (thresholds, type)
+      || safeguard_concern_case_owns_event (thresholds, type)
       || safeguard_timescales_check_event (thresholds->timescales, type, NULL,
                                            error != NULL ? &failure : NULL))
     return TRUE;
@@ -37,6 +40,9 @@ check_type (SafeguardThresholds *thresholds, const char *type, GError **error)
     return FALSE;
 
   const char *nearest = safeguard_nearest (type, others);
+
+  if (nearest == NULL)
+    nearest = safeguard_nearest (type, safeguard_step_get_ids ());
 
   return safeguard_field_error (
       error, SAFEGUARD_ERROR_UNKNOWN_EVENT, "type",
@@ -77,6 +83,12 @@ make_title (SafeguardThresholds *thresholds, const char *type)
                       : g_strdelimit (safeguard_summary_make_sentence (type), "-", ' ');
 }
 
+char *
+safeguard_concern_name_event (SafeguardResult *result, const char *type)
+{
+  return make_title (safeguard_policy_get_thresholds (result->context.policy, NULL), type);
+}
+
 /* The packs have timescales for these too, but they are not about a child's case. */
 static gboolean
 belongs_elsewhere (const char *type)
@@ -85,6 +97,35 @@ belongs_elsewhere (const char *type)
       = {"raised", "at-risk", "arrangements-in-force", "contribution-due", NULL};
 
   return g_strv_contains (types, type) || g_str_has_prefix (type, "entered-");
+}
+
+/* "conference-held" and "moved" are accepted, but leave the library to guess what happened. */
+static gboolean
+is_offered (const SafeguardStepEntry *entry)
+{
+  return entry->step != SAFEGUARD_STEP_SOME_CONFERENCE && entry->step != SAFEGUARD_STEP_SOME_MOVE;
+}
+
+void
+safeguard_concern_case_add_types (SafeguardThresholds *thresholds, GStrvBuilder *out)
+{
+  g_autoptr (GPtrArray) types = g_ptr_array_new ();
+
+  for (guint i = 0; i < safeguard_timescales_get_n (thresholds->timescales); i++)
+    {
+      const SafeguardTimescaleRule *rule
+          = safeguard_timescales_peek_nth (thresholds->timescales, i);
+
+      if (rule->start.events[0] == NULL || !belongs_elsewhere (rule->start.events[0]))
+        safeguard_timescale_rule_add_events (rule, types);
+    }
+  for (guint i = 0; i < types->len; i++)
+    g_strv_builder_add (out, types->pdata[i]);
+  for (const char *const *id = safeguard_step_get_ids (); *id != NULL; id++)
+    if (is_offered (safeguard_step_find_id (*id)))
+      g_strv_builder_add (out, *id);
+  g_strv_builder_add (out, SAFEGUARD_EVENT_PAUSED);
+  g_strv_builder_add (out, SAFEGUARD_EVENT_RESUMED);
 }
 
 static gboolean
@@ -111,6 +152,28 @@ list_started (SafeguardTimescales *timescales, SafeguardFields *fields)
     }
 }
 
+static void
+add_step_fields (SafeguardFields *fields, SafeguardStep step)
+{
+  if (step == SAFEGUARD_STEP_CONFERENCE || step == SAFEGUARD_STEP_SOME_CONFERENCE)
+    safeguard_fields_add (fields, "plan", "Did the conference make a child protection plan?",
+                          SAFEGUARD_FIELD_BOOLEAN);
+  if (step == SAFEGUARD_STEP_PROTECTION_ORDER || step == SAFEGUARD_STEP_PROTECTION_ORDER_EXTENDED)
+    safeguard_fields_add (fields, "until", "When does the order say that it ends?",
+                          SAFEGUARD_FIELD_DATE);
+  if (step == SAFEGUARD_STEP_SIGNS_DECIDED)
+    safeguard_fields_add (fields, "about", "Sign of harm", SAFEGUARD_FIELD_TEXT)->is_hidden = TRUE;
+  if (step == SAFEGUARD_STEP_REFERRAL)
+    safeguard_fields_add (fields, "in-need", "Already a child in need", SAFEGUARD_FIELD_BOOLEAN)
+        ->is_hidden
+        = TRUE;
+  safeguard_fields_add (fields, "strand", "Episode", SAFEGUARD_FIELD_TEXT)->is_hidden = TRUE;
+  safeguard_fields_add (fields, "under", "Referral", SAFEGUARD_FIELD_TEXT)->is_hidden = TRUE;
+  safeguard_fields_add (fields, "latest", "Earlier ones are not recorded", SAFEGUARD_FIELD_BOOLEAN)
+      ->is_hidden
+      = TRUE;
+}
+
 SafeguardFields *
 safeguard_timescale_event_describe (SafeguardThresholds *thresholds,
                                     const char *type,
@@ -124,6 +187,8 @@ safeguard_timescale_event_describe (SafeguardThresholds *thresholds,
 
   fields->usual = find_usual (type);
   list_started (thresholds->timescales, fields);
+  if (safeguard_step_find_id (type) != NULL)
+    add_step_fields (fields, safeguard_step_find_id (type)->step);
   safeguard_fields_add (fields, "by", "Who did this?", SAFEGUARD_FIELD_TEXT);
   safeguard_fields_add (fields, "reason", "Reason", SAFEGUARD_FIELD_TEXT);
 
@@ -154,9 +219,15 @@ safeguard_concern_is_referred (SafeguardResult *result)
   const SafeguardEpisodes *episodes = safeguard_case_events_peek_episodes (result);
   SafeguardEvent *referral = find_latest (result, SAFEGUARD_EVENT_REFERRAL);
   SafeguardEvent *assessment = find_latest (result, "assessment-completed");
+  SafeguardEvent *closure = safeguard_concern_case_find_closure (result);
 
   if (referral == NULL || safeguard_episodes_need_referral (episodes, referral))
     return FALSE;
+  if (closure != NULL
+      && safeguard_way_find_lasting (safeguard_concern_case_peek_journey (result)->way,
+                                     SAFEGUARD_STRAND_REFERRAL)
+             == NULL)
+    return safeguard_episodes_are_covered (episodes, closure, SAFEGUARD_NO_FACT);
 
   /* A new need, such as homelessness, is part of the referral until its assessment is complete. */
   return assessment == NULL || safeguard_event_peek_recorded (assessment) == G_MININT64
@@ -192,6 +263,71 @@ add_starts (SafeguardResult *result,
     }
 }
 
+/* What can happen next in each kind of episode, apart from the steps that are due. */
+static const char *const next_in[SAFEGUARD_STRAND_N][3] = {
+    [SAFEGUARD_STRAND_EARLY_HELP] = {"early-help-ended"},
+    [SAFEGUARD_STRAND_MOVED_IN] = {"conference-not-required"},
+    [SAFEGUARD_STRAND_NEED_PLAN] = {"child-in-need-plan-ended"},
+    [SAFEGUARD_STRAND_ENQUIRY] = {"conference-not-required"},
+    [SAFEGUARD_STRAND_PLAN] = {"core-group-held", "child-protection-plan-ended"},
+    [SAFEGUARD_STRAND_CARE] = {"placement-made", "ceased-to-be-looked-after"},
+    [SAFEGUARD_STRAND_POLICE_PROTECTION]
+    = {"emergency-protection-order-made", "became-looked-after"},
+    [SAFEGUARD_STRAND_PROTECTION_ORDER]
+    = {"emergency-protection-order-extended", "care-order-made"},
+};
+
+static void
+add_case_steps (SafeguardResult *result, GPtrArray *out)
+{
+  const SafeguardJourneyRuling *journey = safeguard_concern_case_peek_journey (result);
+  const SafeguardStrand *open[SAFEGUARD_STRAND_N] = {NULL};
+  gboolean is_protected = FALSE;
+
+  for (guint kind = 0; journey != NULL && kind < SAFEGUARD_STRAND_N; kind++)
+    {
+      open[kind] = safeguard_way_find_lasting (journey->way, kind);
+      is_protected |= open[kind] != NULL && kind >= SAFEGUARD_STRAND_ENQUIRY;
+      for (const char *const *type = next_in[kind]; open[kind] != NULL && *type != NULL; type++)
+        safeguard_acts_add_step (result, out, *type, NULL);
+    }
+
+  const SafeguardStrand *referral = open[SAFEGUARD_STRAND_REFERRAL];
+  SafeguardRecordStatus status = safeguard_result_get_status (result);
+  gboolean is_live = status != SAFEGUARD_RECORD_STATUS_CLOSED
+                     && safeguard_history_get_events (result->context.history)->len > 0;
+  gboolean has_worker = referral != NULL || is_protected;
+  gboolean can_end
+      = is_live && !is_protected && !safeguard_result_peek_plan (result)->answer.danger;
+  gboolean has_no_plan = can_end && open[SAFEGUARD_STRAND_NEED_PLAN] == NULL;
+  gboolean is_away = is_live && journey != NULL && journey->way->away != 0;
+  const struct
+  {
+    const char *type;
+    gboolean fits;
+  } steps[] = {
+      {SAFEGUARD_EVENT_RESUMED, status == SAFEGUARD_RECORD_STATUS_ON_HOLD},
+      {"contact-received", !is_live},
+      {SAFEGUARD_EVENT_REFERRAL, !has_worker},
+      {"strategy-discussion", has_worker && open[SAFEGUARD_STRAND_ENQUIRY] == NULL},
+      {"child-in-need-plan-began", has_no_plan && referral != NULL},
+      {"child-protection-plan-began",
+       open[SAFEGUARD_STRAND_MOVED_IN] != NULL && open[SAFEGUARD_STRAND_PLAN] == NULL},
+      {"became-looked-after", has_worker && open[SAFEGUARD_STRAND_CARE] == NULL},
+      {"early-help-began", has_no_plan && open[SAFEGUARD_STRAND_EARLY_HELP] == NULL},
+      {SAFEGUARD_EVENT_MOVED_IN, !is_live},
+      {SAFEGUARD_EVENT_MOVED_OUT, has_worker && !is_away},
+      {"other-area-told", is_away && journey->way->told_elsewhere.day == 0},
+      {"taken-over-elsewhere", is_away},
+      {"no-further-action", has_no_plan && journey != NULL},
+      {"case-closed", can_end},
+  };
+
+  for (guint i = 0; i < G_N_ELEMENTS (steps); i++)
+    if (steps[i].fits)
+      safeguard_acts_add_step (result, out, steps[i].type, NULL);
+}
+
 void
 safeguard_timescale_event_add_steps (SafeguardResult *result,
                                      SafeguardLevelRuling *ruling,
@@ -219,4 +355,5 @@ safeguard_timescale_event_add_steps (SafeguardResult *result,
       if (row != NULL)
         add_starts (result, thresholds, (const char *const *)row->clocks, seen, out);
     }
+  add_case_steps (result, out);
 }

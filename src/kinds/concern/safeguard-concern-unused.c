@@ -15,6 +15,11 @@ list_used (SafeguardResult *result, SafeguardJourneyRuling *journey)
 {
   const GPtrArray *own
       = safeguard_level_ruling_peek_advice (safeguard_result_get_concern (result))->clocks.clocks;
+  const guint64 always_used = SAFEGUARD_STEP_BIT (CLOSED) | SAFEGUARD_STEP_BIT (NO_FURTHER_ACTION)
+                              | SAFEGUARD_STEP_BIT (MOVED_OUT) | SAFEGUARD_STEP_BIT (TOLD_ELSEWHERE)
+                              | SAFEGUARD_STEP_BIT (TAKEN_OVER_ELSEWHERE)
+                              | SAFEGUARD_STEP_BIT (SIGNS_DECIDED) | SAFEGUARD_STEP_BIT (NO_PLAN)
+                              | SAFEGUARD_STEP_BIT (ASSESSMENT_STARTED);
   GPtrArray *types = g_ptr_array_new ();
 
   for (guint i = 0; i < own->len; i++)
@@ -27,7 +32,7 @@ list_used (SafeguardResult *result, SafeguardJourneyRuling *journey)
     {
       const SafeguardWayEvent *event = &g_array_index (journey->way->events, SafeguardWayEvent, i);
 
-      if (event->strand != SAFEGUARD_NO_STRAND
+      if ((event->strand != SAFEGUARD_NO_STRAND || (always_used >> event->step & 1) != 0)
           && !g_ptr_array_find_with_equal_func (types, event->said, g_str_equal, NULL))
         g_ptr_array_add (types, (gpointer)event->said);
     }
@@ -40,7 +45,7 @@ safeguard_concern_warn_of_unused (SafeguardResult *result,
                                   SafeguardConcern *concern,
                                   SafeguardJourneyRuling *journey)
 {
-  const GPtrArray *events = SAFEGUARD_RECORD (concern)->events;
+  const GPtrArray *events = journey->way->kept;
   g_autoptr (GPtrArray) used = list_used (result, journey);
   g_autoptr (GHashTable) seen = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, NULL);
 
@@ -56,9 +61,10 @@ safeguard_concern_warn_of_unused (SafeguardResult *result,
 
       g_autofree char *date
           = safeguard_moment_to_text (safeguard_event_peek_moment (events->pdata[i]));
+      guint strand = g_array_index (journey->way->events, SafeguardWayEvent, i).strand;
       const char *reason = NULL;
 
-      if (!g_hash_table_add (seen, g_strconcat (type, " ", date, NULL)))
+      if (!g_hash_table_add (seen, g_strdup_printf ("%s %s %u", type, date, strand)))
         reason = "it is already recorded. Correct its date, or retract it";
       else if (!g_ptr_array_find_with_equal_func (used, type, g_str_equal, NULL))
         reason = "no timescale in this record uses it. Check whether an earlier step is missing";

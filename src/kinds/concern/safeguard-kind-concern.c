@@ -4,6 +4,7 @@
 
 #include <string.h>
 
+#include "safeguard-concern-case-private.h"
 #include "safeguard-concern-events-private.h"
 #include "safeguard-event-types-private.h"
 #include "safeguard-result-private.h"
@@ -51,7 +52,8 @@ apply (SafeguardResult *result, SafeguardConcern *concern, SafeguardEvent *event
 {
   const char *type = safeguard_event_get_event_type (event);
 
-  if (safeguard_is_case_event (type))
+  if (safeguard_is_case_event (type)
+      || safeguard_concern_case_owns_event (concern->thresholds, type))
     return;
 
   g_autoptr (SafeguardEvent) plain = safeguard_event_for_rules (event);
@@ -106,6 +108,7 @@ evaluate (const SafeguardContext *context, SafeguardResult *result, GError **err
       for (; n < concern->judgements->len; n++)
         g_hash_table_insert (judgements, concern->judgements->pdata[n], events->pdata[i]);
     }
+  safeguard_concern_case_follow (result, concern);
   safeguard_concern_progress_follow (result, concern);
 
   Decisions decisions = {safeguard_case_events_peek_episodes (result), judgements};
@@ -123,7 +126,7 @@ evaluate (const SafeguardContext *context, SafeguardResult *result, GError **err
                                           safeguard_facts_copy (SAFEGUARD_CASE (concern)->facts),
                                           context->at));
   concern->history = NULL;
-  safeguard_concern_progress_add_clocks (result, concern);
+  safeguard_concern_case_add_clocks (result, concern);
 
   return TRUE;
 }
@@ -160,5 +163,6 @@ const SafeguardKind safeguard_kind_concern = {
     .add_findings = safeguard_concern_add_date_findings,
     .add_steps = add_steps,
     .add_checklist = safeguard_concern_add_checklist,
+    .add_tables = safeguard_concern_add_tables,
     .convert = safeguard_concern_convert,
 };

@@ -1,0 +1,438 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* The checklist items for a concern's timescales, in the words that the packs give them. */
+#include "safeguard-concern-course-private.h"
+
+#include "safeguard-at-once-private.h"
+#include "safeguard-concern-events-private.h"
+#include "safeguard-limit-screen-private.h"
+
+/* One run of a timescale. */
+typedef struct
+{
+  SafeguardOwed owed; /* its clock is borrowed */
+  gboolean is_open;
+  const char *started_by;
+} Run;
+
+typedef struct
+{
+  SafeguardPlan *plan;
+  SafeguardJourneyRuling *journey; /* or NULL */
+  SafeguardLimitScreen screen;     /* each item has its own output */
+  const SafeguardOwed *next;       /* the journey's most urgent timescale, or NULL */
+} Maker;
+
+/* --- the runs and their ids */
+
+/* Events that are repeated on one day can start a timescale twice. The open run counts. */
+static void
+add_run (GArray *runs, GHashTable *places, Run run)
+{
+  char *key = safeguard_item_make_id (run.owed.clock->rule->id, NULL, run.started_by);
+  guint place = GPOINTER_TO_UINT (g_hash_table_lookup (places, key));
+
+  if (run.owed.clock->rule->kind == SAFEGUARD_TIMESCALE_KIND_NOT_BEFORE || place != 0)
+    {
+      if (place != 0 && run.is_open)
+        g_array_index (runs, Run, place - 1) = run;
+      g_free (key);
+      return;
+    }
+  g_array_append_val (runs, run);
+  g_hash_table_insert (places, key, GUINT_TO_POINTER (runs->len));
+}
+
+static int
+compare_runs (gconstpointer a, gconstpointer b)
+{
+  const SafeguardOwed *one = &((const Run *)a)->owed, *other = &((const Run *)b)->owed;
+
+  if (one->first_event != other->first_event)
+    return one->first_event < other->first_event ? -1 : 1;
+
+  return (int)one->clock->dates.due.day - (int)other->clock->dates.due.day;
+}
+
+/* (transfer full) */
+static GArray *
+list_runs (const Maker *self)
+{
+  SafeguardResult *result = self->plan->result;
+  const GPtrArray *clocks
+      = safeguard_level_ruling_peek_advice (safeguard_result_get_concern (result))->clocks.clocks;
+  GArray *runs = g_array_new (FALSE, FALSE, sizeof (Run));
+  g_autoptr (GHashTable) places = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, NULL);
+  g_autoptr (GHashTable) followed = g_hash_table_new (NULL, NULL);
+
+  for (int is_lapsed = FALSE; self->journey != NULL && is_lapsed <= TRUE; is_lapsed++)
+    {
+      const GArray *all = is_lapsed ? self->journey->lapsed : self->journey->owed;
+
+      for (guint i = 0; i < all->len; i++)
+        {
+          const SafeguardOwed *owed = &g_array_index (all, SafeguardOwed, i);
+
+          g_hash_table_add (followed, owed->clock);
+          add_run (runs, places,
+                   (Run){*owed, !is_lapsed && safeguard_concern_is_owed (result, owed),
+                         safeguard_concern_get_event_id (self->journey->way, owed->first_event)});
+        }
+    }
+  for (guint i = 0; i < clocks->len; i++)
+    {
+      SafeguardOwed owed = {.clock = clocks->pdata[i],
+                            .strand = SAFEGUARD_NO_STRAND,
+                            .first_event = SAFEGUARD_NO_EVENT,
+                            .last_event = SAFEGUARD_NO_EVENT};
+
+      if (!g_hash_table_contains (followed, owed.clock))
+        add_run (
+            runs, places,
+            (Run){.owed = owed, .is_open = safeguard_result_is_clock_unmet (result, owed.clock)});
+    }
+  g_array_sort (runs, compare_runs);
+
+  return runs;
+}
+
+/* From the id of the first stored event of each type to its position, from 1. Retracted events
+ * count, so that no later entry or retraction changes it. (transfer container) */
+static GHashTable *
+index_first_events (SafeguardHistory *history)
+{
+  const GPtrArray *versions = safeguard_history_get_versions (history);
+  g_autoptr (GHashTable) types = g_hash_table_new (g_str_hash, g_str_equal);
+  GHashTable *firsts = g_hash_table_new (g_str_hash, g_str_equal);
+
+  for (guint i = 0; i < versions->len; i++)
+    if (g_hash_table_add (types, (gpointer)safeguard_event_get_event_type (versions->pdata[i])))
+      g_hash_table_insert (firsts, (gpointer)safeguard_event_get_id (versions->pdata[i]),
+                           GUINT_TO_POINTER (i + 1));
+
+  return firsts;
+}
+
+static guint
+find_position (GHashTable *firsts, const Run *run)
+{
+  return run->started_by != NULL ? GPOINTER_TO_UINT (g_hash_table_lookup (firsts, run->started_by))
+                                 : 0;
+}
+
+/* From each timescale to the run whose item has the timescale's own id. (transfer container) */
+static GHashTable *
+index_first_runs (const GArray *runs, SafeguardHistory *history)
+{
+  g_autoptr (GHashTable) firsts = index_first_events (history);
+  GHashTable *found = g_hash_table_new (g_str_hash, g_str_equal);
+
+  for (guint i = 0; i < runs->len; i++)
+    {
+      Run *run = &g_array_index (runs, Run, i);
+      const Run *other = g_hash_table_lookup (found, run->owed.clock->rule->id);
+      guint position = find_position (firsts, run);
+
+      if ((position != 0 || run->started_by == NULL)
+          && (other == NULL || position < find_position (firsts, other)))
+        g_hash_table_insert (found, run->owed.clock->rule->id, run);
+    }
+
+  return found;
+}
+
+/* --- an open item */
+
+static gboolean
+is_protection (const Maker *self, const Run *run)
+{
+  return self->journey != NULL && run->owed.clock == self->journey->protection.clock
+         && run->owed.clock->dates.due.day != 0;
+}
+
+/* When to act if the record does not show whether the step is needed. (transfer full) (nullable) */
+static char *
+say_doubtful_date (const Maker *self, const Run *run)
+{
+  SafeguardDayNumber due = run->owed.clock->dates.due.day;
+
+  if (due == 0
+      || (!run->owed.unknown
+          && (run->owed.clock->state != SAFEGUARD_CLOCK_STATE_NOT_ASKED
+              || due >= self->screen.at->day)))
+    return NULL;
+
+  g_autofree char *day = safeguard_day_number_to_text (due);
+
+  if (due >= self->screen.at->day)
+    return g_strdup_printf ("by %s if the child came with a child protection plan", day);
+
+  return g_strdup_printf ("today if %s, as it was due on %s",
+                          run->owed.unrecorded ? "not already done" : "it is needed", day);
+}
+
+/* Writes the headline, reason and urgency. @doubt may be NULL. */
+static void
+word_open (const Maker *self, const Run *run, const SafeguardLimitScreen *screen, const char *doubt)
+{
+  SafeguardClock *clock = run->owed.clock;
+  SafeguardSummaryParts *words = screen->out;
+  gboolean is_enquiry_due = self->next != NULL && safeguard_owed_is_at_once (self->next);
+  g_autofree char *by = safeguard_limit_screen_say_by (screen, clock);
+
+  if (is_protection (self, run))
+    {
+      safeguard_limit_screen_tell_end (screen, clock, is_enquiry_due);
+      return;
+    }
+  words->urgency = safeguard_limit_screen_rate (screen, clock);
+  if (safeguard_owed_is_at_once (&run->owed))
+    words->urgency = SAFEGUARD_URGENCY_NOW;
+  else if (is_enquiry_due)
+    words->urgency = MIN (words->urgency, SAFEGUARD_URGENCY_TODAY);
+  else if (safeguard_limit_screen_tell_undated (screen, clock))
+    {
+      safeguard_summary_keep_steps (words, 0);
+      return;
+    }
+  safeguard_limit_screen_tell (screen, clock->rule, clock, by);
+  if (doubt == NULL)
+    return;
+  /* The packs' words for an overdue duty would state a guess as a fact. */
+  safeguard_limit_tell_headline (words, clock->rule, NULL, doubt);
+  g_clear_pointer (&words->brief, g_free);
+}
+
+/* While harm is being looked into, the answer must not advise telling the family first. */
+static void
+warn_of_harm (SafeguardSummaryParts *answer, const SafeguardSummaryParts *words)
+{
+  if (answer->danger)
+    return;
+  if (answer->tell_family != SAFEGUARD_TELL_FAMILY_NOT_FIRST)
+    safeguard_summary_set_family (answer, words->family, SAFEGUARD_TELL_FAMILY_NOT_FIRST);
+  for (guint i = 0; i < words->notices->len; i++)
+    if (!g_ptr_array_find_with_equal_func (answer->notices, words->notices->pdata[i], g_str_equal,
+                                           NULL))
+      safeguard_summary_add_safety_notice (answer, words->notices->pdata[i]);
+}
+
+/* If a later episode of the same kind is open, the event has to name this one. */
+static void
+name_strand (const Maker *self, const Run *run, SafeguardItemParts *item)
+{
+  if (run->owed.strand == SAFEGUARD_NO_STRAND || item->act == NULL
+      || safeguard_step_find_id (item->act) == NULL)
+    return;
+
+  const SafeguardStrand *strand = safeguard_way_get_strand (self->journey->way, run->owed.strand);
+
+  if (strand->to != 0 || strand == safeguard_way_find_lasting (self->journey->way, strand->kind))
+    return;
+  item->subject = strand->label;
+  item->subject_field = "strand";
+}
+
+/* --- an item that is not open */
+
+/* Sets the state and the event. Returns the reason, unless the step was done. (transfer full) */
+static char *
+end_item (const Maker *self, const Run *run, SafeguardItemParts *item)
+{
+  const SafeguardOwed *owed = &run->owed;
+  gboolean is_expired = owed->clock->state == SAFEGUARD_CLOCK_STATE_EXPIRED;
+  guint place = owed->last_event;
+
+  if (owed->clock->state == SAFEGUARD_CLOCK_STATE_NOT_STARTED)
+    return NULL;
+  if (place == SAFEGUARD_NO_EVENT && owed->strand != SAFEGUARD_NO_STRAND)
+    place = safeguard_way_get_strand (self->journey->way, owed->strand)->last_event;
+
+  SafeguardEvent *event
+      = place != SAFEGUARD_NO_EVENT && !is_expired ? self->journey->way->kept->pdata[place] : NULL;
+  SafeguardDayNumber due = owed->clock->dates.due.day;
+
+  item->ended_by = event != NULL ? safeguard_event_get_id (event) : NULL;
+  if (item->state == SAFEGUARD_ITEM_STATE_DONE)
+    return NULL;
+
+  gboolean was_overdue
+      = event != NULL && due != 0 && due < safeguard_event_peek_moment (event)->day;
+
+  item->state = owed->implied || owed->missed || was_overdue ? SAFEGUARD_ITEM_STATE_NOT_RECORDED
+                                                             : SAFEGUARD_ITEM_STATE_NOT_NEEDED;
+  item->due = item->state == SAFEGUARD_ITEM_STATE_NOT_RECORDED ? due : 0;
+  if (event != NULL)
+    return safeguard_concern_say_ended (self->plan->result, event);
+
+  return g_strdup (is_expired ? "The time allowed has ended."
+                              : "This timescale no longer applies.");
+}
+
+/* --- the steps that go with a timescale */
+
+/* Whether the run is the most urgent one, or the whole of which that is the first part. */
+static gboolean
+is_leading (const Maker *self, const Run *run)
+{
+  const SafeguardNode *after
+      = safeguard_timescale_rule_find_screen (run->owed.clock->rule, "after");
+
+  return self->next != NULL
+         && (self->next->clock == run->owed.clock
+             || (after != NULL && !safeguard_limit_is_late (self->next->clock)
+                 && g_strcmp0 (after->text, self->next->clock->rule->id) == 0));
+}
+
+/* Adds a step that has no event of its own, and that ends with @main_item. */
+static void
+add_side_step (const Maker *self,
+               const Run *run,
+               const SafeguardItemParts *main_item,
+               const SafeguardSummaryStep *step,
+               const char *name)
+{
+  g_autofree char *id = safeguard_item_make_id (run->owed.clock->rule->id, name, run->started_by);
+  gboolean is_shown = is_leading (self, run) || is_protection (self, run) || step->contact != NULL;
+  SafeguardItemParts item
+      = {.id = id,
+         .name = step->act,
+         .section = main_item->section,
+         .state = run->is_open ? SAFEGUARD_ITEM_STATE_DUE : SAFEGUARD_ITEM_STATE_NOT_RECORDED,
+         .who = step->who,
+         .urgency = is_shown ? main_item->urgency : SAFEGUARD_URGENCY_NEXT,
+         .citations = run->owed.clock->rule->citations,
+         .started_by = run->started_by,
+         .ended_by = main_item->ended_by,
+         .ended_because = main_item->ended_because,
+         .by = step->by,
+         .contact = step->contact,
+         .is_minor = !is_shown};
+
+  if (main_item->state == SAFEGUARD_ITEM_STATE_DONE)
+    item.ended_because = "It was part of a step that is now done.";
+  if (main_item->state == SAFEGUARD_ITEM_STATE_DONE
+      || main_item->state == SAFEGUARD_ITEM_STATE_NOT_NEEDED)
+    item.state = SAFEGUARD_ITEM_STATE_NOT_NEEDED;
+  safeguard_plan_add (self->plan, &item);
+}
+
+static void
+add_side_steps (const Maker *self, const Run *run, const SafeguardItemParts *main_item)
+{
+  SafeguardClock *clock = run->owed.clock;
+  const SafeguardNode *steps = safeguard_timescale_rule_find_screen (clock->rule, "steps");
+  g_auto (SafeguardSummaryParts) words = {0};
+  SafeguardLimitScreen screen = self->screen;
+  guint place = 0, n = 0;
+
+  safeguard_summary_parts_init (&words);
+  if (steps == NULL || run->started_by == NULL)
+    return;
+  screen.out = &words;
+  safeguard_limit_screen_add_steps (&screen, clock->rule, clock);
+  SAFEGUARD_NODE_FOREACH (node, steps)
+    {
+      /* That step has its own timescale, and gets an item when it starts. */
+      if (safeguard_node_get (node, "clock") != NULL)
+        continue;
+
+      const SafeguardSummaryStep *step = words.steps->pdata[place++];
+
+      if (node == safeguard_limit_find_act (clock->rule))
+        continue;
+
+      g_autofree char *name = ++n > 1 ? g_strdup_printf ("prepare-%u", n) : g_strdup ("prepare");
+
+      add_side_step (self, run, main_item, step, name);
+    }
+}
+
+/* --- all the items */
+
+static void
+add_item (const Maker *self, const Run *run, const char *id)
+{
+  SafeguardClock *clock = run->owed.clock;
+  const char *act = clock->rule->met_by[0];
+  g_auto (SafeguardSummaryParts) words = {0};
+  SafeguardLimitScreen screen = self->screen;
+  g_autofree char *doubt = run->is_open ? say_doubtful_date (self, run) : NULL;
+  g_autofree char *done
+      = act != NULL ? safeguard_concern_name_event (self->plan->result, act) : NULL;
+  g_autofree char *because = NULL;
+
+  safeguard_summary_parts_init (&words);
+  screen.out = &words;
+  if (run->is_open)
+    word_open (self, run, &screen, doubt);
+  safeguard_limit_screen_add_act (&screen, clock);
+
+  const SafeguardSummaryStep *step = words.steps->pdata[words.steps->len - 1];
+  SafeguardItemParts item = {.id = id,
+                             .name = safeguard_clock_get_name (clock),
+                             .who = step->who,
+                             .act = act,
+                             .to_do_label = step->act,
+                             .done_label = done,
+                             .urgency = words.urgency,
+                             .started_by = run->started_by,
+                             .by = doubt != NULL ? doubt : step->by,
+                             .contact = step->contact,
+                             .headline = words.headline,
+                             .brief = words.brief,
+                             .why = words.why};
+
+  safeguard_item_parts_use_clock (&item, clock);
+  if (run->is_open)
+    name_strand (self, run, &item);
+  else
+    because = end_item (self, run, &item);
+  item.ended_because = because;
+  if (run->is_open && !safeguard_item_parts_is_open (&item))
+    item.state = SAFEGUARD_ITEM_STATE_DUE;
+  if (run->is_open && (is_protection (self, run) || safeguard_owed_is_at_once (&run->owed)))
+    {
+      item.action = SAFEGUARD_ACTION_REFER_NOW;
+      warn_of_harm (&self->plan->answer, &words);
+    }
+  safeguard_plan_add (self->plan, &item);
+  if (words.steps->len > 1)
+    add_side_step (self, run, &item, words.steps->pdata[0], "check-order");
+  add_side_steps (self, run, &item);
+}
+
+void
+safeguard_concern_add_timescale_items (SafeguardPlan *plan)
+{
+  SafeguardResult *result = plan->result;
+  const SafeguardMoment *at = &result->context.at;
+  SafeguardThresholds *thresholds = safeguard_result_get_concern (result)->thresholds;
+  SafeguardCalendar *calendar = safeguard_timescales_peek_calendar (thresholds->timescales);
+  Maker self = {.plan = plan, .journey = safeguard_concern_case_peek_journey (result)};
+  g_autoptr (GArray) runs = list_runs (&self);
+
+  if (runs->len == 0)
+    return;
+
+  g_autoptr (SafeguardWhomToRing) ring = safeguard_whom_to_ring (thresholds->layers, calendar, at);
+  g_autoptr (GPtrArray) next
+      = self.journey != NULL ? safeguard_journey_ruling_pick_next (self.journey) : NULL;
+  g_autoptr (GHashTable) firsts = index_first_runs (runs, result->context.history);
+
+  self.next = next != NULL && next->len > 0 ? next->pdata[0] : NULL;
+  self.screen = (SafeguardLimitScreen){.layers = thresholds->layers,
+                                       .calendar = calendar,
+                                       .at = at,
+                                       .ring = ring,
+                                       .when = safeguard_at_once_say_when (at),
+                                       .name_event = safeguard_step_name_event};
+  for (guint i = 0; i < runs->len; i++)
+    {
+      const Run *run = &g_array_index (runs, Run, i);
+      const char *rule = run->owed.clock->rule->id;
+      g_autofree char *id = safeguard_item_make_id (
+          rule, NULL, g_hash_table_lookup (firsts, rule) != run ? run->started_by : NULL);
+
+      add_item (&self, run, id);
+    }
+}

@@ -1,0 +1,209 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* The checklist items for work that has no timescale: answering a contact, handing a case over,
+ * and finding a child whose protection has ended. */
+#include "safeguard-concern-course-private.h"
+
+#include "safeguard-at-once-private.h"
+#include "safeguard-case-events-private.h"
+#include "safeguard-finding-private.h"
+#include "safeguard-phrase-private.h"
+
+#define STEP SAFEGUARD_STEP_BIT
+#define PROTECTION (STEP (POLICE_PROTECTION) | STEP (PROTECTION_ORDER))
+#define MOVES (STEP (MOVED_IN) | STEP (MOVED_OUT))
+#define CLOSURES (STEP (NO_FURTHER_ACTION) | STEP (CLOSED))
+#define HANDOVERS (STEP (CONFERENCE_ELSEWHERE) | STEP (TAKEN_OVER_ELSEWHERE))
+#define OUTCOMES (STEP (CONFERENCE) | STEP (CONFERENCE_NOT_REQUIRED))
+#define OWNER "social worker"
+
+/* A task is open while the journey has one of its findings, which then gives its wording. */
+typedef struct
+{
+  const char *id, *name;
+  guint64 starts, ends;
+  guint64 needs; /* it arises only in a case that has one of these steps */
+  SafeguardUrgency urgency;
+  struct
+  {
+    const char *code, *headline;
+  } findings[2];
+} Task;
+
+static const Task tasks[] = {
+    {"find-child",
+     "Find out where the child is.",
+     PROTECTION,
+     OUTCOMES | MOVES | STEP (ENQUIRY_COMPLETED) | STEP (CORE_GROUP) | STEP (PLAN_REVIEW)
+         | STEP (CARE) | STEP (CARE_ORDER) | STEP (PLACEMENT) | STEP (VISIT) | STEP (CARE_REVIEW)
+         | STEP (CARE_ENDED),
+     PROTECTION,
+     SAFEGUARD_URGENCY_NOW,
+     {{"whereabouts-not-known", "summary-find-child"}}},
+    {"tell-other-council",
+     "Tell the council for the area where the child is.",
+     PROTECTION,
+     OUTCOMES | MOVES | STEP (ENQUIRY_COMPLETED) | STEP (CARE) | STEP (CARE_ORDER) | STEP (VISIT),
+     STEP (MOVED_OUT),
+     SAFEGUARD_URGENCY_NOW,
+     {{"harm-in-another-area", "summary-tell-council"}}},
+    {"share-enquiry",
+     "Agree which council will finish the enquiry.",
+     MOVES,
+     OUTCOMES | HANDOVERS | STEP (ENQUIRY_COMPLETED),
+     STEP (ENQUIRY),
+     SAFEGUARD_URGENCY_TODAY,
+     {{"enquiry-between-areas", "summary-share-enquiry"}}},
+    {"handover-in",
+     "Agree the handover with the child's previous council.",
+     STEP (MOVED_IN),
+     OUTCOMES | MOVES | CLOSURES | STEP (PLAN_ENDED),
+     STEP (MOVED_IN),
+     SAFEGUARD_URGENCY_TODAY,
+     {{"plan-from-elsewhere", "summary-share-visits"},
+      {"moved-in-with-a-plan", "summary-ask-other-council"}}},
+    {"handover-out",
+     "Agree the handover with the child's new council.",
+     STEP (MOVED_OUT),
+     OUTCOMES | MOVES | CLOSURES | HANDOVERS | STEP (PLAN_ENDED) | STEP (NO_PLAN),
+     STEP (MOVED_OUT),
+     SAFEGUARD_URGENCY_TODAY,
+     {{"moved-out-with-a-plan", "summary-go-on-seeing"}, {"moved-with-work-open", NULL}}},
+};
+
+/* Returns FALSE unless the journey asks for the task. */
+static gboolean
+add_open (SafeguardPlan *plan,
+          SafeguardJourneyRuling *journey,
+          const Task *task,
+          SafeguardItemParts item)
+{
+  for (guint i = 0; i < G_N_ELEMENTS (task->findings); i++)
+    {
+      SafeguardFinding *finding = safeguard_concern_find_finding (journey, task->findings[i].code);
+      const char *phrase = task->findings[i].headline;
+
+      if (finding == NULL)
+        continue;
+      item.state = SAFEGUARD_ITEM_STATE_DUE;
+      item.by = safeguard_at_once_say_when (&plan->result->context.at);
+      item.to_do_label = safeguard_finding_get_message (finding);
+      item.citations = safeguard_finding_get_citations (finding);
+
+      g_autofree char *headline
+          = phrase != NULL ? safeguard_phrase_fill (phrase, "when", item.by, (char *)NULL)
+                           : g_strdup (task->name);
+      g_autofree char *why = safeguard_summary_cite (item.to_do_label, item.citations);
+
+      item.headline = headline;
+      item.why = why;
+      safeguard_plan_add (plan, &item);
+      return TRUE;
+    }
+
+  return FALSE;
+}
+
+static guint
+find_end (const SafeguardWay *way, const Task *task, guint start)
+{
+  guint from = start + 1;
+
+  /* Only news from after the protection ended shows where the child is. */
+  if (task->starts == PROTECTION)
+    {
+      guint strand = g_array_index (way->events, SafeguardWayEvent, start).strand;
+      SafeguardDayNumber ended = safeguard_way_get_strand (way, strand)->to;
+
+      if (ended == 0)
+        return SAFEGUARD_NO_EVENT;
+      from = MAX (from, safeguard_way_find_day (way, ended));
+    }
+
+  return safeguard_way_find_step (way, from, task->starts | task->ends);
+}
+
+static void
+add_task (SafeguardPlan *plan, SafeguardJourneyRuling *journey, const Task *task)
+{
+  const SafeguardWay *way = journey->way;
+
+  if (safeguard_way_find_step (way, 0, task->needs) == SAFEGUARD_NO_EVENT)
+    return;
+  for (guint start = safeguard_way_find_step (way, 0, task->starts), next;
+       start != SAFEGUARD_NO_EVENT; start = next)
+    {
+      const char *started_by = safeguard_concern_get_event_id (way, start);
+      g_autofree char *id = safeguard_item_make_id (task->id, NULL, started_by);
+      SafeguardItemParts item = {.id = id,
+                                 .name = task->name,
+                                 .state = SAFEGUARD_ITEM_STATE_NOT_NEEDED,
+                                 .who = OWNER,
+                                 .urgency = task->urgency,
+                                 .started_by = started_by};
+      guint end = find_end (way, task, start);
+
+      next = safeguard_way_find_step (way, start + 1, task->starts);
+      if ((next == SAFEGUARD_NO_EVENT && add_open (plan, journey, task, item))
+          || end == SAFEGUARD_NO_EVENT)
+        continue;
+
+      g_autofree char *because = safeguard_concern_say_ended (plan->result, way->kept->pdata[end]);
+
+      item.ended_by = safeguard_concern_get_event_id (way, end);
+      item.ended_because = because;
+      safeguard_plan_add (plan, &item);
+    }
+}
+
+static void
+add_contacts (SafeguardPlan *plan, const SafeguardWay *way)
+{
+  const guint64 responses = CLOSURES | PROTECTION | STEP (EARLY_HELP) | STEP (REFERRAL)
+                            | STEP (DECISION) | STEP (ASSESSMENT_STARTED) | STEP (NEED_PLAN)
+                            | STEP (HARM_SUSPECTED) | STEP (ENQUIRY) | STEP (CONFERENCE)
+                            | STEP (CARE);
+
+  for (guint i = safeguard_way_find_step (way, 0, STEP (CONTACT)), end = 0; i != SAFEGUARD_NO_EVENT;
+       i = safeguard_way_find_step (way, i + 1, STEP (CONTACT)))
+    {
+      if (end <= i)
+        end = safeguard_way_find_step (way, i, responses);
+
+      const char *started_by = safeguard_concern_get_event_id (way, i);
+      g_autofree char *id = safeguard_item_make_id ("contact-decision", NULL, started_by);
+      SafeguardItemParts item = {.id = id,
+                                 .name = "Decision on a contact",
+                                 .who = OWNER,
+                                 .to_do_label = safeguard_phrase ("summary-contact-step"),
+                                 .done_label = "Contact answered",
+                                 .urgency = SAFEGUARD_URGENCY_TODAY,
+                                 .started_by = started_by,
+                                 .ended_by = safeguard_concern_get_event_id (way, end),
+                                 .by = safeguard_at_once_say_when (&plan->result->context.at),
+                                 .headline = safeguard_phrase ("summary-contact-open"),
+                                 .why = "The contact has no recorded outcome."};
+
+      if (end != SAFEGUARD_NO_EVENT)
+        item.done = g_array_index (way->events, SafeguardWayEvent, end).at.day;
+      item.state = safeguard_item_parts_find_state (&item, plan->result->context.at.day);
+      safeguard_plan_add (plan, &item);
+    }
+}
+
+void
+safeguard_concern_add_task_items (SafeguardPlan *plan, SafeguardJourneyRuling *journey)
+{
+  SafeguardDayNumber reported
+      = safeguard_episodes_get_last_day (safeguard_case_events_peek_episodes (plan->result));
+
+  add_contacts (plan, journey->way);
+  for (guint i = 0; i < G_N_ELEMENTS (tasks); i++)
+    add_task (plan, journey, &tasks[i]);
+  if (journey->way->away != 0 && reported >= journey->way->away)
+    {
+      g_autoptr (SafeguardFinding) finding
+          = safeguard_finding_new ("harm-in-another-area", NULL, NULL, (char *)NULL);
+
+      safeguard_summary_add_safety_notice (&plan->answer, safeguard_finding_get_message (finding));
+    }
+}

@@ -1,0 +1,420 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Follows a concern's events as a journey, and works out whether the case is open. */
+#include "safeguard-concern-course-private.h"
+
+#include "safeguard-clock-private.h"
+#include "safeguard-concern-events-private.h"
+#include "safeguard-phrase-private.h"
+#include "safeguard-ruling-findings-private.h"
+
+#define JOURNEY_KEY "safeguard-concern-journey"
+
+/* --- the journey */
+
+static SafeguardThresholds *
+get_thresholds (SafeguardResult *result)
+{
+  return safeguard_policy_get_thresholds (result->context.policy, NULL);
+}
+
+/* The thresholds deal with danger and signs of harm. */
+static gboolean
+is_step (const SafeguardStepEntry *entry)
+{
+  return entry != NULL && entry->step >= SAFEGUARD_STEP_CONTACT;
+}
+
+gboolean
+safeguard_concern_case_owns_event (SafeguardThresholds *thresholds, const char *type)
+{
+  return is_step (safeguard_step_find_id (type))
+         && !safeguard_timescales_check_event (thresholds->timescales, type, NULL, NULL);
+}
+
+void
+safeguard_concern_case_follow (SafeguardResult *result, SafeguardConcern *concern)
+{
+  const GPtrArray *events = safeguard_history_get_events (result->context.history);
+  g_autoptr (SafeguardJourney) journey = NULL;
+
+  for (guint i = 0; i < events->len; i++)
+    {
+      const char *type = safeguard_event_get_event_type (events->pdata[i]);
+
+      if (safeguard_is_case_event (type)
+          || (!is_step (safeguard_step_find_id (type))
+              && !safeguard_timescales_check_event (concern->thresholds->timescales, type, NULL,
+                                                    NULL)))
+        continue;
+      if (journey == NULL)
+        {
+          SafeguardJourneys *rules = safeguard_policy_get_journeys (result->context.policy, NULL);
+
+          /* Without these rules, the duty's own timescales are all that is known. */
+          if (rules == NULL)
+            return;
+          journey = safeguard_journey_new (rules, "concern", NULL);
+          journey->is_for_checklist = TRUE;
+        }
+      safeguard_record_store (SAFEGUARD_RECORD (journey), events->pdata[i]);
+    }
+  if (journey != NULL)
+    g_object_set_data_full (G_OBJECT (result), JOURNEY_KEY,
+                            safeguard_journey_ruling_new (journey, result->context.at),
+                            g_object_unref);
+}
+
+SafeguardJourneyRuling *
+safeguard_concern_case_peek_journey (SafeguardResult *result)
+{
+  return g_object_get_data (G_OBJECT (result), JOURNEY_KEY);
+}
+
+gboolean
+safeguard_concern_case_is_only_steps (SafeguardResult *result)
+{
+  const GPtrArray *events = safeguard_history_get_events (result->context.history);
+
+  for (guint i = 0; i < events->len; i++)
+    {
+      const char *type = safeguard_event_get_event_type (events->pdata[i]);
+
+      if (safeguard_is_case_event (type) || g_str_equal (type, SAFEGUARD_EVENT_JUDGEMENT)
+          || safeguard_step_is_harm (safeguard_step_find_id (type))
+          || safeguard_thresholds_is_sign (get_thresholds (result), type))
+        return FALSE;
+    }
+
+  return safeguard_concern_case_peek_journey (result) != NULL;
+}
+
+const char *
+safeguard_concern_get_event_id (const SafeguardWay *way, guint place)
+{
+  return place != SAFEGUARD_NO_EVENT ? safeguard_event_get_id (way->kept->pdata[place]) : NULL;
+}
+
+char *
+safeguard_concern_say_ended (SafeguardResult *result, SafeguardEvent *event)
+{
+  g_autofree char *name
+      = safeguard_concern_name_event (result, safeguard_event_get_event_type (event));
+  g_autofree char *day = safeguard_day_number_to_text (safeguard_event_peek_moment (event)->day);
+
+  return g_strdup_printf ("Ended by: %s, %s.", name, day);
+}
+
+SafeguardFinding *
+safeguard_concern_find_finding (SafeguardJourneyRuling *journey, const char *code)
+{
+  const GPtrArray *findings = safeguard_ruling_peek_own_findings (SAFEGUARD_RULING (journey));
+
+  for (guint i = 0; i < findings->len; i++)
+    if (g_strcmp0 (safeguard_finding_get_code (findings->pdata[i]), code) == 0)
+      return findings->pdata[i];
+
+  return NULL;
+}
+
+/* --- timescales */
+
+gboolean
+safeguard_concern_is_owed (SafeguardResult *result, const SafeguardOwed *owed)
+{
+  const SafeguardJourneyRuling *journey = safeguard_concern_case_peek_journey (result);
+  SafeguardClock *clock = owed->clock;
+
+  if (clock == journey->protection.clock)
+    return journey->protection.ended.day == 0;
+  if (owed->last_event != SAFEGUARD_NO_EVENT
+      || (clock->rule->kind == SAFEGUARD_TIMESCALE_KIND_EXPIRY
+          && owed->strand != SAFEGUARD_NO_STRAND
+          && safeguard_way_get_strand (journey->way, owed->strand)->to != 0))
+    return FALSE;
+
+  return safeguard_result_is_clock_unmet (result, clock)
+         || (clock->state == SAFEGUARD_CLOCK_STATE_NOT_ASKED && clock->dates.met.day == 0);
+}
+
+/* Whether @all has the timescale of @clock. A journey knows nothing of pauses, so it takes over a
+ * clock that has seen one. */
+static gboolean
+match_clock (GArray *all, SafeguardClock *clock)
+{
+  gboolean is_found = FALSE;
+
+  for (guint i = 0; i < all->len; i++)
+    {
+      SafeguardOwed *owed = &g_array_index (all, SafeguardOwed, i);
+
+      if (!g_str_equal (owed->clock->rule->id, clock->rule->id))
+        continue;
+      if (!is_found && clock->dates.pauses != NULL
+          && clock->rule->kind == SAFEGUARD_TIMESCALE_KIND_DUTY
+          && clock->started.day == owed->clock->started.day
+          && clock->dates.met.day == owed->clock->dates.met.day)
+        g_set_object (&owed->clock, clock);
+      is_found = TRUE;
+    }
+
+  return is_found;
+}
+
+/* Moves the first clock in @clocks for the timescale of @like to @out. */
+static void
+move_first (GPtrArray *clocks, const SafeguardClock *like, GPtrArray *out)
+{
+  for (guint i = 0; i < clocks->len; i++)
+    if (g_str_equal (SAFEGUARD_CLOCK (clocks->pdata[i])->rule->id, like->rule->id))
+      {
+        g_ptr_array_add (out, g_ptr_array_steal_index (clocks, i));
+        return;
+      }
+}
+
+/* The open clocks, and then those that were met. (transfer full) */
+static GPtrArray *
+list_clocks (SafeguardResult *result, const GArray *all)
+{
+  GPtrArray *open = g_ptr_array_new (), *met = g_ptr_array_new ();
+
+  for (guint i = 0; i < all->len; i++)
+    {
+      const SafeguardOwed *owed = &g_array_index (all, SafeguardOwed, i);
+
+      if (safeguard_concern_is_owed (result, owed))
+        g_ptr_array_add (open, g_object_ref (owed->clock));
+      else if (owed->clock->dates.met.day != 0
+               || owed->clock->state == SAFEGUARD_CLOCK_STATE_EXPIRED)
+        g_ptr_array_add (met, g_object_ref (owed->clock));
+    }
+  g_ptr_array_extend_and_steal (open, met);
+
+  return open;
+}
+
+/* The thresholds start each of the duty's timescales once. A journey also knows about the others,
+ * about those that repeat, and about those that have ended. */
+void
+safeguard_concern_case_add_clocks (SafeguardResult *result, SafeguardConcern *concern)
+{
+  SafeguardJourneyRuling *journey = safeguard_concern_case_peek_journey (result);
+
+  if (journey == NULL)
+    return;
+  safeguard_concern_warn_of_unused (result, concern, journey);
+
+  GPtrArray *clocks
+      = safeguard_level_ruling_peek_advice (safeguard_result_get_concern (result))->clocks.clocks;
+  gsize n;
+  g_autofree gpointer *own = g_ptr_array_steal (clocks, &n);
+  g_autofree gboolean *is_replaced = g_new (gboolean, n);
+
+  for (guint i = 0; i < n; i++)
+    is_replaced[i] = match_clock (journey->owed, own[i]) || match_clock (journey->lapsed, own[i]);
+
+  GPtrArray *others = list_clocks (result, journey->owed);
+
+  for (guint i = 0; i < n; i++)
+    {
+      g_autoptr (SafeguardClock) clock = own[i];
+
+      if (is_replaced[i])
+        move_first (others, clock, clocks);
+      else
+        g_ptr_array_add (clocks, g_steal_pointer (&clock));
+    }
+  g_ptr_array_extend_and_steal (clocks, others);
+}
+
+/* --- the plan */
+
+void
+safeguard_concern_case_fill_answer (SafeguardPlan *plan)
+{
+  safeguard_ruling_fill_summary (
+      SAFEGUARD_RULING (safeguard_concern_case_peek_journey (plan->result)), &plan->answer);
+  safeguard_summary_keep_steps (&plan->answer, 0);
+}
+
+void
+safeguard_concern_case_add_items (SafeguardPlan *plan)
+{
+  SafeguardJourneyRuling *journey = safeguard_concern_case_peek_journey (plan->result);
+
+  if (journey != NULL)
+    safeguard_concern_add_task_items (plan, journey);
+  safeguard_concern_add_timescale_items (plan);
+}
+
+/* --- closure */
+
+static guint
+find_closure (const SafeguardWay *way)
+{
+  for (guint i = way->events->len; i-- > 0;)
+    if (g_array_index (way->events, SafeguardWayEvent, i).closes)
+      return i;
+
+  return SAFEGUARD_NO_EVENT;
+}
+
+SafeguardEvent *
+safeguard_concern_case_find_closure (SafeguardResult *result)
+{
+  const SafeguardJourneyRuling *journey = safeguard_concern_case_peek_journey (result);
+  guint place = journey != NULL ? find_closure (journey->way) : SAFEGUARD_NO_EVENT;
+
+  return place != SAFEGUARD_NO_EVENT ? journey->way->kept->pdata[place] : NULL;
+}
+
+static gboolean
+is_closed (SafeguardResult *result, const SafeguardWay *way)
+{
+  guint closure = find_closure (way);
+
+  if (closure == SAFEGUARD_NO_EVENT)
+    return FALSE;
+  for (guint kind = 0; kind < SAFEGUARD_STRAND_N; kind++)
+    {
+      const SafeguardStrand *strand = safeguard_way_find_lasting (way, kind);
+
+      /* Earlier early help does not keep a case open once someone has closed it. */
+      if (strand != NULL
+          && (kind != SAFEGUARD_STRAND_EARLY_HELP || strand->first_event > closure
+              || g_array_index (way->events, SafeguardWayEvent, closure).step
+                     != SAFEGUARD_STEP_CLOSED))
+        return FALSE;
+    }
+
+  return safeguard_episodes_are_covered (safeguard_case_events_peek_episodes (result),
+                                         way->kept->pdata[closure], SAFEGUARD_NO_FACT);
+}
+
+/* Any later step or report ends the pause. */
+static gboolean
+is_on_hold (SafeguardResult *result, const SafeguardWay *way)
+{
+  SafeguardEvent *last = way->kept->len > 0 ? way->kept->pdata[way->kept->len - 1] : NULL;
+
+  return last != NULL && g_str_equal (safeguard_event_get_event_type (last), SAFEGUARD_EVENT_PAUSED)
+         && safeguard_episodes_are_covered (safeguard_case_events_peek_episodes (result), last,
+                                            SAFEGUARD_NO_FACT);
+}
+
+/* The plan applies "step-done" only after propose(). */
+static gboolean
+is_marked_done (const SafeguardPlan *plan, const SafeguardItemParts *item)
+{
+  const GPtrArray *events = plan->result->steps_done;
+
+  if (item->act != NULL && !g_str_equal (item->act, SAFEGUARD_EVENT_STEP_DONE))
+    return FALSE;
+  for (guint i = 0; i < events->len; i++)
+    if (g_strcmp0 (safeguard_event_peek_particular (events->pdata[i], SAFEGUARD_FIELD_STEP),
+                   item->id)
+        == 0)
+      return TRUE;
+
+  return FALSE;
+}
+
+static gboolean
+has_open_item (const SafeguardPlan *plan)
+{
+  for (guint i = 0; i < plan->items->len; i++)
+    {
+      const SafeguardItemParts *item = safeguard_checklist_item_peek_parts (plan->items->pdata[i]);
+
+      if (safeguard_item_parts_is_open (item) && !is_marked_done (plan, item))
+        return TRUE;
+    }
+
+  return FALSE;
+}
+
+static void
+end_waiting_items (SafeguardPlan *plan, SafeguardEvent *closure)
+{
+  g_autofree char *because = safeguard_concern_say_ended (plan->result, closure);
+
+  for (guint i = 0; i < plan->items->len; i++)
+    {
+      SafeguardItemParts item = *safeguard_checklist_item_peek_parts (plan->items->pdata[i]);
+
+      if (item.state != SAFEGUARD_ITEM_STATE_LATER)
+        continue;
+      item.state = SAFEGUARD_ITEM_STATE_NOT_NEEDED;
+      item.due = 0;
+      item.ended_by = safeguard_event_get_id (closure);
+      item.ended_because = because;
+      safeguard_checklist_item_set_parts (plan->items->pdata[i], &item);
+    }
+}
+
+/* Takes @headline. */
+static void
+answer_with (SafeguardPlan *plan, char *headline, const char *brief)
+{
+  SafeguardSummaryParts *answer = &plan->answer;
+
+  g_free (answer->headline);
+  g_free (answer->brief);
+  g_clear_pointer (&answer->why, g_free);
+  g_clear_pointer (&answer->family, g_free);
+  answer->headline = headline;
+  answer->brief = g_strdup (brief);
+  answer->conditional = FALSE;
+  answer->action = MIN (answer->action, SAFEGUARD_ACTION_RECORD);
+  plan->is_verdict = TRUE;
+}
+
+/* Explains why a closure has not closed the case. */
+static void
+warn_of_open_work (SafeguardPlan *plan, const SafeguardWay *way)
+{
+  for (guint kind = SAFEGUARD_STRAND_ENQUIRY; kind <= SAFEGUARD_STRAND_CARE; kind++)
+    {
+      const SafeguardStrand *strand = safeguard_way_find_lasting (way, kind);
+
+      if (strand != NULL
+          && safeguard_way_find_step (way, strand->first_event, SAFEGUARD_STEP_BIT (CLOSED))
+                 != SAFEGUARD_NO_EVENT)
+        g_ptr_array_add (
+            plan->answer.notices,
+            g_strdup_printf (
+                "The case is recorded as closed, but this is still open: %s. Record how it ended.",
+                safeguard_strand_kind_get_name (kind)));
+    }
+}
+
+void
+safeguard_concern_case_set_status (SafeguardPlan *plan)
+{
+  SafeguardResult *result = plan->result;
+  SafeguardJourneyRuling *journey = safeguard_concern_case_peek_journey (result);
+
+  if (journey == NULL || plan->answer.danger)
+    return;
+  warn_of_open_work (plan, journey->way);
+  if (is_on_hold (result, journey->way))
+    plan->status = SAFEGUARD_RECORD_STATUS_ON_HOLD;
+  if (has_open_item (plan))
+    return;
+  if (is_closed (result, journey->way))
+    {
+      SafeguardEvent *closure = safeguard_concern_case_find_closure (result);
+      g_autofree char *day
+          = safeguard_day_number_to_text (safeguard_event_peek_moment (closure)->day);
+
+      plan->status = SAFEGUARD_RECORD_STATUS_CLOSED;
+      end_waiting_items (plan, closure);
+      answer_with (plan, g_strdup_printf ("The case was closed on %s. Nothing more is due.", day),
+                   "The case is closed");
+    }
+  else if (safeguard_concern_case_is_only_steps (result))
+    answer_with (
+        plan,
+        g_strdup ("Nothing is due. Record the next step, or close the case if the work has ended."),
+        "Nothing is due");
+}

@@ -1,0 +1,117 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* The table "chronology": a concern's events in the order in which they happened. */
+#include "safeguard-concern-course-private.h"
+
+#include "safeguard-concern-events-private.h"
+#include "safeguard-listing-private.h"
+
+/* From an event to the name of its episode. (transfer container) */
+static GHashTable *
+index_episodes (const SafeguardJourneyRuling *journey)
+{
+  GHashTable *names = g_hash_table_new (NULL, NULL);
+
+  for (guint i = 0; journey != NULL && i < journey->way->events->len; i++)
+    {
+      guint place = g_array_index (journey->way->events, SafeguardWayEvent, i).strand;
+      const SafeguardStrand *strand
+          = place != SAFEGUARD_NO_STRAND ? safeguard_way_get_strand (journey->way, place) : NULL;
+
+      if (strand != NULL && !strand->dropped)
+        g_hash_table_insert (names, journey->way->kept->pdata[i],
+                             (gpointer)safeguard_strand_kind_get_name (strand->kind));
+    }
+
+  return names;
+}
+
+/* From an item's id to its label. (transfer container) */
+static GHashTable *
+index_steps (SafeguardResult *result)
+{
+  const GPtrArray *items = safeguard_result_peek_plan (result)->items;
+  GHashTable *labels = g_hash_table_new (g_str_hash, g_str_equal);
+
+  for (guint i = 0; i < items->len; i++)
+    g_hash_table_insert (labels, (gpointer)safeguard_checklist_item_get_id (items->pdata[i]),
+                         (gpointer)safeguard_checklist_item_get_done_label (items->pdata[i]));
+
+  return labels;
+}
+
+/* The facts that @event answers with "yes". (transfer full) (nullable) */
+static char *
+name_facts (SafeguardResult *result, SafeguardEvent *event)
+{
+  SafeguardVocabulary *vocabulary = safeguard_result_get_concern (result)->thresholds->vocabulary;
+  const SafeguardNode *fields = safeguard_event_peek_payload (event, NULL);
+  g_autoptr (GPtrArray) ids = g_ptr_array_new ();
+
+  if (fields != NULL)
+    SAFEGUARD_NODE_FOREACH (field, fields)
+      if (g_strcmp0 (safeguard_event_peek_particular (event, field->key), "yes") == 0
+          && safeguard_vocabulary_find (vocabulary, field->key) != SAFEGUARD_NO_FACT)
+        g_ptr_array_add (ids, (gpointer)field->key);
+  g_ptr_array_add (ids, NULL);
+
+  return ids->len > 1
+             ? safeguard_vocabulary_name_facts (vocabulary, (const char *const *)ids->pdata)
+             : NULL;
+}
+
+/* (transfer full) (nullable) */
+static char *
+describe (SafeguardResult *result, SafeguardEvent *event, GHashTable *steps)
+{
+  const char *step = safeguard_event_peek_particular (event, SAFEGUARD_FIELD_STEP);
+
+  if (g_str_equal (safeguard_event_get_event_type (event), SAFEGUARD_EVENT_FACTS))
+    return name_facts (result, event);
+
+  return g_strdup (step != NULL ? g_hash_table_lookup (steps, step)
+                                : safeguard_event_peek_particular (event, "reason"));
+}
+
+void
+safeguard_concern_add_tables (const SafeguardContext *context,
+                              SafeguardResult *result,
+                              GPtrArray *out)
+{
+  static const SafeguardListingColumn columns[] = {
+      {"date", "Date", SAFEGUARD_COLUMN_DAY},
+      {"event", "What happened", SAFEGUARD_COLUMN_TEXT},
+      {"episode", "Episode", SAFEGUARD_COLUMN_TEXT},
+      {"by", "Who", SAFEGUARD_COLUMN_TEXT},
+      {"details", "Details", SAFEGUARD_COLUMN_TEXT},
+      {"type", "Event type", SAFEGUARD_COLUMN_TEXT, TRUE},
+      {"id", "Id", SAFEGUARD_COLUMN_TEXT, TRUE},
+      {NULL},
+  };
+  SafeguardListing *table = safeguard_listing_new ("chronology", "Chronology", columns);
+  g_autoptr (GHashTable) episodes = index_episodes (safeguard_concern_case_peek_journey (result));
+  g_autoptr (GHashTable) steps = index_steps (result);
+  g_autoptr (GPtrArray) events = g_ptr_array_new ();
+
+  g_ptr_array_extend (events, (GPtrArray *)safeguard_history_get_events (context->history), NULL,
+                      NULL);
+  g_ptr_array_extend (events, result->steps_done, NULL, NULL);
+
+  g_autofree guint *order = safeguard_events_order (events);
+
+  for (guint i = 0; i < events->len; i++)
+    {
+      SafeguardEvent *event = events->pdata[order[i]];
+      g_autofree char *name
+          = safeguard_concern_name_event (result, safeguard_event_get_event_type (event));
+      g_autofree char *details = describe (result, event, steps);
+
+      safeguard_listing_put_day (table, safeguard_event_peek_moment (event)->day);
+      safeguard_listing_put_text (table, name);
+      safeguard_listing_put_text (table, g_hash_table_lookup (episodes, event));
+      safeguard_listing_put_text (table, safeguard_event_get_by (event));
+      safeguard_listing_put_text (table, details);
+      safeguard_listing_put_text (table, safeguard_event_get_event_type (event));
+      safeguard_listing_put_text (table, safeguard_event_get_id (event));
+    }
+  g_ptr_array_add (out, table);
+}

@@ -1,0 +1,22 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#pragma once
+
+#include "safeguard-concern-case-private.h"
+#include "safeguard-journey-private.h"
+
+/* Shared by the files that follow the course of a concern's case. */
+
+/* The id of the event at @place in @way, or NULL for SAFEGUARD_NO_EVENT. */
+const char *safeguard_concern_get_event_id (const SafeguardWay *way, guint place);
+/* "Ended by: Case closed, Tue 8 Sep 2026." (transfer full) */
+char *safeguard_concern_say_ended (SafeguardResult *result, SafeguardEvent *event);
+/* "Referral received". (transfer full) */
+char *safeguard_concern_name_event (SafeguardResult *result, const char *type);
+/* The journey's finding with @code, or NULL. */
+SafeguardFinding *safeguard_concern_find_finding (SafeguardJourneyRuling *journey,
+                                                  const char *code);
+/* Whether someone still has to act on one of the journey's timescales. */
+gboolean safeguard_concern_is_owed (SafeguardResult *result, const SafeguardOwed *owed);
+
+void safeguard_concern_add_timescale_items (SafeguardPlan *plan);
+void safeguard_concern_add_task_items (SafeguardPlan *plan, SafeguardJourneyRuling *journey);
