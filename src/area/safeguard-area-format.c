@@ -102,6 +102,8 @@ import_event (SafeguardAreaRecord *self,
               GError **error)
 {
   static const char *const not_in_payload[] = {"id", "type", "at", "by", "recorded", NULL};
+  static const char *const not_in_lenient[]
+      = {"id", "type", "at", "by", "recorded", SAFEGUARD_FIELD_CORRECTS, NULL};
   SafeguardEventParts parts = {NULL};
   g_autoptr (GDateTime) recorded = NULL;
   const char *at, *recorded_by;
@@ -116,8 +118,15 @@ import_event (SafeguardAreaRecord *self,
       || !get_string (node, "by", FALSE, &parts.by, error)
       || !get_string (node, SAFEGUARD_FIELD_RECORDED_BY, FALSE, &recorded_by, error)
       || !safeguard_field_read_date ("at", at, &parts.when, error)
-      || !read_recorded (node, &recorded, error)
-      || (parts.id != NULL && !safeguard_area_check_id (parts.id, error)))
+      || !read_recorded (node, &recorded, error))
+    return FALSE;
+
+  /* A request's simple file can use any id, and "corrects" means nothing in it. */
+  gboolean is_lenient = is_converted && safeguard_area_has_one_policy (self->area);
+
+  if (is_lenient && parts.id != NULL && safeguard_record_has_id (SAFEGUARD_RECORD (self), parts.id))
+    parts.id = NULL;
+  if (!is_lenient && parts.id != NULL && !safeguard_area_check_id (parts.id, error))
     return FALSE;
   if (parts.id != NULL && safeguard_record_has_id (SAFEGUARD_RECORD (self), parts.id))
     return safeguard_field_error (error, SAFEGUARD_ERROR_DUPLICATE_EVENT, "id", NULL,
@@ -125,13 +134,13 @@ import_event (SafeguardAreaRecord *self,
 
   g_autofree char *type = safeguard_name_to_id (parts.type);
 
-  if (!check_correction (self, node, type, error))
+  if (!is_lenient && !check_correction (self, node, type, error))
     return FALSE;
 
   g_autofree char *id
       = parts.id != NULL ? g_strdup (parts.id) : safeguard_area_record_make_event_id (self);
-  g_autoptr (SafeguardDocument) payload
-      = safeguard_document_copy_except ("payload", node, not_in_payload);
+  g_autoptr (SafeguardDocument) payload = safeguard_document_copy_except (
+      "payload", node, is_lenient ? not_in_lenient : not_in_payload);
 
   /* Version 1.3 loaded or converted an event of any size, and then saved it with an id. */
   if (!is_converted && parts.id == NULL
@@ -143,7 +152,7 @@ import_event (SafeguardAreaRecord *self,
   parts.recorded = recorded;
   parts.read = payload;
   parts.when.instant -= parts.when.instant % G_USEC_PER_SEC;
-  parts.when.doubled = FALSE;
+  parts.when.doubled = is_lenient && parts.when.doubled;
 
   g_autoptr (SafeguardEvent) event = safeguard_event_make (&parts, NULL);
 
@@ -266,7 +275,8 @@ safeguard_area_load_node (SafeguardArea *area, const SafeguardNode *root, GError
 
   if (!check_head (root, error) || !get_string (root, "kind", TRUE, &kind, error)
       || !get_string (root, "id", TRUE, &id, error)
-      || !get_string (root, "area", TRUE, &name, error) || !check_area (area, name, error))
+      || !get_string (root, "area", TRUE, &name, error)
+      || (!safeguard_area_has_one_policy (area) && !check_area (area, name, error)))
     return NULL;
 
   g_autoptr (SafeguardAreaRecord) self = safeguard_area_create (area, kind, id, error);

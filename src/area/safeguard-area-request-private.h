@@ -11,6 +11,10 @@ SafeguardArea *safeguard_area_new_with_policy (SafeguardCatalogue *catalogue,
                                                SafeguardPolicy *policy,
                                                SafeguardMoment now);
 gboolean safeguard_area_has_one_policy (SafeguardArea *self);
+/* Strings that name what a lenient request could not read, and which may be signs of harm. */
+void safeguard_area_set_not_understood (SafeguardArea *self, GPtrArray *texts);
+/* NULL unless they were set. */
+const GPtrArray *safeguard_area_peek_not_understood (SafeguardArea *self);
 /* Stores a copy of @event without checking its fields. It gets an id if it needs one. */
 gboolean safeguard_area_record_import_event (SafeguardAreaRecord *self,
                                              SafeguardEvent *event,

@@ -41,6 +41,7 @@ struct _SafeguardArea
   SafeguardDayNumber day;
   SafeguardDayNumber policy_day; /* 0: each record has its own */
   gboolean has_one_policy;
+  GPtrArray *not_understood;
 };
 
 G_DEFINE_FINAL_TYPE (SafeguardArea, safeguard_area, G_TYPE_OBJECT)
@@ -58,6 +59,7 @@ safeguard_area_finalize (GObject *object)
 
   g_clear_object (&self->policy);
   g_clear_object (&self->catalogue);
+  g_clear_pointer (&self->not_understood, g_ptr_array_unref);
   g_free (self->opened_name);
   g_free (self->id);
   g_free (self->name);
@@ -162,6 +164,20 @@ gboolean
 safeguard_area_has_one_policy (SafeguardArea *self)
 {
   return self->has_one_policy;
+}
+
+void
+safeguard_area_set_not_understood (SafeguardArea *self, GPtrArray *texts)
+{
+  g_return_if_fail (self->has_one_policy && self->not_understood == NULL);
+
+  self->not_understood = g_ptr_array_ref (texts);
+}
+
+const GPtrArray *
+safeguard_area_peek_not_understood (SafeguardArea *self)
+{
+  return self->not_understood;
 }
 
 /**

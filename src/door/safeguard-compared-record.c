@@ -17,6 +17,23 @@ is_request (const SafeguardNode *node)
   return safeguard_node_get (node, "verb") != NULL && safeguard_node_get (node, "input") != NULL;
 }
 
+static gboolean
+is_stored (const SafeguardNode *node)
+{
+  return safeguard_node_get (node, SAFEGUARD_RECORD_FORMAT_KEY) != NULL;
+}
+
+/* A kind that cannot be compared is rejected when the record is loaded. */
+static const SafeguardRecordKind *
+find_stored_kind (const SafeguardNode *node)
+{
+  const char *type = safeguard_stored_input_find_request_type (node);
+  const SafeguardRecordKind *kind
+      = type != NULL ? safeguard_record_kind_find (type, SAFEGUARD_TAKEN_TO_COMPARE) : NULL;
+
+  return kind != NULL ? kind : safeguard_record_kind_get ("assess");
+}
+
 /* What the case itself says that it is, what the request says that all are, or what it looks like;
  * NULL with a complaint. */
 static const SafeguardRecordKind *
@@ -28,7 +45,7 @@ read_kind (SafeguardRequest *request, const SafeguardNode *node)
   int choice;
 
   if (said == NULL)
-    return safeguard_record_kind_recognise (node);
+    return is_stored (node) ? find_stored_kind (node) : safeguard_record_kind_recognise (node);
   safeguard_record_kind_add_names (names, SAFEGUARD_TAKEN_TO_COMPARE);
   g_ptr_array_add (names, NULL);
   choice = safeguard_node_as_choice (said, (const char *const *)names->pdata, request->log);
@@ -68,6 +85,29 @@ share_one (const GPtrArray *first, const GPtrArray *second)
   return FALSE;
 }
 
+/* The facts have been checked. An event or a judgement that the policy cannot read is listed as not
+ * covered, because two policies can have different levels. */
+static SafeguardRuling *
+judge_concern (const SafeguardSubject *subject, GError **error)
+{
+  SafeguardRequest *request = subject->request;
+  g_autoptr (GPtrArray) left_out = g_ptr_array_new_with_free_func (g_object_unref);
+  g_autoptr (GPtrArray) taken = g_ptr_array_new_with_free_func ((GDestroyNotify)g_ptr_array_unref);
+
+  request->log = safeguard_issue_log_new (TRUE);
+  request->left_out = left_out;
+  request->taken = taken;
+  request->leaves_out = request->spares = TRUE;
+
+  SafeguardRuling *ruling = safeguard_judge_concern (subject, error);
+
+  g_clear_pointer (&request->log, safeguard_issue_log_free);
+  if (left_out->len > 0)
+    g_ptr_array_add (request->not_covered, (gpointer) "an entry that could not be read");
+
+  return ruling;
+}
+
 /* What the policy has no place for is added to @not_covered; if that is NULL, it is refused. */
 static SafeguardRuling *
 judge_side (const Compared *compared,
@@ -83,7 +123,11 @@ judge_side (const Compared *compared,
   subject.request = &request;
   subject.policy = policy;
 
-  return compared->kind->judge (&subject, error);
+  if (is_stored (subject.record))
+    return safeguard_subject_evaluate_stored (&subject, compared->kind->name, error);
+
+  return compared->kind->judge == safeguard_judge_concern ? judge_concern (&subject, error)
+                                                          : compared->kind->judge (&subject, error);
 }
 
 /* What no policy has a place for is refused, as one policy by itself refuses it. */
@@ -102,6 +146,8 @@ check_covered (const Compared *compared,
                GPtrArray *const not_covered[2],
                GError **error)
 {
+  if (compared->kind->judge == safeguard_judge_concern)
+    return TRUE;
   if (rulings[0] != NULL && rulings[1] != NULL)
     return !share_one (not_covered[0], not_covered[1])
            || refuse_unknown (compared, policies[0], error);
@@ -160,21 +206,29 @@ compare (const Compared *compared, SafeguardPolicyDiff *diff, GError **error)
       || !check_covered (compared, policies, rulings, not_covered, error))
     return NULL;
 
-  return safeguard_policy_comparison_new (diff, safeguard_ruling_peek_shown (first),
-                                          safeguard_ruling_peek_shown (second), not_covered);
+  SafeguardPolicyComparison *comparison = safeguard_policy_comparison_new (
+      diff, safeguard_ruling_peek_shown (first), safeguard_ruling_peek_shown (second), not_covered);
+
+  safeguard_policy_comparison_set_results (comparison, rulings);
+
+  return comparison;
 }
 
-/* A concern, of which the comparison itself makes the rulings; its events and judgements are not
- * looked at. */
+/* A concern with only facts has the same level and duty without a record, which is much quicker. */
 static SafeguardPolicyComparison *
-compare_concern (const SafeguardSubject *subject, SafeguardPolicyDiff *diff, GError **error)
+compare_concern (const Compared *compared, SafeguardPolicyDiff *diff, GError **error)
 {
+  const SafeguardSubject *subject = &compared->subject;
   g_autoptr (SafeguardConcern) concern = safeguard_policy_diff_new_concern (diff, error);
 
   if (concern == NULL
       || !safeguard_request_fill_case (subject->request, subject->record, SAFEGUARD_CASE (concern),
                                        error))
     return NULL;
+  if (subject->request->explain || SAFEGUARD_CASE (concern)->notes != NULL
+      || safeguard_node_get (subject->record, "events") != NULL
+      || safeguard_node_get (subject->record, "judgements") != NULL)
+    return compare (compared, diff, error);
 
   return safeguard_policy_diff_compare (diff, concern, error);
 }
@@ -187,7 +241,7 @@ check_shape (SafeguardRequest *request, const SafeguardNode *node, const Safegua
   safeguard_issue_log_let_be (request->log, node);
   safeguard_node_check_keys (
       node, is_request (node) ? safeguard_request_compared_request_keys : kind->keys, request->log);
-  if (is_request (node))
+  if (is_request (node) && !is_stored (safeguard_node_get (node, "input")))
     safeguard_node_check_keys (safeguard_node_get (node, "input"), kind->keys, request->log);
 }
 
@@ -202,7 +256,7 @@ safeguard_request_compare_record (SafeguardRequest *request,
   const SafeguardNode *own_at = is_request (node) ? safeguard_node_get (node, "at") : NULL;
   SafeguardMoment moment = request->at;
 
-  if (kind != NULL)
+  if (kind != NULL && !is_stored (node))
     check_shape (request, node, kind);
   safeguard_node_as_moment (own_at, request->log, &moment);
   if (!safeguard_request_check (request, error))
@@ -212,14 +266,13 @@ safeguard_request_compare_record (SafeguardRequest *request,
   const SafeguardNode *record = is_request (node) ? safeguard_node_get (node, "input") : node;
   Compared compared = {kind, {request, record, node, NULL, at}, NULL};
 
-  if (kind->judge == safeguard_judge_concern)
-    return compare_concern (&compared.subject, diff, error);
-
   const SafeguardJoinedVocabulary *joined = safeguard_policy_diff_peek_joined (diff, error);
 
   if (joined == NULL)
     return NULL;
   compared.everything = joined->vocabulary;
 
-  return compare (&compared, diff, error);
+  return kind->judge == safeguard_judge_concern && !is_stored (record)
+             ? compare_concern (&compared, diff, error)
+             : compare (&compared, diff, error);
 }

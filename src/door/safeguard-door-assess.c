@@ -1,10 +1,10 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include <string.h>
 
+#include "safeguard-checked-input-private.h"
 #include "safeguard-concern-private.h"
 #include "safeguard-list-private.h"
 #include "safeguard-names-private.h"
-#include "safeguard-record-kinds-private.h"
 #include "safeguard-request-keys-private.h"
 
 static const char *
@@ -207,6 +207,14 @@ add_reporter (SafeguardRequest *request,
   return FALSE;
 }
 
+/* Such a concern has the same headline without a record, which is much quicker in a batch. */
+static gboolean
+has_only_facts (SafeguardConcern *concern)
+{
+  return SAFEGUARD_RECORD (concern)->events->len == 0 && concern->judgements->len == 0
+         && SAFEGUARD_CASE (concern)->notes == NULL;
+}
+
 SafeguardRuling *
 safeguard_judge_concern (const SafeguardSubject *subject, GError **error)
 {
@@ -228,7 +236,14 @@ safeguard_judge_concern (const SafeguardSubject *subject, GError **error)
     return NULL;
   keep_undated_signs (request, safeguard_node_get (record, "events"), concern);
   add_not_understood (request, record, concern);
+  if (request->headline && has_only_facts (concern))
+    return (SafeguardRuling *)safeguard_thresholds_assess_at (thresholds, concern, subject->at,
+                                                              error);
 
-  return (SafeguardRuling *)safeguard_thresholds_assess_at (thresholds, concern, subject->at,
-                                                            error);
+  g_autoptr (SafeguardAreaRecord) converted
+      = safeguard_checked_input_convert (subject, concern, error);
+
+  return converted != NULL
+             ? safeguard_subject_evaluate (subject, converted, SAFEGUARD_TYPE_LEVEL_RULING, error)
+             : NULL;
 }

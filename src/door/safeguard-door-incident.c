@@ -1,8 +1,9 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include <string.h>
 
-#include "safeguard-record-kinds-private.h"
+#include "safeguard-checked-input-private.h"
 #include "safeguard-request-keys-private.h"
+#include "safeguard-reviews-private.h"
 
 /* When @who became aware; one day for all is the authority's. */
 static const SafeguardNode *
@@ -87,6 +88,22 @@ read_awareness (SafeguardRequest *request,
                                          "notification-sent", record, error);
 }
 
+/* The record has the ids of the events, so it cannot say which names were guessed. */
+static void
+report_names (SafeguardIncident *incident, SafeguardRuling *ruling)
+{
+  const GPtrArray *events = SAFEGUARD_RECORD (incident)->events;
+
+  for (guint i = 0; i < events->len; i++)
+    {
+      const char *said = safeguard_event_get_event_type (events->pdata[i]);
+      g_autofree char *id = safeguard_reviews_understand_event (incident->reviews, said, NULL);
+
+      if (id != NULL && strcmp (id, said) != 0)
+        safeguard_ruling_match_event (ruling, said, id);
+    }
+}
+
 SafeguardRuling *
 safeguard_judge_incident (const SafeguardSubject *subject, GError **error)
 {
@@ -108,5 +125,15 @@ safeguard_judge_incident (const SafeguardSubject *subject, GError **error)
       || !safeguard_request_check (request, error))
     return NULL;
 
-  return (SafeguardRuling *)safeguard_reviews_assess_at (reviews, incident, subject->at, error);
+  g_autoptr (SafeguardAreaRecord) converted
+      = safeguard_checked_input_convert (subject, incident, error);
+  SafeguardRuling *result
+      = converted != NULL
+            ? safeguard_subject_evaluate (subject, converted, SAFEGUARD_TYPE_INCIDENT_RULING, error)
+            : NULL;
+
+  if (result != NULL)
+    report_names (incident, safeguard_ruling_peek_shown (result));
+
+  return result;
 }

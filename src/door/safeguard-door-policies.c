@@ -499,13 +499,15 @@ safeguard_door_policy_compare (SafeguardRequest *request, SafeguardJson *builder
 
   if (diff == NULL || !read_cases (request, &cases, MOST_COMPARED, error))
     return FALSE;
+  /* A single case is always shown with its whole results. */
+  request->explain |= cases.n == 1;
   safeguard_json_begin_object (builder);
   safeguard_json_add_integer (builder, "safeguard-policy-compare", 1);
   safeguard_policy_diff_write_sides (diff, builder);
   safeguard_json_begin_list (builder, "cases");
   while ((comparison = compare_next (request, diff, &cases, &node, &failure)) != NULL)
     {
-      write_case (comparison, node, cases.n == 1 || request->explain, moves, builder);
+      write_case (comparison, node, request->explain, moves, builder);
       g_object_unref (comparison);
       n++;
     }

@@ -2,6 +2,7 @@
 #include "safeguard-newest-private.h"
 
 #include "safeguard-phrase-private.h"
+#include "safeguard-request-record-private.h"
 #include "safeguard-request-types-private.h"
 #include "safeguard-stored-input-private.h"
 
@@ -15,8 +16,9 @@ safeguard_newest_clear (SafeguardNewest *self)
 }
 
 static const char *
-find_duty (SafeguardRuling *ruling)
+find_duty (SafeguardRuling *result)
 {
+  SafeguardRuling *ruling = safeguard_ruling_peek_shown (result);
   SafeguardDuty *duty = SAFEGUARD_IS_LEVEL_RULING (ruling)
                             ? safeguard_level_ruling_get_duty (SAFEGUARD_LEVEL_RULING (ruling))
                             : NULL;

@@ -7,7 +7,9 @@
 #include <string.h>
 
 #include "safeguard-level-ruling-private.h"
+#include "safeguard-list-private.h"
 #include "safeguard-newest-private.h"
+#include "safeguard-plan-private.h"
 #include "safeguard-request-keys-private.h"
 #include "safeguard-request-note-private.h"
 #include "safeguard-request-record-private.h"
@@ -473,6 +475,29 @@ judge_register (SafeguardRequest *request,
   return TRUE;
 }
 
+/* Programs rely on "incident" listing only the timescales that can apply. The plan is made first,
+ * because it needs them all. */
+static void
+drop_ruled_out_clocks (SafeguardRuling *result)
+{
+  safeguard_result_peek_plan (SAFEGUARD_RESULT (result));
+
+  g_autoptr (GListModel) all = safeguard_ruling_get_clocks (result);
+  g_autoptr (GListModel) own = safeguard_ruling_get_clocks (safeguard_ruling_peek_shown (result));
+  GPtrArray *kept = g_ptr_array_new ();
+
+  for (guint i = 0; i < g_list_model_get_n_items (all); i++)
+    {
+      SafeguardClock *clock = safeguard_list_peek (all, i);
+
+      if (safeguard_clock_get_state (clock) != SAFEGUARD_CLOCK_STATE_NOT_APPLICABLE
+          || g_ptr_array_find (safeguard_list_peek_all (own), clock, NULL))
+        g_ptr_array_add (kept, g_object_ref (clock));
+    }
+  g_object_unref (result->clocks);
+  result->clocks = safeguard_list_new_take (SAFEGUARD_TYPE_CLOCK, kept);
+}
+
 gboolean
 safeguard_door_judge (SafeguardRequest *request,
                       const SafeguardRecordKind *kind,
@@ -511,10 +536,12 @@ safeguard_door_judge (SafeguardRequest *request,
       safeguard_request_place (request, "policy", error);
       return FALSE;
     }
-  if (request->newest != NULL)
-    safeguard_newest_compare (request->newest, ruling);
   if (kind->is_urgent)
     safeguard_request_mark_past (request, 0, ruling);
+  if (request->newest != NULL)
+    safeguard_newest_compare (request->newest, ruling);
+  if (kind->judge == safeguard_judge_incident)
+    drop_ruled_out_clocks (ruling);
   if (request->headline && kind->write_headline != NULL)
     kind->write_headline (ruling, builder);
   else if (request->first_screen)

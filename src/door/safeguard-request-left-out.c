@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "safeguard-case-words-private.h"
+#include "safeguard-checked-input-private.h"
 #include "safeguard-list-private.h"
 #include "safeguard-nearest-private.h"
 
@@ -207,6 +208,8 @@ safeguard_request_hear_of_case (SafeguardRequest *request,
           && !(safeguard_danger_is_in_words (words, found)
                && safeguard_case_add_said (record, found->text, &taken, NULL)))
         settle (record, danger->id);
+      if (taken != NULL)
+        safeguard_checked_input_keep_note (record, found->text);
     }
 }
 

@@ -25,3 +25,11 @@ SafeguardResult *safeguard_request_evaluate (const SafeguardRequest *request,
                                              SafeguardAreaRecord *record,
                                              SafeguardMoment at,
                                              GError **error);
+/* An area that has only the subject's policy. (transfer full) */
+SafeguardArea *safeguard_subject_new_area (const SafeguardSubject *subject);
+/* The usual request type for the kind of a stored record, or NULL. */
+const char *safeguard_stored_input_find_request_type (const SafeguardNode *stored);
+/* Answers the request @type about a stored record of any area. (transfer full) */
+SafeguardRuling *safeguard_subject_evaluate_stored (const SafeguardSubject *subject,
+                                                    const char *type,
+                                                    GError **error);

@@ -18,11 +18,17 @@ find_now (const SafeguardSubject *subject)
   return safeguard_moment_from_instant (safeguard_moment_end (&day));
 }
 
+SafeguardArea *
+safeguard_subject_new_area (const SafeguardSubject *subject)
+{
+  return safeguard_area_new_with_policy (subject->request->catalogue, subject->policy,
+                                         find_now (subject));
+}
+
 SafeguardAreaRecord *
 safeguard_subject_new_record (const SafeguardSubject *subject, const char *kind)
 {
-  g_autoptr (SafeguardArea) area = safeguard_area_new_with_policy (
-      subject->request->catalogue, subject->policy, find_now (subject));
+  g_autoptr (SafeguardArea) area = safeguard_subject_new_area (subject);
   SafeguardAreaRecord *record = safeguard_area_create (area, kind, kind, NULL);
   const char *id = safeguard_node_say (subject->record, "id");
 

@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "safeguard-case-words-private.h"
+#include "safeguard-checked-input-private.h"
 #include "safeguard-concern-private.h"
 #include "safeguard-document-json-private.h"
 #include "safeguard-document-write-private.h"
@@ -43,12 +44,18 @@ safeguard_request_add_said (SafeguardRequest *request,
       if (request->spares
           && g_error_matches (failure, SAFEGUARD_ERROR, SAFEGUARD_ERROR_UNKNOWN_FACT)
           && (strchr (said, ' ') != NULL || strchr (said, '-') == NULL))
-        safeguard_case_add_unread_note (record);
+        {
+          safeguard_case_add_unread_note (record);
+          safeguard_checked_input_keep_note (record, said);
+        }
       g_propagate_error (error, g_steal_pointer (&failure));
       return FALSE;
     }
   if (taken != NULL)
-    safeguard_request_tell_taken (request, taken);
+    {
+      safeguard_request_tell_taken (request, taken);
+      safeguard_checked_input_keep_note (record, said);
+    }
 
   return TRUE;
 }
@@ -117,7 +124,10 @@ take_text (SafeguardRequest *request, const char *text, SafeguardCase *record)
   g_autoptr (GPtrArray) taken = safeguard_case_take_words (record, text, NULL);
 
   if (taken != NULL)
-    safeguard_request_tell_taken (request, taken);
+    {
+      safeguard_request_tell_taken (request, taken);
+      safeguard_checked_input_keep_note (record, text);
+    }
 
   /* A box in which nothing is understood is reported as left out, however long it is. */
   return taken != NULL && taken->len > 0;

@@ -8,6 +8,8 @@
 #include <errno.h>
 #include <string.h>
 
+#include "safeguard-concern-case-private.h"
+#include "safeguard-concern-private.h"
 #include "safeguard-flag-words-private.h"
 #include "safeguard-list-private.h"
 #include "safeguard-request-types-private.h"
@@ -774,6 +776,14 @@ refuse_twice (const SafeguardNode *node, const char *type, GError **error)
   safeguard_request_locate (node, error);
 }
 
+/* An event such as a closure is only understood once the concern has been converted. */
+static gboolean
+is_journey_event (SafeguardRecord *record, const char *type)
+{
+  return SAFEGUARD_IS_CONCERN (record)
+         && safeguard_concern_case_owns_event (SAFEGUARD_CONCERN (record)->thresholds, type);
+}
+
 gboolean
 safeguard_request_add_event (SafeguardRequest *request,
                              const SafeguardNode *node,
@@ -796,6 +806,11 @@ safeguard_request_add_event (SafeguardRequest *request,
   gboolean is_read = safeguard_request_take_moment (request, node, &parts.when);
   g_autoptr (SafeguardEvent) event = safeguard_event_make_at (&parts, is_read ? NULL : when, error);
 
+  if (event != NULL && is_journey_event (record, type))
+    {
+      safeguard_record_store (record, event);
+      return TRUE;
+    }
   if (event != NULL && safeguard_record_append (record, event, error))
     return TRUE;
   safeguard_request_locate (node, error);
@@ -875,7 +890,8 @@ safeguard_request_fill_events (SafeguardRequest *request,
 
       if (SAFEGUARD_IS_INCIDENT (record)
               ? add_incident_event (request, event, record, &failure)
-              : check_event (policy, event->key, &failure)
+              : (is_journey_event (record, event->key)
+                 || check_event (policy, event->key, &failure))
                     && safeguard_request_add_event (request, event, event->key, record, &failure))
         continue;
       if (safeguard_request_overhears (request, event->key, &failure)

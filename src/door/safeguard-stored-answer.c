@@ -7,6 +7,7 @@
 #include "safeguard-area-record-private.h"
 #include "safeguard-audit-private.h"
 #include "safeguard-past-private.h"
+#include "safeguard-request-record-private.h"
 #include "safeguard-result-private.h"
 #include "safeguard-result-table-private.h"
 
@@ -173,6 +174,41 @@ safeguard_stored_input_answer (const SafeguardStoredInput *self,
         SAFEGUARD_IS_REVIEW_RULING (result->shown) ? result->shown : ruling);
 
   return TRUE;
+}
+
+const char *
+safeguard_stored_input_find_request_type (const SafeguardNode *stored)
+{
+  const char *kind = safeguard_node_say (stored, "kind");
+  const Reading *reading = kind != NULL ? find_reading (NULL, kind) : NULL;
+
+  return reading != NULL ? reading->request : NULL;
+}
+
+SafeguardRuling *
+safeguard_subject_evaluate_stored (const SafeguardSubject *subject,
+                                   const char *type,
+                                   GError **error)
+{
+  g_auto (SafeguardStoredInput) input = {NULL};
+  g_autoptr (SafeguardArea) area = safeguard_subject_new_area (subject);
+  g_autoptr (SafeguardAreaRecord) record = safeguard_area_load_node (area, subject->record, error);
+  const Reading *reading = record != NULL ? find_reading (type, record->kind->name) : NULL;
+  g_autoptr (SafeguardRuling) result
+      = reading != NULL ? safeguard_subject_evaluate (subject, record, reading->get_type (), error)
+                        : NULL;
+
+  safeguard_stored_input_from_node (&input, subject->record);
+  if (record != NULL && reading == NULL)
+    safeguard_stored_input_reject_kind (&input, subject->request, record, error);
+  else if (result == NULL)
+    safeguard_stored_input_place (&input, error);
+  else if (SAFEGUARD_RESULT (result)->shown == NULL)
+    reject_missing_event (&input, reading, error);
+  else
+    return g_steal_pointer (&result);
+
+  return NULL;
 }
 
 gboolean

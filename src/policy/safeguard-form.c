@@ -369,10 +369,11 @@ add_ranked (const Filling *self, const char *of, GPtrArray *out)
 
 SafeguardForm *
 safeguard_form_new_of_ruling (SafeguardPolicy *policy,
-                              SafeguardRuling *ruling,
+                              SafeguardRuling *result,
                               GDateTime *at,
                               GError **error)
 {
+  SafeguardRuling *ruling = result->lead != NULL ? result->lead : result;
   gboolean is_contact = SAFEGUARD_IS_LEVEL_RULING (ruling);
   /* A suggestion is a question, not an answer. */
   const SafeguardFacts *facts = ruling->confirmed != NULL ? ruling->confirmed
@@ -391,7 +392,7 @@ safeguard_form_new_of_ruling (SafeguardPolicy *policy,
 
   add_ranked (&filling, NULL, questions);
   self->questions = safeguard_list_new_take (SAFEGUARD_TYPE_FORM_QUESTION, questions);
-  self->summary = safeguard_ruling_get_summary (ruling);
+  self->summary = safeguard_ruling_get_summary (result);
 
   return self;
 }

@@ -23,3 +23,6 @@ void safeguard_policy_comparison_write (SafeguardPolicyComparison *self,
                                         gboolean with_rulings,
                                         SafeguardJson *builder);
 void safeguard_policy_impact_write (SafeguardPolicyImpact *self, SafeguardJson *builder);
+/* Before it is shared: sets the whole results whose parts were compared, for JSON. */
+void safeguard_policy_comparison_set_results (SafeguardPolicyComparison *self,
+                                              SafeguardRuling *const results[2]);

@@ -30,6 +30,7 @@ struct _SafeguardPolicyComparison
   const char *kind;
   SafeguardPolicy *policies[2];
   SafeguardRuling *rulings[2]; /* NULL: that policy has no rule for it */
+  SafeguardRuling *results[2]; /* that they are parts of; or NULL */
   SafeguardStance stances[2];
   char **unheard[2];
   GListModel *gaps[2]; /* of SafeguardGap: why that policy is silent */
@@ -48,6 +49,7 @@ safeguard_policy_comparison_finalize (GObject *object)
     {
       g_clear_object (&self->policies[side]);
       g_clear_object (&self->rulings[side]);
+      g_clear_object (&self->results[side]);
       safeguard_stance_clear (&self->stances[side]);
       g_strfreev (self->unheard[side]);
       g_clear_object (&self->gaps[side]);
@@ -271,6 +273,14 @@ safeguard_policy_comparison_new (SafeguardPolicyDiff *diff,
   self->reasons = find_reasons (self, diff);
 
   return self;
+}
+
+void
+safeguard_policy_comparison_set_results (SafeguardPolicyComparison *self,
+                                         SafeguardRuling *const results[2])
+{
+  for (guint side = 0; side < 2; side++)
+    g_set_object (&self->results[side], results[side]);
 }
 
 gboolean
@@ -751,7 +761,8 @@ write_ruling (SafeguardPolicyComparison *self,
   if (with_ruling && self->rulings[side] != NULL)
     {
       safeguard_json_set_name (builder, "ruling");
-      safeguard_ruling_write (self->rulings[side], builder, FALSE);
+      safeguard_ruling_write (
+          self->results[side] != NULL ? self->results[side] : self->rulings[side], builder, FALSE);
     }
   safeguard_json_end_object (builder);
 }

@@ -33,7 +33,9 @@ add_danger (SafeguardLevelRuling *self, GPtrArray *out)
 {
   const SafeguardRoute *route = &self->thresholds->emergency;
 
-  if (self->harm.danger == SAFEGUARD_ANSWER_UNDECIDED)
+  /* A note can suggest danger under a policy that has no rule for it. */
+  if (self->harm.danger == SAFEGUARD_ANSWER_UNDECIDED
+      || (self->thresholds->danger == NULL && self->duty == NULL))
     {
       add (out, safeguard_finding_new ("no-emergency-route", NULL, NULL, NULL));
       return;

@@ -242,13 +242,15 @@ find_place (SafeguardLevelRuling *self, SafeguardSummary *summary)
 void
 safeguard_level_ruling_write_headline (SafeguardRuling *ruling, SafeguardJson *builder)
 {
-  g_autoptr (SafeguardSummary) summary
-      = safeguard_level_ruling_get_headline (SAFEGUARD_LEVEL_RULING (ruling));
+  SafeguardLevelRuling *self
+      = SAFEGUARD_LEVEL_RULING (ruling->lead != NULL ? ruling->lead : ruling);
+  g_autoptr (SafeguardSummary) summary = ruling->lead != NULL
+                                             ? safeguard_ruling_get_summary (ruling)
+                                             : safeguard_level_ruling_get_headline (self);
 
   safeguard_json_begin_object (builder);
-  safeguard_json_add_integer (
-      builder, "place",
-      find_place (safeguard_level_ruling_peek_advice (SAFEGUARD_LEVEL_RULING (ruling)), summary));
+  safeguard_json_add_integer (builder, "place",
+                              find_place (safeguard_level_ruling_peek_advice (self), summary));
   safeguard_json_set_name (builder, "summary");
   safeguard_json_begin_object (builder);
   safeguard_json_add_boolean (builder, "danger", safeguard_summary_is_danger (summary));

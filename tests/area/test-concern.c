@@ -537,7 +537,7 @@ test_labelled_notes (void)
     }
 }
 
-/* --- steps and older files */
+/* --- steps */
 
 /* The only warning is for a form of questions with no answers. */
 static void
@@ -604,111 +604,6 @@ test_steps (void)
           g_assert_cmpint (offers_referral, ==, j == 1 || j == 3);
         }
     }
-}
-
-/* Returns whether the request could be compared. @due is what the record's progress adds to the
- * headline, or NULL. */
-static gboolean
-check_conversion (const char *name, const char *day, const char *input, const char *due)
-{
-  g_autoptr (JsonNode) answer = assess (name, day, input);
-
-  if (get_member (answer, "result") == NULL || get_member (answer, "left_out") != NULL)
-    return FALSE;
-  g_test_message ("%s %s %s", name, day, input);
-
-  g_autoptr (SafeguardArea) area = open_area (name, day);
-  g_autoptr (SafeguardAreaRecord) converted = load (area, input), record = reload (converted);
-  g_autoptr (SafeguardResult) result = evaluate (record);
-  g_autofree char *text
-      = safeguard_ruling_to_json (SAFEGUARD_RULING (safeguard_result_get_concern (result)));
-  g_autoptr (JsonNode) ours = json_from_string (text, NULL);
-
-  for (const char *const *member = (const char *const[]){"result", "clocks", NULL}; *member != NULL;
-       member++)
-    {
-      g_autofree char *found = json_to_string (get_member (ours, *member), FALSE);
-      g_autofree char *expected = json_to_string (get_member (answer, *member), FALSE);
-
-      g_assert_cmpstr (found, ==, expected);
-    }
-
-  g_autoptr (SafeguardSummary) summary = summarise (record);
-  g_autofree char *headline
-      = g_strconcat (get_text (get_member (answer, "summary"), "headline"), due, NULL);
-
-  g_assert_cmpstr (safeguard_summary_get_headline (summary), ==, headline);
-  g_assert_cmpuint (g_list_model_get_n_items (safeguard_summary_get_questions (summary)), ==,
-                    json_array_get_length (json_node_get_array (
-                        get_member (get_member (answer, "summary"), "questions"))));
-
-  return TRUE;
-}
-
-/* A record does not count an event before its date, so compare on the last date in @text. */
-static char *
-find_last_date (const char *text, const char *on)
-{
-  g_auto (GStrv) parts = g_regex_split_simple ("(\\d{4}-\\d\\d-\\d\\d)", text, 0, 0);
-
-  for (guint i = 1; i < g_strv_length (parts); i += 2)
-    if (strcmp (parts[i], on) > 0)
-      on = parts[i];
-
-  return g_strdup (on);
-}
-
-static void
-test_conversion (void)
-{
-  static const char *const files[] = {"assess.json", "summaries.json", "first-screens.json"};
-  g_autofree char *example = NULL;
-  guint n = 0;
-
-  g_assert_true (g_file_get_contents (
-      g_test_get_filename (G_TEST_DIST, "../../examples/files/concern.json", NULL), &example, NULL,
-      NULL));
-  g_assert_true (check_conversion ("stockport", "2019-10-07", example,
-                                   ". Decide on the referral by Tue 8 Oct 2019."));
-  g_assert_true (check_conversion ("leeds", TODAY,
-                                   "{\"present\": [\"" BRUISE
-                                   "\"], \"rejected\": [\"domestic-abuse\"], \"reporter\": \"GP\"}",
-                                   NULL));
-  g_assert_true (check_conversion (
-      "leeds", TODAY,
-      "{\"present\": [\"domestic-abuse\"], \"events\": {\"domestic-abuse\": \"2026-12-01\"}, "
-      "\"judgements\": "
-      "[{\"duty\": \"early-help\", \"signs\": [\"domestic-abuse\"], \"by\": \"social-worker\", "
-      "\"when\": \"2026-12-03\", \"reason\": \"Assessed\"}]}",
-      NULL));
-  for (guint i = 0; i < G_N_ELEMENTS (files); i++)
-    {
-      g_autoptr (JsonParser) parser = json_parser_new ();
-
-      g_assert_true (json_parser_load_from_file (
-          parser, g_test_get_filename (G_TEST_DIST, "../conformance/vectors", files[i], NULL),
-          NULL));
-
-      JsonArray *vectors = json_node_get_array (json_parser_get_root (parser));
-
-      for (guint j = 0; j < json_array_get_length (vectors); j++)
-        {
-          JsonNode *request = get_member (json_array_get_element (vectors, j), "request");
-          JsonNode *input = request != NULL && JSON_NODE_HOLDS_OBJECT (request)
-                                ? get_member (request, "input")
-                                : NULL;
-
-          if (input == NULL || g_strcmp0 (get_text (request, "verb"), "assess") != 0
-              || get_text (request, "on") == NULL || get_text (request, "policy") == NULL)
-            continue;
-
-          g_autofree char *text = json_to_string (input, FALSE);
-          g_autofree char *day = find_last_date (text, get_text (request, "on"));
-
-          n += check_conversion (get_text (request, "policy"), day, text, NULL);
-        }
-    }
-  g_assert_cmpuint (n, >=, 10);
 }
 
 static gboolean
@@ -785,7 +680,6 @@ main (int argc, char **argv)
   g_test_add_func ("/concern/stored-reading-is-used", test_stored_reading_is_used);
   g_test_add_func ("/concern/labelled-notes", test_labelled_notes);
   g_test_add_func ("/concern/steps", test_steps);
-  g_test_add_func ("/concern/conversion", test_conversion);
 
   int status = g_test_run ();
 

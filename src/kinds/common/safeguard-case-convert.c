@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "safeguard-area-record-private.h"
+#include "safeguard-case-words-private.h"
 #include "safeguard-flag-words-private.h"
 #include "safeguard-note-review-private.h"
 #include "safeguard-policy-private.h"
@@ -20,9 +21,10 @@ typedef struct
   GPtrArray *names;   /* of the facts, in the order of the file; borrowed */
   GHashTable *values; /* borrowed */
   GPtrArray *notes;
-  GPtrArray *rejected;  /* borrowed */
-  const char *text;     /* of the note that is being written */
-  SafeguardEvent *note; /* the note whose review is being written */
+  GPtrArray *rejected;             /* borrowed */
+  const char *text;                /* of the note that is being written */
+  SafeguardEvent *note;            /* the note whose review is being written */
+  SafeguardThresholds *thresholds; /* or NULL */
 } Conversion;
 
 static const char *
@@ -55,6 +57,18 @@ add_fact (Conversion *self, const SafeguardNode *node, const char *name, const c
     g_hash_table_insert (self->values, (gpointer)id, (gpointer)value);
 }
 
+/* Whether @said, which has a hyphen, is ordinary words rather than a misspelt id. */
+static gboolean
+is_words (const Conversion *self, const char *said)
+{
+  g_autoptr (SafeguardConcern) trial
+      = self->thresholds != NULL ? safeguard_concern_new (self->thresholds) : NULL;
+  g_autoptr (GPtrArray) taken = NULL;
+
+  return safeguard_words_have (said)
+         || (trial != NULL && safeguard_case_add_said (SAFEGUARD_CASE (trial), said, &taken, NULL));
+}
+
 /* Anything other than an id is a person's own words, which can only suggest a fact. */
 static void
 add_present (Conversion *self, const SafeguardNode *node, const char *said)
@@ -64,7 +78,7 @@ add_present (Conversion *self, const SafeguardNode *node, const char *said)
   gboolean is_one_word = strpbrk (said, " ,;\n") == NULL;
 
   if (id != NULL ? is_one_word || strcmp (id, as_id) == 0
-                 : is_one_word && strchr (said, '-') != NULL && !safeguard_words_have (said))
+                 : is_one_word && strchr (said, '-') != NULL && !is_words (self, said))
     add_fact (self, node, said, "yes");
   else if (*as_id != '\0')
     g_ptr_array_add (self->notes, g_strdup (said));
@@ -219,7 +233,8 @@ safeguard_case_events_convert (SafeguardAreaRecord *record,
                      notes,
                      rejected,
                      NULL,
-                     NULL};
+                     NULL,
+                     safeguard_policy_get_thresholds (policy, NULL)};
 
   read_file (&self, file);
   if (!safeguard_issue_log_check (log, error)

@@ -3,7 +3,9 @@
 
 #include <string.h>
 
+#include "safeguard-area-request-private.h"
 #include "safeguard-case-notes-private.h"
+#include "safeguard-concern-private.h"
 #include "safeguard-note-review-private.h"
 #include "safeguard-policy-private.h"
 #include "safeguard-result-private.h"
@@ -105,6 +107,19 @@ has_notes (const GPtrArray *events)
   return FALSE;
 }
 
+/* A request has already said what it could not read, and where. */
+static void
+use_not_understood (SafeguardArea *area, SafeguardCase *record)
+{
+  const GPtrArray *texts = safeguard_area_peek_not_understood (area);
+
+  if (texts == NULL)
+    return;
+  g_ptr_array_set_size (SAFEGUARD_CONCERN (record)->not_understood, 0);
+  for (guint i = 0; i < texts->len; i++)
+    safeguard_concern_add_not_understood (SAFEGUARD_CONCERN (record), texts->pdata[i]);
+}
+
 void
 safeguard_case_events_fill (SafeguardResult *result, SafeguardCase *record)
 {
@@ -128,6 +143,7 @@ safeguard_case_events_fill (SafeguardResult *result, SafeguardCase *record)
                              (GDestroyNotify)g_ptr_array_unref);
   else
     safeguard_facts_fill_finish (&fill);
+  use_not_understood (result->context.area, record);
 }
 
 const SafeguardEpisodes *

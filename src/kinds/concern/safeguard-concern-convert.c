@@ -57,6 +57,16 @@ check_file (const SafeguardNode *file, SafeguardMoment *date, GError **error)
   return safeguard_issue_log_check (log, error);
 }
 
+static gboolean
+has_happened (const SafeguardNode *event, SafeguardMoment now)
+{
+  SafeguardMoment date;
+
+  return event->kind == SAFEGUARD_NODE_SCALAR
+         && safeguard_moment_parse (event->text, NULL, &date, NULL)
+         && safeguard_moment_compare (&date, &now) <= 0;
+}
+
 /* The signs of harm that have their own event. Giving them the file's date as well would make them
  * newer than a decision about them. (transfer container) */
 static const char **
@@ -69,7 +79,8 @@ list_dated_signs (SafeguardAreaRecord *record, const SafeguardNode *events)
 
   if (events != NULL && thresholds != NULL)
     SAFEGUARD_NODE_FOREACH (event, events)
-      if (safeguard_thresholds_is_sign (thresholds, event->key))
+      if (safeguard_thresholds_is_sign (thresholds, event->key)
+          && has_happened (event, safeguard_area_get_now (record->area)))
         g_ptr_array_add (signs, (gpointer)event->key);
   g_ptr_array_add (signs, NULL);
 

@@ -124,7 +124,7 @@ evaluate (const SafeguardContext *context, SafeguardResult *result, GError **err
   safeguard_result_take_part (
       result, safeguard_level_ruling_new (thresholds, concern,
                                           safeguard_facts_copy (SAFEGUARD_CASE (concern)->facts),
-                                          context->at));
+                                          SAFEGUARD_RULING (result)->at));
   concern->history = NULL;
   safeguard_concern_case_add_clocks (result, concern);
 

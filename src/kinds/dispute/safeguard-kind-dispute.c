@@ -414,7 +414,7 @@ evaluate (const SafeguardContext *context, SafeguardResult *result, GError **err
     }
 
   SafeguardDisputeRuling *ruling
-      = safeguard_dispute_ruling_new (dispute->escalation, dispute, context->at);
+      = safeguard_dispute_ruling_new (dispute->escalation, dispute, SAFEGUARD_RULING (result)->at);
 
   /* The words were backdated, or added by a correction, after the last risk had ended. */
   if (texts->len > 0 && !SAFEGUARD_PROCEEDING_RULING (ruling)->progress->risk)
@@ -422,7 +422,8 @@ evaluate (const SafeguardContext *context, SafeguardResult *result, GError **err
       safeguard_record_append_at (SAFEGUARD_RECORD (dispute), SAFEGUARD_EVENT_IMMEDIATE_RISK,
                                   &context->at, NULL);
       g_object_unref (ruling);
-      ruling = safeguard_dispute_ruling_new (dispute->escalation, dispute, context->at);
+      ruling = safeguard_dispute_ruling_new (dispute->escalation, dispute,
+                                             SAFEGUARD_RULING (result)->at);
     }
   safeguard_dispute_ruling_find_adoption (ruling, safeguard_area_peek_catalogue (context->area));
   if (SAFEGUARD_PROCEEDING_RULING (ruling)->progress->risk)

@@ -291,7 +291,7 @@ evaluate (const SafeguardContext *context, SafeguardResult *result, GError **err
   g_autoptr (SafeguardReview) review
       = reviews->procedure != NULL ? new_review (result, reviews, events) : NULL;
   g_autoptr (GPtrArray) votes = g_ptr_array_new_with_free_func (g_object_unref);
-  g_autoptr (GDateTime) at = safeguard_moment_to_clock (&context->at);
+  g_autoptr (GDateTime) at = safeguard_moment_to_clock (&SAFEGUARD_RULING (result)->at);
 
   safeguard_case_events_fill (result, SAFEGUARD_CASE (incident));
   if (!safeguard_incident_history_read (result, incident, error))

@@ -1,0 +1,172 @@
+# SPDX-License-Identifier: LGPL-2.1-or-later
+"""A case gets the same summary and due dates however it is asked about.
+
+Each random case is written twice: as a simple file, and as the events that a program would store."""
+import json
+import os
+import random
+import unittest
+
+from command import CommandTest
+
+SEED = int(os.environ.get('SAFEGUARD_ROUTE_SEED', 60))
+CASES = 25
+AREAS = ('leeds', 'kent', 'stockport', 'england')
+TIMES = ('2026-11-20T10:00', '2026-11-21T23:30', '2026-12-15T10:00')
+START = '2026-11-02'
+KNIFE = 'Dad is threatening the child with a knife right now'
+NOTES = (KNIFE, 'bruise on a baby who cannot crawl', 'she took an overdose last night', 'no concerns at home today',
+         'mum says her partner hits her', 'often late and seems tired')
+SIGNS = ('significant-harm', 'neglect', 'domestic-abuse', 'additional-need', 'sexual-abuse', 'needs-unclear')
+
+
+def dated(chance, types):
+    """Some of the types, usually in order, and some with a time of day."""
+    types = [name for name in types if chance.random() < 0.55]
+    days = [chance.randint(2, 19) for _ in types]
+    if chance.random() < 0.8:
+        days.sort()
+    return [{'type': name, 'at': f'2026-11-{day:02}' + chance.choice(('', '', 'T15:30'))}
+            for name, day in zip(types, days)]
+
+
+def with_facts(chance, facts, events, notes=NOTES):
+    absent = ['immediate-danger'] * chance.randint(0, 1)
+    notes = chance.sample(notes, chance.choice((0, 0, 1, 2)))
+    file = {'date': START, 'present': facts + notes, 'absent': absent,
+            'events': {event['type']: event['at'] for event in events}}
+    return file, [{'type': 'facts', 'at': START, **dict.fromkeys(facts, 'yes'), **dict.fromkeys(absent, 'no')},
+                  *({'type': 'note', 'at': START, 'text': text} for text in notes)]
+
+
+def with_reasons(chance, events):
+    return [{**event, 'reason': chance.choice(NOTES[:4])} if chance.random() < 0.2 else event for event in events]
+
+
+def make_concern(chance):
+    events = dated(chance, ('referral-received', 'strategy-discussion', 'no-further-action', 'physical-abuse'))
+    file, facts = with_facts(chance, chance.sample(SIGNS, chance.randint(1, 2)), events)
+    if chance.random() < 0.3:
+        decision = {'duty': 'early-help', 'signs': ['neglect'], 'by': 'social worker', 'reason': 'Assessed'}
+        file['judgements'] = [{**decision, 'when': '2026-11-10'}]
+        events.append({**decision, 'type': 'judgement', 'at': '2026-11-10'})
+    return file, facts + events
+
+
+def make_incident(chance):
+    events = [{'type': 'authority-aware', 'at': START}, *dated(chance, ('notification-sent', 'rapid-review-sent'))]
+    known = chance.sample(('child-died', 'abuse-or-neglect-known-or-suspected', 'in-area', 'looked-after'), 3)
+    file, facts = with_facts(chance, known, events, NOTES[:3])
+    return file, events + facts
+
+
+def make_review(chance):
+    events = with_reasons(chance, [{'type': 'authority-aware', 'at': START}, *dated(
+        chance, ('notification-sent', 'notification-sent', 'information-received', 'rapid-review-sent'))])
+    return {'events': events}, events
+
+
+def make_dispute(chance):
+    head = {'kind': 'between-practitioners', 'parties': ['school', 'local-authority']}
+    events = with_reasons(chance, [{'type': 'raised', 'at': START, 'by': 'school'}, *dated(
+        chance, ('escalated', 'immediate-risk', 'immediate-risk-ended', 'escalated', 'resolved'))])
+    return {**head, 'events': events}, [{**events[0], **head}, *events[1:]]
+
+
+def stored(kind, area, events):
+    return {'safeguard-record': 1, 'kind': kind, 'id': 'c-1', 'area': area, 'events': events}
+
+
+def dates(answer):
+    return [(clock['id'], clock['state'], clock['due']) for clock in answer['clocks']
+            if clock['state'] != 'not-applicable']
+
+
+class RoutesTest(CommandTest):
+    maxDiff = None
+
+    def ask(self, *requests):
+        lines = ''.join(json.dumps({'safeguard-request': 1, **request}) + '\n' for request in requests)
+        answers = [json.loads(line) for line in self.text('serve', given=lines.encode()).splitlines()]
+        self.assertEqual(len(answers), len(requests))
+        for request, answer in zip(requests, answers):
+            self.assertNotIn('error', answer, request)
+        return answers
+
+    def check_routes(self, verb, kind, make, form=None):
+        chance = random.Random(SEED)
+        simple, records = [], []
+        for _ in range(CASES):
+            file, events = make(chance)
+            area, at = chance.choice(AREAS), chance.choice(TIMES)
+            # A stored concern follows the current rules, and a simple file those of its date.
+            simple.append({'verb': verb, 'policy': area, 'model': True, 'at': at,
+                           'on': at[:10] if kind == 'concern' else START, 'input': {'id': 'c-1', **file}})
+            records.append({'verb': 'record-evaluate', 'policy': area, 'now': at, 'input': stored(kind, area, events)})
+        opened = self.ask(*({'verb': 'record-open', 'policy': one['policy'], 'now': one['at'], 'kind': kind,
+                             'input': one['input']} for one in simple))
+        routes = {
+            'simple file': simple,
+            'stored record': [{'verb': verb, 'at': one['now'], 'input': one['input']} for one in records],
+            'converted file': [{**one, 'input': answer['record']} for one, answer in zip(records, opened)],
+            'form': [{**one, 'verb': 'form', 'about': form} for one in simple if form]}
+        expected = self.ask(*records)
+        self.assertGreater(len({answer['summary']['urgency'] for answer in expected}), 1)
+        for route, requests in routes.items():
+            for request, answer, wanted in zip(simple, self.ask(*requests), expected):
+                with self.subTest(route, request=request):
+                    self.assertEqual(answer['summary'], wanted['summary'])
+                    if route != 'form':
+                        self.assertEqual(dates(answer), dates(wanted))
+        for request, wanted in zip(simple[:4], expected):
+            answer = self.answer(verb, '--policy', request['policy'], '--on', request['on'], '--at', request['at'], '-',
+                                 '--model', given=json.dumps(request['input']).encode())
+            self.assertEqual((answer['summary'], dates(answer)), (wanted['summary'], dates(wanted)), request)
+
+    def test_concerns(self):
+        self.check_routes('assess', 'concern', make_concern, 'contact')
+
+    def test_incidents(self):
+        self.check_routes('incident', 'incident', make_incident, 'incident')
+
+    def test_reviews(self):
+        self.check_routes('review', 'incident', make_review)
+
+    def test_disputes(self):
+        self.check_routes('dispute', 'dispute', make_dispute)
+
+    def test_the_conference_is_due_15_working_days_after_the_discussion(self):
+        answer, = self.ask({'verb': 'assess', 'policy': 'leeds', 'model': True, 'at': TIMES[2], 'input': {
+            'date': START, 'present': ['significant-harm'],
+            'events': {'referral-received': START, 'strategy-discussion': '2026-11-03'}}})
+        overdue = {name: due for name, state, due in dates(answer) if state == 'overdue'}
+        self.assertEqual(overdue['initial-conference'], '2026-11-24')
+        self.assertNotIn('referral-decision', overdue)
+
+    def test_danger_in_the_text_of_an_event(self):
+        answer, = self.ask({'verb': 'dispute', 'policy': 'leeds', 'model': True, 'at': TIMES[2], 'input': {
+            'id': 'd-1', 'parties': ['school', 'local-authority'],
+            'events': [{'type': 'raised', 'at': '2026-12-15', 'reason': KNIFE}]}})
+        self.assertEqual((answer['summary']['danger'], answer['summary']['urgency']), (True, 'now'))
+
+    def test_a_wrong_date_does_not_hide_a_fact(self):
+        for more in ({'date': '2027-01-05'}, {'events': {'overdose': '2027-01-05'}}):
+            answer, = self.ask({'verb': 'assess', 'policy': 'england', 'at': TIMES[2],
+                                'input': {'present': ['overdose'], **more}})
+            self.assertTrue(answer['summary']['danger'], more)
+
+    def test_policies_compare_a_stored_record_as_its_simple_file(self):
+        """Cases that have only facts take a quicker path."""
+        chance = random.Random(SEED)
+        cases = [make_concern(chance) for _ in range(CASES)]
+        cases += [({'present': [sign]}, [{'type': 'facts', 'at': START, sign: 'yes'}]) for sign in SIGNS]
+        simple, records = self.ask(*(
+            {'verb': 'policy-compare', 'first': 'leeds@2026-12-15', 'second': 'kent@2026-12-15', 'input': inputs}
+            for inputs in ([{'id': 'c-1', **file} for file, _ in cases],
+                           [stored('concern', 'stockport', events) for _, events in cases])))
+        self.assertEqual(simple['cases'], records['cases'])
+        self.assertGreater(simple['changed'], 0)
+
+
+if __name__ == '__main__':
+    unittest.main()
