@@ -1,35 +1,114 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
-#include "safeguard-record-kinds-private.h"
+/* The requests "meeting" and "vote". Each checks its input first, so that an error has a
+ * position. The answer then comes from a record of the kind "meeting". */
+#include "safeguard-request-record-private.h"
 
+#include "safeguard-event-fields-private.h"
+#include "safeguard-kind-meeting-private.h"
+#include "safeguard-meeting-private.h"
 #include "safeguard-record-private.h"
 #include "safeguard-request-keys-private.h"
 #include "safeguard-vote-private.h"
 
-static const char *const presences[] = {"member", "substitute", "observer", "adviser", NULL};
 static const char *const ballots[] = {"yes", "no", "abstain", "absent", NULL};
 
-/* --- a meeting */
+/* --- the record */
 
-typedef gboolean (*SetFunc) (SafeguardMeeting *, const char *, gboolean, GError **);
-
-/* What is not recorded is not set. */
+/* A comparison leaves out a @name that one policy does not know. @node is then added to @skipped,
+ * which may be NULL. */
 static gboolean
-set_recorded (SafeguardRequest *request,
-              SafeguardMeeting *meeting,
-              const char *person,
-              const SafeguardNode *node,
-              SetFunc set,
-              GError **error)
+skip (SafeguardRequest *request,
+      const char *name,
+      const SafeguardNode *node,
+      GHashTable *skipped,
+      GError **failure)
 {
-  gboolean value = FALSE;
+  if (!safeguard_request_overhears (request, name, failure))
+    return FALSE;
+  if (skipped != NULL)
+    g_hash_table_add (skipped, (gpointer)node);
 
-  if (node == NULL)
-    return TRUE;
-  if (!safeguard_node_as_boolean (node, request->log, &value))
-    return safeguard_request_check (request, error);
-
-  return set (meeting, person, value, error);
+  return TRUE;
 }
+
+static void
+write_except (const SafeguardNode *node, GHashTable *skipped, SafeguardJson *json)
+{
+  gboolean is_map = node->kind == SAFEGUARD_NODE_MAP;
+
+  if (!is_map && node->kind != SAFEGUARD_NODE_LIST)
+    {
+      safeguard_field_write_value (node, json);
+      return;
+    }
+  (is_map ? safeguard_json_begin_object : safeguard_json_begin_array) (json);
+  SAFEGUARD_NODE_FOREACH (child, node)
+    if (!g_hash_table_contains (skipped, child))
+      {
+        if (is_map)
+          safeguard_json_set_name (json, child->key);
+        write_except (child, skipped, json);
+      }
+  (is_map ? safeguard_json_end_object : safeguard_json_end_array) (json);
+}
+
+/* @checked has the input's `events`. (transfer full) */
+static SafeguardAreaRecord *
+convert (const SafeguardSubject *subject,
+         SafeguardRecord *checked,
+         GHashTable *skipped,
+         GError **error)
+{
+  g_autoptr (SafeguardAreaRecord) record = safeguard_subject_new_record (subject, "meeting");
+  g_autoptr (SafeguardJson) json = safeguard_json_new_line ();
+
+  g_hash_table_add (skipped, (gpointer)safeguard_node_get (subject->record, "events"));
+  write_except (subject->record, skipped, json);
+
+  g_autofree char *text = safeguard_json_to_text (json);
+  gboolean ok = safeguard_meeting_convert (record, text, error);
+
+  for (guint i = 0; ok && i < checked->events->len; i++)
+    ok = safeguard_area_record_import_event (record, checked->events->pdata[i], error);
+  if (ok)
+    return g_steal_pointer (&record);
+  safeguard_request_locate (subject->record, error);
+
+  return NULL;
+}
+
+static gboolean
+is_on_later_day (GDateTime *at, const GPtrArray *events)
+{
+  SafeguardDayNumber day = at != NULL ? safeguard_moment_from_date_time (at).day : 0;
+
+  for (guint i = 0; i < events->len; i++)
+    if (safeguard_event_peek_moment (events->pdata[i])->day >= day)
+      return FALSE;
+
+  return TRUE;
+}
+
+/* The request's time never hides part of the input, so it only counts if it is on a later day. */
+static SafeguardRuling *
+evaluate (const SafeguardSubject *subject,
+          gpointer checked,
+          GHashTable *skipped,
+          GType shown,
+          GError **error)
+{
+  g_autoptr (SafeguardAreaRecord) record = convert (subject, checked, skipped, error);
+  SafeguardSubject whole = *subject;
+
+  if (record == NULL)
+    return NULL;
+  if (!is_on_later_day (subject->at, SAFEGUARD_RECORD (record)->events))
+    whole.at = NULL;
+
+  return safeguard_subject_evaluate (&whole, record, shown, error);
+}
+
+/* --- a meeting */
 
 static const SafeguardNode *
 place_of (const SafeguardNode *node, const char *key)
@@ -63,36 +142,10 @@ name_of_attendee (const SafeguardNode *node, const GError *failure)
 }
 
 static gboolean
-fill_attendee (SafeguardRequest *request,
-               SafeguardMeeting *meeting,
-               const SafeguardNode *node,
-               GError **error)
-{
-  SafeguardIssueLog *log = request->log;
-  const SafeguardNode *as = safeguard_node_get (node, "as");
-  const char *person = safeguard_node_require_text (node, "person", log);
-  const char *agency = safeguard_node_as_text (safeguard_node_get (node, "agency"), log);
-  const char *role = safeguard_node_as_text (safeguard_node_get (node, "role"), log);
-  const char *seat = safeguard_node_as_text (safeguard_node_get (node, "for"), log);
-  int presence = as != NULL ? safeguard_node_as_choice (as, presences, log) : 0;
-
-  safeguard_node_check_keys (node, safeguard_request_attendee_keys, log);
-  if (!safeguard_request_check (request, error))
-    return FALSE;
-
-  return safeguard_meeting_add_attendee (meeting, person, (SafeguardPresence)(presence + 1), agency,
-                                         role, error)
-         && (seat == NULL || safeguard_meeting_set_stands_in_for (meeting, person, seat, error))
-         && set_recorded (request, meeting, person, safeguard_node_get (node, "authority"),
-                          safeguard_meeting_set_authority, error)
-         && set_recorded (request, meeting, person, safeguard_node_get (node, "nominated"),
-                          safeguard_meeting_set_nominated, error);
-}
-
-static gboolean
 fill_present (SafeguardRequest *request,
               const SafeguardNode *node,
               SafeguardMeeting *meeting,
+              GHashTable *skipped,
               GError **error)
 {
   const SafeguardNode *list = safeguard_node_require (node, "present", request->log);
@@ -103,11 +156,20 @@ fill_present (SafeguardRequest *request,
     {
       GError *failure = NULL;
 
-      if (!safeguard_node_is_map (child, request->log))
+      if (!safeguard_node_check_keys (child, safeguard_request_attendee_keys, request->log))
         return safeguard_request_check (request, error);
-      if (!fill_attendee (request, meeting, child, &failure)
-          && !safeguard_request_overhears (request, name_of_attendee (child, failure), &failure))
-        return safeguard_request_refuse (place_of_attendee (child, failure), failure, error);
+      if (safeguard_meeting_read_attendee (meeting, child, &failure))
+        continue;
+
+      const SafeguardNode *place = place_of_attendee (child, failure);
+
+      if (skip (request, name_of_attendee (child, failure),
+                place == safeguard_node_get (child, "for") ? place : child, skipped, &failure))
+        continue;
+      if (safeguard_issue_get_line (safeguard_error_peek_issue (failure)) == 0)
+        safeguard_request_locate (place, &failure);
+      g_propagate_error (error, failure);
+      return FALSE;
     }
 
   return TRUE;
@@ -163,11 +225,12 @@ make_meeting (SafeguardRequest *request,
   return meeting;
 }
 
-SafeguardMeeting *
-safeguard_record_read_meeting (SafeguardRequest *request,
-                               const SafeguardNode *node,
-                               SafeguardGovernance *governance,
-                               GError **error)
+static SafeguardMeeting *
+read_meeting (SafeguardRequest *request,
+              const SafeguardNode *node,
+              SafeguardGovernance *governance,
+              GHashTable *skipped,
+              GError **error)
 {
   g_autoptr (SafeguardMeeting) meeting = NULL;
 
@@ -177,7 +240,7 @@ safeguard_record_read_meeting (SafeguardRequest *request,
       return NULL;
     }
   meeting = make_meeting (request, node, governance, error);
-  if (meeting == NULL || !fill_present (request, node, meeting, error)
+  if (meeting == NULL || !fill_present (request, node, meeting, skipped, error)
       || !safeguard_record_read_events (request, node, SAFEGUARD_RECORD (meeting), error)
       || !fill_items (request, node, meeting, error))
     return NULL;
@@ -185,25 +248,54 @@ safeguard_record_read_meeting (SafeguardRequest *request,
   return safeguard_record_view_as_known (request, g_steal_pointer (&meeting));
 }
 
+SafeguardMeeting *
+safeguard_record_read_meeting (SafeguardRequest *request,
+                               const SafeguardNode *node,
+                               SafeguardGovernance *governance,
+                               GError **error)
+{
+  return read_meeting (request, node, governance, NULL, error);
+}
+
+/* A record gives the quorum at the start, but a request can ask about any time in the meeting. */
+static void
+ask_at (SafeguardResult *result, SafeguardMoment at)
+{
+  SafeguardRuling *ruling = SAFEGUARD_RULING (result);
+  g_autoptr (SafeguardMeetingRuling) start = g_ptr_array_steal_index (ruling->parts, 0);
+
+  safeguard_result_take_part (result, safeguard_meeting_ruling_new (start->meeting, at));
+  result->shown = ruling->lead;
+}
+
 SafeguardRuling *
 safeguard_judge_meeting (const SafeguardSubject *subject, GError **error)
 {
   SafeguardGovernance *governance = safeguard_policy_get_governance (subject->policy, error);
+  g_autoptr (GHashTable) skipped = g_hash_table_new (NULL, NULL);
   g_autoptr (SafeguardMeeting) meeting
       = governance != NULL
-            ? safeguard_record_read_meeting (subject->request, subject->record, governance, error)
+            ? read_meeting (subject->request, subject->record, governance, skipped, error)
             : NULL;
 
   if (meeting == NULL)
     return NULL;
 
-  SafeguardMeetingRuling *ruling
-      = safeguard_governance_assess_meeting_at (governance, meeting, subject->at, error);
+  SafeguardRuling *ruling
+      = safeguard_meeting_check_size (meeting, error)
+            ? evaluate (subject, meeting, skipped, SAFEGUARD_TYPE_MEETING_RULING, error)
+            : NULL;
 
   if (ruling == NULL)
-    safeguard_request_locate (place_of (subject->record, "items"), error);
+    safeguard_request_place_at (place_of (subject->record, "items"), error);
+  else if (ruling->at.day == 0)
+    {
+      if (subject->at != NULL)
+        ask_at (SAFEGUARD_RESULT (ruling), safeguard_moment_from_date_time (subject->at));
+      ruling->at = ruling->lead->at;
+    }
 
-  return (SafeguardRuling *)ruling;
+  return ruling;
 }
 
 /* --- a vote */
@@ -212,6 +304,7 @@ static gboolean
 fill_votes (SafeguardRequest *request,
             const SafeguardNode *node,
             SafeguardVote *vote,
+            GHashTable *skipped,
             GError **error)
 {
   const SafeguardNode *votes = safeguard_node_require (node, "votes", request->log);
@@ -226,7 +319,7 @@ fill_votes (SafeguardRequest *request,
       if (ballot < 0)
         return safeguard_request_check (request, error);
       if (!safeguard_vote_cast (vote, child->key, (SafeguardBallot)(ballot + 1), &failure)
-          && !safeguard_request_overhears (request, child->key, &failure))
+          && !skip (request, child->key, child, skipped, &failure))
         return safeguard_request_refuse (child, failure, error);
     }
 
@@ -237,6 +330,7 @@ static gboolean
 fill_conflicts (SafeguardRequest *request,
                 const SafeguardNode *node,
                 SafeguardVote *vote,
+                GHashTable *skipped,
                 GError **error)
 {
   const SafeguardNode *list = safeguard_node_get (node, "conflicts");
@@ -251,7 +345,7 @@ fill_conflicts (SafeguardRequest *request,
       if (voter == NULL)
         return safeguard_request_check (request, error);
       if (!safeguard_vote_declare_conflict (vote, voter, &failure)
-          && !safeguard_request_overhears (request, voter, &failure))
+          && !skip (request, voter, child, skipped, &failure))
         return safeguard_request_refuse (child, failure, error);
     }
 
@@ -288,6 +382,7 @@ static SafeguardVote *
 read_vote (SafeguardRequest *request,
            const SafeguardNode *node,
            SafeguardGovernance *governance,
+           GHashTable *skipped,
            GError **error)
 {
   g_autoptr (SafeguardVote) vote = NULL;
@@ -298,8 +393,8 @@ read_vote (SafeguardRequest *request,
       return NULL;
     }
   vote = make_vote (request, node, governance, error);
-  if (vote == NULL || !fill_votes (request, node, vote, error)
-      || !fill_conflicts (request, node, vote, error)
+  if (vote == NULL || !fill_votes (request, node, vote, skipped, error)
+      || !fill_conflicts (request, node, vote, skipped, error)
       || !safeguard_record_read_events (request, node, SAFEGUARD_RECORD (vote), error))
     return NULL;
 
@@ -314,7 +409,7 @@ safeguard_record_assess_vote (SafeguardRequest *request,
 {
   SafeguardGovernance *governance = safeguard_policy_get_governance (policy, error);
   g_autoptr (SafeguardVote) vote
-      = governance != NULL ? read_vote (request, node, governance, error) : NULL;
+      = governance != NULL ? read_vote (request, node, governance, NULL, error) : NULL;
 
   return vote != NULL
              ? (SafeguardRuling *)safeguard_governance_assess_vote (governance, vote, error)
@@ -324,5 +419,12 @@ safeguard_record_assess_vote (SafeguardRequest *request,
 SafeguardRuling *
 safeguard_judge_vote (const SafeguardSubject *subject, GError **error)
 {
-  return safeguard_record_assess_vote (subject->request, subject->record, subject->policy, error);
+  SafeguardGovernance *governance = safeguard_policy_get_governance (subject->policy, error);
+  g_autoptr (GHashTable) skipped = g_hash_table_new (NULL, NULL);
+  g_autoptr (SafeguardVote) vote
+      = governance != NULL
+            ? read_vote (subject->request, subject->record, governance, skipped, error)
+            : NULL;
+
+  return vote != NULL ? evaluate (subject, vote, skipped, SAFEGUARD_TYPE_VOTE_RULING, error) : NULL;
 }

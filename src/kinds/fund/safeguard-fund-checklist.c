@@ -78,7 +78,7 @@ add_item (const Section *self,
   parts.subject_field = "from";
   parts.detail = self->year_text;
   parts.detail_field = "year";
-  parts.is_minor = parts.due == 0;
+  parts.is_minor = parts.due == 0 && type != SAFEGUARD_FUND_PLEDGED;
   if (parts.who == NULL)
     parts.who = who != NULL && type != SAFEGUARD_FUND_CONTRIBUTION_REQUESTED ? who_name
                                                                              : name_host (funding);

@@ -38,6 +38,11 @@ SafeguardDayNumber safeguard_meeting_events_find_day (const GPtrArray *events,
 /* Fails with UNKNOWN_EVENT and the nearest type. */
 gboolean safeguard_meeting_reject_type (const char *type, GError **error);
 
+/* @fields are those of an event "attended", or of an entry under `present`. @error is required. */
+gboolean safeguard_meeting_read_attendee (SafeguardMeeting *meeting,
+                                          const SafeguardNode *fields,
+                                          GError **error);
+
 /* Called for an event that the rules reject. It takes @failure. */
 typedef void (*SafeguardRejectFunc) (SafeguardEvent *event, GError *failure, gpointer data);
 

@@ -97,16 +97,13 @@ open_meeting (SafeguardPolicy *policy, SafeguardEvent *event, GError **error)
   return meeting;
 }
 
-static gboolean
-add_attendee (SafeguardMeeting *meeting, SafeguardEvent *event, GError **error)
+gboolean
+safeguard_meeting_read_attendee (SafeguardMeeting *meeting,
+                                 const SafeguardNode *fields,
+                                 GError **error)
 {
-  const SafeguardNode *fields = safeguard_event_peek_payload (event, NULL);
-  const char *person = require (event, "person", error);
-
-  if (person == NULL)
-    return FALSE;
-
   g_autoptr (SafeguardIssueLog) log = safeguard_issue_log_new (TRUE);
+  const char *person = safeguard_node_require_text (fields, "person", log);
   const SafeguardNode *as = safeguard_node_get (fields, "as");
   const char *agency = safeguard_node_as_text (safeguard_node_get (fields, "agency"), log);
   const char *role = safeguard_node_as_text (safeguard_node_get (fields, "role"), log);
@@ -181,7 +178,10 @@ read_event (SafeguardPolicy *policy,
           "Correct the existing event, or create a new record for another meeting.",
           "the meeting has already been opened");
     case SAFEGUARD_MEETING_ATTENDED:
-      return meeting == NULL || add_attendee (meeting, event, error);
+      return meeting == NULL
+             || (require (event, "person", error) != NULL
+                 && safeguard_meeting_read_attendee (
+                     meeting, safeguard_event_peek_payload (event, NULL), error));
     case SAFEGUARD_MEETING_ARRIVED:
     case SAFEGUARD_MEETING_LEFT:
       return meeting == NULL || add_movement (meeting, event, error);
