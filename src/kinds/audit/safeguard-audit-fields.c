@@ -24,6 +24,12 @@ static const struct
     [SAFEGUARD_AUDIT_SIGNED_OFF] = {"The audit is signed off", NULL, "Note"},
 };
 
+const char *
+safeguard_audit_get_event_title (SafeguardAuditEventType type)
+{
+  return wording[type].title;
+}
+
 static void
 add_described (SafeguardFields *fields,
                const char *name,

@@ -10,6 +10,7 @@ SafeguardEvent *safeguard_audit_find_opened (const GPtrArray *events);
 SafeguardAuditScheme *
 safeguard_audit_read_scheme (SafeguardPolicy *policy, SafeguardEvent *opened, GError **error);
 
+const char *safeguard_audit_get_event_title (SafeguardAuditEventType type);
 /* The fields of @type. @scheme is NULL for "opened", and only then. (transfer full) */
 SafeguardFields *safeguard_audit_fields_new (const SafeguardAuditScheme *scheme,
                                              SafeguardAuditEventType type);

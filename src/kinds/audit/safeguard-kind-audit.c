@@ -24,7 +24,23 @@ add_types (const SafeguardContext *context, GStrvBuilder *out)
 static void
 skip (SafeguardEvent *event, GError *error, gpointer result)
 {
-  safeguard_result_skip_event (result, event, &error);
+  SafeguardAuditEventType type = safeguard_audit_event_get_type_of (event);
+  SafeguardIssue *issue = safeguard_error_peek_issue (error);
+
+  /* A faulty field is named as in an error. An entry that is only out of order gets its title. */
+  if (type == SAFEGUARD_AUDIT_UNKNOWN_EVENT || issue == NULL
+      || (safeguard_issue_get_path (issue) != NULL
+          && safeguard_issue_get_code (issue) != SAFEGUARD_ERROR_UNKNOWN_ACTOR))
+    {
+      safeguard_result_skip_event (result, event, &error);
+      return;
+    }
+  safeguard_result_take_warning (
+      result,
+      g_strdup_printf ("Check the entry '%s' (%s). It is not counted, because %s.",
+                       safeguard_audit_get_event_title (type), safeguard_event_get_id (event),
+                       safeguard_issue_get_message (issue)));
+  g_error_free (error);
 }
 
 static gboolean
