@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
 """The checklists of a meeting, a fund and an audit, from the first entry to the last."""
 import json
+import random
 import unittest
 from datetime import date
 
@@ -41,6 +42,28 @@ class Meeting(unittest.TestCase):
         self.assertEqual(record.evaluate('2026-11-18').status, 'closed')
         record.add('vote', id='v2', at='2026-11-10', decision='notify-serious-incident', council='yes')
         self.assertEqual(steps(record), ['notify-panel/v2'])
+
+
+class Routes(unittest.TestCase):
+    def test_a_file_and_a_record_get_the_same_summary(self):
+        rng, door, at = random.Random(1), Door(), '2026-11-10'
+        area = Area.open('rutland', now='2026-12-01')
+        for verb in ('meeting', 'vote') * 20:
+            agencies = rng.sample(PARTNERS, rng.randint(0, 3))
+            if verb == 'meeting':
+                record = meeting_of(agencies)
+                file = {'body': 'executive', 'present': [{'person': name, 'agency': name} for name in agencies]}
+            else:
+                file = {'decision': rng.choice(('notify-serious-incident', 'approve-budget')),
+                        'votes': {name: rng.choice(('yes', 'yes', 'no', 'abstain')) for name in agencies}}
+                record = area.create('meeting')
+                record.add('vote', {'at': at, 'decision': file['decision'], **file['votes']})
+            day = rng.choice(('2026-11-11', '2026-11-17', '2026-11-30'))
+            expected = json.loads(record.evaluate(day).to_json())['summary']
+            for given in ({**file, 'at': at}, json.loads(record.to_json())):
+                with self.subTest(given=given, day=day):
+                    answer = door.ask(verb, input=given, policy='rutland', at=day, model=True, lapsed=True)
+                    self.assertEqual(answer['summary'], expected)
 
 
 class Fund(unittest.TestCase):
