@@ -62,7 +62,13 @@ convert (const SafeguardSubject *subject,
   g_autoptr (SafeguardAreaRecord) record = safeguard_subject_new_record (subject, "meeting");
   g_autoptr (SafeguardJson) json = safeguard_json_new_line ();
 
-  g_hash_table_add (skipped, (gpointer)safeguard_node_get (subject->record, "events"));
+  /* In a comparison, the input can also have keys that label it. */
+  SAFEGUARD_NODE_FOREACH (member, subject->record)
+    if (g_str_equal (member->key, "events")
+        || !g_strv_contains (SAFEGUARD_IS_VOTE (checked) ? safeguard_request_vote_keys
+                                                         : safeguard_request_meeting_keys,
+                             member->key))
+      g_hash_table_add (skipped, (gpointer)member);
   write_except (subject->record, skipped, json);
 
   g_autofree char *text = safeguard_json_to_text (json);
