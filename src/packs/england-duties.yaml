@@ -664,29 +664,38 @@ thresholds:
       by: today
       contact: true
       not-for: public
+      done: Risk of harm assessed
+      ended-by: referral-received
     strategy-discussion:
       do: Hold a strategy discussion with the police and health to agree how to keep the child safe.
       who: social worker
       by: today
       not-for: public
+      done: Strategy discussion held
+      done-by: strategy-discussion
     assess-disabled-child:
       do: Complete the assessment of the disabled child's needs.
       who: children's social care
       clock: assessment
+      done: Assessment completed
     safe-bed:
       do: Find them somewhere safe to stay tonight, then assess their needs.
       who: social worker
       by: tonight
+      done: Safe place to stay found
     apply-for-order:
       do: >-
         Apply to court for an emergency protection, child assessment, care or supervision order, unless satisfied that
         the child can be kept safe without one (section 47(6)).
       who: the council, with its lawyers
       by: decide today
+      done: "Court order applied for, or ruled out"
+      ended-by: [emergency-protection-order-made, care-order-made]
     reply:
       do: Decide what happens next, and tell the referrer.
       who: social worker
       clock: referral-decision
+      done: Referral decided
   families:
     open: >-
       Tell the parents what you will pass on and why, unless that could put anyone at risk. Do not wait for them to
@@ -738,13 +747,15 @@ thresholds:
       family: Tell the parents, unless home may be the cause. Agree with the child how to do it.
       tell-family: "yes"
       steps:
-        - {do: Listen to the child. Get any injuries treated., who: an adult the child trusts, by: now, anywhere: true}
+        - {do: Listen to the child. Get any injuries treated., who: an adult the child trusts, by: now, anywhere: true,
+           id: listen-and-treat, done: Child heard and any injuries treated}
     - when:
         all:
           - {any: [non-mobile-baby-with-bruise, {all: [unexplained-injury, {age: {under: 1}}]}]}
           - {none: [seen-by-childrens-doctor]}
       steps:
-        - {do: Arrange for a paediatrician to see the baby., who: children's social care, by: now, anywhere: true}
+        - {do: Arrange for a paediatrician to see the baby., who: children's social care, by: now, anywhere: true,
+           id: see-paediatrician, done: Examination by a paediatrician arranged}
     # What is reason by itself is discussed at once, whatever else comes first.
     - when:
         any:
@@ -776,6 +787,8 @@ thresholds:
           who: the council where the child is now
           by: today
           not-for: public
+          id: consult-home-council
+          done: Home council consulted
     # What the police or a court protect for a time; the days run from when it began.
     - when: in-police-protection
       steps:
@@ -783,45 +796,62 @@ thresholds:
           who: social worker
           clock: police-protection
           by: within 72 hours of its start
+          id: place-after-police-protection
+          done: Safe place agreed
+          urgency: today
     - when: emergency-protection-order
       steps:
         - do: Agree a safe place for the child before the order expires. Check the date on the order.
           who: social worker
           clock: emergency-protection-order
           by: within eight days of the order
+          id: place-after-order
+          done: Safe place agreed
+          urgency: today
     - when: young-carer
       steps:
-        - {do: Describe the child's caring role and request a young carer's assessment. The child or a parent can also ask., who: the person with the concern, by: today}
+        - {do: Describe the child's caring role and request a young carer's assessment. The child or a parent can also ask., who: the person with the concern, by: today,
+           id: refer-young-carer, done: Young carer's assessment requested, done-by: referral-received}
     - when: {all: [goes-missing, child-back]}
       steps:
-        - {do: Ask the child what happened., who: parent or carer, by: today}
+        - {do: Ask the child what happened., who: parent or carer, by: today,
+           id: ask-what-happened, done: Child asked what happened, ended-by: return-home-interview-held}
     - when: {all: [goes-missing, {none: [child-back]}]}
       steps:
         - do: If the child is still missing, call the police now. Use 999 if you fear for their safety.
           anywhere: true
           who: parent or carer
           by: now
+          id: report-missing
+          done: Police told that the child is missing
     - when: privately-fostered
       steps:
-        - {do: Tell the council who is caring for the child. Do not assume it already knows., who: "carer, parent or anyone who finds out", by: today, contact: true, not-for: social-worker}
-        - {do: Visit the home and see the child., who: the council, by: within seven working days}
+        - {do: Tell the council who is caring for the child. Do not assume it already knows., who: "carer, parent or anyone who finds out", by: today, contact: true, not-for: social-worker,
+           id: report-private-fostering, done: Council told of the private fostering, done-by: private-fostering-notified, ended-by: private-fostering-visited}
+        - {do: Visit the home and see the child., who: the council, by: within seven working days,
+           id: visit-private-foster-home, done: Home visited, done-by: private-fostering-visited, urgency: next}
     - when: {any: [homeless-at-16-or-17, {all: [family-without-a-home, {age: {at-least: 16, at-most: 17}}]}]}
       steps: [safe-bed]
     - when: disabled
       steps: [assess-disabled-child]
     - when: unborn-child
       steps:
-        - {do: "Explain your concerns, and say when the baby is due.", who: "midwife, or anyone concerned", by: as soon as you have a concern, contact: true, not-for: social-worker}
+        - {do: "Explain your concerns, and say when the baby is due.", who: "midwife, or anyone concerned", by: as soon as you have a concern, contact: true, not-for: social-worker,
+           id: refer-unborn-baby, done: Unborn baby referred, done-by: referral-received}
     - when: nobody-to-care
       steps:
-        - {do: Stay with the child until help arrives., who: anyone present, by: now, anywhere: true}
-        - {do: "Accommodate the child, or find a safe adult to care for them.", who: social worker, by: today}
+        - {do: Stay with the child until help arrives., who: anyone present, by: now, anywhere: true,
+           id: stay-with-child, done: Stayed with the child until help arrived, ended-by: became-looked-after}
+        - {do: "Accommodate the child, or find a safe adult to care for them.", who: social worker, by: today,
+           id: find-carer, done: Safe carer found, ended-by: became-looked-after}
     - when: unaccompanied-asylum-seeker
       steps:
-        - {do: Find the child somewhere safe to stay tonight. Look for signs of trafficking., who: social worker, by: tonight}
+        - {do: Find the child somewhere safe to stay tonight. Look for signs of trafficking., who: social worker, by: tonight,
+           id: accommodate-unaccompanied-child, done: Safe place to stay found, ended-by: became-looked-after}
     - when: age-disputed
       steps:
-        - {do: Treat them as a child until their age is assessed., who: everyone who meets them, by: now, anywhere: true}
+        - {do: Treat them as a child until their age is assessed., who: everyone who meets them, by: now, anywhere: true,
+           id: treat-as-child, done: Treated as a child until their age was assessed}
     - when: child-protection-plan
       steps:
         - &own-worker
@@ -830,18 +860,26 @@ thresholds:
           by: today
           contact: true
           not-for: social-worker
-        - &new-discussion {do: Decide whether a new strategy discussion is needed., who: the child's social worker, by: today}
+          id: update-social-worker
+          done: Social worker updated
+        - &new-discussion {do: Decide whether a new strategy discussion is needed., who: the child's social worker, by: today,
+                           id: consider-new-discussion, done: Need for a new strategy discussion decided, ended-by: strategy-discussion}
     - when: family-without-a-home
       steps:
-        - {do: Ask the council's housing team for somewhere to stay., who: "the family, with your help", by: today}
+        - {do: Ask the council's housing team for somewhere to stay., who: "the family, with your help", by: today,
+           id: ask-housing, done: Housing team asked}
     - when: home-educated
       steps:
         - do: If the education may not be suitable, ask the parents how the child is taught.
           who: the council's education service
           by: allow at least 15 days for a reply
+          id: ask-about-education
+          done: Suitability of the education considered
+          urgency: next
     - when: {any: [in-custody, kinship-care]}
       steps:
-        - {do: "Find out who is caring for the child, and who the child trusts there.", who: someone who knows the child, by: today}
+        - {do: "Find out who is caring for the child, and who the child trusts there.", who: someone who knows the child, by: today,
+           id: find-trusted-adult, done: Carer and trusted adult identified}
     - when: {age: {at-least: 18}}
       steps:
         - do: >-
@@ -849,45 +887,63 @@ thresholds:
             too.
           who: the person with the concern
           by: today
+          id: tell-adult-social-care
+          done: Adult social care told
     - when: person-posing-a-risk
       steps:
-        - {do: Work with the police and probation to assess the risk that the person poses., who: social worker, by: today}
+        - {do: Work with the police and probation to assess the risk that the person poses., who: social worker, by: today,
+           id: assess-person, done: Risk from the person assessed}
     - when: sibling-harmed
       steps:
-        - {do: Make sure every child in the household is safe., who: social worker, by: today, anywhere: true}
+        - {do: Make sure every child in the household is safe., who: social worker, by: today, anywhere: true,
+           id: check-household, done: Safety of the other children checked}
     - when: suspect-released
       steps:
-        - {do: Review the safety of every child the suspect could have contact with., who: police and social worker, by: "before the release, otherwise today"}
+        - {do: Review the safety of every child the suspect could have contact with., who: police and social worker, by: "before the release, otherwise today",
+           id: review-suspects-contact, done: Suspect's contact with children reviewed}
     - when: allegation-against-staff
       steps:
-        - {do: Make sure no child is left with the person accused., who: the employer, by: now, anywhere: true}
+        - {do: Make sure no child is left with the person accused., who: the employer, by: now, anywhere: true,
+           id: separate-from-accused, done: Children kept away from the person accused}
         - &designated-officer
           do: Report the allegation to the local authority designated officer (LADO).
           who: the employer
           contact: allegations
           clock: lado-informed
+          id: lado-informed
+          done: Allegation reported to the designated officer
+          counts-from: allegation-against-staff
     - when: harms-others
       steps:
-        - {do: Find out what each child needs to be safe., who: social worker, by: today}
+        - {do: Find out what each child needs to be safe., who: social worker, by: today,
+           id: assess-each-child, done: Each child's needs identified}
     - when: modern-slavery
       steps:
         - do: Refer the child to the National Referral Mechanism. The child's consent is not needed.
           who: the council or the police
           by: once the child is safe
+          id: national-referral-mechanism
+          done: Referred to the National Referral Mechanism
+          urgency: next
     - when: online-grooming-or-images
       steps:
         - do: Tell the police. Report grooming to CEOP, and images to the Internet Watch Foundation.
           who: the person with the concern
           by: today
+          id: report-online-abuse
+          done: Online abuse reported
     - when: forced-marriage
       steps:
-        - {do: Call 999 if the child may be taken away soon., who: the person with the concern, by: now, anywhere: true}
+        - {do: Call 999 if the child may be taken away soon., who: the person with the concern, by: now, anywhere: true,
+           id: prevent-removal, done: Risk of the child being taken away checked}
     - when: mental-health-problems-in-the-family
       steps:
         - do: Tell children's social care at once if the parent has suicidal thoughts, or has delusions about the child.
           who: someone who knows the parent
           by: now
           not-for: social-worker
+          id: check-parents-illness
+          done: Risk from the parent's illness checked
     - when:
         any:
           - mental-health-problems-in-the-family
@@ -896,17 +952,22 @@ thresholds:
           - illness-in-the-family
           - parent-in-prison
       steps:
-        - {do: "Ask who cares for the child, and whether the child cares for a parent.", who: someone who knows the family, by: today}
+        - {do: "Ask who cares for the child, and whether the child cares for a parent.", who: someone who knows the family, by: today,
+           id: ask-who-cares, done: Asked who cares for whom}
     - when: eating-disorder
       steps:
-        - {do: Ask for a referral to the eating disorder team., who: "the family, or their GP", by: today}
-        - {do: Begin treatment., who: the eating disorder team, by: "within one week if urgent, otherwise four weeks"}
+        - {do: Ask for a referral to the eating disorder team., who: "the family, or their GP", by: today,
+           id: refer-eating-disorder, done: Referral to the eating disorder team requested}
+        - {do: Begin treatment., who: the eating disorder team, by: "within one week if urgent, otherwise four weeks",
+           id: treat-eating-disorder, done: Treatment started, urgency: next}
     - when: child-misuses-substances
       steps:
-        - {do: "Ask who supplies the alcohol or drugs, and why.", who: an adult the child trusts, by: today}
+        - {do: "Ask who supplies the alcohol or drugs, and why.", who: an adult the child trusts, by: today,
+           id: ask-who-supplies, done: Asked who supplies the alcohol or drugs}
     - when: bullying
       steps:
-        - {do: Stop the bullying. Ask both children what happened., who: the school, by: today}
+        - {do: Stop the bullying. Ask both children what happened., who: the school, by: today,
+           id: stop-bullying, done: Bullying dealt with}
   # The most serious first. What is low is not told before harm has been asked about.
   duties:
     - id: immediate-protection
@@ -921,7 +982,10 @@ thresholds:
             safely can.
           who: the person with the concern
           by: now
-        - {do: "Tell children's social care too.", who: the caller, by: once help is coming, contact: true, not-for: social-worker}
+          id: call-999
+          done: Immediate danger ended
+        - {do: "Tell children's social care too.", who: the caller, by: once help is coming, contact: true, not-for: social-worker,
+           id: refer, done: Referral made, done-by: referral-received}
       family: Tell the child that help is coming. Tell the family once the child is safe.
       tell-family: not-first
       in-case:
@@ -930,8 +994,10 @@ thresholds:
           short: Call 999 now. Ask for an ambulance.
           emergency-service: ambulance
           steps:
-            - {do: "Call 999. Say what was taken, how much and when. Stay with the child.", who: anyone present, by: now}
-            - {do: "Tell children's social care too.", who: the caller, by: once help is coming, contact: true, not-for: social-worker}
+            - {do: "Call 999. Say what was taken, how much and when. Stay with the child.", who: anyone present, by: now,
+               id: call-999, done: Immediate danger ended}
+            - {do: "Tell children's social care too.", who: the caller, by: once help is coming, contact: true, not-for: social-worker,
+               id: refer, done: Referral made, done-by: referral-received}
           family: Tell the parents where the child is, unless that could put anyone at risk.
           tell-family: "yes"
       do: >-
@@ -958,6 +1024,9 @@ thresholds:
           who: the person with the concern
           by: now
           contact: true
+          id: refer
+          done: Referral made
+          done-by: referral-received
         - strategy-discussion
       family: open
       tell-family: "yes"
@@ -973,6 +1042,8 @@ thresholds:
               who: the person refused access
               by: now
               contact: true
+              id: report-refusal
+              done: Refusal reported to the manager
             - apply-for-order
           family: *access-family
           tell-family: not-first
@@ -985,10 +1056,15 @@ thresholds:
               who: the person with the concern
               by: now
               contact: true
+              id: refer
+              done: Referral made
+              done-by: referral-received
             - do: If no one answers, keep the child with you. Call 999 if home may be unsafe.
               anywhere: true
               who: safeguarding lead, or anyone with the child
               by: before the child goes home
+              id: keep-child-with-you
+              done: Child kept safe until social care responded
             - strategy-discussion
         # The council must make enquiries, with no further test.
         - when: in-police-protection
@@ -998,7 +1074,8 @@ thresholds:
           why: &order "Emergency protection order: the council must make enquiries (Children Act 1989, section 47(1)(a)(i))"
           once-referred: {why: *order}
       once-referred:
-        steps: [strategy-discussion, {do: Begin the section 47 enquiries., who: social worker, by: today}]
+        steps: [strategy-discussion, {do: Begin the section 47 enquiries., who: social worker, by: today,
+                                      id: begin-enquiries, done: Section 47 enquiries started, done-by: section-47-enquiry-started}]
         headline: Hold the strategy discussion today, and begin child protection enquiries (section 47)
         short: "Today: strategy discussion"
         do: hold a strategy discussion with health and the police today, and begin the enquiries
@@ -1019,7 +1096,10 @@ thresholds:
             child safe.
           who: anyone who is with the child
           by: now
-        - {do: "Tell children's social care too.", who: the person with the concern, by: now, contact: true, not-for: social-worker}
+          id: get-medical-help
+          done: Medical help obtained
+        - {do: "Tell children's social care too.", who: the person with the concern, by: now, contact: true, not-for: social-worker,
+           id: refer, done: Referral made, done-by: referral-received}
       family: "Tell the parents, unless that could put anyone at risk."
       tell-family: "yes"
       do: >-
@@ -1035,6 +1115,8 @@ thresholds:
             anywhere: true
             who: social worker
             by: now
+            id: get-medical-help
+            done: Medical help obtained
           - reply
       clocks: [referral-decision, assessment]
       verified: false
@@ -1048,7 +1130,8 @@ thresholds:
       headline: Tell children's social care today
       short: "Today: tell children's social care"
       steps:
-        - {do: "Pass on what you know, in the child's own words. You do not need to be sure.", who: the person with the concern, by: today, contact: true}
+        - {do: "Pass on what you know, in the child's own words. You do not need to be sure.", who: the person with the concern, by: today, contact: true,
+           id: refer, done: Referral made, done-by: referral-received}
         - strategy-discussion
       family: open
       tell-family: "yes"
@@ -1058,19 +1141,22 @@ thresholds:
           headline: Call children's social care now
           short: "Now: call children's social care"
           steps:
-            - {do: "Call children's social care, whatever the explanation.", who: the person who saw the injury, by: now, contact: true}
+            - {do: "Call children's social care, whatever the explanation.", who: the person who saw the injury, by: now, contact: true,
+               id: refer, done: Referral made, done-by: referral-received}
             - strategy-discussion
         - when: {any: [harmful-practice, forced-marriage, honour-based-abuse]}
           headline: Tell children's social care today. Do not warn the family.
           steps:
-            - {do: "Explain your concerns, and mention any travel plans.", who: the person with the concern, by: today, contact: true}
+            - {do: "Explain your concerns, and mention any travel plans.", who: the person with the concern, by: today, contact: true,
+               id: refer, done: Referral made, done-by: referral-received}
             - strategy-discussion
         - when: nobody-to-care
           urgency: now
           headline: Call children's social care now. Stay with the child.
           short: "Now: call social care, stay with the child"
           steps:
-            - {do: "Call children's social care, and say what you know.", who: anyone present, by: now, contact: true}
+            - {do: "Call children's social care, and say what you know.", who: anyone present, by: now, contact: true,
+               id: refer, done: Referral made, done-by: referral-received}
             - strategy-discussion
         - when: harm-of-long-ago
           headline: Tell children's social care today. The alleged abuser may still have contact with children.
@@ -1079,29 +1165,37 @@ thresholds:
           headline: Call social care before the child goes home
           short: Call social care before the child goes home
           steps:
-            - {do: "Pass on the child's own words. Ask if home is safe.", who: the person who was told, by: now, contact: true}
+            - {do: "Pass on the child's own words. Ask if home is safe.", who: the person who was told, by: now, contact: true,
+               id: refer, done: Referral made, done-by: referral-received}
             - do: If no one answers, keep the child with you. Call 999 if home may be unsafe.
               anywhere: true
               who: safeguarding lead, or anyone with the child
               by: before the child goes home
+              id: keep-child-with-you
+              done: Child kept safe until social care responded
         # The child who is born and hurt comes first.
         - &born-and-hurt
           when: {all: [unborn-child, {any: [unexplained-injury, non-accidental-injury, abuse]}]}
           headline: Tell children's social care today. Say that a child is hurt and a baby is due.
           short: "Today: tell children's social care"
           steps:
-            - {do: "Describe what you have seen, and any explanation given.", who: the person with the concern, by: today, contact: true}
-            - {do: "Make a safety plan for the baby with a parent who does not pose a risk.", who: social worker and midwife, by: now, anywhere: true}
+            - {do: "Describe what you have seen, and any explanation given.", who: the person with the concern, by: today, contact: true,
+               id: refer, done: Referral made, done-by: referral-received}
+            - {do: "Make a safety plan for the baby with a parent who does not pose a risk.", who: social worker and midwife, by: now, anywhere: true,
+               id: plan-for-baby, done: Safety plan made for the baby}
         - when: unborn-child
           headline: Tell children's social care today. Do not wait for the birth.
           steps:
-            - {do: "Explain your concerns, and say when the baby is due.", who: "midwife, or anyone concerned", by: today, contact: true}
-            - {do: "Make a safety plan for the baby with a parent who does not pose a risk.", who: social worker and midwife, by: now, anywhere: true}
+            - {do: "Explain your concerns, and say when the baby is due.", who: "midwife, or anyone concerned", by: today, contact: true,
+               id: refer-unborn-baby, done: Unborn baby referred, done-by: referral-received}
+            - {do: "Make a safety plan for the baby with a parent who does not pose a risk.", who: social worker and midwife, by: now, anywhere: true,
+               id: plan-for-baby, done: Safety plan made for the baby}
             - strategy-discussion
         - when: {any: [child-sexual-exploitation, criminal-exploitation, modern-slavery, exploitation]}
           headline: Tell children's social care today. Someone may be exploiting this child.
           steps:
-            - {do: "Pass on names, places and what you saw.", who: the person who noticed, by: today, contact: true}
+            - {do: "Pass on names, places and what you saw.", who: the person who noticed, by: today, contact: true,
+               id: refer, done: Referral made, done-by: referral-received}
             - strategy-discussion
       do: tell children's social care today, using the child's own words if you have them. You do not need to be sure
       who: the person with the concern
@@ -1111,7 +1205,8 @@ thresholds:
         headline: Make sure the child is safe, then hold a strategy discussion
         short: Protect the child and hold a strategy discussion
         steps:
-          - {do: Make sure the child is safe., who: social worker, by: now, contact: true}
+          - {do: Make sure the child is safe., who: social worker, by: now, contact: true,
+             id: make-safe, done: Child's safety checked}
           - strategy-discussion
         do: make sure the child is safe, and decide today whether to hold a strategy discussion with health and the police
         who: a children's social worker
@@ -1125,7 +1220,8 @@ thresholds:
       headline: Tell children's social care today, unless you can rule out significant harm
       short: "Today: rule out harm, or tell social care"
       steps:
-        - {do: Pass on the information you have., who: the person with the concern, by: today, contact: true}
+        - {do: Pass on the information you have., who: the person with the concern, by: today, contact: true,
+           id: refer, done: Referral made, done-by: referral-received}
         - weigh-harm
       family: open
       tell-family: "yes"
@@ -1135,19 +1231,22 @@ thresholds:
           headline: Call children's social care now. Stay with the child.
           short: "Now: call social care, stay with the child"
           steps:
-            - {do: "Call children's social care, and say what you know.", who: anyone present, by: now, contact: true}
+            - {do: "Call children's social care, and say what you know.", who: anyone present, by: now, contact: true,
+               id: refer, done: Referral made, done-by: referral-received}
             - reply
         - when: {all: [neglect, help-refused]}
           headline: Tell children's social care today, even though the parents refused help
           short: "Today: tell children's social care"
           steps:
-            - {do: "Say what you have seen, how often, and what help was refused.", who: "safeguarding lead, or anyone concerned", by: today, contact: true}
+            - {do: "Say what you have seen, how often, and what help was refused.", who: "safeguarding lead, or anyone concerned", by: today, contact: true,
+               id: refer, done: Referral made, done-by: referral-received}
             - reply
         - when: allegation-against-staff
           headline: Make sure no child is left with the person accused, and tell social care today
           short: "Today: keep children away from the person accused"
           steps:
-            - {do: Make sure no child is left with the person accused., who: the employer, by: now, anywhere: true}
+            - {do: Make sure no child is left with the person accused., who: the employer, by: now, anywhere: true,
+               id: separate-from-accused, done: Children kept away from the person accused}
             - *designated-officer
             - weigh-harm
           family: With the designated officer, agree who will tell the family.
@@ -1156,34 +1255,41 @@ thresholds:
           headline: Tell children's social care today. You do not need to be sure.
           short: "Today: tell children's social care"
           steps:
-            - {do: "Say what you have seen, how often, and whether the child is safe tonight.", who: the person with the concern, by: today, contact: true}
+            - {do: "Say what you have seen, how often, and whether the child is safe tonight.", who: the person with the concern, by: today, contact: true,
+               id: refer, done: Referral made, done-by: referral-received}
             - reply
         - when: {any: [homeless-at-16-or-17, privately-fostered]}
           headline: Tell children's social care today. You do not need to be sure.
           short: "Today: tell children's social care"
           steps:
-            - {do: "Say what you know, and where the child will sleep tonight.", who: the person with the concern, by: today, contact: true}
+            - {do: "Say what you know, and where the child will sleep tonight.", who: the person with the concern, by: today, contact: true,
+               id: refer, done: Referral made, done-by: referral-received}
             - reply
         - *born-and-hurt
         - when: unborn-child
           headline: Tell children's social care today. Do not wait for the birth.
           short: "Today: tell children's social care"
           steps:
-            - {do: "Explain your concerns, and say when the baby is due.", who: "midwife, or anyone concerned", by: today, contact: true}
-            - {do: "Make a safety plan for the baby with a parent who does not pose a risk.", who: social worker and midwife, by: now, anywhere: true}
+            - {do: "Explain your concerns, and say when the baby is due.", who: "midwife, or anyone concerned", by: today, contact: true,
+               id: refer-unborn-baby, done: Unborn baby referred, done-by: referral-received}
+            - {do: "Make a safety plan for the baby with a parent who does not pose a risk.", who: social worker and midwife, by: now, anywhere: true,
+               id: plan-for-baby, done: Safety plan made for the baby}
         - when: signs-of-harm
           headline: Tell children's social care today. You do not need to be sure.
           short: "Today: tell children's social care"
           steps:
-            - {do: "Pass on what was said, in the same words.", who: the person who was told, by: today, contact: true}
+            - {do: "Pass on what was said, in the same words.", who: the person who was told, by: today, contact: true,
+               id: refer, done: Referral made, done-by: referral-received}
             - reply
         - when: self-harm
           steps:
-            - {do: Listen to the child. Get any injuries treated., who: an adult the child trusts, by: now, anywhere: true}
+            - {do: Listen to the child. Get any injuries treated., who: an adult the child trusts, by: now, anywhere: true,
+               id: listen-and-treat, done: Child heard and any injuries treated}
             - weigh-harm
         - when: {all: [goes-missing, child-back]}
           steps:
-            - {do: Ask the child what happened., who: parent or carer, by: today}
+            - {do: Ask the child what happened., who: parent or carer, by: today,
+               id: ask-what-happened, done: Child asked what happened, ended-by: return-home-interview-held}
             - weigh-harm
           family: Explain that this is to keep the child safe, not to punish them.
         - when: goes-missing
@@ -1192,7 +1298,10 @@ thresholds:
               anywhere: true
               who: parent or carer
               by: now
-            - {do: "Once the child is back, ask what happened.", who: parent or carer, by: today}
+              id: report-missing
+              done: Police told that the child is missing
+            - {do: "Once the child is back, ask what happened.", who: parent or carer, by: today,
+               id: ask-what-happened, done: Child asked what happened, ended-by: return-home-interview-held}
             - weigh-harm
           family: Explain that this is to keep the child safe, not to punish them.
       do: >-
@@ -1210,6 +1319,8 @@ thresholds:
               strategy discussion today. If you can, record who decided and why.
             who: social worker
             by: today
+            id: decide-on-harm
+            done: Risk of significant harm decided
           - reply
         do: assess today whether the child is suffering or may suffer significant harm, and decide the next steps
         who: a children's social worker
@@ -1234,9 +1345,11 @@ thresholds:
       urgency: next
       headline: Ask social care to assess the child's needs
       steps:
-        - {do: Make a referral to children's social care with the information you have., who: the person with the concern, by: today, contact: true}
+        - {do: Make a referral to children's social care with the information you have., who: the person with the concern, by: today, contact: true,
+           id: refer, done: Referral made, done-by: referral-received}
         - reply
-        - {do: Complete the assessment., who: children's social care, clock: assessment}
+        - {do: Complete the assessment., who: children's social care, clock: assessment,
+           id: complete-assessment, done: Assessment completed}
       family: agree
       tell-family: "yes"
       in-case:
@@ -1245,13 +1358,15 @@ thresholds:
           headline: Call children's social care now. Stay with the child.
           short: "Now: call social care, stay with the child"
           steps:
-            - {do: Call children's social care., who: anyone present, by: now, contact: true}
+            - {do: Call children's social care., who: anyone present, by: now, contact: true,
+               id: refer, done: Referral made, done-by: referral-received}
           family: Tell the parents where the child is, unless that could put anyone at risk.
           once-referred:
             urgency: now
             headline: Find a safe adult to care for the child now
             steps:
-              - {do: See the child., who: social worker, by: now}
+              - {do: See the child., who: social worker, by: now,
+                 id: see-child, done: Child seen, ended-by: assessment-completed}
               - reply
             family: Tell the parents where the child is, unless that could put anyone at risk.
         - when: {any: [unaccompanied-asylum-seeker, age-disputed]}
@@ -1259,18 +1374,22 @@ thresholds:
           headline: Ask social care to find the child a safe place for tonight
           short: Find the child a safe place for tonight
           steps:
-            - {do: Call children's social care for the area where the child is now., who: anyone present, by: now, contact: true}
+            - {do: Call children's social care for the area where the child is now., who: anyone present, by: now, contact: true,
+               id: refer, done: Referral made, done-by: referral-received}
             - reply
-            - {do: Complete the assessment., who: children's social care, clock: assessment}
+            - {do: Complete the assessment., who: children's social care, clock: assessment,
+               id: complete-assessment, done: Assessment completed}
           family: Ask the child first if it is safe to call the family.
           tell-family: not-first
           once-referred:
             urgency: today
             headline: Find the child a safe place for tonight
             steps:
-              - {do: See the child., who: social worker, by: now}
+              - {do: See the child., who: social worker, by: now,
+                 id: see-child, done: Child seen, ended-by: assessment-completed}
               - reply
-              - {do: Complete the assessment., who: children's social care, clock: assessment}
+              - {do: Complete the assessment., who: children's social care, clock: assessment,
+                 id: complete-assessment, done: Assessment completed}
             family: Ask the child first if it is safe to call the family.
             tell-family: not-first
         - when: child-protection-plan
@@ -1284,7 +1403,8 @@ thresholds:
           urgency: today
           headline: Ask social care for a safe place to stay tonight
           steps:
-            - {do: Make the call with the young person. Do not just send them to housing., who: anyone present, by: now, contact: true}
+            - {do: Make the call with the young person. Do not just send them to housing., who: anyone present, by: now, contact: true,
+               id: refer, done: Referral made, done-by: referral-received}
             - safe-bed
           family: Ask the young person first if it is safe to call home.
           tell-family: not-first
@@ -1301,32 +1421,39 @@ thresholds:
           headline: Tell the council about the private fostering today
           short: "Today: report the private fostering"
           steps:
-            - {do: Tell the council who is caring for the child. Do not assume it already knows., who: "carer, parent or anyone who finds out", by: today, contact: true}
-            - {do: Visit the home and see the child., who: the council, clock: private-fostering-visit}
+            - {do: Tell the council who is caring for the child. Do not assume it already knows., who: "carer, parent or anyone who finds out", by: today, contact: true,
+               id: report-private-fostering, done: Council told of the private fostering, done-by: private-fostering-notified, ended-by: private-fostering-visited}
+            - {do: Visit the home and see the child., who: the council, clock: private-fostering-visit,
+               id: visit-private-foster-home, done: Home visited, done-by: private-fostering-visited, urgency: next}
           family: Explain that the council must be told, and will visit.
           once-referred:
             urgency: today
             headline: Visit the home and see the child
             steps:
-              - {do: Find out today who is caring for the child., who: social worker, by: today}
-              - {do: Visit the home and see the child., who: the council, clock: private-fostering-visit}
+              - {do: Find out today who is caring for the child., who: social worker, by: today,
+                 id: identify-carer, done: Carer identified, ended-by: private-fostering-visited}
+              - {do: Visit the home and see the child., who: the council, clock: private-fostering-visit,
+                 id: visit-private-foster-home, done: Home visited, done-by: private-fostering-visited, urgency: next}
             family: Explain that the council must be told, and will visit.
         - when: {all: [young-carer, disabled]}
           headline: Ask for a young carer's assessment and a disabled child's assessment
           short: Ask for both assessments of the child
           steps:
-            - {do: Describe the child's caring role and their own needs. The child or a parent can also ask., who: the person with the concern, by: today, contact: true}
+            - {do: Describe the child's caring role and their own needs. The child or a parent can also ask., who: the person with the concern, by: today, contact: true,
+               id: refer, done: Referral made, done-by: referral-received}
             - reply
             - assess-disabled-child
         - when: disabled
           steps:
-            - {do: Make a referral to children's social care with the information you have., who: the person with the concern, by: today, contact: true}
+            - {do: Make a referral to children's social care with the information you have., who: the person with the concern, by: today, contact: true,
+               id: refer, done: Referral made, done-by: referral-received}
             - reply
             - assess-disabled-child
           once-referred:
             steps:
               - reply
-              - {do: See the child. Bring the due date forward if their needs require it., who: social worker or lead practitioner, by: now}
+              - {do: See the child. Bring the due date forward if their needs require it., who: social worker or lead practitioner, by: now,
+                 id: see-child, done: Child seen, ended-by: assessment-completed}
               - assess-disabled-child
         - when: family-without-a-home
           urgency: today
@@ -1335,7 +1462,8 @@ thresholds:
         - when: young-carer
           headline: Ask the council for a young carer's assessment
           steps:
-            - {do: Describe the child's caring role and request a young carer's assessment. The child or a parent can also ask., who: the person with the concern, by: today, contact: true}
+            - {do: Describe the child's caring role and request a young carer's assessment. The child or a parent can also ask., who: the person with the concern, by: today, contact: true,
+               id: refer-young-carer, done: Young carer's assessment requested, done-by: referral-received}
             - reply
       do: refer to children's social care for an assessment of the child's needs
       who: children's social care, led by a social worker
@@ -1345,8 +1473,10 @@ thresholds:
         headline: Assess which services the child needs
         steps:
           - reply
-          - {do: See the child. Bring the due date forward if their needs require it., who: social worker or lead practitioner, by: now}
-          - {do: Complete the assessment., who: children's social care, clock: assessment}
+          - {do: See the child. Bring the due date forward if their needs require it., who: social worker or lead practitioner, by: now,
+             id: see-child, done: Child seen, ended-by: assessment-completed}
+          - {do: Complete the assessment., who: children's social care, clock: assessment,
+             id: complete-assessment, done: Assessment completed}
         do: decide which services the child may need, and carry out an assessment
         who: children's social care, led by a social worker
       clocks: [referral-decision, assessment]
@@ -1374,14 +1504,20 @@ thresholds:
           by: today
           contact: true
           not-for: public
+          id: begin-early-help
+          done: Early help started
+          done-by: early-help-began
+          office-hours: true
       family: agree
       tell-family: "yes"
       in-case:
         - when: help-refused
           headline: Ask why the family said no, and offer help again
           steps:
-            - {do: Find out what would make it easier for the family to accept help., who: someone who knows the family, by: today}
-            - {do: "If they still decline and the child's needs are unmet, tell children's social care.", who: someone who knows the family, by: today, contact: true, not-for: social-worker}
+            - {do: Find out what would make it easier for the family to accept help., who: someone who knows the family, by: today,
+               id: offer-help-again, done: Help offered again, ended-by: early-help-began}
+            - {do: "If they still decline and the child's needs are unmet, tell children's social care.", who: someone who knows the family, by: today, contact: true, not-for: social-worker,
+               id: refer-if-declined, done: Referral considered, ended-by: [early-help-began, referral-received]}
       do: begin an early help assessment
       who: a lead practitioner from any agency that knows the family
       agreement: services need the family's agreement, but you can share the concern without it
@@ -1396,7 +1532,8 @@ thresholds:
       urgency: next
       headline: Offer help through school, health visitor or GP
       steps:
-        - {do: "Agree who will help, and set a review date.", who: someone who knows the child, by: today}
+        - {do: "Agree who will help, and set a review date.", who: someone who knows the child, by: today,
+           id: agree-help, done: Help and a review date agreed}
       family: agree
       tell-family: "yes"
       do: continue with universal services, and review if anything changes
@@ -1409,7 +1546,8 @@ thresholds:
       when: fgm-found
       stays: true
       steps:
-        - {do: "Report the FGM to the police yourself, on 101.", who: &who-reports "the teacher, nurse, doctor or social worker who found it or was told", clock: fgm-report}
+        - {do: "Report the FGM to the police yourself, on 101.", who: &who-reports "the teacher, nurse, doctor or social worker who found it or was told", clock: fgm-report,
+           id: fgm-report, done: FGM reported to the police, counts-from: fgm-found}
       do: report the FGM to the police yourself, on 101
       who: *who-reports
       by: the end of the next working day. The Act allows one month at most
@@ -1426,6 +1564,9 @@ thresholds:
           who: the council
           clock: return-home-interview
           by: 72 hours after the child is found or returns
+          id: return-home-interview
+          done: Return home interview held
+          counts-from: child-back
       do: offer the child an interview with an independent person about why they went missing
       who: the council
       by: 72 hours after the child is found or returns

@@ -81,7 +81,8 @@ thresholds:
   beside-any-duty:
     - when: {any: [child-died, child-seriously-harmed]}
       steps:
-        - {do: Make sure any siblings or other children in the household are safe., who: social worker, by: today, anywhere: true}
+        - {do: Make sure any siblings or other children in the household are safe., who: social worker, by: today, anywhere: true,
+           id: check-siblings, done: Safety of the other children checked}
     - when:
         all:
           - any: [abuse-or-neglect-known-or-suspected, child-seriously-harmed]

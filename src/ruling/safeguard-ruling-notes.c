@@ -4,6 +4,8 @@
 #include "safeguard-list-private.h"
 #include "safeguard-phrase-private.h"
 #include "safeguard-question-private.h"
+#include "safeguard-safety-notice-private.h"
+#include "safeguard-summary-step-private.h"
 
 /* What every result does when its record has a note: it lists the suggestions, asks for them to be
  * confirmed, and says that its advice is provisional. */
@@ -158,11 +160,10 @@ safeguard_summary_word_emergency (SafeguardSummaryParts *self,
           safeguard_phrase (services[self->service]), (char *)NULL);
     }
   if (!is_certain)
-    g_ptr_array_insert (
-        self->notices, 0,
-        g_strdup (safeguard_phrase (self->audience == SAFEGUARD_AUDIENCE_SOCIAL_WORKER
-                                        ? "summary-if-not-now-decide"
-                                        : "summary-if-not-now")));
+    safeguard_summary_put_safety_notice_first (
+        self, safeguard_phrase (self->audience == SAFEGUARD_AUDIENCE_SOCIAL_WORKER
+                                    ? "summary-if-not-now-decide"
+                                    : "summary-if-not-now"));
 }
 
 /* Makes a headline into the end of a sentence. (transfer full) */
@@ -208,9 +209,30 @@ safeguard_summary_add_in_any_case (SafeguardSummaryParts *self,
                                    const char *headline,
                                    SafeguardUrgency urgency)
 {
+  g_autofree char *notice
+      = safeguard_phrase_fill ("note-in-any-case", "headline", headline, (char *)NULL);
+
   if (urgency >= SAFEGUARD_URGENCY_BY)
-    g_ptr_array_add (self->notices, safeguard_phrase_fill ("note-in-any-case", "headline", headline,
-                                                           (char *)NULL));
+    safeguard_summary_add_safety_notice (self, notice);
+}
+
+/* Whether the confirmed facts alone call for every step of @out, and as urgently. */
+static gboolean
+is_same_advice (SafeguardSummary *confirmed, const SafeguardSummaryParts *out)
+{
+  const GPtrArray *steps = safeguard_list_peek_all (safeguard_summary_get_steps (confirmed));
+
+  if (safeguard_summary_get_urgency (confirmed) != out->urgency || steps->len != out->steps->len)
+    return FALSE;
+  for (guint i = 0; i < steps->len; i++)
+    {
+      const SafeguardSummaryStep *one = steps->pdata[i], *other = out->steps->pdata[i];
+
+      if (g_strcmp0 (one->rule, other->rule) != 0 || one->due != other->due)
+        return FALSE;
+    }
+
+  return TRUE;
 }
 
 /* What the confirmed facts call for is never made conditional. */
@@ -223,7 +245,7 @@ safeguard_ruling_summarise_assumed (SafeguardRuling *self, SafeguardSummaryParts
 
   out->provisional |= self->assumes;
   /* A note that only repeats known facts can still name a service, or implicate the family. */
-  if (self->assumes && (out->danger || g_strcmp0 (headline, out->headline) != 0))
+  if (self->assumes && (out->danger || confirmed == NULL || !is_same_advice (confirmed, out)))
     safeguard_summary_depend_on_notes (out, self->notes, NULL);
   else if (out->danger && self->notes->traits.service != SAFEGUARD_EMERGENCY_SERVICE_NONE)
     safeguard_summary_word_emergency (out, self->notes, TRUE);

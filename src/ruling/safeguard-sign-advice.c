@@ -2,10 +2,8 @@
 #include "safeguard-sign-advice-private.h"
 
 #include "safeguard-clock-private.h"
+#include "safeguard-duty-step-private.h"
 #include "safeguard-keys-private.h"
-#include "safeguard-whom-to-ring-private.h"
-
-#include <string.h>
 
 #define SECTION "thresholds.beside-any-duty"
 
@@ -15,7 +13,7 @@ typedef struct
   char *family; /* or NULL */
   SafeguardTellFamily tell_family;
   gboolean always;  /* that is told while the child is in danger too */
-  GPtrArray *steps; /* of SafeguardNode */
+  GPtrArray *steps; /* of SafeguardDutyStep */
 } Advice;
 
 struct _SafeguardSignAdvice
@@ -29,24 +27,6 @@ clear_advice (gpointer data)
   safeguard_table_free (((Advice *)data)->when);
   g_free (((Advice *)data)->family);
   g_ptr_array_unref (((Advice *)data)->steps);
-}
-
-/* A step, or the id of one that several duties have in common. */
-static void
-read_step (const SafeguardNode *node, const GArray *common, GPtrArray *out, SafeguardIssueLog *log)
-{
-  for (guint i = 0; node->kind == SAFEGUARD_NODE_SCALAR && i < common->len; i++)
-    if (g_strcmp0 (g_array_index (common, SafeguardRule, i).id, node->text) == 0)
-      {
-        g_ptr_array_add (out, (gpointer)g_array_index (common, SafeguardRule, i).node);
-        return;
-      }
-  if (safeguard_node_check_keys (node, safeguard_pack_duty_step_keys, log)
-      && safeguard_node_require_text (node, "do", log) != NULL)
-    {
-      safeguard_step_read_not_for (node, log);
-      g_ptr_array_add (out, (gpointer)node);
-    }
 }
 
 static void
@@ -68,13 +48,18 @@ read_advice (SafeguardSignAdvice *self,
 
   Advice advice = {when, g_strdup (shared != NULL ? shared : said),
                    safeguard_tell_family_read (safeguard_node_get (node, "tell-family"), log),
-                   FALSE, g_ptr_array_new ()};
+                   FALSE, g_ptr_array_new_with_free_func (safeguard_duty_step_unref)};
 
   safeguard_node_as_boolean (safeguard_node_get (node, "in-danger"), log, &advice.always);
 
   if (steps != NULL && safeguard_node_is_list (steps, log))
-    SAFEGUARD_NODE_FOREACH (step, steps)
-      read_step (step, common, advice.steps, log);
+    SAFEGUARD_NODE_FOREACH (child, steps)
+      {
+        SafeguardDutyStep *step = safeguard_duty_step_read (child, common, log);
+
+        if (step != NULL)
+          g_ptr_array_add (advice.steps, step);
+      }
   g_array_append_val (self->list, advice);
 }
 
@@ -110,22 +95,6 @@ safeguard_sign_advice_free (SafeguardSignAdvice *self)
   g_free (self);
 }
 
-static gboolean
-is_there (const GPtrArray *steps, const char *act)
-{
-  for (guint i = 0; i < steps->len; i++)
-    if (strcmp (safeguard_summary_step_get_act (g_ptr_array_index (steps, i)), act) == 0)
-      return TRUE;
-
-  return FALSE;
-}
-
-static gboolean
-is_now (const char *by)
-{
-  return g_strcmp0 (by, "now") == 0;
-}
-
 typedef struct
 {
   guint urgent; /* of the next step that cannot wait */
@@ -134,51 +103,59 @@ typedef struct
 
 /* Whatever comes first stays so; what cannot wait follows it, and then the rest. */
 static guint
-find_place (const SafeguardSummaryParts *out, const char *by, const Place *place)
+find_place (const SafeguardSummaryParts *out, gboolean is_now, const Place *place)
 {
-  guint position = is_now (by) ? place->urgent : MAX (place->urgent, place->next);
+  guint position = is_now ? place->urgent : MAX (place->urgent, place->next);
 
-  while (!is_now (by) && position < out->steps->len
-         && is_now (safeguard_summary_step_get_by (g_ptr_array_index (out->steps, position))))
+  while (!is_now && position < out->steps->len
+         && ((SafeguardSummaryStep *)out->steps->pdata[position])->urgency == SAFEGUARD_URGENCY_NOW)
     position++;
 
   return MIN (position, out->steps->len);
 }
 
 static void
-add_step (const SafeguardNode *step,
+add_step (const SafeguardDutyStep *step,
           SafeguardFindClock find,
           gpointer of,
           const char *contact,
           Place *place,
           SafeguardSummaryParts *out)
 {
-  const char *act = safeguard_node_say (step, "do"), *by = safeguard_node_say (step, "by");
-  const char *id = safeguard_node_say (step, "clock");
-  gboolean contacts = FALSE;
-
-  if (g_strcmp0 (safeguard_node_say (step, "contact"), SAFEGUARD_ALLEGATIONS) == 0)
-    contact = out->officer;
-  else if (!safeguard_node_as_boolean (safeguard_node_get (step, "contact"), NULL, &contacts)
-           || !contacts)
-    contact = NULL;
-  if (act == NULL || is_there (out->steps, act)
-      || (out->audience != SAFEGUARD_AUDIENCE_ANYONE
-          && safeguard_step_read_not_for (step, NULL) == out->audience))
+  if (safeguard_summary_find_step (out, step->id) != NULL
+      || (out->audience != SAFEGUARD_AUDIENCE_ANYONE && step->not_for == out->audience))
     return;
 
-  g_autoptr (SafeguardClock) clock = id != NULL && find != NULL ? find (of, id, by != NULL) : NULL;
+  g_autoptr (SafeguardClock) clock
+      = step->clock != NULL && find != NULL ? find (of, step->clock, step->by != NULL) : NULL;
   if (clock != NULL && clock->dates.met.day != 0)
     return;
 
-  guint position = find_place (out, by, place);
+  gboolean is_now = step->urgency == SAFEGUARD_URGENCY_NOW;
+  guint position = find_place (out, is_now, place);
+  const char *officer = step->to_officer ? out->officer : NULL;
+
   g_ptr_array_insert (
       out->steps, (int)position,
-      safeguard_summary_step_new_timed (act, safeguard_node_say (step, "who"), by, clock, contact));
-  safeguard_summary_step_set_anywhere (out->steps->pdata[position],
-                                       safeguard_step_read_anywhere (step, NULL));
-  place->urgent += is_now (by) ? 1 : 0;
+      safeguard_duty_step_show (step, NULL, clock, step->contacts ? contact : officer));
+  place->urgent += is_now ? 1 : 0;
   place->next = MAX (place->next, position) + 1;
+}
+
+/* Records which facts @step responds to. @step may be NULL. */
+static void
+set_facts (SafeguardSummaryStep *step, const Advice *advice, const SafeguardFacts *facts)
+{
+  if (step == NULL || safeguard_summary_step_get_source (step)->facts != NULL)
+    return;
+
+  const SafeguardVocabulary *vocabulary = safeguard_facts_get_vocabulary (facts);
+  g_autoptr (GStrvBuilder) ids = g_strv_builder_new ();
+
+  for (guint i = 0; i < safeguard_vocabulary_get_n_facts (vocabulary); i++)
+    if (safeguard_table_uses (advice->when, i))
+      g_strv_builder_add (ids, safeguard_vocabulary_get_ids (vocabulary)[i]);
+  safeguard_summary_step_get_source (step)->facts = g_strv_builder_end (ids);
 }
 
 /* Advice about the family never becomes less cautious, and an emergency does not cancel caution. */
@@ -221,11 +198,11 @@ safeguard_sign_advice_give (const SafeguardSignAdvice *self,
       place.next = 0;
       for (guint j = 0; acts && j < advice->steps->len; j++)
         {
-          const SafeguardNode *step = g_ptr_array_index (advice->steps, j);
+          const SafeguardDutyStep *step = g_ptr_array_index (advice->steps, j);
 
-          if ((told == NULL || g_strcmp0 (step->key, told) != 0)
-              && (!out->danger || safeguard_step_read_anywhere (step, NULL)))
+          if (g_strcmp0 (step->id, told) != 0 && (!out->danger || step->anywhere))
             add_step (step, find, of, contact, &place, out);
+          set_facts (safeguard_summary_find_step (out, step->id), advice, facts);
         }
     }
 }
@@ -243,7 +220,7 @@ safeguard_sign_advice_add_clocks (const SafeguardSignAdvice *self,
         continue;
       for (guint j = 0; j < advice->steps->len; j++)
         {
-          const char *id = safeguard_node_say (g_ptr_array_index (advice->steps, j), "clock");
+          const char *id = ((const SafeguardDutyStep *)advice->steps->pdata[j])->clock;
 
           if (id != NULL)
             g_ptr_array_add (out, (gpointer)id);

@@ -37,6 +37,10 @@ SafeguardWhomToRing *safeguard_whom_to_ring_for (const SafeguardLayers *layers,
                                                  SafeguardCalendar *calendar,
                                                  const SafeguardMoment *at,
                                                  const char *reporter);
+/* The same for work that waits until the office is open. */
+SafeguardWhomToRing *safeguard_whom_to_ring_in_office_hours (const SafeguardLayers *layers,
+                                                             const SafeguardMoment *at,
+                                                             const char *reporter);
 void safeguard_whom_to_ring_free (SafeguardWhomToRing *self);
 G_DEFINE_AUTOPTR_CLEANUP_FUNC (SafeguardWhomToRing, safeguard_whom_to_ring_free)
 

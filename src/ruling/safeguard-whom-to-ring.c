@@ -261,11 +261,12 @@ safeguard_whom_to_ring (const SafeguardLayers *layers,
   return safeguard_whom_to_ring_for (layers, calendar, at, NULL);
 }
 
-SafeguardWhomToRing *
-safeguard_whom_to_ring_for (const SafeguardLayers *layers,
-                            SafeguardCalendar *calendar,
-                            const SafeguardMoment *at,
-                            const char *reporter)
+static SafeguardWhomToRing *
+choose (const SafeguardLayers *layers,
+        SafeguardCalendar *calendar,
+        const SafeguardMoment *at,
+        const char *reporter,
+        gboolean waits)
 {
   SafeguardWhomToRing *self = g_new0 (SafeguardWhomToRing, 1);
   const GArray *contacts = list_contacts (layers);
@@ -282,7 +283,7 @@ safeguard_whom_to_ring_for (const SafeguardLayers *layers,
   g_autofree char *night = seen_by_night != NULL ? safeguard_telephone_describe (seen_by_night)
                                                  : tell (layers, by_night, "ring-duty-team", day);
 
-  self->hours = hours_at (calendar, at, by_day);
+  self->hours = waits ? SAFEGUARD_HOURS_OFFICE : hours_at (calendar, at, by_day);
   if (self->hours == SAFEGUARD_HOURS_OUT_OF_OFFICE)
     take_number (self, by_night, seen_by_night);
   else
@@ -305,6 +306,23 @@ safeguard_whom_to_ring_for (const SafeguardLayers *layers,
                                                     : "ring-duty-team-else"));
 
   return self;
+}
+
+SafeguardWhomToRing *
+safeguard_whom_to_ring_for (const SafeguardLayers *layers,
+                            SafeguardCalendar *calendar,
+                            const SafeguardMoment *at,
+                            const char *reporter)
+{
+  return choose (layers, calendar, at, reporter, FALSE);
+}
+
+SafeguardWhomToRing *
+safeguard_whom_to_ring_in_office_hours (const SafeguardLayers *layers,
+                                        const SafeguardMoment *at,
+                                        const char *reporter)
+{
+  return choose (layers, NULL, at, reporter, TRUE);
 }
 
 static gboolean

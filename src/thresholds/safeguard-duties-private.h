@@ -117,20 +117,6 @@ typedef struct
   SafeguardEmergencyService service;
 } SafeguardDutyTexts;
 
-/* One thing to do for a duty. */
-typedef struct
-{
-  char *act;
-  char *who;
-  char *by;
-  char *clock;         /* the time limit that says when, or NULL */
-  gboolean contacts;   /* children's social care is contacted */
-  gboolean to_officer; /* the designated officer is */
-  gboolean anywhere;   /* it applies outside England too */
-  SafeguardAudience not_for;
-} SafeguardDutyStep;
-
-void safeguard_duty_step_free (SafeguardDutyStep *self);
 /* The texts are copied; @steps, of SafeguardDutyStep, is referenced, and may be NULL. */
 SafeguardDuty *safeguard_duty_new (const char *id,
                                    const char *name,

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "safeguard-duty-read-private.h"
 
+#include "safeguard-duty-step-private.h"
 #include "safeguard-keys-private.h"
-#include "safeguard-whom-to-ring-private.h"
 
 struct _SafeguardDutyReader
 {
@@ -122,44 +122,6 @@ read_clocks (const SafeguardDutyReader *self, const SafeguardRule *rule)
   return g_strdupv ((char **)held->pdata);
 }
 
-static void
-add_step (const SafeguardDutyReader *self, const SafeguardNode *node, GPtrArray *out)
-{
-  SafeguardDutyStep *step = g_new0 (SafeguardDutyStep, 1);
-
-  g_ptr_array_add (out, step);
-  if (!safeguard_node_check_keys (node, safeguard_pack_duty_step_keys, self->log))
-    return;
-  step->act = g_strdup (safeguard_node_require_text (node, "do", self->log));
-  step->who = g_strdup (safeguard_node_as_text (safeguard_node_get (node, "who"), self->log));
-  step->by = g_strdup (safeguard_node_as_text (safeguard_node_get (node, "by"), self->log));
-  step->clock = g_strdup (safeguard_node_as_id (safeguard_node_get (node, "clock"), self->log));
-  step->anywhere = safeguard_step_read_anywhere (node, self->log);
-  step->not_for = safeguard_step_read_not_for (node, self->log);
-  step->to_officer = g_strcmp0 (safeguard_node_say (node, "contact"), SAFEGUARD_ALLEGATIONS) == 0;
-  if (!step->to_officer)
-    safeguard_node_as_boolean (safeguard_node_get (node, "contact"), self->log, &step->contacts);
-}
-
-/* A step by itself, or by its id one that several duties have in common. */
-static void
-read_step (const SafeguardDutyReader *self, const SafeguardNode *node, GPtrArray *out)
-{
-  if (node->kind != SAFEGUARD_NODE_SCALAR)
-    {
-      add_step (self, node, out);
-      return;
-    }
-  for (guint i = 0; i < self->steps->len; i++)
-    if (g_strcmp0 (g_array_index (self->steps, SafeguardRule, i).id, node->text) == 0)
-      {
-        add_step (self, g_array_index (self->steps, SafeguardRule, i).node, out);
-        return;
-      }
-  safeguard_node_complain (node, self->log, SAFEGUARD_ERROR_WRONG_VALUE, NULL,
-                           "there is no step called '%.60s' under thresholds.steps", node->text);
-}
-
 /* (transfer full), or NULL. */
 static GPtrArray *
 read_steps (const SafeguardDutyReader *self, const SafeguardRule *rule)
@@ -169,9 +131,19 @@ read_steps (const SafeguardDutyReader *self, const SafeguardRule *rule)
   if (list == NULL || !safeguard_node_is_list (list, self->log))
     return NULL;
 
-  GPtrArray *steps = g_ptr_array_new_with_free_func ((GDestroyNotify)safeguard_duty_step_free);
+  GPtrArray *steps = g_ptr_array_new_with_free_func (safeguard_duty_step_unref);
   SAFEGUARD_NODE_FOREACH (child, list)
-    read_step (self, child, steps);
+    {
+      SafeguardDutyStep *step = safeguard_duty_step_read (child, self->steps, self->log);
+
+      if (step == NULL)
+        continue;
+      /* Packs from before 1.4 do not mark the professionals' step for early help. */
+      if (step->has_default_id && step->not_for == SAFEGUARD_AUDIENCE_PUBLIC
+          && g_strcmp0 (rule->id, SAFEGUARD_DUTY_EARLY_HELP) == 0)
+        step->in_office_hours = TRUE;
+      g_ptr_array_add (steps, step);
+    }
 
   return steps;
 }

@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "safeguard-duty-list-private.h"
+#include "safeguard-duty-step-private.h"
 
 /**
  * SafeguardDuty:
@@ -42,16 +43,6 @@ case_free (Case *one)
   safeguard_table_free (one->when);
   g_object_unref (one->told);
   g_free (one);
-}
-
-void
-safeguard_duty_step_free (SafeguardDutyStep *self)
-{
-  g_free (self->act);
-  g_free (self->who);
-  g_free (self->by);
-  g_free (self->clock);
-  g_free (self);
 }
 
 static void
@@ -251,7 +242,7 @@ safeguard_duty_tell (SafeguardDuty *self, const SafeguardFacts *known, Safeguard
 static gboolean
 is_for_now (const SafeguardDutyStep *step)
 {
-  return g_strcmp0 (step->by, "now") == 0;
+  return step->urgency == SAFEGUARD_URGENCY_NOW;
 }
 
 /* One call to children's social care covers every sign. */
@@ -260,20 +251,13 @@ covers_step (gconstpointer a, gconstpointer b)
 {
   const SafeguardDutyStep *step = a, *other = b;
 
-  return g_strcmp0 (step->act, other->act) == 0 || (step->contacts && other->contacts);
+  return g_str_equal (step->id, other->id) || (step->contacts && other->contacts);
 }
 
 static gpointer
-copy_step (gconstpointer data, gpointer unused)
+copy_step (gconstpointer step, gpointer unused)
 {
-  SafeguardDutyStep *step = g_memdup2 (data, sizeof *step);
-
-  step->act = g_strdup (step->act);
-  step->who = g_strdup (step->who);
-  step->by = g_strdup (step->by);
-  step->clock = g_strdup (step->clock);
-
-  return step;
+  return g_atomic_rc_box_acquire ((gpointer)step);
 }
 
 static void

@@ -1,43 +1,83 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "safeguard-level-ruling-private.h"
 
+#include "safeguard-duty-step-private.h"
+#include "safeguard-own-steps-private.h"
 #include "safeguard-phrase-private.h"
+#include "safeguard-safety-notice-private.h"
 
 /* The parts of a concern's summary that depend on who asks. */
 
 #define AT_END G_MAXUINT
 
-/* @act and @by are phrases. */
-static void
-insert_step (
-    SafeguardSummaryParts *out, guint place, const char *act, const char *by, const char *contact)
+/* @act, @who and @by are phrases. Without @by, the step is as urgent as the response. */
+static const struct
 {
-  g_ptr_array_insert (out->steps, (int)MIN (place, out->steps->len),
-                      safeguard_summary_step_new (safeguard_phrase (act),
-                                                  safeguard_phrase ("summary-you"),
-                                                  safeguard_phrase (by), 0, contact));
-}
+  const char *id, *act, *done, *who, *by;
+} own_steps[] = {
+    [SAFEGUARD_OWN_STEP_RULE_OUT_HARM]
+    = {"rule-out-harm", "summary-not-ruled-out", "Risk of harm considered", "summary-whoever-knows",
+       "summary-today"},
+    [SAFEGUARD_OWN_STEP_WATCH] = {"watch", "summary-new-sign", "Agreed who will report new signs",
+                                  "summary-whoever-sees", "summary-same-day"},
+    [SAFEGUARD_OWN_STEP_HELPLINE]
+    = {"helpline", "summary-call-helpline", "Helpline called, if needed", "summary-you", NULL},
+    [SAFEGUARD_OWN_STEP_CHECK_HISTORY]
+    = {"check-history", "summary-record-earlier", "Earlier entries checked", "summary-you", NULL},
+    [SAFEGUARD_OWN_STEP_DECIDE_RESPONSE]
+    = {"decide-response", "summary-decide-response", "Response decided", "summary-you", NULL},
+    [SAFEGUARD_OWN_STEP_WRITE_DOWN]
+    = {"write-down", "summary-record-step", "Concern written down", "summary-you", NULL},
+    [SAFEGUARD_OWN_STEP_TELL_LEAD]
+    = {"tell-lead", "summary-record-lead", "Safeguarding lead told", "summary-you", NULL},
+    [SAFEGUARD_OWN_STEP_TELL_LEAD_TOO]
+    = {"tell-lead", "summary-tell-lead", "Safeguarding lead told", "summary-you", NULL},
+    [SAFEGUARD_OWN_STEP_CALL_IF_WORRIED]
+    = {"call-if-worried", "summary-still-worried", "Children's social care called, if needed",
+       "summary-you", NULL},
+    [SAFEGUARD_OWN_STEP_ASK_ABOUT_HELP] = {"ask-about-help", "summary-public-early-help-step",
+                                           "Asked about early help", "summary-you", NULL},
+    [SAFEGUARD_OWN_STEP_CALL_SOCIAL_CARE] = {"call-social-care", "summary-call-social-care",
+                                             "Children's social care called", "summary-you", NULL},
+};
 
-static const char *
-how_soon (const SafeguardSummaryParts *out)
+void
+safeguard_own_step_insert (SafeguardSummaryParts *out,
+                           guint place,
+                           SafeguardOwnStep which,
+                           const char *contact)
 {
-  return out->action >= SAFEGUARD_ACTION_REFER_NOW ? "summary-now" : "summary-today";
+  const char *by = own_steps[which].by;
+  gboolean is_now = by == NULL && out->action >= SAFEGUARD_ACTION_REFER_NOW;
+
+  if (by == NULL)
+    by = is_now ? "summary-now" : "summary-today";
+
+  SafeguardSummaryStep *step = safeguard_summary_step_new (safeguard_phrase (own_steps[which].act),
+                                                           safeguard_phrase (own_steps[which].who),
+                                                           safeguard_phrase (by), 0, contact);
+  SafeguardStepSource *source = safeguard_summary_step_get_source (step);
+
+  step->rule = g_strdup (own_steps[which].id);
+  step->urgency = is_now ? SAFEGUARD_URGENCY_NOW : SAFEGUARD_URGENCY_TODAY;
+  source->done = own_steps[which].done;
+  source->calls_social_care = contact != NULL && which != SAFEGUARD_OWN_STEP_HELPLINE;
+  g_ptr_array_insert (out->steps, (int)MIN (place, out->steps->len), step);
 }
 
 static void
 add_helpline (SafeguardSummaryParts *out, guint place)
 {
-  insert_step (out, place, "summary-call-helpline", how_soon (out),
-               safeguard_phrase ("ring-helpline"));
+  safeguard_own_step_insert (out, place, SAFEGUARD_OWN_STEP_HELPLINE,
+                             safeguard_phrase ("ring-helpline"));
 }
 
 /* The place after the first step that contacts children's social care; 0 if no step does. */
 static guint
-find_after_contact (const SafeguardSummaryParts *out, const char *contact)
+find_after_contact (const SafeguardSummaryParts *out)
 {
   for (guint i = 0; i < out->steps->len; i++)
-    if (g_strcmp0 (safeguard_summary_step_get_contact (g_ptr_array_index (out->steps, i)), contact)
-        == 0)
+    if (safeguard_summary_step_get_source (out->steps->pdata[i])->calls_social_care)
       return i + 1;
 
   return 0;
@@ -52,8 +92,8 @@ safeguard_summary_advise_record (SafeguardSummaryParts *out,
   if (out->audience == SAFEGUARD_AUDIENCE_SOCIAL_WORKER)
     {
       safeguard_summary_set_headline (out, "summary-decide-headline", NULL);
-      insert_step (out, AT_END, "summary-record-earlier", "summary-today", NULL);
-      insert_step (out, AT_END, "summary-decide-response", "summary-today", NULL);
+      safeguard_own_step_insert (out, AT_END, SAFEGUARD_OWN_STEP_CHECK_HISTORY, NULL);
+      safeguard_own_step_insert (out, AT_END, SAFEGUARD_OWN_STEP_DECIDE_RESPONSE, NULL);
       return;
     }
 
@@ -61,13 +101,13 @@ safeguard_summary_advise_record (SafeguardSummaryParts *out,
 
   safeguard_summary_set_headline (out, is_public ? "summary-record-public" : "summary-record",
                                   NULL);
-  insert_step (out, AT_END, "summary-record-step", "summary-today", NULL);
+  safeguard_own_step_insert (out, AT_END, SAFEGUARD_OWN_STEP_WRITE_DOWN, NULL);
   if (!is_public)
     {
-      insert_step (out, AT_END, "summary-record-lead", "summary-today", NULL);
-      insert_step (out, AT_END, "summary-record-earlier", "summary-today", NULL);
+      safeguard_own_step_insert (out, AT_END, SAFEGUARD_OWN_STEP_TELL_LEAD, NULL);
+      safeguard_own_step_insert (out, AT_END, SAFEGUARD_OWN_STEP_CHECK_HISTORY, NULL);
     }
-  insert_step (out, AT_END, "summary-still-worried", "summary-today", contact);
+  safeguard_own_step_insert (out, AT_END, SAFEGUARD_OWN_STEP_CALL_IF_WORRIED, contact);
   if (is_public)
     add_helpline (out, AT_END);
 }
@@ -89,7 +129,7 @@ safeguard_summary_advise_second_opinion (SafeguardSummaryParts *out)
       safeguard_summary_set_headline (out, headline, NULL);
       out->conditional = FALSE;
     }
-  g_ptr_array_insert (out->notices, 0, g_strdup (safeguard_phrase ("summary-set-aside")));
+  safeguard_summary_put_safety_notice_first (out, safeguard_phrase ("summary-set-aside"));
 }
 
 /* The public are not asked to weigh harm or to lead an assessment. They are given someone to call.
@@ -103,16 +143,17 @@ address_public (SafeguardSummaryParts *out, const char *duty, const char *contac
   if (out->action == SAFEGUARD_ACTION_EARLY_HELP && duty != NULL)
     {
       safeguard_summary_set_headline (out, "summary-public-early-help", NULL);
-      insert_step (out, 0, "summary-public-early-help-step", "summary-today", NULL);
+      safeguard_own_step_insert (out, 0, SAFEGUARD_OWN_STEP_ASK_ABOUT_HELP, NULL);
     }
-  if (find_after_contact (out, contact) == 0)
-    insert_step (out, 1,
-                 out->action >= SAFEGUARD_ACTION_CHILD_IN_NEED ? "summary-call-social-care"
-                                                               : "summary-still-worried",
-                 how_soon (out), contact);
+  if (find_after_contact (out) == 0)
+    safeguard_own_step_insert (out, 1,
+                               out->action >= SAFEGUARD_ACTION_CHILD_IN_NEED
+                                   ? SAFEGUARD_OWN_STEP_CALL_SOCIAL_CARE
+                                   : SAFEGUARD_OWN_STEP_CALL_IF_WORRIED,
+                               contact);
   /* In an emergency a third number would only get in the way. */
   if (!out->danger)
-    add_helpline (out, find_after_contact (out, contact));
+    add_helpline (out, find_after_contact (out));
 }
 
 void
@@ -123,8 +164,8 @@ safeguard_summary_address_audience (SafeguardSummaryParts *out,
   if (out->audience == SAFEGUARD_AUDIENCE_PUBLIC)
     address_public (out, duty, contact);
   else if (out->audience == SAFEGUARD_AUDIENCE_STAFF && out->action > SAFEGUARD_ACTION_NONE)
-    insert_step (out, 1, "summary-tell-lead", how_soon (out), NULL);
+    safeguard_own_step_insert (out, 1, SAFEGUARD_OWN_STEP_TELL_LEAD_TOO, NULL);
   else if (out->audience == SAFEGUARD_AUDIENCE_SOCIAL_WORKER
            && out->action <= SAFEGUARD_ACTION_EARLY_HELP)
-    insert_step (out, 0, "summary-decide-response", "summary-today", NULL);
+    safeguard_own_step_insert (out, 0, SAFEGUARD_OWN_STEP_DECIDE_RESPONSE, NULL);
 }

@@ -215,6 +215,20 @@ say_why (SafeguardLevelRuling *self)
   return safeguard_summary_cite (text, duty != NULL ? safeguard_duty_get_citations (duty) : NULL);
 }
 
+/* Whether a fact replaced the duty's advice about the family. */
+static gboolean
+has_own_family_advice (SafeguardLevelRuling *self, const SafeguardSummaryParts *out)
+{
+  g_auto (SafeguardSummaryParts) trial = {0};
+
+  safeguard_summary_parts_init (&trial);
+  trial.danger = out->danger;
+  trial.tell_family = safeguard_duty_peek_texts (self->duty)->tell_family;
+  safeguard_duties_advise (self->thresholds->duties, self->in_law, NULL, NULL, NULL, FALSE, &trial);
+
+  return trial.family != NULL || trial.tell_family != out->tell_family;
+}
+
 static void
 advise_on_family (SafeguardLevelRuling *self, SafeguardSummaryParts *out)
 {
@@ -237,8 +251,7 @@ advise_on_family (SafeguardLevelRuling *self, SafeguardSummaryParts *out)
       SafeguardDuty *duty = self->cautious->duty;
 
       /* The general advice for danger is too cautious for an illness or an accident. */
-      if (signs[0] == NULL && duty != NULL
-          && g_strcmp0 (out->family, safeguard_duty_peek_texts (duty)->family) == 0)
+      if (signs[0] == NULL && duty != NULL && !has_own_family_advice (self->cautious, out))
         safeguard_summary_set_family (out, safeguard_phrase ("note-family-medical"),
                                       SAFEGUARD_TELL_FAMILY_YES);
     }
@@ -290,7 +303,7 @@ safeguard_level_ruling_summarise_notes (SafeguardLevelRuling *self, SafeguardSum
       out->why = say_why (self);
     }
   if (!notes->is_understood && out->action > SAFEGUARD_ACTION_RECORD && !out->danger)
-    safeguard_summary_add_notice (out, safeguard_phrase ("summary-record-unread"));
+    safeguard_summary_add_safety_notice (out, safeguard_phrase ("summary-record-unread"));
   if (out->danger)
     safeguard_summary_word_emergency (out, notes, !raised || notes->traits.is_plain_danger);
   else if (raised)

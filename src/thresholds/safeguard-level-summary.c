@@ -6,7 +6,9 @@
 #include "safeguard-beside-private.h"
 #include "safeguard-clock-findings-private.h"
 #include "safeguard-clock-private.h"
+#include "safeguard-duty-step-private.h"
 #include "safeguard-list-private.h"
+#include "safeguard-own-steps-private.h"
 #include "safeguard-phrase-private.h"
 #include "safeguard-whom-to-ring-private.h"
 
@@ -62,28 +64,6 @@ time_step (gpointer of, const char *id, gboolean begun)
   return clock;
 }
 
-/* @otherwise: by when, where the step does not say it and no time limit does. */
-static void
-add_step (SafeguardLevelRuling *self,
-          const SafeguardDutyStep *step,
-          const char *otherwise,
-          const char *contact,
-          SafeguardSummaryParts *out)
-{
-  if (step->not_for != SAFEGUARD_AUDIENCE_ANYONE && step->not_for == out->audience)
-    return;
-
-  Timing timing = {self, out};
-  g_autoptr (SafeguardClock) clock
-      = step->clock != NULL ? time_step (&timing, step->clock, step->by != NULL) : NULL;
-  const char *officer = step->to_officer ? out->officer : NULL;
-
-  g_ptr_array_add (out->steps, safeguard_summary_step_new_timed (
-                                   step->act, step->who, step->by != NULL ? step->by : otherwise,
-                                   clock, step->contacts ? contact : officer));
-  safeguard_summary_step_set_anywhere (out->steps->pdata[out->steps->len - 1], step->anywhere);
-}
-
 /* Who answers at that hour; by day the area's own door, with a number where one is held.
  * (transfer full) */
 static char *
@@ -121,6 +101,80 @@ whom_to_contact (SafeguardLevelRuling *self, const SafeguardWhomToRing *ring)
                                                        : g_strdup (route->name);
 }
 
+/* Work that can wait goes to the level's own route, and never to the emergency duty team. (transfer
+ * full) */
+static char *
+find_office (SafeguardLevelRuling *self, const SafeguardRoute *own)
+{
+  SafeguardAudience audience = safeguard_level_ruling_get_audience (self);
+  g_autoptr (SafeguardWhomToRing) ring = safeguard_whom_to_ring_in_office_hours (
+      self->thresholds->layers, &SAFEGUARD_RULING (self)->at,
+      audience == SAFEGUARD_AUDIENCE_PUBLIC ? "public" : "professional");
+
+  return own != NULL && audience != SAFEGUARD_AUDIENCE_SOCIAL_WORKER ? g_strdup (own->name)
+                                                                     : whom_to_contact (self, ring);
+}
+
+/* Says that the last step is for @duty. A duty that stays responds only to its own facts. */
+static void
+set_source (SafeguardLevelRuling *self, SafeguardDuty *duty, SafeguardSummaryParts *out)
+{
+  SafeguardSummaryStep *step = out->steps->pdata[out->steps->len - 1];
+
+  g_set_object (&step->citations, safeguard_duty_get_citations (duty));
+  if (safeguard_duty_stays (duty))
+    safeguard_summary_step_get_source (step)->facts
+        = safeguard_duties_list_reasons (self->thresholds->duties, self->in_law, duty);
+}
+
+/* @own is the level's own route, or NULL. */
+static void
+add_step (SafeguardLevelRuling *self,
+          SafeguardDuty *duty,
+          const SafeguardDutyStep *step,
+          const char *contact,
+          const SafeguardRoute *own,
+          SafeguardSummaryParts *out)
+{
+  if (step->not_for != SAFEGUARD_AUDIENCE_ANYONE && step->not_for == out->audience)
+    return;
+
+  Timing timing = {self, out};
+  g_autoptr (SafeguardClock) clock
+      = step->clock != NULL ? time_step (&timing, step->clock, step->by != NULL) : NULL;
+  g_autofree char *office = step->in_office_hours || (step->has_default_id && own != NULL)
+                                ? find_office (self, own)
+                                : NULL;
+
+  if (!step->contacts)
+    contact = step->to_officer ? out->officer : NULL;
+  else if (office != NULL)
+    contact = office;
+  g_ptr_array_add (out->steps, safeguard_duty_step_show (
+                                   step, duty != self->duty ? safeguard_duty_get_by (duty) : NULL,
+                                   clock, contact));
+  set_source (self, duty, out);
+}
+
+/* A duty with no steps is a step itself. */
+static void
+add_duty_as_step (SafeguardLevelRuling *self,
+                  SafeguardDuty *duty,
+                  const char *act,
+                  const char *contact,
+                  SafeguardSummaryParts *out)
+{
+  SafeguardSummaryStep *step = safeguard_summary_step_new (
+      act, safeguard_duty_get_who (duty), safeguard_duty_get_by (duty), 0, contact);
+
+  g_ptr_array_add (out->steps, step);
+  safeguard_summary_identify_step (out, safeguard_duty_get_id (duty), NULL,
+                                   safeguard_duty_peek_urgency (duty));
+  safeguard_summary_step_get_source (step)->done = safeguard_duty_get_name (duty);
+  safeguard_summary_step_get_source (step)->calls_social_care = contact != NULL;
+  set_source (self, duty, out);
+}
+
 /* What stands after a colon elsewhere is a sentence here. (transfer full) */
 static char *
 make_act (SafeguardDuty *duty)
@@ -136,10 +190,9 @@ is_told (const SafeguardSummaryParts *out, const SafeguardDutyStep *step)
   for (guint i = 0; i < out->steps->len; i++)
     {
       SafeguardSummaryStep *one = g_ptr_array_index (out->steps, i);
-      const char *rung = safeguard_summary_step_get_contact (one);
 
-      if (strcmp (safeguard_summary_step_get_act (one), step->act) == 0
-          || (step->contacts && rung != NULL && g_strcmp0 (rung, out->officer) != 0))
+      if (g_strcmp0 (one->rule, step->id) == 0
+          || (step->contacts && safeguard_summary_step_get_source (one)->calls_social_care))
         return TRUE;
     }
 
@@ -163,25 +216,26 @@ add_also (SafeguardLevelRuling *self,
 
       if (is_told (out, step))
         continue;
-      add_step (self, step, safeguard_duty_get_by (duty), contact, out);
-      if (out->steps->len > last && safeguard_duty_stays (duty) && g_strcmp0 (step->by, "now") == 0)
+      add_step (self, duty, step, contact, NULL, out);
+      if (out->steps->len > last && safeguard_duty_stays (duty)
+          && step->urgency == SAFEGUARD_URGENCY_NOW)
         g_ptr_array_insert (out->steps, (int)first++, g_ptr_array_steal_index (out->steps, last));
     }
 }
 
 static void
-add_steps (SafeguardLevelRuling *self, const char *contact, SafeguardSummaryParts *out)
+add_steps (SafeguardLevelRuling *self,
+           const char *contact,
+           const SafeguardRoute *own,
+           SafeguardSummaryParts *out)
 {
   const GPtrArray *steps = safeguard_duty_peek_steps (self->duty);
 
   for (guint i = 0; steps != NULL && i < steps->len; i++)
-    add_step (self, g_ptr_array_index (steps, i), NULL, contact, out);
+    add_step (self, self->duty, steps->pdata[i], contact, own, out);
   if (steps == NULL)
     {
-      g_ptr_array_add (out->steps,
-                       safeguard_summary_step_new (safeguard_duty_get_act (self->duty),
-                                                   safeguard_duty_get_who (self->duty),
-                                                   safeguard_duty_get_by (self->duty), 0, contact));
+      add_duty_as_step (self, self->duty, safeguard_duty_get_act (self->duty), contact, out);
       g_autoptr (GListModel) clocks = safeguard_ruling_get_clocks (SAFEGUARD_RULING (self));
       safeguard_summary_add_clocks (out, self->thresholds->layers, clocks);
     }
@@ -200,15 +254,17 @@ add_steps (SafeguardLevelRuling *self, const char *contact, SafeguardSummaryPart
         }
       g_autofree char *act = make_act (duty);
 
-      safeguard_summary_add_step (out, act, safeguard_duty_get_who (duty),
-                                  safeguard_duty_get_by (duty), 0);
+      add_duty_as_step (self, duty, act, NULL, out);
     }
 }
 
 static gboolean
 is_by_law (SafeguardLevelRuling *self)
 {
-  return g_str_has_prefix (safeguard_duty_get_id (self->duty), "section-");
+  const char *id = safeguard_duty_get_id (self->duty);
+
+  return g_str_equal (id, SAFEGUARD_DUTY_ENQUIRIES)
+         || g_str_equal (id, SAFEGUARD_DUTY_CHILD_IN_NEED);
 }
 
 /* A low level is only the least beside a duty that the law lays on the authority; and a sign of
@@ -371,19 +427,6 @@ say_headline (SafeguardLevelRuling *self, SafeguardSummaryParts *out)
     }
 }
 
-/* A step that comes before those of the duty; the three are names of phrases. */
-static void
-add_first_step (const char *act,
-                const char *who,
-                const char *by,
-                const char *contact,
-                SafeguardSummaryParts *out)
-{
-  g_ptr_array_add (out->steps,
-                   safeguard_summary_step_new (safeguard_phrase (act), safeguard_phrase (who),
-                                               safeguard_phrase (by), 0, contact));
-}
-
 /* A professional's judgement stands beside the ruling, whichever of the two is higher. */
 static void
 add_judgements (SafeguardLevelRuling *self, SafeguardSummaryParts *out)
@@ -425,7 +468,7 @@ ask_until (SafeguardLevelRuling *self, const SafeguardWhomToRing *ring, Safeguar
   g_autofree char *text
       = safeguard_phrase_fill ("summary-safe-until", "day", day, "ring", ring->says, (char *)NULL);
 
-  safeguard_summary_add_notice (out, text);
+  safeguard_summary_add_safety_notice (out, text);
 }
 
 /* Where the area's document was read in part, the rest of it may say more. */
@@ -447,7 +490,7 @@ tell_document (SafeguardLevelRuling *self, SafeguardSummaryParts *out)
   g_autofree char *text
       = safeguard_phrase_fill ("summary-in-part", "document", document, (char *)NULL);
 
-  safeguard_summary_add_notice (out, text);
+  safeguard_summary_add_caveat (out, text);
 }
 
 /* Whether children's social care is told, and it can wait for somebody to be in the office. */
@@ -525,10 +568,9 @@ summarise_duty (SafeguardLevelRuling *self,
 
   /* What is low waits for the question of harm, which a child can answer. */
   if (refers && safeguard_level_ruling_asks_before_low (self))
-    add_first_step ("summary-not-ruled-out", "summary-whoever-knows", "summary-today", contact,
-                    out);
+    safeguard_own_step_insert (out, 0, SAFEGUARD_OWN_STEP_RULE_OUT_HARM, contact);
   else if (refers && keeps_to_decision (self))
-    add_first_step ("summary-new-sign", "summary-whoever-sees", "summary-same-day", contact, out);
+    safeguard_own_step_insert (out, 0, SAFEGUARD_OWN_STEP_WATCH, contact);
   if (may_wait (self, out))
     ask_until (self, ring, out);
   /* The cautious result's level is a guess. */
@@ -540,7 +582,7 @@ summarise_duty (SafeguardLevelRuling *self,
     safeguard_summary_add_notice (out, safeguard_phrase ("summary-ruled-out"));
   safeguard_summary_set_family (out, texts->family != NULL ? texts->family : texts->agreement,
                                 texts->tell_family);
-  add_steps (self, own != NULL && refers ? own->name : contact, out);
+  add_steps (self, contact, own, out);
 }
 
 static void
@@ -554,7 +596,7 @@ summarise (SafeguardLevelRuling *confirmed, SafeguardSummaryParts *out)
   out->audience = safeguard_level_ruling_get_audience (self);
   say_headline (self, out);
   if (self->harm.danger == SAFEGUARD_ANSWER_UNDETERMINED)
-    safeguard_summary_add_notice (out, safeguard_phrase ("summary-danger"));
+    safeguard_summary_add_safety_notice (out, safeguard_phrase ("summary-danger"));
   if (only_records)
     safeguard_summary_advise_record (out, contact, safeguard_level_ruling_is_unclear (self));
   else if (self->duty != NULL)

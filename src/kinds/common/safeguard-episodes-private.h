@@ -65,6 +65,9 @@ void safeguard_episodes_resolve (SafeguardEpisodes *self,
 /* Everything that was said about a fact, in the order of entry, apart from resent reports.
  * (transfer container) (element-type SafeguardFactEntry) */
 GPtrArray *safeguard_episodes_list_entries (const SafeguardEpisodes *self);
+/* The reports of harm or danger, and the first news of anything else that brings a statutory duty.
+ * (transfer container): a set of SafeguardFactEntry */
+GHashTable *safeguard_episodes_collect_serious (const SafeguardEpisodes *self);
 /* The entry that first added @event, which is in the history. */
 SafeguardEntry safeguard_episodes_find_entry (const SafeguardEpisodes *self, SafeguardEvent *event);
 /* Whether the last answer about @fact was "no", even if that has expired. */

@@ -536,6 +536,19 @@ safeguard_episodes_list_entries (const SafeguardEpisodes *self)
   return entries;
 }
 
+GHashTable *
+safeguard_episodes_collect_serious (const SafeguardEpisodes *self)
+{
+  GHashTable *serious = g_hash_table_new (NULL, NULL);
+
+  for (guint i = 0; i < self->reports->len; i++)
+    g_hash_table_add (serious, &((Item *)self->reports->pdata[i])->said);
+  for (guint i = 0; i < self->needs->len; i++)
+    g_hash_table_add (serious, &((Item *)self->needs->pdata[i])->said);
+
+  return serious;
+}
+
 SafeguardEntry
 safeguard_episodes_find_entry (const SafeguardEpisodes *self, SafeguardEvent *event)
 {

@@ -1,0 +1,52 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#pragma once
+
+#include "safeguard-summary-step-private.h"
+
+/* One step of the advice about a child, as a pack gives it. Refcounted, and immutable once shared.
+ */
+typedef struct
+{
+  char *id;
+  gboolean has_default_id; /* the pack gives none */
+  char *act;
+  char *done; /* the label once it is done, or NULL */
+  char *who;
+  char *by;
+  SafeguardUrgency urgency;
+  char *clock;         /* the timescale that gives its due date, or NULL */
+  char *counts_from;   /* the fact whose date starts that timescale, or NULL */
+  char *done_by;       /* a type of event, or NULL */
+  char **ended_by;     /* the types of event that make it unnecessary, or NULL */
+  gboolean contacts;   /* children's social care is contacted */
+  gboolean to_officer; /* the designated officer is */
+  gboolean in_office_hours;
+  gboolean anywhere; /* it applies outside England too */
+  SafeguardAudience not_for;
+} SafeguardDutyStep;
+
+/* @node is a step, or the id of one of the SafeguardRules in @common. Returns NULL if it is
+ * neither, and reports that in @log. */
+SafeguardDutyStep *
+safeguard_duty_step_read (const SafeguardNode *node, const GArray *common, SafeguardIssueLog *log);
+void safeguard_duty_step_unref (gpointer self);
+/* @by is used if neither the step nor @clock says when. (transfer full) */
+SafeguardSummaryStep *safeguard_duty_step_show (const SafeguardDutyStep *self,
+                                                const char *by,
+                                                SafeguardClock *clock,
+                                                const char *contact);
+
+/* Where a summary's step about a child comes from. */
+typedef struct
+{
+  SafeguardDutyStep *step; /* NULL if it is not from a pack */
+  char **facts;            /* those that it responds to; NULL if it responds to any report */
+  const char *done;        /* the label once it is done, or NULL */
+  gboolean calls_social_care;
+} SafeguardStepSource;
+
+/* Only for a step that has not been shared. The step owns the result. */
+SafeguardStepSource *safeguard_summary_step_get_source (SafeguardSummaryStep *step);
+/* Returns NULL if there is no such step. */
+SafeguardSummaryStep *safeguard_summary_find_step (const SafeguardSummaryParts *parts,
+                                                   const char *rule);
