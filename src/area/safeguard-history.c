@@ -3,6 +3,7 @@
 
 #include <string.h>
 
+#include "safeguard-history-head-private.h"
 #include "safeguard-record-private.h"
 
 struct _SafeguardHistory
@@ -146,6 +147,20 @@ safeguard_history_until (SafeguardHistory *self, const SafeguardMoment *at, GPtr
   return until;
 }
 
+SafeguardHistory *
+safeguard_history_head (SafeguardHistory *self, guint n)
+{
+  SafeguardHistory *head = g_new0 (SafeguardHistory, 1);
+
+  head->slots = g_ptr_array_new_full (n, g_object_unref);
+  for (guint i = 0; i < n; i++)
+    g_ptr_array_add (head->slots, g_object_ref (self->slots->pdata[i]));
+  if (self->versions != NULL)
+    head->versions = g_ptr_array_ref (self->versions);
+
+  return head;
+}
+
 GPtrArray *
 safeguard_history_steal_type (SafeguardHistory *self, const char *type)
 {
@@ -157,6 +172,14 @@ safeguard_history_steal_type (SafeguardHistory *self, const char *type)
     g_ptr_array_add (g_str_equal (safeguard_event_get_event_type (events[i]), type) ? stolen
                                                                                     : self->slots,
                      events[i]);
+
+  /* The versions still show when the stolen events were entered. */
+  if (stolen->len > 0 && self->versions == NULL)
+    {
+      self->versions = g_ptr_array_new_full ((guint)n, g_object_unref);
+      for (gsize i = 0; i < n; i++)
+        g_ptr_array_add (self->versions, g_object_ref (events[i]));
+    }
 
   return stolen;
 }

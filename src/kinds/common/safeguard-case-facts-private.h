@@ -14,6 +14,11 @@ SafeguardFields *safeguard_facts_event_describe_step (SafeguardResult *result);
 /* The question that asks for @fact, or its name if it has none. (transfer full) */
 char *safeguard_fact_make_title (const SafeguardVocabulary *vocabulary, guint fact);
 
+/* Whether @event is a strategy discussion, or the start of a section 47 enquiry. */
+gboolean safeguard_event_begins_enquiry (SafeguardEvent *event);
+/* Whether it is one of those, or a judgement. */
+gboolean safeguard_event_is_decision (SafeguardEvent *event);
+
 /* Fills in a case from events, which it must be given in the order in which they happened. */
 typedef struct
 {

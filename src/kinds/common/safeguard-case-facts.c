@@ -3,7 +3,8 @@
 
 #include <string.h>
 
-#include "safeguard-concern-events-private.h"
+#include "safeguard-concern-private.h"
+#include "safeguard-journey-steps-private.h"
 #include "safeguard-list-private.h"
 #include "safeguard-policy-private.h"
 #include "safeguard-reporter-private.h"
@@ -325,6 +326,21 @@ safeguard_facts_fill_value (SafeguardFactsFill *self,
     }
 }
 
+gboolean
+safeguard_event_begins_enquiry (SafeguardEvent *event)
+{
+  const SafeguardStepEntry *entry = safeguard_step_find_id (safeguard_event_get_event_type (event));
+
+  return entry != NULL && entry->step == SAFEGUARD_STEP_ENQUIRY;
+}
+
+gboolean
+safeguard_event_is_decision (SafeguardEvent *event)
+{
+  return g_str_equal (safeguard_event_get_event_type (event), SAFEGUARD_EVENT_JUDGEMENT)
+         || safeguard_event_begins_enquiry (event);
+}
+
 /* Such as `neglect`, `taken-into-police-protection` or `child-found-or-returned`. */
 static void
 fill_named_event (SafeguardFactsFill *self, SafeguardThresholds *thresholds, SafeguardEvent *event)
@@ -337,7 +353,7 @@ fill_named_event (SafeguardFactsFill *self, SafeguardThresholds *thresholds, Saf
           || safeguard_signs_is_outcome (safeguard_duties_peek_signs (thresholds->duties), fact,
                                          SAFEGUARD_NO_FACT)))
     safeguard_episodes_add (self->episodes, event, NULL, SAFEGUARD_SAYS_OCCURRED, fact);
-  else if (safeguard_concern_event_is_decision (event))
+  else if (safeguard_event_is_decision (event))
     safeguard_episodes_add (self->episodes, event, NULL, SAFEGUARD_SAYS_DECIDED, SAFEGUARD_NO_FACT);
 }
 

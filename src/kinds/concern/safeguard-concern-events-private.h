@@ -34,30 +34,11 @@ void safeguard_timescale_event_add_steps (SafeguardResult *result,
                                           SafeguardLevelRuling *ruling,
                                           GPtrArray *out);
 
-/* --- safeguard-concern-progress.c. These do nothing unless an event starts or meets a timescale.
- */
-
-/* Evaluates the concern's events as a journey. */
-void safeguard_concern_progress_follow (SafeguardResult *result, SafeguardConcern *concern);
-/* Whether @event is a judgement or a strategy discussion. */
-gboolean safeguard_concern_event_is_decision (SafeguardEvent *event);
-/* Whether the record has steps such as a referral, but no facts, notes, signs or judgement. */
-gboolean safeguard_concern_progress_is_only_steps (SafeguardResult *result);
-void safeguard_concern_progress_summarise (const SafeguardContext *context,
-                                           SafeguardResult *result,
-                                           SafeguardSummaryParts *parts);
-
 /* --- safeguard-concern-unused.c */
 
 void safeguard_concern_warn_of_unused (SafeguardResult *result,
                                        SafeguardConcern *concern,
                                        SafeguardJourneyRuling *journey);
-
-/* --- safeguard-concern-checklist.c */
-
-void safeguard_concern_add_checklist (const SafeguardContext *context,
-                                      SafeguardResult *result,
-                                      GPtrArray *out);
 
 /* --- safeguard-concern-convert.c */
 

@@ -2,11 +2,39 @@
 /* Warns about the steps of a concern that change nothing. They are usually mistakes. */
 #include "safeguard-concern-events-private.h"
 
+#include "safeguard-case-facts-private.h"
 #include "safeguard-clock-private.h"
 #include "safeguard-journey-private.h"
+#include "safeguard-list-private.h"
 #include "safeguard-result-private.h"
 #include "safeguard-timescale-events-private.h"
 #include "safeguard-unused-events-private.h"
+
+static void
+add_events (SafeguardLevelRuling *advice, const char *timescale, GPtrArray *types)
+{
+  const SafeguardTimescaleRule *rule
+      = safeguard_timescales_find (advice->thresholds->timescales, timescale, NULL);
+
+  if (rule != NULL)
+    safeguard_timescale_rule_add_events (rule, types);
+}
+
+/* A fact, such as FGM found, calls for a step even if no event starts its timescale. */
+static void
+add_used_by_facts (SafeguardLevelRuling *advice, GPtrArray *types)
+{
+  g_autoptr (GPtrArray) beside
+      = safeguard_duties_list_clocks_beside (advice->thresholds->duties, advice->in_law);
+
+  for (guint i = 0; i < beside->len; i++)
+    add_events (advice, beside->pdata[i], types);
+  for (guint i = 0; i < g_list_model_get_n_items (advice->also_owed); i++)
+    for (const char *const *id
+         = safeguard_duty_peek_clocks (safeguard_list_peek (advice->also_owed, i));
+         id != NULL && *id != NULL; id++)
+      add_events (advice, *id, types);
+}
 
 /* The types of event that matter to a timescale that has started, or to the course of the case.
  * (transfer container) */
@@ -22,6 +50,8 @@ list_used (SafeguardResult *result, SafeguardJourneyRuling *journey)
                               | SAFEGUARD_STEP_BIT (ASSESSMENT_STARTED);
   GPtrArray *types = g_ptr_array_new ();
 
+  add_used_by_facts (safeguard_level_ruling_peek_advice (safeguard_result_get_concern (result)),
+                     types);
   for (guint i = 0; i < own->len; i++)
     if (SAFEGUARD_CLOCK (own->pdata[i])->started.day != 0)
       safeguard_timescale_rule_add_events (SAFEGUARD_CLOCK (own->pdata[i])->rule, types);
@@ -54,7 +84,7 @@ safeguard_concern_warn_of_unused (SafeguardResult *result,
       const char *type = safeguard_event_get_event_type (events->pdata[i]);
 
       /* These also change the advice. */
-      if (safeguard_concern_event_is_decision (events->pdata[i])
+      if (safeguard_event_is_decision (events->pdata[i])
           || g_str_equal (type, SAFEGUARD_EVENT_REFERRAL)
           || safeguard_vocabulary_find (concern->thresholds->vocabulary, type) != SAFEGUARD_NO_FACT)
         continue;

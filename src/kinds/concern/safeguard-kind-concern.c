@@ -4,9 +4,11 @@
 
 #include <string.h>
 
+#include "safeguard-concern-advice-private.h"
 #include "safeguard-concern-case-private.h"
 #include "safeguard-concern-events-private.h"
 #include "safeguard-event-types-private.h"
+#include "safeguard-layers-place-private.h"
 #include "safeguard-result-private.h"
 #include "safeguard-text-danger-private.h"
 
@@ -89,14 +91,12 @@ is_answered (SafeguardJudgement *judgement, gpointer data)
                                                 g_hash_table_lookup (decisions->events, judgement));
 }
 
-static gboolean
-evaluate (const SafeguardContext *context, SafeguardResult *result, GError **error)
+#define CONCERN_KEY "safeguard-concern"
+
+void
+safeguard_concern_assess (SafeguardResult *result, SafeguardThresholds *thresholds)
 {
-  SafeguardThresholds *thresholds = safeguard_policy_get_thresholds (context->policy, error);
-
-  if (thresholds == NULL)
-    return FALSE;
-
+  const SafeguardContext *context = &result->context;
   const GPtrArray *events = safeguard_history_get_events (context->history);
   g_autoptr (SafeguardConcern) concern = safeguard_concern_new (thresholds);
   g_autoptr (GHashTable) judgements = g_hash_table_new (NULL, NULL);
@@ -109,7 +109,6 @@ evaluate (const SafeguardContext *context, SafeguardResult *result, GError **err
         g_hash_table_insert (judgements, concern->judgements->pdata[n], events->pdata[i]);
     }
   safeguard_concern_case_follow (result, concern);
-  safeguard_concern_progress_follow (result, concern);
 
   Decisions decisions = {safeguard_case_events_peek_episodes (result), judgements};
   SafeguardConcernHistory history
@@ -126,16 +125,46 @@ evaluate (const SafeguardContext *context, SafeguardResult *result, GError **err
                                           safeguard_facts_copy (SAFEGUARD_CASE (concern)->facts),
                                           SAFEGUARD_RULING (result)->at));
   concern->history = NULL;
-  safeguard_concern_case_add_clocks (result, concern);
+  g_object_set_data_full (G_OBJECT (result), CONCERN_KEY, g_steal_pointer (&concern),
+                          g_object_unref);
+}
+
+SafeguardConcern *
+safeguard_concern_peek_assessed (SafeguardResult *result)
+{
+  return g_object_get_data (G_OBJECT (result), CONCERN_KEY);
+}
+
+static gboolean
+evaluate (const SafeguardContext *context, SafeguardResult *result, GError **error)
+{
+  SafeguardThresholds *thresholds = safeguard_policy_get_thresholds (context->policy, error);
+
+  if (thresholds == NULL)
+    return FALSE;
+  safeguard_concern_assess (result, thresholds);
+  safeguard_concern_case_add_clocks (result, safeguard_concern_peek_assessed (result));
 
   return TRUE;
 }
 
 static void
-summarise (const SafeguardContext *context, SafeguardResult *result, SafeguardSummaryParts *parts)
+propose (const SafeguardContext *context, SafeguardResult *result, SafeguardPlan *plan)
 {
-  safeguard_concern_progress_summarise (context, result, parts);
-  safeguard_text_danger_summarise (context, parts);
+  gboolean is_in_england
+      = !safeguard_layers_are_outside_england (SAFEGUARD_RULING (result)->layers);
+  gboolean has_advice = !is_in_england || !safeguard_concern_case_is_only_steps (result);
+
+  if (has_advice)
+    safeguard_ruling_fill_summary (SAFEGUARD_RULING (safeguard_result_get_concern (result)),
+                                   &plan->answer);
+  else
+    safeguard_concern_case_fill_answer (plan);
+  safeguard_concern_case_add_items (plan);
+  if (has_advice)
+    safeguard_concern_advice_add_items (plan);
+  safeguard_text_danger_propose (context, plan, SAFEGUARD_EVENT_FACTS);
+  safeguard_concern_case_set_status (plan);
 }
 
 static void
@@ -159,10 +188,9 @@ const SafeguardKind safeguard_kind_concern = {
     .complete = safeguard_case_events_complete,
     .check = check,
     .evaluate = evaluate,
-    .summarise = summarise,
+    .propose = propose,
     .add_findings = safeguard_concern_add_date_findings,
     .add_steps = add_steps,
-    .add_checklist = safeguard_concern_add_checklist,
     .add_tables = safeguard_concern_add_tables,
     .convert = safeguard_concern_convert,
 };

@@ -1,0 +1,89 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#pragma once
+
+#include "safeguard-case-facts-private.h"
+#include "safeguard-concern-events-private.h"
+#include "safeguard-duty-step-private.h"
+#include "safeguard-plan-private.h"
+
+/* The thresholds say what to do about the facts as they are now. These files turn that advice into
+ * items that start and end. A step is advised for a period. Each period has one or more rounds,
+ * because a step that was done is needed again after a new report. Each round is an item.
+ *
+ * An entry with no event means "none". */
+
+#define SAFEGUARD_EVENT_DISCUSSION "strategy-discussion"
+
+/* --- safeguard-kind-concern.c */
+
+/* Applies the thresholds to the history of @result, which has no parts yet. */
+void safeguard_concern_assess (SafeguardResult *result, SafeguardThresholds *thresholds);
+/* The concern that they were applied to. Borrowed. */
+SafeguardConcern *safeguard_concern_peek_assessed (SafeguardResult *result);
+
+/* --- safeguard-concern-periods.c */
+
+typedef struct
+{
+  SafeguardSummaryStep *step; /* in its latest wording */
+  SafeguardEntry start, end;
+  guint previous_end; /* the number of the entry that ended the step's previous period, or 0 */
+  guint place;        /* from 1 in the current advice; otherwise 0 */
+  gboolean is_emergency;
+  gboolean leads_to_discussion; /* a strategy discussion takes its place */
+} SafeguardAdvicePeriod;
+
+typedef struct
+{
+  GPtrArray *periods;
+  GArray *raises;         /* of SafeguardEntry: the facts and notes that raised the response */
+  gboolean needed_review; /* at some time, a note did */
+} SafeguardAdviceHistory;
+
+/* @current is the advice of @result. */
+SafeguardAdviceHistory safeguard_advice_history_read (SafeguardResult *result,
+                                                      SafeguardSummaryParts *current);
+void safeguard_advice_history_clear (SafeguardAdviceHistory *self);
+G_DEFINE_AUTO_CLEANUP_CLEAR_FUNC (SafeguardAdviceHistory, safeguard_advice_history_clear)
+/* The fact whose date starts the step's timescale, or SAFEGUARD_NO_FACT. */
+int safeguard_advice_period_find_start_fact (const SafeguardAdvicePeriod *self,
+                                             SafeguardThresholds *thresholds);
+
+/* --- safeguard-concern-rounds.c */
+
+typedef enum
+{
+  SAFEGUARD_ROUND_OPEN,
+  SAFEGUARD_ROUND_DONE,
+  SAFEGUARD_ROUND_OVERTAKEN, /* by a later step of the case */
+  SAFEGUARD_ROUND_CLOSED,
+  SAFEGUARD_ROUND_WITHDRAWN, /* the advice changed */
+} SafeguardRoundOutcome;
+
+typedef struct
+{
+  const char *id;
+  SafeguardEntry start, end;
+  SafeguardEntry counted_from; /* the report that starts the step's timescale */
+  SafeguardRoundOutcome outcome;
+} SafeguardRound;
+
+/* A record's reports, and the responses to them. */
+typedef struct _SafeguardRounds SafeguardRounds;
+
+SafeguardRounds *safeguard_rounds_new (SafeguardResult *result,
+                                       const SafeguardAdviceHistory *history);
+void safeguard_rounds_free (SafeguardRounds *self);
+G_DEFINE_AUTOPTR_CLEANUP_FUNC (SafeguardRounds, safeguard_rounds_free)
+/* Call it once for each period, in order. @self owns the ids.
+ * (transfer full) (element-type SafeguardRound) */
+GArray *safeguard_rounds_list (SafeguardRounds *self, const SafeguardAdvicePeriod *period);
+/* The rounds of a step @rule for minor news about a closed case. (transfer full) */
+GArray *safeguard_rounds_list_after_closures (SafeguardRounds *self, const char *rule);
+/* Whether @decision covers all the news about the child. */
+gboolean safeguard_rounds_are_covered (const SafeguardRounds *self, SafeguardEvent *decision);
+
+/* --- safeguard-concern-advice.c */
+
+/* Adds the items of the plan's answer, and those of earlier advice. Call it after the case's. */
+void safeguard_concern_advice_add_items (SafeguardPlan *plan);

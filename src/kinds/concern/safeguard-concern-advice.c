@@ -1,0 +1,453 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* The checklist items for the advice about a child. */
+#include "safeguard-concern-advice-private.h"
+
+#include "safeguard-clock-private.h"
+#include "safeguard-concern-course-private.h"
+
+typedef struct
+{
+  SafeguardPlan *plan;
+  SafeguardResult *result;
+  SafeguardLevelRuling *advice;
+  SafeguardRounds *rounds;
+  guint n_case_items; /* the plan's first items, which are those of the case */
+  gboolean is_referred;
+
+  guint lead; /* the place of the step that the headline asks for */
+  gboolean is_lead_open;
+  gboolean is_discussed; /* a strategy discussion took the place of that step */
+} Maker;
+
+static const SafeguardDutyStep *
+get_rule (const SafeguardAdvicePeriod *period)
+{
+  return safeguard_summary_step_get_source (period->step)->step;
+}
+
+static const char *
+get_timescale (const SafeguardAdvicePeriod *period)
+{
+  return get_rule (period) != NULL ? get_rule (period)->clock : NULL;
+}
+
+static const char *
+get_id (const SafeguardEntry *entry)
+{
+  return entry->event != NULL ? safeguard_event_get_id (entry->event) : NULL;
+}
+
+static const SafeguardItemParts *
+get_item (const Maker *self, guint place)
+{
+  return safeguard_checklist_item_peek_parts (self->plan->items->pdata[place]);
+}
+
+/* --- steps that are also timescales of the case */
+
+/* Whether the step is due only once an event, such as a referral, starts its timescale. */
+static gboolean
+waits_for_event (const Maker *self, const SafeguardAdvicePeriod *period)
+{
+  const SafeguardDutyStep *rule = get_rule (period);
+
+  return get_timescale (period) != NULL && rule->by == NULL && rule->counts_from == NULL
+         && (rule->done_by == NULL || !self->is_referred);
+}
+
+static gboolean
+is_same_work (const SafeguardItemParts *item, const SafeguardAdvicePeriod *period)
+{
+  if (item->clock == NULL)
+    return FALSE;
+
+  return get_timescale (period) != NULL
+             ? g_str_equal (item->clock->rule->id, get_timescale (period))
+             : item->act != NULL && g_strcmp0 (item->act, period->step->event) == 0;
+}
+
+/* The case's first open item for the same work, or otherwise its last one. May return NULL. */
+static SafeguardChecklistItem *
+find_case_item (const Maker *self, const SafeguardAdvicePeriod *period)
+{
+  SafeguardChecklistItem *found = NULL;
+
+  for (guint i = 0; i < self->n_case_items; i++)
+    {
+      if (!is_same_work (get_item (self, i), period))
+        continue;
+      found = self->plan->items->pdata[i];
+      if (safeguard_item_parts_is_open (get_item (self, i)))
+        break;
+    }
+
+  return found;
+}
+
+static gboolean
+is_open (SafeguardChecklistItem *item)
+{
+  return item != NULL && safeguard_item_parts_is_open (safeguard_checklist_item_peek_parts (item));
+}
+
+/* --- open items */
+
+/* The duty sets the urgency of its advice. What is left after a strategy discussion has its own. */
+static SafeguardUrgency
+find_urgency (const Maker *self, const SafeguardAdvicePeriod *period)
+{
+  const SafeguardSummaryParts *answer = &self->plan->answer;
+
+  if (period->place == 0)
+    return MIN (period->step->urgency, SAFEGUARD_URGENCY_TODAY);
+  if (period->place == self->lead)
+    return answer->urgency;
+
+  return self->is_discussed ? period->step->urgency : MIN (period->step->urgency, answer->urgency);
+}
+
+static void
+place_in_summary (const Maker *self, const SafeguardAdvicePeriod *period, SafeguardItemParts *item)
+{
+  item->urgency = MAX (item->urgency, find_urgency (self, period));
+  item->anywhere = period->step->anywhere;
+  item->contact = period->step->contact;
+  item->is_minor = FALSE;
+  if (period->place != 0)
+    item->advice_place = period->place == self->lead ? 1 : period->place + 1;
+  if (g_strcmp0 (item->act, SAFEGUARD_EVENT_REFERRAL) == 0)
+    item->headline = item->urgency == SAFEGUARD_URGENCY_NOW ? "Tell children's social care now"
+                                                            : "Tell children's social care today";
+}
+
+static void
+reword_case_item (const Maker *self,
+                  const SafeguardAdvicePeriod *period,
+                  SafeguardChecklistItem *item)
+{
+  SafeguardItemParts parts = *safeguard_checklist_item_peek_parts (item);
+
+  if (period->place == 0 || parts.advice_place != 0)
+    return;
+  parts.to_do_label = period->step->act;
+  parts.is_forecast = parts.state == SAFEGUARD_ITEM_STATE_LATER;
+  if (get_timescale (period) == NULL && parts.state == SAFEGUARD_ITEM_STATE_DUE)
+    parts.by = period->step->by;
+  place_in_summary (self, period, &parts);
+  safeguard_checklist_item_set_parts (item, &parts);
+}
+
+/* When a step is due whose timescale has no start date. (transfer full) (nullable) */
+static char *
+say_limit (const Maker *self, const SafeguardAdvicePeriod *period)
+{
+  SafeguardClock *clock = period->step->clock;
+
+  if (get_timescale (period) == NULL || clock == NULL)
+    return g_strdup (period->step->by);
+  if (get_rule (period)->by != NULL || clock->dates.due.day == 0)
+    return g_strdup (get_rule (period)->by);
+
+  return g_strconcat ("within ", safeguard_clock_get_limit (clock),
+                      waits_for_event (self, period) ? " of the referral" : "", NULL);
+}
+
+static SafeguardItemParts
+begin_item (const Maker *self, const SafeguardAdvicePeriod *period, const SafeguardRound *round)
+{
+  SafeguardSummaryStep *step = period->step;
+  const SafeguardStepSource *source = safeguard_summary_step_get_source (step);
+
+  return (SafeguardItemParts){.id = round->id,
+                              .name = step->act,
+                              .state = SAFEGUARD_ITEM_STATE_DUE,
+                              .who = step->who,
+                              .act = step->event,
+                              .done_label = source->done,
+                              .basis = source->step != NULL ? SAFEGUARD_BASIS_GUIDANCE
+                                                            : SAFEGUARD_BASIS_MODEL,
+                              .citations = step->citations,
+                              .started_by = get_id (&round->start)};
+}
+
+/* Its date assumes a referral on the day of the report, so it is shown only on that day. */
+static void
+add_forecast (const Maker *self,
+              const SafeguardAdvicePeriod *period,
+              const SafeguardRound *round,
+              gboolean is_first)
+{
+  SafeguardItemParts item = begin_item (self, period, round);
+  g_autofree char *limit = say_limit (self, period);
+  gboolean is_fresh = round->start.event != NULL
+                      && safeguard_entry_get_day (&round->start) == self->result->context.at.day
+                      && period->step->due >= self->result->context.at.day;
+
+  for (guint i = self->n_case_items; i < self->plan->items->len; i++)
+    if (get_item (self, i)->is_forecast && g_strcmp0 (get_item (self, i)->act, item.act) == 0)
+      is_first = FALSE;
+  if (is_first)
+    item.id = get_timescale (period);
+  item.state = SAFEGUARD_ITEM_STATE_LATER;
+  item.is_forecast = TRUE;
+  item.due = is_fresh ? period->step->due : 0;
+  item.by = is_fresh ? period->step->by : limit;
+  place_in_summary (self, period, &item);
+  safeguard_plan_add (self->plan, &item);
+}
+
+/* --- rounds */
+
+/* The timescale that a dated fact started. A judgement of harm starts any that the area has for a
+ * strategy discussion. Returns NULL if there is no due date. (transfer full) */
+static SafeguardClock *
+start_clock (const Maker *self, const SafeguardAdvicePeriod *period, const SafeguardRound *round)
+{
+  SafeguardEvent *start = round->counted_from.event;
+  const char *timescale = get_timescale (period);
+
+  if (g_strcmp0 (period->step->event, SAFEGUARD_EVENT_DISCUSSION) == 0 && round->start.event != NULL
+      && g_str_equal (safeguard_event_get_event_type (round->start.event),
+                      SAFEGUARD_EVENT_JUDGEMENT))
+    {
+      start = round->start.event;
+      timescale = SAFEGUARD_EVENT_DISCUSSION;
+    }
+  if (start == NULL)
+    return NULL;
+
+  /* An edition may lack the timescale, or a calendar the year. The step then has no date. */
+  g_autoptr (SafeguardClock) clock = safeguard_timescales_start_from (
+      self->advice->thresholds->timescales, timescale, safeguard_event_peek_moment (start), NULL,
+      self->result->context.at.instant, NULL);
+
+  return clock != NULL && clock->dates.due.day != 0 ? g_steal_pointer (&clock) : NULL;
+}
+
+/* Returns the reason, unless the step was done. (transfer full) */
+static char *
+end_item (const Maker *self, const SafeguardRound *round, SafeguardItemParts *item)
+{
+  item->ended_by = get_id (&round->end);
+  if (round->outcome == SAFEGUARD_ROUND_DONE)
+    {
+      item->state = SAFEGUARD_ITEM_STATE_DONE;
+      item->done = safeguard_entry_get_day (&round->end);
+      item->act = item->act != NULL ? item->act : SAFEGUARD_EVENT_STEP_DONE;
+      return NULL;
+    }
+  item->state = SAFEGUARD_ITEM_STATE_NOT_NEEDED;
+  if (round->outcome != SAFEGUARD_ROUND_WITHDRAWN)
+    return safeguard_concern_say_ended (self->result, round->end.event);
+
+  g_autofree char *day = safeguard_day_number_to_text (safeguard_entry_get_day (&round->end));
+
+  return g_strdup_printf ("An entry dated %s changed the advice.", day);
+}
+
+/* @other is the case's item for the same work, or NULL. A later event never moves a deadline back.
+ */
+static void
+add_round (const Maker *self,
+           const SafeguardAdvicePeriod *period,
+           const SafeguardRound *round,
+           SafeguardChecklistItem *other)
+{
+  const SafeguardItemParts *own
+      = other != NULL ? safeguard_checklist_item_peek_parts (other) : NULL;
+  SafeguardItemParts item = begin_item (self, period, round);
+  g_autoptr (SafeguardClock) clock = start_clock (self, period, round);
+  g_autofree char *by
+      = clock == NULL
+                || (get_timescale (period) == NULL && clock->state == SAFEGUARD_CLOCK_STATE_RUNNING)
+            ? say_limit (self, period)
+            : NULL;
+  g_autofree char *because = NULL;
+  gboolean has_same_start
+      = own != NULL && own->started_by != NULL && g_strcmp0 (own->started_by, item.started_by) == 0;
+
+  item.by = by;
+  if (clock != NULL)
+    safeguard_item_parts_use_clock (&item, clock);
+  if (round->outcome != SAFEGUARD_ROUND_OPEN)
+    because = end_item (self, round, &item);
+  else if (is_open (other) && (item.due == 0 || own->due <= item.due))
+    {
+      reword_case_item (self, period, other);
+      item.state = SAFEGUARD_ITEM_STATE_NOT_NEEDED;
+      item.clock = NULL;
+      item.due = 0;
+      because = g_strdup_printf ("The item '%s' covers this step.", own->name);
+    }
+  else
+    {
+      place_in_summary (self, period, &item);
+      has_same_start = has_same_start && get_timescale (period) != NULL;
+    }
+  item.ended_because = because;
+  if (!has_same_start)
+    safeguard_plan_add (self->plan, &item);
+}
+
+static const SafeguardRound *
+get_last (const GArray *rounds)
+{
+  return &g_array_index (rounds, SafeguardRound, rounds->len - 1);
+}
+
+static void
+add_period (const Maker *self, const SafeguardAdvicePeriod *period, const GArray *rounds)
+{
+  SafeguardChecklistItem *other = find_case_item (self, period);
+  gboolean is_asked = period->place != 0 && get_last (rounds)->outcome == SAFEGUARD_ROUND_OPEN;
+
+  if (!waits_for_event (self, period))
+    for (guint i = 0; i < rounds->len; i++)
+      add_round (self, period, &g_array_index (rounds, SafeguardRound, i), other);
+  else if (is_open (other)
+           || (is_asked && other != NULL
+               && safeguard_checklist_item_get_state (other) == SAFEGUARD_ITEM_STATE_LATER))
+    reword_case_item (self, period, other);
+  else if (is_asked && (other == NULL || !self->is_referred))
+    add_forecast (self, period, get_last (rounds), other == NULL);
+}
+
+/* --- the answer */
+
+/* Makes @period the lead if it is the earliest step so far that does not wait. */
+static void
+consider_lead (Maker *self, const SafeguardAdvicePeriod *period, const SafeguardRound *last)
+{
+  gboolean waits = waits_for_event (self, period);
+
+  if (period->place == 0 || (self->lead != 0 && self->lead < period->place)
+      || (waits && !is_open (find_case_item (self, period))))
+    return;
+  self->lead = period->place;
+  self->is_lead_open = waits || last->outcome == SAFEGUARD_ROUND_OPEN;
+  self->is_discussed = !self->is_lead_open && safeguard_event_begins_enquiry (last->end.event);
+}
+
+static gboolean
+has_open_item (const Maker *self, SafeguardUrgency least)
+{
+  for (guint i = 0; i < self->plan->items->len; i++)
+    if (safeguard_item_parts_is_open (get_item (self, i)) && get_item (self, i)->urgency >= least)
+      return TRUE;
+
+  return FALSE;
+}
+
+/* Once the case has moved on, the response is that of its current stage. */
+static void
+follow_case (const Maker *self)
+{
+  SafeguardSummaryParts *answer = &self->plan->answer;
+  SafeguardJourneyRuling *journey = safeguard_concern_case_peek_journey (self->result);
+
+  if (journey == NULL || has_open_item (self, SAFEGUARD_URGENCY_NOW))
+    return;
+
+  g_autoptr (SafeguardSummary) stage = safeguard_ruling_get_summary (SAFEGUARD_RULING (journey));
+
+  answer->action = safeguard_summary_get_action (stage);
+  if (answer->tell_family <= SAFEGUARD_TELL_FAMILY_YES)
+    safeguard_summary_set_family (answer, safeguard_summary_get_family (stage),
+                                  safeguard_summary_get_tell_family (stage));
+}
+
+/* --- notes, and news after a closure */
+
+/* @closure is NULL unless it covers everything in the record. */
+static void
+add_note_review (const Maker *self, SafeguardEvent *closure)
+{
+  gboolean is_needed = safeguard_case_events_need_review (self->result);
+  g_autofree char *because = is_needed && closure != NULL && !self->plan->answer.danger
+                                 ? safeguard_concern_say_ended (self->result, closure)
+                                 : NULL;
+  SafeguardItemParts item
+      = {.id = SAFEGUARD_EVENT_NOTE_REVIEWED,
+         .name = "Confirm or reject the facts that the notes suggest",
+         .to_do_label = "Confirm or reject the facts that the notes suggest.",
+         .done_label = "Notes reviewed",
+         .who = "the person who wrote the note",
+         .state = is_needed ? SAFEGUARD_ITEM_STATE_DUE : SAFEGUARD_ITEM_STATE_DONE,
+         .act = SAFEGUARD_EVENT_NOTE_REVIEWED,
+         .ended_because = because,
+         .is_minor = has_open_item (self, SAFEGUARD_URGENCY_UNKNOWN)};
+
+  if (because != NULL)
+    {
+      item.state = SAFEGUARD_ITEM_STATE_NOT_NEEDED;
+      item.ended_by = safeguard_event_get_id (closure);
+    }
+  safeguard_plan_add (self->plan, &item);
+}
+
+/* The facts from before a closure can outweigh a new, smaller need, which then gets no advice. */
+static void
+add_news_reviews (const Maker *self)
+{
+  g_autoptr (GArray) rounds
+      = safeguard_rounds_list_after_closures (self->rounds, "review-after-closure");
+
+  for (guint i = 0; i < rounds->len; i++)
+    {
+      const SafeguardRound *round = &g_array_index (rounds, SafeguardRound, i);
+      SafeguardItemParts item
+          = {.id = round->id,
+             .name = "Decide whether the new information means that the case should be reopened.",
+             .done_label = "New information considered",
+             .brief = "Decide whether to reopen the case",
+             .why = "Something was recorded about the child after the case was closed.",
+             .who = "safeguarding lead or social worker",
+             .state = SAFEGUARD_ITEM_STATE_DUE,
+             .urgency = SAFEGUARD_URGENCY_TODAY,
+             .started_by = get_id (&round->start)};
+      g_autofree char *because
+          = round->outcome != SAFEGUARD_ROUND_OPEN ? end_item (self, round, &item) : NULL;
+
+      item.ended_because = because;
+      safeguard_plan_add (self->plan, &item);
+    }
+}
+
+void
+safeguard_concern_advice_add_items (SafeguardPlan *plan)
+{
+  SafeguardResult *result = plan->result;
+  g_auto (SafeguardAdviceHistory) history = safeguard_advice_history_read (result, &plan->answer);
+  g_autoptr (SafeguardRounds) rounds = safeguard_rounds_new (result, &history);
+  g_autoptr (GPtrArray) lists = g_ptr_array_new_with_free_func ((GDestroyNotify)g_array_unref);
+  SafeguardEvent *closure = safeguard_concern_case_find_closure (result);
+  Maker self
+      = {.plan = plan,
+         .result = result,
+         .advice = safeguard_level_ruling_peek_advice (safeguard_result_get_concern (result)),
+         .rounds = rounds,
+         .n_case_items = plan->items->len,
+         .is_referred = safeguard_concern_is_referred (result)};
+
+  for (guint i = 0; i < history.periods->len; i++)
+    {
+      g_ptr_array_add (lists, safeguard_rounds_list (rounds, history.periods->pdata[i]));
+      consider_lead (&self, history.periods->pdata[i], get_last (lists->pdata[i]));
+    }
+  /* Urgent work on the case comes before a general request for facts. */
+  if (self.advice->duty == NULL && !plan->answer.danger && !plan->answer.provisional
+      && has_open_item (&self, SAFEGUARD_URGENCY_TODAY))
+    for (guint i = 0; i < history.periods->len; i++)
+      ((SafeguardAdvicePeriod *)history.periods->pdata[i])->place = 0;
+  for (guint i = 0; i < history.periods->len; i++)
+    add_period (&self, history.periods->pdata[i], lists->pdata[i]);
+  if (closure != NULL)
+    add_news_reviews (&self);
+  if (history.needed_review)
+    add_note_review (
+        &self, closure != NULL && safeguard_rounds_are_covered (rounds, closure) ? closure : NULL);
+  if (self.is_discussed)
+    follow_case (&self);
+  if (!self.is_lead_open && !plan->answer.danger)
+    g_clear_pointer (&plan->answer.headline, g_free);
+}

@@ -1,0 +1,240 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Finds when each step was advised, by assessing the record again after each entry. */
+#include "safeguard-concern-advice-private.h"
+
+#include "safeguard-history-head-private.h"
+#include "safeguard-phrase-private.h"
+
+/* Each assessment reads all the earlier entries, so a limit keeps long records quick. The entries
+ * after it count as one change. */
+#define MAX_ASSESSMENTS 50
+
+typedef struct
+{
+  SafeguardAdviceHistory history;
+  GHashTable *latest; /* from a step's rule to its latest period */
+  SafeguardAction action;
+} Reader;
+
+static void
+free_period (gpointer period)
+{
+  g_object_unref (((SafeguardAdvicePeriod *)period)->step);
+  g_free (period);
+}
+
+void
+safeguard_advice_history_clear (SafeguardAdviceHistory *self)
+{
+  g_ptr_array_unref (self->periods);
+  g_array_unref (self->raises);
+}
+
+int
+safeguard_advice_period_find_start_fact (const SafeguardAdvicePeriod *self,
+                                         SafeguardThresholds *thresholds)
+{
+  const SafeguardDutyStep *rule = safeguard_summary_step_get_source (self->step)->step;
+
+  return rule != NULL && rule->clock != NULL && rule->counts_from != NULL
+             ? safeguard_vocabulary_find (thresholds->vocabulary, rule->counts_from)
+             : SAFEGUARD_NO_FACT;
+}
+
+static gboolean
+is_present (SafeguardLevelRuling *advice, int fact)
+{
+  return fact != SAFEGUARD_NO_FACT
+         && safeguard_vocabulary_get_fact (advice->thresholds->vocabulary, (guint)fact)->type
+                == SAFEGUARD_FACT_FLAG
+         && safeguard_facts_get_flag (advice->facts, (guint)fact) == SAFEGUARD_TRUTH_PRESENT;
+}
+
+/* A discussion does not get anyone in to see the child, or explain an entry that was left out. */
+static gboolean
+is_met_by_discussion (SafeguardLevelRuling *advice)
+{
+  static const char *const duties[] = {SAFEGUARD_DUTY_ENQUIRIES, SAFEGUARD_DUTY_SUSPECTED_HARM,
+                                       SAFEGUARD_DUTY_POSSIBLE_HARM, NULL};
+
+  return advice->duty != NULL && g_strv_contains (duties, safeguard_duty_get_id (advice->duty))
+         && !safeguard_level_ruling_is_unclear (advice)
+         && !is_present (
+             advice, safeguard_vocabulary_find (advice->thresholds->vocabulary, "access-refused"));
+}
+
+/* With no duty yet, the advice is to find out more. */
+static void
+add_question (SafeguardSummaryParts *parts)
+{
+  SafeguardSummaryStep *step = safeguard_summary_step_new (
+      "Find out whether the child is safe and what they need. Record the answers.",
+      "the person with the concern", safeguard_phrase ("summary-today"), 0, NULL);
+
+  step->rule = g_strdup ("find-out");
+  step->urgency = parts->urgency;
+  step->event = g_strdup (SAFEGUARD_EVENT_FACTS);
+  safeguard_summary_step_get_source (step)->done = "Facts about the child recorded";
+  g_ptr_array_insert (parts->steps, 0, step);
+}
+
+/* The event that completes a step whose pack names none, or NULL. */
+static const char *
+find_default_event (SafeguardResult *result, const SafeguardSummaryParts *parts, guint place)
+{
+  const SafeguardStepSource *source
+      = safeguard_summary_step_get_source (parts->steps->pdata[place]);
+  SafeguardLevelRuling *ruling = safeguard_result_get_concern (result);
+
+  if (source->step != NULL && source->step->clock != NULL)
+    {
+      const SafeguardTimescaleRule *rule
+          = safeguard_timescales_find (ruling->thresholds->timescales, source->step->clock, NULL);
+
+      return rule != NULL && rule->kind == SAFEGUARD_TIMESCALE_KIND_DUTY ? rule->met_by[0] : NULL;
+    }
+
+  gboolean refers = place == 0 && (source->step == NULL || source->step->has_default_id)
+                    && source->calls_social_care && parts->action >= SAFEGUARD_ACTION_CHILD_IN_NEED
+                    && !ruling->judged.is_with_social_care
+                    && !safeguard_concern_is_referred (result);
+
+  return refers ? SAFEGUARD_EVENT_REFERRAL : NULL;
+}
+
+static SafeguardAdvicePeriod *
+continue_period (Reader *self, SafeguardSummaryStep *step, SafeguardEntry entry)
+{
+  SafeguardAdvicePeriod *period = g_hash_table_lookup (self->latest, step->rule);
+
+  if (period == NULL || period->end.event != NULL)
+    {
+      SafeguardAdvicePeriod new
+          = {.start = entry, .previous_end = period != NULL ? period->end.number : 0};
+
+      period = g_memdup2 (&new, sizeof new);
+      g_ptr_array_add (self->history.periods, period);
+      g_hash_table_insert (self->latest, g_strdup (step->rule), period);
+    }
+  g_set_object (&period->step, step);
+
+  return period;
+}
+
+/* An emergency only puts other work aside. A decision about the child does not end a timescale that
+ * a fact started. */
+static gboolean
+still_applies (const SafeguardAdvicePeriod *period,
+               SafeguardLevelRuling *advice,
+               gboolean is_danger)
+{
+  return (is_danger && g_strcmp0 (period->step->event, SAFEGUARD_EVENT_FACTS) != 0)
+         || is_present (advice,
+                        safeguard_advice_period_find_start_fact (period, advice->thresholds));
+}
+
+/* @parts is the advice of @result, which @entry brought about. */
+static void
+read_advice (Reader *self,
+             SafeguardResult *result,
+             SafeguardSummaryParts *parts,
+             SafeguardEntry entry)
+{
+  SafeguardLevelRuling *advice
+      = safeguard_level_ruling_peek_advice (safeguard_result_get_concern (result));
+  GPtrArray *periods = self->history.periods;
+
+  if (advice->duty == NULL && !parts->danger
+      && (advice->assumed == NULL || advice->action != SAFEGUARD_ACTION_RECORD))
+    add_question (parts);
+  for (guint i = 0; i < periods->len; i++)
+    ((SafeguardAdvicePeriod *)periods->pdata[i])->place = 0;
+  for (guint i = 0; i < parts->steps->len; i++)
+    {
+      SafeguardSummaryStep *step = parts->steps->pdata[i];
+
+      /* It only names a timescale, which has its own item. */
+      if (step->rule == NULL)
+        continue;
+
+      SafeguardAdvicePeriod *period = continue_period (self, step, entry);
+
+      period->place = i + 1;
+      period->is_emergency = parts->danger && i == 0;
+      period->leads_to_discussion = is_met_by_discussion (advice)
+                                    && safeguard_summary_step_get_source (step)->facts == NULL;
+      if (period->is_emergency)
+        g_clear_pointer (&step->event, g_free);
+      if (step->event == NULL)
+        step->event = g_strdup (period->is_emergency ? SAFEGUARD_EVENT_FACTS
+                                                     : find_default_event (result, parts, i));
+    }
+  for (guint i = 0; i < periods->len; i++)
+    {
+      SafeguardAdvicePeriod *period = periods->pdata[i];
+
+      if (period->place == 0 && period->end.event == NULL
+          && !still_applies (period, advice, parts->danger))
+        period->end = entry;
+    }
+  if (parts->action > MAX (self->action, SAFEGUARD_ACTION_EARLY_HELP) && entry.event != NULL
+      && safeguard_is_case_event (safeguard_event_get_event_type (entry.event)))
+    g_array_append_val (self->history.raises, entry);
+  self->action = parts->action;
+  self->history.needed_review |= safeguard_case_events_need_review (result);
+}
+
+/* Reads the advice for the first @n events of @result. */
+static void
+read_earlier (Reader *self, SafeguardResult *result, guint n, SafeguardEntry entry)
+{
+  const SafeguardContext *context = &result->context;
+  g_autoptr (SafeguardResult) earlier
+      = safeguard_result_new (result->kind, context->area, context->id, context->policy,
+                              context->at, safeguard_history_head (context->history, n));
+  g_auto (SafeguardSummaryParts) parts = {0};
+
+  safeguard_summary_parts_init (&parts);
+  safeguard_concern_assess (earlier, safeguard_result_get_concern (result)->thresholds);
+  safeguard_level_ruling_summarise (SAFEGUARD_RULING (safeguard_result_get_concern (earlier)),
+                                    &parts);
+  read_advice (self, earlier, &parts, entry);
+}
+
+/* A referral changes who the advice is for, once there is some advice. */
+static gboolean
+may_change_advice (SafeguardThresholds *thresholds, SafeguardEvent *event, gboolean has_advice)
+{
+  const char *type = safeguard_event_get_event_type (event);
+
+  return safeguard_is_case_event (type) || g_str_equal (type, SAFEGUARD_EVENT_JUDGEMENT)
+         || (has_advice
+             && (g_str_equal (type, SAFEGUARD_EVENT_REFERRAL)
+                 || g_str_equal (type, "assessment-completed")))
+         || safeguard_vocabulary_find (thresholds->vocabulary, type) != SAFEGUARD_NO_FACT;
+}
+
+SafeguardAdviceHistory
+safeguard_advice_history_read (SafeguardResult *result, SafeguardSummaryParts *current)
+{
+  const GPtrArray *events = safeguard_history_get_events (result->context.history);
+  SafeguardThresholds *thresholds = safeguard_result_get_concern (result)->thresholds;
+  g_autoptr (GHashTable) latest = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, NULL);
+  Reader self = {.history = {.periods = g_ptr_array_new_with_free_func (free_period),
+                             .raises = g_array_new (FALSE, FALSE, sizeof (SafeguardEntry))},
+                 .latest = latest};
+  SafeguardEntry change = {0};
+
+  for (guint i = 0, n = 0; i < events->len && n < MAX_ASSESSMENTS; i++)
+    {
+      if (!may_change_advice (thresholds, events->pdata[i], n > 0))
+        continue;
+      if (n++ > 0)
+        read_earlier (&self, result, i, change);
+      change = safeguard_episodes_find_entry (safeguard_case_events_peek_episodes (result),
+                                              events->pdata[i]);
+    }
+  read_advice (&self, result, current, change);
+
+  return self.history;
+}

@@ -1,0 +1,505 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Matches the reports in a concern with the responses to them. A response covers only what was
+ * entered before it, so a later report starts the step again. */
+#include "safeguard-concern-advice-private.h"
+
+#include "safeguard-concern-course-private.h"
+
+typedef enum
+{
+  NEWS_MINOR,
+  NEWS_SERIOUS,
+  NEWS_REFERRAL,
+} NewsKind;
+
+typedef struct
+{
+  SafeguardEntry entry;
+  NewsKind kind;
+  int fact; /* or SAFEGUARD_NO_FACT */
+} News;
+
+typedef struct
+{
+  SafeguardEntry entry;
+  SafeguardRoundOutcome outcome;
+} Response;
+
+struct _SafeguardRounds
+{
+  SafeguardResult *result;
+  SafeguardLevelRuling *advice;
+  const SafeguardEpisodes *episodes;
+  GArray *news;           /* in the order of entry */
+  GHashTable *steps_done; /* from an item's id to the first event that names it */
+  GHashTable *last_done;  /* from a step's rule to the last such event that was used */
+  GHashTable *ids;        /* of the rounds so far */
+  GHashTable *closures;   /* the ids of the events that closed the case */
+};
+
+static gboolean
+has_type (SafeguardEvent *event, const char *type)
+{
+  return g_strcmp0 (safeguard_event_get_event_type (event), type) == 0;
+}
+
+/* --- news */
+
+static void
+add_news (SafeguardRounds *self, SafeguardEntry entry, NewsKind kind, int fact)
+{
+  News news = {entry, kind, fact};
+
+  g_array_append_val (self->news, news);
+}
+
+static void
+add_facts (SafeguardRounds *self)
+{
+  g_autoptr (GPtrArray) entries = safeguard_episodes_list_entries (self->episodes);
+  g_autoptr (GHashTable) serious = safeguard_episodes_collect_serious (self->episodes);
+
+  for (guint i = 0; i < entries->len; i++)
+    {
+      const SafeguardFactEntry *said = entries->pdata[i];
+
+      if (g_hash_table_contains (serious, said))
+        add_news (self, said->entry, NEWS_SERIOUS, said->fact);
+      else if (said->says == SAFEGUARD_SAYS_YES || said->says == SAFEGUARD_SAYS_OCCURRED
+               || said->says == SAFEGUARD_SAYS_SUGGESTED)
+        add_news (self, said->entry, NEWS_MINOR, said->fact);
+    }
+}
+
+static void
+add_event (SafeguardRounds *self, SafeguardEvent *event)
+{
+  NewsKind kind = NEWS_MINOR;
+
+  if (has_type (event, SAFEGUARD_EVENT_REFERRAL))
+    kind = NEWS_REFERRAL;
+  else if (safeguard_judgement_event_reports_harm (event,
+                                                   safeguard_concern_peek_assessed (self->result)))
+    kind = NEWS_SERIOUS;
+  else if (!has_type (event, SAFEGUARD_EVENT_JUDGEMENT)
+           && (!has_type (event, SAFEGUARD_EVENT_NOTE)
+               || safeguard_episodes_is_resent_note (self->episodes, event)))
+    return;
+  add_news (self, safeguard_episodes_find_entry (self->episodes, event), kind, SAFEGUARD_NO_FACT);
+}
+
+static int
+compare_news (gconstpointer a, gconstpointer b)
+{
+  return (int)((const News *)a)->entry.number - (int)((const News *)b)->entry.number;
+}
+
+static GHashTable *
+collect_closures (SafeguardResult *result)
+{
+  const SafeguardJourneyRuling *journey = safeguard_concern_case_peek_journey (result);
+  GHashTable *ids = g_hash_table_new (g_str_hash, g_str_equal);
+
+  for (guint i = 0; journey != NULL && i < journey->way->events->len; i++)
+    if (g_array_index (journey->way->events, SafeguardWayEvent, i).closes)
+      g_hash_table_add (ids, (gpointer)safeguard_concern_get_event_id (journey->way, i));
+
+  return ids;
+}
+
+SafeguardRounds *
+safeguard_rounds_new (SafeguardResult *result, const SafeguardAdviceHistory *history)
+{
+  const GPtrArray *events = safeguard_history_get_events (result->context.history);
+  SafeguardRounds *self = g_new (SafeguardRounds, 1);
+
+  self->result = result;
+  self->advice = safeguard_level_ruling_peek_advice (safeguard_result_get_concern (result));
+  self->episodes = safeguard_case_events_peek_episodes (result);
+  self->news = g_array_new (FALSE, FALSE, sizeof (News));
+  self->steps_done = g_hash_table_new (g_str_hash, g_str_equal);
+  self->last_done = g_hash_table_new (g_str_hash, g_str_equal);
+  self->ids = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, NULL);
+  self->closures = collect_closures (result);
+  add_facts (self);
+  for (guint i = 0; i < events->len; i++)
+    add_event (self, events->pdata[i]);
+  for (guint i = 0; i < history->raises->len; i++)
+    add_news (self, g_array_index (history->raises, SafeguardEntry, i), NEWS_SERIOUS,
+              SAFEGUARD_NO_FACT);
+  g_array_sort (self->news, compare_news);
+  for (guint i = result->steps_done->len; i-- > 0;)
+    {
+      const char *id
+          = safeguard_event_peek_particular (result->steps_done->pdata[i], SAFEGUARD_FIELD_STEP);
+
+      if (id != NULL)
+        g_hash_table_insert (self->steps_done, (gpointer)id, result->steps_done->pdata[i]);
+    }
+
+  return self;
+}
+
+void
+safeguard_rounds_free (SafeguardRounds *self)
+{
+  g_array_unref (self->news);
+  g_hash_table_unref (self->steps_done);
+  g_hash_table_unref (self->last_done);
+  g_hash_table_unref (self->ids);
+  g_hash_table_unref (self->closures);
+  g_free (self);
+}
+
+gboolean
+safeguard_rounds_are_covered (const SafeguardRounds *self, SafeguardEvent *decision)
+{
+  SafeguardEntry entry = safeguard_episodes_find_entry (self->episodes, decision);
+
+  for (guint i = self->news->len; i-- > 0;)
+    {
+      const News *news = &g_array_index (self->news, News, i);
+
+      if (!safeguard_entry_covers (&entry, &news->entry))
+        return FALSE;
+    }
+
+  return TRUE;
+}
+
+/* --- one period */
+
+static gboolean
+is_done_by (const SafeguardAdvicePeriod *period, const char *type)
+{
+  return g_strcmp0 (period->step->event, type) == 0;
+}
+
+static gboolean
+calls_for_step (const SafeguardRounds *self, const SafeguardAdvicePeriod *period, const News *news)
+{
+  SafeguardThresholds *thresholds = self->advice->thresholds;
+  char **facts = safeguard_summary_step_get_source (period->step)->facts;
+
+  if (is_done_by (period, SAFEGUARD_EVENT_REFERRAL))
+    return news->kind == NEWS_SERIOUS
+           || (news->kind == NEWS_MINOR && self->advice->action == SAFEGUARD_ACTION_CHILD_IN_NEED);
+  if (is_done_by (period, SAFEGUARD_EVENT_DISCUSSION) || period->leads_to_discussion)
+    return news->kind != NEWS_MINOR;
+  /* More news does not call for early help to start again, but it does call for another record. */
+  if (facts == NULL || facts[0] == NULL)
+    return news->kind != NEWS_MINOR
+           || (period->step->event == NULL
+               && self->advice->action < SAFEGUARD_ACTION_CHILD_IN_NEED);
+  for (guint i = 0; news->fact != SAFEGUARD_NO_FACT && facts[i] != NULL; i++)
+    if (safeguard_vocabulary_find (thresholds->vocabulary, facts[i]) == news->fact)
+      return TRUE;
+
+  return FALSE;
+}
+
+static gboolean
+is_before_end (const SafeguardAdvicePeriod *period, const SafeguardEntry *entry)
+{
+  return period->end.event == NULL || entry->number < period->end.number;
+}
+
+static SafeguardRoundOutcome
+find_outcome (const SafeguardAdvicePeriod *period, SafeguardEvent *event)
+{
+  const SafeguardDutyStep *rule = safeguard_summary_step_get_source (period->step)->step;
+  const char *type = safeguard_event_get_event_type (event);
+
+  /* New facts complete a step only if they change the advice. */
+  if (is_done_by (period, type))
+    return safeguard_is_case_event (type) ? SAFEGUARD_ROUND_OPEN : SAFEGUARD_ROUND_DONE;
+  if (rule != NULL && rule->ended_by != NULL
+      && g_strv_contains ((const char *const *)rule->ended_by, type))
+    return SAFEGUARD_ROUND_OVERTAKEN;
+  if ((period->leads_to_discussion || is_done_by (period, SAFEGUARD_EVENT_DISCUSSION)
+       || is_done_by (period, SAFEGUARD_EVENT_REFERRAL))
+      && safeguard_event_begins_enquiry (event))
+    return SAFEGUARD_ROUND_OVERTAKEN;
+
+  return SAFEGUARD_ROUND_OPEN;
+}
+
+/* Closing a case does not end danger, or a duty to report that has its own timescale. */
+static gboolean
+ends_with_case (const SafeguardRounds *self, const SafeguardAdvicePeriod *period)
+{
+  const SafeguardDutyStep *rule = safeguard_summary_step_get_source (period->step)->step;
+
+  return (period->place == 0 || self->advice->harm.danger != SAFEGUARD_ANSWER_YES)
+         && (rule == NULL || rule->counts_from == NULL || rule->by != NULL);
+}
+
+/* (transfer full) (element-type Response) */
+static GArray *
+list_responses (const SafeguardRounds *self, const SafeguardAdvicePeriod *period)
+{
+  const GPtrArray *events = safeguard_history_get_events (self->result->context.history);
+  GArray *responses = g_array_new (FALSE, FALSE, sizeof (Response));
+  gboolean can_close = ends_with_case (self, period);
+
+  for (guint i = 0; !period->is_emergency && i < events->len; i++)
+    {
+      SafeguardEvent *event = events->pdata[i];
+      Response response = {.outcome = find_outcome (period, event)};
+
+      if (response.outcome == SAFEGUARD_ROUND_OPEN && can_close
+          && g_hash_table_contains (self->closures, safeguard_event_get_id (event)))
+        response.outcome = SAFEGUARD_ROUND_CLOSED;
+      if (response.outcome != SAFEGUARD_ROUND_OPEN)
+        {
+          response.entry = safeguard_episodes_find_entry (self->episodes, event);
+          g_array_append_val (responses, response);
+        }
+      if (event == period->end.event)
+        break;
+    }
+
+  return responses;
+}
+
+/* A referral is often entered after the other events of its day. */
+static gboolean
+covers (const SafeguardEntry *response, const News *news)
+{
+  return news->kind == NEWS_REFERRAL
+             ? safeguard_entry_get_day (response) >= safeguard_entry_get_day (&news->entry)
+             : safeguard_entry_covers (response, &news->entry);
+}
+
+/* The search through one period. */
+typedef struct
+{
+  SafeguardRounds *rounds;
+  const SafeguardAdvicePeriod *period;
+  GPtrArray *news; /* what calls for the step */
+  GArray *responses;
+  guint first,
+      last; /* the current round is for the news from @first up to, but not including, @last */
+  guint response;       /* the one that was used last */
+  gboolean is_referred; /* the step is a referral, and the latest one includes everything */
+} Search;
+
+static gboolean
+covers_round (const Search *self, const SafeguardEntry *response)
+{
+  for (guint i = self->last; i-- > self->first;)
+    if (!covers (response, self->news->pdata[i]))
+      return FALSE;
+
+  return TRUE;
+}
+
+static void
+end_round (SafeguardRound *round, SafeguardEntry end, SafeguardRoundOutcome outcome)
+{
+  round->end = end;
+  round->outcome = outcome;
+}
+
+/* A step can leave the advice and come back, as it does around an emergency. It stays done. */
+static void
+find_step_done (const Search *self, SafeguardRound *round)
+{
+  SafeguardRounds *rounds = self->rounds;
+  SafeguardEvent *own = g_hash_table_lookup (rounds->steps_done, round->id);
+  SafeguardEvent *event
+      = own != NULL ? own : g_hash_table_lookup (rounds->last_done, self->period->step->rule);
+
+  if (event == NULL)
+    return;
+
+  SafeguardEntry entry = safeguard_episodes_find_entry (rounds->episodes, event);
+
+  if ((own == NULL && !covers_round (self, &entry))
+      || (round->end.event != NULL && round->end.number < entry.number))
+    return;
+  end_round (round, entry, SAFEGUARD_ROUND_DONE);
+  g_hash_table_insert (rounds->last_done, self->period->step->rule, event);
+}
+
+static void
+find_end (Search *self, SafeguardRound *round)
+{
+  const SafeguardAdvicePeriod *period = self->period;
+
+  for (guint i = 0; round->end.event == NULL && i < self->responses->len; i++)
+    {
+      guint place = (self->response + i) % self->responses->len;
+      const Response *response = &g_array_index (self->responses, Response, place);
+
+      if (!covers_round (self, &response->entry)
+          && !(self->is_referred && response->outcome == SAFEGUARD_ROUND_DONE))
+        continue;
+      end_round (round, response->entry, response->outcome);
+      self->response = place;
+    }
+  if (period->step->event == NULL)
+    find_step_done (self, round);
+  if (round->end.event == NULL && period->end.event != NULL)
+    end_round (round, period->end,
+               has_type (period->end.event, period->step->event) ? SAFEGUARD_ROUND_DONE
+                                                                 : SAFEGUARD_ROUND_WITHDRAWN);
+}
+
+/* A correction can add a report to an event that has already started a round. */
+static const char *
+make_id (SafeguardRounds *self, const char *rule, const SafeguardEntry *start)
+{
+  const char *event = start->event != NULL ? safeguard_event_get_id (start->event) : NULL;
+  char *id = safeguard_item_make_id (rule, NULL, event);
+
+  for (guint n = 1; g_hash_table_contains (self->ids, id); n++)
+    {
+      g_autofree char *subject = g_strdup_printf ("correction-%u", n);
+
+      g_free (id);
+      id = safeguard_item_make_id (rule, subject, event);
+    }
+  g_hash_table_add (self->ids, id);
+
+  return id;
+}
+
+/* Gives each round the earliest report of the fact that starts the step's timescale. */
+static void
+date_rounds (const SafeguardRounds *self, const SafeguardAdvicePeriod *period, GArray *rounds)
+{
+  int fact = safeguard_advice_period_find_start_fact (period, self->advice->thresholds);
+
+  for (guint i = 0, place = 0; fact != SAFEGUARD_NO_FACT && i < self->news->len; i++)
+    {
+      const News *news = &g_array_index (self->news, News, i);
+
+      if (news->fact != fact || news->entry.number < period->previous_end
+          || !is_before_end (period, &news->entry))
+        continue;
+      while (place + 1 < rounds->len
+             && g_array_index (rounds, SafeguardRound, place + 1).start.number
+                    <= news->entry.number)
+        place++;
+
+      SafeguardEntry *from = &g_array_index (rounds, SafeguardRound, place).counted_from;
+
+      if (from->event == NULL || safeguard_entry_is_dated_before (&news->entry, from))
+        *from = news->entry;
+    }
+}
+
+/* Moves on to the first news that @round did not cover. Returns FALSE if there is none. */
+static gboolean
+find_next (Search *self, const SafeguardRound *round)
+{
+  if (round->outcome == SAFEGUARD_ROUND_OPEN || round->end.event == self->period->end.event
+      || self->is_referred)
+    return FALSE;
+  while (self->last < self->news->len && covers (&round->end, self->news->pdata[self->last]))
+    self->last++;
+  self->first = self->last;
+
+  return self->last < self->news->len;
+}
+
+GArray *
+safeguard_rounds_list (SafeguardRounds *self, const SafeguardAdvicePeriod *period)
+{
+  g_autoptr (GPtrArray) news = g_ptr_array_new ();
+  g_autoptr (GArray) responses = list_responses (self, period);
+  Search search = {.rounds = self, .period = period, .news = news, .responses = responses};
+  News opening = {period->start, NEWS_MINOR, SAFEGUARD_NO_FACT};
+  GArray *rounds = g_array_new (FALSE, FALSE, sizeof (SafeguardRound));
+
+  search.is_referred = is_done_by (period, SAFEGUARD_EVENT_REFERRAL) && period->place != 0
+                       && self->advice->harm.danger != SAFEGUARD_ANSWER_YES
+                       && safeguard_concern_is_referred (self->result);
+  for (guint i = 0; i < self->news->len; i++)
+    {
+      News *one = &g_array_index (self->news, News, i);
+
+      if (is_before_end (period, &one->entry) && calls_for_step (self, period, one))
+        g_ptr_array_add (news, one);
+    }
+  if (opening.entry.event != NULL
+      && (news->len == 0 || compare_news (news->pdata[0], &opening) > 0))
+    g_ptr_array_insert (news, 0, &opening);
+  for (SafeguardEntry start = period->start;; start = ((News *)news->pdata[search.first])->entry)
+    {
+      SafeguardRound round = {.id = make_id (self, period->step->rule, &start), .start = start};
+
+      while (search.last < news->len
+             && ((News *)news->pdata[search.last])->entry.number <= start.number)
+        search.last++;
+      find_end (&search, &round);
+      g_array_append_val (rounds, round);
+      if (!find_next (&search, &round))
+        break;
+    }
+  date_rounds (self, period, rounds);
+
+  return rounds;
+}
+
+/* --- news about a closed case */
+
+/* From each event that has news to its most serious NewsKind, plus 1. (transfer container) */
+static GHashTable *
+index_news (const SafeguardRounds *self)
+{
+  GHashTable *kinds = g_hash_table_new (NULL, NULL);
+
+  for (guint i = 0; i < self->news->len; i++)
+    {
+      const News *news = &g_array_index (self->news, News, i);
+
+      if (news->kind >= GPOINTER_TO_UINT (g_hash_table_lookup (kinds, news->entry.event)))
+        g_hash_table_insert (kinds, news->entry.event, GUINT_TO_POINTER (news->kind + 1));
+    }
+
+  return kinds;
+}
+
+GArray *
+safeguard_rounds_list_after_closures (SafeguardRounds *self, const char *rule)
+{
+  const GPtrArray *events = safeguard_history_get_events (self->result->context.history);
+  g_autoptr (GHashTable) kinds = index_news (self);
+  GArray *rounds = g_array_new (FALSE, FALSE, sizeof (SafeguardRound));
+  SafeguardEntry closure = {0};
+  SafeguardRound *last = NULL;
+
+  for (guint i = 0; i < events->len; i++)
+    {
+      SafeguardEntry entry = safeguard_episodes_find_entry (self->episodes, events->pdata[i]);
+      guint kind = GPOINTER_TO_UINT (g_hash_table_lookup (kinds, entry.event));
+      gboolean closes
+          = g_hash_table_contains (self->closures, safeguard_event_get_id (entry.event));
+      gboolean is_open = last != NULL && last->outcome == SAFEGUARD_ROUND_OPEN;
+
+      /* Serious news, a referral or early help brings its own steps. */
+      if (closes || kind > NEWS_MINOR + 1 || has_type (entry.event, "early-help-began"))
+        {
+          if (is_open && safeguard_entry_covers (&entry, &last->start))
+            end_round (last, entry, closes ? SAFEGUARD_ROUND_CLOSED : SAFEGUARD_ROUND_WITHDRAWN);
+          closure = closes ? entry : (SafeguardEntry){0};
+          continue;
+        }
+      if (kind == 0 || is_open || closure.event == NULL || safeguard_entry_covers (&closure, &entry)
+          || (last != NULL && safeguard_entry_covers (&last->end, &entry)))
+        continue;
+
+      SafeguardRound round = {.id = make_id (self, rule, &entry), .start = entry};
+      SafeguardEvent *done = g_hash_table_lookup (self->steps_done, round.id);
+
+      if (done != NULL)
+        end_round (&round, safeguard_episodes_find_entry (self->episodes, done),
+                   SAFEGUARD_ROUND_DONE);
+      g_array_append_val (rounds, round);
+      last = &g_array_index (rounds, SafeguardRound, rounds->len - 1);
+    }
+
+  return rounds;
+}
