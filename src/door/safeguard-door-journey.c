@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "safeguard-journey-private.h"
 #include "safeguard-issue-remedy-private.h"
-#include "safeguard-record-kinds-private.h"
+#include "safeguard-request-record-private.h"
+#include "safeguard-result-details-private.h"
 
 /* The day that picks the editions: the one that is asked for, or that of the last event. A day that
  * cannot be is told of when the events are read. */
@@ -351,6 +352,76 @@ read_held (SafeguardRequest *request,
   return FALSE;
 }
 
+/* --- the same events as a concern */
+
+/* A concern cannot say that it covers only part of a case, and it needs a time. It also keeps a
+ * sign of harm until a judgement, where a journey takes a decision or an assessment as the answer.
+ */
+static gboolean
+fits_concern (const SafeguardSubject *subject, SafeguardJourney *journey, const SafeguardWay *way)
+{
+  if (subject->at == NULL || journey->held != 0 || safeguard_journey_count_notes (journey) > 0
+      || way->events->len == 0 || way->harm.day != 0)
+    return FALSE;
+  for (guint i = 0; i < way->events->len; i++)
+    if (safeguard_step_is_harm (
+            safeguard_step_find_id (g_array_index (way->events, SafeguardWayEvent, i).type)))
+      return FALSE;
+
+  return safeguard_policy_get_thresholds (subject->policy, NULL) != NULL;
+}
+
+/* Stores @event under the id of its step, unless a timescale knows the name that was given. */
+static gboolean
+import_step (SafeguardAreaRecord *record,
+             SafeguardJourneys *journeys,
+             SafeguardEvent *event,
+             GError **error)
+{
+  const char *type = safeguard_event_get_event_type (event);
+  const SafeguardStepEntry *entry = safeguard_step_find (type);
+
+  if (entry == NULL || safeguard_timescales_check_event (journeys->timescales, type, NULL, NULL))
+    return safeguard_area_record_import_event (record, event, error);
+
+  const SafeguardNode *fields = safeguard_event_peek_payload (event, NULL);
+  g_autoptr (SafeguardDocument) payload
+      = fields != NULL
+            ? safeguard_document_copy_except ("payload", fields, (const char *const[]){NULL})
+            : NULL;
+  SafeguardEventParts parts = {.type = entry->id,
+                               .when = *safeguard_event_peek_moment (event),
+                               .id = safeguard_event_get_id (event),
+                               .recorded = safeguard_event_get_recorded (event),
+                               .by = safeguard_event_get_by (event),
+                               .read = payload};
+  g_autoptr (SafeguardEvent) renamed = safeguard_event_make (&parts, error);
+
+  return renamed != NULL && safeguard_area_record_import_event (record, renamed, error);
+}
+
+/* The summary is the concern's. The other members are those of @details. */
+static SafeguardRuling *
+evaluate_as_concern (const SafeguardSubject *subject,
+                     SafeguardJourney *journey,
+                     SafeguardRuling *details,
+                     GError **error)
+{
+  const GPtrArray *events = SAFEGUARD_RECORD (journey)->events;
+  g_autoptr (SafeguardAreaRecord) record = safeguard_subject_new_record (subject, "concern");
+
+  for (guint i = 0; i < events->len; i++)
+    if (!import_step (record, journey->journeys, events->pdata[i], error))
+      return NULL;
+
+  SafeguardRuling *result = safeguard_subject_evaluate (subject, record, G_TYPE_NONE, error);
+
+  if (result != NULL)
+    safeguard_result_show_only (SAFEGUARD_RESULT (result), details);
+
+  return result;
+}
+
 SafeguardRuling *
 safeguard_judge_journey (const SafeguardSubject *subject, GError **error)
 {
@@ -368,5 +439,13 @@ safeguard_judge_journey (const SafeguardSubject *subject, GError **error)
     return NULL;
   journey = safeguard_record_view_as_known (request, g_steal_pointer (&journey));
 
-  return (SafeguardRuling *)safeguard_journeys_follow_at (journeys, journey, subject->at, error);
+  g_autoptr (SafeguardJourneyRuling) details
+      = safeguard_journeys_follow_at (journeys, journey, subject->at, error);
+
+  /* A diary or a comparison uses only the details. */
+  if (details == NULL || g_strcmp0 (request->verb, "journey") != 0
+      || !fits_concern (subject, journey, details->way))
+    return (SafeguardRuling *)g_steal_pointer (&details);
+
+  return evaluate_as_concern (subject, journey, SAFEGUARD_RULING (details), error);
 }

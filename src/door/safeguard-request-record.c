@@ -3,7 +3,7 @@
 #include "safeguard-request-record-private.h"
 
 #include "safeguard-event-fields-private.h"
-#include "safeguard-result-private.h"
+#include "safeguard-result-details-private.h"
 
 /* With no time, anything undated happened on the date of the policy. */
 static SafeguardMoment
@@ -117,4 +117,24 @@ safeguard_ruling_peek_shown (SafeguardRuling *ruling)
   return SAFEGUARD_IS_RESULT (ruling) && SAFEGUARD_RESULT (ruling)->shown != NULL
              ? SAFEGUARD_RESULT (ruling)->shown
              : ruling;
+}
+
+static void
+take_list (GListModel **place, GListModel *list)
+{
+  g_clear_object (place);
+  *place = list;
+}
+
+void
+safeguard_result_show_only (SafeguardResult *self, SafeguardRuling *part)
+{
+  SafeguardRuling *ruling = SAFEGUARD_RULING (self);
+
+  safeguard_result_take_part (self, g_object_ref (part));
+  self->shown = part;
+  take_list (&ruling->clocks, safeguard_ruling_get_clocks (part));
+  take_list (&ruling->findings, safeguard_ruling_get_findings (part));
+  take_list (&ruling->questions, safeguard_ruling_get_questions (part));
+  take_list (&ruling->undecided, safeguard_ruling_get_undecided (part));
 }

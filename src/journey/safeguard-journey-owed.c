@@ -298,8 +298,11 @@ find_end (const Finder *self, const SafeguardCaseDuty *duty, Round *round)
     {
       const SafeguardStrand *strand = safeguard_way_get_strand (self->way, i);
 
-      /* A closure does not end work that is still open, or that began after it. */
-      if (self->journey->held == 0 && (strand->to == 0 || strand->to < duty->from))
+      /* A closure does not end care, or work that began after it. */
+      if (self->journey->held == 0
+          && (strand->to == 0 ? strand->kind == SAFEGUARD_STRAND_CARE
+                              : strand->last_event < round->first_event
+                                    && strand->kind == SAFEGUARD_STRAND_REFERRAL))
         break;
       if (strand->to != 0)
         end_with_strand (round, strand);
@@ -774,7 +777,7 @@ is_looked_into (const Finder *self, guint protection)
                 ? safeguard_way_get_strand (self->way, event->strand)
                 : NULL;
 
-      if (i > protection
+      if (i > protection && event->strand != start->strand
           && (event->step == SAFEGUARD_STEP_POLICE_PROTECTION
               || event->step == SAFEGUARD_STEP_PROTECTION_ORDER))
         return TRUE;

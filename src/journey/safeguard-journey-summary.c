@@ -496,7 +496,7 @@ add_notices (const Screen *screen, SafeguardClock *clock, SafeguardClock *soones
   if (screen->out->urgency == SAFEGUARD_URGENCY_BY)
     safeguard_limit_screen_add_notices (&screen->limits, clock, soonest);
   else if (screen->out->headline != NULL)
-    safeguard_summary_add_notice (screen->out, safeguard_phrase ("summary-danger"));
+    safeguard_summary_add_safety_notice (screen->out, safeguard_phrase ("summary-danger"));
   else
     {
       screen->out->urgency = SAFEGUARD_URGENCY_NEXT;

@@ -16,7 +16,7 @@ G_DEFINE_AUTOPTR_CLEANUP_FUNC (SafeguardWayTurns, safeguard_way_turns_free)
 gboolean safeguard_way_turns_have (const SafeguardWayTurns *self, SafeguardStep step);
 /* Whether anything on record came of a referral after it was decided on. */
 gboolean safeguard_way_turns_went_on (const SafeguardWayTurns *self, guint strand);
-/* Whether the event is a further strategy discussion, which begins no second enquiry. */
+/* Whether the event repeats a strategy discussion or police protection, and so begins nothing. */
 gboolean safeguard_way_turns_is_further (const SafeguardWayTurns *self, guint event);
 /* The first placement after @day in that period of care; NULL if there is none. */
 const SafeguardWayEvent *safeguard_way_turns_find_placement (const SafeguardWayTurns *self,

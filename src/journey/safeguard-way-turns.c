@@ -75,7 +75,7 @@ look_at_steps (SafeguardWayTurns *self)
         self->went_on[referral] = TRUE;
       if (event->step == SAFEGUARD_STEP_PLACEMENT)
         g_array_append_val (self->placements, i);
-      if (event->step == SAFEGUARD_STEP_ENQUIRY)
+      if (event->step == SAFEGUARD_STEP_ENQUIRY || event->step == SAFEGUARD_STEP_POLICE_PROTECTION)
         {
           guint8 *before = &discussed[MIN (event->strand, self->way->strands->len)];
 

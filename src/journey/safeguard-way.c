@@ -358,6 +358,9 @@ happen_within (SafeguardHappening *happening, SafeguardStrandKind kind, Safeguar
   if (strand == SAFEGUARD_NO_STRAND)
     return FALSE;
   safeguard_happening_add_row (happening, row, strand);
+  /* A review shows that the conference did make a plan. */
+  if (safeguard_way_own_row (happening->way, strand)->from < happening->at.day)
+    safeguard_way_strand_at (happening->way, strand)->implied = FALSE;
 
   return TRUE;
 }

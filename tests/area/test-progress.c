@@ -506,6 +506,9 @@ test_facts_never_lower_urgency (void)
         if (schema == NULL)
           continue;
         g_test_message ("%s after %u steps", *type, n);
+        /* These say nothing about harm, so the result asks about it today until someone answers. */
+        if (g_str_has_prefix (*type, "seen-") || g_str_equal (*type, "immediate-danger-ended"))
+          add (record, "neglect", 2, NULL);
         for (guint i = 0; i < n; i++)
           add (record, route[i], 2, NULL);
         add (record, *type, g_rand_int_range (random, 2, 4), NULL);

@@ -166,7 +166,7 @@ class JourneyTest(CommandTest):
         """It ends; enquiries are what is owed, and where the child goes next is what has to be decided."""
         protected = journey(('police protection', '2026-12-24T02:00'))
         said = ' '.join(self.text('journey', '--at', '2026-12-24T09:00', '-', given=protected).split())
-        self.assertIn('do Begin the section 47', said)
+        self.assertIn('enquiry, if it has not started. (duty social worker; now;', said)
         self.assertIn('ends no later than Sun 27 Dec 2026 02:00.', said)
         answer = self.answer('journey', '--at', '2026-12-24T09:00', '-', given=protected)
         self.assertEqual(owed(answer), [('enquiries-in-protection', None)])
@@ -263,7 +263,7 @@ class JourneyTest(CommandTest):
         summary = self.summary('2026-12-24T11:00', ('referral', '2026-10-12'), ('referral-decided', '2026-10-13'))
         self.assertEqual(summary['urgency'], 'today')
         self.assertEqual(summary['headline'], 'See the child today, then complete the assessment')
-        self.assertEqual(summary['steps'][-1]['due'], '2026-12-14')
+        self.assertEqual(summary['steps'][0]['due'], '2026-12-14')
 
     def test_two_councils_share_an_enquiry(self):
         out = self.text('journey', '--at', '2026-12-24T09:00', '-',

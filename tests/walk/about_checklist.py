@@ -73,11 +73,11 @@ def every_checklist_deadline_is_in_due(history: History) -> Faults:
 
 @invariant('concern', 'incident', 'fund', 'audit')
 def checklist_and_due_name_the_same_person(history: History) -> Faults:
-    """A dispute's checklist rightly names whichever side has the next move."""
+    """A dispute's checklist rightly names whichever side has the next move. Some timescales name nobody."""
     for step in history.result.next_steps:
         items = [item for item in history.result.checklist if item.act == step.act and item.state in OPEN]
         if step.clock and len(items) == 1 and items[0].due and items[0].due == step.clock.due and not items[0].subject:
-            if items[0].who != step.clock.holder_name:
+            if step.clock.holder_name and items[0].who != step.clock.holder_name:
                 yield step.act, f'{items[0].who}, but {step.clock.holder_name} in due'
 
 
@@ -160,10 +160,17 @@ def an_item_ends_for_a_reason(history: History) -> Faults:
 
 @invariant('concern', share=0.5)
 def a_concern_closes_and_a_new_report_opens_it(history: History) -> Faults:
+    """Closure must not hide child protection work, care or a report that is due, so those have their own endings."""
+    outlasts = {'significant-harm-suspected', 'strategy-discussion', 'section-47-enquiry-started',
+                'initial-conference-held', 'child-protection-plan-began', 'became-looked-after',
+                'taken-into-police-protection', 'allegation-known', 'fgm-found'}
     closed = history.later(1).add('case-closed', {})
     if history.result.summary.danger:
         if not closed.result.summary.danger or closed.is_closed:
             yield 'closure hides danger', closed.text
+        return
+    if outlasts & {event['type'] for event in history.events}:
+        yield SKIPPED
         return
     if not closed.is_closed:
         yield 'still open', closed.text

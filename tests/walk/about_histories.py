@@ -33,6 +33,7 @@ def nothing_is_done_without_an_event(history: History) -> Faults:
 
 @invariant('concern', 'incident', share=0.4)
 def a_national_duty_never_silently_disappears(history: History) -> Faults:
+    """An event such as closure can end a duty in a concern, if the checklist says so."""
     facts = {key: value for event in history.events if event['type'] == 'facts' for key, value in event.items()}
     implied = ('referral-decision',)  # Any later step shows that this was done.
     owed = [clock for clock in duties(history) if is_national(clock) and clock.id not in implied]
@@ -41,7 +42,9 @@ def a_national_duty_never_silently_disappears(history: History) -> Faults:
         return
     news = [history.add('referral-received', {})] if history.kind == 'concern' else []
     for after in news + [after for _, after in after_each_step(history)]:
-        for clock in owed:
+        explained = {item.id for item in after.result.checklist
+                     if item.ended_by == after.entries[-1].id and item.ended_because and history.kind == 'concern'}
+        for clock in (clock for clock in owed if clock.checklist_id not in explained):
             is_ruled_out = history.kind == 'incident' and not NOTIFIABLE.items() <= facts.items()
             if not is_ruled_out and all(new.id != clock.id or new.state in ('not-applicable', 'not-started')
                                         for new in after.result.clocks):

@@ -156,19 +156,23 @@ def walk(setting: Setting, kind: str, rng: random.Random) -> list[History]:
 
 @functools.lru_cache(maxsize=1)
 def finish(history: History) -> History:
-    """Does everything on the checklist, then each other piece of work that is offered, until the record closes."""
+    """Does everything on the checklist, then each other piece of work that is offered, until the record closes.
+
+    A child's visits and reviews recur for ever, so for a concern it does only what is urgent.
+    """
     tried: set[str] = set()
     for _ in range(70):
         item = next((item for item in history.result.checklist
                      if item.state in OPEN and item.act and item.act != 'facts'
-                     and item.id + item.name not in tried), None)
+                     and item.id + item.name not in tried
+                     and (history.kind != 'concern' or item.urgency in ('now', 'today'))), None)
         try:
             if item:
                 tried.add(item.id + item.name)
                 history = do_item(history.later(history.kind == 'concern'), item)
                 continue
             steps = [step for step in history.result.next_steps if step.act not in (*NOT_WORK, 'judgement', *tried)]
-            if history.is_closed or not steps:
+            if history.is_closed or not steps or history.kind == 'concern':
                 break
             step = max(steps, key=lambda step: (step.act in ('review-closed', 'signed-off'), bool(step.to)))
             tried.add(step.act)

@@ -345,13 +345,21 @@ safeguard_event_is_decision (SafeguardEvent *event)
 static void
 fill_named_event (SafeguardFactsFill *self, SafeguardThresholds *thresholds, SafeguardEvent *event)
 {
+  const char *type = safeguard_event_get_event_type (event);
+  gboolean is_over = g_str_equal (type, "immediate-danger-ended");
+  gboolean is_danger = is_over || g_str_equal (type, SAFEGUARD_FACT_DANGER);
   int fact = safeguard_vocabulary_understand (thresholds->vocabulary,
-                                              safeguard_event_get_event_type (event));
+                                              is_danger ? SAFEGUARD_FACT_DANGER
+                                              : g_str_equal (type, "went-missing") ? "goes-missing"
+                                                                                   : type);
 
-  if (fact != SAFEGUARD_NO_FACT
-      && (safeguard_duties_is_grave (thresholds->duties, (guint)fact)
-          || safeguard_signs_is_outcome (safeguard_duties_peek_signs (thresholds->duties), fact,
-                                         SAFEGUARD_NO_FACT)))
+  if (fact != SAFEGUARD_NO_FACT && is_danger)
+    safeguard_episodes_add (self->episodes, event, NULL,
+                            is_over ? SAFEGUARD_SAYS_NO : SAFEGUARD_SAYS_OCCURRED, fact);
+  else if (fact != SAFEGUARD_NO_FACT
+           && (safeguard_duties_is_grave (thresholds->duties, (guint)fact)
+               || safeguard_signs_is_outcome (safeguard_duties_peek_signs (thresholds->duties),
+                                              fact, SAFEGUARD_NO_FACT)))
     safeguard_episodes_add (self->episodes, event, NULL, SAFEGUARD_SAYS_OCCURRED, fact);
   else if (safeguard_event_is_decision (event))
     safeguard_episodes_add (self->episodes, event, NULL, SAFEGUARD_SAYS_DECIDED, SAFEGUARD_NO_FACT);

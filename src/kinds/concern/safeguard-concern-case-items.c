@@ -161,6 +161,10 @@ say_doubtful_date (const Maker *self, const Run *run)
               || due >= self->screen.at->day)))
     return NULL;
 
+  if (g_str_equal (run->owed.clock->rule->id, SAFEGUARD_TIMESCALE_MOVED_IN)
+      && safeguard_concern_has_plan (self->plan->result))
+    return NULL;
+
   g_autofree char *day = safeguard_day_number_to_text (due);
 
   if (due >= self->screen.at->day)

@@ -7,7 +7,7 @@
 
 /* --- during the evaluation */
 
-/* Whether only the journey's rules know this type of event, so the thresholds must not get it. */
+/* Whether this is a journey's event that the thresholds do not accept. */
 gboolean safeguard_concern_case_owns_event (SafeguardThresholds *thresholds, const char *type);
 /* Evaluates the record's events as a journey. Call it before any function below. */
 void safeguard_concern_case_follow (SafeguardResult *result, SafeguardConcern *concern);

@@ -9,7 +9,8 @@
 #include "safeguard-phrase-private.h"
 
 #define STEP SAFEGUARD_STEP_BIT
-#define PROTECTION (STEP (POLICE_PROTECTION) | STEP (PROTECTION_ORDER))
+#define PROTECTION                                                                                 \
+  (STEP (POLICE_PROTECTION) | STEP (PROTECTION_ORDER) | STEP (PROTECTION_ORDER_EXTENDED))
 #define MOVES (STEP (MOVED_IN) | STEP (MOVED_OUT))
 #define CLOSURES (STEP (NO_FURTHER_ACTION) | STEP (CLOSED))
 #define HANDOVERS (STEP (CONFERENCE_ELSEWHERE) | STEP (TAKEN_OVER_ELSEWHERE))
@@ -51,7 +52,7 @@ static const Task tasks[] = {
      MOVES,
      OUTCOMES | HANDOVERS | STEP (ENQUIRY_COMPLETED),
      STEP (ENQUIRY),
-     SAFEGUARD_URGENCY_TODAY,
+     SAFEGUARD_URGENCY_NOW,
      {{"enquiry-between-areas", "summary-share-enquiry"}}},
     {"handover-in",
      "Agree the handover with the child's previous council.",
@@ -84,6 +85,19 @@ add_open (SafeguardPlan *plan,
 
       if (finding == NULL)
         continue;
+
+      /* The journey does not have the facts, so it may ask about a plan that is already known. */
+      gboolean is_known
+          = task->starts == STEP (MOVED_IN) && safeguard_concern_has_plan (plan->result);
+      g_autoptr (SafeguardFinding) known
+          = is_known ? safeguard_finding_new (task->findings[0].code, NULL, NULL, (char *)NULL)
+                     : NULL;
+
+      if (is_known)
+        {
+          finding = known;
+          phrase = task->findings[0].headline;
+        }
       item.state = SAFEGUARD_ITEM_STATE_DUE;
       item.by = safeguard_at_once_say_when (&plan->result->context.at);
       item.to_do_label = safeguard_finding_get_message (finding);
@@ -92,10 +106,8 @@ add_open (SafeguardPlan *plan,
       g_autofree char *headline
           = phrase != NULL ? safeguard_phrase_fill (phrase, "when", item.by, (char *)NULL)
                            : g_strdup (task->name);
-      g_autofree char *why = safeguard_summary_cite (item.to_do_label, item.citations);
 
       item.headline = headline;
-      item.why = why;
       safeguard_plan_add (plan, &item);
       return TRUE;
     }
@@ -106,20 +118,22 @@ add_open (SafeguardPlan *plan,
 static guint
 find_end (const SafeguardWay *way, const Task *task, guint start)
 {
-  guint from = start + 1;
+  if (task->starts != PROTECTION)
+    return safeguard_way_find_step (way, start + 1, task->starts | task->ends);
+
+  guint strand = g_array_index (way->events, SafeguardWayEvent, start).strand;
+  SafeguardDayNumber ended = safeguard_way_get_strand (way, strand)->to;
+  guint replaced = safeguard_way_find_step (way, start + 1,
+                                            PROTECTION | MOVES | STEP (CARE) | STEP (CARE_ORDER));
+
+  if (ended == 0)
+    return replaced;
 
   /* Only news from after the protection ended shows where the child is. */
-  if (task->starts == PROTECTION)
-    {
-      guint strand = g_array_index (way->events, SafeguardWayEvent, start).strand;
-      SafeguardDayNumber ended = safeguard_way_get_strand (way, strand)->to;
+  guint seen = safeguard_way_find_step (way, MAX (start + 1, safeguard_way_find_day (way, ended)),
+                                        task->ends);
 
-      if (ended == 0)
-        return SAFEGUARD_NO_EVENT;
-      from = MAX (from, safeguard_way_find_day (way, ended));
-    }
-
-  return safeguard_way_find_step (way, from, task->starts | task->ends);
+  return seen != SAFEGUARD_NO_EVENT ? seen : replaced;
 }
 
 static void
@@ -141,7 +155,9 @@ add_task (SafeguardPlan *plan, SafeguardJourneyRuling *journey, const Task *task
                                  .urgency = task->urgency,
                                  .started_by = started_by};
       guint end = find_end (way, task, start);
+      g_autofree char *why = safeguard_concern_say_event (plan->result, way->kept->pdata[start]);
 
+      item.why = why;
       next = safeguard_way_find_step (way, start + 1, task->starts);
       if ((next == SAFEGUARD_NO_EVENT && add_open (plan, journey, task, item))
           || end == SAFEGUARD_NO_EVENT)

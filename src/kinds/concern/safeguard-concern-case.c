@@ -4,7 +4,7 @@
 
 #include "safeguard-clock-private.h"
 #include "safeguard-concern-events-private.h"
-#include "safeguard-phrase-private.h"
+#include "safeguard-limit-screen-private.h"
 #include "safeguard-ruling-findings-private.h"
 
 #define JOURNEY_KEY "safeguard-concern-journey"
@@ -27,7 +27,14 @@ is_step (const SafeguardStepEntry *entry)
 gboolean
 safeguard_concern_case_owns_event (SafeguardThresholds *thresholds, const char *type)
 {
-  return is_step (safeguard_step_find_id (type))
+  const SafeguardStepEntry *entry = safeguard_step_find_id (type);
+
+  /* If older packs lack a sign of harm, it must be rejected and not ignored. */
+  if (safeguard_step_is_harm (entry) && entry->step != SAFEGUARD_STEP_DANGER
+      && !g_str_equal (type, "went-missing"))
+    return FALSE;
+
+  return entry != NULL && !safeguard_thresholds_is_sign (thresholds, type)
          && !safeguard_timescales_check_event (thresholds->timescales, type, NULL, NULL);
 }
 
@@ -95,13 +102,32 @@ safeguard_concern_get_event_id (const SafeguardWay *way, guint place)
 }
 
 char *
-safeguard_concern_say_ended (SafeguardResult *result, SafeguardEvent *event)
+safeguard_concern_say_event (SafeguardResult *result, SafeguardEvent *event)
 {
   g_autofree char *name
       = safeguard_concern_name_event (result, safeguard_event_get_event_type (event));
   g_autofree char *day = safeguard_day_number_to_text (safeguard_event_peek_moment (event)->day);
 
-  return g_strdup_printf ("Ended by: %s, %s.", name, day);
+  return g_strdup_printf ("%s, %s.", name, day);
+}
+
+char *
+safeguard_concern_say_ended (SafeguardResult *result, SafeguardEvent *event)
+{
+  g_autofree char *what = safeguard_concern_say_event (result, event);
+
+  return g_strconcat ("Ended by: ", what, NULL);
+}
+
+gboolean
+safeguard_concern_has_plan (SafeguardResult *result)
+{
+  const SafeguardFacts *facts = safeguard_result_get_concern (result)->facts;
+  int fact
+      = safeguard_vocabulary_find (safeguard_facts_get_vocabulary (facts), "child-protection-plan");
+
+  return fact != SAFEGUARD_NO_FACT
+         && safeguard_facts_get_flag (facts, (guint)fact) == SAFEGUARD_TRUTH_PRESENT;
 }
 
 SafeguardFinding *
@@ -362,6 +388,7 @@ answer_with (SafeguardPlan *plan, char *headline, const char *brief)
   g_free (answer->brief);
   g_clear_pointer (&answer->why, g_free);
   g_clear_pointer (&answer->family, g_free);
+  safeguard_summary_remove_rows (answer);
   answer->headline = headline;
   answer->brief = g_strdup (brief);
   answer->conditional = FALSE;
@@ -388,12 +415,34 @@ warn_of_open_work (SafeguardPlan *plan, const SafeguardWay *way)
     }
 }
 
+/* A timescale belongs to the council, but the summary names the worker who takes the step. */
+static void
+name_workers (SafeguardPlan *plan)
+{
+  for (guint i = 0; i < plan->items->len; i++)
+    {
+      const SafeguardItemParts *item = safeguard_checklist_item_peek_parts (plan->items->pdata[i]);
+      const SafeguardNode *act
+          = item->clock != NULL ? safeguard_limit_find_act (item->clock->rule) : NULL;
+
+      if (act == NULL || item->advice_place != 0 || !safeguard_item_parts_is_open (item))
+        continue;
+
+      SafeguardSummaryStep *step = safeguard_summary_step_new (
+          safeguard_node_say (act, "do"), safeguard_node_say (act, "who"), NULL, 0, NULL);
+
+      step->checklist_id = g_strdup (item->id);
+      g_ptr_array_add (plan->answer.steps, step);
+    }
+}
+
 void
 safeguard_concern_case_set_status (SafeguardPlan *plan)
 {
   SafeguardResult *result = plan->result;
   SafeguardJourneyRuling *journey = safeguard_concern_case_peek_journey (result);
 
+  name_workers (plan);
   if (journey == NULL || plan->answer.danger)
     return;
   warn_of_open_work (plan, journey->way);

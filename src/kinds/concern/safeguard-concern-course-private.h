@@ -8,6 +8,10 @@
 
 /* The id of the event at @place in @way, or NULL for SAFEGUARD_NO_EVENT. */
 const char *safeguard_concern_get_event_id (const SafeguardWay *way, guint place);
+/* Whether the facts say that the child has a child protection plan. */
+gboolean safeguard_concern_has_plan (SafeguardResult *result);
+/* "Case closed, Tue 8 Sep 2026." (transfer full) */
+char *safeguard_concern_say_event (SafeguardResult *result, SafeguardEvent *event);
 /* "Ended by: Case closed, Tue 8 Sep 2026." (transfer full) */
 char *safeguard_concern_say_ended (SafeguardResult *result, SafeguardEvent *event);
 /* "Referral received". (transfer full) */

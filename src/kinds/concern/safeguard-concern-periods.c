@@ -211,6 +211,7 @@ may_change_advice (SafeguardThresholds *thresholds, SafeguardEvent *event, gbool
          || (has_advice
              && (g_str_equal (type, SAFEGUARD_EVENT_REFERRAL)
                  || g_str_equal (type, "assessment-completed")))
+         || g_str_equal (type, "immediate-danger-ended") || g_str_equal (type, "went-missing")
          || safeguard_vocabulary_find (thresholds->vocabulary, type) != SAFEGUARD_NO_FACT;
 }
 

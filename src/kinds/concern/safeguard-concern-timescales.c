@@ -94,9 +94,19 @@ static gboolean
 belongs_elsewhere (const char *type)
 {
   static const char *const types[]
-      = {"raised", "at-risk", "arrangements-in-force", "contribution-due", NULL};
+      = {"raised", "at-risk", "arrangements-in-force", "contribution-due", "training-held", NULL};
 
   return g_strv_contains (types, type) || g_str_has_prefix (type, "entered-");
+}
+
+static gboolean
+is_about_child (const SafeguardTimescaleRule *rule)
+{
+  for (char **type = rule->start.events; *type != NULL; type++)
+    if (belongs_elsewhere (*type))
+      return FALSE;
+
+  return TRUE;
 }
 
 /* "conference-held" and "moved" are accepted, but leave the library to guess what happened. */
@@ -116,7 +126,7 @@ safeguard_concern_case_add_types (SafeguardThresholds *thresholds, GStrvBuilder 
       const SafeguardTimescaleRule *rule
           = safeguard_timescales_peek_nth (thresholds->timescales, i);
 
-      if (rule->start.events[0] == NULL || !belongs_elsewhere (rule->start.events[0]))
+      if (is_about_child (rule))
         safeguard_timescale_rule_add_events (rule, types);
     }
   for (guint i = 0; i < types->len; i++)

@@ -46,7 +46,7 @@ list_used (SafeguardResult *result, SafeguardJourneyRuling *journey)
   const guint64 always_used = SAFEGUARD_STEP_BIT (CLOSED) | SAFEGUARD_STEP_BIT (NO_FURTHER_ACTION)
                               | SAFEGUARD_STEP_BIT (MOVED_OUT) | SAFEGUARD_STEP_BIT (TOLD_ELSEWHERE)
                               | SAFEGUARD_STEP_BIT (TAKEN_OVER_ELSEWHERE)
-                              | SAFEGUARD_STEP_BIT (SIGNS_DECIDED) | SAFEGUARD_STEP_BIT (NO_PLAN)
+                              | SAFEGUARD_STEP_BIT (NO_PLAN)
                               | SAFEGUARD_STEP_BIT (ASSESSMENT_STARTED);
   GPtrArray *types = g_ptr_array_new ();
 
@@ -96,6 +96,9 @@ safeguard_concern_warn_of_unused (SafeguardResult *result,
 
       if (!g_hash_table_add (seen, g_strdup_printf ("%s %s %u", type, date, strand)))
         reason = "it is already recorded. Correct its date, or retract it";
+      else if (g_array_index (journey->way->events, SafeguardWayEvent, i).step
+               == SAFEGUARD_STEP_SIGNS_DECIDED)
+        reason = "it does not say what was decided. Record a judgement";
       else if (!g_ptr_array_find_with_equal_func (used, type, g_str_equal, NULL))
         reason = "no timescale in this record uses it. Check whether an earlier step is missing";
       if (reason != NULL)

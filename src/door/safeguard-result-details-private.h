@@ -1,0 +1,8 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#pragma once
+
+#include "safeguard-result-private.h"
+
+/* Gives @self the details, clocks, findings, questions and gaps of @part, whose JSON refers to its
+ * clocks by position. Call it before the result is shared. */
+void safeguard_result_show_only (SafeguardResult *self, SafeguardRuling *part);

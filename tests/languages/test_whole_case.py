@@ -1,0 +1,162 @@
+# SPDX-License-Identifier: LGPL-2.1-or-later
+"""A concern as the child's whole case, including repeated, late and retracted events."""
+import random
+import unittest
+from datetime import date, timedelta
+
+import safeguard
+
+NOW = '2026-12-22T12:00'
+AREA = safeguard.Area.open('rutland', now=NOW)
+OPEN = ('due', 'overdue')
+STEPS = '''contact-received referral-received referral-decided no-further-action early-help-began early-help-ended
+    assessment-started assessment-completed child-in-need-plan-began child-in-need-plan-ended
+    significant-harm-suspected strategy-discussion section-47-enquiry-completed conference-not-required
+    initial-conference-held no-child-protection-plan child-protection-plan-began core-group-held
+    review-conference-held child-protection-plan-ended became-looked-after placement-made
+    lasting-placement-a-year-old looked-after-child-visited looked-after-review-held ceased-to-be-looked-after
+    case-closed transferred-in transferred-out other-area-told conference-held-elsewhere taken-over-elsewhere
+    taken-into-police-protection police-protection-ended emergency-protection-order-made
+    emergency-protection-order-extended emergency-protection-order-ended care-order-made'''.split()
+HARM = '''immediate-danger immediate-danger-ended abuse neglect domestic-abuse exploitation went-missing self-harm
+    unexplained-injury signs-of-harm signs-of-harm-decided'''.split()
+
+
+def make(script):
+    """Takes events such as "initial-conference-held 09-07 plan=no", with commas between them."""
+    record = AREA.create('concern', 'c-1')
+    for act, day, *fields in (line.split() for line in script.split(',') if line):
+        record.add(act, {'at': f'2026-{day}', **dict(field.split('=') for field in fields)})
+    return record
+
+
+def due(script):
+    return [(clock.id, str(clock.due_day)) for clock in make(script).evaluate().due if clock.due_day]
+
+
+def items(record):
+    return {item.id: item for item in record.evaluate().checklist}
+
+
+def random_events(seed):
+    rng = random.Random(seed)
+    day = date(2026, rng.choice((3, 11)), 2)
+    for _ in range(9):
+        day += timedelta(rng.choice((0, 1, 5)))
+        yield {'type': rng.choice(STEPS), 'at': str(day)}
+
+
+class Events(unittest.TestCase):
+    def test_every_journey_event_is_offered(self):
+        self.assertEqual(set(STEPS + HARM) - set(make('').list_event_types()), set())
+
+    def test_events_of_funds_and_meetings_are_only_accepted(self):
+        for act in ('contribution-due', 'contribution-received', 'executive-met', 'annual-report-published'):
+            self.assertNotIn(act, make(f'{act} 12-01').list_event_types())
+
+    def test_danger_lasts_until_it_is_recorded_as_over(self):
+        for script, danger in (('', True), ('case-closed 12-02', True), ('immediate-danger-ended 12-02', False),
+                               ('immediate-danger-ended 12-02,immediate-danger 12-03', True)):
+            result = make('immediate-danger 12-01,' + script).evaluate()
+            self.assertEqual((result.summary.danger, result.status), (danger, 'open'), script)
+
+    def test_going_missing_is_a_sign_of_harm(self):
+        self.assertEqual(make('went-missing 12-21').evaluate().summary.action,
+                         make('goes-missing 12-21').evaluate().summary.action)
+
+    def test_fields(self):
+        self.assertEqual(due('strategy-discussion 11-02,initial-conference-held 11-16 plan=no'), [])
+        self.assertEqual(due('emergency-protection-order-made 12-21 until=2026-12-24'),
+                         [('emergency-protection-order', '2026-12-24')])
+
+    def test_the_chronology_is_in_date_order(self):
+        record = make('case-closed 10-01,referral-received 09-07,contact-received 09-04,referral-decided 09-08')
+        record.retract('e4', 'Wrong record')
+        table, = record.evaluate().tables
+        self.assertEqual([row['id'] for row in table.rows], ['e3', 'e2', 'e1'])
+
+
+class Closure(unittest.TestCase):
+    def test_status(self):
+        for status, script in (
+                ('closed', 'no-further-action 09-08'),
+                ('closed', 'referral-received 09-10,case-closed 09-11'),
+                ('closed', 'facts 09-07 neglect=yes,case-closed 10-01'),
+                ('closed', 'private-fostering-known 09-08,case-closed 10-01'),
+                ('on-hold', 'paused 09-08'),
+                ('open', 'paused 09-08,resumed 09-09'),
+                ('open', 'contact-received 10-01,no-further-action 10-01'),
+                ('open', 'case-closed 10-01,case-closed 10-05,referral-received 10-05'),
+                ('open', 'case-closed 10-01,neglect 11-02'),
+                ('open', 'allegation-known 09-08,case-closed 10-01'),
+                ('open', 'became-looked-after 09-08,case-closed 10-01')):
+            with self.subTest(script):
+                self.assertEqual(make('referral-received 09-07,' + script).evaluate().status, status)
+
+    def test_it_does_not_cover_a_report_that_is_entered_later(self):
+        stored = make('referral-received 09-07,case-closed 10-01').to_json()
+        record = safeguard.Area.open('rutland', now='2026-12-23T12:00').load(stored)
+        record.add('neglect', at='2026-09-20')
+        self.assertEqual(record.evaluate().status, 'open')
+        self.assertIn(record.evaluate().summary.urgency, ('now', 'today'))
+
+    def test_retracting_it_opens_the_items_again(self):
+        record = make('referral-received 09-07,no-further-action 09-08')
+        self.assertEqual(items(record)['assessment'].ended_by, 'e2')
+        record.retract('e2', 'Wrong record')
+        self.assertEqual(items(record)['assessment'].state, 'overdue')
+
+    def test_it_does_not_end_a_later_enquiry(self):
+        self.assertEqual(due('referral-received 09-07,case-closed 09-08,strategy-discussion 11-02'),
+                         [('initial-conference', '2026-11-23')])
+
+
+class Duties(unittest.TestCase):
+    def test_a_child_who_moves_in_needs_a_conference(self):
+        """Three weeks from 14 December, plus three bank holidays."""
+        self.assertIn(('transfer-in-conference', '2027-01-07'),
+                      due('facts 12-14 child-protection-plan=yes,transferred-in 12-14'))
+
+    def test_only_a_visit_clears_an_overdue_visit(self):
+        visit = ('looked-after-first-visit', '2026-11-09')
+        for act in ('strategy-discussion', 'placement-made', 'became-looked-after'):
+            script = f'became-looked-after 11-02,{act} 11-18'
+            self.assertIn(visit, due(script), act)
+            self.assertNotIn(visit, due(script + ',looked-after-child-visited 11-19'), act)
+
+    def test_a_late_start_does_not_move_the_assessment(self):
+        self.assertEqual(due('referral-received 09-07,assessment-started 12-01'), [('assessment', '2026-11-09')])
+
+    def test_ids_survive_a_late_entry_and_a_retraction(self):
+        record = make('referral-received 11-02,referral-received 09-07')
+        self.assertEqual(items(record)['assessment'].started_by, 'e1')
+        record.retract('e1', 'Wrong record')
+        self.assertEqual(items(record)['assessment@e2'].state, 'overdue')
+
+    def test_an_open_item_never_disappears(self):
+        for seed in range(60):
+            record, before = make(''), {}
+            with self.subTest(seed=seed):
+                for event in random_events(seed):
+                    record.add(event['type'], at=event['at'])
+                    after = items(record)
+                    for old in (item for item in before.values() if item.state in OPEN):
+                        new = after.get(old.id)
+                        self.assertTrue(new and (new.state in OPEN or new.ended_by or new.ended_because),
+                                        (old.id, [(one['type'], one['at']) for one in record.current_events]))
+                    before = after
+
+    def test_the_journey_request_agrees(self):
+        door = safeguard.Door()
+        for seed in range(20):
+            events = list(random_events(seed))
+            summary = make(','.join(f'{event["type"]} {event["at"][5:]}' for event in events)).evaluate().summary
+            answer = door.ask('journey', policy='rutland', lapsed=True, at=NOW,
+                              input={'id': 'c-1', 'events': events})['summary']
+            with self.subTest(seed=seed):
+                self.assertEqual((answer['headline'], [(step['checklist_id'], step['by']) for step in answer['steps']]),
+                                 (summary.headline, [(step.checklist_id, step.by) for step in summary.steps]))
+
+
+if __name__ == '__main__':
+    unittest.main()
