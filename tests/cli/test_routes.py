@@ -119,7 +119,7 @@ class RoutesTest(CommandTest):
                     if route != 'form':
                         self.assertEqual(dates(answer), dates(wanted))
         for request, wanted in zip(simple[:4], expected):
-            answer = self.answer(verb, '--policy', request['policy'], '--on', request['on'], '--at', request['at'], '-',
+            answer = self.answer(verb, '--policy', request['policy'], '--at', request['at'], '-',
                                  '--model', given=json.dumps(request['input']).encode())
             self.assertEqual((answer['summary'], dates(answer)), (wanted['summary'], dates(wanted)), request)
 

@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "safeguard-json-private.h"
+#include "safeguard-policy-private.h"
 
 /* What one line is made of is what the whole answer says, whatever is known and of whatever area.
  */
@@ -92,6 +93,40 @@ test_same (gconstpointer request)
   g_assert_cmpuint (n_answered, >, 0);
 }
 
+/* A batch skips the record if a case has only facts. Some facts start a timescale from their date.
+ */
+static void
+test_every_fact (void)
+{
+  static const char request[] = "{\"safeguard-request\": 1, \"verb\": \"assess\", \"policy\": "
+                                "\"leeds\", \"model\": true, \"at\": \"2026-12-15T10:00\"}";
+  static const char *const others[]
+      = {"", ", date: 2026-11-02", ", date: 2026-12-15, reporter: social-worker"};
+  g_autoptr (SafeguardCatalogue) catalogue = safeguard_catalogue_new (NULL, NULL);
+  g_autoptr (SafeguardDoor) door = safeguard_door_new (catalogue);
+  g_autoptr (GDate) day = g_date_new_dmy (15, G_DATE_DECEMBER, 2026);
+  g_autoptr (SafeguardPolicy) policy
+      = safeguard_catalogue_get_policy_with_model (catalogue, "leeds", day, NULL);
+  const SafeguardVocabulary *vocabulary = safeguard_policy_peek_vocabulary (policy);
+
+  for (guint i = 0; i < safeguard_vocabulary_get_n_facts (vocabulary); i++)
+    {
+      const SafeguardFactDeclaration *fact = safeguard_vocabulary_get_fact (vocabulary, i);
+
+      for (guint j = 0; fact->type == SAFEGUARD_FACT_FLAG && j < G_N_ELEMENTS (others); j++)
+        {
+          char *text = g_strdup_printf ("{present: [%s]%s}", fact->id, others[j]);
+          g_autoptr (GBytes) bytes = g_bytes_new_take (text, strlen (text));
+          const SafeguardBeside beside = {"input", NULL, bytes};
+          g_autoptr (JsonNode) headline = answer (door, request, &beside, TRUE);
+          g_autoptr (JsonNode) whole = answer (door, request, &beside, FALSE);
+
+          g_test_message ("%s", text);
+          check_same (json_node_get_object (headline), json_node_get_object (whole));
+        }
+    }
+}
+
 /* Of many cases each has its answer and its id, and what is asked of all of them is read once. */
 static void
 test_many (void)
@@ -151,6 +186,7 @@ main (int argc, char **argv)
                         "\"on\": \"2026-12-01\"}",
                         test_same);
 
+  g_test_add_func ("/headline/every-fact", test_every_fact);
   g_test_add_func ("/door/headline/many", test_many);
 
   return g_test_run ();
