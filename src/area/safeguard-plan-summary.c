@@ -53,6 +53,21 @@ make_step (SafeguardChecklistItem *item, SafeguardDayNumber today)
   return step;
 }
 
+/* The advice can be more exact than a timescale: "the council where it happened". */
+static void
+use_advised_person (const SafeguardPlan *plan, SafeguardSummaryStep *step)
+{
+  for (guint i = 0; i < plan->answer.steps->len; i++)
+    {
+      const SafeguardSummaryStep *advice = plan->answer.steps->pdata[i];
+
+      if (advice->who == NULL || g_strcmp0 (advice->checklist_id, step->checklist_id) != 0)
+        continue;
+      g_free (step->who);
+      step->who = g_strdup (advice->who);
+    }
+}
+
 /* While a child is in danger, nothing else may distract from it. */
 static gboolean
 is_in_summary (const SafeguardPlan *plan, const SafeguardItemParts *item)
@@ -142,6 +157,7 @@ safeguard_plan_summarise (const SafeguardPlan *self)
         continue;
       g_ptr_array_add (summary.steps,
                        make_step (self->ranked->pdata[i], self->result->context.at.day));
+      use_advised_person (self, summary.steps->pdata[summary.steps->len - 1]);
       if (!safeguard_item_parts_is_open (item))
         continue;
       first = first != NULL ? first : item;

@@ -82,6 +82,9 @@
     <file alias="children-in-need.csv" compressed="true">published/children-in-need.csv</file>
     <file alias="population.csv" compressed="true">published/population.csv</file>
   </gresource>
+  <gresource prefix="/org/safeguard/defaults">
+    <file alias="review-checklist.yaml">defaults/review-checklist.yaml</file>
+  </gresource>
   <gresource prefix="/org/safeguard/profiles">
     <file alias="author.yaml">profiles/author.yaml</file>
     <file alias="release.yaml">profiles/release.yaml</file>

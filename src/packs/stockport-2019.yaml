@@ -978,7 +978,7 @@ timescales:
     name: Rapid review
     limit: 15 working days
     starts: {later-of: [authority-aware, partners-aware]}
-    met-by: review-undertaken
+    met-by: [review-undertaken, rapid-review-sent]
     falls-away-with: criteria-not-met
     stands-again-with: [criteria-met, notification-sent]
     holder: safeguarding-partners

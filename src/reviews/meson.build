@@ -1,6 +1,5 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
 safeguard_sources += files(
-  'safeguard-action-plan-summary.c',
   'safeguard-action-plan.c',
   'safeguard-incident-acts.c',
   'safeguard-incident-events.c',
@@ -11,9 +10,9 @@ safeguard_sources += files(
   'safeguard-incident.c',
   'safeguard-local-review-summary.c',
   'safeguard-local-review.c',
+  'safeguard-review-checklist.c',
   'safeguard-review-counted-back.c',
   'safeguard-review-facts.c',
-  'safeguard-review-joint-summary.c',
   'safeguard-review-returns.c',
   'safeguard-review-ruling.c',
   'safeguard-review-steps.c',

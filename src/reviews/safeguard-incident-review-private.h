@@ -21,12 +21,6 @@ gboolean safeguard_incident_ruling_rules_out (SafeguardIncidentRuling *self, con
  * has decided otherwise, the timescales that lead to one do not apply. */
 void safeguard_review_ruling_apply_facts (SafeguardReviewRuling *self,
                                           SafeguardIncidentRuling *incident);
-/* Adds the summary of @self to @parts, which has that of @incident. The more urgent one gives the
- * headline. @has_new_report keeps the immediate actions, however far the review has got. */
-void safeguard_review_ruling_join_summary (SafeguardReviewRuling *self,
-                                           SafeguardIncidentRuling *incident,
-                                           gboolean has_new_report,
-                                           SafeguardSummaryParts *parts);
 /* Whether the facts rule out a rapid review, and nobody has decided otherwise. */
 gboolean safeguard_review_ruling_is_not_needed (SafeguardReviewRuling *self,
                                                 SafeguardIncidentRuling *incident);
@@ -42,3 +36,7 @@ void safeguard_incident_ruling_add_other_children (SafeguardIncidentRuling *self
 
 /* Whether a report that will not be published has still to be sent to the national panel. */
 gboolean safeguard_review_ruling_must_send_report (SafeguardReviewRuling *self);
+/* Adds the rows "now" and "then" for @steps, which are clocks, and for any missing returns. */
+void safeguard_review_add_timetable (SafeguardProceedingRuling *self,
+                                     GPtrArray *steps,
+                                     SafeguardSummaryParts *out);

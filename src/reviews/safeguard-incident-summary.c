@@ -4,6 +4,8 @@
 #include "safeguard-clock-private.h"
 #include "safeguard-limit-screen-private.h"
 #include "safeguard-phrase-private.h"
+#include "safeguard-safety-notice-private.h"
+#include "safeguard-summary-step-private.h"
 #include "safeguard-whom-to-ring-private.h"
 
 #include <string.h>
@@ -77,6 +79,7 @@ add_act (gpointer ruling, const char *rule, SafeguardSummaryParts *out)
   safeguard_screen_add_rule (out, act->act, act->by, safeguard_phrase ("summary-now"), 0,
                              ring->says);
   safeguard_summary_step_set_anywhere (out->steps->pdata[out->steps->len - 1], act->anywhere);
+  safeguard_summary_identify_step (out, act->id, NULL, SAFEGUARD_URGENCY_UNKNOWN);
 }
 
 static gboolean
@@ -108,7 +111,7 @@ add_all_acts (SafeguardIncidentRuling *self, SafeguardSummaryParts *out)
   for (guint i = 0; i < self->reviews->acts->len; i++)
     add_act (self, ((SafeguardIncidentAct *)g_ptr_array_index (self->reviews->acts, i))->id, out);
   if (out->steps->len > 0)
-    out->urgency = SAFEGUARD_URGENCY_NOW;
+    out->urgency = SAFEGUARD_SUMMARY_STEP (out->steps->pdata[0])->urgency = SAFEGUARD_URGENCY_NOW;
   safeguard_summary_add_clocks (out, self->reviews->layers, clocks);
 }
 
@@ -135,13 +138,32 @@ ask_what_happened (const SafeguardIncidentRuling *self, SafeguardSummaryParts *o
   out->headline = g_strdup (safeguard_phrase (!is_known     ? unknown
                                               : is_answered ? "summary-ask-of-leaving-care"
                                                             : "summary-ask-of-care"));
-  safeguard_summary_add_notice (out, safeguard_phrase ("summary-danger"));
+  safeguard_summary_add_safety_notice (out, safeguard_phrase ("summary-danger"));
   safeguard_summary_add_step (out,
                               safeguard_phrase (!is_known     ? "summary-incident-step"
                                                 : is_answered ? "summary-leaving-care-step"
                                                               : "summary-care-step"),
                               safeguard_phrase ("summary-council"),
                               safeguard_phrase ("summary-today"), 0);
+  safeguard_summary_identify_step (out, "find-out", NULL, SAFEGUARD_URGENCY_TODAY);
+}
+
+/* Gives the headline's urgency to the immediate action that it asks for. */
+static void
+mark_asked (const SafeguardScreen *screen, SafeguardSummaryParts *out)
+{
+  SafeguardSummaryStep *asked = NULL;
+
+  for (guint i = out->steps->len; i-- > 0;)
+    {
+      SafeguardSummaryStep *step = out->steps->pdata[i];
+
+      if (g_strv_contains ((const char *const *)screen->fits, step->rule)
+          || (i == 0 && asked == NULL))
+        asked = step;
+    }
+  if (asked != NULL && screen->urgency >= SAFEGUARD_URGENCY_TODAY)
+    asked->urgency = screen->urgency;
 }
 
 /* A headline that gives a due date must give the earliest one. */
@@ -199,7 +221,7 @@ summarise_facts (SafeguardRuling *ruling, SafeguardSummaryParts *out)
   if (is_anything_left_to_do (self))
     out->action = SAFEGUARD_ACTION_REFER_NOW;
   if (danger != SAFEGUARD_TRUTH_ABSENT && is_anything_done_at_once (self))
-    safeguard_summary_add_notice (out, safeguard_phrase ("summary-danger"));
+    safeguard_summary_add_safety_notice (out, safeguard_phrase ("summary-danger"));
 
   const SafeguardScreen *screen = safeguard_screens_show (self->reviews->screens, &subject, out);
 
@@ -208,6 +230,7 @@ summarise_facts (SafeguardRuling *ruling, SafeguardSummaryParts *out)
     safeguard_summary_set_rule (out, self->reviews->layers, screen->citations, NULL, NULL);
   if (screen != NULL)
     {
+      mark_asked (screen, out);
       safeguard_summary_sort_steps (out);
       lead_with_earliest (self, screen, out);
       return;
@@ -240,9 +263,13 @@ add_support (SafeguardIncidentRuling *self, SafeguardSummaryParts *out)
 {
   if (is_dead_or_harmed (self) && find_act (self, OTHER_CHILDREN) == NULL
       && !has_happened (self, SAFEGUARD_DONE_PREFIX OTHER_CHILDREN))
-    safeguard_summary_add_step (
-        out, "Check that any siblings and other children are safe and have support.",
-        "those who work with the family", NULL, 0);
+    {
+      safeguard_summary_add_step (
+          out, "Check that any siblings and other children are safe and have support.",
+          "those who work with the family", NULL, 0);
+      safeguard_summary_identify_step (out, "support-other-children", NULL,
+                                       SAFEGUARD_URGENCY_UNKNOWN);
+    }
 }
 
 static void
@@ -260,6 +287,7 @@ lead_with_contradiction (SafeguardEvent *decision, SafeguardSummaryParts *out)
   safeguard_summary_add_step (
       out, "Notify the national panel if the facts are right. Otherwise, correct them.",
       safeguard_phrase ("summary-council"), safeguard_phrase ("summary-today"), 0);
+  safeguard_summary_identify_step (out, "contradicted-decision", NULL, SAFEGUARD_URGENCY_TODAY);
   if (out->urgency == SAFEGUARD_URGENCY_NOW)
     return;
   out->urgency = SAFEGUARD_URGENCY_TODAY;
@@ -282,7 +310,7 @@ safeguard_incident_ruling_summarise (SafeguardRuling *ruling, SafeguardSummaryPa
   if (truth_of (self, "overdose") == SAFEGUARD_TRUTH_PRESENT
       && truth_of (self, "seen-at-hospital") != SAFEGUARD_TRUTH_PRESENT
       && truth_of (self, "child-died") != SAFEGUARD_TRUTH_PRESENT)
-    g_ptr_array_insert (out->notices, 0,
-                        g_strdup ("If a child has taken an overdose and has not been seen at a "
-                                  "hospital, call 999 for an ambulance."));
+    safeguard_summary_put_safety_notice_first (
+        out, "If a child has taken an overdose and has not been seen at a "
+             "hospital, call 999 for an ambulance.");
 }

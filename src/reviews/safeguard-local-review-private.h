@@ -57,8 +57,10 @@ SafeguardClock *safeguard_review_ruling_count_back (SafeguardReviewRuling *self)
 
 /* These do nothing if @self has no SafeguardLocalReview. */
 void safeguard_review_ruling_add_local_findings (SafeguardProceedingRuling *ruling, GPtrArray *out);
-/* Adds to the summary of the whole incident. */
-void safeguard_review_ruling_summarise_local (SafeguardReviewRuling *self,
-                                              SafeguardSummaryParts *parts);
-void safeguard_review_ruling_summarise_actions (SafeguardReviewRuling *self,
+void safeguard_review_ruling_add_local_notices (SafeguardReviewRuling *self,
                                                 SafeguardSummaryParts *parts);
+
+/* Whether the review is under way with a reviewer who is not known to be independent. */
+gboolean safeguard_review_ruling_doubts_reviewer (SafeguardReviewRuling *self);
+/* The area's own rule that the reviewer must be independent, or NULL. (transfer full) */
+GListModel *safeguard_review_ruling_cite_independence (SafeguardReviewRuling *self);

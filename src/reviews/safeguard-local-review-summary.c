@@ -4,9 +4,8 @@
 
 #include "safeguard-clock-private.h"
 
-/* The area's own rule that the reviewer must be independent, or NULL. (transfer full) */
-static GListModel *
-cite_independence (SafeguardReviewRuling *self)
+GListModel *
+safeguard_review_ruling_cite_independence (SafeguardReviewRuling *self)
 {
   g_autoptr (SafeguardIssueLog) log = safeguard_issue_log_new (FALSE);
   SafeguardPack *pack = NULL;
@@ -42,7 +41,7 @@ describe_reviewer (SafeguardReviewRuling *self)
   if (local->appointed == 0 && local->checked == 0)
     return NULL;
 
-  g_autoptr (GListModel) citations = cite_independence (self);
+  g_autoptr (GListModel) citations = safeguard_review_ruling_cite_independence (self);
   g_autofree char *says = independent == SAFEGUARD_ANSWER_NO
                               ? list_answers (local, SAFEGUARD_ANSWER_YES, ", and ")
                               : list_answers (local, SAFEGUARD_ANSWER_UNDETERMINED, ", or ");
@@ -148,49 +147,25 @@ add_notice (SafeguardSummaryParts *parts, SafeguardFinding *finding)
   g_object_unref (finding);
 }
 
-static void
-add_reviewer_step (SafeguardReviewRuling *self, gboolean is_unknown, SafeguardSummaryParts *parts)
-{
-  const SafeguardProcedure *procedure = SAFEGUARD_PROCEEDING_RULING (self)->procedure;
-  int stage = safeguard_procedure_find_stage (procedure, "local-review", NULL);
-  g_autoptr (GListModel) rule = cite_independence (self);
-  g_autofree char *who
-      = stage != SAFEGUARD_NO_STAGE ? safeguard_stage_rule_name_holders (
-            safeguard_procedure_get_stage (procedure, (guint)stage),
-            safeguard_procedure_peek_actors (procedure), SAFEGUARD_RULING (self)->at.day)
-                                    : NULL;
-  const char *act = is_unknown     ? "Check that the reviewer is independent."
-                    : rule != NULL ? "Appoint an independent reviewer."
-                                   : "Consider appointing another reviewer.";
-  guint place = 0;
-
-  /* The steps of something more urgent stay first. */
-  if (parts->urgency >= SAFEGUARD_URGENCY_TODAY)
-    place = parts->steps->len;
-  g_ptr_array_insert (
-      parts->steps, (int)place,
-      safeguard_summary_step_new (act, who, "before the review goes further", 0, NULL));
-}
-
-void
-safeguard_review_ruling_summarise_local (SafeguardReviewRuling *self, SafeguardSummaryParts *parts)
+gboolean
+safeguard_review_ruling_doubts_reviewer (SafeguardReviewRuling *self)
 {
   const SafeguardLocalReview *local = self->local;
 
-  if (local == NULL || parts->danger)
+  return local != NULL && (local->appointed != 0 || local->checked != 0)
+         && safeguard_local_review_is_independent (local) != SAFEGUARD_ANSWER_YES
+         && safeguard_review_ruling_is_under_way (self)
+         && SAFEGUARD_PROCEEDING_RULING (self)->progress->outcome == NULL;
+}
+
+void
+safeguard_review_ruling_add_local_notices (SafeguardReviewRuling *self,
+                                           SafeguardSummaryParts *parts)
+{
+  if (self->local == NULL)
     return;
-
-  SafeguardAnswer independent = safeguard_local_review_is_independent (local);
-
   add_notice (parts, describe_planned_date (self));
-  add_notice (parts, describe_early_closure (local));
-  if (local->plan->actions->len > 0)
-    safeguard_review_ruling_summarise_actions (self, parts);
-  if (independent != SAFEGUARD_ANSWER_YES && (local->appointed != 0 || local->checked != 0)
-      && safeguard_review_ruling_is_under_way (self)
-      && SAFEGUARD_PROCEEDING_RULING (self)->progress->outcome == NULL)
-    {
-      add_notice (parts, describe_reviewer (self));
-      add_reviewer_step (self, independent != SAFEGUARD_ANSWER_NO, parts);
-    }
+  add_notice (parts, describe_early_closure (self->local));
+  if (safeguard_review_ruling_doubts_reviewer (self))
+    add_notice (parts, describe_reviewer (self));
 }

@@ -11,6 +11,7 @@
 #include "safeguard-local-review-private.h"
 #include "safeguard-reckoning-private.h"
 #include "safeguard-stage-private.h"
+#include "safeguard-summary-step-private.h"
 
 typedef struct
 {
@@ -130,6 +131,7 @@ say_later_by (const Pair *pair, SafeguardDayNumber allowed, const char *conditio
 static void
 add_step (SafeguardProceedingRuling *self,
           const Pair *pair,
+          SafeguardClock *clock,
           const char *act,
           const char *by,
           SafeguardDayNumber due,
@@ -141,6 +143,8 @@ add_step (SafeguardProceedingRuling *self,
       safeguard_proceeding_ruling_get_day (self));
 
   safeguard_screen_add_rule (out, act, *who != '\0' ? who : NULL, by, due, NULL);
+  safeguard_summary_identify_step (out, clock->rule->id, NULL, SAFEGUARD_URGENCY_UNKNOWN);
+  g_set_object (&SAFEGUARD_SUMMARY_STEP (out->steps->pdata[out->steps->len - 1])->clock, clock);
 }
 
 static void
@@ -152,7 +156,8 @@ add_earlier_step (SafeguardProceedingRuling *self,
   const char *act = safeguard_node_say (safeguard_limit_find_act (pair->rule), "do");
   g_autofree char *by = safeguard_summary_say_by (earlier);
 
-  add_step (self, pair, act != NULL ? act : pair->rule->name, by, earlier->dates.due.day, out);
+  add_step (self, pair, earlier, act != NULL ? act : pair->rule->name, by, earlier->dates.due.day,
+            out);
 }
 
 /* The work of the current stage, unless that is the two duties themselves. */
@@ -202,7 +207,8 @@ lead_with_earlier (SafeguardProceedingRuling *self,
   if (!is_written)
     add_stage_step (self, pair, out);
   add_earlier_step (self, pair, earlier, out);
-  add_step (self, pair, get_act (pair->later->rule), later_by, get_later_day (pair), out);
+  add_step (self, pair, pair->later, get_act (pair->later->rule), later_by, get_later_day (pair),
+            out);
   if (is_written)
     add_stage_step (self, pair, out);
   safeguard_limit_tell_headline (out, earlier->rule, earlier, by);
@@ -231,7 +237,7 @@ tell_wait (SafeguardProceedingRuling *self,
   g_autofree char *by = say_later_by (pair, must_wait ? allowed : 0, "");
 
   safeguard_summary_keep_steps (out, 0);
-  add_step (self, pair, get_act (pair->later->rule), by, get_later_day (pair), out);
+  add_step (self, pair, pair->later, get_act (pair->later->rule), by, get_later_day (pair), out);
   add_stage_step (self, pair, out);
   if (pair->planned != 0 && is_plan_possible (pair, allowed))
     {

@@ -15,7 +15,17 @@ has_id (char **ids, const char *id)
   return ids != NULL && g_strv_contains ((const char *const *)ids, id);
 }
 
-/* With an @id of NULL, this asks about the rapid review. */
+static gboolean
+has_rapid_review (const SafeguardReviews *reviews)
+{
+  for (guint i = 0; i < reviews->criteria->len; i++)
+    if (((SafeguardCriterion *)reviews->criteria->pdata[i])->rapid_review)
+      return TRUE;
+
+  return FALSE;
+}
+
+/* With an @id of NULL, this asks about the rapid review, or the serious case review before 2018. */
 static gboolean
 rules_out (SafeguardIncidentRuling *self, const char *id)
 {
@@ -25,7 +35,8 @@ rules_out (SafeguardIncidentRuling *self, const char *id)
     {
       const SafeguardCriterion *criterion = self->reviews->criteria->pdata[i];
 
-      if (id != NULL ? !has_id (criterion->clocks, id) : !criterion->rapid_review)
+      if (id != NULL ? !has_id (criterion->clocks, id)
+                     : !criterion->rapid_review && has_rapid_review (self->reviews))
         continue;
       if (self->states[i] != SAFEGUARD_ROW_STATE_NO)
         return FALSE;
@@ -64,6 +75,9 @@ is_going_ahead (SafeguardReviewRuling *self)
 
   if (safeguard_review_ruling_count (self, "criteria-met") > 0
       || safeguard_review_ruling_count (self, NOTIFIED) > 0
+      || (notified == SAFEGUARD_NO_ACT
+          && (ruling->progress->visits->len > 1 || ruling->progress->stage > 0
+              || safeguard_review_ruling_count (self, "ofsted-told") > 0))
       || (self->view != NULL && safeguard_ruling_get_answer (self->view) == SAFEGUARD_ANSWER_YES))
     return TRUE;
   for (guint i = 0; notified != SAFEGUARD_NO_ACT && i < ruling->progress->n_acts; i++)

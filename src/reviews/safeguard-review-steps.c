@@ -4,8 +4,10 @@
 
 #include "safeguard-clock-findings-private.h"
 #include "safeguard-clock-private.h"
+#include "safeguard-incident-review-private.h"
 #include "safeguard-list-private.h"
 #include "safeguard-stage-private.h"
+#include "safeguard-summary-step-private.h"
 
 #include <string.h>
 
@@ -155,6 +157,15 @@ add_rows (SafeguardProceedingRuling *self,
     safeguard_summary_add_row (out, "then", then->str);
 }
 
+void
+safeguard_review_add_timetable (SafeguardProceedingRuling *self,
+                                GPtrArray *steps,
+                                SafeguardSummaryParts *out)
+{
+  g_ptr_array_sort (steps, compare_due);
+  add_rows (self, steps, self->returns->missing->len > 0, out);
+}
+
 /* Whether the summary lists sending the report, or publishing it, as a step of its own. */
 static gboolean
 lists_publication (SafeguardProceedingRuling *self, SafeguardClock *binding)
@@ -180,7 +191,13 @@ make_step (SafeguardProceedingRuling *self, SafeguardClock *clock)
                             ? g_strdup_printf ("the suggested date, %s, has passed", day)
                             : g_strdup_printf ("suggested by %s", day);
 
-  return safeguard_summary_step_new (act, NULL, by, is_suggested ? 0 : due->dates.due.day, NULL);
+  SafeguardSummaryStep *step
+      = safeguard_summary_step_new (act, NULL, by, is_suggested ? 0 : due->dates.due.day, NULL);
+
+  step->rule = g_strdup (clock->rule->id);
+  step->clock = g_object_ref (clock);
+
+  return step;
 }
 
 /* The report is signed off and shared with the family before it is sent and published. */

@@ -1,7 +1,9 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "safeguard-incident-review-private.h"
 
+#include "safeguard-clock-private.h"
 #include "safeguard-phrase-private.h"
+#include "safeguard-summary-step-private.h"
 
 #include <string.h>
 
@@ -39,6 +41,26 @@ tell_of_sending (SafeguardProceedingRuling *self, SafeguardSummaryParts *out)
                       : g_strdup (act);
 }
 
+/* Up to the rapid review, a stage's task is the duty that its timescale is for. */
+static void
+identify_stage_step (SafeguardProceedingRuling *self, SafeguardSummaryParts *out)
+{
+  SafeguardClock *clock = safeguard_proceeding_ruling_find_stage_clock (self);
+
+  for (guint i = 0; clock != NULL && i < out->steps->len; i++)
+    {
+      SafeguardSummaryStep *step = out->steps->pdata[i];
+
+      if (step->due == 0 || (step->clock != NULL && step->clock != clock))
+        continue;
+      g_set_object (&step->clock, clock);
+      g_clear_pointer (&step->rule, g_free);
+      if (self->progress->stage
+          <= safeguard_procedure_find_stage (self->procedure, RAPID_REVIEW, NULL))
+        step->rule = g_strdup (clock->rule->id);
+    }
+}
+
 static void
 summarise_stage (SafeguardRuling *ruling, SafeguardSummaryParts *out)
 {
@@ -59,13 +81,18 @@ summarise_stage (SafeguardRuling *ruling, SafeguardSummaryParts *out)
     return;
 
   safeguard_proceeding_ruling_tell_stage (self, NULL, out);
+  identify_stage_step (self, out);
   if (is_left_to_send (self))
     tell_of_sending (self, out);
 
   g_autoptr (SafeguardClock) earlier = safeguard_review_tell_counted_back (self, out);
+  SafeguardClock *asked
+      = earlier != NULL ? earlier : safeguard_proceeding_ruling_find_soonest (self);
 
-  safeguard_review_tell_steps (
-      self, earlier != NULL ? earlier : safeguard_proceeding_ruling_find_soonest (self), out);
+  for (guint i = 0; asked != NULL && i < out->steps->len; i++)
+    if (SAFEGUARD_SUMMARY_STEP (out->steps->pdata[i])->clock == asked)
+      SAFEGUARD_SUMMARY_STEP (out->steps->pdata[i])->urgency = out->urgency;
+  safeguard_review_tell_steps (self, asked, out);
 }
 
 /* The duty has no due date of its own, and closing the review does not end it. */
@@ -73,13 +100,14 @@ static void
 add_unpublished_report (SafeguardSummaryParts *out)
 {
   gboolean leads = out->urgency <= SAFEGUARD_URGENCY_NEXT;
+  SafeguardSummaryStep *step = safeguard_summary_step_new (
+      "Send the full report to the national panel and the Secretary of State, with your "
+      "reasons for not publishing it. Include any improvements that you will publish.",
+      "the safeguarding partners", "as soon as possible", 0, NULL);
 
-  g_ptr_array_insert (
-      out->steps, leads ? 0 : -1,
-      safeguard_summary_step_new (
-          "Send the full report to the national panel and the Secretary of State, with your "
-          "reasons for not publishing it. Include any improvements that you will publish.",
-          "the safeguarding partners", "as soon as possible", 0, NULL));
+  step->rule = g_strdup (SAFEGUARD_EVENT_REPORT_SENT);
+  step->urgency = SAFEGUARD_URGENCY_NEXT;
+  g_ptr_array_insert (out->steps, leads ? 0 : -1, step);
   if (!leads)
     return;
   g_free (out->headline);

@@ -89,7 +89,8 @@ test_incident (void)
   ASSERT_ITEM (record, 8, "authority-aware", "done 0 1");
   ASSERT_ITEM (record, 8, "notification-sent", "due 8 0");
   ASSERT_ITEM (record, 9, "notification-sent", "overdue 8 0");
-  ASSERT_ITEM (record, 9, "rapid-review-sent", "later 0 0");
+  /* If the panel is notified today, 15 working days end on 30 June. */
+  ASSERT_ITEM (record, 9, "rapid-review-sent", "later 30 0");
   ASSERT_ITEM (record, 9, "local-review-published", "absent");
 
   const char *sent = add (record, "notification-sent", 10, NULL);

@@ -290,7 +290,7 @@ test_note (void)
       = g_list_model_get_item (safeguard_result_get_next_steps (result), 0);
 
   g_assert_true (safeguard_result_is_provisional (result));
-  g_assert_cmpstr (safeguard_next_step_get_act (first), ==, "note-reviewed");
+  g_assert_cmpstr (safeguard_next_step_get_act (first), ==, "immediate-action-done");
   assert_due (record, "notify-panel 2026-12-30");
 }
 
@@ -473,6 +473,8 @@ fill_in (SafeguardNextStep *step, const char *date)
   /* A form of questions requires no particular answer, but has no effect without one. */
   if (strcmp (safeguard_next_step_get_act (step), "facts") == 0)
     g_variant_dict_insert (values, "in-area", "s", "unknown");
+  if (strcmp (safeguard_next_step_get_act (step), "action-changed") == 0)
+    g_variant_dict_insert (values, "owner", "s", "police");
 
   return g_variant_dict_end (values);
 }

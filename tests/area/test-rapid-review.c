@@ -249,12 +249,13 @@ test_own_dates (void)
   assert_item (record, "2026-12-21", RETURN ("school"), "due due 12-21");
   assert_item (record, "2026-12-22", RETURN ("school"), "overdue due 12-21");
   assert_item (record, "2026-12-22", RETURN ("gp"), "due suggested 12-30");
-  g_assert_cmpint (get_urgency (record, "2026-12-21"), ==, SAFEGUARD_URGENCY_BY);
+  g_assert_cmpint (get_urgency (record, "2026-12-18"), ==, SAFEGUARD_URGENCY_BY);
+  g_assert_cmpint (get_urgency (record, "2026-12-21"), ==, SAFEGUARD_URGENCY_TODAY);
   g_assert_cmpint (get_urgency (record, "2026-12-22"), ==, SAFEGUARD_URGENCY_TODAY);
 
-  /* A reminder is enough for one day. */
+  /* The return is still overdue after a reminder. */
   add (record, "reminder-sent", "2026-12-22", "'agencies': <['the School']>");
-  g_assert_cmpint (get_urgency (record, "2026-12-22"), ==, SAFEGUARD_URGENCY_BY);
+  g_assert_cmpint (get_urgency (record, "2026-12-22"), ==, SAFEGUARD_URGENCY_TODAY);
   g_assert_cmpint (get_urgency (record, "2026-12-23"), ==, SAFEGUARD_URGENCY_TODAY);
 
   g_assert_true (safeguard_area_record_correct (
@@ -389,7 +390,7 @@ test_panel (void)
   attend (record, "2027-01-04", "local-authority");
   attend (record, "2027-01-04", "health");
   g_assert_cmpint (get_quorate (record, "2027-01-04"), ==, SAFEGUARD_QUORATE_YES);
-  assert_item (record, "2027-01-04", "quorate-meeting", "none");
+  assert_item (record, "2027-01-04", "quorate-meeting", "not-needed");
   assert_item (record, "2027-01-04", "rapid-review-convened", "done suggested 01-04 on 01-04");
   assert_item (record, "2027-01-04", "recommendation-made", "due");
 }
@@ -850,7 +851,7 @@ test_decision_follows_recommendation (void)
   assert_item (record, "2026-12-21", "partners-decision", "none");
   assert_item (record, "2026-12-22", "partners-decision", "due");
   assert_item (record, "2026-12-24", "partners-decision", "due");
-  assert_item (record, "2026-12-29", "partners-decision", "none");
+  assert_item (record, "2026-12-29", "partners-decision", "done on 12-29");
 }
 
 /* Adding an item's act with only its `fields` must complete that item. */

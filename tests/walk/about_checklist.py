@@ -105,6 +105,7 @@ def every_due_date_has_a_next_step(history: History) -> Faults:
 
 @invariant()
 def every_view_names_an_item(history: History) -> Faults:
+    """A timescale that has not started has no due date, but its item may suggest one."""
     result = history.result
     items = {item.id: item for item in result.checklist}
     if len(items) < len(result.checklist):
@@ -114,7 +115,7 @@ def every_view_names_an_item(history: History) -> Faults:
         item = items.get(entry.checklist_id)
         if item is None or item.state not in (*OPEN, 'later'):
             yield without_numbers(label), f'{entry.checklist_id} is not open'
-        elif entry.due_day != item.due:
+        elif entry.due_day != item.due and not (item.suggested and getattr(entry, 'state', '') == 'not-started'):
             yield without_numbers(label), f'{entry.due_day}, but {item.due} on the checklist'
 
 

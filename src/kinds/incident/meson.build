@@ -1,5 +1,8 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
 safeguard_sources += files(
+  'safeguard-action-checklist.c',
+  'safeguard-incident-advice.c',
+  'safeguard-incident-checklist.c',
   'safeguard-incident-follow-up.c',
   'safeguard-incident-history.c',
   'safeguard-incident-reports.c',

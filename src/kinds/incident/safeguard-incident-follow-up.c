@@ -1,99 +1,100 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
-/* Shows what new reports and doubtful decisions add to an incident's summary, next steps and
- * checklist. */
-#include "safeguard-incident-history-private.h"
+/* The items for new reports, missing facts and doubtful decisions on an incident. */
+#include "safeguard-incident-plan-private.h"
 
-#include "safeguard-acts-private.h"
-#include "safeguard-checklist-item-private.h"
-#include "safeguard-phrase-private.h"
+#include "safeguard-case-events-private.h"
 
-static gboolean
-needs_action (SafeguardResult *result)
-{
-  return !safeguard_incident_history_is_new (result, NULL)
-         && safeguard_incident_ruling_get_danger (safeguard_result_get_incident (result))
-                != SAFEGUARD_TRUTH_PRESENT
-         && safeguard_incident_history_has_new_sign (result);
-}
-
-static gboolean
-needs_update (SafeguardResult *result)
-{
-  gboolean is_told;
-
-  return safeguard_incident_history_has_later_death (result, &is_told) && !is_told;
-}
-
-static gboolean
-needs_decision (SafeguardResult *result)
-{
-  return safeguard_incident_ruling_find_contradicted (safeguard_result_get_incident (result))
-         != NULL;
-}
-
-/* Each is for today. */
-static const struct
-{
-  gboolean (*applies) (SafeguardResult *result);
-  const char *id, *name, *who, *act;
-  const char *step; /* NULL if the summary already has one */
-} tasks[] = {
-    {safeguard_incident_history_has_open_overdose, "overdose",
-     "Check that the child who took an overdose has been seen at a hospital", "anyone involved",
-     SAFEGUARD_EVENT_ACTION_AGREED, NULL},
-    {needs_action, "new-concern", "Act on the new concern about a child", "anyone involved",
-     SAFEGUARD_EVENT_ACTION_AGREED,
-     "Tell children's social care about the new concern, and record the action agreed. Call 999 if "
-     "a child is in danger or needs urgent medical help."},
-    {needs_update, "later-death", "Tell the national panel about the death", "the council",
-     "notification-sent",
-     "Tell the national panel about the death, which was reported after the notification. Ask "
-     "whether it changes the review."},
-    {needs_decision, "contradicted-decision", "Check the decision that the criteria are not met",
-     "the council", "criteria-met", NULL},
-};
-
+/* The item is open unless @response completed it, or it ended for the reason @because. */
 static void
-take_text (char **place, char *text)
+add_item (const SafeguardIncidentPlan *self,
+          const char *id,
+          const char *act,
+          SafeguardUrgency urgency,
+          SafeguardEvent *response,
+          const char *because)
 {
-  g_free (*place);
-  *place = text;
-}
+  SafeguardItemParts parts
+      = {id,
+         .section = SAFEGUARD_SECTION_IMMEDIATE,
+         .state = because != NULL ? SAFEGUARD_ITEM_STATE_NOT_NEEDED : SAFEGUARD_ITEM_STATE_DUE,
+         .act = act,
+         .urgency = urgency,
+         .ended_because = because,
+         .anywhere = urgency == SAFEGUARD_URGENCY_NOW};
 
-/* The stage of the review never makes a new report less urgent. Anything else that is for today
- * stays in the headline. */
-static void
-raise_to_first_answer (SafeguardResult *result, SafeguardSummaryParts *parts)
-{
-  SafeguardRuling *ruling = safeguard_incident_history_get_first_answer (result);
-  g_autoptr (SafeguardSummary) first
-      = ruling != NULL ? safeguard_ruling_get_summary (ruling) : NULL;
-
-  if (first == NULL || safeguard_summary_get_urgency (first) <= parts->urgency)
-    return;
-  take_text (&parts->headline,
-             g_strjoin (" ", safeguard_summary_get_headline (first),
-                        parts->urgency == SAFEGUARD_URGENCY_TODAY && !parts->conditional
-                            ? parts->headline
-                            : NULL,
-                        NULL));
-  take_text (&parts->brief, g_strdup (safeguard_summary_get_short (first)));
-  take_text (&parts->why, g_strdup (safeguard_summary_get_why (first)));
-  take_text (&parts->rule, g_strdup (safeguard_summary_get_rule (first)));
-  parts->basis = safeguard_summary_get_basis (first);
-  parts->urgency = safeguard_summary_get_urgency (first);
-  if (parts->tell_family != SAFEGUARD_TELL_FAMILY_NOT_FIRST)
-    safeguard_summary_set_family (parts, safeguard_summary_get_family (first),
-                                  safeguard_summary_get_tell_family (first));
+  safeguard_incident_item_complete (&parts, response);
+  g_ptr_array_add (self->plan->items, safeguard_incident_item_new (self, id, parts));
 }
 
 static void
-explain_decisions (SafeguardResult *result, SafeguardSummaryParts *parts)
+add_new_reports (const SafeguardIncidentPlan *self)
 {
-  SafeguardReviewRuling *review = safeguard_result_get_review (result);
-  SafeguardDayNumber outdated = safeguard_incident_history_get_outdated (result);
+  SafeguardResult *result = self->result;
+  SafeguardEvent *response;
+  gboolean has_own_action
+      = safeguard_incident_history_is_new (result, NULL)
+        || safeguard_incident_ruling_get_danger (self->incident) == SAFEGUARD_TRUTH_PRESENT;
 
-  if (review == NULL || safeguard_review_ruling_count (review, "rapid-review-sent") > 0
+  /* The overdose may be the harm that is under review, so this does not state an emergency. */
+  if (safeguard_incident_history_once_had (result, "overdose"))
+    add_item (self, "overdose", SAFEGUARD_EVENT_ACTION_AGREED, SAFEGUARD_URGENCY_NOW, NULL,
+              safeguard_incident_history_has_open_overdose (result)
+                  ? NULL
+                  : "Another entry or step covers the overdose.");
+  if (safeguard_incident_history_has_new_sign (result, &response))
+    add_item (self, "new-concern", SAFEGUARD_EVENT_ACTION_AGREED, SAFEGUARD_URGENCY_TODAY, response,
+              has_own_action ? "The other immediate actions cover this report." : NULL);
+  if (safeguard_incident_history_has_later_death (result, &response))
+    add_item (self, "later-death", "notification-sent", SAFEGUARD_URGENCY_TODAY, response, NULL);
+  if (safeguard_rapid_review_find (self->rapid, SAFEGUARD_EVENT_NOTE) != NULL)
+    {
+      gboolean is_open = safeguard_case_events_need_review (result);
+
+      add_item (self, SAFEGUARD_EVENT_NOTE_REVIEWED, SAFEGUARD_EVENT_NOTE_REVIEWED,
+                SAFEGUARD_URGENCY_NEXT,
+                is_open ? NULL
+                        : safeguard_rapid_review_find (self->rapid, SAFEGUARD_EVENT_NOTE_REVIEWED),
+                is_open ? NULL : "No note suggests a fact that is still to be checked.");
+    }
+}
+
+/* Once people have decided on the criteria, nobody still has to find out what happened. */
+static void
+add_missing_facts (const SafeguardIncidentPlan *self)
+{
+  gboolean is_decided = self->is_past_first_steps
+                        || (self->process != NULL && self->process->progress->stage > 0)
+                        || safeguard_rapid_review_find (self->rapid, "criteria-not-met") != NULL;
+
+  add_item (self, "find-out", SAFEGUARD_EVENT_FACTS, SAFEGUARD_URGENCY_NEXT, NULL,
+            safeguard_incident_ruling_get_notifiable (self->incident)
+                    != SAFEGUARD_ANSWER_UNDETERMINED
+                ? "The recorded facts show whether to notify."
+            : is_decided ? "The decision on the criteria has been made."
+                         : NULL);
+}
+
+void
+safeguard_incident_propose_follow_up (const SafeguardIncidentPlan *self)
+{
+  add_new_reports (self);
+  add_missing_facts (self);
+  if (safeguard_rapid_review_find (self->rapid, "criteria-not-met") != NULL
+      || safeguard_incident_history_get_outdated (self->result) != 0)
+    add_item (self, "contradicted-decision", "criteria-met", SAFEGUARD_URGENCY_TODAY, NULL,
+              safeguard_incident_ruling_find_contradicted (self->incident) != NULL
+                  ? NULL
+                  : "No decision that still applies contradicts the facts.");
+}
+
+void
+safeguard_incident_describe_decisions (const SafeguardIncidentPlan *self)
+{
+  SafeguardSummaryParts *parts = &self->plan->answer;
+  SafeguardReviewRuling *review = self->review;
+  SafeguardDayNumber outdated = safeguard_incident_history_get_outdated (self->result);
+
+  if (safeguard_review_ruling_count (review, "rapid-review-sent") > 0
       || safeguard_review_ruling_count (review, "criteria-not-met") > 0)
     return;
   if (outdated != 0)
@@ -107,81 +108,8 @@ explain_decisions (SafeguardResult *result, SafeguardSummaryParts *parts)
     }
   if (safeguard_review_ruling_count (review, "criteria-met") > 0
       && safeguard_review_ruling_count (review, "notification-sent") == 0
-      && safeguard_incident_ruling_rules_out (safeguard_result_get_incident (result), NULL))
-    take_text (
-        &parts->headline,
-        g_strconcat ("The decision that the criteria are met contradicts the recorded facts, "
-                     "so check both. ",
-                     parts->headline, NULL));
-}
-
-/* The overdose may be the harm that is under review, so this does not state an emergency. */
-static void
-lead_with_overdose (SafeguardSummaryParts *parts)
-{
-  take_text (&parts->headline,
-             g_strconcat (
-                 "Call 999 now if the child who took an overdose has not been seen at a hospital. ",
-                 parts->headline, NULL));
-  take_text (&parts->brief, g_strdup ("Now: check whether a child needs an ambulance"));
-  parts->urgency = SAFEGUARD_URGENCY_NOW;
-  parts->conditional = FALSE;
-  g_ptr_array_insert (
-      parts->steps, 0,
-      safeguard_summary_step_new ("Call 999 for an ambulance, unless the child has been seen at a "
-                                  "hospital. Record the hospital visit or the action agreed.",
-                                  "anyone involved", safeguard_phrase ("summary-now"), 0, NULL));
-}
-
-void
-safeguard_incident_follow_up_summarise (SafeguardResult *result, SafeguardSummaryParts *parts)
-{
-  if (parts->danger)
-    return;
-  raise_to_first_answer (result, parts);
-  for (guint i = 0; i < G_N_ELEMENTS (tasks); i++)
-    {
-      if (tasks[i].step == NULL || !tasks[i].applies (result))
-        continue;
-      safeguard_summary_add_step (parts, tasks[i].step, tasks[i].who,
-                                  safeguard_phrase ("summary-today"), result->context.at.day);
-      if (parts->urgency >= SAFEGUARD_URGENCY_TODAY)
-        {
-          safeguard_summary_sort_steps (parts);
-          continue;
-        }
-      g_ptr_array_insert (parts->steps, 0,
-                          g_ptr_array_steal_index (parts->steps, parts->steps->len - 1));
-      parts->urgency = SAFEGUARD_URGENCY_TODAY;
-      take_text (&parts->headline, g_strconcat (tasks[i].name, " today.", NULL));
-      take_text (&parts->brief, g_strdup (tasks[i].name));
-      take_text (&parts->why,
-                 g_strdup ("Earlier decisions and actions do not cover a new report."));
-      safeguard_summary_add_to_rule (parts, "Acting today is libsafeguard's advice.");
-    }
-  explain_decisions (result, parts);
-  if (safeguard_incident_history_has_open_overdose (result))
-    lead_with_overdose (parts);
-}
-
-void
-safeguard_incident_follow_up_add_steps (SafeguardResult *result, GPtrArray *out)
-{
-  for (guint i = 0; i < G_N_ELEMENTS (tasks); i++)
-    if (tasks[i].applies (result))
-      safeguard_acts_add_step (result, out, tasks[i].act, NULL);
-}
-
-void
-safeguard_incident_follow_up_add_checklist (SafeguardResult *result, GPtrArray *out)
-{
-  for (guint i = G_N_ELEMENTS (tasks); i-- > 0;)
-    {
-      SafeguardItemParts parts
-          = {tasks[i].id,         tasks[i].name,      "Immediate actions", SAFEGUARD_ITEM_STATE_DUE,
-             .who = tasks[i].who, .act = tasks[i].act};
-
-      if (tasks[i].applies (result))
-        g_ptr_array_insert (out, 0, safeguard_checklist_item_new (&parts));
-    }
+      && safeguard_incident_ruling_rules_out (self->incident, NULL))
+    safeguard_summary_add_notice (
+        parts,
+        "The decision that the criteria are met contradicts the recorded facts, so check both.");
 }

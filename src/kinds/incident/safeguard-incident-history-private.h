@@ -26,16 +26,20 @@ gboolean safeguard_incident_history_is_new (SafeguardResult *result,
                                             const SafeguardIncidentAct *act);
 /* The result for the facts and those actions, without the review. NULL if there are none. */
 SafeguardRuling *safeguard_incident_history_get_first_answer (SafeguardResult *result);
-/* Whether a new sign of harm has had no action since it was reported. */
-gboolean safeguard_incident_history_has_new_sign (SafeguardResult *result);
-/* Whether a child who was notified as harmed has since died. @is_told gets whether a later
- * notification covers the death. */
-gboolean safeguard_incident_history_has_later_death (SafeguardResult *result, gboolean *is_told);
-
-/* --- showing it: safeguard-incident-follow-up.c */
-
-void safeguard_incident_follow_up_summarise (SafeguardResult *result, SafeguardSummaryParts *parts);
-void safeguard_incident_follow_up_add_steps (SafeguardResult *result, GPtrArray *out);
-void safeguard_incident_follow_up_add_checklist (SafeguardResult *result, GPtrArray *out);
+/* Whether a new sign of harm was reported. @response gets the first action since then, or NULL. */
+gboolean safeguard_incident_history_has_new_sign (SafeguardResult *result,
+                                                  SafeguardEvent **response);
+/* Whether a child who was notified as harmed has since died. @told gets the later notification that
+ * covers the death, or NULL. */
+gboolean safeguard_incident_history_has_later_death (SafeguardResult *result,
+                                                     SafeguardEvent **told);
 /* Whether an overdose was reported, and nothing shows that anyone has responded. */
 gboolean safeguard_incident_history_has_open_overdose (SafeguardResult *result);
+/* Whether an event such as sending the rapid review has ended the first immediate actions. */
+gboolean safeguard_incident_history_is_reviewed (SafeguardResult *result);
+/* Whether any entry reported the fact @id, even if a later one denied it. */
+gboolean safeguard_incident_history_once_had (SafeguardResult *result, const char *id);
+/* Whether the facts matched @when, and not @unless, after any entry. */
+gboolean safeguard_incident_history_once_matched (SafeguardResult *result,
+                                                  const SafeguardTable *when,
+                                                  const SafeguardTable *unless);

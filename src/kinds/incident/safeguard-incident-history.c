@@ -444,7 +444,7 @@ end_old_acts (const History *self, SafeguardIncident *incident, SafeguardMoment 
 }
 
 gboolean
-safeguard_incident_history_has_new_sign (SafeguardResult *result)
+safeguard_incident_history_has_new_sign (SafeguardResult *result, SafeguardEvent **response)
 {
   const History *self = get_history (result);
   SafeguardReportTime time = {0};
@@ -463,11 +463,10 @@ safeguard_incident_history_has_new_sign (SafeguardResult *result)
         safeguard_report_time_add (&time, get_time (self, i));
     }
 
-  return time.at.day != 0
-         && find_covering (
-                self, TYPES (SAFEGUARD_EVENT_ACTION_AGREED, SAFEGUARD_EVENT_IMMEDIATE_ACTION_DONE),
-                time)
-                == NULL;
+  *response = find_covering (
+      self, TYPES (SAFEGUARD_EVENT_ACTION_AGREED, SAFEGUARD_EVENT_IMMEDIATE_ACTION_DONE), time);
+
+  return time.at.day != 0;
 }
 
 gboolean
@@ -488,17 +487,77 @@ safeguard_incident_history_has_open_overdose (SafeguardResult *result)
 }
 
 gboolean
-safeguard_incident_history_has_later_death (SafeguardResult *result, gboolean *is_told)
+safeguard_incident_history_has_later_death (SafeguardResult *result, SafeguardEvent **told)
 {
   const History *self = get_history (result);
   SafeguardFactReports death = get_reports (self, DIED), harm = get_reports (self, HARMED);
   SafeguardEvent *notified = death.since != 0 ? find_first (self, TYPES (NOTIFIED)) : NULL;
 
-  *is_told = notified != NULL && find_covering (self, TYPES (NOTIFIED), death.changed) != NULL;
+  *told = notified != NULL ? find_covering (self, TYPES (NOTIFIED), death.changed) : NULL;
 
   return notified != NULL && !covers (self, notified, death.changed)
          && (death.was_denied
              || (harm.since != 0 && harm.changed.position < death.changed.position));
+}
+
+gboolean
+safeguard_incident_history_is_reviewed (SafeguardResult *result)
+{
+  return find_end (get_history (result)) != NULL;
+}
+
+/* --- facts that no longer apply */
+
+static gboolean
+is_report (const SafeguardFactEntry *said)
+{
+  return said->says != SAFEGUARD_SAYS_NO && said->says != SAFEGUARD_SAYS_UNKNOWN;
+}
+
+gboolean
+safeguard_incident_history_once_had (SafeguardResult *result, const char *id)
+{
+  const History *self = get_history (result);
+  g_autoptr (GPtrArray) entries = safeguard_episodes_list_entries (self->reports->episodes);
+  int fact = safeguard_vocabulary_find (self->reviews->vocabulary, id);
+
+  for (guint i = 0; i < entries->len; i++)
+    if (((SafeguardFactEntry *)entries->pdata[i])->fact == fact && is_report (entries->pdata[i]))
+      return TRUE;
+
+  return FALSE;
+}
+
+gboolean
+safeguard_incident_history_once_matched (SafeguardResult *result,
+                                         const SafeguardTable *when,
+                                         const SafeguardTable *unless)
+{
+  const History *self = get_history (result);
+  const SafeguardIncidentAct rule
+      = {.when = (SafeguardTable *)when, .unless = (SafeguardTable *)unless};
+  g_autoptr (GPtrArray) entries = safeguard_episodes_list_entries (self->reports->episodes);
+  g_autoptr (SafeguardFacts) facts = safeguard_facts_new (self->reviews->vocabulary);
+
+  for (guint i = 0; i < entries->len; i++)
+    {
+      const SafeguardFactEntry *said = entries->pdata[i];
+
+      safeguard_facts_clear (facts, (guint)said->fact);
+      if (said->says != SAFEGUARD_SAYS_UNKNOWN)
+        safeguard_facts_set_flag (facts, (guint)said->fact, is_report (said), NULL);
+      if (i + 1 < entries->len
+          && ((SafeguardFactEntry *)entries->pdata[i + 1])->entry.event == said->entry.event)
+        continue;
+
+      g_autoptr (SafeguardFacts) shown = safeguard_facts_copy (facts);
+
+      safeguard_reviews_add_shown (self->reviews, shown);
+      if (safeguard_incident_act_holds (&rule, shown))
+        return TRUE;
+    }
+
+  return FALSE;
 }
 
 gboolean

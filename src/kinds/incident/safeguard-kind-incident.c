@@ -5,7 +5,7 @@
 #include <string.h>
 
 #include "safeguard-unused-acts-private.h"
-#include "safeguard-incident-history-private.h"
+#include "safeguard-incident-plan-private.h"
 #include "safeguard-case-events-private.h"
 #include "safeguard-checklist-item-private.h"
 #include "safeguard-clock-private.h"
@@ -362,39 +362,6 @@ has_event (const SafeguardContext *context, const char *type)
   return FALSE;
 }
 
-/* Whether the rapid review is the incident's first open duty, and so the subject of its headline.
- */
-static gboolean
-is_review_next (SafeguardIncidentRuling *incident)
-{
-  SafeguardClock *first = NULL;
-
-  for (guint i = 0; i < incident->clocks.clocks->len; i++)
-    {
-      SafeguardClock *clock = incident->clocks.clocks->pdata[i];
-
-      if (safeguard_summary_is_owed (clock)
-          && (first == NULL || clock->dates.due.day < first->dates.due.day))
-        first = clock;
-    }
-
-  return first != NULL && strcmp (first->rule->id, "rapid-review") == 0;
-}
-
-/* The review knows what has to be done by its due date, so its headline is used for that duty. */
-static void
-use_review_headline (SafeguardReviewRuling *review, SafeguardSummaryParts *parts)
-{
-  g_autoptr (SafeguardSummary) summary = safeguard_ruling_get_summary (SAFEGUARD_RULING (review));
-
-  if (safeguard_summary_get_urgency (summary) < parts->urgency)
-    return;
-  g_free (parts->headline);
-  g_free (parts->brief);
-  parts->headline = g_strdup (safeguard_summary_get_headline (summary));
-  parts->brief = g_strdup (safeguard_summary_get_short (summary));
-}
-
 /* The date of the first event of @type, or 0. */
 static SafeguardDayNumber
 find_first_date (const SafeguardContext *context, const char *type)
@@ -444,9 +411,9 @@ warn_of_unused_events (SafeguardResult *result, SafeguardSummaryParts *parts)
       = {SAFEGUARD_EVENT_ACTION_AGREED, SAFEGUARD_EVENT_PANEL_CONVENED,
          SAFEGUARD_EVENT_RAPID_REVIEW_SIGNED_OFF, SAFEGUARD_EVENT_REVIEWER_APPOINTED};
   guint n = g_strv_length ((char **)used);
-  gboolean is_told;
+  SafeguardEvent *told;
 
-  if (safeguard_incident_history_has_later_death (result, &is_told) && is_told)
+  if (safeguard_incident_history_has_later_death (result, &told) && told != NULL)
     used[n++] = "notification-sent";
   if (safeguard_text_danger_is_described (&result->context))
     used[n++] = "information-received";
@@ -477,27 +444,15 @@ explain_danger (SafeguardResult *result, SafeguardSummaryParts *parts)
 }
 
 static void
-summarise (const SafeguardContext *context, SafeguardResult *result, SafeguardSummaryParts *parts)
+propose (const SafeguardContext *context, SafeguardResult *result, SafeguardPlan *plan)
 {
-  SafeguardReviewRuling *review = safeguard_result_get_review (result);
-  SafeguardIncidentRuling *incident = safeguard_result_get_incident (result);
+  SafeguardSummaryParts *parts = &plan->answer;
 
-  if (review != NULL)
-    safeguard_review_ruling_join_summary (review, incident,
-                                          safeguard_incident_history_is_new (result, NULL), parts);
-  if (review != NULL && parts->urgency < SAFEGUARD_URGENCY_NOW && !parts->conditional
-      && safeguard_incident_ruling_get_notifiable (incident) == SAFEGUARD_ANSWER_YES
-      && is_review_next (incident))
-    use_review_headline (review, parts);
-  if (review != NULL)
-    safeguard_review_ruling_summarise_local (review, parts);
-  if (safeguard_rapid_review_is_used (context))
-    safeguard_rapid_review_summarise (result, parts);
-  safeguard_incident_follow_up_summarise (result, parts);
+  safeguard_incident_fill_plan (plan);
   warn_of_impossible_dates (context, parts);
   warn_of_unused_events (result, parts);
   explain_danger (result, parts);
-  safeguard_text_danger_summarise (context, parts);
+  safeguard_text_danger_propose (context, plan, SAFEGUARD_EVENT_FACTS);
   if (safeguard_history_get_events (context->history)->len == 0)
     safeguard_summary_add_notice (
         parts, "Record when the local authority became aware of the incident, and what is known.");
@@ -533,17 +488,6 @@ is_ruled_out (SafeguardIncidentRuling *incident, const char *type)
   return meets_any;
 }
 
-static gboolean
-meets_due_date (SafeguardClock *clock, const GPtrArray *steps)
-{
-  for (guint i = 0; i < steps->len; i++)
-    if (g_strv_contains ((const char *const *)clock->rule->met_by,
-                         safeguard_next_step_get_act (steps->pdata[i])))
-      return TRUE;
-
-  return FALSE;
-}
-
 static void
 add_steps (const SafeguardContext *context, SafeguardResult *result, GPtrArray *out)
 {
@@ -551,7 +495,6 @@ add_steps (const SafeguardContext *context, SafeguardResult *result, GPtrArray *
       = safeguard_result_find_part (result, SAFEGUARD_TYPE_REVIEW_RULING);
   g_autoptr (GListModel) next
       = review != NULL ? safeguard_proceeding_ruling_get_next (review) : NULL;
-  const GPtrArray *due = safeguard_list_peek_all (safeguard_result_get_due (result));
   gboolean is_open = review == NULL || review->progress->outcome == NULL;
 
   if (is_open && !has_event (context, AWARE))
@@ -572,35 +515,14 @@ add_steps (const SafeguardContext *context, SafeguardResult *result, GPtrArray *
         safeguard_acts_add_step (result, out, type, step);
     }
   safeguard_local_events_add_steps (result, out);
-  /* A duty can outlast the stage in which the review expects it. */
-  for (guint i = 0; i < due->len; i++)
-    for (char **type = SAFEGUARD_CLOCK (due->pdata[i])->rule->met_by;
-         *type != NULL && !meets_due_date (due->pdata[i], out); type++)
-      safeguard_acts_add_step (result, out, *type, NULL);
   safeguard_rapid_review_add_steps (result, out);
-  safeguard_incident_follow_up_add_steps (result, out);
-  if (review != NULL && safeguard_review_ruling_must_send_report (SAFEGUARD_REVIEW_RULING (review)))
-    safeguard_acts_add_step (result, out, SAFEGUARD_EVENT_REPORT_SENT, NULL);
   if (review != NULL && review->progress->risk)
     safeguard_acts_add_step (result, out, "immediate-risk-ended", NULL);
   if (is_open)
     safeguard_acts_add_step (result, out, SAFEGUARD_EVENT_IMMEDIATE_RISK, NULL);
 }
 
-/* --- the checklist and tables */
-
-static void
-add_checklist (const SafeguardContext *context, SafeguardResult *result, GPtrArray *out)
-{
-  SafeguardProceedingRuling *review
-      = safeguard_result_find_part (result, SAFEGUARD_TYPE_REVIEW_RULING);
-
-  if (review != NULL)
-    safeguard_checklist_add_procedure (result, review, NULL, NULL, out);
-  safeguard_rapid_review_add_checklist (result, out);
-  safeguard_local_review_extend_checklist (result, out);
-  safeguard_incident_follow_up_add_checklist (result, out);
-}
+/* --- tables */
 
 static void
 add_tables (const SafeguardContext *context, SafeguardResult *result, GPtrArray *out)
@@ -712,9 +634,8 @@ const SafeguardKind safeguard_kind_incident = {
     .complete = safeguard_case_events_complete,
     .check = check,
     .evaluate = evaluate,
-    .summarise = summarise,
+    .propose = propose,
     .add_steps = add_steps,
-    .add_checklist = add_checklist,
     .add_tables = add_tables,
     .convert = convert,
 };

@@ -31,7 +31,5 @@ void safeguard_local_events_apply (SafeguardResult *result, SafeguardReviewRulin
 void safeguard_local_events_add_action_steps (SafeguardResult *result, GPtrArray *out);
 void safeguard_local_events_add_steps (SafeguardResult *result, GPtrArray *out);
 
-/* Changes the checklist @out, which has the items of the review's procedure. */
-void safeguard_local_review_extend_checklist (SafeguardResult *result, GPtrArray *out);
 /* Adds the table `actions`. */
 void safeguard_local_review_add_tables (SafeguardResult *result, GPtrArray *out);

@@ -1,25 +1,33 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 /* A rapid review's items in the checklist, and the table of returns. */
-#include "safeguard-rapid-review-private.h"
+#include "safeguard-incident-plan-private.h"
 
 #include <string.h>
 
 #include "safeguard-acts-private.h"
 #include "safeguard-checklist-item-private.h"
 #include "safeguard-clock-private.h"
+#include "safeguard-local-review-private.h"
 #include "safeguard-meeting-private.h"
+#include "safeguard-review-checklist-private.h"
 #include "safeguard-review-returns-private.h"
 
 #define QUORATE_MEETING "quorate-meeting"
 #define PARTNERS_DECISION "partners-decision"
 
+#define SENT "rapid-review-sent"
+
 typedef struct
 {
-  SafeguardRapidReview *review;
-  SafeguardProceedingRuling *ruling;
-  SafeguardItemState phase;
-  const char *section;
-  GPtrArray *items; /* those of the section; it owns them until they are moved */
+  gint64 order;
+  SafeguardChecklistItem *item;
+} Step;
+
+typedef struct
+{
+  const SafeguardIncidentPlan *plan;
+  const SafeguardStageRule *stage;
+  GArray *steps; /* of Step */
 } Section;
 
 static SafeguardDayNumber
@@ -127,321 +135,428 @@ safeguard_rapid_review_list_returns (SafeguardResult *result)
   return table;
 }
 
+/* --- dates that people set */
+
+/* The clocks with @id are in the order of the returns or actions that have a date. This gives the
+ * next one from @place, or NULL. */
+static SafeguardClock *
+next_agreed_clock (const SafeguardIncidentPlan *self, const char *id, guint *place)
+{
+  const GPtrArray *clocks = self->review != NULL ? self->review->agreed_clocks : NULL;
+
+  while (clocks != NULL && *place < clocks->len)
+    {
+      SafeguardClock *clock = clocks->pdata[(*place)++];
+
+      if (g_str_equal (clock->rule->id, id))
+        return clock;
+    }
+
+  return NULL;
+}
+
 /* --- the rapid review's section */
 
-/* Adds the step in @parts, whose date is that of the timescale @clock_id. @is_ready says whether
+static void
+add_item (const Section *self, const char *rule, SafeguardItemParts parts)
+{
+  const SafeguardLayers *layers = self->plan->layers;
+  const SafeguardNode *order = safeguard_review_step_get (layers, rule, "order");
+  Step step = {0};
+
+  parts.section = self->stage->name;
+  step.item = safeguard_incident_item_new (self->plan, rule, parts);
+  safeguard_node_as_integer (
+      order != NULL ? order : safeguard_review_step_get (layers, PARTNERS_DECISION, "order"), 0,
+      G_MAXINT, NULL, &step.order);
+  g_array_append_val (self->steps, step);
+}
+
+static SafeguardClock *
+find_clock (const Section *self, const char *rule)
+{
+  const char *id = safeguard_review_step_say (self->plan->layers, rule, "clock");
+
+  return id != NULL ? safeguard_review_find_clock (self->plan->process, id) : NULL;
+}
+
+/* Adds the step in @parts, whose id is that of its rule. @done may be NULL. @is_ready says whether
  * the steps before it are done, and @is_passed whether one after it is. */
 static void
 add_step (const Section *self,
           SafeguardItemParts parts,
-          const char *clock_id,
+          SafeguardEvent *done,
           gboolean is_ready,
           gboolean is_passed)
 {
-  SafeguardClock *clock = safeguard_review_find_clock (self->ruling, clock_id);
-  SafeguardItemParts timed = {0};
+  const char *rule = parts.id, *who = parts.who;
+  g_autofree char *id = safeguard_item_make_id (rule, parts.subject, NULL);
+  SafeguardClock *clock = find_clock (self, rule);
+  gboolean is_owed = clock != NULL && safeguard_summary_is_owed (clock);
 
   if (clock != NULL)
-    safeguard_item_parts_use_clock (&timed, clock);
-  parts.section = self->section;
-  parts.act = parts.act != NULL ? parts.act : parts.id;
-  parts.who = parts.subject == NULL && timed.who != NULL ? timed.who : parts.who;
-  parts.due = timed.due;
-  parts.suggested = timed.suggested;
-  if (parts.done != 0)
-    parts.state = SAFEGUARD_ITEM_STATE_DONE;
-  else if (self->phase != SAFEGUARD_ITEM_STATE_DUE)
-    parts.state = self->phase;
-  else if (timed.state == SAFEGUARD_ITEM_STATE_OVERDUE)
-    parts.state = timed.state;
-  else
-    parts.state = is_passed  ? SAFEGUARD_ITEM_STATE_NOT_RECORDED
+    safeguard_item_parts_use_clock (&parts, clock);
+  parts.id = id;
+  parts.act = parts.act != NULL ? parts.act : rule;
+  parts.who = who != NULL ? who : parts.who;
+  parts.done = 0;
+  if (done != NULL)
+    safeguard_incident_item_complete (&parts, done);
+  else if (self->plan->phase != SAFEGUARD_ITEM_STATE_DUE && !is_owed)
+    parts.state = self->plan->phase;
+  else if (parts.state != SAFEGUARD_ITEM_STATE_OVERDUE)
+    parts.state = (is_passed || (clock != NULL && clock->dates.met.day != 0)) && !is_owed
+                      ? SAFEGUARD_ITEM_STATE_NOT_RECORDED
                   : is_ready ? SAFEGUARD_ITEM_STATE_DUE
                              : SAFEGUARD_ITEM_STATE_LATER;
-  g_ptr_array_add (self->items, safeguard_checklist_item_new (&parts));
+  add_item (self, rule, parts);
+}
+
+/* The agency's last return, or NULL while one is missing. */
+static SafeguardEvent *
+get_return (const SafeguardAgency *agency)
+{
+  return agency->received != 0 && agency->returns->len > 0
+             ? agency->returns->pdata[agency->returns->len - 1]
+             : NULL;
+}
+
+static void
+add_return (const Section *self, const SafeguardAgency *agency, SafeguardClock *clock)
+{
+  g_autofree char *key = g_strdelimit (g_strdup (agency->key), " ", '-');
+  g_autofree char *id = safeguard_item_make_id (SAFEGUARD_EVENT_INFORMATION_RECEIVED, key, NULL);
+  gboolean is_nil = safeguard_agency_is_nil (agency);
+  g_autofree char *name
+      = is_nil || agency->n_asked == 0
+            ? g_strdup_printf ("%s from %s%s", is_nil ? "Nil return" : "Return", agency->name,
+                               agency->n_asked == 0 ? " (not requested)" : "")
+            : NULL;
+  SafeguardItemParts parts
+      = {id,
+         name,
+         .who = agency->name,
+         .act = SAFEGUARD_EVENT_INFORMATION_RECEIVED,
+         .subject = agency->said,
+         .subject_field = "by",
+         .basis = agency->due != 0 ? SAFEGUARD_BASIS_LOCAL : SAFEGUARD_BASIS_MODEL,
+         .ended_by
+         = get_return (agency) != NULL ? safeguard_event_get_id (get_return (agency)) : NULL};
+
+  describe_return (self->plan->rapid, self->plan->process, self->plan->phase, agency, &parts);
+  if (agency->due != 0
+      || (clock != NULL && clock->dates.due.day == parts.due && safeguard_summary_is_owed (clock)))
+    parts.clock = clock;
+  add_item (self, SAFEGUARD_EVENT_INFORMATION_RECEIVED, parts);
 }
 
 static void
 add_returns (const Section *self)
 {
-  const SafeguardRapidReview *review = self->review;
-  const GPtrArray *agencies = self->ruling->returns->agencies;
+  const SafeguardRapidReview *review = self->plan->rapid;
+  const SafeguardReturns *returns = self->plan->process->returns;
   gboolean is_passed = safeguard_rapid_review_has_met (review)
                        || safeguard_rapid_review_find (review, "facts-gathered") != NULL;
   SafeguardEvent *asked
       = safeguard_rapid_review_find (review, SAFEGUARD_EVENT_INFORMATION_REQUESTED);
+  SafeguardEvent *complete = safeguard_rapid_review_find (review, SAFEGUARD_EVENT_RETURNS_COMPLETE);
+  gboolean has_act
+      = safeguard_acts_find (self->plan->process->procedure, SAFEGUARD_EVENT_RETURNS_COMPLETE)
+        != NULL;
 
-  add_step (self,
-            (SafeguardItemParts){SAFEGUARD_EVENT_INFORMATION_REQUESTED,
-                                 "Agencies are asked for information", .who = "the business unit",
-                                 .done = get_day (asked)},
-            "agencies-asked", TRUE, is_passed || agencies->len > 0);
-  for (guint i = 0; i < agencies->len; i++)
+  add_step (self, (SafeguardItemParts){SAFEGUARD_EVENT_INFORMATION_REQUESTED}, asked, TRUE,
+            is_passed || returns->agencies->len > 0);
+  for (guint i = 0, place = 0; i < returns->agencies->len; i++)
     {
-      const SafeguardAgency *agency = agencies->pdata[i];
-      g_autofree char *key = g_strdelimit (g_strdup (agency->key), " ", '-');
-      g_autofree char *id = g_strconcat (SAFEGUARD_EVENT_INFORMATION_RECEIVED "/", key, NULL);
-      g_autofree char *name = g_strdup_printf (
-          "%s from %s%s", safeguard_agency_is_nil (agency) ? "Nil return" : "Return", agency->name,
-          agency->n_asked == 0 ? " (not requested)" : "");
-      SafeguardItemParts parts = {id,
-                                  name,
-                                  self->section,
-                                  .who = agency->name,
-                                  .act = SAFEGUARD_EVENT_INFORMATION_RECEIVED,
-                                  .subject = agency->said,
-                                  .subject_field = "by"};
+      const SafeguardAgency *agency = returns->agencies->pdata[i];
 
-      describe_return (review, self->ruling, self->phase, agency, &parts);
-      g_ptr_array_add (self->items, safeguard_checklist_item_new (&parts));
+      add_return (self, agency,
+                  agency->due != 0
+                      ? next_agreed_clock (self->plan, SAFEGUARD_CLOCK_AGENCY_RETURN, &place)
+                      : find_clock (self, SAFEGUARD_EVENT_RETURNS_COMPLETE));
+      if (complete == NULL && agency->received == returns->complete.day)
+        complete = get_return (agency);
     }
-  if (self->ruling->returns->asked->len == 0)
-    add_step (self,
-              (SafeguardItemParts){SAFEGUARD_EVENT_RETURNS_COMPLETE,
-                                   "Every agency has sent its return",
-                                   .who = "the agencies that are asked",
-                                   .done = get_day (safeguard_rapid_review_find (
-                                       review, SAFEGUARD_EVENT_RETURNS_COMPLETE)),
-                                   .act = SAFEGUARD_EVENT_INFORMATION_RECEIVED},
-              SAFEGUARD_CLOCK_AGENCY_RETURNS, asked != NULL, is_passed);
+  add_step (self,
+            (SafeguardItemParts){SAFEGUARD_EVENT_RETURNS_COMPLETE,
+                                 .act = has_act ? NULL : SAFEGUARD_EVENT_STEP_DONE},
+            complete, asked != NULL && returns->missing->len == 0,
+            is_passed && returns->missing->len == 0);
 }
 
 static void
 add_panel (const Section *self)
 {
-  const SafeguardRapidReview *review = self->review;
+  const SafeguardRapidReview *review = self->plan->rapid;
   SafeguardMeetingRuling *meeting = safeguard_result_get_meeting (review->result);
   gboolean has_met = safeguard_rapid_review_has_met (review);
-  const char *panel = "the rapid review panel";
-  SafeguardEvent *attended = review->attendance->len > 0 ? review->attendance->pdata[0] : NULL;
+  SafeguardItemParts quorum = {QUORATE_MEETING, .state = SAFEGUARD_ITEM_STATE_NOT_NEEDED,
+                               .act = SAFEGUARD_EVENT_PANEL_CONVENED};
 
-  add_step (self,
-            (SafeguardItemParts){SAFEGUARD_EVENT_PANEL_CONVENED, "The rapid review panel meets",
-                                 .who = panel, .done = get_day (review->convened)},
-            SAFEGUARD_CLOCK_PANEL_MEETING, TRUE, has_met);
-  add_step (self,
-            (SafeguardItemParts){SAFEGUARD_EVENT_PANEL_ATTENDED,
-                                 "The panel's attendance is recorded", .who = panel,
-                                 .done = get_day (attended)},
-            "", has_met, review->recommendation != NULL);
+  add_step (self, (SafeguardItemParts){SAFEGUARD_EVENT_PANEL_CONVENED}, review->convened, TRUE,
+            has_met);
+  add_step (self, (SafeguardItemParts){SAFEGUARD_EVENT_PANEL_ATTENDED},
+            review->attendance->len > 0 ? review->attendance->pdata[0] : NULL, has_met,
+            review->recommendation != NULL);
   if (meeting != NULL && meeting->answer.answer == SAFEGUARD_QUORATE_NO)
-    add_step (self,
-              (SafeguardItemParts){QUORATE_MEETING, "A quorate meeting confirms the decisions",
-                                   .who = panel, .act = SAFEGUARD_EVENT_PANEL_CONVENED},
-              "", TRUE, FALSE);
-  add_step (self,
-            (SafeguardItemParts){SAFEGUARD_EVENT_RECOMMENDATION,
-                                 "The panel makes its recommendation", .who = panel,
-                                 .done = get_day (review->recommendation)},
-            "", has_met, safeguard_rapid_review_is_decided (review));
+    add_step (self, quorum, NULL, TRUE, FALSE);
+  else if (safeguard_rapid_review_find (review, SAFEGUARD_EVENT_PANEL_ATTENDED) != NULL)
+    {
+      quorum.ended_because = "The record does not show that the latest meeting lacked a quorum.";
+      add_item (self, QUORATE_MEETING, quorum);
+    }
+  add_step (self, (SafeguardItemParts){SAFEGUARD_EVENT_RECOMMENDATION}, review->recommendation,
+            has_met, safeguard_rapid_review_is_decided (review));
 }
 
 /* A recommendation starts no timescale, so the decision that does must not be forgotten. */
 static void
 add_decision (const Section *self)
 {
-  const SafeguardRapidReview *review = self->review;
-  const SafeguardRecommendation *recommended
-      = review->recommendation != NULL ? safeguard_event_get_recommendation (review->recommendation)
-                                       : NULL;
+  const SafeguardRapidReview *review = self->plan->rapid;
   const SafeguardActRule *act
-      = recommended != NULL ? safeguard_acts_find (self->ruling->procedure, recommended->decision)
-                            : NULL;
+      = review->recommendation != NULL ? safeguard_acts_find (
+            self->plan->process->procedure,
+            safeguard_event_get_recommendation (review->recommendation)->decision)
+                                       : NULL;
 
-  if (act == NULL || safeguard_rapid_review_is_decided (review)
-      || self->phase == SAFEGUARD_ITEM_STATE_NOT_NEEDED || self->ruling->progress->outcome != NULL)
+  if (act == NULL)
     return;
 
   SafeguardItemParts parts = {PARTNERS_DECISION,
                               act->name,
-                              self->section,
-                              SAFEGUARD_ITEM_STATE_DUE,
-                              .who = "the safeguarding partners",
-                              .act = act->id};
+                              .state = SAFEGUARD_ITEM_STATE_DUE,
+                              .act = act->id,
+                              .citations = act->citations,
+                              .started_by = safeguard_event_get_id (review->recommendation)};
 
-  g_ptr_array_add (self->items, safeguard_checklist_item_new (&parts));
+  if (safeguard_rapid_review_is_decided (review))
+    parts.name = "The partners decide whether a further review is needed";
+  if (safeguard_rapid_review_is_decided (review)
+      || self->plan->phase == SAFEGUARD_ITEM_STATE_NOT_NEEDED || self->plan->is_closed)
+    parts.state = SAFEGUARD_ITEM_STATE_NOT_NEEDED;
+  for (const SafeguardRecommendation *one = safeguard_recommendations; one->id != NULL; one++)
+    safeguard_incident_item_complete (&parts, safeguard_rapid_review_find (review, one->decision));
+  add_item (self, PARTNERS_DECISION, parts);
 }
 
 static void
 add_sign_offs (const Section *self)
 {
-  const SafeguardRapidReview *review = self->review;
-  const SafeguardActors *actors = safeguard_procedure_peek_actors (self->ruling->procedure);
+  const SafeguardRapidReview *review = self->plan->rapid;
+  const SafeguardActors *actors = safeguard_procedure_peek_actors (self->plan->process->procedure);
   g_autofree const char **partners = safeguard_list_partners (actors);
 
   for (const char **partner = partners; *partner != NULL; partner++)
-    {
-      const char *who = safeguard_actors_name (actors, *partner);
-      g_autofree char *id = g_strconcat (SAFEGUARD_EVENT_PARTNER_SIGNED_OFF "/", *partner, NULL);
-      g_autofree char *name = g_strdup_printf ("Sign-off by %s", who);
-
-      add_step (
-          self,
-          (SafeguardItemParts){id, name, .who = who,
-                               .done = get_day (g_hash_table_lookup (review->sign_offs, *partner)),
-                               .act = SAFEGUARD_EVENT_PARTNER_SIGNED_OFF, .subject = *partner,
-                               .subject_field = "by"},
-          "rapid-review-sign-off", safeguard_rapid_review_has_met (review),
-          safeguard_rapid_review_find (review, SAFEGUARD_EVENT_RAPID_REVIEW_SIGNED_OFF) != NULL);
-    }
-}
-
-/* The packs list their acts by layer, so this gives the order of the work. An area's own steps go
- * with the decisions, unless they follow the sending of the review. */
-static int
-rank_item (SafeguardChecklistItem *item)
-{
-  static const char *const order[] = {SAFEGUARD_EVENT_INFORMATION_REQUESTED,
-                                      SAFEGUARD_EVENT_INFORMATION_RECEIVED,
-                                      SAFEGUARD_EVENT_RETURNS_COMPLETE,
-                                      SAFEGUARD_EVENT_PANEL_CONVENED,
-                                      SAFEGUARD_EVENT_PANEL_ATTENDED,
-                                      QUORATE_MEETING,
-                                      "facts-gathered",
-                                      SAFEGUARD_EVENT_ACTION_AGREED,
-                                      "learning-shared",
-                                      "improvements-considered",
-                                      SAFEGUARD_EVENT_RECOMMENDATION,
-                                      "",
-                                      "review-undertaken",
-                                      SAFEGUARD_EVENT_PARTNER_SIGNED_OFF,
-                                      "rapid-review-sent"};
-  const char *id = safeguard_checklist_item_peek_parts (item)->id;
-  int other = 0;
-
-  for (int i = 0; i < (int)G_N_ELEMENTS (order); i++)
-    if (*order[i] == '\0')
-      other = i;
-    else if (g_str_has_prefix (id, order[i]))
-      return i;
-
-  return other;
+    add_step (
+        self,
+        (SafeguardItemParts){SAFEGUARD_EVENT_PARTNER_SIGNED_OFF,
+                             .who = safeguard_actors_name (actors, *partner), .subject = *partner,
+                             .subject_field = "by"},
+        g_hash_table_lookup (review->sign_offs, *partner), safeguard_rapid_review_has_met (review),
+        safeguard_rapid_review_find (review, SAFEGUARD_EVENT_RAPID_REVIEW_SIGNED_OFF) != NULL);
 }
 
 static int
-compare_items (gconstpointer a, gconstpointer b)
+compare_steps (gconstpointer a, gconstpointer b)
 {
-  return rank_item (*(SafeguardChecklistItem *const *)a)
-         - rank_item (*(SafeguardChecklistItem *const *)b);
+  return (int)(((const Step *)a)->order - ((const Step *)b)->order);
 }
 
+/* --- the procedure's own steps */
+
+/* These have fuller items than the ones that the procedure gives. */
 static gboolean
-is_replaced (const char *id)
+is_replaced (const SafeguardItemParts *parts)
 {
-  return safeguard_is_returns_event (id) || strcmp (id, SAFEGUARD_EVENT_RETURNS_COMPLETE) == 0
-         || strcmp (id, SAFEGUARD_EVENT_PANEL_CONVENED) == 0
-         || strcmp (id, SAFEGUARD_EVENT_RAPID_REVIEW_SIGNED_OFF) == 0;
+  static const char *const ids[]
+      = {SAFEGUARD_EVENT_RETURNS_COMPLETE,        SAFEGUARD_EVENT_PANEL_CONVENED,
+         SAFEGUARD_EVENT_RAPID_REVIEW_SIGNED_OFF, SAFEGUARD_CLOCK_AGENCY_RETURN,
+         SAFEGUARD_CLOCK_IMMEDIATE_ACTION,        NULL};
+
+  return safeguard_is_returns_event (parts->id) || g_strv_contains (ids, parts->id);
 }
 
-static gboolean
-is_earlier_section (const SafeguardProcedure *procedure, const char *section, guint stage)
+/* The first stage that the step belongs to, or G_MAXINT. */
+static int
+find_stage (const SafeguardIncidentPlan *self, const SafeguardItemParts *parts)
 {
-  for (guint i = 0; i < stage; i++)
-    if (g_strcmp0 (safeguard_procedure_get_stage (procedure, i)->name, section) == 0)
-      return TRUE;
+  const SafeguardActRule *act
+      = parts->act != NULL ? safeguard_acts_find (self->process->procedure, parts->act) : NULL;
+  const GArray *stages = act == NULL ? NULL : act->stages->len > 0 ? act->stages : act->in;
 
-  return FALSE;
+  if (stages != NULL && stages->len > 0)
+    return (int)g_array_index (stages, guint, 0);
+
+  return act != NULL && act->enters != SAFEGUARD_NO_STAGE ? act->enters : G_MAXINT;
 }
 
-/* Moves @items to @out, with the rapid review's section completed and put in order. */
+/* An area's timescale may end when the review is either completed or sent. It is then shown on the
+ * last step, which is the one that the advice asks for. */
 static void
-add_procedure (SafeguardRapidReview *review,
-               SafeguardProceedingRuling *ruling,
-               guint stage,
-               const GPtrArray *items,
-               GPtrArray *out)
+move_deadline (const SafeguardIncidentPlan *self, SafeguardItemParts *parts)
 {
-  g_autoptr (GPtrArray) own = g_ptr_array_new ();
-  g_autoptr (GPtrArray) after = g_ptr_array_new ();
-  Section self = {review, ruling, safeguard_rapid_review_get_phase (review),
-                  safeguard_procedure_get_stage (ruling->procedure, stage)->name, own};
+  SafeguardClock *clock = safeguard_review_find_clock (self->process, SAFEGUARD_CLOCK_RAPID_REVIEW);
 
-  for (guint i = 0; i < items->len; i++)
+  if (clock == NULL || self->phase != SAFEGUARD_ITEM_STATE_DUE || !safeguard_summary_is_owed (clock)
+      || !g_strv_contains ((const char *const *)clock->rule->met_by, SENT))
+    return;
+  if (g_str_equal (parts->id, SENT) && parts->clock == NULL)
+    safeguard_item_parts_use_clock (parts, clock);
+  else if (!g_str_equal (parts->id, SENT) && parts->clock != NULL
+           && g_str_equal (parts->clock->rule->id, clock->rule->id))
     {
-      SafeguardItemParts parts = *safeguard_checklist_item_peek_parts (items->pdata[i]);
-      gboolean is_own = g_strcmp0 (parts.section, self.section) == 0;
-
-      if (is_replaced (parts.id))
-        continue;
-      if (self.phase == SAFEGUARD_ITEM_STATE_NOT_NEEDED
-          && ((is_own && parts.state == SAFEGUARD_ITEM_STATE_DUE)
-              || (parts.state == SAFEGUARD_ITEM_STATE_LATER
-                  && (is_own
-                      || safeguard_rapid_review_find (review, "learning-review-decided") == NULL))))
-        parts.state = SAFEGUARD_ITEM_STATE_NOT_NEEDED;
-      g_ptr_array_add (is_own                                                         ? own
-                       : is_earlier_section (ruling->procedure, parts.section, stage) ? out
-                                                                                      : after,
-                       safeguard_checklist_item_new (&parts));
-    }
-  add_returns (&self);
-  add_panel (&self);
-  add_decision (&self);
-  add_sign_offs (&self);
-  g_ptr_array_sort (own, compare_items);
-  g_ptr_array_extend (out, own, NULL, NULL);
-  g_ptr_array_extend (out, after, NULL, NULL);
-}
-
-static void
-add_actions (const SafeguardRapidReview *review, gboolean is_closed, GPtrArray *out)
-{
-  g_autoptr (GPtrArray) actions = safeguard_rapid_review_list_actions (review);
-  gboolean is_over
-      = is_closed || safeguard_rapid_review_get_phase (review) == SAFEGUARD_ITEM_STATE_NOT_RECORDED;
-
-  for (guint i = 0; i < actions->len; i++)
-    {
-      const SafeguardImmediateAction *action = actions->pdata[i];
-      g_autofree char *id
-          = g_strconcat (SAFEGUARD_EVENT_IMMEDIATE_ACTION_DONE "/", action->id, NULL);
-      SafeguardItemParts parts = {id,
-                                  action->name,
-                                  "Immediate actions",
-                                  .who = action->who,
-                                  .due = action->due,
-                                  .done = get_day (action->done),
-                                  .act = SAFEGUARD_EVENT_IMMEDIATE_ACTION_DONE,
-                                  .subject = action->id,
-                                  .subject_field = "action"};
-
-      parts.state = action->done == NULL && action->agreed == NULL && !action->is_new && is_over
-                        ? SAFEGUARD_ITEM_STATE_NOT_RECORDED
-                        : safeguard_item_parts_find_state (&parts, review->result->context.at.day);
-      g_ptr_array_add (out, safeguard_checklist_item_new (&parts));
+      parts->clock = NULL;
+      parts->due = 0;
+      parts->state = SAFEGUARD_ITEM_STATE_DUE;
     }
 }
 
-/* Each return and action has a fuller item than the one made from its clock. */
-static gboolean
-is_agreed_date (const char *id)
+static void
+settle_state (const SafeguardIncidentPlan *self, int rapid_stage, SafeguardItemParts *parts)
 {
-  return strcmp (id, SAFEGUARD_CLOCK_AGENCY_RETURN) == 0
-         || strcmp (id, SAFEGUARD_CLOCK_IMMEDIATE_ACTION) == 0;
+  SafeguardClock *clock = parts->clock;
+  gboolean is_unmet = clock != NULL && safeguard_result_is_clock_unmet (self->result, clock);
+  gboolean is_ruled_out
+      = rapid_stage != SAFEGUARD_NO_STAGE
+            ? self->phase == SAFEGUARD_ITEM_STATE_NOT_NEEDED
+            : safeguard_review_ruling_is_not_needed (self->review, self->incident);
+  const SafeguardActRule *act = safeguard_acts_find (self->process->procedure, parts->id);
+  gboolean is_further_review = act != NULL && act->enters > rapid_stage + 1
+                               && safeguard_review_ruling_is_under_way (self->review);
+
+  /* A notification is due even if nobody has recorded when the council found out. */
+  if (is_unmet && clock->state == SAFEGUARD_CLOCK_STATE_NOT_STARTED && parts->done == 0
+      && find_stage (self, parts) == 0 && !self->is_closed)
+    parts->state = SAFEGUARD_ITEM_STATE_DUE;
+  else if (is_ruled_out && !is_unmet && !is_further_review
+           && safeguard_incident_item_is_pending (parts) && (act == NULL || act->enters != 0)
+           && (find_stage (self, parts) <= MAX (rapid_stage, 0)
+               || (parts->state == SAFEGUARD_ITEM_STATE_LATER
+                   && !safeguard_review_ruling_is_under_way (self->review))))
+    parts->state = SAFEGUARD_ITEM_STATE_NOT_NEEDED;
+  move_deadline (self, parts);
 }
 
 void
-safeguard_rapid_review_add_checklist (SafeguardResult *result, GPtrArray *out)
+safeguard_incident_propose_rapid_review (const SafeguardIncidentPlan *self, const GPtrArray *steps)
 {
-  g_autoptr (SafeguardRapidReview) review = safeguard_rapid_review_new (result);
-  g_autoptr (GPtrArray) items = g_ptr_array_new_with_free_func (g_object_unref);
-  SafeguardProceedingRuling *ruling
-      = safeguard_result_find_part (result, SAFEGUARD_TYPE_REVIEW_RULING);
-  int stage = ruling != NULL
-                  ? safeguard_procedure_find_stage (ruling->procedure, "rapid-review", NULL)
-                  : SAFEGUARD_NO_STAGE;
-  gsize n;
-  g_autofree gpointer *earlier = g_ptr_array_steal (out, &n);
+  int stage = safeguard_procedure_find_stage (self->process->procedure, "rapid-review", NULL);
+  g_autoptr (GArray) own = g_array_new (FALSE, FALSE, sizeof (Step));
+  GPtrArray *after = g_ptr_array_new ();
+  Section section = {self,
+                     stage != SAFEGUARD_NO_STAGE
+                         ? safeguard_procedure_get_stage (self->process->procedure, (guint)stage)
+                         : NULL,
+                     own};
 
-  for (gsize i = 0; i < n; i++)
-    if (is_agreed_date (safeguard_checklist_item_peek_parts (earlier[i])->id))
-      g_object_unref (earlier[i]);
-    else
-      g_ptr_array_add (items, earlier[i]);
-  add_actions (review, ruling != NULL && ruling->progress->outcome != NULL, out);
-  if (stage != SAFEGUARD_NO_STAGE)
-    add_procedure (review, ruling, (guint)stage, items, out);
-  else
-    for (guint i = 0; i < items->len; i++)
-      g_ptr_array_add (out, g_object_ref (items->pdata[i]));
+  for (guint i = 0; i < steps->len; i++)
+    {
+      SafeguardItemParts parts = *safeguard_checklist_item_peek_parts (steps->pdata[i]);
+      int place = find_stage (self, &parts);
+
+      if (is_replaced (&parts))
+        continue;
+      settle_state (self, stage, &parts);
+      if (place == stage)
+        add_item (&section, parts.id, parts);
+      else
+        g_ptr_array_add (place < stage ? self->plan->items : after,
+                         safeguard_incident_item_new (self, parts.id, parts));
+    }
+  if (section.stage != NULL)
+    {
+      add_returns (&section);
+      add_panel (&section);
+      add_decision (&section);
+      add_sign_offs (&section);
+    }
+  g_array_sort (own, compare_steps);
+  for (guint i = 0; i < own->len; i++)
+    g_ptr_array_add (self->plan->items, g_array_index (own, Step, i).item);
+  g_ptr_array_extend_and_steal (self->plan->items, after);
+}
+
+/* --- immediate actions */
+
+/* An agreed action stays open until it is done, even after the review has been sent. @clock may be
+ * NULL. */
+static void
+add_action (const SafeguardIncidentPlan *self,
+            const SafeguardImmediateAction *action,
+            SafeguardClock *clock)
+{
+  SafeguardDayNumber today = self->result->context.at.day;
+  g_autofree char *id
+      = safeguard_item_make_id (SAFEGUARD_EVENT_IMMEDIATE_ACTION_DONE, action->id, NULL);
+  g_autofree char *to_do = g_strconcat (action->name, ".", NULL);
+  SafeguardItemParts parts = {id,
+                              action->name,
+                              SAFEGUARD_SECTION_IMMEDIATE,
+                              .who = action->who,
+                              .due = action->due,
+                              .act = SAFEGUARD_EVENT_IMMEDIATE_ACTION_DONE,
+                              .subject = action->id,
+                              .subject_field = "action",
+                              .to_do_label = to_do,
+                              .citations = action->citations,
+                              .clock = clock};
+
+  parts.state = action->agreed == NULL && !action->is_new && self->is_past_first_steps
+                    ? SAFEGUARD_ITEM_STATE_NOT_RECORDED
+                    : safeguard_item_parts_find_state (&parts, today);
+  safeguard_incident_item_complete (&parts, action->done);
+  if (action->agreed == NULL)
+    {
+      g_ptr_array_add (self->plan->items, safeguard_incident_item_new (self, action->id, parts));
+      return;
+    }
+
+  /* The action's own words may name a child, and a headline is shown in lists of records. */
+  g_autofree char *day = action->due > today ? safeguard_day_number_to_text (action->due) : NULL;
+  g_autofree char *headline
+      = day != NULL ? g_strdup_printf ("Carry out the agreed action by %s.", day) : NULL;
+
+  parts.started_by = safeguard_event_get_id (action->agreed);
+  parts.basis = SAFEGUARD_BASIS_LOCAL;
+  parts.urgency = day != NULL ? SAFEGUARD_URGENCY_BY : SAFEGUARD_URGENCY_TODAY;
+  parts.headline
+      = day != NULL
+            ? headline
+            : "Today, carry out the immediate action that was agreed to keep children safe.";
+  parts.brief = day != NULL ? NULL : "Today: carry out the agreed action";
+  parts.why = "This action was agreed to keep children safe, and is not recorded as done.";
+  safeguard_plan_add (self->plan, &parts);
+}
+
+void
+safeguard_incident_propose_immediate_actions (const SafeguardIncidentPlan *self)
+{
+  g_autoptr (GPtrArray) actions = safeguard_rapid_review_list_actions (self->rapid);
+  const GPtrArray *rules = self->rapid->reviews->acts;
+
+  for (guint i = 0, place = 0; i < actions->len; i++)
+    {
+      const SafeguardImmediateAction *action = actions->pdata[i];
+
+      add_action (self, action,
+                  action->due != 0
+                      ? next_agreed_clock (self, SAFEGUARD_CLOCK_IMMEDIATE_ACTION, &place)
+                      : NULL);
+    }
+  for (guint i = 0; i < rules->len; i++)
+    {
+      const SafeguardIncidentAct *rule = rules->pdata[i];
+      g_autofree char *id
+          = safeguard_item_make_id (SAFEGUARD_EVENT_IMMEDIATE_ACTION_DONE, rule->id, NULL);
+      g_autofree char *name = safeguard_summary_make_sentence (rule->act);
+
+      if (safeguard_incident_find_item (self, id) != NULL
+          || !safeguard_incident_history_once_matched (self->result, rule->when, rule->unless))
+        continue;
+      add_action (
+          self, &(SafeguardImmediateAction){rule->id, name, rule->by, .citations = rule->citations},
+          NULL);
+      safeguard_incident_end_item (self, id, "The recorded facts no longer call for this.");
+    }
 }

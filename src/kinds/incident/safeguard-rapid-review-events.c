@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "safeguard-acts-private.h"
+#include "safeguard-checklist-item-private.h"
 #include "safeguard-kind-meeting-private.h"
 
 const char *const safeguard_rapid_review_types[]
@@ -177,9 +178,9 @@ safeguard_rapid_review_offer_actions (const GPtrArray *actions)
 
   for (guint i = 0; i < actions->len; i++)
     {
-      const SafeguardImmediateAction *action = actions->pdata[i];
+      const SafeguardItemParts *action = safeguard_checklist_item_peek_parts (actions->pdata[i]);
 
-      safeguard_field_add_choice (safeguard_fields_find (fields, "action"), action->id,
+      safeguard_field_add_choice (safeguard_fields_find (fields, "action"), action->subject,
                                   action->name);
     }
 

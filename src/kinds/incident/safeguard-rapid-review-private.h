@@ -46,7 +46,7 @@ SafeguardFields *safeguard_rapid_review_describe (const SafeguardContext *contex
                                                   GError **error);
 /* Adds what the rapid review needs to the fields of an act. */
 void safeguard_rapid_review_add_fields (SafeguardFields *fields);
-/* The form that marks one of @actions as done. They are SafeguardImmediateActions.
+/* The form that marks one of @actions as done. They are items of the checklist.
  * (transfer full) */
 SafeguardFields *safeguard_rapid_review_offer_actions (const GPtrArray *actions);
 /* Checks any act of an incident, or any event with one of those types. */
@@ -75,6 +75,7 @@ typedef struct
   SafeguardEvent *agreed; /* NULL if it comes from a rule */
   SafeguardEvent *done;   /* or NULL */
   gboolean is_new;        /* a report calls for it that the review does not cover */
+  GListModel *citations;  /* of the rule, or NULL */
 } SafeguardImmediateAction;
 
 /* It borrows the events from the result's history. */
@@ -151,10 +152,7 @@ const char **safeguard_rapid_review_list_unsigned (const SafeguardRapidReview *s
 
 /* --- showing it */
 
-void safeguard_rapid_review_summarise (SafeguardResult *result, SafeguardSummaryParts *parts);
 /* Adds the rapid review's steps to @out, and removes those that they replace. */
 void safeguard_rapid_review_add_steps (SafeguardResult *result, GPtrArray *out);
-/* The same for a checklist that has the steps of the procedure. */
-void safeguard_rapid_review_add_checklist (SafeguardResult *result, GPtrArray *out);
 /* The table `returns`, or NULL if the record has no requests or returns. (transfer full) */
 SafeguardListing *safeguard_rapid_review_list_returns (SafeguardResult *result);

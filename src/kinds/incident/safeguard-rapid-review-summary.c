@@ -1,17 +1,16 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 /* What a rapid review adds to an incident's summary and next steps. */
-#include "safeguard-rapid-review-private.h"
+#include "safeguard-incident-plan-private.h"
 
 #include <string.h>
 
 #include "safeguard-acts-private.h"
+#include "safeguard-clock-private.h"
 #include "safeguard-list-private.h"
 #include "safeguard-meeting-private.h"
+#include "safeguard-review-returns-private.h"
 #include "safeguard-vote-event-private.h"
 #include "safeguard-vote-private.h"
-
-/* The checklist has the rest. */
-#define MAX_ACTIONS_SHOWN 5
 
 /* --- the summary */
 
@@ -20,75 +19,6 @@ take_row (SafeguardSummaryParts *parts, const char *name, char *text)
 {
   safeguard_summary_add_row (parts, name, text);
   g_free (text);
-}
-
-/* An action to keep a child safe is for now, unless people agreed a date. */
-static SafeguardSummaryStep *
-make_step (const SafeguardImmediateAction *action, SafeguardDayNumber today)
-{
-  g_autofree char *act = g_strconcat (action->name, ".", NULL);
-  g_autofree char *day = action->due != 0 ? safeguard_day_number_to_text (action->due) : NULL;
-  g_autofree char *by = day == NULL           ? g_strdup ("now")
-                        : action->due < today ? g_strdup_printf ("today (overdue since %s)", day)
-                                              : g_strdup_printf ("by %s", day);
-
-  return safeguard_summary_step_new (act, action->who, by, action->due, NULL);
-}
-
-/* An action with no date is for now, so it comes first. */
-static int
-compare_due (gconstpointer a, gconstpointer b)
-{
-  const SafeguardImmediateAction *one = *(const SafeguardImmediateAction *const *)a;
-  const SafeguardImmediateAction *other = *(const SafeguardImmediateAction *const *)b;
-
-  return (one->due > other->due) - (one->due < other->due);
-}
-
-/* An agreed action stays in the summary until it is done, even after the review has been sent. */
-static void
-add_agreed_actions (const SafeguardRapidReview *self, SafeguardSummaryParts *parts)
-{
-  g_autoptr (GPtrArray) actions = safeguard_rapid_review_list_actions (self);
-  SafeguardDayNumber today = self->result->context.at.day;
-  guint n = 0, n_urgent = 0, place = 0;
-
-  g_ptr_array_sort (actions, compare_due);
-  for (; place < parts->steps->len && !parts->danger; place++)
-    {
-      g_autoptr (GDate) due = safeguard_summary_step_get_due_day (parts->steps->pdata[place]);
-
-      if (due != NULL || parts->action != SAFEGUARD_ACTION_REFER_NOW)
-        break;
-    }
-  for (guint i = 0; i < actions->len; i++)
-    {
-      const SafeguardImmediateAction *action = actions->pdata[i];
-
-      if (action->agreed == NULL || action->done != NULL)
-        continue;
-      n_urgent += action->due <= today;
-      if (n++ < MAX_ACTIONS_SHOWN)
-        g_ptr_array_insert (parts->steps, parts->danger ? -1 : (int)place++,
-                            make_step (action, today));
-    }
-  if (n > MAX_ACTIONS_SHOWN)
-    take_row (
-        parts, "actions",
-        g_strdup_printf ("%u immediate actions are not done. The checklist has them all.", n));
-  if (n > 0 && !parts->danger)
-    safeguard_summary_sort_steps (parts);
-  if (n_urgent == 0 || parts->danger || parts->urgency >= SAFEGUARD_URGENCY_TODAY)
-    return;
-
-  /* The headline must say why the record is urgent. */
-  g_free (parts->headline);
-  g_free (parts->brief);
-  parts->urgency = SAFEGUARD_URGENCY_TODAY;
-  parts->headline
-      = g_strdup_printf ("Today, carry out the immediate %s agreed to keep children safe.",
-                         n_urgent == 1 ? "action that was" : "actions that were");
-  parts->brief = g_strdup ("Today: carry out the agreed action");
 }
 
 static void
@@ -144,18 +74,42 @@ add_sign_offs (const SafeguardRapidReview *self, SafeguardSummaryParts *parts)
   safeguard_summary_add_row (parts, "review", text->str);
 }
 
-void
-safeguard_rapid_review_summarise (SafeguardResult *result, SafeguardSummaryParts *parts)
+/* The dated items that are not steps of the summary. A suggestion after the review's own due date
+ * would mislead. */
+static void
+add_timetable (const SafeguardIncidentPlan *self)
 {
-  g_autoptr (SafeguardRapidReview) self = safeguard_rapid_review_new (result);
-  SafeguardItemState phase = safeguard_rapid_review_get_phase (self);
+  g_autoptr (GPtrArray) clocks = g_ptr_array_new ();
+  SafeguardClock *review
+      = safeguard_review_find_clock (self->process, SAFEGUARD_CLOCK_RAPID_REVIEW);
 
-  if (safeguard_rapid_review_find (self, SAFEGUARD_EVENT_ACTION_AGREED) != NULL)
-    add_agreed_actions (self, parts);
-  if (parts->danger || (phase != SAFEGUARD_ITEM_STATE_DUE && phase != SAFEGUARD_ITEM_STATE_LATER))
+  for (guint i = 0; i < self->plan->items->len; i++)
+    {
+      const SafeguardItemParts *item
+          = safeguard_checklist_item_peek_parts (self->plan->items->pdata[i]);
+
+      if (!item->is_minor || item->clock == NULL || item->due == 0
+          || !safeguard_incident_item_is_pending (item)
+          || safeguard_timescale_rule_tell (item->clock->rule, "stage") == NULL
+          || g_ptr_array_find (clocks, item->clock, NULL))
+        continue;
+      if (item->suggested
+              ? safeguard_clock_is_open_suggestion (item->clock)
+                    && (review == NULL || item->due <= review->dates.due.day)
+              : item->due > self->result->context.at.day || !safeguard_item_parts_is_open (item))
+        g_ptr_array_add (clocks, item->clock);
+    }
+  safeguard_review_add_timetable (self->process, clocks, &self->plan->answer);
+}
+
+void
+safeguard_incident_describe_rapid_review (const SafeguardIncidentPlan *self)
+{
+  if (self->phase != SAFEGUARD_ITEM_STATE_DUE && self->phase != SAFEGUARD_ITEM_STATE_LATER)
     return;
-  add_quorum (self, parts);
-  add_sign_offs (self, parts);
+  add_timetable (self);
+  add_quorum (self->rapid, &self->plan->answer);
+  add_sign_offs (self->rapid, &self->plan->answer);
 }
 
 /* --- next steps */
@@ -174,18 +128,16 @@ offer (SafeguardResult *result, GPtrArray *out, const char *type, gboolean appli
 }
 
 static void
-offer_actions (const SafeguardRapidReview *self, gboolean is_over, GPtrArray *out)
+offer_actions (const SafeguardRapidReview *self, GPtrArray *out)
 {
-  g_autoptr (GPtrArray) actions = safeguard_rapid_review_list_actions (self);
+  const GPtrArray *items = safeguard_result_peek_plan (self->result)->ranked;
   g_autoptr (GPtrArray) open = g_ptr_array_new ();
 
-  for (guint i = 0; i < actions->len; i++)
-    {
-      const SafeguardImmediateAction *action = actions->pdata[i];
-
-      if (action->done == NULL && (action->agreed != NULL || action->is_new || !is_over))
-        g_ptr_array_add (open, actions->pdata[i]);
-    }
+  for (guint i = 0; i < items->len; i++)
+    if (g_strcmp0 (safeguard_checklist_item_get_act (items->pdata[i]),
+                   SAFEGUARD_EVENT_IMMEDIATE_ACTION_DONE)
+        == 0)
+      g_ptr_array_add (open, items->pdata[i]);
   if (open->len == 0)
     return;
 
@@ -235,13 +187,9 @@ safeguard_rapid_review_add_steps (SafeguardResult *result, GPtrArray *out)
   g_autoptr (SafeguardRapidReview) self = safeguard_rapid_review_new (result);
   SafeguardProceedingRuling *review
       = safeguard_result_find_part (result, SAFEGUARD_TYPE_REVIEW_RULING);
-  SafeguardMeetingRuling *meeting = safeguard_result_get_meeting (result);
   SafeguardItemState phase = safeguard_rapid_review_get_phase (self);
 
-  offer_actions (self,
-                 phase == SAFEGUARD_ITEM_STATE_NOT_RECORDED
-                     || (review != NULL && review->progress->outcome != NULL),
-                 out);
+  offer_actions (self, out);
   if (review == NULL)
     return;
 
@@ -256,8 +204,6 @@ safeguard_rapid_review_add_steps (SafeguardResult *result, GPtrArray *out)
   if (review->returns->complete.day != 0)
     offer (result, out, SAFEGUARD_EVENT_RETURNS_COMPLETE, FALSE);
   offer (result, out, SAFEGUARD_EVENT_REMINDER_SENT, is_waiting);
-  if (is_running && meeting != NULL && meeting->answer.answer == SAFEGUARD_QUORATE_NO)
-    offer (result, out, SAFEGUARD_EVENT_PANEL_CONVENED, TRUE);
   offer (result, out, SAFEGUARD_EVENT_PANEL_ATTENDED, has_met);
   offer (result, out, SAFEGUARD_EVENT_RECOMMENDATION, has_met && self->recommendation == NULL);
   offer (result, out, SAFEGUARD_EVENT_PARTNER_SIGNED_OFF, has_met && self->last_sign_off == NULL);

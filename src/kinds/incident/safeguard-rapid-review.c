@@ -260,7 +260,7 @@ safeguard_rapid_review_list_actions (const SafeguardRapidReview *self)
       if (done != NULL || safeguard_incident_act_holds (act, incident->facts))
         add_action (actions,
                     (SafeguardImmediateAction){
-                        act->id, .who = act->by, .done = done,
+                        act->id, .who = act->by, .done = done, .citations = act->citations,
                         .is_new = safeguard_incident_history_is_new (self->result, act)},
                     act->act);
     }

@@ -1,0 +1,503 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* The facts of an incident and its review each give advice. This matches that advice to the items
+ * of the checklist, and chooses which of them is the plan's answer. */
+#include "safeguard-incident-plan-private.h"
+
+#include "safeguard-case-events-private.h"
+#include "safeguard-clock-private.h"
+#include "safeguard-layers-place-private.h"
+#include "safeguard-list-private.h"
+#include "safeguard-local-review-private.h"
+#include "safeguard-review-checklist-private.h"
+#include "safeguard-summary-caveats-private.h"
+#include "safeguard-text-danger-private.h"
+
+#define RISK_ENDED "immediate-risk-ended"
+#define PARTS(item) safeguard_checklist_item_peek_parts (item)
+
+typedef struct
+{
+  SafeguardSummaryParts says;
+  SafeguardChecklistItem *asked; /* what its headline asks for, unless that has ended */
+} Advice;
+
+static Advice
+get_advice (const SafeguardIncidentPlan *self, gpointer ruling)
+{
+  Advice advice = {0};
+
+  safeguard_summary_parts_init (&advice.says);
+  advice.says.is_past = self->plan->answer.is_past;
+  if (ruling != NULL)
+    safeguard_ruling_fill_summary (ruling, &advice.says);
+
+  return advice;
+}
+
+static void
+clear_advice (Advice *advice)
+{
+  safeguard_summary_parts_clear (&advice->says);
+}
+
+G_DEFINE_AUTO_CLEANUP_CLEAR_FUNC (Advice, clear_advice)
+
+static void
+take_text (char **place, char *text)
+{
+  g_free (*place);
+  *place = text;
+}
+
+/* --- matching steps to items */
+
+static gboolean
+is_immediate_action (const SafeguardItemParts *item)
+{
+  return g_strcmp0 (item->act, SAFEGUARD_EVENT_IMMEDIATE_ACTION_DONE) == 0;
+}
+
+static SafeguardChecklistItem *
+find_item (const SafeguardIncidentPlan *self, const SafeguardSummaryStep *step)
+{
+  const char *id = step->clock != NULL
+                       ? step->clock->rule->met_by[0]
+                       : safeguard_review_step_say (self->layers, step->rule, "same-as");
+
+  for (guint i = 0; i < self->plan->items->len; i++)
+    {
+      const SafeguardItemParts *item = PARTS (self->plan->items->pdata[i]);
+
+      if (step->clock != NULL
+              ? item->clock != NULL && g_str_equal (item->clock->rule->id, step->clock->rule->id)
+              : is_immediate_action (item) && g_str_equal (item->subject, step->rule))
+        return self->plan->items->pdata[i];
+    }
+  id = id != NULL ? id : step->rule;
+
+  return id != NULL ? safeguard_incident_find_item (self, id) : NULL;
+}
+
+/* For advice that is not a step of the process. */
+static SafeguardChecklistItem *
+add_item (const SafeguardIncidentPlan *self, const SafeguardSummaryStep *step)
+{
+  const char *act = step->clock != NULL
+                        ? step->clock->rule->met_by[0]
+                        : safeguard_review_step_say (self->layers, step->rule, "same-as");
+  SafeguardItemParts parts
+      = {act != NULL ? act : step->rule, step->act, .act = act,
+         .state = act != NULL ? SAFEGUARD_ITEM_STATE_LATER : SAFEGUARD_ITEM_STATE_DUE,
+         .citations = step->clock != NULL ? step->clock->rule->citations : NULL};
+
+  if (self->is_past_first_steps)
+    {
+      parts.state = SAFEGUARD_ITEM_STATE_NOT_RECORDED;
+      parts.ended_because = "The review has moved on to a later step.";
+    }
+
+  return safeguard_plan_add (self->plan, &parts);
+}
+
+/* Whether the step's date assumes that its timescale starts today. */
+static gboolean
+is_forecast (const SafeguardSummaryStep *step)
+{
+  return step->clock != NULL && step->clock->state == SAFEGUARD_CLOCK_STATE_NOT_ASKED
+         && step->clock->circumstances->given != NULL;
+}
+
+static void
+word_item (const SafeguardIncidentPlan *self,
+           const Advice *advice,
+           SafeguardSummaryStep *step,
+           SafeguardChecklistItem *item)
+{
+  SafeguardItemParts parts = *PARTS (item);
+  GPtrArray *steps = self->plan->answer.steps;
+
+  /* The review's progress does not cover danger, or a note that nobody has checked. */
+  if (is_immediate_action (&parts) && parts.state == SAFEGUARD_ITEM_STATE_NOT_RECORDED
+      && (advice->says.danger || advice->says.provisional))
+    parts.state = SAFEGUARD_ITEM_STATE_DUE;
+  /* It may be another council's duty. */
+  if (is_forecast (step) && parts.state == SAFEGUARD_ITEM_STATE_NOT_NEEDED
+      && !self->is_past_first_steps && parts.ended_by == NULL
+      && safeguard_incident_ruling_find_notifier (self->incident) != NULL)
+    parts.state = SAFEGUARD_ITEM_STATE_LATER;
+  if (!safeguard_incident_item_is_pending (&parts))
+    return;
+  parts.ended_because = NULL;
+  parts.urgency = MAX (parts.urgency, step->urgency);
+  if (is_immediate_action (&parts))
+    {
+      parts.action = SAFEGUARD_ACTION_REFER_NOW;
+      parts.urgency = advice->says.urgency == SAFEGUARD_URGENCY_NOW
+                              || safeguard_layers_are_outside_england (self->layers)
+                          ? SAFEGUARD_URGENCY_NOW
+                          : MAX (parts.urgency, SAFEGUARD_URGENCY_TODAY);
+    }
+  if (parts.advice_place == 0)
+    {
+      if (parts.due == 0 && step->due != 0)
+        {
+          parts.due = step->due;
+          parts.suggested = TRUE;
+        }
+      if (step->rule != NULL)
+        parts.to_do_label = step->act;
+      else
+        g_clear_pointer (&step->who, g_free);
+      parts.who = parts.who != NULL ? parts.who : step->who;
+      parts.by = is_forecast (step) && parts.due != step->due ? NULL : step->by;
+      parts.contact = step->contact;
+      parts.anywhere = step->anywhere;
+      parts.is_minor = FALSE;
+      parts.is_forecast = TRUE;
+      step->checklist_id = g_strdup (parts.id);
+      g_ptr_array_add (steps, g_object_ref (step));
+      /* The first place is kept for the headline's item. */
+      parts.advice_place = steps->len + 1;
+    }
+  safeguard_checklist_item_set_parts (item, &parts);
+}
+
+/* A headline asks for the step that has its urgency, or otherwise for the earliest due date. */
+static SafeguardSummaryStep *
+find_asked (const GPtrArray *steps)
+{
+  SafeguardSummaryStep *urgent = NULL, *dated = NULL;
+
+  for (guint i = 0; i < steps->len; i++)
+    {
+      SafeguardSummaryStep *step = steps->pdata[i];
+
+      if (step->urgency >= (urgent != NULL ? urgent->urgency : SAFEGUARD_URGENCY_NEXT))
+        urgent = step;
+      if (step->due != 0 && (dated == NULL || step->due < dated->due))
+        dated = step;
+    }
+
+  return urgent != NULL ? urgent : dated;
+}
+
+static void
+word_items (const SafeguardIncidentPlan *self, Advice *advice)
+{
+  SafeguardSummaryStep *asked = find_asked (advice->says.steps);
+
+  if (asked != NULL && asked->due != 0)
+    asked->urgency = MAX (asked->urgency, SAFEGUARD_URGENCY_BY);
+  for (guint i = 0; i < advice->says.steps->len; i++)
+    {
+      SafeguardSummaryStep *step = advice->says.steps->pdata[i];
+
+      /* The checklist has a stage's task as separate items. */
+      if (step->rule == NULL && step->clock == NULL)
+        continue;
+
+      SafeguardChecklistItem *item = find_item (self, step);
+
+      if (item == NULL && step->rule != NULL)
+        item = add_item (self, step);
+      if (item == NULL)
+        continue;
+      word_item (self, advice, step, item);
+      if (step == asked && safeguard_incident_item_is_pending (PARTS (item)))
+        advice->asked = item;
+    }
+}
+
+/* --- the answer */
+
+static void
+copy_notices (const SafeguardSummaryParts *from, SafeguardSummaryParts *to)
+{
+  for (guint i = 0; i < from->notices->len; i++)
+    {
+      const char *notice = from->notices->pdata[i];
+      const char *caveat = safeguard_summary_find_caveat (from, notice);
+
+      if (g_ptr_array_find_with_equal_func (to->notices, notice, g_str_equal, NULL))
+        continue;
+      if (caveat != NULL)
+        safeguard_summary_add_short_caveat (to, notice, caveat);
+      else if (from->safety_notices != NULL
+               && g_ptr_array_find_with_equal_func (from->safety_notices, notice, g_str_equal,
+                                                    NULL))
+        safeguard_summary_add_safety_notice (to, notice);
+      else
+        safeguard_summary_add_notice (to, notice);
+    }
+}
+
+static void
+use_answer (SafeguardPlan *plan, const Advice *advice)
+{
+  SafeguardSummaryParts answer = safeguard_summary_parts_copy (&advice->says);
+
+  g_ptr_array_extend (answer.steps, plan->answer.steps, safeguard_list_copy_object, NULL);
+  safeguard_summary_parts_clear (&plan->answer);
+  safeguard_summary_remove_rows (&answer);
+  plan->answer = answer;
+}
+
+static void
+put_first (SafeguardChecklistItem *item, SafeguardUrgency urgency)
+{
+  SafeguardItemParts parts = *PARTS (item);
+
+  parts.advice_place = 1;
+  parts.urgency = MAX (parts.urgency, urgency);
+  parts.is_minor = FALSE;
+  safeguard_checklist_item_set_parts (item, &parts);
+}
+
+/* The open item that has to come before the one that @advice asks for, or NULL. */
+static SafeguardChecklistItem *
+find_earlier (const SafeguardIncidentPlan *self, const Advice *advice)
+{
+  SafeguardChecklistItem *overdose = safeguard_incident_find_item (self, "overdose");
+  const SafeguardItemParts *asked = advice->asked != NULL ? PARTS (advice->asked) : NULL;
+  const GPtrArray *steps = self->plan->answer.steps, *items = self->plan->items;
+
+  if (overdose != NULL && safeguard_item_parts_is_open (PARTS (overdose)))
+    return overdose;
+  if (asked == NULL)
+    return NULL;
+  /* Every timescale of a new record depends on this date. */
+  if (self->rapid->events->len == 0 && self->result->shown == NULL)
+    return safeguard_incident_find_item (self, "authority-aware");
+  for (guint i = 0; asked->urgency < SAFEGUARD_URGENCY_TODAY
+                    && asked->state != SAFEGUARD_ITEM_STATE_OVERDUE && i < steps->len;
+       i++)
+    {
+      SafeguardChecklistItem *item = find_item (self, steps->pdata[i]);
+
+      if (is_immediate_action (PARTS (item)))
+        return item;
+    }
+  for (guint i = 0; asked->state == SAFEGUARD_ITEM_STATE_LATER && items->pdata[i] != advice->asked;
+       i++)
+    {
+      const SafeguardItemParts *item = PARTS (items->pdata[i]);
+
+      if (safeguard_item_parts_is_open (item) && !item->is_minor && item->subject == NULL)
+        return items->pdata[i];
+    }
+
+  return NULL;
+}
+
+/* A due date stays in the headline, after whatever has to be done first. */
+static void
+set_headline (const SafeguardIncidentPlan *self, const Advice *advice)
+{
+  SafeguardSummaryParts *answer = &self->plan->answer;
+  SafeguardChecklistItem *earlier = find_earlier (self, advice);
+
+  if (advice->asked == NULL && !self->plan->is_verdict)
+    g_clear_pointer (&answer->headline, g_free);
+  if (earlier == NULL)
+    {
+      if (advice->asked != NULL)
+        put_first (advice->asked, SAFEGUARD_URGENCY_UNKNOWN);
+      if (advice->asked != NULL && is_immediate_action (PARTS (advice->asked))
+          && self->is_past_first_steps)
+        take_text (&answer->why,
+                   safeguard_summary_cite ("The earlier review does not cover a new report.",
+                                           PARTS (advice->asked)->citations));
+      return;
+    }
+
+  const SafeguardItemParts *first = PARTS (earlier);
+  const char *start = first->headline != NULL ? first->headline
+                                              : safeguard_checklist_item_get_to_do_label (earlier);
+
+  take_text (&answer->headline,
+             g_strconcat (start, g_str_has_suffix (start, ".") ? "" : ".",
+                          answer->headline != NULL ? " " : NULL, answer->headline, NULL));
+  if (first->urgency >= SAFEGUARD_URGENCY_TODAY)
+    take_text (&answer->brief,
+               safeguard_summary_shorten (first->brief != NULL ? first->brief : start));
+  if (first->urgency >= SAFEGUARD_URGENCY_TODAY && first->why != NULL)
+    take_text (&answer->why, safeguard_summary_cite (first->why, first->citations));
+  answer->conditional &= first->urgency < SAFEGUARD_URGENCY_NOW;
+  put_first (earlier,
+             advice->asked != NULL ? PARTS (advice->asked)->urgency : SAFEGUARD_URGENCY_UNKNOWN);
+}
+
+/* Words the answer for a review that has ended or is not needed. Returns whether it is one. */
+static gboolean
+word_outcome (const SafeguardIncidentPlan *self, SafeguardSummaryParts *says)
+{
+  const SafeguardProgress *progress = self->process->progress;
+  const SafeguardActionPlan *actions
+      = self->review->local != NULL ? self->review->local->plan : NULL;
+  gboolean has_actions = actions != NULL && actions->actions->len > 0;
+
+  if (self->is_closed)
+    {
+      g_autofree char *day = safeguard_day_number_to_text (progress->closed.day);
+
+      take_text (&says->headline, g_strdup_printf ("The review was %s on %s.",
+                                                   has_actions ? "finished" : "closed", day));
+      g_clear_pointer (&says->brief, g_free);
+      if (has_actions)
+        take_text (&says->why,
+                   g_strdup (safeguard_action_plan_count (actions, SAFEGUARD_PLAN_DROPPED) > 0
+                                 ? "Every action is signed off or dropped."
+                                 : "Every action is signed off."));
+      return TRUE;
+    }
+  if (self->phase != SAFEGUARD_ITEM_STATE_NOT_NEEDED || progress->task == NULL
+      || safeguard_review_ruling_is_under_way (self->review))
+    return FALSE;
+
+  g_autofree char *task = safeguard_summary_make_sentence (progress->task);
+
+  take_text (&says->headline, g_strconcat (task, ".", NULL));
+  take_text (&says->brief, g_strdup ("No rapid review is required"));
+  take_text (&says->why, g_strdup ("The incident was found not to meet the criteria."));
+
+  return TRUE;
+}
+
+/* --- danger */
+
+/* The items stay open until the record shows that the danger is over. @act is NULL once it does. */
+static void
+add_danger_items (const SafeguardIncidentPlan *self, const GPtrArray *steps, const char *act)
+{
+  for (guint i = 0; i < steps->len; i++)
+    {
+      const SafeguardSummaryStep *step = steps->pdata[i];
+      SafeguardItemParts parts
+          = {step->rule,
+             step->act,
+             SAFEGUARD_SECTION_IMMEDIATE,
+             act != NULL ? SAFEGUARD_ITEM_STATE_DUE : SAFEGUARD_ITEM_STATE_NOT_NEEDED,
+             step->who,
+             .act = act != NULL ? act : RISK_ENDED,
+             .citations = step->citations,
+             .ended_because
+             = act != NULL ? NULL : "The record no longer shows a child in immediate danger."};
+
+      if (step->urgency == SAFEGUARD_URGENCY_NOW)
+        g_ptr_array_insert (self->plan->items, (int)i, safeguard_checklist_item_new (&parts));
+    }
+}
+
+/* Recorded danger replaces danger that a note only suggests, unless that needs another service. */
+static void
+propose_danger (const SafeguardIncidentPlan *self, Advice *facts, Advice *review)
+{
+  gboolean is_event
+      = review->says.danger
+        && (!facts->says.danger
+            || (facts->says.conditional && facts->says.service == review->says.service));
+  Advice *advice = is_event ? review : facts;
+
+  if (is_event)
+    safeguard_incident_ruling_add_other_children (self->incident, &review->says);
+  add_danger_items (self, advice->says.steps,
+                    is_event ? RISK_ENDED
+                    : safeguard_case_events_need_review (self->result)
+                        ? SAFEGUARD_EVENT_NOTE_REVIEWED
+                        : SAFEGUARD_EVENT_FACTS);
+  word_items (self, advice);
+  use_answer (self->plan, advice);
+  self->plan->answer.provisional |= facts->says.provisional;
+}
+
+static void
+add_past_danger (const SafeguardIncidentPlan *self)
+{
+  if (safeguard_rapid_review_find (self->rapid, SAFEGUARD_EVENT_IMMEDIATE_RISK) == NULL
+      && !safeguard_incident_history_once_had (self->result, SAFEGUARD_FACT_DANGER)
+      && !safeguard_text_danger_is_described (&self->result->context))
+    return;
+
+  g_auto (Advice) advice = get_advice (self, NULL);
+
+  safeguard_screen_show_danger (
+      &(SafeguardScreenSubject){.layers = self->layers, .at = &self->result->context.at},
+      &advice.says);
+  add_danger_items (self, advice.says.steps, NULL);
+}
+
+/* --- choosing the advice */
+
+static gboolean
+is_review_relevant (const SafeguardIncidentPlan *self)
+{
+  if (self->review == NULL || safeguard_layers_are_outside_england (self->layers)
+      || safeguard_incident_ruling_find_contradicted (self->incident) != NULL)
+    return FALSE;
+
+  int stage = self->process->progress->stage;
+
+  return self->is_closed || stage > 0
+         || (stage == 0 && !safeguard_review_ruling_is_not_needed (self->review, self->incident));
+}
+
+static gboolean
+is_more_urgent (const Advice *one, const Advice *other)
+{
+  return one->asked != NULL
+         && (other->asked == NULL || PARTS (one->asked)->urgency > PARTS (other->asked)->urgency);
+}
+
+void
+safeguard_incident_propose_advice (const SafeguardIncidentPlan *self)
+{
+  SafeguardPlan *plan = self->plan;
+  g_auto (Advice) facts = get_advice (self, self->incident);
+  g_auto (Advice) review = get_advice (self, self->review);
+
+  if (facts.says.danger || review.says.danger)
+    {
+      propose_danger (self, &facts, &review);
+      return;
+    }
+
+  /* The stage of the review never makes a new report less urgent. */
+  g_auto (Advice) news
+      = get_advice (self, safeguard_incident_history_get_first_answer (self->result));
+  gboolean has_review = is_review_relevant (self);
+  Advice *lead = &facts;
+
+  add_past_danger (self);
+  word_items (self, &facts);
+  if (news.says.urgency > facts.says.urgency)
+    {
+      word_items (self, &news);
+      lead = is_more_urgent (&news, &facts) ? &news : lead;
+    }
+
+  const SafeguardSummaryParts *family
+      = facts.says.tell_family == SAFEGUARD_TELL_FAMILY_NOT_FIRST ? &facts.says : &lead->says;
+
+  if (has_review)
+    {
+      word_items (self, &review);
+      if (lead->asked == NULL || is_more_urgent (&review, lead)
+          || (review.asked != NULL && PARTS (review.asked)->urgency >= SAFEGUARD_URGENCY_TODAY
+              && g_strcmp0 (PARTS (lead->asked)->act, SAFEGUARD_EVENT_FACTS) == 0)
+          || (lead->asked == review.asked && self->phase == SAFEGUARD_ITEM_STATE_DUE
+              && !lead->says.conditional))
+        lead = &review;
+    }
+  plan->is_verdict
+      = lead->asked == NULL
+        && (has_review ? word_outcome (self, &review.says) : find_asked (facts.says.steps) == NULL);
+  use_answer (plan, lead);
+  plan->answer.action = SAFEGUARD_ACTION_NONE;
+  plan->answer.provisional |= facts.says.provisional;
+  if (!self->is_past_first_steps || family->tell_family == SAFEGUARD_TELL_FAMILY_NOT_FIRST)
+    safeguard_summary_set_family (&plan->answer, family->family, family->tell_family);
+  copy_notices (&facts.says, &plan->answer);
+  if (has_review)
+    copy_notices (&review.says, &plan->answer);
+  set_headline (self, lead);
+}

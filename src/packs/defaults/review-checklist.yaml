@@ -1,0 +1,169 @@
+# SPDX-License-Identifier: LGPL-2.1-or-later
+# The steps on an incident's checklist. These defaults apply to every edition, including pinned ones.
+# A pack changes any key of a step under `reviews.checklist`.
+
+# New reports and doubtful decisions.
+overdose:
+  name: Check that the child who took an overdose has been seen at a hospital
+  do: >-
+    Call 999 for an ambulance, unless the child has been seen at a hospital. Record the hospital visit or the action
+    agreed.
+  done: Response to the overdose recorded
+  who: anyone involved
+  headline: Call 999 now if the child who took an overdose has not been seen at a hospital.
+  short: "Now: check whether a child needs an ambulance"
+  why: An overdose was reported, and the record does not show that anyone has responded.
+new-concern:
+  name: Act on the new concern about a child
+  do: >-
+    Tell children's social care about the new concern, and record the action agreed. Call 999 if a child is in danger
+    or needs urgent medical help.
+  done: Action on the new concern recorded
+  who: anyone involved
+  headline: Act on the new concern about a child today.
+  why: &new-report Earlier decisions and actions do not cover a new report. Acting today is libsafeguard's advice.
+later-death:
+  name: Tell the national panel about the death
+  do: >-
+    Tell the national panel about the death, which was reported after the notification. Ask whether it changes the
+    review.
+  done: National panel informed of the death
+  who: the council
+  headline: Tell the national panel about the death today.
+  why: *new-report
+contradicted-decision:
+  name: Check the decision that the criteria are not met
+  do: Notify the national panel if the facts are right. Otherwise, correct them.
+  done: Decision on the criteria checked
+  who: the council
+  headline: The decision contradicts the recorded facts, which meet the criteria for notification. Check it today.
+  short: "Today: check the decision"
+  why: A decision does not remove the duty to notify if the facts meet the criteria.
+note-reviewed:
+  {name: The facts that a note suggests are checked, do: Confirm or reject the facts that the note suggests.,
+   done: Note checked, who: anyone involved}
+find-out:
+  {name: The facts that decide whether to notify are known, do: Record the facts that decide whether to notify.,
+   done: Facts recorded, who: the council}
+
+# The actions under `reviews.at-once`.
+other-children:
+  done: Other children made safe
+  headline: Find out today which children are still at risk.
+  why: &not-done The record does not show that this has been done, and it cannot wait for the review.
+strategy-discussion:
+  done: Strategy discussion held
+  headline: Make sure the child is safe, and hold a strategy discussion today.
+  short: "Today: hold a strategy discussion"
+  why: *not-done
+harmed-siblings:
+  done: Strategy discussion held about the other children
+  headline: Hold a strategy discussion about the other children today.
+  short: "Today: hold a strategy discussion"
+  why: *not-done
+joint-response:
+  done: Joint agency response started
+  headline: Make sure today that the joint agency response has started.
+  short: "Today: check the joint agency response"
+  why: *not-done
+authority-where-it-happened:
+  {done: Other council informed, headline: "Inform the other council today, because it happened in their area."}
+child-death-review: {done: Child death notification form sent}
+
+# Notification.
+authority-aware:
+  {stage: awareness, do: Record when the local authority became aware of the incident., done: Local authority aware}
+partners-aware: {do: Inform the other safeguarding partners., done: Other partners informed}
+case-review-form-submitted: {do: Submit the Case Review Notification form., done: Form submitted}
+teleconference-held: {do: Hold the partners' teleconference., done: Teleconference held}
+referred-to-practice-review-sub-group: {do: Refer the case to the Practice Review sub-group., done: Case referred}
+criteria-met: {do: Decide whether the incident meets the criteria., done: Criteria found to be met}
+notification-sent: {do: Notify the national panel of the serious incident., done: National panel notified}
+notification-sent-to-ofsted: {do: Notify Ofsted., done: Ofsted notified}
+ofsted-told: {do: Notify Ofsted., done: Ofsted notified}
+secretary-of-state-and-ofsted-notified:
+  {do: Notify Ofsted and the Secretary of State of the death., done: Ofsted and the Secretary of State notified}
+secretary-of-state-and-ofsted-notified-of-care-leaver:
+  {do: Notify Ofsted and the Secretary of State of the death., done: Ofsted and the Secretary of State notified}
+
+# The rapid review. A step with no `order` goes with the partners' decision.
+information-requested:
+  {order: 10, name: Agencies are asked for information, do: Ask agencies for information.,
+   done: Agencies asked for information, who: the business unit, clock: agencies-asked}
+information-received:
+  {order: 20, name: "Return from {who}", do: "Get the return from {who}.", done: "Return received from {who}",
+   why: The rapid review needs each agency's information.}
+returns-complete:
+  {order: 30, name: Every agency has sent its return, do: Collect the agencies' returns., done: All returns received,
+   who: the agencies that are asked, clock: agency-returns}
+rapid-review-convened:
+  {order: 40, name: The rapid review panel meets, do: Hold the rapid review panel meeting., done: Panel meeting held,
+   who: the rapid review panel, clock: rapid-review-meeting}
+attended:
+  {order: 50, name: The panel's attendance is recorded, do: Record who attended the panel., done: Attendance recorded,
+   who: the rapid review panel}
+quorate-meeting:
+  {order: 60, name: A quorate meeting confirms the decisions, do: Confirm the decisions at a quorate meeting.,
+   done: Decisions confirmed, who: the rapid review panel}
+facts-gathered: {order: 70, do: Gather the available facts., done: Facts gathered}
+immediate-action-determined:
+  {order: 80, do: Agree any immediate action to keep children safe., done: Immediate action agreed}
+learning-shared: {order: 90, do: Share the learning., done: Learning shared}
+improvements-considered: {order: 100, do: Consider what could be improved., done: Improvements considered}
+recommendation-made:
+  {order: 110, name: The panel makes its recommendation, do: Recommend whether a further review is needed.,
+   done: Recommendation made, who: the rapid review panel}
+partners-decision:
+  {order: 120, do: Decide whether to follow the panel's recommendation., done: Partners' decision recorded,
+   who: the safeguarding partners, in-summary: true, why: A recommendation starts no review until the partners decide.}
+decision-scrutinised: {do: Get independent challenge of the decision., done: Decision independently challenged}
+recommendations-sent-to-department:
+  {do: Send the recommendations to the Department for Education., done: Recommendations sent to the Department for Education}
+recommendations-sent-to-ofsted: {do: Send the recommendations to Ofsted., done: Recommendations sent to Ofsted}
+share-recommendations: {same-as: recommendations-sent-to-department}
+review-undertaken: {order: 130, do: Complete the rapid review., done: Rapid review completed}
+partner-signed-off:
+  {order: 140, name: "Sign-off by {who}", do: "Get sign-off of the rapid review from {who}.", done: "Signed off by {who}",
+   clock: rapid-review-sign-off}
+rapid-review-sent:
+  {order: 150, stage: rapid-review, do: Send the rapid review to the national panel., done: Rapid review sent,
+   in-summary: true}
+panel-answered:
+  {stage: with-the-panel, do: "Record the national panel's response when it arrives, and act on it.",
+   done: National panel responded, short: Wait for the national panel's response,
+   why: The rapid review is with the national panel.}
+
+# Further reviews.
+serious-case-review-decided: {do: Decide whether to hold a serious case review., done: Serious case review agreed}
+serious-case-review-completed:
+  {stage: serious-case-review, do: Complete the serious case review., done: Serious case review completed}
+learning-review-commissioned: {do: Begin the learning review., done: Learning review begun, in-summary: true}
+learning-review-completed:
+  {stage: learning-review, do: Carry out the learning review., done: Learning review completed, in-summary: true}
+reviewer-appointed: {do: Appoint the reviewer., done: Reviewer appointed, in-summary: true}
+local-review-commissioned: {do: Commission the local review., done: Local review commissioned, in-summary: true}
+reviewer-checked: {do: Check that the reviewer is independent., done: Reviewer confirmed to be independent}
+family-engaged: {do: Invite the family to take part in the review., done: Family involved, in-summary: true}
+review-written: {stage: local-review, do: Get the report from the reviewer., done: Report written, in-summary: true}
+local-review-signed-off: {do: Get the report signed off., done: Report signed off}
+report-endorsed: {do: Ask the Executive to endorse the report., done: Report endorsed, in-summary: true}
+report-shared-with-family: {do: Share the report with the family., done: Report shared with the family}
+report-sent-before-publication:
+  {do: Send the full report to the national panel and the Secretary of State., done: Full report sent}
+publication-planned: {do: Publish the local review on the planned date., done: Local review published}
+local-review-published: {do: Publish the review., done: Review published}
+
+# Learning and actions.
+brief-cascaded: {do: Share the seven-minute brief across the partnership., done: Brief shared}
+action-plan-agreed: {do: Agree the action plan., done: Action plan agreed}
+actions-completed:
+  {stage: learning-and-actions, do: "Carry out the actions, and share the learning.", done: All actions completed,
+   in-summary: true}
+action-plan-moderated:
+  {stage: moderation, do: Moderate the completed action plan., done: Action plan moderated, in-summary: true}
+action-plan-signed-off:
+  {stage: sign-off, do: Sign off the completed action plan., done: Action plan signed off, in-summary: true}
+review-closed:
+  {do: "Record any further review or actions that were agreed. Otherwise, close the review.", done: Review closed,
+   who: the safeguarding partners, short: "Close the review, if nothing more is needed",
+   why: No other step on the checklist is open.}
