@@ -2,8 +2,6 @@
 /* What the local authority needs in order to notify a serious incident, with the gaps marked. */
 #include "safeguard-incident-sections-private.h"
 
-#include "safeguard-clock-private.h"
-
 /* The id of the wording that says whether the incident must be notified. */
 static const char *
 get_conclusion (SafeguardResult *result)
@@ -38,18 +36,6 @@ name_recipients (SafeguardComposer *self, SafeguardReviews *reviews, char **ids)
   return safeguard_composer_take (self, g_string_free (text, FALSE));
 }
 
-static SafeguardClock *
-find_clock (SafeguardIncidentRuling *incident, const SafeguardCriterion *criterion)
-{
-  for (guint i = 0; criterion->clocks != NULL && i < incident->clocks.clocks->len; i++)
-    if (g_strcmp0 (SAFEGUARD_CLOCK (incident->clocks.clocks->pdata[i])->rule->id,
-                   criterion->clocks[0])
-        == 0)
-      return incident->clocks.clocks->pdata[i];
-
-  return NULL;
-}
-
 static void
 add_recipients (SafeguardComposer *self)
 {
@@ -66,14 +52,15 @@ add_recipients (SafeguardComposer *self)
   for (guint i = 0; i < incident->reviews->criteria->len; i++)
     {
       const SafeguardCriterion *criterion = incident->reviews->criteria->pdata[i];
-      SafeguardClock *clock = find_clock (incident, criterion);
-      const char *due = safeguard_composer_date (self, clock != NULL ? clock->dates.due.day : 0);
-      const char *sent = safeguard_composer_date (self, clock != NULL ? clock->dates.met.day : 0);
+      const char *timescale = criterion->clocks != NULL ? criterion->clocks[0] : NULL;
+      const SafeguardItemParts *item = safeguard_incident_get_item (self, timescale);
+      const char *due = safeguard_incident_get_due_date (self, timescale);
+      const char *sent = safeguard_composer_date (self, item != NULL ? item->done : 0);
 
       if (incident->states[i] != SAFEGUARD_ROW_STATE_YES
-          || (clock != NULL && !g_hash_table_add (listed, clock)))
+          || (item != NULL && !g_hash_table_add (listed, (gpointer)item)))
         continue;
-      if (clock != NULL && clock->state == SAFEGUARD_CLOCK_STATE_OVERDUE)
+      if (item != NULL && item->state == SAFEGUARD_ITEM_STATE_OVERDUE)
         due = safeguard_composer_fill (self, "overdue", "date", due, (char *)NULL);
       safeguard_listing_put_text (table, name_recipients (self, incident->reviews, criterion->to));
       safeguard_listing_put_text (table, safeguard_composer_or (self, due, "due-prompt"));

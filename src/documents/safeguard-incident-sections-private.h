@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #pragma once
 
+#include "safeguard-checklist-item-private.h"
 #include "safeguard-composer-private.h"
 #include "safeguard-rapid-review-private.h"
 
@@ -28,3 +29,6 @@ void safeguard_incident_add_facts (SafeguardComposer *self, gboolean with_unknow
 void safeguard_incident_add_actions (SafeguardComposer *self, const SafeguardRapidReview *review);
 /* Adds the outcome of each vote on notifying, or of each other vote. Returns how many there are. */
 guint safeguard_incident_add_votes (SafeguardComposer *self, gboolean on_notifying);
+/* The checklist item for @timescale, or NULL. */
+const SafeguardItemParts *safeguard_incident_get_item (SafeguardComposer *self,
+                                                       const char *timescale);

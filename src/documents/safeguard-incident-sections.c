@@ -3,6 +3,7 @@
 
 #include <string.h>
 
+#include "safeguard-checklist-item-private.h"
 #include "safeguard-clock-private.h"
 #include "safeguard-governance-unlisted-private.h"
 #include "safeguard-list-private.h"
@@ -27,20 +28,28 @@ safeguard_incident_get_date (SafeguardComposer *self,
                                   event != NULL ? safeguard_event_peek_moment (event)->day : 0);
 }
 
-const char *
-safeguard_incident_get_due_date (SafeguardComposer *self, const char *id)
+const SafeguardItemParts *
+safeguard_incident_get_item (SafeguardComposer *self, const char *timescale)
 {
-  g_autoptr (GListModel) clocks = safeguard_ruling_get_clocks (SAFEGUARD_RULING (self->result));
+  const GPtrArray *items = safeguard_list_peek_all (safeguard_result_get_checklist (self->result));
 
-  for (guint i = 0; i < g_list_model_get_n_items (clocks); i++)
+  for (guint i = 0; i < items->len; i++)
     {
-      SafeguardClock *clock = safeguard_list_peek (clocks, i);
+      const SafeguardItemParts *item = safeguard_checklist_item_peek_parts (items->pdata[i]);
 
-      if (strcmp (clock->rule->id, id) == 0 && clock->dates.due.day != 0)
-        return safeguard_composer_date (self, clock->dates.due.day);
+      if (item->clock != NULL && g_strcmp0 (item->clock->rule->id, timescale) == 0)
+        return item;
     }
 
   return NULL;
+}
+
+const char *
+safeguard_incident_get_due_date (SafeguardComposer *self, const char *id)
+{
+  const SafeguardItemParts *item = safeguard_incident_get_item (self, id);
+
+  return safeguard_composer_date (self, item != NULL && !item->suggested ? item->due : 0);
 }
 
 const char *

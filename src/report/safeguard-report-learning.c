@@ -1,19 +1,47 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 /* What the partnership learnt from: reviews, audits, training and feedback. */
 #include "safeguard-report-making-private.h"
+#include "safeguard-policy-private.h"
+#include "safeguard-timescales-private.h"
 
-/* In working days. */
-#define DAYS_TO_NOTIFY 5
-#define DAYS_TO_REVIEW 15
+/* The timescale @id in the policy at year end, in working days. It is 0 if there is no such
+ * timescale, or if that has another unit. */
+static int
+find_limit (const SafeguardReportMaking *self, const char *id)
+{
+  g_autoptr (SafeguardPolicy) policy = safeguard_year_get_policy (&self->asked, self->last, NULL);
+  const SafeguardTimescaleRule *rule
+      = policy != NULL
+            ? safeguard_timescales_find (safeguard_policy_peek_timescales (policy), id, NULL)
+            : NULL;
+
+  return rule != NULL && rule->limit.unit == SAFEGUARD_UNIT_WORKING_DAYS ? (int)rule->limit.count
+                                                                         : 0;
+}
+
+/* "@start within 5 working days". (transfer full) */
+static char *
+name_limit (const char *start, int limit)
+{
+  return limit > 0 ? g_strdup_printf ("%s within %d working %s", start, limit,
+                                      limit == 1 ? "day" : "days")
+                   : g_strconcat (start, " on time", NULL);
+}
+
+static gboolean
+is_on_time (const SafeguardYearStep *step, int days, int limit)
+{
+  return days >= 0 && (limit > 0 ? days <= limit : step->timing == SAFEGUARD_YEAR_TIMING_IN_TIME);
+}
 
 static void
-put_days (SafeguardListing *listing, int days, int most)
+put_days (SafeguardListing *listing, int days, gboolean is_met)
 {
   safeguard_listing_put_count (listing, days);
   if (days < 0)
     safeguard_listing_put_text (listing, NULL);
   else
-    safeguard_report_put_yes (listing, days <= most);
+    safeguard_report_put_yes (listing, is_met);
 }
 
 enum
@@ -67,23 +95,29 @@ safeguard_report_add_reviews (const SafeguardReportMaking *self)
   static const SafeguardListingColumn sums[] = {{"what", "Serious incidents and reviews"},
                                                 SAFEGUARD_REPORT_COUNT ("number", "Number"),
                                                 {NULL}};
-  static const SafeguardListingColumn columns[] = {
+  int to_notify = find_limit (self, "notify-panel");
+  int to_review = find_limit (self, "rapid-review");
+  g_autofree char *notified = name_limit ("Notified", to_notify);
+  g_autofree char *reviewed = name_limit ("Rapid review", to_review);
+  g_autofree char *of_notified = name_limit ("Of these, notified", to_notify);
+  g_autofree char *of_reviewed = name_limit ("Of these, completed", to_review);
+  const SafeguardListingColumn columns[] = {
       {"ref", "Ref"},
       {"what", "Type of incident"},
       SAFEGUARD_REPORT_DAY ("known", "Became known"),
       SAFEGUARD_REPORT_COUNT ("working_days_known_to_notified", "Working days to notify"),
-      {"notified_in_five", "Notified within 5 working days"},
+      {"notified_in_five", notified},
       SAFEGUARD_REPORT_COUNT ("working_days_notified_to_rapid_review",
                               "Working days to complete the rapid review"),
-      {"rapid_review_in_fifteen", "Rapid review within 15 working days"},
+      {"rapid_review_in_fifteen", reviewed},
       {"decision", "Decision"},
       SAFEGUARD_REPORT_DAY ("published", "Published"),
       SAFEGUARD_YEAR_PLACE,
       {NULL},
   };
-  static const char *const counted[N_REVIEW_COUNTS]
-      = {"Serious incidents identified", "Of these, notified within 5 working days",
-         "Rapid reviews completed",      "Of these, completed within 15 working days",
+  const char *const counted[N_REVIEW_COUNTS]
+      = {"Serious incidents identified", of_notified,
+         "Rapid reviews completed",      of_reviewed,
          "Local reviews published",      "Local reviews in progress at year end"};
   guint n[N_REVIEW_COUNTS] = {0};
   gboolean has_gaps[N_REVIEW_COUNTS] = {FALSE};
@@ -124,13 +158,15 @@ safeguard_report_add_reviews (const SafeguardReportMaking *self)
       find_gaps (self, one, &judged, has_gaps);
       if (is_over)
         continue;
+
+      gboolean met_notify = is_on_time (&judged.notification, judged.days_to_notify, to_notify);
+      gboolean met_review = is_on_time (&judged.rapid_review, judged.days_to_review, to_review);
+
       covers_year |= one->record == NULL || is_new;
       n[BECAME_KNOWN] += is_new;
-      n[NOTIFIED_IN_TIME]
-          += is_new && judged.days_to_notify >= 0 && judged.days_to_notify <= DAYS_TO_NOTIFY;
+      n[NOTIFIED_IN_TIME] += is_new && met_notify;
       n[REVIEWED] += is_reviewed;
-      n[REVIEWED_IN_TIME]
-          += is_reviewed && judged.days_to_review >= 0 && judged.days_to_review <= DAYS_TO_REVIEW;
+      n[REVIEWED_IN_TIME] += is_reviewed && met_review;
       n[PUBLISHED] += safeguard_report_is_in_year (self, one->published);
       n[UNDER_WAY] += one->has_local_review && MAX (one->rapid_review, one->decided) <= self->last
                       && one->states[SAFEGUARD_INCIDENT_LOCAL_REVIEW] != SAFEGUARD_STEP_NOT_REQUIRED
@@ -138,8 +174,8 @@ safeguard_report_add_reviews (const SafeguardReportMaking *self)
       safeguard_listing_put_text (listing, safeguard_year_name (one->ref, one->what));
       safeguard_listing_put_text (listing, one->what);
       safeguard_year_put_past_day (listing, first, self->last);
-      put_days (listing, judged.days_to_notify, DAYS_TO_NOTIFY);
-      put_days (listing, judged.days_to_review, DAYS_TO_REVIEW);
+      put_days (listing, judged.days_to_notify, met_notify);
+      put_days (listing, judged.days_to_review, met_review);
       safeguard_listing_put_text (listing, one->decision);
       safeguard_year_put_past_day (listing, one->published, later.on);
       safeguard_year_put_place (listing, &one->at);

@@ -309,6 +309,8 @@ describe_sources (Writer *self)
 
 /* --- lists of counts */
 
+#define OF_THESE "Of these, "
+
 static void
 describe_counts (Writer *self)
 {
@@ -316,12 +318,13 @@ describe_counts (Writer *self)
   static const struct
   {
     const char *label, *pattern, *part;
+    gboolean has_limit; /* the next row's label gives the policy's timescale, and ends @part */
   } rows[] = {
       {"Serious incidents identified",
        "During the year, # serious {incident was|incidents were} identified.",
-       "Of these, ^ {was|were} notified within 5 working days."},
+       OF_THESE "^ {was|were} ", TRUE},
       {"Rapid reviews completed", "The partnership completed # rapid {review|reviews}.",
-       "Of these, ^ {was|were} completed within 15 working days."},
+       OF_THESE "^ {was|were} ", TRUE},
       {"Local reviews published", "The partnership published # local {review|reviews}."},
       {"Local reviews in progress at year end",
        "At ~, # local {review was|reviews were} in progress."},
@@ -341,7 +344,13 @@ describe_counts (Writer *self)
       if (g_str_equal (label (self, row), rows[i].label)
           && SAY (self, rows[i].pattern, figure (self, row, "number")) && rows[i].part != NULL
           && figure (self, row, "number") > 0 && row + 1 < self->n_rows)
-        SAY (self, rows[i].part, figure (self, row + 1, "number"));
+        {
+          g_autofree char *part = g_strconcat (
+              rows[i].part, rows[i].has_limit ? label (self, row + 1) + strlen (OF_THESE) : NULL,
+              ".", NULL);
+
+          SAY (self, part, figure (self, row + 1, "number"));
+        }
 }
 
 static void

@@ -1,6 +1,8 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
 """Nothing in the history of an incident or a dispute hides a new report."""
+import pathlib
 import random
+import tempfile
 import unittest
 
 import safeguard
@@ -154,6 +156,56 @@ class Duties(unittest.TestCase):
             record.add(sent)
             self.assertNotIn(sent, to_do(record) | offered(record))
             self.assertNotIn('Secretary of State', steps(record))
+
+
+class Checklist(unittest.TestCase):
+    def test_no_duty_if_not_notifiable(self):
+        for today in '2017-11-06', '2019-11-06':
+            record = safeguard.Area.open('stockport', now=today).create('incident')
+            record.add('authority-aware')
+            record.add('facts', child_died=True, looked_after=False, abuse_or_neglect_known_or_suspected=False)
+            self.assertEqual(due(record), {})
+            record.add('facts', **ABUSE)
+            self.assertNotEqual(due(record), {})
+
+    def test_sent_review_was_undertaken(self):
+        record = safeguard.Area.open('stockport', now='2023-04-20').create('incident')
+        record.add('authority-aware', at='2023-03-02')
+        record.add('notification-sent', at='2023-03-03')
+        self.assertEqual(record.evaluate().next_steps[0].act, 'rapid-review-sent')
+        record.add('rapid-review-sent', at='2023-03-20')
+        self.assertNotIn('rapid-review', due(record))
+
+    def test_status(self):
+        for events, status in [(REVIEWED, 'open'), ([*REVIEWED, event('paused', 5)], 'on-hold'),
+                               ([*REVIEWED, event('paused', 5), event('resumed', 6)], 'open'),
+                               ([*REVIEWED, event('paused', 5), DEATH], 'open'),
+                               ([*REVIEWED, CLOSED], 'closed'), ([CLOSED], 'open'),
+                               ([*REVIEWED, CLOSED, DEATH], 'open')]:
+            with self.subTest(events):
+                self.assertEqual(make('incident', *HARMED, *events).evaluate().status, status)
+
+    def test_notifying_leaves_immediate_actions_first(self):
+        result = make('incident', *HARMED, REVIEWED[0]).evaluate()
+        self.assertEqual((result.summary.urgency, result.next_steps[0].act), ('today', 'immediate-action-done'))
+
+    def test_step_done_does_not_clear_danger(self):
+        record = make('incident', *HARMED, event('immediate-risk', 9))
+        before = to_do(record)
+        for step in summary(record).steps:
+            record.add('step-done', step=step.checklist_id)
+        self.assertTrue(summary(record).danger)
+        self.assertEqual(to_do(record), before)
+
+    def test_overlay_changes_a_step(self):
+        with tempfile.TemporaryDirectory() as folder:
+            path = pathlib.Path(folder, 'own.yaml')
+            path.write_text('safeguard-pack: 1\nid: own\noverlays: rutland\nin-force: {from: 2026-04-01}\n'
+                            'reviews: {checklist: {attended: {order: 1, who: the clerk, do: Take the register.}}}\n')
+            area = safeguard.Area.open('rutland', now=TODAY, packs=[str(path)])
+            result = area.load(make('incident', *HARMED, REVIEWED[0]).to_json()).evaluate()
+            first = next(item for item in result.checklist if item.section == 'Rapid review')
+        self.assertEqual((first.id, first.who, first.to_do_label), ('attended', 'the clerk', 'Take the register.'))
 
 
 class Words(unittest.TestCase):

@@ -46,6 +46,9 @@ def a_national_duty_never_silently_disappears(history: History) -> Faults:
                      if item.ended_by == after.entries[-1].id and item.ended_because and history.kind == 'concern'}
         for clock in (clock for clock in owed if clock.checklist_id not in explained):
             is_ruled_out = history.kind == 'incident' and not NOTIFIABLE.items() <= facts.items()
+            # A decision that ends the duty is not silent if the checklist then challenges it.
+            is_ruled_out |= any((item.id, item.state) == ('contradicted-decision', 'due')
+                                for item in after.result.checklist)
             if not is_ruled_out and all(new.id != clock.id or new.state in ('not-applicable', 'not-started')
                                         for new in after.result.clocks):
                 yield f'{clock.id} after {after.entries[-1].act}', after.result.summary.headline

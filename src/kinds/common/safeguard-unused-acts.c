@@ -71,7 +71,7 @@ has_effect (SafeguardResult *result, const SafeguardRemark *remark, const Safegu
 
 static void
 add_notice (SafeguardSummaryParts *parts,
-            const char *id,
+            const char *name,
             SafeguardDayNumber day,
             guint n,
             const char *because)
@@ -82,7 +82,7 @@ add_notice (SafeguardSummaryParts *parts,
                                   : g_strdup ("");
 
   g_ptr_array_add (parts->notices,
-                   g_strdup_printf ("The event '%s' on %s has no effect, because %s.%s", id, date,
+                   g_strdup_printf ("The event '%s' on %s has no effect, because %s.%s", name, date,
                                     because, others));
 }
 
@@ -131,7 +131,7 @@ safeguard_unused_acts_summarise (SafeguardResult *result,
           n += remark->times;
         }
       if (last != NULL)
-        add_notice (parts, safeguard_procedure_get_act (ruling->procedure, last->act)->id,
+        add_notice (parts, safeguard_procedure_get_act (ruling->procedure, last->act)->name,
                     last->when.day, n, reasons[i].because);
     }
 

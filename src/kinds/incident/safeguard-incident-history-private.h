@@ -39,7 +39,6 @@ gboolean safeguard_incident_history_has_open_overdose (SafeguardResult *result);
 gboolean safeguard_incident_history_is_reviewed (SafeguardResult *result);
 /* Whether any entry reported the fact @id, even if a later one denied it. */
 gboolean safeguard_incident_history_once_had (SafeguardResult *result, const char *id);
-/* Whether the facts matched @when, and not @unless, after any entry. */
-gboolean safeguard_incident_history_once_matched (SafeguardResult *result,
-                                                  const SafeguardTable *when,
-                                                  const SafeguardTable *unless);
+/* Whether the facts called for @act after any entry. */
+gboolean safeguard_incident_history_once_needed (SafeguardResult *result,
+                                                 const SafeguardIncidentAct *act);

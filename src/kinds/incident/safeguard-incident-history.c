@@ -529,13 +529,9 @@ safeguard_incident_history_once_had (SafeguardResult *result, const char *id)
 }
 
 gboolean
-safeguard_incident_history_once_matched (SafeguardResult *result,
-                                         const SafeguardTable *when,
-                                         const SafeguardTable *unless)
+safeguard_incident_history_once_needed (SafeguardResult *result, const SafeguardIncidentAct *act)
 {
   const History *self = get_history (result);
-  const SafeguardIncidentAct rule
-      = {.when = (SafeguardTable *)when, .unless = (SafeguardTable *)unless};
   g_autoptr (GPtrArray) entries = safeguard_episodes_list_entries (self->reports->episodes);
   g_autoptr (SafeguardFacts) facts = safeguard_facts_new (self->reviews->vocabulary);
 
@@ -553,7 +549,7 @@ safeguard_incident_history_once_matched (SafeguardResult *result,
       g_autoptr (SafeguardFacts) shown = safeguard_facts_copy (facts);
 
       safeguard_reviews_add_shown (self->reviews, shown);
-      if (safeguard_incident_act_holds (&rule, shown))
+      if (safeguard_incident_act_holds (act, shown))
         return TRUE;
     }
 

@@ -436,7 +436,7 @@ explain_danger (SafeguardResult *result, SafeguardSummaryParts *parts)
       && fact == SAFEGUARD_TRUTH_ABSENT)
     safeguard_summary_add_notice (parts,
                                   "Answering 'no' about danger does not end the immediate risk. "
-                                  "Record 'immediate-risk-ended' when the child is safe.");
+                                  "When the child is safe, record that the risk has ended.");
   else if (fact == SAFEGUARD_TRUTH_PRESENT && !parts->provisional
            && has_event (&result->context, "immediate-risk-ended"))
     safeguard_summary_add_notice (parts, "The facts say that a child is in danger. Answer 'no' to "

@@ -552,7 +552,7 @@ safeguard_incident_propose_immediate_actions (const SafeguardIncidentPlan *self)
       g_autofree char *name = safeguard_summary_make_sentence (rule->act);
 
       if (safeguard_incident_find_item (self, id) != NULL
-          || !safeguard_incident_history_once_matched (self->result, rule->when, rule->unless))
+          || !safeguard_incident_history_once_needed (self->result, rule))
         continue;
       add_action (
           self, &(SafeguardImmediateAction){rule->id, name, rule->by, .citations = rule->citations},
