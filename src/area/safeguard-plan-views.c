@@ -84,6 +84,14 @@ take_step (const SafeguardPlan *plan, GPtrArray *offered, const char *act)
   return g_ptr_array_steal_index (offered, offered->len - 1);
 }
 
+/* Programs written for 1.3 expect the review of a note first. The advice depends on it. */
+static int
+compare_reviews (gconstpointer a, gconstpointer b)
+{
+  return has_act (*(gpointer const *)b, SAFEGUARD_EVENT_NOTE_REVIEWED)
+         - has_act (*(gpointer const *)a, SAFEGUARD_EVENT_NOTE_REVIEWED);
+}
+
 GPtrArray *
 safeguard_plan_list_steps (SafeguardResult *result)
 {
@@ -108,6 +116,7 @@ safeguard_plan_list_steps (SafeguardResult *result)
       g_ptr_array_add (steps, step);
     }
   g_ptr_array_extend_and_steal (steps, offered);
+  g_ptr_array_sort (steps, compare_reviews);
 
   return steps;
 }

@@ -110,7 +110,7 @@ test_concern (void)
   g_autoptr (SafeguardAreaRecord) record = create ("hull", "concern");
 
   add (record, "note", 1, "'text': <'bruise on baby'>");
-  ASSERT_ITEM (record, 1, "advice", "due 0 0");
+  ASSERT_ITEM (record, 1, "refer@e1", "due 0 0");
   ASSERT_ITEM (record, 1, "note-reviewed", "due 0 0");
   add (record, "facts", 1, "'significant-harm': <true>");
   add (record, "referral-received", 5, NULL);

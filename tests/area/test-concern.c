@@ -571,8 +571,8 @@ test_steps (void)
       static const char *const stages[][3] = {
           /* An event, its fields, and the first step after it. */
           {NULL, NULL, "facts"},
-          {"facts", "{'significant-harm': true, 'neglect': true}", "facts"},
-          {"referral-received", "{'recorded-by': 'u1'}", NULL},
+          {"facts", "{'significant-harm': true, 'neglect': true}", "referral-received"},
+          {"referral-received", "{'recorded-by': 'u1'}", "strategy-discussion"},
           {"note", "{'text': '" BRUISE "'}", "note-reviewed"},
       };
 
@@ -586,10 +586,7 @@ test_steps (void)
           g_autoptr (SafeguardNextStep) first = g_list_model_get_item (steps, 0);
           gboolean offers_referral = FALSE;
 
-          if (stages[j][2] != NULL)
-            g_assert_cmpstr (safeguard_next_step_get_act (first), ==, stages[j][2]);
-          else
-            g_assert_nonnull (safeguard_next_step_get_clock (first));
+          g_assert_cmpstr (safeguard_next_step_get_act (first), ==, stages[j][2]);
           for (guint k = 0; k < g_list_model_get_n_items (steps); k++)
             {
               g_autoptr (SafeguardNextStep) step = g_list_model_get_item (steps, k);

@@ -99,7 +99,7 @@ class AnswersTest(CommandTest):
                           given=json.dumps(case).encode())
         for fragment in ('stockport, edition stockport-2019, in force on Tue 1 Oct 2019',
                          'Level 4: Safeguarding concerns', 'section 17', 'single assessment',
-                         'Decided by the social worker on Wed 2 Oct 2019: level 2. the family has support',
+                         'Decided on Wed 2 Oct 2019 (social worker): level 2. the family has support',
                          'Wed 2 Oct 2019  Decision on a referral', 'Tue 3 Dec 2019',
                          'Child and family assessment', '45 working days', 'Sources', '  [1] ',
                          'not checked against the source', 'Questions to answer next', '? significant-harm',

@@ -80,7 +80,9 @@ class EveryFact(AdviceTest):
                     if by_id['summary']['tell_family'] == 'not-first' and rank(by_id) < ACTIONS.index('emergency'):
                         self.assertEqual(by_words['summary']['tell_family'], 'not-first')
                     if (by_words['result']['duty'] or {}).get('id') == (by_id['result']['duty'] or {}).get('id'):
-                        self.assertLessEqual({step['do'] for step in by_id['summary']['steps']},
+                        # With no duty, facts lead to a question, and a note to the safeguarding lead.
+                        self.assertLessEqual({step['do'] for step in by_id['summary']['steps']
+                                              if not step['checklist_id'].startswith('find-out')},
                                              {step['do'] for step in by_words['summary']['steps']})
 
 

@@ -80,7 +80,8 @@ class ConcernFormTest(unittest.TestCase):
             result = self.evaluate('kent', NEGLECT, ('note-reviewed', {'note': 'e1', 'neglect': earlier}),
                                    ('note-reviewed', {'note': 'e1', 'neglect': 'unsure'}))
             self.assertEqual(result['suggested'][0]['state'], 'open')
-            self.assertEqual(result['summary'], unreviewed['summary'])
+            # Advice that a rejection ended comes back as a new item.
+            self.assertEqual(str(result['summary']).replace('@e3', '@e1'), str(unreviewed['summary']))
 
     def test_danger_that_ended_comes_back_if_the_note_is_changed(self):
         ended = [DANGER, ('note-reviewed', {'note': 'e1', 'immediate-danger': 'confirmed'}),

@@ -84,7 +84,8 @@ class JudgementsTest(unittest.TestCase):
         for history in ([], [step('referral-received', 9)], closed):
             record = concern(NEED, *history, judge('section-47'))
             self.assertEqual(list_alarms(record), [DISCUSS.headline], history)
-            self.assertEqual(record.evaluate().checklist[0].name, DISCUSS.headline)
+            self.assertIn(('strategy-discussion', 'now'),
+                          [(item.act, item.urgency) for item in record.evaluate().checklist])
 
     def test_the_strategy_discussion_is_not_asked_for_twice(self):
         for day in (9, 10, 11):

@@ -121,10 +121,12 @@ def every_view_names_an_item(history: History) -> Faults:
 
 @invariant()
 def the_first_next_step_records_the_first_step(history: History) -> Faults:
+    """Only the review of a note comes before it, as the API has promised since 1.3."""
     result = history.result
     first = next((item for item in result.checklist
                   for step in result.summary.steps[:1] if item.id == step.checklist_id), None)
-    if first and first.state in OPEN and [step.act for step in result.next_steps[:1]] != [first.act]:
+    acts = [step.act for step in result.next_steps if step.act != 'note-reviewed' or first and first.act == step.act]
+    if first and first.state in OPEN and acts[:1] != [first.act]:
         yield str(first.act), str([step.act for step in result.next_steps])
 
 

@@ -45,6 +45,8 @@ SafeguardAdviceHistory safeguard_advice_history_read (SafeguardResult *result,
                                                       SafeguardSummaryParts *current);
 void safeguard_advice_history_clear (SafeguardAdviceHistory *self);
 G_DEFINE_AUTO_CLEANUP_CLEAR_FUNC (SafeguardAdviceHistory, safeguard_advice_history_clear)
+/* Whether the answer to @fact is yes. It may be SAFEGUARD_NO_FACT. */
+gboolean safeguard_advice_has_fact (SafeguardLevelRuling *advice, int fact);
 /* The fact whose date starts the step's timescale, or SAFEGUARD_NO_FACT. */
 int safeguard_advice_period_find_start_fact (const SafeguardAdvicePeriod *self,
                                              SafeguardThresholds *thresholds);
@@ -65,6 +67,7 @@ typedef struct
   const char *id;
   SafeguardEntry start, end;
   SafeguardEntry counted_from; /* the report that starts the step's timescale */
+  SafeguardDayNumber last_day; /* of an open round's latest report */
   SafeguardRoundOutcome outcome;
 } SafeguardRound;
 

@@ -112,7 +112,9 @@ place_in_summary (const Maker *self, const SafeguardAdvicePeriod *period, Safegu
   item->urgency = MAX (item->urgency, find_urgency (self, period));
   item->anywhere = period->step->anywhere;
   item->contact = period->step->contact;
-  item->is_minor = FALSE;
+  item->is_minor = period->place == 0 && item->urgency >= SAFEGUARD_URGENCY_TODAY;
+  g_free (period->step->checklist_id);
+  period->step->checklist_id = g_strdup (item->id);
   if (period->place != 0)
     item->advice_place = period->place == self->lead ? 1 : period->place + 1;
   if (g_strcmp0 (item->act, SAFEGUARD_EVENT_REFERRAL) == 0)
@@ -131,7 +133,8 @@ reword_case_item (const Maker *self,
     return;
   parts.to_do_label = period->step->act;
   parts.is_forecast = parts.state == SAFEGUARD_ITEM_STATE_LATER;
-  if (get_timescale (period) == NULL && parts.state == SAFEGUARD_ITEM_STATE_DUE)
+  if (get_timescale (period) == NULL ? parts.state == SAFEGUARD_ITEM_STATE_DUE
+                                     : parts.due != 0 && parts.due == period->step->due)
     parts.by = period->step->by;
   place_in_summary (self, period, &parts);
   safeguard_checklist_item_set_parts (item, &parts);
@@ -245,6 +248,44 @@ end_item (const Maker *self, const SafeguardRound *round, SafeguardItemParts *it
   return g_strdup_printf ("An entry dated %s changed the advice.", day);
 }
 
+/* Whether the step prepares for the end of something, such as police protection, that is over. */
+static gboolean
+has_run_out (const SafeguardItemParts *other, const SafeguardRound *round)
+{
+  return other != NULL && other->clock->rule->kind == SAFEGUARD_TIMESCALE_KIND_EXPIRY
+         && other->clock->started.day >= round->last_day;
+}
+
+/* A step for a particular sign cites the source of that sign. (transfer full) (nullable) */
+static GListModel *
+cite_sign (const Maker *self, const SafeguardAdvicePeriod *period)
+{
+  const SafeguardLayers *layers = self->advice->thresholds->layers;
+  const SafeguardVocabulary *vocabulary = safeguard_facts_get_vocabulary (self->advice->facts);
+  char **facts = safeguard_summary_step_get_source (period->step)->facts;
+  /* Any fault was reported when the policy was compiled. */
+  g_autoptr (SafeguardIssueLog) log = safeguard_issue_log_new (FALSE);
+
+  for (guint i = 0; facts != NULL && facts[i] != NULL; i++)
+    {
+      if (facts[1] != NULL
+          && !safeguard_advice_has_fact (self->advice,
+                                         safeguard_vocabulary_find (vocabulary, facts[i])))
+        continue;
+      for (guint layer = 0; layer < safeguard_layers_get_n_packs (layers); layer++)
+        {
+          SafeguardPack *pack = safeguard_layers_get_pack (layers, layer);
+          const SafeguardNode *fact
+              = safeguard_node_get (safeguard_pack_find (pack, "facts"), facts[i]);
+
+          if (fact != NULL)
+            return safeguard_pack_read_citations (pack, fact, log);
+        }
+    }
+
+  return NULL;
+}
+
 /* @other is the case's item for the same work, or NULL. A later event never moves a deadline back.
  */
 static void
@@ -279,6 +320,11 @@ add_round (const Maker *self,
       item.due = 0;
       because = g_strdup_printf ("The item '%s' covers this step.", own->name);
     }
+  else if (has_run_out (own, round))
+    {
+      item.state = SAFEGUARD_ITEM_STATE_NOT_NEEDED;
+      because = g_strdup_printf ("%s has ended.", own->name);
+    }
   else
     {
       place_in_summary (self, period, &item);
@@ -301,6 +347,8 @@ add_period (const Maker *self, const SafeguardAdvicePeriod *period, const GArray
   SafeguardChecklistItem *other = find_case_item (self, period);
   gboolean is_asked = period->place != 0 && get_last (rounds)->outcome == SAFEGUARD_ROUND_OPEN;
 
+  if (period->step->citations == NULL)
+    period->step->citations = cite_sign (self, period);
   if (!waits_for_event (self, period))
     for (guint i = 0; i < rounds->len; i++)
       add_round (self, period, &g_array_index (rounds, SafeguardRound, i), other);
@@ -403,7 +451,6 @@ add_news_reviews (const Maker *self)
              .why = "Something was recorded about the child after the case was closed.",
              .who = "safeguarding lead or social worker",
              .state = SAFEGUARD_ITEM_STATE_DUE,
-             .urgency = SAFEGUARD_URGENCY_TODAY,
              .started_by = get_id (&round->start)};
       g_autofree char *because
           = round->outcome != SAFEGUARD_ROUND_OPEN ? end_item (self, round, &item) : NULL;
@@ -411,6 +458,17 @@ add_news_reviews (const Maker *self)
       item.ended_because = because;
       safeguard_plan_add (self->plan, &item);
     }
+}
+
+/* The advice leads to the work on the case, so a checklist starts with it. */
+static void
+put_advice_first (const Maker *self)
+{
+  gsize n;
+  g_autofree gpointer *items = g_ptr_array_steal (self->plan->items, &n);
+
+  for (gsize i = 0; i < n; i++)
+    g_ptr_array_add (self->plan->items, items[(i + self->n_case_items) % n]);
 }
 
 void
@@ -446,6 +504,7 @@ safeguard_concern_advice_add_items (SafeguardPlan *plan)
   if (history.needed_review)
     add_note_review (
         &self, closure != NULL && safeguard_rounds_are_covered (rounds, closure) ? closure : NULL);
+  put_advice_first (&self);
   if (self.is_discussed)
     follow_case (&self);
   if (!self.is_lead_open && !plan->answer.danger)

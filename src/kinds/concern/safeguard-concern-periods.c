@@ -41,8 +41,8 @@ safeguard_advice_period_find_start_fact (const SafeguardAdvicePeriod *self,
              : SAFEGUARD_NO_FACT;
 }
 
-static gboolean
-is_present (SafeguardLevelRuling *advice, int fact)
+gboolean
+safeguard_advice_has_fact (SafeguardLevelRuling *advice, int fact)
 {
   return fact != SAFEGUARD_NO_FACT
          && safeguard_vocabulary_get_fact (advice->thresholds->vocabulary, (guint)fact)->type
@@ -59,7 +59,7 @@ is_met_by_discussion (SafeguardLevelRuling *advice)
 
   return advice->duty != NULL && g_strv_contains (duties, safeguard_duty_get_id (advice->duty))
          && !safeguard_level_ruling_is_unclear (advice)
-         && !is_present (
+         && !safeguard_advice_has_fact (
              advice, safeguard_vocabulary_find (advice->thresholds->vocabulary, "access-refused"));
 }
 
@@ -129,8 +129,8 @@ still_applies (const SafeguardAdvicePeriod *period,
                gboolean is_danger)
 {
   return (is_danger && g_strcmp0 (period->step->event, SAFEGUARD_EVENT_FACTS) != 0)
-         || is_present (advice,
-                        safeguard_advice_period_find_start_fact (period, advice->thresholds));
+         || safeguard_advice_has_fact (
+             advice, safeguard_advice_period_find_start_fact (period, advice->thresholds));
 }
 
 /* @parts is the advice of @result, which @entry brought about. */

@@ -5,6 +5,13 @@
 
 #include "safeguard-concern-course-private.h"
 
+#define EARLY_HELP "early-help-began"
+
+/* These show that children's social care has taken on the case. */
+static const char *const social_work[]
+    = {"assessment-started",          "child-in-need-plan-began", "initial-conference-held",
+       "child-protection-plan-began", "became-looked-after",      NULL};
+
 typedef enum
 {
   NEWS_MINOR,
@@ -182,8 +189,7 @@ calls_for_step (const SafeguardRounds *self, const SafeguardAdvicePeriod *period
   char **facts = safeguard_summary_step_get_source (period->step)->facts;
 
   if (is_done_by (period, SAFEGUARD_EVENT_REFERRAL))
-    return news->kind == NEWS_SERIOUS
-           || (news->kind == NEWS_MINOR && self->advice->action == SAFEGUARD_ACTION_CHILD_IN_NEED);
+    return news->kind == NEWS_SERIOUS;
   if (is_done_by (period, SAFEGUARD_EVENT_DISCUSSION) || period->leads_to_discussion)
     return news->kind != NEWS_MINOR;
   /* More news does not call for early help to start again, but it does call for another record. */
@@ -205,7 +211,9 @@ is_before_end (const SafeguardAdvicePeriod *period, const SafeguardEntry *entry)
 }
 
 static SafeguardRoundOutcome
-find_outcome (const SafeguardAdvicePeriod *period, SafeguardEvent *event)
+find_outcome (const SafeguardRounds *self,
+              const SafeguardAdvicePeriod *period,
+              SafeguardEvent *event)
 {
   const SafeguardDutyStep *rule = safeguard_summary_step_get_source (period->step)->step;
   const char *type = safeguard_event_get_event_type (event);
@@ -219,6 +227,11 @@ find_outcome (const SafeguardAdvicePeriod *period, SafeguardEvent *event)
   if ((period->leads_to_discussion || is_done_by (period, SAFEGUARD_EVENT_DISCUSSION)
        || is_done_by (period, SAFEGUARD_EVENT_REFERRAL))
       && safeguard_event_begins_enquiry (event))
+    return SAFEGUARD_ROUND_OVERTAKEN;
+  /* Possible harm needs its own response, even if the child has a social worker. */
+  if (self->advice->action <= SAFEGUARD_ACTION_CHILD_IN_NEED
+      && (is_done_by (period, SAFEGUARD_EVENT_REFERRAL) || is_done_by (period, EARLY_HELP))
+      && g_strv_contains (social_work, type))
     return SAFEGUARD_ROUND_OVERTAKEN;
 
   return SAFEGUARD_ROUND_OPEN;
@@ -245,7 +258,7 @@ list_responses (const SafeguardRounds *self, const SafeguardAdvicePeriod *period
   for (guint i = 0; !period->is_emergency && i < events->len; i++)
     {
       SafeguardEvent *event = events->pdata[i];
-      Response response = {.outcome = find_outcome (period, event)};
+      Response response = {.outcome = find_outcome (self, period, event)};
 
       if (response.outcome == SAFEGUARD_ROUND_OPEN && can_close
           && g_hash_table_contains (self->closures, safeguard_event_get_id (event)))
@@ -404,6 +417,19 @@ find_next (Search *self, const SafeguardRound *round)
   return self->last < self->news->len;
 }
 
+static gboolean
+is_outcome_of_discussion (const SafeguardAdvicePeriod *period, const GArray *responses)
+{
+  if (!has_type (period->start.event, SAFEGUARD_EVENT_JUDGEMENT)
+      || !(period->leads_to_discussion || is_done_by (period, SAFEGUARD_EVENT_DISCUSSION)))
+    return FALSE;
+  for (guint i = 0; i < responses->len; i++)
+    if (safeguard_event_begins_enquiry (g_array_index (responses, Response, i).entry.event))
+      return TRUE;
+
+  return FALSE;
+}
+
 GArray *
 safeguard_rounds_list (SafeguardRounds *self, const SafeguardAdvicePeriod *period)
 {
@@ -423,7 +449,8 @@ safeguard_rounds_list (SafeguardRounds *self, const SafeguardAdvicePeriod *perio
       if (is_before_end (period, &one->entry) && calls_for_step (self, period, one))
         g_ptr_array_add (news, one);
     }
-  if (opening.entry.event != NULL
+  /* A judgement of harm that is not news is the outcome of a discussion. */
+  if (opening.entry.event != NULL && !is_outcome_of_discussion (period, responses)
       && (news->len == 0 || compare_news (news->pdata[0], &opening) > 0))
     g_ptr_array_insert (news, 0, &opening);
   for (SafeguardEntry start = period->start;; start = ((News *)news->pdata[search.first])->entry)
@@ -434,6 +461,9 @@ safeguard_rounds_list (SafeguardRounds *self, const SafeguardAdvicePeriod *perio
              && ((News *)news->pdata[search.last])->entry.number <= start.number)
         search.last++;
       find_end (&search, &round);
+      for (guint i = search.first; round.outcome == SAFEGUARD_ROUND_OPEN && i < news->len; i++)
+        round.last_day
+            = MAX (round.last_day, safeguard_entry_get_day (&((News *)news->pdata[i])->entry));
       g_array_append_val (rounds, round);
       if (!find_next (&search, &round))
         break;
@@ -480,7 +510,7 @@ safeguard_rounds_list_after_closures (SafeguardRounds *self, const char *rule)
       gboolean is_open = last != NULL && last->outcome == SAFEGUARD_ROUND_OPEN;
 
       /* Serious news, a referral or early help brings its own steps. */
-      if (closes || kind > NEWS_MINOR + 1 || has_type (entry.event, "early-help-began"))
+      if (closes || kind > NEWS_MINOR + 1 || has_type (entry.event, EARLY_HELP))
         {
           if (is_open && safeguard_entry_covers (&entry, &last->start))
             end_round (last, entry, closes ? SAFEGUARD_ROUND_CLOSED : SAFEGUARD_ROUND_WITHDRAWN);
