@@ -42,6 +42,8 @@ typedef struct
   guint advice_place;      /* from 1, among the steps of the plan's answer; otherwise 0 */
   const char *group;       /* an id. The summary shows only the first item of a group */
   const char *group_label; /* what it then says. The default is @to_do_label */
+  /* An undated step that prepares for a dated one is ranked by that date. */
+  SafeguardDayNumber rank_day;
   /* Used if the item comes first and the plan's answer does not ask for it. */
   const char *headline; /* the default comes from @to_do_label and the due date */
   const char *brief;

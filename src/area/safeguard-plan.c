@@ -126,7 +126,7 @@ compare_items (gconstpointer a, gconstpointer b)
   const SafeguardItemParts *one = safeguard_checklist_item_peek_parts (*(gpointer const *)a);
   const SafeguardItemParts *other = safeguard_checklist_item_peek_parts (*(gpointer const *)b);
   int by_advice = compare_numbers (one->advice_place, other->advice_place);
-  int by_date = compare_numbers (one->due, other->due);
+  int by_date = compare_numbers (MAX (one->due, one->rank_day), MAX (other->due, other->rank_day));
 
   if (one->urgency != other->urgency)
     return (int)other->urgency - (int)one->urgency;

@@ -53,6 +53,10 @@ void safeguard_limit_screen_add_steps (const SafeguardLimitScreen *self,
                                        SafeguardClock *clock);
 /* Of what does not come first the act alone: the step that has the day, or else the first. */
 void safeguard_limit_screen_add_act (const SafeguardLimitScreen *self, SafeguardClock *clock);
+/* Adds one of the steps of @clock, unless it follows on a date that cannot be worked out. */
+void safeguard_limit_screen_add_timed_step (const SafeguardLimitScreen *self,
+                                            const SafeguardNode *step,
+                                            SafeguardClock *clock);
 /* One step as a pack has it. */
 void safeguard_limit_screen_add_step (const SafeguardLimitScreen *self,
                                       const SafeguardNode *step,

@@ -171,10 +171,10 @@ add_following_step (const SafeguardLimitScreen *self, const SafeguardNode *step)
 }
 
 /* A step that does not say by when is due when the time limit is. */
-static void
-add_step_of_limit (const SafeguardLimitScreen *self,
-                   const SafeguardNode *step,
-                   SafeguardClock *clock)
+void
+safeguard_limit_screen_add_timed_step (const SafeguardLimitScreen *self,
+                                       const SafeguardNode *step,
+                                       SafeguardClock *clock)
 {
   if (safeguard_node_get (step, "clock") != NULL)
     {
@@ -217,7 +217,7 @@ safeguard_limit_screen_add_steps (const SafeguardLimitScreen *self,
     add_name (self, clock);
   if (steps != NULL)
     SAFEGUARD_NODE_FOREACH (step, steps)
-      add_step_of_limit (self, step, clock);
+      safeguard_limit_screen_add_timed_step (self, step, clock);
 }
 
 const SafeguardNode *
@@ -241,7 +241,7 @@ safeguard_limit_screen_add_act (const SafeguardLimitScreen *self, SafeguardClock
   const SafeguardNode *act = safeguard_limit_find_act (clock->rule);
 
   if (act != NULL)
-    add_step_of_limit (self, act, clock);
+    safeguard_limit_screen_add_timed_step (self, act, clock);
   else
     add_name (self, clock);
 }

@@ -263,7 +263,7 @@ class JourneyTest(CommandTest):
         summary = self.summary('2026-12-24T11:00', ('referral', '2026-10-12'), ('referral-decided', '2026-10-13'))
         self.assertEqual(summary['urgency'], 'today')
         self.assertEqual(summary['headline'], 'See the child today, then complete the assessment')
-        self.assertEqual(summary['steps'][0]['due'], '2026-12-14')
+        self.assertEqual(summary['steps'][-1]['due'], '2026-12-14')
 
     def test_two_councils_share_an_enquiry(self):
         out = self.text('journey', '--at', '2026-12-24T09:00', '-',

@@ -127,6 +127,13 @@ class Duties(unittest.TestCase):
     def test_a_late_start_does_not_move_the_assessment(self):
         self.assertEqual(due('referral-received 09-07,assessment-started 12-01'), [('assessment', '2026-11-09')])
 
+    def test_steps_keep_the_order_of_the_packs(self):
+        def steps(script):
+            return [step.checklist_id for step in make(script).evaluate().summary.steps]
+        self.assertEqual(steps('referral-received 12-22'), ['referral-decision', 'assessment/prepare@e1', 'assessment'])
+        self.assertEqual(steps('authority-aware 12-22')[:2], ['notify-panel', 'notify-panel/prepare@e1'])
+        self.assertIn('notify-panel/rapid-review@e1', steps('authority-aware 12-22'))
+
     def test_ids_survive_a_late_entry_and_a_retraction(self):
         record = make('referral-received 11-02,referral-received 09-07')
         self.assertEqual(items(record)['assessment'].started_by, 'e1')

@@ -43,6 +43,19 @@ add_run (GArray *runs, GHashTable *places, Run run)
 }
 
 static int
+find_place_in_packs (const SafeguardClock *clock)
+{
+  SafeguardTimescales *all = clock->circumstances->set;
+  guint place = 0;
+
+  while (place < safeguard_timescales_get_n (all)
+         && !g_str_equal (safeguard_timescales_peek_nth (all, place)->id, clock->rule->id))
+    place++;
+
+  return (int)place;
+}
+
+static int
 compare_runs (gconstpointer a, gconstpointer b)
 {
   const SafeguardOwed *one = &((const Run *)a)->owed, *other = &((const Run *)b)->owed;
@@ -50,7 +63,7 @@ compare_runs (gconstpointer a, gconstpointer b)
   if (one->first_event != other->first_event)
     return one->first_event < other->first_event ? -1 : 1;
 
-  return (int)one->clock->dates.due.day - (int)other->clock->dates.due.day;
+  return find_place_in_packs (one->clock) - find_place_in_packs (other->clock);
 }
 
 /* (transfer full) */
@@ -310,7 +323,11 @@ add_side_step (const Maker *self,
          .ended_because = main_item->ended_because,
          .by = step->by,
          .contact = step->contact,
-         .is_minor = !is_shown};
+         .is_minor = !is_shown,
+         .rank_day = main_item->due,
+         .headline = main_item->headline,
+         .brief = main_item->brief,
+         .why = main_item->why};
 
   if (main_item->state == SAFEGUARD_ITEM_STATE_DONE)
     item.ended_because = "It was part of a step that is now done.";
@@ -320,35 +337,66 @@ add_side_step (const Maker *self,
   safeguard_plan_add (self->plan, &item);
 }
 
+/* The step that follows has its own timescale, which has not started yet. */
+static void
+add_forecast (const Maker *self, const Run *run, const SafeguardSummaryStep *step, const char *rule)
+{
+  g_autofree char *id = safeguard_item_make_id (run->owed.clock->rule->id, rule, run->started_by);
+  SafeguardItemParts item
+      = {.id = id,
+         .name = step->act,
+         .state = SAFEGUARD_ITEM_STATE_LATER,
+         .who = step->who,
+         .due = step->due,
+         .citations = safeguard_timescales_find (self->screen.timescales, rule, NULL)->citations,
+         .started_by = run->started_by,
+         .by = step->by,
+         .is_forecast = TRUE};
+
+  safeguard_plan_add (self->plan, &item);
+}
+
 static void
 add_side_steps (const Maker *self, const Run *run, const SafeguardItemParts *main_item)
 {
   SafeguardClock *clock = run->owed.clock;
   const SafeguardNode *steps = safeguard_timescale_rule_find_screen (clock->rule, "steps");
-  g_auto (SafeguardSummaryParts) words = {0};
-  SafeguardLimitScreen screen = self->screen;
-  guint place = 0, n = 0;
+  guint n = 0;
 
-  safeguard_summary_parts_init (&words);
   if (steps == NULL || run->started_by == NULL)
     return;
-  screen.out = &words;
-  safeguard_limit_screen_add_steps (&screen, clock->rule, clock);
   SAFEGUARD_NODE_FOREACH (node, steps)
     {
-      /* That step has its own timescale, and gets an item when it starts. */
-      if (safeguard_node_get (node, "clock") != NULL)
+      const char *following = safeguard_node_say (node, "clock");
+
+      if (node == safeguard_limit_find_act (clock->rule) || (following != NULL && !run->is_open))
         continue;
 
-      const SafeguardSummaryStep *step = words.steps->pdata[place++];
+      g_auto (SafeguardSummaryParts) words = {0};
+      SafeguardLimitScreen screen = self->screen;
+      g_autofree char *name
+          = following == NULL && ++n > 1 ? g_strdup_printf ("prepare-%u", n) : g_strdup ("prepare");
 
-      if (node == safeguard_limit_find_act (clock->rule))
-        continue;
-
-      g_autofree char *name = ++n > 1 ? g_strdup_printf ("prepare-%u", n) : g_strdup ("prepare");
-
-      add_side_step (self, run, main_item, step, name);
+      safeguard_summary_parts_init (&words);
+      screen.out = &words;
+      safeguard_limit_screen_add_timed_step (&screen, node, clock);
+      if (following == NULL)
+        add_side_step (self, run, main_item, words.steps->pdata[0], name);
+      else if (words.steps->len > 0)
+        add_forecast (self, run, words.steps->pdata[0], following);
     }
+}
+
+/* The first step must be the one that the headline asks for. */
+static gboolean
+prepares_first (const Maker *self, const Run *run)
+{
+  SafeguardClock *clock = run->owed.clock;
+
+  if (safeguard_limit_is_late (clock))
+    return safeguard_timescale_rule_find_screen (clock->rule, "late") != NULL;
+
+  return is_leading (self, run) && self->next->clock != clock;
 }
 
 /* --- all the items */
@@ -370,6 +418,8 @@ add_item (const Maker *self, const Run *run, const char *id)
   if (run->is_open)
     word_open (self, run, &screen, doubt);
   safeguard_limit_screen_add_act (&screen, clock);
+  if (words.steps->len == 0)
+    safeguard_summary_add_step (&words, safeguard_clock_get_name (clock), NULL, NULL, 0);
 
   const SafeguardSummaryStep *step = words.steps->pdata[words.steps->len - 1];
   SafeguardItemParts item = {.id = id,
@@ -399,10 +449,13 @@ add_item (const Maker *self, const Run *run, const char *id)
       item.action = SAFEGUARD_ACTION_REFER_NOW;
       warn_of_harm (&self->plan->answer, &words);
     }
+  if (prepares_first (self, run))
+    add_side_steps (self, run, &item);
   safeguard_plan_add (self->plan, &item);
   if (words.steps->len > 1)
     add_side_step (self, run, &item, words.steps->pdata[0], "check-order");
-  add_side_steps (self, run, &item);
+  if (!prepares_first (self, run))
+    add_side_steps (self, run, &item);
 }
 
 void
@@ -429,7 +482,8 @@ safeguard_concern_add_timescale_items (SafeguardPlan *plan)
                                        .at = at,
                                        .ring = ring,
                                        .when = safeguard_at_once_say_when (at),
-                                       .name_event = safeguard_step_name_event};
+                                       .name_event = safeguard_step_name_event,
+                                       .timescales = thresholds->timescales};
   for (guint i = 0; i < runs->len; i++)
     {
       const Run *run = &g_array_index (runs, Run, i);
