@@ -161,6 +161,8 @@ write_step (SafeguardNewPack *self, const Step *step)
            FALSE);
   add_key (self, "do", is_final ? "decide" : "resolve the disagreement", FALSE);
   add_key (self, "holder", holder, FALSE);
+  add_key (self, "responds", g_str_equal (holder, SAFEGUARD_ACTOR_PARTIES) ? holder : "holder",
+           FALSE);
   add_key (self, "leads-to", step->next, TRUE);
   add_key (self, "final", is_final ? "true" : NULL, FALSE);
   add_key (self, "clocks", write_clock (self, step), TRUE);

@@ -2,7 +2,7 @@
 /* The written challenge for the current stage of a dispute, with the history so far. */
 #include "safeguard-composer-private.h"
 
-#include "safeguard-dispute-log-private.h"
+#include "safeguard-dispute-progress-private.h"
 
 #define ANSWER_LINES 5
 
@@ -113,18 +113,20 @@ add_challenge (SafeguardComposer *self, const SafeguardDisputeStage *stage)
 }
 
 static const char *
-describe_date (SafeguardComposer *self,
-               const SafeguardDisputeLog *log,
-               const SafeguardDisputeStage *stage)
+describe_date (SafeguardComposer *self, const SafeguardDisputeLog *log)
 {
-  gboolean is_suggested;
-  SafeguardDayNumber due = safeguard_dispute_stage_get_due (stage, &is_suggested);
+  SafeguardChecklistItem *item
+      = safeguard_dispute_find_outcome (log, safeguard_result_peek_plan (self->result));
+  const SafeguardItemParts *outcome
+      = item != NULL ? safeguard_checklist_item_peek_parts (item) : NULL;
+  SafeguardDayNumber due = outcome != NULL ? outcome->due : 0;
 
   /* A later suggested date would compete with calling 999. */
-  if (due == 0 || (is_suggested && log->is_danger))
+  if (due == 0 || (outcome->suggested && log->is_danger))
     return safeguard_composer_text (self, "no-date");
-  if (!is_suggested)
-    return fill_date (self, safeguard_clock_is_overdue (stage->clock) ? "overdue" : "due", due);
+  if (!outcome->suggested)
+    return fill_date (self, outcome->state == SAFEGUARD_ITEM_STATE_OVERDUE ? "overdue" : "due",
+                      due);
 
   return fill_date (self,
                     due < log->on                                ? "past-suggested"
@@ -150,7 +152,7 @@ add_next (SafeguardComposer *self,
   safeguard_composer_add_heading (self, 1, "next");
   safeguard_paper_add_bullet (self->paper, safeguard_composer_fill (self, requests[log->turn],
                                                                     "who", log->who, (char *)NULL));
-  safeguard_paper_add_bullet (self->paper, describe_date (self, log, stage));
+  safeguard_paper_add_bullet (self->paper, describe_date (self, log));
   if (next != NULL)
     safeguard_paper_add_bullet (
         self->paper,

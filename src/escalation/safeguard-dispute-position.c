@@ -5,6 +5,7 @@
 #include "safeguard-clock-findings-private.h"
 #include "safeguard-clock-private.h"
 #include "safeguard-stage-private.h"
+#include "safeguard-dispute-steps-private.h"
 
 #include <string.h>
 
@@ -123,25 +124,33 @@ static char *
 say_position (SafeguardProceedingRuling *self)
 {
   const char *start = safeguard_dispute_is_guessed (SAFEGUARD_DISPUTE_RULING (self))
-                          ? "Your note suggests that the"
-                          : "The";
+                          ? "Your note suggests that this"
+                          : "This";
   const char *verb = self->progress->stage_failed ? "should now be" : "is";
-  g_autofree char *people = name_people (self, self->progress->stage);
 
   /* To say that it is with those who disagree would tell the reader nothing. */
-  if (g_strcmp0 (people, THE_AGENCIES) == 0)
+  if (self->progress->stage == 0)
     {
       g_autofree char *number = number_position (self);
 
-      return g_strdup_printf ("%s disagreement %s at %s, for the agencies to resolve.", start, verb,
-                              number);
+      return g_strdup_printf ("%s %s at %s.", start, verb, number);
     }
 
   gboolean has_people;
   g_autofree char *position = name_position (self, &has_people);
 
-  return g_strdup_printf ("%s disagreement %s %s %s.", start, verb, has_people ? "with" : "at",
-                          position);
+  return g_strdup_printf ("%s %s %s %s.", start, verb, has_people ? "with" : "at", position);
+}
+
+/* The action comes first, unless it depends on a guess about the stage. (transfer full) */
+static char *
+make_headline (SafeguardProceedingRuling *self, const char *action)
+{
+  g_autofree char *position = say_position (self);
+
+  return safeguard_dispute_is_guessed (SAFEGUARD_DISPUTE_RULING (self))
+             ? g_strjoin (" ", position, action, NULL)
+             : g_strjoin (" ", action, position, NULL);
 }
 
 gboolean
@@ -191,6 +200,7 @@ tell_overdue (SafeguardProceedingRuling *self,
   out->brief
       = g_strdup (next != NULL ? "Overdue: agree today, or escalate" : "Overdue: decide today");
   safeguard_summary_add_step (out, act, who, by, clock->dates.due.day);
+  safeguard_dispute_identify_step (out, SAFEGUARD_DISPUTE_STEP_STAGE);
 }
 
 static void
@@ -199,53 +209,54 @@ tell_passed (SafeguardProceedingRuling *self,
              const char *next,
              SafeguardSummaryParts *out)
 {
-  g_autofree char *position = say_position (self);
   g_autofree char *day = safeguard_clock_name_due (clock);
   g_autofree char *act = next != NULL ? g_strdup_printf ("Consider escalating to %s.", next)
                                       : g_strdup ("Ask when a decision will be made.");
+  g_autofree char *advice = g_strdup_printf ("%s The suggested date, %s, has passed.", act, day);
 
-  out->headline = g_strdup_printf ("%s The suggested date, %s, has passed.", position, day);
+  out->headline = make_headline (self, advice);
   out->brief = g_strdup ("The suggested date has passed");
   safeguard_summary_add_step (out, act, "those who disagree", NULL, 0);
+  safeguard_dispute_identify_step (out, SAFEGUARD_DISPUTE_STEP_STAGE);
 }
 
 static void
 tell_suggested (SafeguardProceedingRuling *self,
+                const char *action,
                 SafeguardClock *clock,
                 const char *next,
                 SafeguardSummaryParts *out)
 {
   const SafeguardStageRule *stage = get_stage (self, self->progress->stage);
   gboolean is_own = !safeguard_stage_rule_is_suggested (stage);
-  g_autofree char *position = say_position (self);
   g_autofree char *day = safeguard_clock_name_due (clock);
   g_autofree char *by = safeguard_summary_say_by (clock);
   g_autofree char *who = name_responsible (self);
   const char *task = self->progress->task != NULL ? self->progress->task
                                                   : safeguard_node_say (stage->node, "do");
+  g_autofree char *aim = g_strdup_printf ("Try to %s by %s (suggested).",
+                                          next != NULL ? "agree" : "reach a decision", day);
   g_autofree char *act = NULL;
 
-  out->headline = is_own ? g_strdup (position)
-                         : g_strdup_printf ("%s The suggested date is %s.", position, day);
+  out->headline = make_headline (self, action != NULL ? action : aim);
   out->brief = g_strdup_printf ("Suggested: agree by %s", day);
-  if (is_own)
-    {
-      act = g_strdup_printf ("Agree a date. We suggest %s%s%s.", day,
-                             next != NULL ? ". If you have not agreed by then, escalate to " : "",
-                             next != NULL ? next : "");
-      safeguard_summary_add_step (out, act, who, NULL, 0);
-    }
   safeguard_screen_add_rule (out, task != NULL ? task : stage->name, who, by, clock->dates.due.day,
                              NULL);
-  if (!is_own && next != NULL)
+  safeguard_dispute_identify_step (out, SAFEGUARD_DISPUTE_STEP_STAGE);
+  if (next != NULL)
     {
-      act = g_strdup_printf ("If you cannot agree, escalate to %s.", next);
+      act = g_strdup_printf (is_own ? "Agree a date. If it is not resolved by then, escalate to %s."
+                                    : "If you cannot agree, escalate to %s.",
+                             next);
       safeguard_summary_add_step (out, act, "those who disagree", NULL, 0);
+      safeguard_dispute_identify_step (out, SAFEGUARD_DISPUTE_STEP_NEXT_STAGE);
     }
 }
 
 void
-safeguard_dispute_tell_position (SafeguardDisputeRuling *dispute, SafeguardSummaryParts *out)
+safeguard_dispute_tell_position (SafeguardDisputeRuling *dispute,
+                                 const char *action,
+                                 SafeguardSummaryParts *out)
 {
   SafeguardProceedingRuling *self = SAFEGUARD_PROCEEDING_RULING (dispute);
   SafeguardClock *clock = safeguard_proceeding_ruling_find_stage_clock (self);
@@ -263,9 +274,12 @@ safeguard_dispute_tell_position (SafeguardDisputeRuling *dispute, SafeguardSumma
   else if (clock->state == SAFEGUARD_CLOCK_STATE_PAST_SUGGESTED)
     tell_passed (self, clock, next, out);
   else
-    tell_suggested (self, clock, next, out);
-  if (!self->progress->at_risk)
-    safeguard_summary_add_step (out, IF_AT_RISK, "anyone involved", NULL, 0);
+    tell_suggested (self, action, clock, next, out);
+  if (self->progress->at_risk)
+    return;
+  safeguard_summary_add_step (out, IF_AT_RISK, "anyone involved", NULL, 0);
+  safeguard_summary_identify_step (out, SAFEGUARD_DISPUTE_STEP_IF_AT_RISK, SAFEGUARD_EVENT_AT_RISK,
+                                   SAFEGUARD_URGENCY_UNKNOWN);
 }
 
 /* --- whose rule it is */

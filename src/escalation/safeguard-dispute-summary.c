@@ -8,15 +8,13 @@
 #include "safeguard-ruling-findings-private.h"
 #include "safeguard-stage-private.h"
 #include "safeguard-whom-to-ring-private.h"
+#include "safeguard-dispute-steps-private.h"
 
 #include <string.h>
 
 /* The first screen of an answer on a disagreement: whose move it is and by when, and that help for
  * the child never waits for it. The words stand in the packs. */
 
-/* What is done at the stage, whichever that is, and where it goes if that does not settle it. */
-#define STAGE "stage"
-#define NEXT_STAGE "next-stage"
 /* Whose move it is no policy that is held says. */
 #define NO_STAGE "no-stage"
 #define BEGAN_AT "began-at-"
@@ -29,6 +27,13 @@
   "The reviewing officer can refer the child's case to Cafcass (Children Act 1989, section "       \
   "25B(3))."
 
+typedef struct
+{
+  const char *kind;
+  const SafeguardStageRule *stage; /* or NULL */
+  gboolean is_first;
+} Position;
+
 static const SafeguardStageRule *
 find_stage (SafeguardProceedingRuling *self)
 {
@@ -40,18 +45,68 @@ find_stage (SafeguardProceedingRuling *self)
 /* The kind of disagreement, the stage that it is at or, with "began-at-" before it, has been at
  * from the start, or that no stage is known. */
 static gboolean
+fits_position (gpointer data, const char *rule)
+{
+  const Position *self = data;
+
+  if (g_str_equal (self->kind, rule))
+    return TRUE;
+  if (self->stage == NULL)
+    return g_str_equal (rule, NO_STAGE);
+
+  g_autofree char *began_at = g_strconcat (BEGAN_AT, self->stage->id, NULL);
+
+  return g_str_equal (rule, self->stage->id) || (self->is_first && g_str_equal (rule, began_at));
+}
+
+static gboolean
 holds (gpointer ruling, const char *rule)
 {
   SafeguardProceedingRuling *self = ruling;
-  const SafeguardStageRule *stage = find_stage (self);
 
-  if (strcmp (rule, NO_STAGE) == 0)
-    return stage == NULL;
-  if (stage != NULL && g_str_has_prefix (rule, BEGAN_AT))
-    return self->progress->visits->len == 1 && strcmp (rule + strlen (BEGAN_AT), stage->id) == 0;
+  return fits_position (&(Position){SAFEGUARD_DISPUTE_RULING (ruling)->ladder->kind,
+                                    find_stage (self), self->progress->visits->len == 1},
+                        rule);
+}
 
-  return strcmp (SAFEGUARD_DISPUTE_RULING (ruling)->ladder->kind, rule) == 0
-         || (stage != NULL && strcmp (stage->id, rule) == 0);
+static void
+skip_stage (gpointer position, const char *rule, SafeguardSummaryParts *out)
+{
+}
+
+const SafeguardScreen *
+safeguard_dispute_ruling_advise_at (SafeguardDisputeRuling *self,
+                                    int stage,
+                                    gboolean is_first,
+                                    SafeguardSummaryParts *out)
+{
+  const SafeguardProcedure *procedure = SAFEGUARD_PROCEEDING_RULING (self)->procedure;
+  g_autoptr (GPtrArray) no_clocks = g_ptr_array_new ();
+  Position position = {
+      self->ladder->kind,
+      stage != SAFEGUARD_NO_STAGE ? safeguard_procedure_get_stage (procedure, (guint)stage) : NULL,
+      is_first};
+  const SafeguardScreenSubject subject = {.ruling = &position,
+                                          .layers = self->escalation->layers,
+                                          .at = &SAFEGUARD_RULING (self)->at,
+                                          .clocks = no_clocks,
+                                          .holds = fits_position,
+                                          .add_rule = skip_stage};
+
+  /* Advice for the whole process is about the first conversation. */
+  if (!is_first)
+    position.kind = "";
+
+  return safeguard_screens_show (self->escalation->screens, &subject, out);
+}
+
+void
+safeguard_dispute_identify_step (SafeguardSummaryParts *out, const char *rule)
+{
+  SafeguardSummaryStep *step = out->steps->pdata[out->steps->len - 1];
+
+  g_free (step->rule);
+  step->rule = g_strdup (rule);
 }
 
 static void
@@ -75,12 +130,16 @@ add_next_stage (SafeguardProceedingRuling *self, SafeguardSummaryParts *out)
 static void
 add_stage (gpointer ruling, const char *rule, SafeguardSummaryParts *out)
 {
+  guint n_before = out->steps->len;
+
   if (safeguard_dispute_has_position (ruling))
     return;
-  if (strcmp (rule, STAGE) == 0)
+  if (strcmp (rule, SAFEGUARD_DISPUTE_STEP_STAGE) == 0)
     safeguard_proceeding_ruling_add_stage (ruling, safeguard_phrase ("summary-agreed-day"), out);
-  else if (strcmp (rule, NEXT_STAGE) == 0)
+  else if (strcmp (rule, SAFEGUARD_DISPUTE_STEP_NEXT_STAGE) == 0)
     add_next_stage (ruling, out);
+  if (out->steps->len > n_before)
+    safeguard_dispute_identify_step (out, rule);
 }
 
 /* Who has to act, and what they do. (transfer full) */
@@ -221,7 +280,7 @@ add_doubts (SafeguardDisputeRuling *self, SafeguardSummaryParts *out)
       g_autofree char *says
           = safeguard_phrase_fill ("summary-old-steps", "year", text, (char *)NULL);
 
-      safeguard_summary_add_notice (out, says);
+      safeguard_summary_add_caveat (out, says);
     }
 }
 
@@ -258,10 +317,8 @@ add_gap_of_stage (SafeguardProceedingRuling *self, SafeguardSummaryParts *out)
       safeguard_summary_add_open (out, safeguard_gap_get_says (safeguard_list_peek (gaps, i)));
 }
 
-/* What sends the matter away from all ladders, also from one that somebody chose for it; or NULL.
- */
-static const SafeguardLadder *
-find_elsewhere (SafeguardDisputeRuling *self)
+const SafeguardLadder *
+safeguard_dispute_ruling_find_elsewhere (SafeguardDisputeRuling *self)
 {
   const SafeguardLadder *better = NULL;
 
@@ -327,6 +384,7 @@ send_to_reviewing_officers (SafeguardSummaryParts *out)
   safeguard_summary_add_step (
       out, "Ask the reviewing officer for its stages and timescales. Keep helping the child.",
       "those who disagree", safeguard_phrase ("summary-today"), 0);
+  safeguard_dispute_identify_step (out, SAFEGUARD_DISPUTE_STEP_OTHER_ROUTE);
 }
 
 static void
@@ -358,6 +416,7 @@ send_elsewhere (SafeguardDisputeRuling *self,
                        safeguard_summary_step_new (safeguard_phrase ("summary-tell-officer"),
                                                    safeguard_phrase ("summary-employer"),
                                                    safeguard_phrase ("summary-today"), 0, contact));
+      safeguard_dispute_identify_step (out, SAFEGUARD_DISPUTE_STEP_OTHER_ROUTE);
     }
   out->why = safeguard_summary_cite (safeguard_procedure_get_name (ladder->procedure),
                                      ladder->citations);
@@ -392,7 +451,7 @@ tell_position (SafeguardDisputeRuling *self,
                         && safeguard_citations_get_basis (screen->citations, SAFEGUARD_BASIS_LOCAL)
                                <= SAFEGUARD_BASIS_GUIDANCE;
   gboolean is_worded = screen != NULL && out->urgency != SAFEGUARD_URGENCY_UNKNOWN;
-  g_autofree char *headline = is_worded ? g_strdup (out->headline) : NULL;
+  g_autofree char *headline = g_strdup (out->headline);
   g_autofree char *brief = is_worded ? g_strdup (out->brief) : NULL;
 
   /* An area's own advice for an overdue stage is complete. */
@@ -409,7 +468,11 @@ tell_position (SafeguardDisputeRuling *self,
                            || safeguard_procedure_is_suggested (proceeding->procedure)
                        ? SAFEGUARD_URGENCY_TODAY
                        : SAFEGUARD_URGENCY_NEXT;
-  safeguard_dispute_tell_position (self, out);
+
+  gboolean starts_today
+      = out->steps->len > 0 && out->urgency == SAFEGUARD_URGENCY_TODAY && !is_late;
+
+  safeguard_dispute_tell_position (self, starts_today ? headline : NULL, out);
   /* An area that says itself how soon to act keeps its own words. */
   if (is_worded)
     {
@@ -447,27 +510,26 @@ tell_risk_rule (SafeguardRuling *ruling, SafeguardSummaryParts *out)
     }
 }
 
-/* Whether the disagreement is already with senior managers, or above them. */
-static gboolean
-has_reached_seniors (SafeguardProceedingRuling *self)
+int
+safeguard_dispute_find_senior_stage (SafeguardProceedingRuling *self)
 {
-  int now = self->progress->stage;
+  int usual = strcmp (self->kind, "between-partners") == 0 ? 1 : USUAL_SENIOR_STAGE;
+  int n_stages = (int)safeguard_procedure_get_n_stages (self->procedure);
 
-  if (now == SAFEGUARD_NO_STAGE || now == 0 || self->progress->outcome != NULL)
-    return FALSE;
-  for (guint i = 0; i < safeguard_procedure_get_n_stages (self->procedure); i++)
+  for (int i = 1; i < n_stages; i++)
     {
       const char *gap;
-      g_autofree const char **holders
-          = safeguard_stage_rule_list_holders (safeguard_procedure_get_stage (self->procedure, i),
-                                               safeguard_proceeding_ruling_get_day (self), &gap);
+      g_autofree const char **holders = safeguard_stage_rule_list_holders (
+          safeguard_procedure_get_stage (self->procedure, (guint)i),
+          safeguard_proceeding_ruling_get_day (self), &gap);
 
       if (g_strv_contains (holders, "senior-managers"))
-        return now >= (int)i;
+        return i;
     }
+  if (n_stages > 1 && safeguard_procedure_get_stage (self->procedure, 1)->final)
+    return 1;
 
-  return now >= USUAL_SENIOR_STAGE || find_stage (self)->final
-         || strcmp (self->kind, "between-partners") == 0;
+  return usual < n_stages ? usual : SAFEGUARD_NO_STAGE;
 }
 
 /* A child who is at risk does not wait for the stages. This is not an emergency. */
@@ -475,7 +537,8 @@ static void
 tell_risk (SafeguardRuling *ruling, SafeguardSummaryParts *out)
 {
   SafeguardProceedingRuling *self = SAFEGUARD_PROCEEDING_RULING (ruling);
-  gboolean is_senior = has_reached_seniors (self);
+  int senior = safeguard_dispute_find_senior_stage (self);
+  gboolean is_senior = senior != SAFEGUARD_NO_STAGE && self->progress->stage >= senior;
   g_autofree char *who = is_senior ? safeguard_dispute_name_stage (self, self->progress->stage)
                                    : g_strdup ("the senior managers");
   gboolean has_arrived = is_senior && !self->progress->stage_failed
@@ -494,10 +557,10 @@ tell_risk (SafeguardRuling *ruling, SafeguardSummaryParts *out)
                                    : "Today: escalate to senior managers");
   out->urgency = MAX (out->urgency, SAFEGUARD_URGENCY_TODAY);
   tell_risk_rule (ruling, out);
-  g_ptr_array_insert (
-      out->steps, 0,
-      safeguard_summary_step_new ("Agree how to keep the child safe. Keep helping the child.", who,
-                                  safeguard_phrase ("summary-today"), ruling->at.day, NULL));
+  safeguard_summary_add_step (out, "Agree how to keep the child safe. Keep helping the child.", who,
+                              safeguard_phrase ("summary-today"), ruling->at.day);
+  safeguard_dispute_identify_step (out, SAFEGUARD_EVENT_AT_RISK);
+  g_ptr_array_insert (out->steps, 0, g_ptr_array_steal_index (out->steps, out->steps->len - 1));
 }
 
 /* The national reason is that each area has its own steps, which adds nothing if we have them. */
@@ -552,8 +615,8 @@ tell_escalated (SafeguardProceedingRuling *self, SafeguardSummaryParts *out)
   out->urgency = SAFEGUARD_URGENCY_UNKNOWN;
   if (find_stage (self) != NULL)
     {
-      add_stage (self, STAGE, out);
-      add_stage (self, NEXT_STAGE, out);
+      add_stage (self, SAFEGUARD_DISPUTE_STEP_STAGE, out);
+      add_stage (self, SAFEGUARD_DISPUTE_STEP_NEXT_STAGE, out);
       return;
     }
   safeguard_summary_add_step (
@@ -563,8 +626,10 @@ tell_escalated (SafeguardProceedingRuling *self, SafeguardSummaryParts *out)
             "a decision."
           : "Ask the people it was escalated to for a decision, and agree a date.",
       "those who disagree", safeguard_phrase ("summary-today"), 0);
+  safeguard_dispute_identify_step (out, SAFEGUARD_DISPUTE_STEP_STAGE);
   safeguard_summary_add_step (out, "If it is still not resolved, escalate to the next stage.",
                               "those who disagree", NULL, 0);
+  safeguard_dispute_identify_step (out, SAFEGUARD_DISPUTE_STEP_NEXT_STAGE);
 }
 
 /* A pack may say itself how soon; else the stage does, and where none is known it is today. */
@@ -580,7 +645,19 @@ tell_stage (SafeguardProceedingRuling *self,
   if (self->progress->stage == SAFEGUARD_NO_STAGE)
     return;
   if (screen == NULL)
-    safeguard_proceeding_ruling_tell_stage (self, safeguard_phrase ("summary-agreed-day"), out);
+    {
+      safeguard_proceeding_ruling_tell_stage (self, safeguard_phrase ("summary-agreed-day"), out);
+      for (guint i = 0; i < out->steps->len; i++)
+        {
+          SafeguardSummaryStep *step = out->steps->pdata[i];
+
+          /* The other steps are those of timescales. */
+          if (step->clock != NULL)
+            continue;
+          g_free (step->rule);
+          step->rule = g_strdup (SAFEGUARD_DISPUTE_STEP_STAGE);
+        }
+    }
   if (!safeguard_proceeding_ruling_tell_day (self, out))
     tell_move (self, out);
 }
@@ -590,7 +667,7 @@ tell_dispute (SafeguardRuling *ruling, SafeguardSummaryParts *out)
 {
   SafeguardDisputeRuling *self = SAFEGUARD_DISPUTE_RULING (ruling);
   SafeguardProceedingRuling *proceeding = SAFEGUARD_PROCEEDING_RULING (ruling);
-  const SafeguardLadder *elsewhere = find_elsewhere (self);
+  const SafeguardLadder *elsewhere = safeguard_dispute_ruling_find_elsewhere (self);
   const SafeguardScreenSubject subject
       = {.ruling = self,
          .layers = self->escalation->layers,
@@ -612,7 +689,7 @@ tell_dispute (SafeguardRuling *ruling, SafeguardSummaryParts *out)
         qualify_headline ("the disagreement is over", out);
       return;
     }
-  safeguard_summary_add_notice (out, safeguard_phrase ("summary-dispute"));
+  safeguard_summary_add_safety_notice (out, safeguard_phrase ("summary-dispute"));
   tell_findings (ruling, "ladder-may-be-for-it", out);
   if (lacks_officers_process (self))
     safeguard_summary_add_notice (out, NO_OFFICERS_PROCESS " " CAFCASS);

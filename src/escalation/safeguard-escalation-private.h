@@ -146,8 +146,11 @@ const char *safeguard_dispute_ruling_find_reference (SafeguardDisputeRuling *sel
 gboolean safeguard_dispute_has_position (SafeguardProceedingRuling *self);
 /* Whether the stage depends on the words of a note. */
 gboolean safeguard_dispute_is_guessed (SafeguardDisputeRuling *self);
-/* Sets that headline, and adds the steps that follow from it. */
-void safeguard_dispute_tell_position (SafeguardDisputeRuling *self, SafeguardSummaryParts *out);
+/* Sets that headline, and adds the steps that follow from it. @action, unless it is NULL, starts
+ * the headline. */
+void safeguard_dispute_tell_position (SafeguardDisputeRuling *self,
+                                      const char *action,
+                                      SafeguardSummaryParts *out);
 /* "the senior managers", or "stage 3 (Heads of service)" if the stage at @position does not name
  * who is responsible. (transfer full) */
 char *safeguard_dispute_name_stage (SafeguardProceedingRuling *self, int position);

@@ -27,11 +27,12 @@ typedef struct
 } Process;
 
 /* The timescale in "Team managers: 3 working days", or in a stage with an `id`, a `name` and a
- * `limit`, which may also have `leads-to`. NULL for a stage in the long form. */
+ * `limit`, which may also have `leads-to` and `responds`. NULL for a stage in the long form. */
 static const SafeguardNode *
 get_short (const SafeguardNode *stage)
 {
-  guint n_keys = safeguard_node_get (stage, "leads-to") != NULL ? 4 : 3;
+  guint n_keys = 3U + (safeguard_node_get (stage, "leads-to") != NULL)
+                 + (safeguard_node_get (stage, "responds") != NULL);
 
   if (stage->n_children == n_keys && safeguard_node_say (stage, "id") != NULL
       && safeguard_node_say (stage, "name") != NULL && safeguard_node_say (stage, "limit") != NULL)
@@ -409,6 +410,7 @@ expand_stage (Process *self, SafeguardNode *stage, const SafeguardNode *written)
     {
       keep (self, stage, base, "do");
       keep (self, stage, base, "optional");
+      keep (self, stage, base, "responds");
     }
   keep (self, stage, base, "when");
   keep (self, stage, base, "first-when");
@@ -430,7 +432,10 @@ expand_stage (Process *self, SafeguardNode *stage, const SafeguardNode *written)
       g_ptr_array_add (self->kept, g_strconcat (LADDERS "/", self->id, NULL));
     }
   if (item->n_children > 1)
-    keep (self, stage, item, "leads-to");
+    {
+      keep (self, stage, item, "leads-to");
+      keep (self, stage, item, "responds");
+    }
 }
 
 static void

@@ -23,6 +23,7 @@ safeguard_sources += files(
   'safeguard-progress-next.c',
   'safeguard-progress.c',
   'safeguard-returns.c',
+  'safeguard-stage-responder.c',
   'safeguard-spread.c',
   'safeguard-stage-statistic.c',
   'safeguard-stage-visit.c',

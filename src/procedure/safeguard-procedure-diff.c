@@ -5,6 +5,7 @@
 
 #include "safeguard-procedure-inside-private.h"
 #include "safeguard-phrase-private.h"
+#include "safeguard-stage-responder-private.h"
 
 /* Two procedures, and which stage of the second each stage of the first is. */
 typedef struct
@@ -276,6 +277,10 @@ compare_stage (Comparison *self, guint one, guint two)
 
   safeguard_differences_add_term (self->out, &rule, "stage-holder", first_holders, second_holders,
                                   citations);
+  /* Without the key, who responds follows from the other terms. */
+  if (safeguard_stage_rule_holder_responds (first) != safeguard_stage_rule_holder_responds (second))
+    safeguard_differences_add_key (self->out, &rule, "responds", "responds", first->node,
+                                   second->node, citations);
   safeguard_differences_add_term (self->out, &rule, "stage-limit", first_limits, second_limits,
                                   citations);
   safeguard_differences_add_term (self->out, &rule, "leads-to", first_to, second_to, citations);

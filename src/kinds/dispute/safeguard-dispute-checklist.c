@@ -2,13 +2,13 @@
 /* A dispute's checklist: the challenge, the response and the outcome of each stage. */
 #include "safeguard-dispute-progress-private.h"
 
-#include "safeguard-text-danger-private.h"
-#include "safeguard-checklist-item-private.h"
-#include "safeguard-dispute-log-private.h"
-#include "safeguard-list-private.h"
-#include "safeguard-proceeding-private.h"
+#include "safeguard-clock-private.h"
+#include "safeguard-dispute-steps-private.h"
 
 #define THE_AGENCIES "those who disagree"
+#define RESPOND "Respond to the challenge"
+#define RESOLVE "Resolve or escalate"
+#define STAGE_ENDED "The stage has ended."
 
 typedef struct
 {
@@ -19,12 +19,36 @@ typedef struct
   GPtrArray *out;
 } Section;
 
+static gpointer
+get_ruling (const SafeguardDisputeLog *log)
+{
+  return safeguard_result_find_part (log->result, SAFEGUARD_TYPE_DISPUTE_RULING);
+}
+
+static const char *
+get_id (SafeguardEvent *event)
+{
+  return event != NULL ? safeguard_event_get_id (event) : NULL;
+}
+
+/* @number is 0 if the area's stages are not included. */
+static GListModel *
+cite_stage (const SafeguardDisputeLog *log, guint number)
+{
+  const SafeguardProceedingRuling *ruling = get_ruling (log);
+
+  return number > 0 ? safeguard_procedure_get_stage (ruling->procedure, number - 1)->citations
+                    : safeguard_procedure_get_citations (ruling->procedure);
+}
+
 static void
 add_item (const Section *self, SafeguardItemParts parts)
 {
   g_autofree char *id = g_strdup_printf ("%s/%u", parts.id, self->position);
 
   parts.id = id;
+  parts.started_by = get_id (self->stage->began_by);
+  parts.citations = cite_stage (self->log, self->stage->number);
   parts.section = self->section;
   g_ptr_array_add (self->out, safeguard_checklist_item_new (&parts));
 }
@@ -44,6 +68,8 @@ add_challenge (const Section *self)
           .id = "challenge",
           .name = "Make the challenge",
           .state = is_made ? SAFEGUARD_ITEM_STATE_DONE : SAFEGUARD_ITEM_STATE_NOT_RECORDED,
+          .done_label = "Challenge made",
+          .ended_by = get_id (stage->began_by),
           .who = stage->challenger,
           .done = is_made ? g_array_index (stage->challenges, SafeguardDisputeEntry, 0).day : 0,
           .act = is_made ? stage->challenge_act : "raised"});
@@ -53,12 +79,17 @@ static void
 add_response (const Section *self)
 {
   const SafeguardDisputeStage *stage = self->stage;
-  SafeguardItemParts parts = {.id = "response",
-                              .name = "Respond to the challenge",
-                              .state = SAFEGUARD_ITEM_STATE_NOT_RECORDED,
-                              .who = stage->body != NULL ? stage->body : stage->respondents,
-                              .done = stage->answered,
-                              .act = "responded"};
+  SafeguardItemParts parts
+      = {.id = "response",
+         .name = RESPOND,
+         .to_do_label = RESPOND ".",
+         .done_label = "Response given",
+         .is_minor = TRUE, /* the row "next" shows it */
+         .ended_by = get_id (stage->answered != 0 ? stage->answered_by : stage->ended_by),
+         .state = SAFEGUARD_ITEM_STATE_NOT_RECORDED,
+         .who = stage->body != NULL ? stage->body : stage->respondents,
+         .done = stage->answered,
+         .act = "responded"};
 
   if (stage->answered != 0)
     parts.state = SAFEGUARD_ITEM_STATE_DONE;
@@ -67,20 +98,35 @@ add_response (const Section *self)
       parts.state = SAFEGUARD_ITEM_STATE_DUE;
       parts.who = self->log->who;
     }
-  /* The decision is the response. */
   else if (stage->ending == NULL || g_str_equal (stage->ending, "decided"))
-    return;
-  else if (g_str_equal (stage->ending, "withdrawn"))
-    parts.state = SAFEGUARD_ITEM_STATE_NOT_NEEDED;
+    {
+      parts.state = SAFEGUARD_ITEM_STATE_NOT_NEEDED;
+      parts.ended_because = "The decision takes the place of a response.";
+    }
+  else
+    {
+      if (g_str_equal (stage->ending, "withdrawn"))
+        parts.state = SAFEGUARD_ITEM_STATE_NOT_NEEDED;
+      parts.ended_because = STAGE_ENDED;
+    }
   add_item (self, parts);
 }
 
+/* Once the stage's date has passed, the advice is to escalate. */
 static const char *
-find_closing_act (const Section *self)
+find_closing_act (const Section *self, const SafeguardItemParts *outcome)
 {
-  SafeguardProceedingRuling *ruling
-      = safeguard_result_find_part (self->log->result, SAFEGUARD_TYPE_DISPUTE_RULING);
+  SafeguardProceedingRuling *ruling = get_ruling (self->log);
   int decided = safeguard_procedure_find_act (ruling->procedure, "decided", NULL);
+  gboolean is_late = outcome->state == SAFEGUARD_ITEM_STATE_OVERDUE
+                     || (outcome->suggested && outcome->due < self->log->on);
+
+  if (self->stage->number == 0 ? ruling->progress->stage_failed
+                               : is_late
+                                     && safeguard_progress_find_next_stage (
+                                            ruling->progress, ruling->procedure, &ruling->parties)
+                                            != SAFEGUARD_NO_STAGE)
+    return "escalated";
 
   return self->log->turn == SAFEGUARD_DISPUTE_TURN_DECIDE && decided != SAFEGUARD_NO_ACT
                  && safeguard_procedure_get_act (ruling->procedure, (guint)decided)->provided
@@ -100,6 +146,30 @@ name_responsible (const SafeguardDisputeStage *stage)
   return holder != NULL ? holder : THE_AGENCIES;
 }
 
+/* A timescale for resolving the dispute that gives no date. The stage's outcome covers it. */
+static gboolean
+is_undated_outcome (SafeguardClock *clock)
+{
+  return clock->dates.due.day == 0
+         && g_strv_contains ((const char *const *)clock->rule->met_by, "resolved");
+}
+
+static SafeguardClock *
+find_undated_clock (const SafeguardDisputeLog *log)
+{
+  const SafeguardProceedingRuling *ruling = get_ruling (log);
+
+  for (guint i = 0; i < ruling->clocks.clocks->len; i++)
+    {
+      SafeguardClock *clock = ruling->clocks.clocks->pdata[i];
+
+      if (is_undated_outcome (clock) && safeguard_result_is_clock_unmet (log->result, clock))
+        return clock;
+    }
+
+  return NULL;
+}
+
 /* An agency need not wait for a response before it escalates, so this is never "later". */
 static void
 add_outcome (const Section *self)
@@ -109,22 +179,79 @@ add_outcome (const Section *self)
   gboolean decides = is_open && self->log->turn == SAFEGUARD_DISPUTE_TURN_DECIDE;
   SafeguardItemParts parts = {
       .id = "outcome",
-      .name = decides || g_strcmp0 (stage->ending, "decided") == 0 ? "Make a decision"
-                                                                   : "Resolve or escalate",
+      .name = decides || g_strcmp0 (stage->ending, "decided") == 0 ? "Make a decision" : RESOLVE,
       .who = name_responsible (stage),
       .done = stage->ended,
-      .act = is_open ? find_closing_act (self) : stage->ending,
+      .act = stage->ending,
+      .to_do_label = decides                      ? "Make a decision."
+                     : self->log->goes_to != NULL ? "Record the outcome when it is settled."
+                                                  : "Resolve the disagreement, or escalate it.",
+      .done_label = "Stage ended",
+      .clock = stage->clock != NULL || !is_open ? stage->clock : find_undated_clock (self->log),
+      .ended_by = get_id (stage->ended_by),
+      /* A later date would compete with acting today. */
+      .is_minor = self->log->is_at_risk,
+      .state = SAFEGUARD_ITEM_STATE_DONE,
   };
 
   if (is_open && self->log->turn == SAFEGUARD_DISPUTE_TURN_ACCEPT)
-    parts.who = self->log->who;
+    {
+      parts.who = self->log->who;
+      parts.to_do_label = "Accept the response, or take the disagreement further.";
+    }
   parts.due = safeguard_dispute_stage_get_due (stage, &parts.suggested);
-  parts.state = safeguard_item_parts_find_state (&parts, self->log->on);
-  /* A timescale can be paused, or end at a time of day. */
-  if (is_open && stage->clock != NULL)
-    parts.state = safeguard_clock_is_overdue (stage->clock) ? SAFEGUARD_ITEM_STATE_OVERDUE
-                                                            : SAFEGUARD_ITEM_STATE_DUE;
+  if (is_open)
+    {
+      parts.state = stage->clock != NULL && safeguard_clock_is_overdue (stage->clock)
+                        ? SAFEGUARD_ITEM_STATE_OVERDUE
+                        : SAFEGUARD_ITEM_STATE_DUE;
+      parts.act = find_closing_act (self, &parts);
+    }
   add_item (self, parts);
+}
+
+/* The first step that the packs advise at @stage, which is NULL if the dispute has not begun. A
+ * response shows that the agencies have been in touch. */
+static void
+add_advice (const SafeguardDisputeLog *log,
+            const SafeguardDisputeStage *stage,
+            gboolean is_first,
+            SafeguardPlan *plan)
+{
+  g_auto (SafeguardSummaryParts) advice = {0};
+
+  safeguard_summary_parts_init (&advice);
+
+  const SafeguardScreen *screen = safeguard_dispute_ruling_advise_at (
+      get_ruling (log), stage != NULL ? (int)stage->number - 1 : SAFEGUARD_NO_STAGE, is_first,
+      &advice);
+  const SafeguardSummaryStep *step = advice.steps->len > 0 ? advice.steps->pdata[0] : NULL;
+
+  if (step == NULL || safeguard_dispute_find_item (plan, step->rule) != NULL)
+    return;
+
+  SafeguardItemParts parts = {.id = step->rule,
+                              .name = step->act,
+                              .done_label = "Disagreement discussed",
+                              .section = "Advice",
+                              .state = SAFEGUARD_ITEM_STATE_DUE,
+                              .who = step->who,
+                              .citations = screen->citations,
+                              .started_by = stage != NULL ? get_id (stage->began_by) : NULL,
+                              .is_minor = TRUE};
+
+  if (stage != NULL && stage->answered_by != NULL)
+    {
+      parts.state = SAFEGUARD_ITEM_STATE_DONE;
+      parts.done = safeguard_event_peek_moment (stage->answered_by)->day;
+      parts.ended_by = get_id (stage->answered_by);
+    }
+  else if (stage != NULL ? stage->ending != NULL : log->outcome != NULL)
+    {
+      parts.state = SAFEGUARD_ITEM_STATE_NOT_NEEDED;
+      parts.ended_because = STAGE_ENDED;
+    }
+  safeguard_plan_add (plan, &parts);
 }
 
 static void
@@ -152,79 +279,147 @@ add_later_stages (const SafeguardDisputeLog *log, GPtrArray *out)
       g_autofree char *id = g_strconcat ("stage/", stage->id, NULL);
       g_autofree char *section = g_strdup_printf ("Stage %u: %s", stage->number, stage->name);
 
-      g_ptr_array_add (out, safeguard_checklist_item_new (&(SafeguardItemParts){
-                                .id = id,
-                                .name = "Escalate to this stage if there is no agreement",
-                                .section = section,
-                                .state = log->outcome != NULL ? SAFEGUARD_ITEM_STATE_NOT_NEEDED
-                                                              : SAFEGUARD_ITEM_STATE_LATER,
-                                .who = THE_AGENCIES,
-                                .act = "escalated"}));
+      g_ptr_array_add (
+          out, safeguard_checklist_item_new (&(SafeguardItemParts){
+                   .id = id,
+                   .name = "Escalate to this stage if there is no agreement",
+                   .section = section,
+                   .done_label = "Escalated to this stage",
+                   .citations = cite_stage (log, stage->number),
+                   .ended_because = log->outcome != NULL ? SAFEGUARD_DISPUTE_IS_CLOSED : NULL,
+                   .state = log->outcome != NULL ? SAFEGUARD_ITEM_STATE_NOT_NEEDED
+                                                 : SAFEGUARD_ITEM_STATE_LATER,
+                   .who = THE_AGENCIES,
+                   .act = "escalated"}));
     }
 }
 
+/* A closure that was entered late can be dated before stages that had already begun. */
 static void
-add_risk (const SafeguardDisputeLog *log, GPtrArray *out)
+add_overtaken_stages (const SafeguardDisputeLog *log, GPtrArray *out)
 {
-  if (!log->is_danger && safeguard_text_danger_is_unchecked (&log->result->context))
-    g_ptr_array_add (out, safeguard_checklist_item_new (&(SafeguardItemParts){
-                              .id = "check-danger",
-                              .name = "Check now whether a child is in danger",
-                              .section = "The child",
-                              .state = SAFEGUARD_ITEM_STATE_DUE,
-                              .who = "anyone involved",
-                              .due = log->on,
-                              .act = "immediate-risk-ended"}));
-  if (!log->is_danger && !log->is_at_risk)
-    return;
-  g_ptr_array_add (
-      out, safeguard_checklist_item_new (&(SafeguardItemParts){
-               .id = log->is_danger ? "immediate-risk" : SAFEGUARD_EVENT_AT_RISK,
-               .name = log->is_danger_suggested ? "If a child is at immediate risk, call 999 now. "
-                                                  "The words in the record suggest this"
-                       : log->is_danger         ? "Call 999 now. A child is at immediate risk"
-                                                : "Agree today how to keep the child safe",
-               .section = "The child",
-               .state = SAFEGUARD_ITEM_STATE_DUE,
-               .who = "anyone involved",
-               .due = log->on,
-               .act = log->is_danger ? "immediate-risk-ended" : SAFEGUARD_EVENT_AT_RISK_ENDED}));
+  static const char *const steps[][2] = {{"response", RESPOND}, {"outcome", RESOLVE}};
+  static const SafeguardDisputeStage unknown;
+
+  for (guint i = 1; i <= log->n_after_closure; i++)
+    for (guint j = 0; j < G_N_ELEMENTS (steps); j++)
+      add_item (&(Section){log, &unknown, log->stages->len + i, "After closure", out},
+                (SafeguardItemParts){.id = steps[j][0],
+                                     .name = steps[j][1],
+                                     .who = THE_AGENCIES,
+                                     .state = SAFEGUARD_ITEM_STATE_NOT_NEEDED,
+                                     .ended_because = SAFEGUARD_DISPUTE_IS_CLOSED});
+}
+
+static void
+add_other_route (const SafeguardDisputeLog *log, const SafeguardLadder *route, SafeguardPlan *plan)
+{
+  SafeguardDisputeRuling *ruling = get_ruling (log);
+  g_autofree char *label = route == ruling->escalation->no_ladder
+                               ? g_strdup ("Find out who decides this, and take it to them.")
+                               : g_strdup_printf ("Take this to %s.", route->goes_to);
+
+  safeguard_plan_add (
+      plan, &(SafeguardItemParts){
+                .id = SAFEGUARD_DISPUTE_STEP_OTHER_ROUTE,
+                .name = "Take it to the people who deal with this subject",
+                .to_do_label = label,
+                .done_label = "Taken to the people who deal with this subject",
+                .section = "Advice",
+                .state = log->outcome != NULL ? SAFEGUARD_ITEM_STATE_NOT_RECORDED
+                                              : SAFEGUARD_ITEM_STATE_DUE,
+                .urgency = route != ruling->escalation->no_ladder ? SAFEGUARD_URGENCY_TODAY
+                                                                  : SAFEGUARD_URGENCY_NEXT,
+                .who = THE_AGENCIES,
+                .citations = route->citations,
+                .ended_because = log->outcome != NULL ? SAFEGUARD_DISPUTE_IS_CLOSED : NULL});
+}
+
+/* A timescale can outlast the stage whose date it gave. */
+static gboolean
+is_listed (const SafeguardPlan *plan, SafeguardClock *clock, gboolean is_unmet)
+{
+  for (guint i = 0; i < plan->items->len; i++)
+    {
+      const SafeguardItemParts *item = safeguard_checklist_item_peek_parts (plan->items->pdata[i]);
+
+      if (item->clock == clock
+          && (safeguard_item_parts_is_open (item)
+              || (!is_unmet && clock->dates.met.day <= item->done)))
+        return TRUE;
+    }
+
+  return FALSE;
 }
 
 /* Such as an area's own timescale for acknowledging a challenge. */
 static void
-add_other_timescales (const SafeguardDisputeLog *log, GPtrArray *out)
+add_other_timescales (const SafeguardDisputeLog *log, SafeguardPlan *plan)
 {
-  const GPtrArray *due = safeguard_list_peek_all (safeguard_result_get_due (log->result));
-  const SafeguardDisputeStage *stage = safeguard_dispute_log_get_last (log);
+  const SafeguardProceedingRuling *ruling = get_ruling (log);
 
-  for (guint i = 0; i < due->len; i++)
+  for (guint i = 0; i < ruling->clocks.clocks->len; i++)
     {
-      SafeguardClock *clock = due->pdata[i];
+      SafeguardClock *clock = ruling->clocks.clocks->pdata[i];
+      gboolean is_unmet = safeguard_result_is_clock_unmet (log->result, clock);
 
-      if ((stage == NULL || clock != stage->clock) && safeguard_clock_get_due_text (clock) != NULL
-          && g_strcmp0 (safeguard_clock_get_starts (clock), SAFEGUARD_EVENT_AT_RISK) != 0)
-        safeguard_checklist_add_clock (log->result, clock, "Other timescales", NULL, NULL, out);
+      if ((is_unmet
+           || (clock->started.day != 0 && clock->dates.due.day != 0
+               && clock->state != SAFEGUARD_CLOCK_STATE_NOT_STARTED))
+          && !is_undated_outcome (clock) && !is_listed (plan, clock, is_unmet))
+        safeguard_checklist_add_clock (log->result, clock, "Other timescales", NULL, NULL,
+                                       plan->items);
     }
 }
 
 void
-safeguard_dispute_add_checklist (const SafeguardContext *context,
-                                 SafeguardResult *result,
-                                 GPtrArray *out)
+safeguard_dispute_add_process (const SafeguardDisputeLog *log, SafeguardPlan *plan)
 {
-  g_autoptr (SafeguardDisputeLog) log = safeguard_dispute_log_new (result);
-
-  add_risk (log, out);
   if (log->stages->len == 0)
-    g_ptr_array_add (out, safeguard_checklist_item_new (&(SafeguardItemParts){
-                              .id = "challenge/1",
-                              .name = "Make the challenge",
-                              .state = log->outcome != NULL ? SAFEGUARD_ITEM_STATE_NOT_RECORDED
-                                                            : SAFEGUARD_ITEM_STATE_DUE,
-                              .act = "raised"}));
+    safeguard_plan_add (
+        plan, &(SafeguardItemParts){
+                  .id = "challenge/1",
+                  .name = "Make the challenge",
+                  .to_do_label = "Record when the disagreement was raised, and who disagrees.",
+                  .done_label = "Challenge made",
+                  .brief = "Record the disagreement",
+                  .who = THE_AGENCIES,
+                  .state = log->outcome != NULL ? SAFEGUARD_ITEM_STATE_NOT_RECORDED
+                                                : SAFEGUARD_ITEM_STATE_DUE,
+                  .ended_because = log->outcome != NULL ? SAFEGUARD_DISPUTE_IS_CLOSED : NULL,
+                  .act = "raised"});
+  if (get_ruling (log) == NULL)
+    return;
+
+  const SafeguardLadder *route = safeguard_dispute_ruling_find_elsewhere (get_ruling (log));
+
   for (guint i = 0; i < log->stages->len; i++)
-    add_stage (log, i, out);
-  add_other_timescales (log, out);
-  add_later_stages (log, out);
+    add_stage (log, i, plan->items);
+  add_overtaken_stages (log, plan->items);
+  if (route != NULL)
+    add_other_route (log, route, plan);
+  else if (log->stages->len == 0)
+    add_advice (log, NULL, TRUE, plan);
+  for (guint i = 0; route == NULL && i < log->stages->len; i++)
+    add_advice (log, &g_array_index (log->stages, SafeguardDisputeStage, i), i == 0, plan);
+  add_other_timescales (log, plan);
+  add_later_stages (log, plan->items);
+}
+
+SafeguardChecklistItem *
+safeguard_dispute_find_item (const SafeguardPlan *plan, const char *id)
+{
+  for (guint i = plan->items->len; i-- > 0;)
+    if (g_strcmp0 (safeguard_checklist_item_get_id (plan->items->pdata[i]), id) == 0)
+      return plan->items->pdata[i];
+
+  return NULL;
+}
+
+SafeguardChecklistItem *
+safeguard_dispute_find_outcome (const SafeguardDisputeLog *log, const SafeguardPlan *plan)
+{
+  g_autofree char *id = g_strdup_printf ("outcome/%u", log->stages->len);
+
+  return safeguard_dispute_find_item (plan, id);
 }

@@ -29,6 +29,7 @@ typedef struct
   const char *body; /* who responds here in place of the agencies, such as "the executive" */
   gboolean is_suggested;
   SafeguardDayNumber began, ended;
+  SafeguardEvent *began_by, *answered_by, *ended_by;
   const char *ending;    /* "escalated", "resolved", "decided" or "withdrawn"; NULL while open */
   SafeguardClock *clock; /* the timescale for ending the stage; or NULL */
 
@@ -57,7 +58,8 @@ typedef struct
   GStringChunk *texts;
   const char *id, *area;
   SafeguardPolicy *policy;
-  GArray *stages; /* of SafeguardDisputeStage, in order */
+  GArray *stages;        /* of SafeguardDisputeStage, in order */
+  guint n_after_closure; /* escalations that are dated after the dispute ended */
   SafeguardDayNumber on, began, closed;
   const char *outcome; /* NULL while the dispute is open */
   const char *about;   /* as it was typed; or NULL */

@@ -7,6 +7,7 @@
 #include "safeguard-clock-private.h"
 #include "safeguard-escalation-private.h"
 #include "safeguard-event-fields-private.h"
+#include "safeguard-stage-responder-private.h"
 
 #define UNNAMED_CHALLENGER "the agency that raised it"
 #define UNNAMED_RESPONDENT "the other agency"
@@ -84,6 +85,22 @@ find_actor (const Reader *self, SafeguardEvent *event)
   return by != NULL ? safeguard_actors_understand (self->actors, by, NULL) : NULL;
 }
 
+/* Such as the line managers, whom each agency has. */
+static gboolean
+acts_for_either_side (const Reader *self, const char *actor)
+{
+  for (guint i = 0; i < safeguard_procedure_get_n_stages (self->ruling->procedure); i++)
+    {
+      const SafeguardStageRule *rule = safeguard_procedure_get_stage (self->ruling->procedure, i);
+
+      for (guint j = 0; j < rule->holders->len; j++)
+        if (g_str_equal (g_array_index (rule->holders, SafeguardHolderTerm, j).id, actor))
+          return !safeguard_stage_rule_holder_responds (rule);
+    }
+
+  return FALSE;
+}
+
 /* The party that @event is by, or NULL if the record does not show that. A record that lists one
  * party or none has left some out. */
 static const char *
@@ -98,7 +115,7 @@ find_party (const Reader *self, SafeguardEvent *event)
     if (safeguard_actors_sits_for (self->actors, actor, (const char *const[]){*id, NULL}))
       return *id;
 
-  return parties->n < 2 && !g_str_has_suffix (actor, "managers") ? actor : NULL;
+  return parties->n < 2 && !acts_for_either_side (self, actor) ? actor : NULL;
 }
 
 static void
@@ -113,18 +130,17 @@ await_others (const Reader *self, SafeguardDisputeStage *stage)
       g_ptr_array_add (stage->awaited, (gpointer)name_actor (self, *id));
 }
 
-/* Managers act for their own agencies. Any other holder of a stage hears both sides. */
+/* NULL if the agencies respond at this stage. (transfer full) */
 static char *
 name_body (const Reader *self, const SafeguardStageRule *rule, SafeguardDayNumber day)
 {
   const char *gap;
   g_autofree const char **holders = safeguard_stage_rule_list_holders (rule, day, &gap);
 
-  for (const char **id = holders; *id != NULL; id++)
-    if (strcmp (*id, SAFEGUARD_ACTOR_PARTIES) == 0 || g_str_has_suffix (*id, "managers"))
-      return NULL;
+  if (!safeguard_stage_rule_holder_responds (rule))
+    return NULL;
 
-  return holders[0] != NULL && gap == NULL
+  return holders[0] != NULL && gap == NULL && !g_strv_contains (holders, SAFEGUARD_ACTOR_PARTIES)
              ? safeguard_stage_rule_name_holders (rule, self->actors, day)
              : g_strdup ("the people responsible for this stage");
 }
@@ -149,6 +165,7 @@ find_clock (const Reader *self, const SafeguardStageRule *rule, const SafeguardV
                 != 0
             || clock->dates.due.day == 0 || clock->dates.due.day < visit->entered.day
             || (visit->left.day != 0 && clock->started.day > visit->left.day)
+            || (visit->left.day == 0 && clock->dates.met.day != 0)
             || g_strv_contains (met_by, "responded") || g_strv_contains (met_by, "acknowledged")
             || g_strv_contains (met_by, SAFEGUARD_EVENT_AT_RISK_ENDED))
           continue;
@@ -171,11 +188,12 @@ clear_stage (gpointer data)
 }
 
 static void
-end_stage (SafeguardDisputeStage *stage, SafeguardDayNumber day, const char *ending)
+end_stage (SafeguardDisputeStage *stage, SafeguardEvent *event, const char *ending)
 {
   if (stage == NULL || stage->ending != NULL)
     return;
-  stage->ended = day;
+  stage->ended = safeguard_event_peek_moment (event)->day;
+  stage->ended_by = event;
   stage->ending = ending;
 }
 
@@ -189,18 +207,20 @@ name_sides (const Reader *self, SafeguardDisputeStage *stage)
 
 /* @visit is NULL for a stage that the rules do not know of. */
 static void
-begin_stage (Reader *self, const SafeguardVisit *visit, SafeguardDayNumber day)
+begin_stage (Reader *self, const SafeguardVisit *visit, SafeguardEvent *event)
 {
+  SafeguardDayNumber day = safeguard_event_peek_moment (event)->day;
   SafeguardDisputeStage *last = get_last (self->log);
   SafeguardDisputeStage stage = {
       .began = day,
+      .began_by = event,
       .challenges = g_array_new (FALSE, FALSE, sizeof (SafeguardDisputeEntry)),
       .responses = g_array_new (FALSE, FALSE, sizeof (SafeguardDisputeEntry)),
       .outcomes = g_array_new (FALSE, FALSE, sizeof (SafeguardDisputeEntry)),
       .awaited = g_ptr_array_new (),
   };
 
-  end_stage (last, day, "escalated");
+  end_stage (last, event, "escalated");
   if (visit != NULL)
     {
       const SafeguardStageRule *rule
@@ -236,7 +256,6 @@ static void
 follow (Reader *self, SafeguardEvent *event, const SafeguardActRule *act)
 {
   const GArray *visits = self->ruling->progress->visits;
-  SafeguardDayNumber day = safeguard_event_peek_moment (event)->day;
   const SafeguardDisputeStage *last = get_last (self->log);
 
   if (safeguard_procedure_get_n_stages (self->ruling->procedure) == 0)
@@ -244,7 +263,7 @@ follow (Reader *self, SafeguardEvent *event, const SafeguardActRule *act)
       if (last == NULL ? act->role == SAFEGUARD_ACT_BEGINS || act->role == SAFEGUARD_ACT_PLAIN
                              || act->role == SAFEGUARD_ACT_ESCALATES
                        : last->ending == NULL && act->role == SAFEGUARD_ACT_ESCALATES)
-        begin_stage (self, NULL, day);
+        begin_stage (self, NULL, event);
       return;
     }
   for (; self->n_visits < visits->len; self->n_visits++)
@@ -253,7 +272,7 @@ follow (Reader *self, SafeguardEvent *event, const SafeguardActRule *act)
 
       if (!is_same_event (visit->event, event))
         break;
-      begin_stage (self, visit, day);
+      begin_stage (self, visit, event);
     }
 }
 
@@ -316,8 +335,10 @@ read_response (const Reader *self, SafeguardDisputeStage *stage, SafeguardEvent 
     g_ptr_array_remove (stage->awaited, (gpointer)name_actor (self, party));
   else
     g_ptr_array_set_size (stage->awaited, 0);
-  if (stage->awaited->len == 0)
-    stage->answered = safeguard_event_peek_moment (event)->day;
+  if (stage->awaited->len > 0)
+    return;
+  stage->answered_by = event;
+  stage->answered = safeguard_event_peek_moment (event)->day;
 }
 
 /* The outcome on an event that moves the dispute on is that of the stage that it leaves. */
@@ -361,7 +382,12 @@ read_event (Reader *self, SafeguardEvent *event)
   SafeguardDisputeStage *stage = get_last (log);
 
   if (stage == NULL || stage->ending != NULL)
-    return;
+    {
+      log->n_after_closure += log->outcome != NULL
+                              && (act->role == SAFEGUARD_ACT_ESCALATES
+                                  || (act->enters != SAFEGUARD_NO_STAGE && !closes));
+      return;
+    }
   if (act->role == SAFEGUARD_ACT_BEGINS || act->role == SAFEGUARD_ACT_ESCALATES)
     read_challenge (self, stage, event, act);
   else if (strcmp (act->id, "responded") == 0)
@@ -370,7 +396,7 @@ read_event (Reader *self, SafeguardEvent *event)
     stage->acknowledged = day;
   read_outcome (self, n_before, event, act);
   if (closes)
-    end_stage (stage, day, act->closes);
+    end_stage (stage, event, act->closes);
 }
 
 /* --- who needs to act next */

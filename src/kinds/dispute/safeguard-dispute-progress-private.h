@@ -1,16 +1,28 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #pragma once
 
-#include "safeguard-result-private.h"
+#include "safeguard-dispute-log-private.h"
+#include "safeguard-plan-private.h"
 
-/* The hooks add_findings(), add_checklist() and add_tables() of a dispute. */
+#define SAFEGUARD_FIELD_RISK_NOT_KNOWN "risk-not-known"
+#define SAFEGUARD_DISPUTE_ITEM_ESCALATE_RISK "escalate-for-risk"
+#define SAFEGUARD_DISPUTE_IS_CLOSED "The disagreement is closed."
+
+/* The parts of propose(), in order. Only add_process() takes a record with no events. */
+void safeguard_dispute_add_risks (const SafeguardDisputeLog *log, SafeguardPlan *plan);
+void safeguard_dispute_add_process (const SafeguardDisputeLog *log, SafeguardPlan *plan);
+void safeguard_dispute_use_advice (const SafeguardDisputeLog *log, SafeguardPlan *plan);
+
+/* Both return NULL if there is no such item. The outcome is that of the last stage so far. */
+SafeguardChecklistItem *safeguard_dispute_find_item (const SafeguardPlan *plan, const char *id);
+SafeguardChecklistItem *safeguard_dispute_find_outcome (const SafeguardDisputeLog *log,
+                                                        const SafeguardPlan *plan);
+
+/* The hooks add_findings() and add_tables() of a dispute. */
 
 void safeguard_dispute_add_date_findings (const SafeguardContext *context,
                                           SafeguardResult *result,
                                           GPtrArray *out);
-void safeguard_dispute_add_checklist (const SafeguardContext *context,
-                                      SafeguardResult *result,
-                                      GPtrArray *out);
 void safeguard_dispute_add_tables (const SafeguardContext *context,
                                    SafeguardResult *result,
                                    GPtrArray *out);

@@ -17,12 +17,12 @@
 #include "safeguard-note-private.h"
 #include "safeguard-phrase-private.h"
 #include "safeguard-text-danger-private.h"
+#include "safeguard-dispute-steps-private.h"
 
 #define RAISED "raised"
 /* Keeps the description from a converted file that has no events. It is not a step. */
 #define DESCRIBED "described"
 #define IMMEDIATE_RISK_ENDED "immediate-risk-ended"
-#define RISK_NOT_KNOWN "risk-not-known"
 #define USUAL_PROCESS "between-practitioners"
 
 /* These fields of "raised" decide the process. Only a converted file has a note. */
@@ -248,7 +248,8 @@ describe_act (SafeguardDispute *dispute, const SafeguardActRule *act)
     add_head_fields (fields, dispute->escalation);
   add_stage_fields (fields, act);
   if (act->role == SAFEGUARD_ACT_BEGINS)
-    safeguard_fields_add (fields, RISK_NOT_KNOWN, "Is it still unclear whether a child is at risk?",
+    safeguard_fields_add (fields, SAFEGUARD_FIELD_RISK_NOT_KNOWN,
+                          "Is it still unclear whether a child is at risk?",
                           SAFEGUARD_FIELD_BOOLEAN);
   put_usual_agencies_first (safeguard_fields_find (fields, "by"));
   put_usual_agencies_first (safeguard_fields_find (fields, "parties"));
@@ -436,9 +437,8 @@ evaluate (const SafeguardContext *context, SafeguardResult *result, GError **err
 /* If a child is at risk, the headline already says who must act. If the record names no challenger
  * and has no response, there is nothing to add to the stage. */
 static void
-add_turn (SafeguardResult *result, SafeguardSummaryParts *parts)
+add_turn (const SafeguardDisputeLog *log, SafeguardSummaryParts *parts)
 {
-  g_autoptr (SafeguardDisputeLog) log = safeguard_dispute_log_new (result);
   const SafeguardDisputeStage *stage = safeguard_dispute_log_get_last (log);
 
   if (log->who == NULL || log->is_danger || log->is_at_risk
@@ -453,47 +453,6 @@ add_turn (SafeguardResult *result, SafeguardSummaryParts *parts)
   safeguard_summary_add_row (parts, "next", text);
 }
 
-/* Whether the person who raised it was not sure about the risk, and nothing has settled that. */
-static gboolean
-is_risk_unknown (const SafeguardContext *context, SafeguardResult *result)
-{
-  const SafeguardProgress *progress
-      = SAFEGUARD_PROCEEDING_RULING (safeguard_result_get_dispute (result))->progress;
-  const GPtrArray *events = safeguard_history_get_events (context->history);
-  gboolean is_unknown = FALSE;
-
-  if (progress->outcome != NULL || progress->risk || progress->at_risk)
-    return FALSE;
-  for (guint i = 0; i < events->len; i++)
-    {
-      if (g_strcmp0 (safeguard_event_peek_particular (events->pdata[i], RISK_NOT_KNOWN), "true")
-          == 0)
-        is_unknown = TRUE;
-      if (strcmp (safeguard_event_get_event_type (events->pdata[i]), SAFEGUARD_EVENT_AT_RISK_ENDED)
-          == 0)
-        is_unknown = FALSE;
-    }
-
-  return is_unknown;
-}
-
-static void
-ask_about_risk (const SafeguardContext *context, SafeguardSummaryParts *parts)
-{
-  g_autofree char *headline = g_steal_pointer (&parts->headline);
-
-  parts->headline = g_strconcat ("Find out today whether a child is at risk. ", headline, NULL);
-  g_free (parts->brief);
-  parts->brief = g_strdup ("Today: find out whether a child is at risk");
-  parts->urgency = MAX (parts->urgency, SAFEGUARD_URGENCY_TODAY);
-  g_ptr_array_insert (parts->steps, 0,
-                      safeguard_summary_step_new (
-                          "Talk to your safeguarding lead. If a child is at risk, record that and "
-                          "escalate today. If not, correct the entry that says it is unclear.",
-                          "whoever raised the disagreement", safeguard_phrase ("summary-today"),
-                          context->at.day, NULL));
-}
-
 /* `at-risk-ended` also answers `risk-not-known`. */
 static void
 warn_of_unused_events (SafeguardResult *result, SafeguardSummaryParts *parts)
@@ -501,28 +460,51 @@ warn_of_unused_events (SafeguardResult *result, SafeguardSummaryParts *parts)
   SafeguardEvent *head = find_head (&result->context);
   gboolean was_unknown
       = head != NULL
-        && g_strcmp0 (safeguard_event_peek_particular (head, RISK_NOT_KNOWN), "true") == 0;
+        && g_strcmp0 (safeguard_event_peek_particular (head, SAFEGUARD_FIELD_RISK_NOT_KNOWN),
+                      "true")
+               == 0;
   const char *used[] = {was_unknown ? SAFEGUARD_EVENT_AT_RISK_ENDED : NULL, NULL};
 
   safeguard_unused_acts_summarise (result, used, parts);
 }
 
-static void
-summarise (const SafeguardContext *context, SafeguardResult *result, SafeguardSummaryParts *parts)
+/* A risk to the child can outlast the dispute. */
+static SafeguardRecordStatus
+find_status (const SafeguardDisputeLog *log)
 {
-  if (safeguard_result_get_dispute (result) != NULL)
+  const SafeguardDisputeStage *stage = safeguard_dispute_log_get_last (log);
+
+  if (log->is_at_risk)
+    return SAFEGUARD_RECORD_STATUS_OPEN;
+  if (log->outcome != NULL)
+    return SAFEGUARD_RECORD_STATUS_CLOSED;
+
+  return stage != NULL && stage->clock != NULL
+                 && safeguard_clock_get_state (stage->clock) == SAFEGUARD_CLOCK_STATE_PAUSED
+             ? SAFEGUARD_RECORD_STATUS_ON_HOLD
+             : SAFEGUARD_RECORD_STATUS_OPEN;
+}
+
+static void
+propose (const SafeguardContext *context, SafeguardResult *result, SafeguardPlan *plan)
+{
+  g_autoptr (SafeguardDisputeLog) log = safeguard_dispute_log_new (result);
+  SafeguardRuling *ruling = safeguard_result_find_part (result, SAFEGUARD_TYPE_DISPUTE_RULING);
+
+  plan->status = find_status (log);
+  if (ruling == NULL)
     {
-      add_turn (result, parts);
-      if (is_risk_unknown (context, result))
-        ask_about_risk (context, parts);
-      safeguard_text_danger_summarise (context, parts);
-      warn_of_unused_events (result, parts);
+      safeguard_summary_add_safety_notice (&plan->answer, safeguard_phrase ("summary-danger"));
+      safeguard_dispute_add_process (log, plan);
       return;
     }
-  parts->urgency = SAFEGUARD_URGENCY_NEXT;
-  parts->headline = g_strdup ("Record when the disagreement was raised, and who disagrees.");
-  parts->brief = g_strdup ("Record the disagreement");
-  safeguard_summary_add_notice (parts, safeguard_phrase ("summary-danger"));
+  safeguard_ruling_fill_summary (ruling, &plan->answer);
+  add_turn (log, &plan->answer);
+  warn_of_unused_events (result, &plan->answer);
+  safeguard_dispute_add_risks (log, plan);
+  safeguard_dispute_add_process (log, plan);
+  safeguard_dispute_use_advice (log, plan);
+  safeguard_text_danger_propose (context, plan, IMMEDIATE_RISK_ENDED);
 }
 
 /* --- steps */
@@ -556,6 +538,8 @@ add_escalation (SafeguardResult *result,
       field->is_required = TRUE;
     }
   safeguard_result_add_step (result, out, fields, step);
+  if (ruling->progress->at_risk && to == safeguard_dispute_find_senior_stage (ruling))
+    g_ptr_array_insert (out, 0, g_ptr_array_steal_index (out, out->len - 1));
 }
 
 static gboolean
@@ -591,9 +575,6 @@ add_steps (const SafeguardContext *context, SafeguardResult *result, GPtrArray *
     }
   if (needs_raising (context))
     safeguard_acts_add_step (result, out, RAISED, NULL);
-  /* Danger can outlast the dispute. */
-  if (ruling != NULL && (ruling->progress->risk || safeguard_text_danger_is_unchecked (context)))
-    safeguard_acts_add_step (result, out, IMMEDIATE_RISK_ENDED, NULL);
   if (ruling != NULL && ruling->progress->outcome != NULL && !ruling->progress->at_risk)
     return;
   safeguard_acts_add_step (result, out,
@@ -756,10 +737,9 @@ const SafeguardKind safeguard_kind_dispute = {
     .describe = describe,
     .check = check,
     .evaluate = evaluate,
-    .summarise = summarise,
+    .propose = propose,
     .add_findings = safeguard_dispute_add_date_findings,
     .add_steps = add_steps,
-    .add_checklist = safeguard_dispute_add_checklist,
     .add_tables = safeguard_dispute_add_tables,
     .convert = convert,
 };

@@ -298,6 +298,7 @@ escalation:
           name: The line managers
           do: discuss the concern, and confirm the outcome in writing
           holder: line-managers
+          responds: parties
           leads-to: [model-senior-managers]
           clocks: [model-stage-2]
           cite: *escalation
@@ -307,6 +308,7 @@ escalation:
           name: The senior managers
           do: meet, agree a plan, and inform the business unit
           holder: senior-managers
+          responds: parties
           leads-to: [model-delegated-partners]
           clocks: [model-stage-3]
           cite: *escalation

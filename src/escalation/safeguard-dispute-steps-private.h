@@ -1,0 +1,26 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#pragma once
+
+#include "safeguard-escalation-private.h"
+#include "safeguard-summary-step-private.h"
+
+/* What a record's checklist needs to know about the advice on a disagreement. */
+
+/* The rules of the steps that no pack words. */
+#define SAFEGUARD_DISPUTE_STEP_STAGE "stage"
+#define SAFEGUARD_DISPUTE_STEP_NEXT_STAGE "next-stage"
+#define SAFEGUARD_DISPUTE_STEP_OTHER_ROUTE "other-route"
+#define SAFEGUARD_DISPUTE_STEP_IF_AT_RISK "if-at-risk"
+
+/* Sets the rule of the step that was added last. */
+void safeguard_dispute_identify_step (SafeguardSummaryParts *out, const char *rule);
+/* Adds the steps that the packs advise on reaching @stage, wherever the disagreement is now.
+ * Returns their screen, or NULL if there is none. @stage may be NO_STAGE. */
+const SafeguardScreen *safeguard_dispute_ruling_advise_at (SafeguardDisputeRuling *self,
+                                                           int stage,
+                                                           gboolean is_first,
+                                                           SafeguardSummaryParts *out);
+/* The route that applies instead of an escalation process, even one that someone chose; or NULL. */
+const SafeguardLadder *safeguard_dispute_ruling_find_elsewhere (SafeguardDisputeRuling *self);
+/* The stage to go to if a child is at risk, or NO_STAGE. */
+int safeguard_dispute_find_senior_stage (SafeguardProceedingRuling *self);

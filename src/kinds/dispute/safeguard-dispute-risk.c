@@ -1,0 +1,226 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* The items of a dispute that are about the child. Only an event of its own ends one, and a new
+ * report opens it again. */
+#include "safeguard-dispute-progress-private.h"
+
+#include "safeguard-acts-private.h"
+#include "safeguard-clock-private.h"
+#include "safeguard-dispute-steps-private.h"
+#include "safeguard-event-fields-private.h"
+
+#define SECTION "The child"
+
+/* The last report of a risk, and the first event after it that could end the risk. */
+typedef struct
+{
+  SafeguardEvent *report, *ending;
+} Risk;
+
+typedef struct
+{
+  const SafeguardDisputeLog *log;
+  SafeguardProceedingRuling *ruling;
+  SafeguardPlan *plan;
+  Risk danger, at_risk, unknown;
+} Risks;
+
+static void
+follow (Risk *risk, SafeguardEvent *event, gboolean reports, gboolean ends)
+{
+  if (reports)
+    *risk = (Risk){event, NULL};
+  else if (ends && risk->ending == NULL)
+    risk->ending = event;
+}
+
+static void
+read_events (Risks *self)
+{
+  g_autoptr (GPtrArray) events = safeguard_history_sort_events (self->log->result->context.history);
+
+  for (guint i = 0; i < events->len; i++)
+    {
+      SafeguardEvent *event = events->pdata[i];
+      const SafeguardActRule *act
+          = safeguard_acts_find (self->ruling->procedure, safeguard_event_get_event_type (event));
+
+      if (act == NULL)
+        continue;
+
+      gboolean is_at_risk = g_str_equal (act->id, SAFEGUARD_EVENT_AT_RISK);
+      gboolean is_safe = g_str_equal (act->id, SAFEGUARD_EVENT_AT_RISK_ENDED);
+      gboolean closes
+          = act->closes != NULL && safeguard_event_peek_moment (event)->day == self->log->closed;
+
+      follow (&self->danger, event, act->role == SAFEGUARD_ACT_RISK, is_safe);
+      if (act->role == SAFEGUARD_ACT_RISK_ENDS)
+        self->danger.ending = event;
+      follow (&self->at_risk, event, is_at_risk, is_safe || closes);
+      follow (&self->unknown, event,
+              g_strcmp0 (safeguard_event_peek_particular (event, SAFEGUARD_FIELD_RISK_NOT_KNOWN),
+                         "true")
+                  == 0,
+              is_safe || is_at_risk);
+    }
+}
+
+static void
+add_item (const Risks *self, const Risk *risk, SafeguardItemParts parts)
+{
+  parts.section = SECTION;
+  parts.started_by = risk->report != NULL ? safeguard_event_get_id (risk->report) : NULL;
+  if (parts.state == SAFEGUARD_ITEM_STATE_DONE && risk->ending != NULL)
+    {
+      parts.done = safeguard_event_peek_moment (risk->ending)->day;
+      parts.ended_by = safeguard_event_get_id (risk->ending);
+    }
+  safeguard_plan_add (self->plan, &parts);
+}
+
+static void
+add_danger (const Risks *self)
+{
+  const SafeguardDisputeLog *log = self->log;
+
+  add_item (self, &self->danger,
+            (SafeguardItemParts){
+                .id = SAFEGUARD_EVENT_IMMEDIATE_RISK,
+                .name = log->is_danger_suggested ? "If a child is at immediate risk, call 999 now. "
+                                                   "The words in the record suggest this"
+                        : log->is_danger         ? "Call 999 now. A child is at immediate risk"
+                                                 : "Act on the immediate risk",
+                .done_label = "The immediate risk has ended",
+                .state = log->is_danger ? SAFEGUARD_ITEM_STATE_DUE : SAFEGUARD_ITEM_STATE_DONE,
+                .urgency = SAFEGUARD_URGENCY_NOW,
+                .basis = SAFEGUARD_BASIS_GUIDANCE,
+                .who = "anyone involved",
+                .act = "immediate-risk-ended"});
+}
+
+/* Both of these items are for today, so a suggested date that has passed is not shown. */
+static void
+use_risk_clock (const Risks *self, SafeguardItemParts *parts)
+{
+  const GPtrArray *clocks = self->ruling->clocks.clocks;
+
+  for (guint i = 0; parts->clock == NULL && i < clocks->len; i++)
+    if (g_strcmp0 (safeguard_clock_get_starts (clocks->pdata[i]), SAFEGUARD_EVENT_AT_RISK) == 0
+        && safeguard_result_is_clock_unmet (self->log->result, clocks->pdata[i])
+               == self->log->is_at_risk)
+      safeguard_item_parts_use_clock (parts, clocks->pdata[i]);
+  parts->by = parts->state != SAFEGUARD_ITEM_STATE_OVERDUE ? "today" : NULL;
+}
+
+/* The event that took the dispute to senior managers, or NULL. */
+static SafeguardEvent *
+find_escalation (const Risks *self, int senior)
+{
+  const SafeguardDisputeStage *last = safeguard_dispute_log_get_last (self->log);
+
+  if (last == NULL)
+    return NULL;
+  if (senior != SAFEGUARD_NO_STAGE)
+    return (int)last->number > senior ? last->began_by : NULL;
+
+  return self->log->stages->len > 1
+                 && last->began >= safeguard_event_peek_moment (self->at_risk.report)->day
+             ? last->began_by
+             : NULL;
+}
+
+static void
+add_escalation (const Risks *self, const SafeguardItemParts *keep_safe)
+{
+  int senior = safeguard_dispute_find_senior_stage (self->ruling);
+  Risk risk = {self->at_risk.report, find_escalation (self, senior)};
+  SafeguardItemParts parts
+      = {.id = SAFEGUARD_DISPUTE_ITEM_ESCALATE_RISK,
+         .name = "Escalate to senior managers",
+         .to_do_label = "Tell senior managers about the risk. Do not wait for the other stages.",
+         .done_label = "Escalated to senior managers",
+         .state = SAFEGUARD_ITEM_STATE_DUE,
+         .urgency = SAFEGUARD_URGENCY_TODAY,
+         .due = keep_safe->due,
+         .suggested = TRUE,
+         .by = "today",
+         .who = "those who disagree",
+         .act = "escalated",
+         .subject_field = "to"};
+
+  if (senior != SAFEGUARD_NO_STAGE)
+    parts.subject = safeguard_procedure_get_stage (self->ruling->procedure, (guint)senior)->id;
+  else if (safeguard_procedure_get_n_stages (self->ruling->procedure) > 0)
+    return;
+  if (risk.ending != NULL)
+    parts.state = SAFEGUARD_ITEM_STATE_DONE;
+  else if (!self->log->is_at_risk || self->log->outcome != NULL)
+    {
+      parts.state = SAFEGUARD_ITEM_STATE_NOT_NEEDED;
+      parts.ended_because = self->log->outcome != NULL ? SAFEGUARD_DISPUTE_IS_CLOSED
+                                                       : "The child is no longer at risk.";
+    }
+  add_item (self, &risk, parts);
+}
+
+static void
+add_at_risk (const Risks *self)
+{
+  SafeguardItemParts parts = {.id = SAFEGUARD_EVENT_AT_RISK,
+                              .name = "Agree today how to keep the child safe",
+                              .done_label = "The risk has been dealt with",
+                              .state = SAFEGUARD_ITEM_STATE_DUE,
+                              .urgency = SAFEGUARD_URGENCY_TODAY,
+                              .who = "the senior managers",
+                              .act = SAFEGUARD_EVENT_AT_RISK_ENDED};
+
+  use_risk_clock (self, &parts);
+  if (!self->log->is_at_risk)
+    parts.state = SAFEGUARD_ITEM_STATE_DONE;
+  add_item (self, &self->at_risk, parts);
+  add_escalation (self, &parts);
+}
+
+static void
+add_unknown (const Risks *self)
+{
+  const SafeguardDisputeLog *log = self->log;
+  SafeguardItemParts parts
+      = {.id = SAFEGUARD_FIELD_RISK_NOT_KNOWN,
+         .name = "Find out whether a child is at risk",
+         .to_do_label = "Talk to your safeguarding lead. If a child is at risk, record that and "
+                        "escalate today. If not, record that there is no risk.",
+         .done_label = "Found out whether a child is at risk",
+         .headline = "Find out today whether a child is at risk.",
+         .brief = "Today: find out whether a child is at risk",
+         .why = "The person who raised the disagreement was not sure.",
+         .state = SAFEGUARD_ITEM_STATE_DUE,
+         .urgency = SAFEGUARD_URGENCY_TODAY,
+         .who = "whoever raised the disagreement",
+         .act = SAFEGUARD_EVENT_AT_RISK_ENDED};
+
+  if (self->unknown.ending != NULL)
+    parts.state = SAFEGUARD_ITEM_STATE_DONE;
+  else if (log->outcome != NULL || log->is_danger || log->is_at_risk)
+    {
+      parts.state = SAFEGUARD_ITEM_STATE_NOT_NEEDED;
+      parts.ended_because
+          = log->outcome != NULL ? SAFEGUARD_DISPUTE_IS_CLOSED : "The record already shows a risk.";
+    }
+  add_item (self, &self->unknown, parts);
+}
+
+void
+safeguard_dispute_add_risks (const SafeguardDisputeLog *log, SafeguardPlan *plan)
+{
+  Risks self = {.log = log,
+                .ruling = safeguard_result_find_part (log->result, SAFEGUARD_TYPE_DISPUTE_RULING),
+                .plan = plan};
+
+  read_events (&self);
+  if (self.ruling->progress->risk_since.day != 0)
+    add_danger (&self);
+  if (self.at_risk.report != NULL)
+    add_at_risk (&self);
+  if (self.unknown.report != NULL)
+    add_unknown (&self);
+}
