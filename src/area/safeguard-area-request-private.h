@@ -11,6 +11,10 @@ SafeguardArea *safeguard_area_new_with_policy (SafeguardCatalogue *catalogue,
                                                SafeguardPolicy *policy,
                                                SafeguardMoment now);
 gboolean safeguard_area_has_one_policy (SafeguardArea *self);
+/* The real date, if the request gives it. An event up to that date is not taken for a typo when the
+ * request asks about an earlier time. The default is 0. */
+void safeguard_area_set_today (SafeguardArea *self, SafeguardDayNumber today);
+SafeguardDayNumber safeguard_area_get_today (SafeguardArea *self);
 /* Strings that name what a lenient request could not read, and which may be signs of harm. */
 void safeguard_area_set_not_understood (SafeguardArea *self, GPtrArray *texts);
 /* NULL unless they were set. */

@@ -41,6 +41,7 @@ struct _SafeguardArea
   SafeguardDayNumber day;
   SafeguardDayNumber policy_day; /* 0: each record has its own */
   gboolean has_one_policy;
+  SafeguardDayNumber today;
   GPtrArray *not_understood;
 };
 
@@ -164,6 +165,18 @@ gboolean
 safeguard_area_has_one_policy (SafeguardArea *self)
 {
   return self->has_one_policy;
+}
+
+void
+safeguard_area_set_today (SafeguardArea *self, SafeguardDayNumber today)
+{
+  self->today = today;
+}
+
+SafeguardDayNumber
+safeguard_area_get_today (SafeguardArea *self)
+{
+  return self->today;
 }
 
 void

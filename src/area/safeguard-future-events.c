@@ -2,6 +2,7 @@
 /* Events that are dated in the future. A fast clock or a mistyped date must not hide a report. */
 #include "safeguard-future-events-private.h"
 
+#include "safeguard-area-request-private.h"
 #include "safeguard-document-write-private.h"
 #include "safeguard-level-ruling-private.h"
 #include "safeguard-progress-private.h"
@@ -345,9 +346,11 @@ add_notices (const Search *self, guint n_from_fast_clocks)
       SafeguardEvent *event = self->events->pdata[i];
       const Move *move
           = moves != NULL ? g_hash_table_lookup (moves, safeguard_event_get_id (event)) : NULL;
+      gboolean is_past = had_happened (event)
+                         || safeguard_event_peek_moment (event)->day
+                                <= safeguard_area_get_today (self->evaluation.area);
 
-      if (move == NULL
-          && (!is_future (self, event) || (had_happened (event) && !self->evaluation.is_now)))
+      if (move == NULL && (!is_future (self, event) || (is_past && !self->evaluation.is_now)))
         continue;
 
       g_autofree char *date = safeguard_moment_to_text (safeguard_event_peek_moment (event));

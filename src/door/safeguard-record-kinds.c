@@ -498,6 +498,20 @@ drop_ruled_out_clocks (SafeguardRuling *result)
   result->clocks = safeguard_list_new_take (SAFEGUARD_TYPE_CLOCK, kept);
 }
 
+/* A review's simple file has no facts, so it is only asked about them if a step says to find out.
+ */
+static void
+drop_fact_questions (SafeguardRuling *result)
+{
+  const GPtrArray *items = safeguard_result_peek_plan (SAFEGUARD_RESULT (result))->ranked;
+
+  for (guint i = 0; i < items->len; i++)
+    if (g_strcmp0 (safeguard_checklist_item_get_act (items->pdata[i]), "facts") == 0)
+      return;
+  g_clear_object (&result->questions);
+  result->questions = safeguard_ruling_get_questions (safeguard_ruling_peek_shown (result));
+}
+
 gboolean
 safeguard_door_judge (SafeguardRequest *request,
                       const SafeguardRecordKind *kind,
@@ -542,6 +556,8 @@ safeguard_door_judge (SafeguardRequest *request,
     safeguard_newest_compare (request->newest, ruling);
   if (kind->judge == safeguard_judge_incident)
     drop_ruled_out_clocks (ruling);
+  if (kind->judge == safeguard_judge_review)
+    drop_fact_questions (ruling);
   if (request->headline && kind->write_headline != NULL)
     kind->write_headline (ruling, builder);
   else if (request->first_screen)

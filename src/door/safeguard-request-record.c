@@ -21,8 +21,12 @@ find_now (const SafeguardSubject *subject)
 SafeguardArea *
 safeguard_subject_new_area (const SafeguardSubject *subject)
 {
-  return safeguard_area_new_with_policy (subject->request->catalogue, subject->policy,
-                                         find_now (subject));
+  SafeguardArea *area = safeguard_area_new_with_policy (subject->request->catalogue,
+                                                        subject->policy, find_now (subject));
+
+  safeguard_area_set_today (area, subject->request->today);
+
+  return area;
 }
 
 SafeguardAreaRecord *

@@ -133,6 +133,7 @@ open_area (SafeguardRequest *request, const char *name, GHashTable *areas, GErro
   if (area == NULL)
     return NULL;
   safeguard_area_set_policy_day (area, request->on);
+  safeguard_area_set_today (area, request->today);
   if (areas != NULL)
     g_hash_table_insert (areas, g_strdup (name), g_object_ref (area));
 

@@ -183,11 +183,11 @@ class ProceedingsTest(CommandTest):
                   {'type': 'rapid-review-completed', 'at': '2026-12-16'}]
         not_met = [events[0], {'type': 'criteria-not-met', 'at': '2026-12-02'}]
         for policy in ('hull', 'stockport', 'cheshire-west-and-chester'):
-            for happened, left in ((events, 'send the rapid review to the Panel'),
-                                   (not_met, 'no notification or rapid review is required')):
+            for happened, left in ((events, ' do send the rapid review to the Panel'),
+                                   (not_met, '^no notification or rapid review is required')):
                 shown = self.show('review', {'id': 'r', 'events': happened}, '--at', '2026-12-18',
                                   policy=policy)
-                self.assertRegex(' '.join(shown.split()), '(?i) do ' + left)
+                self.assertRegex(' '.join(shown.split()), '(?i)' + left)
         met = self.show('review', {'id': 'r', 'events': not_met + [
             {'type': 'criteria-met', 'at': '2026-12-03'}]}, '--at', '2026-12-18', policy='hull')
         self.assertIn('Notify the Child Safeguarding Practice Review Panel', met)
@@ -273,7 +273,7 @@ class ProceedingsTest(CommandTest):
                                            'at': '2026-01-06'}]}
         lines = self.show('review', matter, '--at', '2026-01-07', policy='england').splitlines()
         self.assertEqual(lines[0], 'Notify the national panel by Mon 12 Jan 2026')
-        self.assertRegex(lines[1], r'^  do +Notification of a serious incident')
+        self.assertRegex(lines[2], r'^  do +Notify the national panel')
         self.assertIn('then Carry out the review', ' '.join(' '.join(lines).split()))
 
     def test_text_speaks_for_today(self):

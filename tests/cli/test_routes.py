@@ -77,6 +77,11 @@ def stored(kind, area, events):
     return {'safeguard-record': 1, 'kind': kind, 'id': 'c-1', 'area': area, 'events': events}
 
 
+def summary(answer, verb):
+    """A review's simple file cannot have facts, so it is not usually asked about them."""
+    return {**answer['summary'], 'questions': None} if verb == 'review' else answer['summary']
+
+
 def dates(answer):
     return [(clock['id'], clock['state'], clock['due']) for clock in answer['clocks']
             if clock['state'] != 'not-applicable']
@@ -115,13 +120,13 @@ class RoutesTest(CommandTest):
         for route, requests in routes.items():
             for request, answer, wanted in zip(simple, self.ask(*requests), expected):
                 with self.subTest(route, request=request):
-                    self.assertEqual(answer['summary'], wanted['summary'])
+                    self.assertEqual(summary(answer, verb), summary(wanted, verb))
                     if route != 'form':
                         self.assertEqual(dates(answer), dates(wanted))
         for request, wanted in zip(simple[:4], expected):
             answer = self.answer(verb, '--policy', request['policy'], '--at', request['at'], '-',
                                  '--model', given=json.dumps(request['input']).encode())
-            self.assertEqual((answer['summary'], dates(answer)), (wanted['summary'], dates(wanted)), request)
+            self.assertEqual((summary(answer, verb), dates(answer)), (summary(wanted, verb), dates(wanted)), request)
 
     def test_concerns(self):
         self.check_routes('assess', 'concern', make_concern, 'contact')

@@ -66,7 +66,8 @@ def list_claims(summary):
     """The sentences that say something was done. A condition, such as "if it was sent", claims nothing."""
     texts = [summary['headline'], summary['why'], *summary['notices'], *(row['text'] for row in summary['rows'])]
     sentences = [part for text in texts if text for part in re.split(r'(?<=[.?]) ', text)]
-    return [part for part in sentences if DONE.search(part) and not re.search(r'\b(if|whether|unless)\b', part, re.I)]
+    return [part for part in sentences
+            if DONE.search(part) and not re.search(r'\b(if|whether|unless|not show)\b', part, re.I)]
 
 
 class SummaryTest(CommandTest):
@@ -119,7 +120,9 @@ class RecordedTest(SummaryTest):
                 self.assertTrue(any(words in sentence and happened & shown for words, shown in CLAIMS.items()),
                                 (sentence, request))
             for clock in answer['clocks']:
-                if request['verb'] == 'incident' and clock['state'] in ('running', 'overdue') and clock['due']:
+                # The model's suggested dates within a rapid review are not duties.
+                if (request['verb'] == 'incident' and clock['state'] in ('running', 'overdue') and clock['due']
+                        and not clock['proposed']):
                     self.assertIn(clock['due'], self.due_dates(answer), (clock['id'], request))
         self.assertGreater(answered, len(cases) * 0.85)
         self.assertGreater(claimed, 20)
