@@ -97,6 +97,12 @@ class Steps(unittest.TestCase):
         record.add('resolved', at='2026-11-04')
         self.assertEqual(items(record)['outcome/2'].state, 'not-needed')
 
+    def test_a_closure_before_it_was_raised_leaves_it_open(self):
+        record = raised(about='allegation-against-staff')
+        record.add('step-done', step='other-route')
+        record.add('withdrawn', at='2026-11-02')
+        self.assertEqual(first_step(record)[1], 'resolved')
+
     def test_an_allegation_takes_its_own_route(self):
         self.assertEqual(first_step(raised(about='allegation-against-staff')), ('other-route', 'step-done', 'today'))
 

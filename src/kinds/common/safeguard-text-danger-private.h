@@ -8,10 +8,6 @@ gboolean safeguard_text_danger_is_described (const SafeguardContext *context);
 /* Whether an event may describe danger, and nobody has since recorded that
  * there is none. */
 gboolean safeguard_text_danger_is_unchecked (const SafeguardContext *context);
-/* Adds a notice about such text, unless the danger is already confirmed. While the danger is
- * unchecked, it also makes checking the first thing to do. */
-void safeguard_text_danger_summarise (const SafeguardContext *context,
-                                      SafeguardSummaryParts *parts);
 /* The text of each agency's return that plainly describes present danger and has no answer.
  * (transfer container) */
 GPtrArray *safeguard_text_danger_list_returns (const SafeguardContext *context);

@@ -261,33 +261,6 @@ safeguard_text_danger_list_returns (const SafeguardContext *context)
   return texts;
 }
 
-/* A reason or an agency's return often describes what has already happened. So the summary asks for
- * a check, and does not state that there is an emergency. */
-void
-safeguard_text_danger_summarise (const SafeguardContext *context, SafeguardSummaryParts *parts)
-{
-  guint n_notices = parts->notices->len;
-
-  add_notice (context, parts);
-  if (parts->danger || parts->notices->len == n_notices
-      || !safeguard_text_danger_is_unchecked (context))
-    return;
-
-  g_autofree char *headline = g_steal_pointer (&parts->headline);
-
-  parts->headline = g_strconcat ("Check now whether a child is in danger, and call 999 if so. ",
-                                 headline, NULL);
-  g_free (parts->brief);
-  parts->brief = g_strdup ("Now: check whether a child is in danger");
-  parts->urgency = SAFEGUARD_URGENCY_NOW;
-  parts->conditional = FALSE;
-  g_ptr_array_insert (
-      parts->steps, 0,
-      safeguard_summary_step_new ("Call 999 if a child is in danger now. If not, record that there "
-                                  "is no immediate danger, or correct the entry.",
-                                  NULL, safeguard_phrase ("summary-now"), 0, NULL));
-}
-
 /* A reason or an agency's return often describes what has already happened. So this asks for a
  * check, and does not state that there is an emergency. */
 static const SafeguardItemParts check = {
@@ -332,6 +305,9 @@ safeguard_text_danger_propose (const SafeguardContext *context,
   g_autoptr (GHashTable) entries = index_entries (context->history);
   g_autoptr (GPtrArray) answers = list_answers (events, entries);
   gboolean is_asked = FALSE;
+  /* The first check in a dispute keeps the id that version 1.3 gave it. */
+  const char *older_id
+      = safeguard_result_get_dispute (plan->result) != NULL ? "check-danger" : NULL;
 
   add_notice (context, &plan->answer);
   for (guint i = 0; i < events->len; i++)
@@ -344,7 +320,8 @@ safeguard_text_danger_propose (const SafeguardContext *context,
       g_autofree char *id = safeguard_item_make_id ("check-for-danger", NULL, started_by);
       SafeguardItemParts parts = check;
 
-      parts.id = id;
+      parts.id = older_id != NULL ? older_id : id;
+      older_id = NULL;
       parts.started_by = started_by;
       parts.act = act;
       if (answer != NULL)

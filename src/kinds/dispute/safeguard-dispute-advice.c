@@ -139,6 +139,20 @@ find_asked (const Advice *self)
              : self->outcome;
 }
 
+/* Advice that does not mention the stage is complete without its outcome, until it is done. */
+static void
+hide_outcome (const Advice *self, SafeguardChecklistItem *asked)
+{
+  if (!is_open (asked) || !is_open (self->outcome) || self->plan->result->steps_done->len > 0
+      || peek (self->outcome)->due != 0 || g_ptr_array_find (self->order, self->outcome, NULL))
+    return;
+
+  SafeguardItemParts parts = *peek (self->outcome);
+
+  parts.is_minor = TRUE;
+  safeguard_checklist_item_set_parts (self->outcome, &parts);
+}
+
 void
 safeguard_dispute_use_advice (const SafeguardDisputeLog *log, SafeguardPlan *plan)
 {
@@ -154,6 +168,7 @@ safeguard_dispute_use_advice (const SafeguardDisputeLog *log, SafeguardPlan *pla
 
   if (asked != NULL)
     put_first (&self, asked);
+  hide_outcome (&self, asked);
   if (is_open (unknown))
     {
       put_first (&self, unknown);

@@ -183,9 +183,10 @@ add_outcome (const Section *self)
       .who = name_responsible (stage),
       .done = stage->ended,
       .act = stage->ending,
-      .to_do_label = decides                      ? "Make a decision."
-                     : self->log->goes_to != NULL ? "Record the outcome when it is settled."
-                                                  : "Resolve the disagreement, or escalate it.",
+      .to_do_label = decides ? "Make a decision."
+                     : self->log->goes_to != NULL
+                         ? "Follow up the disagreement, and record the outcome."
+                         : "Resolve the disagreement, or escalate it.",
       .done_label = "Stage ended",
       .clock = stage->clock != NULL || !is_open ? stage->clock : find_undated_clock (self->log),
       .ended_by = get_id (stage->ended_by),

@@ -251,18 +251,31 @@ is_same_event (SafeguardEvent *counted, SafeguardEvent *event)
                 == 0;
 }
 
+/* For a process whose stages are not included. */
+static gboolean
+begins_unnamed_stage (const SafeguardDisputeLog *log, const SafeguardActRule *act)
+{
+  const SafeguardDisputeStage *last = get_last (log);
+
+  if (last == NULL)
+    return act->role == SAFEGUARD_ACT_BEGINS || act->role == SAFEGUARD_ACT_PLAIN
+           || act->role == SAFEGUARD_ACT_ESCALATES;
+  if (last->ending == NULL)
+    return act->role == SAFEGUARD_ACT_ESCALATES;
+
+  /* The rules open a dispute again if it was closed before it was raised. */
+  return act->role == SAFEGUARD_ACT_BEGINS && log->closed != last->ended;
+}
+
 /* Adds the stages that @event led into. */
 static void
 follow (Reader *self, SafeguardEvent *event, const SafeguardActRule *act)
 {
   const GArray *visits = self->ruling->progress->visits;
-  const SafeguardDisputeStage *last = get_last (self->log);
 
   if (safeguard_procedure_get_n_stages (self->ruling->procedure) == 0)
     {
-      if (last == NULL ? act->role == SAFEGUARD_ACT_BEGINS || act->role == SAFEGUARD_ACT_PLAIN
-                             || act->role == SAFEGUARD_ACT_ESCALATES
-                       : last->ending == NULL && act->role == SAFEGUARD_ACT_ESCALATES)
+      if (begins_unnamed_stage (self->log, act))
         begin_stage (self, NULL, event);
       return;
     }
