@@ -98,6 +98,25 @@ read_item (SafeguardChecklistItem *item)
   add_date (object, "done", safeguard_checklist_item_dup_done (item));
   json_object_set_string_member (object, "act", safeguard_checklist_item_get_act (item));
   json_object_set_string_member (object, "subject", safeguard_checklist_item_get_subject (item));
+  json_object_set_string_member (object, "to_do_label",
+                                 safeguard_checklist_item_get_to_do_label (item));
+  json_object_set_string_member (object, "done_label",
+                                 safeguard_checklist_item_get_done_label (item));
+  json_object_set_string_member (object, "started_by",
+                                 safeguard_checklist_item_get_started_by (item));
+  json_object_set_string_member (object, "ended_by", safeguard_checklist_item_get_ended_by (item));
+  json_object_set_string_member (object, "ended_because",
+                                 safeguard_checklist_item_get_ended_because (item));
+  json_object_set_string_member (
+      object, "urgency",
+      safeguard_enum_get_id (SAFEGUARD_TYPE_URGENCY,
+                             (int)safeguard_checklist_item_get_urgency (item)));
+  json_object_set_string_member (
+      object, "basis",
+      safeguard_enum_get_id (SAFEGUARD_TYPE_BASIS, (int)safeguard_checklist_item_get_basis (item)));
+  json_object_set_int_member (
+      object, "citations",
+      g_list_model_get_n_items (safeguard_checklist_item_get_citations (item)));
 
   return object;
 }

@@ -12,13 +12,19 @@ async function read(path) {
     isGjs ? imports.gi.GLib.file_get_contents(path)[1] : (await import('node:fs')).readFileSync(path));
 }
 
+function describe(item) {
+  const members = Object.entries(JSON.parse(JSON.stringify(item)))
+    .map(([name, value]) => [name.replace(/[A-Z]/g, letter => `_${letter.toLowerCase()}`), value]);
+  return {...Object.fromEntries(members), citations: item.citations.length};
+}
+
 function run(record, step) {
   if (step.do === 'evaluate')
     return record.evaluate(step.at, step.known);
   if (step.do === 'list') {
     const result = record.evaluate(step.at);
     const tables = result.tables.map(({id, title, columns}) => ({id, title, columns, rows: result.findTable(id).rows}));
-    return {checklist: result.checklist, tables};
+    return {checklist: result.checklist.map(describe), tables};
   }
   if (step.do === 'add')
     return {id: record.add(step.type, step.fields)};

@@ -18,12 +18,17 @@ else:
     from safeguard import Area, Error
 
 
+def describe(item):
+    return {**item, 'state': str(item.state), 'urgency': str(item.urgency), 'basis': str(item.basis),
+            'citations': len(item.citations)}
+
+
 def run(record, step):
     if step['do'] == 'evaluate':
         return record.evaluate(step.get('at'), step.get('known')).to_json()
     if step['do'] == 'list':
         result = record.evaluate(step.get('at'))
-        return json.dumps({'checklist': [{**item, 'state': str(item.state)} for item in result.checklist],
+        return json.dumps({'checklist': [describe(item) for item in result.checklist],
                            'tables': [{'id': table.id, 'title': table.title, 'columns': table.columns,
                                        'rows': result.find_table(table.id).rows} for table in result.tables]},
                           default=str)
