@@ -225,11 +225,15 @@ safeguard_area_record_evaluate (SafeguardAreaRecord *self,
   g_return_val_if_fail (error == NULL || *error == NULL, NULL);
 
   gint64 until = known != NULL ? safeguard_moment_from_date_time (known).instant : G_MAXINT64;
+  SafeguardResult *result
+      = at == NULL ? safeguard_area_record_evaluate_now (self, safeguard_area_get_now (self->area),
+                                                         until, error)
+                   : safeguard_area_record_evaluate_at (self, safeguard_moment_from_date_time (at),
+                                                        until, error);
 
-  if (at == NULL)
-    return safeguard_area_record_evaluate_now (self, safeguard_area_get_now (self->area), until,
-                                               error);
+  /* This gives the clocks their items' ids, which must not appear to change later. */
+  if (result != NULL)
+    safeguard_result_get_due (result);
 
-  return safeguard_area_record_evaluate_at (self, safeguard_moment_from_date_time (at), until,
-                                            error);
+  return result;
 }

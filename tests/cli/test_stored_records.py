@@ -198,7 +198,7 @@ class Hints(CommandTest):
 
     def test_the_library_still_uses_the_words_that_get_a_hint(self):
         sources = ''.join(source.read_text(encoding='utf-8') for ending in ('c', 'def')
-                          for source in (ROOT / 'src').glob(f'*/*.{ending}') if source.parent.name != 'cli')
+                          for source in (ROOT / 'src').rglob(f'*.{ending}') if source.parent.name != 'cli')
         sources = re.sub(r'"\s+"', '', sources)
         hints = (ROOT / 'src' / 'cli' / 'safeguard-cli-hints.def').read_text(encoding='utf-8')
         for words in re.findall(r'^HINT \("(.*)",$', hints, re.M):

@@ -18,13 +18,15 @@ FLOORS = {
     'calendar': 3, 'condition': 3, 'wording': 3, 'ruling': 4, 'procedure': 4,
     'thresholds': 5, 'governance': 5, 'reviews': 5, 'escalation': 5, 'funding': 5, 'journey': 5,
     'policy': 6, 'authoring': 6, 'search': 6, 'notes': 6, 'diary': 6, 'caseload': 6, 'office': 6, 'year': 6,
-    'area': 6, 'documents': 6, 'report': 6, 'picture': 6, 'door': 6, 'cli': 7,
+    'area': 6, 'kinds': 6, 'documents': 6, 'report': 6, 'picture': 6, 'door': 6, 'cli': 7,
 }
 MISSION = {'thresholds', 'governance', 'reviews', 'escalation', 'funding', 'journey'}
 # The command reaches these through a request, as every other program does.
 CLOSED_TO_THE_COMMAND = {'sheet', 'output', 'disclosure', 'notes', 'authoring', 'office', 'year', 'report', 'caseload'}
 # The command resolves "yesterday" in its options itself, so that it can say what it guessed.
 OPEN_TO_THE_COMMAND = 'safeguard-relative-date-private.h'
+# The kinds of record depend on area, which may reach them only through their table.
+TABLE_OF_KINDS = 'safeguard_kind_find'
 _INCLUDE = re.compile(r'^\s*#\s*include\s+["<]([^">]+)[">]', re.M)
 _MEMBER = re.compile(r'^(?:.*/)?(?P<room>[a-z]+)(?:_[a-z]+)?_safeguard-[\w-]+\.c\.o:')
 
@@ -80,8 +82,6 @@ def judge(edges):
 
 def room_of(path, source):
     parts = path.relative_to(source).parts
-    if parts[0] == 'kinds':
-        return 'area'
     return parts[0] if len(parts) > 1 else None
 
 
@@ -104,7 +104,7 @@ def call_edges(listing):
     for line in listing.splitlines():
         member = _MEMBER.match(line)
         if member:
-            room = member['room'].replace('kinds', 'area')
+            room = member['room']
             continue
         words = line.split()
         if room is None or len(words) < 2 or not words[-1].startswith('safeguard_'):
@@ -114,7 +114,7 @@ def call_edges(listing):
         else:
             homes[words[-1]] = room
     for user, symbol in wanted:
-        if symbol in homes:
+        if symbol in homes and (user, symbol) != ('area', TABLE_OF_KINDS):
             yield user, homes[symbol], f'{user} calls {symbol}'
 
 
