@@ -4,7 +4,7 @@
 #include "safeguard-json-private.h"
 #include "safeguard-result-private.h"
 
-/* The steps of a record's process. A kind adds them to an array in its add_checklist(). */
+/* The steps of a record's process. A kind adds them to the plan in its propose(). */
 
 /* Every string is borrowed, and only @id and @name are required. The date 0 means none. */
 typedef struct

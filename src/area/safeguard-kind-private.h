@@ -68,17 +68,10 @@ typedef struct
   gboolean (*evaluate) (const SafeguardContext *context, SafeguardResult *result, GError **error);
   /* Proposes the items of the checklist; see safeguard-plan-private.h. */
   void (*propose) (const SafeguardContext *context, SafeguardResult *result, SafeguardPlan *plan);
-  /* Changes the summary of the first part, or writes one if there is no part. May be NULL. */
-  void (*summarise) (const SafeguardContext *context,
-                     SafeguardResult *result,
-                     SafeguardSummaryParts *parts);
   /* Adds SafeguardFindings that none of the parts gives. May be NULL. */
   void (*add_findings) (const SafeguardContext *context, SafeguardResult *result, GPtrArray *out);
   /* Adds the steps to @out with safeguard_result_add_step(). */
   void (*add_steps) (const SafeguardContext *context, SafeguardResult *result, GPtrArray *out);
-  /* Adds SafeguardChecklistItems to @out; see safeguard-checklist-item-private.h. If this is NULL,
-   * the checklist is that of the record's procedure, if it has one. */
-  void (*add_checklist) (const SafeguardContext *context, SafeguardResult *result, GPtrArray *out);
   /* Adds SafeguardListings to @out, which takes them. May be NULL. */
   void (*add_tables) (const SafeguardContext *context, SafeguardResult *result, GPtrArray *out);
   /* Adds members of its own to the JSON object of @result. May be NULL. */

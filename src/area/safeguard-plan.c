@@ -189,8 +189,7 @@ make_plan (SafeguardResult *result)
   self->ranked = g_ptr_array_new ();
   safeguard_summary_parts_init (&self->answer);
   self->answer.is_past = SAFEGUARD_RULING (result)->is_past;
-  if (result->kind->propose != NULL)
-    result->kind->propose (&result->context, result, self);
+  result->kind->propose (&result->context, result, self);
   safeguard_step_done_apply (self);
   rank (self);
   if (self->closes_when_done

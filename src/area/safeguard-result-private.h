@@ -13,6 +13,7 @@ struct _SafeguardResult
   guint revision;           /* how many stored events were known */
   GPtrArray *stored;        /* those events, including corrections */
   GPtrArray *warnings;      /* of char *, about events that were not counted; or NULL */
+  guint n_safety_warnings;  /* these come first */
   GPtrArray *steps_done;    /* the "step-done" events, which are not in the context's history */
 
   /* For a request that asks about one part. They are set before the result is shared. */
@@ -47,6 +48,8 @@ gpointer safeguard_result_find_part (SafeguardResult *self, GType type);
 void safeguard_result_skip_event (SafeguardResult *self, SafeguardEvent *event, GError **error);
 /* Takes @warning, a sentence, and shows it in the same way. */
 void safeguard_result_take_warning (SafeguardResult *self, char *warning);
+/* The same, for a warning that must be read before the first step. */
+void safeguard_result_take_safety_warning (SafeguardResult *self, char *warning);
 /* Adds a step that records an event with @fields. @step is the step that the rules give, or NULL.
  */
 void safeguard_result_add_step (SafeguardResult *self,
@@ -57,8 +60,3 @@ void safeguard_result_add_step (SafeguardResult *self,
 void safeguard_result_add_due_steps (SafeguardResult *self, GPtrArray *out);
 /* Whether someone still has to meet @clock. */
 gboolean safeguard_result_is_clock_unmet (SafeguardResult *self, SafeguardClock *clock);
-
-/* --- lists that are made when they are first needed; (transfer full) */
-
-GPtrArray *safeguard_result_list_due (SafeguardResult *self);
-GPtrArray *safeguard_result_list_steps (SafeguardResult *self);

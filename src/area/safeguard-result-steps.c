@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
-/* The due dates and the next steps of a result. */
+/* Which of a result's clocks are unmet, and the forms for the events that would meet them. */
 #include "safeguard-result-private.h"
 
 #include <string.h>
@@ -67,49 +67,10 @@ is_unmet (SafeguardClock *clock)
   return safeguard_clock_get_kind (clock) != SAFEGUARD_TIMESCALE_KIND_NOT_BEFORE;
 }
 
-static gint64
-get_deadline (const SafeguardClock *clock)
-{
-  if (clock == NULL || clock->dates.due.day == 0)
-    return G_MAXINT64;
-
-  return clock->dates.due.has_time ? clock->dates.due.instant
-                                   : safeguard_day_number_to_instant (clock->dates.due.day + 1) - 1;
-}
-
-static int
-compare_clocks (const SafeguardClock *a, const SafeguardClock *b)
-{
-  gint64 first = get_deadline (a), second = get_deadline (b);
-
-  return (first > second) - (first < second);
-}
-
-static int
-compare_due (gconstpointer a, gconstpointer b)
-{
-  return compare_clocks (*(SafeguardClock *const *)a, *(SafeguardClock *const *)b);
-}
-
 gboolean
 safeguard_result_is_clock_unmet (SafeguardResult *self, SafeguardClock *clock)
 {
   return is_unmet (clock) && !has_lapsed (self, clock);
-}
-
-GPtrArray *
-safeguard_result_list_due (SafeguardResult *self)
-{
-  g_autoptr (GListModel) clocks = safeguard_ruling_get_clocks (SAFEGUARD_RULING (self));
-  GPtrArray *due = g_ptr_array_new ();
-
-  for (guint i = 0, n = g_list_model_get_n_items (clocks); i < n; i++)
-    if (is_unmet (safeguard_list_peek (clocks, i))
-        && !has_lapsed (self, safeguard_list_peek (clocks, i)))
-      g_ptr_array_add (due, g_object_ref (safeguard_list_peek (clocks, i)));
-  g_ptr_array_sort (due, compare_due);
-
-  return due;
 }
 
 /* A step that leads to another stage also meets whatever ends when the stage is left. */
@@ -166,32 +127,4 @@ safeguard_result_add_due_steps (SafeguardResult *self, GPtrArray *out)
         if (fields != NULL)
           safeguard_result_add_step (self, out, fields, NULL);
       }
-}
-
-static int
-rank (SafeguardNextStep *step)
-{
-  return has_act (step, "note-reviewed") ? 0 : safeguard_next_step_get_clock (step) != NULL ? 1 : 2;
-}
-
-static int
-compare_steps (gconstpointer a, gconstpointer b)
-{
-  SafeguardNextStep *first = *(SafeguardNextStep *const *)a,
-                    *second = *(SafeguardNextStep *const *)b;
-
-  return rank (first) != rank (second) ? rank (first) - rank (second)
-                                       : compare_clocks (safeguard_next_step_get_clock (first),
-                                                         safeguard_next_step_get_clock (second));
-}
-
-GPtrArray *
-safeguard_result_list_steps (SafeguardResult *self)
-{
-  GPtrArray *steps = g_ptr_array_new_with_free_func (g_object_unref);
-
-  self->kind->add_steps (&self->context, self, steps);
-  g_ptr_array_sort (steps, compare_steps);
-
-  return steps;
 }

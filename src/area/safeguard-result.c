@@ -154,11 +154,8 @@ summarise (SafeguardRuling *ruling, SafeguardSummaryParts *parts)
 {
   SafeguardResult *self = SAFEGUARD_RESULT (ruling);
   guint n = self->warnings != NULL ? self->warnings->len : 0;
-  gboolean is_about_vote = SAFEGUARD_IS_VOTE_RULING (self->shown) && ruling->lead == self->shown;
   g_autofree char *repeats = describe_repeats (self);
 
-  if (self->kind->summarise != NULL && !is_about_vote)
-    self->kind->summarise (&self->context, self, parts);
   safeguard_summary_add_notice (parts, self->shown_notice);
   if (repeats != NULL)
     g_ptr_array_add (parts->notices, g_strconcat (SAFEGUARD_ASK_AGAIN " ", repeats, NULL));
@@ -169,7 +166,10 @@ summarise (SafeguardRuling *ruling, SafeguardSummaryParts *parts)
       parts->rule = g_strdup ("No rule applies until more is recorded.");
     }
   for (guint i = 0; i < MIN (n, MAX_WARNINGS_SHOWN); i++)
-    safeguard_summary_add_notice (parts, self->warnings->pdata[i]);
+    if (i < self->n_safety_warnings)
+      safeguard_summary_add_safety_notice (parts, self->warnings->pdata[i]);
+    else
+      safeguard_summary_add_notice (parts, self->warnings->pdata[i]);
   if (n > MAX_WARNINGS_SHOWN)
     g_ptr_array_add (
         parts->notices,
@@ -182,9 +182,8 @@ write_summary (SafeguardRuling *ruling, SafeguardSummaryParts *parts)
 {
   SafeguardResult *self = SAFEGUARD_RESULT (ruling);
 
-  if (self->kind->propose == NULL
-      || (SAFEGUARD_IS_VOTE_RULING (self->shown) && ruling->lead == self->shown
-          && ruling->parts->len > 1))
+  if (SAFEGUARD_IS_VOTE_RULING (self->shown) && ruling->lead == self->shown
+      && ruling->parts->len > 1)
     return FALSE;
   *parts = safeguard_plan_summarise (safeguard_result_peek_plan (self));
   parts->is_past = ruling->is_past;
@@ -435,6 +434,14 @@ safeguard_result_take_warning (SafeguardResult *self, char *warning)
 }
 
 void
+safeguard_result_take_safety_warning (SafeguardResult *self, char *warning)
+{
+  if (self->warnings == NULL)
+    self->warnings = g_ptr_array_new_with_free_func (g_free);
+  g_ptr_array_insert (self->warnings, (int)self->n_safety_warnings++, warning);
+}
+
+void
 safeguard_result_skip_event (SafeguardResult *self, SafeguardEvent *event, GError **error)
 {
   safeguard_error_explain_event (error, event, safeguard_event_get_id (event));
@@ -483,9 +490,7 @@ safeguard_result_get_due (SafeguardResult *self)
 {
   g_return_val_if_fail (IS_USABLE (self), NULL);
 
-  return peek_list (self, &self->due, SAFEGUARD_TYPE_CLOCK,
-                    self->kind->propose != NULL ? safeguard_plan_list_due
-                                                : safeguard_result_list_due);
+  return peek_list (self, &self->due, SAFEGUARD_TYPE_CLOCK, safeguard_plan_list_due);
 }
 
 /**
@@ -505,28 +510,14 @@ safeguard_result_get_next_steps (SafeguardResult *self)
 {
   g_return_val_if_fail (IS_USABLE (self), NULL);
 
-  return peek_list (self, &self->next_steps, SAFEGUARD_TYPE_NEXT_STEP,
-                    self->kind->propose != NULL ? safeguard_plan_list_steps
-                                                : safeguard_result_list_steps);
+  return peek_list (self, &self->next_steps, SAFEGUARD_TYPE_NEXT_STEP, safeguard_plan_list_steps);
 }
 
 static GPtrArray *
 list_checklist (SafeguardResult *self)
 {
-  const GPtrArray *parts = SAFEGUARD_RULING (self)->parts;
-  GPtrArray *items = g_ptr_array_new_with_free_func (g_object_unref);
-
-  if (self->kind->propose != NULL)
-    g_ptr_array_extend (items, safeguard_result_peek_plan (self)->items, safeguard_list_copy_object,
-                        NULL);
-  else if (self->kind->add_checklist != NULL)
-    self->kind->add_checklist (&self->context, self, items);
-  else
-    for (guint i = 0; i < parts->len; i++)
-      if (SAFEGUARD_IS_PROCEEDING_RULING (parts->pdata[i]))
-        safeguard_checklist_add_procedure (self, parts->pdata[i], NULL, NULL, items);
-
-  return items;
+  return g_ptr_array_copy (safeguard_result_peek_plan (self)->items, safeguard_list_copy_object,
+                           NULL);
 }
 
 /**

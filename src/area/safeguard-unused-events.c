@@ -39,7 +39,7 @@ safeguard_unused_events_check_text (SafeguardResult *result)
           g_autofree char *date
               = safeguard_moment_to_text (safeguard_event_peek_moment (events->pdata[i]));
 
-          safeguard_result_take_warning (
+          safeguard_result_take_safety_warning (
               result,
               g_strdup_printf ("The text in the event '%s' on %s is too long, so it was not read. "
                                "Read it yourself, and call 999 if a child is in danger.",

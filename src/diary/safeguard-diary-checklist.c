@@ -251,6 +251,5 @@ safeguard_diary_list_entries (char *record,
 gboolean
 safeguard_ruling_has_checklist (SafeguardRuling *ruling)
 {
-  return SAFEGUARD_IS_RESULT (ruling) && SAFEGUARD_RESULT (ruling)->kind != NULL
-         && SAFEGUARD_RESULT (ruling)->kind->propose != NULL;
+  return SAFEGUARD_IS_RESULT (ruling) && SAFEGUARD_RESULT (ruling)->kind != NULL;
 }

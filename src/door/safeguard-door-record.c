@@ -468,6 +468,9 @@ evaluate (Opened *self, GError **error)
     held->result
         = (is_now ? safeguard_area_record_evaluate_now : safeguard_area_record_evaluate_at) (
             held->record, safeguard_moment_from_instant (at), known, error);
+  /* This gives the clocks their items' ids, whichever attribute is read first. */
+  if (held->result != NULL)
+    safeguard_result_get_due (held->result);
 
   return held->result;
 }
