@@ -155,9 +155,9 @@ def time_alone_never_clears_work(history: History) -> Faults:
 
 @invariant(*CASES, share=0.6)
 def a_deadline_does_not_move_with_the_date(history: History) -> Faults:
-    later = {step.act: step for step in history.later(14).result.summary.steps}
+    later = {step.checklist_id: step for step in history.later(14).result.summary.steps}
     for step in history.result.summary.steps:
-        new = later.get(step.act)
+        new = later.get(step.checklist_id)
         if new and step.due_day and new.due_day and new.due_day > step.due_day > history.today:
             if not is_forecast(history, step) and not is_forecast(history, new):
                 yield without_numbers(step.act), f'"{step.by}" is "{new.by}" 14 days later'

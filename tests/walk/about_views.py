@@ -110,7 +110,7 @@ def nothing_that_is_done_is_still_asked_for(history: History) -> Faults:
     news = ('facts', 'note', 'note-reviewed', 'judgement', 'significant-harm-suspected', 'referral-received',
             'taken-into-police-protection') if history.kind == 'concern' else ()
     for event in history.events:
-        is_latest = all(other is event or other['at'] < event['at']
+        is_latest = all(other is event or other['at'] < event['at'][:10]
                         for other in history.events if other['type'] in news)
         is_latest &= sum(other['type'] == 'referral-received' for other in history.events) < 2
         if event['type'] in requests and is_latest and not summary.danger:

@@ -392,7 +392,7 @@ answer_with (SafeguardPlan *plan, char *headline, const char *brief)
   answer->headline = headline;
   answer->brief = g_strdup (brief);
   answer->conditional = FALSE;
-  answer->action = MIN (answer->action, SAFEGUARD_ACTION_RECORD);
+  answer->action = SAFEGUARD_ACTION_NONE;
   plan->is_verdict = TRUE;
 }
 
