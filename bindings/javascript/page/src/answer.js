@@ -2,6 +2,7 @@
 /* eslint-env browser */
 import {element, paragraph, details} from './elements.js';
 import {dayInWords} from './days.js';
+import {statusOf} from './records/progress.js';
 
 /** @typedef {import('./types').Summary} Summary */
 
@@ -29,8 +30,18 @@ export const contactText = text => text.split(TELEPHONE).map((part, index) => in
   : element('span', {class: 'sg-phone'}, element('span', {class: 'sg-desk'}, part),
     element('a', {class: 'govuk-link sg-touch', href: `tel:${part.replaceAll(' ', '')}`}, part)));
 
-/** @param {Summary} summary */
-const notices = summary => summary.notices.map(notice => element('p', {class: 'govuk-body'}, ...withLinks(notice)));
+/** @param {string[]} texts */
+const notices = texts => texts.map(notice => element('p', {class: 'govuk-body'}, ...withLinks(notice)));
+
+/**
+ * Returns the line about sources that ends an answer, or null.
+ * @param {Summary} summary
+ * @param {string | null} [old] the warning that this copy of the page is old
+ */
+export function caveatOf({caveat}, old = null) {
+  const text = [old, caveat].filter(Boolean).join(' ');
+  return text ? element('p', {class: 'govuk-body-s sg-caveat'}, ...withLinks(text)) : null;
+}
 
 /** @param {Summary} summary */
 const provisional = summary => summary.provisional
@@ -80,12 +91,23 @@ const small = text => element('span', {class: 'sg-small'}, ...withLinks(text));
 /** @param {Summary['steps'][0]} step */
 const contactOf = ({contact}) => contact ? element('span', {class: 'sg-small'}, 'Contact: ', ...contactText(contact)) : null;
 
-/** @param {Summary} summary */
-export function stepList(summary) {
-  return element('ol', {class: 'sg-steps govuk-body'}, ...summary.steps.map(step => element('li', {},
+/** @param {Summary['steps']} steps @param {number} start */
+function numbered(steps, start) {
+  return element('ol', {class: 'sg-steps govuk-body', start}, ...steps.map(step => element('li', {},
     element('strong', {}, step.do),
     small([step.who && `Who: ${step.who}`, step.by && `When: ${step.by}`].filter(Boolean).join('. ')),
     contactOf(step))));
+}
+
+/**
+ * Returns the steps. Those that the library hides are counted and folded away.
+ * @param {Summary} summary
+ */
+export function stepList({steps}) {
+  const shown = steps.filter(step => !step.hidden);
+  const rest = steps.filter(step => step.hidden);
+  return element('div', {class: 'sg-step-list'}, numbered(shown, 1),
+    rest.length > 0 ? details(`${rest.length} more ${rest.length === 1 ? 'step' : 'steps'}`, numbered(rest, shown.length + 1)) : null);
 }
 
 /**
@@ -97,7 +119,7 @@ export function stepList(summary) {
  */
 export function answerCard(summary, ruling, old, extra = {}) {
   const {top = null, contacts = []} = extra;
-  const {words, look} = urgency(summary, ruling.clocks);
+  const {words, look} = urgency({...summary, strip: statusOf(ruling) ?? summary.strip}, ruling.clocks);
   const acts = look === 'today' || summary.urgency === 'by' || summary.action !== 'none';
   const contact = isOpen(summary) ? ruling.result?.ring?.says : null;
   return element('section', {class: `sg-answer sg-answer--${look}`, 'aria-labelledby': 'answer'},
@@ -106,17 +128,18 @@ export function answerCard(summary, ruling, old, extra = {}) {
       top,
       element('h2', {class: 'sg-do govuk-body', id: 'answer', tabindex: -1}, summary.headline),
       provisional(summary),
-      old ? paragraph(old) : null,
-      ...notices(summary),
+      ...notices(summary.safety_notices),
       acts ? paragraph('This page has not contacted anyone. You need to take these steps yourself.', 'sg-told') : null,
       summary.steps.length > 0 ? stepList(summary) : null,
+      ...notices(summary.other_notices),
       element('dl', {class: 'sg-facts govuk-body'},
         contact ? fact('Contact', ...contactText(contact)) : null,
         ...contacts,
         ...summary.rows.map(row => fact(row.name[0].toUpperCase() + row.name.slice(1), row.text)),
         summary.family ? fact('The family', family(summary)) : null,
         summary.why ? fact('Why', summary.reason ?? summary.why) : null,
-        summary.rule ? fact('Rule', summary.rule) : null)));
+        summary.rule ? fact('Rule', summary.rule) : null),
+      caveatOf(summary, old)));
 }
 
 /**
@@ -129,14 +152,16 @@ export function dangerCard(summary) {
     element('div', {class: 'sg-answer__body'},
       element('h2', {class: 'govuk-heading-l govuk-!-margin-bottom-3', id: 'do-this-now'}, conditional ? 'Check this now' : 'Do this now'),
       element('p', {class: 'sg-do govuk-body'}, summary.headline),
-      ...conditional ? [...notices(summary), element('h3', {class: 'govuk-heading-s'}, 'If it is happening now')] : [],
+      ...conditional ? [...notices(summary.safety_notices), element('h3', {class: 'govuk-heading-s'}, 'If it is happening now')] : [],
       element('ol', {class: 'sg-999steps'}, ...summary.steps.map(step => element('li', {}, step.do,
         contactOf(step)))),
-      ...conditional ? [] : notices(summary),
+      ...conditional ? [] : notices(summary.safety_notices),
+      ...notices(summary.other_notices),
       summary.family ? element('p', {class: 'govuk-body'}, family(summary)) : null,
       summary.why ? paragraph(summary.why) : null,
       provisional(summary),
-      conditional ? null : paragraph('Do this first. Come back to the questions when the child is safe.')));
+      conditional ? null : paragraph('Do this first. Come back to the questions when the child is safe.'),
+      caveatOf(summary)));
 }
 
 /**

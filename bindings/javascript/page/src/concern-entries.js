@@ -2,9 +2,10 @@
 /* eslint-env browser */
 // The entries of a concern that are not questions on its screen, such as judgements, and the forms that add or correct them.
 import {dayInWords} from './days.js';
-import {button, element} from './elements.js';
+import {button, details, element} from './elements.js';
 import {showErrors} from './error-summary.js';
 import {describeEvent, eventTitle, historyOf} from './records/history.js';
+import {MARK_DONE, STEP_DONE, withStepNames} from './records/progress.js';
 import {initialAnswers, stepForm} from './records/step-form.js';
 
 /** @typedef {import('./types').Answers} Answers */
@@ -13,6 +14,9 @@ import {initialAnswers, stepForm} from './records/step-form.js';
 /** @typedef {import('./records/types').Form} Form */
 /** @typedef {import('./records/types').RecordView} RecordView */
 /** @typedef {Pick<RecordView, 'events' | 'schemas'> & {suggested: import('./types').Suggestion[]}} Entries */
+
+// The screen has its own fields or buttons for these events.
+const ON_SCREEN = ['facts', 'note', 'note-reviewed', 'judgement', STEP_DONE];
 
 /**
  * The form that is open. It is shown again after a visit to another screen.
@@ -47,7 +51,8 @@ export async function entriesOf({record, keptRecord, note, result, schema}) {
   if (!keptRecord && result.form.notes.every(one => one.id === note.id))
     return {events: [], schemas: {}, suggested: result.suggested ?? []};
   const [events, schemas] = await Promise.all([record.currentEvents(), record.describeAll()]);
-  return {events: events.filter(event => event.id !== note.id && !['facts', 'note-reviewed'].includes(event.type)), schemas,
+  return {events: events.filter(event => event.id !== note.id && !['facts', 'note-reviewed'].includes(event.type)),
+    schemas: withStepNames(schemas, result),
     suggested: withRejected(result.suggested ?? [], events.filter(event => result.form.notes.some(one => one.id === event.id)), schema)};
 }
 
@@ -91,6 +96,29 @@ function judgementForm({name, schema}, {reporter}) {
 }
 
 /**
+ * @param {import('./records/types').NextStep} step
+ * @param {Tools} tools
+ * @returns {Form}
+ */
+const eventForm = ({act, name, schema}, tools) => ({title: name, schema, values: {at: tools.now().slice(0, 10)},
+  apply: (record, fields) => record.add(act, fields)});
+
+/**
+ * Returns the buttons for the next steps. Those that move the case on or close it are folded away.
+ * @param {import('./records/types').NextStep[]} steps
+ * @param {(step: import('./records/types').NextStep) => void} open
+ */
+function offersFor(steps, open) {
+  const events = steps.filter(step => !ON_SCREEN.includes(step.act));
+  return [
+    element('div', {class: 'sg-buttons'},
+      ...steps.filter(step => step.act === 'judgement').map(step => button(step.name, () => open(step))),
+      ...steps.filter(step => step.act === STEP_DONE).map(step => button(MARK_DONE, () => open(step)))),
+    events.length === 0 ? '' : details('Record what happened next', element('ul', {class: 'govuk-list govuk-list--spaced'},
+      ...events.map(step => element('li', {}, element('button', {type: 'button', class: 'sg-link', click: () => open(step)}, step.name)))))];
+}
+
+/**
  * A judgement has a field `signs`, and so has the screen. With the same ids, a label in the form would tick a box outside it.
  * @param {Form} form
  * @returns {Form}
@@ -115,7 +143,7 @@ function withOwnIds(form) {
  * @param {(concern: Concern, record: import('./records/area-record.js').AreaRecord) => void} screen.changed
  */
 export function entriesSection(tools, answers, {current, isSameChild, edited, changed}) {
-  const offers = element('div', {class: 'sg-buttons'});
+  const offers = element('div', {});
   const done = element('p', {class: 'govuk-body sg-done', tabindex: -1, hidden: true});
   const place = element('div', {class: 'sg-inline-form', id: 'entry-form', tabindex: -1, hidden: true});
   const history = element('div', {class: 'sg-screen'});
@@ -158,7 +186,7 @@ export function entriesSection(tools, answers, {current, isSameChild, edited, ch
       },
       cancel() {
         close();
-        (offers.querySelector('button') ?? history.querySelector('button'))?.focus();
+        (/** @type {HTMLElement | null} */ (offers.querySelector('button, summary')) ?? history.querySelector('button'))?.focus();
       },
     });
     made.ready.catch(tools.fail);
@@ -181,9 +209,9 @@ export function entriesSection(tools, answers, {current, isSameChild, edited, ch
         open(own, initialAnswers(own), concern);
         place.focus();
       };
-      const steps = form.decides && form.started ? result.next_steps.filter(step => step.act === 'judgement') : [];
+      const steps = form.started ? result.next_steps.filter(step => form.decides || step.act !== 'judgement') : [];
       if (JSON.stringify(steps) !== offered)
-        offers.replaceChildren(...steps.map(step => button(step.name, () => openForm(judgementForm(step, concern)))));
+        offers.replaceChildren(...offersFor(steps, step => openForm(step.act === 'judgement' ? judgementForm(step, concern) : eventForm(step, tools))));
       offered = JSON.stringify(steps);
       const view = /** @type {RecordView & Entries} */ ({...entries, tools, record: concern.record, author: concern.author, openForm});
       history.replaceChildren(entries.events.length > 0 ? historyOf(view) : '');

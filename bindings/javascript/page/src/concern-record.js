@@ -3,6 +3,7 @@
 // opened. So a stored event never changes, and somebody who changes their mind before saving leaves no trail.
 import {FACT, forgetChanges, givenFacts, listOf, noteOf, textOf} from './concern-answers.js';
 import {AreaRecord, Rejected} from './records/area-record.js';
+import {STEP_DONE} from './records/progress.js';
 import {defaultReference} from './records/reference.js';
 import {capitalised, readField} from './records/step-fields.js';
 
@@ -43,8 +44,13 @@ function once(cache, key, ask) {
   return /** @type {Promise<T>} */ (cache.get(key));
 }
 
-/** @param {AreaRecord} record @returns {Promise<import('./concern-types').ConcernResult>} */
-const evaluate = record => /** @type {any} */ (record.evaluate({'with-checklist': false, 'with-tables': false, 'with-form': true}));
+/**
+ * The checklist is needed only to name the steps that were marked as done.
+ * @param {AreaRecord} record
+ * @returns {Promise<import('./concern-types').ConcernResult>}
+ */
+const evaluate = record => /** @type {any} */ (record.evaluate({
+  'with-checklist': record.events.some(event => event.type === STEP_DONE), 'with-tables': false, 'with-form': true}));
 
 /**
  * Starts from the record in `answers`. Somebody can go on with their own note of today. Any other note stays as it was written.

@@ -22,7 +22,8 @@ export function dangerIn(answer) {
     return null;
   const {says, do: steps} = answer.danger;
   return {danger: true, urgency: 'now', action: 'emergency', emergency_service: null, tell_family: null, provisional: false,
-    conditional: false, short: says, headline: says, notices: [], family: null, why: null, basis: 'guidance', rule: null, rows: [],
+    conditional: false, short: says, headline: says, notices: [], safety_notices: [], other_notices: [], caveat: null,
+    family: null, why: null, basis: 'guidance', rule: null, rows: [],
     steps: steps.map(act => ({do: act, who: null, by: null, due: null, contact: null}))};
 }
 

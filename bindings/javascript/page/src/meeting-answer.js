@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: LGPL-2.1-or-later
 /* eslint-env browser */
 // The answer about a meeting: one card for the quorum, and one for each vote.
-import {stepList, urgency} from './answer.js';
+import {caveatOf, stepList, urgency} from './answer.js';
 import {dayInWords} from './days.js';
 import {element, paragraph} from './elements.js';
 import {groupForm, voteForm} from './meeting-forms.js';
@@ -64,9 +64,11 @@ function card(id, {words, look, subject}, summary, notices, links) {
     element('div', {class: 'sg-answer__body'},
       subject ? element('p', {class: 'govuk-body govuk-!-margin-bottom-2', id: `${id}-subject`}, subject) : null,
       element('h2', {class: 'sg-do govuk-body', id, tabindex: -1}, summary.headline),
-      ...[...new Set(notices)].map(notice => paragraph(notice)),
+      ...summary.safety_notices.map(notice => paragraph(notice)),
       summary.steps.length > 0 ? stepList(summary) : null,
+      ...[...new Set(notices)].map(notice => paragraph(notice)),
       element('dl', {class: 'sg-facts govuk-body'}, ...summary.rows.map(row => fact(row.name, row.text)), fact('Rule', summary.rule)),
+      caveatOf(summary),
       element('p', {class: 'govuk-body sg-screen sg-meeting-card__links'}, ...links)));
 }
 
@@ -79,10 +81,10 @@ function quorumCard(view, meeting) {
   const {summary, result} = view.evaluation;
   const headline = summary.rows.find(row => row.name === 'quorum')?.text ?? summary.headline;
   const ofVotes = new Set(result.votes.flatMap((/** @type {Part} */ vote) => vote.summary.notices));
-  const notices = [...summary.notices.filter(notice => !ofVotes.has(notice)), ...meeting.summary.notices, ...warningsOf(meeting)];
+  const notices = [...summary.other_notices.filter(notice => !ofVotes.has(notice)), ...meeting.summary.other_notices, ...warningsOf(meeting)];
   // Without a quorum, the summary cites the document that describes the group.
   const rule = meeting.findings[0].code === 'quorum-not-held' ? null : meeting.summary.rule;
-  return card('answer', quorumStatus(meeting), {...meeting.summary, headline, rule}, notices,
+  return card('answer', quorumStatus(meeting), {...meeting.summary, headline, rule, safety_notices: summary.safety_notices}, notices,
     [link('Change the group or date', '', () => view.openForm(groupForm(view)))]);
 }
 
@@ -101,9 +103,10 @@ function voteCard(view, vote, index) {
   const outcome = qualified(OUTCOME[vote.result.outcome], vote);
   // A due date matters more than the outcome.
   const {words, look} = vote.summary.urgency === 'next' ? outcome : {words: urgency(vote.summary, vote.clocks).words, look: 'today'};
-  const notices = [...vote.summary.notices.filter(notice => !result.meeting?.summary.notices.includes(notice)), ...warningsOf(vote)];
+  const notices = [...vote.summary.other_notices.filter(notice => !result.meeting?.summary.notices.includes(notice)), ...warningsOf(vote)];
   const rows = [...vote.summary.rows, ...signOff?.done ? [{name: 'Signed off', text: `By ${signOff.who} on ${dayInWords(signOff.done, 'short')}`}] : []];
-  return card(`vote-${index + 1}`, {words, look, subject: name}, {...vote.summary, rows}, notices, [
+  const caveat = vote.summary.caveat === result.meeting?.summary.caveat ? null : vote.summary.caveat;
+  return card(`vote-${index + 1}`, {words, look, subject: name}, {...vote.summary, rows, caveat}, notices, [
     link('Change this vote', `. ${name}`, () => view.openForm(voteForm(view, event))),
     signOff?.state === 'due' ? link('Record the sign-off', `. ${name}`, () => view.openStep('signed-off', {fixed: {vote: String(id)},
       values: {by: view.schemas['signed-off'].properties.by.oneOf?.find(choice => choice.title === signOff.who)?.enum[0] ?? ''}})) : null,

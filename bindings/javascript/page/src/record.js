@@ -53,6 +53,8 @@ export function asText(title, rows, ruling, tools, contacts = []) {
   const {summary} = ruling;
   const facts = /** @type {import('./types').Summary} */ (summary).rows.map(row =>
     ({isFirst: row.name === 'level' && ruling.form?.level.first, line: `${row.name[0].toUpperCase()}${row.name.slice(1)}: ${row.text}`}));
+  const caveat = [tools.old(), summary.caveat].filter(Boolean).join(' ');
+  const bullet = (/** @type {string} */ notice) => `- ${notice}`;
   const when = summary.danger ? 'Now' : urgency(summary, ruling.clocks).words;
   return [
     `${title}, ${dayInWords(tools.now())}`,
@@ -63,15 +65,17 @@ export function asText(title, rows, ruling, tools, contacts = []) {
     `Answer: ${when}. ${summary.headline}`,
     ...facts.filter(row => row.isFirst).map(row => row.line),
     ...summary.provisional ? [`Provisional. ${PROVISIONAL}`] : [],
-    ...[tools.old() ?? [], summary.notices].flat().map(notice => `- ${notice}`),
+    ...summary.safety_notices.map(bullet),
     ...summary.steps.map((/** @type {import('./types').Summary['steps'][0]} */ step, /** @type {number} */ index) =>
       `${index + 1}. ${step.do}${step.who ? ` Who: ${step.who}.` : ''}${step.by ? ` When: ${step.by}.` : ''}`
       + `${step.contact ? ` Contact: ${step.contact}.` : ''}`),
     ...contacts.map(contact => `Or call: ${contact}`),
+    ...summary.other_notices.map(bullet),
     ...facts.filter(row => !row.isFirst).map(row => row.line),
     ...summary.family ? [`The family: ${summary.family}`] : [],
     ...summary.why ? [`Why: ${summary.reason ?? summary.why}`] : [],
     ...summary.rule ? [`Rule: ${summary.rule}`] : [],
+    ...caveat ? [caveat] : [],
     '',
     basedOn(ruling, tools),
     'This answer uses the rules that this page included on that date. It does not replace professional judgement.',

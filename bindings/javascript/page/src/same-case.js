@@ -31,7 +31,7 @@ export const nextCase = answers => Object.fromEntries(Object.entries(answers).fi
 async function earlierDanger(guide, tools, answers) {
   const {ruling, typed} = await guide.view?.(answers, tools) ?? {ruling: null, typed: []};
   const danger = mostCertain([dangerIn(ruling), await findDanger({present: typed.filter(Boolean)}, tools)]);
-  return danger && {...danger, why: null, notices: [...danger.notices, 'This warning is based on the answers entered earlier.']};
+  return danger && {...danger, why: null, other_notices: [...danger.other_notices, 'This warning is based on the answers entered earlier.']};
 }
 
 /**

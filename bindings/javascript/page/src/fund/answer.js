@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: LGPL-2.1-or-later
 /* eslint-env browser */
 // What is left in a fund: the main figures, the library's summary, and anything to check.
-import {fact} from '../answer.js';
+import {caveatOf, fact} from '../answer.js';
 import {button, element, paragraph} from '../elements.js';
 import {capitalised, pounds} from '../records/step-fields.js';
 import {amountIn, pastYearEnd, shownYear, statementOf} from './statement.js';
@@ -42,7 +42,7 @@ export function answerOf(view) {
   const {summary} = view.evaluation;
   const {tables, uncarried, years} = statementOf(view);
   const hasSpending = amountIn(tables.totals, 'spent') !== null;
-  const notices = [uncarried && `${uncarried} To change it, select “Contributions”.`, view.tools.old(), ...summary.notices];
+  const notices = [...summary.safety_notices, uncarried && `${uncarried} To change it, select “Contributions”.`, ...summary.other_notices];
   return element('div', {},
     pastYearEnd(view) && !years[0].has_figures
       ? paragraph(`This is ${shownYear(view).year}. To start ${years[0].year}, choose it as the financial year.`, 'sg-note sg-screen') : null,
@@ -56,7 +56,8 @@ export function answerOf(view) {
         ...notices.map(notice => notice ? paragraph(notice) : null),
         element('dl', {class: 'sg-facts govuk-body'},
           ...summary.rows.filter(row => !SHOWN_BELOW.includes(row.name)).map(row => fact(capitalised(row.name), row.text)),
-          summary.rule ? fact('Rule', summary.rule) : null))));
+          summary.rule ? fact('Rule', summary.rule) : null),
+        caveatOf(summary, view.tools.old()))));
 }
 
 /**

@@ -19,7 +19,7 @@ const keyFigure = ({id, count: number, label, provisional}) => element('li', {cl
  * @returns {import('../types').Summary | null}
  */
 export const dangerOf = ({overview: {dangers: [headline, ...others]}, summary}) => headline === undefined ? null
-  : /** @type {any} */ ({...summary, danger: true, urgency: 'now', provisional: false, headline, notices: others});
+  : /** @type {any} */ ({...summary, danger: true, urgency: 'now', provisional: false, headline, safety_notices: others, other_notices: []});
 
 /** @param {Year} answer */
 export const overviewOf = ({overview, questions}) => [

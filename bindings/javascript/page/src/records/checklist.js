@@ -3,6 +3,7 @@
 // A record's checklist. The open steps come first, and the others are folded away.
 import {dayInWords} from '../days.js';
 import {details, element, paragraph} from '../elements.js';
+import {STEP_DONE} from './progress.js';
 import {capitalised} from './step-fields.js';
 
 /** @typedef {import('./types').ChecklistItem} ChecklistItem */
@@ -29,7 +30,7 @@ export const canRecord = item => item.act !== null && item.state !== 'done' && i
  */
 export function openItem(view, {act, name, subject, fields}, options = {}) {
   const step = view.evaluation.result.next_steps.find(one => one.act === act);
-  view.openStep(String(act), {...subject ? {title: name} : {}, schema: step?.schema, fixed: fields, ...options});
+  view.openStep(String(act), {...subject || act === STEP_DONE ? {title: name} : {}, schema: step?.schema, fixed: fields, ...options});
 }
 
 /** @param {ChecklistItem} item @param {string} [words] */
@@ -57,8 +58,9 @@ export const itemButton = (label, subject, press) => element('button', {type: 'b
 /** @param {ChecklistItem} item @param {OpenItem} open */
 function row(item, open) {
   return element('li', {},
-    element('div', {}, element('span', {class: 'sg-typed'}, item.name),
+    element('div', {}, element('span', {class: 'sg-typed'}, item.state === 'done' ? item.done_label : item.to_do_label),
       element('span', {class: 'sg-checklist__state'}, stateTag(item), ' ', dateOf(item)),
+      item.ended_because ? element('span', {class: 'sg-small sg-typed'}, item.ended_because) : null,
       item.who && canRecord(item) ? element('span', {class: 'sg-small'}, `Who: ${item.who}`) : null),
     canRecord(item) ? itemButton('Record', item.name, () => open(item)) : null);
 }
@@ -74,23 +76,23 @@ function bySection(items, open) {
 /**
  * Returns the checklist, or null if it is empty.
  * @param {RecordView} view
- * @param {{items?: ChecklistItem[], open?: OpenItem}} options for a screen that shows some items or forms in its own way
+ * @param {{items?: ChecklistItem[], open?: OpenItem, title?: string}} options for a screen that shows some items or forms in its own way
  */
-export function checklistOf(view, {items = view.evaluation.checklist, open = item => openItem(view, item)} = {}) {
+export function checklistOf(view, {items = view.evaluation.checklist, open = item => openItem(view, item), title = 'Checklist'} = {}) {
   if (items.length === 0)
     return null;
   const now = items.filter(isOpen);
   return element('section', {class: 'sg-checklist', 'aria-labelledby': 'checklist'},
-    element('h2', {class: 'govuk-heading-m', id: 'checklist'}, 'Checklist'),
+    element('h2', {class: 'govuk-heading-m', id: 'checklist'}, title),
     ...now.length > 0 ? bySection(now, open) : [paragraph('No step on this list is due now.')],
-    ...FOLDED.map(([title, states]) => {
+    ...FOLDED.map(([name, states]) => {
       const folded = items.filter(item => states.includes(item.state));
-      return folded.length > 0 ? details(`${title} (${folded.length})`, ...bySection(folded, open)) : null;
+      return folded.length > 0 ? details(`${name} (${folded.length})`, ...bySection(folded, open)) : null;
     }));
 }
 
 /** Paper has every step. */
 export function unfoldChecklist() {
-  for (const folded of document.querySelectorAll('.sg-checklist details'))
+  for (const folded of document.querySelectorAll('.sg-checklist details, .sg-step-list details'))
     folded.setAttribute('open', '');
 }

@@ -3,6 +3,7 @@
 // What has been recorded, and the form that corrects it.
 import {dayInWords} from '../days.js';
 import {button, details, element} from '../elements.js';
+import {STEP_DONE} from './progress.js';
 import {valueInWords} from './step-fields.js';
 
 /** @typedef {import('./types').RecordView} RecordView */
@@ -119,7 +120,7 @@ export const showAllEntries = () => document.getElementById(SHOW_ALL)?.click();
  * @param {string[]} offered the types that are offered elsewhere
  */
 export function otherSteps(view, offered) {
-  const others = Object.entries(view.schemas).filter(([type]) => !offered.includes(type))
+  const others = Object.entries(view.schemas).filter(([type]) => type !== STEP_DONE && !offered.includes(type))
     .sort(([, a], [, b]) => a.title.localeCompare(b.title));
   return others.length === 0 ? null : details('Record something else', element('ul', {class: 'govuk-list govuk-list--spaced'},
     ...others.map(([type, {title}]) => element('li', {},

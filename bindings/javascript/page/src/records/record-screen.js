@@ -17,6 +17,7 @@ import {changeArea} from './change-area.js';
 import {describeEvent, eventTitle, historyOf} from './history.js';
 import {authorField, newRecordForm} from './new-record.js';
 import {saveCalendar, saveRecord} from './parts.js';
+import {MARK_DONE, STEP_DONE, statusLine, withStepNames} from './progress.js';
 import {forgetReference} from './reference.js';
 import {capitalised} from './step-fields.js';
 import {initialAnswers, stepForm} from './step-form.js';
@@ -239,7 +240,7 @@ function show(screen, tools, answers, earlier) {
         await draw();
       },
     };
-    view.schemas = {...schemas, ...screen.schemas?.(view)};
+    view.schemas = {...withStepNames(schemas, evaluation), ...screen.schemas?.(view)};
     return view;
   }
 
@@ -248,6 +249,7 @@ function show(screen, tools, answers, earlier) {
     const {record, evaluation} = view;
     const state = element('p', {class: 'govuk-body', role: 'status'}, isUnsaved(answers)
       ? element('span', {}, element('strong', {class: 'sg-tag'}, 'Not saved'), ' This page keeps nothing after you close it.') : '');
+    const advice = evaluation.result.next_steps.find(step => step.act === STEP_DONE);
     const copied = element('div', {role: 'status'});
     /** @type {[string, string][]} */
     const rows = [['Reference', record.id], ['Area', record.areaName]];
@@ -260,6 +262,7 @@ function show(screen, tools, answers, earlier) {
         wasUnsaved = false;
         state.textContent = 'Saved to your downloads. To continue later, open that file from the start page. Keep it secure.';
       }, true),
+      advice ? button(MARK_DONE, () => view.openStep(STEP_DONE, {schema: advice.schema})) : null,
       evaluation.result.due.some(clock => clock.due) ? button('Add to my calendar', () => run(() => saveCalendar([record], tools))) : null,
       screen.isAboutChild ? button('Copy for the case record', () => run(() => copy(text(), copied))) : null,
       button('Print', () => window.print())), state, copied, authorField(answers), changeArea(view, screen.areaLabel));
@@ -272,7 +275,7 @@ function show(screen, tools, answers, earlier) {
     const changed = earlier !== null && earlier !== summary.headline
       ? paragraph(`The answer has changed since you saved this file. The previous answer was: ${earlier}`, 'sg-note') : null;
     turnTo(screen.title, true,
-      paragraph(`${screen.name} ${record.id}, ${record.areaName}`, 'sg-of'),
+      paragraph(`${screen.name} ${record.id}, ${record.areaName}`, 'sg-of'), statusLine(evaluation),
       // Removing the last confirmation would move the control that is being used.
       confirmation ? paragraph(confirmation, 'sg-done') : editedId ? page.querySelector('.sg-done') : null, changed, missingRulesNote(record),
       element('div', {class: beside.some(Boolean) ? 'sg-two' : 'sg-narrow'},

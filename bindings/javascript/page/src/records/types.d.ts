@@ -57,6 +57,7 @@ export interface NextStep {
   holder_name: string;
   schema: Schema;
   clock: Clock | null;
+  checklist_id: string | null;
 }
 
 export interface Clock {
@@ -69,12 +70,17 @@ export interface Clock {
   state: string;
   overdue: boolean;
   left: string | null;
+  checklist_id?: string;
   [member: string]: any;
 }
 
 export interface ChecklistItem {
   id: string;
   name: string;
+  to_do_label: string;
+  done_label: string;
+  urgency: Summary['urgency'];
+  ended_because: string | null;
   section: string | null;
   state: 'done' | 'due' | 'overdue' | 'later' | 'not-needed' | 'not-recorded';
   who: string | null;
@@ -108,7 +114,7 @@ export interface DocumentInfo {
 export interface Evaluation {
   summary: Summary;
   policy: {name: string; on: string};
-  result: {due: Clock[]; next_steps: NextStep[]; provisional: boolean; [kind: string]: any};
+  result: {status: 'open' | 'on-hold' | 'closed'; due: Clock[]; next_steps: NextStep[]; provisional: boolean; [kind: string]: any};
   findings: {code: string; message: string; event?: string; detail?: string}[];
   clocks: Clock[];
   checklist: ChecklistItem[];

@@ -21,6 +21,7 @@ import {mayDelete, unsaved} from '../unsaved.js';
 import {asText, copy, entered, forPaper} from '../record.js';
 import {Rejected} from '../records/area-record.js';
 import {saveRecord} from '../records/parts.js';
+import {statusLine} from '../records/progress.js';
 import {missingRulesNote} from '../rules/saved-with.js';
 import {hasCase} from '../same-case.js';
 
@@ -238,7 +239,7 @@ function show(tools, answers, earlier) {
     card.replaceChildren(summary.danger ? levelOf(result, record.areaName) ?? '' : concernCard(result, record.areaName, tools.old()));
     if (earlier !== null && earlier !== summary.headline)
       card.prepend(paragraph(`The answer has changed since you saved this file. The previous answer was: ${earlier}`, 'sg-note'));
-    card.prepend(missingRulesNote(record) ?? '');
+    card.prepend(missingRulesNote(record) ?? '', statusLine(result) ?? '');
     pointer.showResult(result);
     return true;
   }

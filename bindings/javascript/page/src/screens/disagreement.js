@@ -50,9 +50,9 @@ function stepsOf(view) {
  */
 function answerOf({evaluation, tools}) {
   const {summary} = evaluation;
-  const {closed, stage, by_reference: policy} = evaluation.result.dispute?.result ?? {};
+  const {stage, by_reference: policy} = evaluation.result.dispute?.result ?? {};
   const isUndated = !summary.steps.some(step => step.due) && (stage || policy);
-  return answerCard({...summary, strip: closed ? 'Closed' : isUndated ? summary.short : undefined}, evaluation, tools.old());
+  return answerCard({...summary, strip: isUndated ? summary.short : undefined}, evaluation, tools.old());
 }
 
 /** @type {import('../records/types').RecordScreen} */

@@ -6,6 +6,8 @@ import {doneSteps, dueDates} from '../due/dates.js';
 import {addEvent, upgrade} from '../due/events.js';
 import {firstPage} from '../due/first-page.js';
 import {button, details, element, paragraph} from '../elements.js';
+import {checklistOf, isOpen} from '../records/checklist.js';
+import {STEP_DONE} from '../records/progress.js';
 import {ownOfficer} from '../rules/in-use.js';
 
 /** @typedef {import('../records/types').Clock} Clock */
@@ -25,13 +27,15 @@ const isSame = (one, other) => one.id === other?.id && one.started === other.sta
  * @param {Start[]} starts
  * @param {string} type
  * @param {Clock} [clock] the timescale that it meets
+ * @param {import('../records/types').Fields} [fixed] the fields that say which checklist item it completes
  */
-function openEvent(view, starts, type, clock) {
+function openEvent(view, starts, type, clock, fixed = {}) {
   const start = starts.find(one => one.type === type) ?? {type, timescales: []};
   view.openStep(type, {
-    main: ['at'],
+    main: ['at', 'outcome'],
+    fixed,
     intro: clock?.due ? [paragraph(`${clock.name}: due ${dayInWords(clock.due)}.`)] : [],
-    apply: (record, fields) => addEvent(record, start, {...fields, ...view.author}, view.tools),
+    apply: (record, fields) => addEvent(record, start, {...fields, ...fixed, ...view.author}, view.tools),
   });
 }
 
@@ -42,22 +46,25 @@ function openEvent(view, starts, type, clock) {
  * @param {Clock} clock
  */
 function doneButton(view, starts, clock) {
-  const {result, checklist} = view.evaluation;
-  // An event that meets two timescales is listed as a step only once.
-  const type = result.next_steps.find(step => isSame(clock, step.clock))?.act ?? checklist.find(item => item.name === clock.name)?.act;
+  const {act: type, fields} = view.evaluation.checklist.find(item => item.id === clock.checklist_id) ?? {};
   const label = clock.kind === 'duty' ? 'Record as done' : 'Record as ended';
   return type ? element('button', {'type': 'button', 'class': 'govuk-button govuk-button--secondary sg-screen',
-    'aria-label': `${label}: ${clock.name}`, 'click': () => openEvent(view, starts, type, clock)}, label) : null;
+    'aria-label': `${label}: ${clock.name}`, 'click': () => openEvent(view, starts, type, clock, fields)}, label) : null;
 }
 
 /** @param {RecordView} view @param {Start[]} starts */
 function otherEvents(view, starts) {
+  const types = Object.entries(view.schemas).filter(([type]) => ![...ABOUT_THE_CHILD, STEP_DONE].includes(type));
+  const all = [...starts, ...types.filter(([type]) => !starts.some(start => start.type === type))
+    .map(([type, {title}]) => ({type, title, usual: false, timescales: []}))];
+  /** @param {Start} start */
+  const isLikely = ({type, usual}) => usual || view.evaluation.result.next_steps.some(step => step.act === type);
   /** @param {Start[]} some */
   const links = some => element('ul', {class: 'govuk-list govuk-list--spaced'}, ...some.map(({type, title}) => element('li', {},
     element('button', {type: 'button', class: 'sg-link', click: () => openEvent(view, starts, type)}, title))));
   return element('div', {class: 'sg-screen'}, details('Record something else that happened',
-    links(starts.filter(start => start.usual)), element('h3', {class: 'govuk-heading-s'}, 'Other events'),
-    links(starts.filter(start => !start.usual))));
+    links(all.filter(isLikely)), element('h3', {class: 'govuk-heading-s'}, 'Other events'),
+    links(all.filter(start => !isLikely(start)).sort((a, b) => a.title.localeCompare(b.title)))));
 }
 
 /**
@@ -76,21 +83,31 @@ function startPrompt(view, starts) {
  * @param {RecordView} view
  */
 function dangerCheck(view) {
-  const {result, checklist} = view.evaluation;
-  const act = checklist.find(item => item.id === 'advice')?.act;
-  const step = result.next_steps.find(one => one.act === act && DANGER in one.schema.properties);
+  const step = view.evaluation.result.next_steps.find(one => one.checklist_id && DANGER in one.schema.properties);
   return step ? element('div', {class: 'sg-buttons'}, button('Record whether a child is in danger',
     () => view.openStep(step.act, {schema: {...step.schema, required: [...step.schema.required, DANGER]}, main: [DANGER]}))) : null;
+}
+
+/**
+ * Returns the part of the checklist that the lists of dates leave out, including the steps that ended without being done.
+ * @param {RecordView} view
+ */
+function otherItems(view) {
+  const {result, checklist} = view.evaluation;
+  const dated = new Set(result.due.map(clock => clock.checklist_id));
+  const items = checklist.filter(item => item.ended_because || (isOpen(item) && !dated.has(item.id)));
+  return checklistOf(view, {items, title: 'Other steps'});
 }
 
 /** @param {RecordView} view */
 async function sections(view) {
   const [starts, {clocks, result}] = await Promise.all([view.record.starts(),
     view.record.evaluate({'explain': true, 'with-checklist': false, 'with-tables': false})]);
-  const open = result.due.map(clock => clocks.find(one => isSame(clock, one)) ?? clock);
+  const open = result.due.map(clock => ({...clock, days: clocks.find(one => isSame(clock, one))?.days}));
   const needsOfficer = ownOfficer(view.record.area) && view.events.some(event => event.type === 'allegation-known');
   return {beside: [dangerCheck(view), needsOfficer ? paragraph(`Designated officer: ${ownOfficer(view.record.area)}`) : null,
-    dueDates(open, clock => doneButton(view, starts, clock), startPrompt(view, starts)), doneSteps(clocks), otherEvents(view, starts)]};
+    dueDates(open, clock => doneButton(view, starts, clock), startPrompt(view, starts)), doneSteps(clocks), otherItems(view),
+    otherEvents(view, starts)]};
 }
 
 /** @type {import('../records/types').RecordScreen} */

@@ -207,7 +207,7 @@ export function records(tools) {
         const record = await loadRecord(tools, one.answers);
         const {summary, result} = await record.evaluate({'with-checklist': false, 'with-tables': false});
         rows.push({listed: one, record, summary, due: result.due});
-        dangers.push(summary.danger ? {...summary, notices: [`This is about the record ${record.id}.`, ...summary.notices]} : null);
+        dangers.push(summary.danger ? {...summary, safety_notices: [`This is about the record ${record.id}.`, ...summary.safety_notices]} : null);
       } catch (error) {
         if (!(error instanceof Rejected))
           throw error;
