@@ -283,6 +283,67 @@ test_provisional_dispute (void)
     }
 }
 
+static const char *
+get_item_id (gpointer element)
+{
+  if (SAFEGUARD_IS_CLOCK (element))
+    return safeguard_clock_get_checklist_id (element);
+  if (SAFEGUARD_IS_NEXT_STEP (element))
+    return safeguard_next_step_get_checklist_id (element);
+  if (SAFEGUARD_IS_SUMMARY_STEP (element))
+    return safeguard_summary_step_get_checklist_id (element);
+
+  return safeguard_checklist_item_get_id (element);
+}
+
+/* The element of @list for the item @id, which must exist. (transfer none) */
+static gpointer
+find_in (GListModel *list, const char *id)
+{
+  for (guint i = 0; i < g_list_model_get_n_items (list); i++)
+    {
+      g_autoptr (GObject) element = g_list_model_get_item (list, i);
+
+      if (g_strcmp0 (get_item_id (element), id) == 0)
+        return element;
+    }
+  g_assert_not_reached ();
+}
+
+static void
+test_views (void)
+{
+  const char *id = "notification-sent";
+  g_autoptr (SafeguardAreaRecord) record = create ("leeds", "incident");
+
+  add (record, "authority-aware", 1, NULL);
+  add (record, "facts", 1, NOTIFIABLE);
+  add (record, id, 3, NULL);
+
+  g_autoptr (SafeguardResult) before = evaluate (record, 2), after = evaluate (record, 4);
+  g_autoptr (SafeguardSummary) summary = safeguard_ruling_get_summary (SAFEGUARD_RULING (before));
+  SafeguardChecklistItem *open = find_in (safeguard_result_get_checklist (before), id);
+  SafeguardChecklistItem *done = find_in (safeguard_result_get_checklist (after), id);
+
+  g_assert_cmpint (safeguard_result_get_status (before), ==, SAFEGUARD_RECORD_STATUS_OPEN);
+  g_assert_cmpstr (safeguard_clock_get_id (find_in (safeguard_result_get_due (before), id)), ==,
+                   "notify-panel");
+  g_assert_cmpstr (
+      safeguard_next_step_get_act (find_in (safeguard_result_get_next_steps (before), id)), ==, id);
+  g_assert_cmpstr (
+      safeguard_summary_step_get_act (find_in (safeguard_summary_get_steps (summary), id)), ==,
+      safeguard_checklist_item_get_to_do_label (open));
+  g_assert_cmpstr (safeguard_checklist_item_get_done_label (done), !=,
+                   safeguard_checklist_item_get_to_do_label (open));
+  g_assert_cmpint (safeguard_checklist_item_get_urgency (open), ==, SAFEGUARD_URGENCY_BY);
+  g_assert_cmpint (safeguard_checklist_item_get_basis (open), ==, SAFEGUARD_BASIS_GUIDANCE);
+  g_assert_cmpuint (g_list_model_get_n_items (safeguard_checklist_item_get_citations (open)), >, 0);
+  g_assert_cmpstr (safeguard_checklist_item_get_started_by (open), ==, "e1");
+  g_assert_null (safeguard_checklist_item_get_ended_by (open));
+  g_assert_cmpstr (safeguard_checklist_item_get_ended_by (done), ==, "e3");
+  g_assert_null (safeguard_checklist_item_get_ended_because (done));
+}
+
 int
 main (int argc, char **argv)
 {
@@ -291,6 +352,7 @@ main (int argc, char **argv)
   g_test_add_func ("/area/checklist/concern", test_concern);
   g_test_add_func ("/area/checklist/meeting", test_meeting);
   g_test_add_func ("/area/checklist/any-events", test_any_events);
+  g_test_add_func ("/area/checklist/views", test_views);
   g_test_add_func ("/area/event-types", test_event_types);
   g_test_add_func ("/area/provisional-dispute", test_provisional_dispute);
 

@@ -88,7 +88,7 @@ class Places(CommandTest):
         before, after = self.ask([concern('Corby', at=day + 'T10:00') for day in ('2021-03-31', '2021-04-01')])
         self.assertIn('Northamptonshire County Council', before['place']['says'])
         self.assertNotIn('County Council', after['place']['says'])
-        self.assertEqual(json.dumps(before['summary']).count('North Northamptonshire'), 1)
+        self.assertEqual(json.dumps({**before['summary'], 'caveat': None}).count('North Northamptonshire'), 1)
 
     def test_a_district_gets_the_answer_of_its_county(self):
         district, county = self.ask([due('Colchester'), due('essex')])

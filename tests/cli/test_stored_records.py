@@ -41,6 +41,21 @@ class Checklist(CommandTest):
             label = one['done_label' if one['state'] == 'done' else 'to_do_label']
             self.assertIn(f'{one["state"].replace("-", " ")} {label}', shown)
 
+    def test_later_steps_are_counted_and_overdue_steps_are_never_cut(self):
+        def shown(due, *options):
+            actions = [{'id': f'a{n}', 'type': 'immediate-action', 'at': '2026-12-21', 'what': f'Visit home {n}.',
+                        'owner': 'police', 'due': due} for n in range(30)]
+            events = [*record('incident')['events'], *actions]
+            words = ('review', *AT, self.file('many.json', json.dumps(record('incident', events=events))))
+            return self.answer(*words)['summary']['steps'], ' '.join(self.text(*words, *options).split())
+
+        steps, text = shown('2027-03-01')
+        self.assertEqual(['hidden' in step for step in steps], [n >= 5 for n in range(len(steps))])
+        self.assertIn(f'and {len(steps) - 5} more steps', text)
+        for _, text in shown('2027-03-01', '--explain'), shown('2026-12-21'):
+            for n in range(30):
+                self.assertIn(f'Visit home {n}.', text)
+
     def test_each_kind_of_record(self):
         for *words, kind in (('assess', 'concern'), ('incident', 'incident'), ('dispute', 'dispute'),
                              ('meeting', 'meeting'), ('vote', 'meeting'), ('fund', 'statement', 'fund')):

@@ -31,7 +31,23 @@ await test('a checklist item has dates, and JSON.stringify() writes them', () =>
     assertEqual(stored(item), {
         act: item.id, done: null, due: '2026-12-30', id: 'notification-sent', name: item.name, section: item.section,
         state: 'due', subject: null, who: 'the local authority', suggested: false,
+        toDoLabel: item.toDoLabel, doneLabel: item.doneLabel, urgency: 'by', basis: 'guidance', citations: stored(item.citations),
+        startedBy: 'e1', endedBy: null, endedBecause: null,
     });
+});
+
+await test('each view names its checklist item', () => {
+    const result = makeIncident().evaluate();
+    assertEqual(result.statusId, 'open');
+    for (const view of [result.due, result.nextSteps, result.summary.shownSteps])
+        assert(view.some(entry => entry.checklistId === 'notification-sent'));
+});
+
+await test('a summary divides its notices', () => {
+    const record = Area.open('kirklees', {now: '2026-12-22T09:00'}).create('concern');
+    record.add('facts', {neglect: true});
+    const {safetyNotices, otherNotices, caveat} = record.evaluate().summary;
+    assertEqual([safetyNotices[0].includes('999'), otherNotices, caveat.includes('Kirklees')], [true, [], true]);
 });
 
 await test('a result lists its tables, and a record lists its event types', () => {

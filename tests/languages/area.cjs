@@ -26,6 +26,14 @@ test('a result does not change with its record', async () => {
   assert.ok(String(result.summary).includes(result.summary.headline.slice(0, 20)));
 });
 
+test('each view names its checklist item', async () => {
+  const result = (await incident()).evaluate();
+  const item = result.checklist.find(({id}) => id === 'notification-sent');
+  assert.deepEqual([result.status, item.urgency, item.endedBy], ['open', 'today', null]);
+  for (const view of [result.due, result.nextSteps, result.summary.shownSteps])
+    assert.ok(view.some(entry => entry.checklistId === item.id));
+});
+
 test('each new record has its own id', async () => {
   const area = await opened;
   const records = [1, 2, 3].map(() => area.create('fund'));

@@ -141,5 +141,23 @@ class AreaTest(unittest.TestCase):
         self.assertEqual((len(ids), record.evaluate().fund.income_total), (100, 100))
 
 
+class Checklist(unittest.TestCase):
+    def test_each_view_names_its_checklist_item(self):
+        result = incident().evaluate()
+        item = next(item for item in result.checklist if item.id == 'notification-sent')
+        self.assertEqual((result.status, item.urgency), ('open', 'today'))
+        self.assertIn('Working Together', item.citations[0].document)
+        for view in result.due, result.next_steps, result.summary.shown_steps:
+            self.assertIn(item.id, [entry.checklist_id for entry in view])
+
+    def test_a_summary_divides_its_notices(self):
+        record = Area.open('kirklees', now=NOW).create('concern')
+        record.add('facts', neglect=True)
+        summary = record.evaluate().summary
+        self.assertIn('999', summary.safety_notices[0])
+        self.assertEqual(list(summary.other_notices), [])
+        self.assertIn('Kirklees', summary.caveat)
+
+
 if __name__ == '__main__':
     unittest.main()

@@ -289,9 +289,27 @@ class ChecklistTest(unittest.TestCase):
         self.assertEqual(dict(notify), {
             'id': 'notification-sent', 'name': notify.name, 'section': notify.section, 'state': 'due',
             'who': 'the local authority', 'due': datetime.date(2026, 12, 30), 'suggested': False, 'done': None,
-            'act': 'notification-sent', 'subject': None})
+            'act': 'notification-sent', 'subject': None, 'to_do_label': notify.to_do_label,
+            'done_label': notify.done_label, 'urgency': 'by', 'basis': 'guidance', 'started_by': 'e1',
+            'ended_by': None, 'ended_because': None})
         self.assertEqual([dict(item) for item in pickle.loads(pickle.dumps(result)).checklist],
                          [dict(item) for item in result.checklist])
+
+    def test_each_view_names_its_checklist_item(self):
+        result = make_incident().evaluate()
+        item = next(item for item in result.checklist if item.id == 'notification-sent')
+        self.assertEqual((result.status, item.urgency), ('open', 'by'))
+        self.assertIn('Working Together', item.citations[0].document)
+        for view in result.due, result.next_steps, result.summary.shown_steps:
+            self.assertIn(item.id, [entry.checklist_id for entry in view])
+
+    def test_a_summary_divides_its_notices(self):
+        record = Safeguard.Area.open('kirklees', now=NOW).create('concern')
+        record.add('facts', neglect=True)
+        summary = record.evaluate().summary
+        self.assertIn('999', summary.safety_notices[0])
+        self.assertEqual(list(summary.other_notices), [])
+        self.assertIn('Kirklees', summary.caveat)
 
     def test_a_result_lists_and_finds_its_tables(self):
         result = LEEDS.create('concern').evaluate()

@@ -11,3 +11,6 @@ test('ruling-whom-to-ring',
   executable('test-whom-to-ring', 'test-whom-to-ring.c', dependencies: internal_dep,
     include_directories: include_directories('../calendar')),
   suite: ['unit', 'ruling'], protocol: 'tap', env: calendar_env)
+test('ruling-summary-layout',
+  executable('test-summary-layout', 'test-summary-layout.c', dependencies: internal_dep),
+  suite: ['unit', 'ruling'], protocol: 'tap')

@@ -22,7 +22,7 @@ import {missingRulesNote} from '../rules/saved-with.js';
 
 const TITLE = 'What is due across your records';
 const MAX_FILES = 1000;
-// The values of a summary's `urgency`, and of a step's `by`, that cannot wait.
+// The values of a summary's `urgency` that cannot wait.
 const URGENT = ['now', 'today'];
 
 /** @type {Listed[]} */
@@ -117,15 +117,10 @@ function stateOf({overdue, state, left, slack}) {
  * @param {Row} row
  * @param {string} today
  */
-const currentSteps = ({summary}, today) => summary.steps.filter(({by, due}) => by && (!due || due <= today));
+const currentSteps = ({summary}, today) => summary.steps.filter(({by, due, hidden}) => by && !hidden && (!due || due <= today));
 
-/**
- * The urgency is that of the headline, which can be about a later step.
- * @param {Row} row
- * @param {string} today
- */
-const isUrgent = ({summary: {urgency, steps}}, today) => URGENT.includes(urgency)
-  || steps.some(({by, due}) => due === today || URGENT.includes(by ?? ''));
+/** @param {Row} row */
+const isUrgent = ({summary}) => URGENT.includes(summary.urgency);
 
 /**
  * @param {import('../types').Tools} tools
@@ -173,7 +168,7 @@ export function records(tools) {
     // A step without a fixed date is one that cannot wait.
     const due = rows.flatMap(row => row.due.map(clock => ({row, clock})))
       .sort((a, b) => (a.clock.due ?? '').localeCompare(b.clock.due ?? ''));
-    const urgent = [...rows.filter(row => row.summary.danger), ...rows.filter(row => !row.summary.danger && isUrgent(row, today()))];
+    const urgent = [...rows.filter(row => row.summary.danger), ...rows.filter(row => !row.summary.danger && isUrgent(row))];
     const overdue = due.filter(({clock}) => clock.overdue).length;
     const withSteps = rows.filter(row => row.due.length > 0).length;
     const share = withSteps > 0 && withSteps < rows.length ? `${count(withSteps)} of ` : '';
