@@ -43,8 +43,8 @@ class Checklist(CommandTest):
 
     def test_later_steps_are_counted_and_overdue_steps_are_never_cut(self):
         def shown(due, *options):
-            actions = [{'id': f'a{n}', 'type': 'immediate-action', 'at': '2026-12-21', 'what': f'Visit home {n}.',
-                        'owner': 'police', 'due': due} for n in range(30)]
+            actions = [{'id': f'a{n}', 'type': 'immediate-action-determined', 'at': '2026-12-21',
+                        'action': f'Visit home {n}', 'due': due} for n in range(30)]
             events = [*record('incident')['events'], *actions]
             words = ('review', *AT, self.file('many.json', json.dumps(record('incident', events=events))))
             return self.answer(*words)['summary']['steps'], ' '.join(self.text(*words, *options).split())
