@@ -3,6 +3,7 @@
 
 #include "safeguard-layers-place-private.h"
 #include "safeguard-phrase-private.h"
+#include "safeguard-summary-step-private.h"
 
 /* @texts may be NULL. The lists of a summary have no free function of their own. */
 static void
@@ -13,9 +14,10 @@ clear_texts (GPtrArray *texts)
 }
 
 /* Removes the steps that depend on England's law, and keeps their urgency. Returns the position of
- * the first one, which is where the call to local services goes. */
+ * the first one, which is where the call to local services goes. The call stands for that step on
+ * the checklist, so @checklist_id is set to its id. */
 static guint
-remove_english_steps (SafeguardSummaryParts *self)
+remove_english_steps (SafeguardSummaryParts *self, char **checklist_id)
 {
   guint first = self->steps->len;
 
@@ -26,8 +28,10 @@ remove_english_steps (SafeguardSummaryParts *self)
 
       if (safeguard_summary_step_is_anywhere (step))
         continue;
-      if (g_strcmp0 (safeguard_summary_step_get_by (step), safeguard_phrase ("summary-now")) == 0)
+      if (step->urgency == SAFEGUARD_URGENCY_NOW)
         self->urgency = SAFEGUARD_URGENCY_NOW;
+      g_free (*checklist_id);
+      *checklist_id = g_strdup (step->checklist_id);
       g_object_unref (g_ptr_array_steal_index (self->steps, i - 1));
       first = i - 1;
     }
@@ -40,7 +44,8 @@ safeguard_summary_reword_outside_england (SafeguardSummaryParts *self,
                                           const SafeguardLayers *layers)
 {
   const SafeguardPlaceNote *place = safeguard_layers_get_place (layers);
-  guint position = remove_english_steps (self);
+  char *checklist_id = NULL;
+  guint position = remove_english_steps (self, &checklist_id);
   gboolean is_now = self->danger || self->urgency == SAFEGUARD_URGENCY_NOW;
   const char *headline = is_now                                     ? "outside-now"
                          : self->urgency == SAFEGUARD_URGENCY_TODAY ? "outside-today"
@@ -57,14 +62,18 @@ safeguard_summary_reword_outside_england (SafeguardSummaryParts *self,
   g_free (self->rule);
   self->rule = safeguard_phrase_fill ("outside-rule", "nation", place->nation, (char *)NULL);
   self->basis = SAFEGUARD_BASIS_MODEL;
-  safeguard_summary_add_notice (self, place->says);
+  safeguard_summary_add_safety_notice (self, place->says);
   if (!self->danger)
     {
       self->conditional = FALSE;
       safeguard_summary_set_headline (self, headline, headline);
       safeguard_summary_add_safety_notice (self, safeguard_phrase ("outside-danger"));
     }
-  g_ptr_array_insert (
-      self->steps, (int)position,
-      safeguard_summary_step_new (act, NULL, is_now ? "now" : "today", 0, place->contact));
+
+  SafeguardSummaryStep *call
+      = safeguard_summary_step_new (act, NULL, is_now ? "now" : "today", 0, place->contact);
+
+  call->urgency = is_now ? SAFEGUARD_URGENCY_NOW : SAFEGUARD_URGENCY_TODAY;
+  call->checklist_id = checklist_id;
+  g_ptr_array_insert (self->steps, (int)position, call);
 }
