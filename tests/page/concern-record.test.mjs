@@ -5,6 +5,7 @@ import assert from 'node:assert/strict';
 import {after, before, test} from 'node:test';
 import {answered, chooseArea, saved, start, type} from './browser.mjs';
 import {entries, evaluate, openFile, savedRecord} from './concern.mjs';
+import {checkScreen} from './task.mjs';
 
 let pages;
 before(async () => {
@@ -116,6 +117,42 @@ test('a decision covers the signs that it names', async () => {
   const {events} = await savedRecord(page);
   assert.deepEqual([events.at(-1).duty, events.at(-1).signs], ['section-17', ['neglect']]);
   assert.ok(await page.isChecked('#q-suggestion-neglect-q-yes'));
+});
+
+test('a concern is followed to closure, and a new report opens it again', async () => {
+  const page = await pages.open('#concern/kent');
+  const press = async name => {
+    await page.getByRole('button', {name, exact: true}).click();
+    await answered(page);
+  };
+  const recordNext = async name => {
+    await page.getByText('Record what happened next').click();
+    await press(name);
+    await press('Add to the record');
+  };
+  await type(page, '#q-known', NEGLECT);
+  await answer(page, 'suggestion-neglect', 'yes');
+  await recordNext('Referral received');
+  const {summary, result} = await evaluate(pages, await savedRecord(page));
+  const id = result.next_steps.find(step => step.act === 'step-done').checklist_id;
+  const advice = summary.steps.find(step => step.checklist_id === id).do;
+  await press('Mark a step as done');
+  await checkScreen(page, 'concern-step-done');
+  await press('Add to the record');
+  assert.deepEqual(entries(await savedRecord(page)).at(-1), {type: 'step-done', step: id});
+  assert.ok(!(await page.innerText('.sg-answer')).includes(advice));
+  assert.ok((await page.innerText('.sg-entries')).includes(advice));
+
+  await recordNext('No further action');
+  assert.equal(await page.innerText('#record-status'), 'Status: Closed');
+  await press('Work out the due dates');
+  assert.match(await page.getByRole('region', {name: 'Other steps'}).textContent(), /assessment.*Not needed.*No further action/);
+  await checkScreen(page, 'concern-closed');
+  await page.goBack();
+  await press('Yes, the same child');
+  await type(page, '#q-known', `${NEGLECT}. ${DANGER}`);
+  await page.getByRole('heading', {name: 'When the child is safe'}).waitFor();
+  assert.equal(await page.locator('#record-status').count(), 0);
 });
 
 test('nothing is saved while the record would leave out an answer', async () => {
