@@ -338,10 +338,22 @@ test_views (void)
   g_assert_cmpint (safeguard_checklist_item_get_urgency (open), ==, SAFEGUARD_URGENCY_BY);
   g_assert_cmpint (safeguard_checklist_item_get_basis (open), ==, SAFEGUARD_BASIS_GUIDANCE);
   g_assert_cmpuint (g_list_model_get_n_items (safeguard_checklist_item_get_citations (open)), >, 0);
-  g_assert_cmpstr (safeguard_checklist_item_get_started_by (open), ==, "e1");
   g_assert_null (safeguard_checklist_item_get_ended_by (open));
   g_assert_cmpstr (safeguard_checklist_item_get_ended_by (done), ==, "e3");
   g_assert_null (safeguard_checklist_item_get_ended_because (done));
+}
+
+static void
+test_started_by (void)
+{
+  g_autoptr (SafeguardAreaRecord) record = create ("leeds", "concern");
+
+  add (record, "facts", 1, "'neglect': <true>");
+
+  g_autoptr (SafeguardResult) result = evaluate (record, 1);
+  SafeguardChecklistItem *item = find_in (safeguard_result_get_checklist (result), "refer@e1");
+
+  g_assert_cmpstr (safeguard_checklist_item_get_started_by (item), ==, "e1");
 }
 
 int
@@ -353,6 +365,7 @@ main (int argc, char **argv)
   g_test_add_func ("/area/checklist/meeting", test_meeting);
   g_test_add_func ("/area/checklist/any-events", test_any_events);
   g_test_add_func ("/area/checklist/views", test_views);
+  g_test_add_func ("/area/checklist/started-by", test_started_by);
   g_test_add_func ("/area/event-types", test_event_types);
   g_test_add_func ("/area/provisional-dispute", test_provisional_dispute);
 

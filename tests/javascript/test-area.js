@@ -32,7 +32,7 @@ await test('a checklist item has dates, and JSON.stringify() writes them', () =>
         act: item.id, done: null, due: '2026-12-30', id: 'notification-sent', name: item.name, section: item.section,
         state: 'due', subject: null, who: 'the local authority', suggested: false,
         toDoLabel: item.toDoLabel, doneLabel: item.doneLabel, urgency: 'by', basis: 'guidance', citations: stored(item.citations),
-        startedBy: 'e1', endedBy: null, endedBecause: null,
+        startedBy: null, endedBy: null, endedBecause: null,
     });
 });
 
@@ -52,7 +52,7 @@ await test('a summary divides its notices', () => {
 
 await test('a result lists its tables, and a record lists its event types', () => {
     const concern = leeds.create('concern');
-    assertEqual([concern.evaluate().tables, concern.evaluate().findTable('returns')], [[], null]);
+    assertEqual([concern.evaluate().tables.map(({id}) => id), concern.evaluate().findTable('returns')], [['chronology'], null]);
     assert(concern.listEventTypes().includes('referral-received'));
 });
 
@@ -81,7 +81,7 @@ await test('a date means its end', () => {
 
 await test('a step has its schema and its clock', () => {
     const record = makeIncident();
-    const [step] = record.evaluate().nextSteps;
+    const step = record.evaluate().nextSteps.find(({act}) => act === 'notification-sent');
     assertEqual([step.schema.type, record.describe(step.act).required], ['object', ['at']]);
     assert(step.clock instanceof Safeguard.Clock);
 });

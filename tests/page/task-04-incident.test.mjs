@@ -86,8 +86,8 @@ async function dayOne(page, check) {
 
   await record(page, 'Record: Make sure the child is safe, and hold a strategy discussion with the police and health');
   await record(page, `Record: ${NOTIFIED}`);
-  assert.match(await item(page, SENT), /To do Due Tue 19 Jan 2027/);
-  assert.match(await item(page, 'The rapid review panel meets'), /Suggested date: Thu 14 Jan 2027/);
+  assert.match(await item(page, 'send it to the national panel'), /To do Due Tue 19 Jan 2027/);
+  assert.match(await item(page, 'Hold the rapid review panel meeting'), /Suggested date: Thu 14 Jan 2027/);
   await record(page, 'Record: Agencies are asked for information', async () => {
     await page.getByLabel('Which agencies were asked?').fill('Police\nElm Academy\nGP');
     await page.getByLabel('By when must they reply?').fill('30/12/2026');
@@ -120,9 +120,9 @@ task('a serious incident, and again a week later', () => pages, async ({open, ch
   assert.match(await agency(page, 'Elm Academy'), /Overdue Due Wed 30 Dec 2026.*Last reminded on Thu 31 Dec 2026/);
 
   await correctDate(page, AWARE, '22/12/2026');
-  assert.match(await item(page, NOTIFIED), /Done Thu 24 Dec 2026 \(due Thu 31 Dec 2026\)/);
+  assert.match(await item(page, 'National panel notified'), /Done Thu 24 Dec 2026 \(due Thu 31 Dec 2026\)/);
   await correctDate(page, NOTIFIED, '23/12/2026');
-  assert.match(await item(page, SENT), /Due Mon 18 Jan 2027/);
+  assert.match(await item(page, 'send it to the national panel'), /Due Mon 18 Jan 2027/);
   await check('incident-week-later');
   const names = await page.locator('main button').evaluateAll(all => all.map(one => one.ariaLabel ?? one.textContent));
   assert.deepEqual(names, [...new Set(names)]);
@@ -150,10 +150,10 @@ test('the record continues to a local review and its actions', async () => {
   await record(page, 'Record: The rapid review panel meets');
   await record(page, 'Record: The panel makes its recommendation', () => page.getByLabel('A local child safeguarding practice review').check());
   await record(page, 'Record: Sign-off by the police');
-  assert.match(await item(page, 'Sign-off by the police'), /Done/);
+  assert.match(await item(page, 'Signed off by the police'), /Done/);
   await record(page, `Record: ${SENT}`);
   await record(page, 'Record: It is decided to hold a local child safeguarding practice review');
-  assert.match(await item(page, 'The local review is published'), /Due Thu 24 Jun 2027/);
+  assert.match(await item(page, 'Publish the review'), /Due Thu 24 Jun 2027/);
   await record(page, 'A reviewer is appointed');
   assert.doesNotMatch(await page.innerText('.sg-answer'), /Appoint/);
   await record(page, 'An action is agreed', async () => {
@@ -167,7 +167,7 @@ test('the record continues to a local review and its actions', async () => {
   await page.emulateMedia({media: 'print'});
   await page.evaluate(() => dispatchEvent(new Event('beforeprint')));
   const paper = await page.innerText('.sg-checklist');
-  assert.match(paper, /The local review is published\s+Later Due Thu 24 Jun 2027/, 'paper has the folded steps');
+  assert.match(paper, /Publish the review\.\s+Later Due Thu 24 Jun 2027/, 'paper has the folded steps');
   assert.doesNotMatch(paper, /^Record$/m);
 });
 
@@ -222,7 +222,7 @@ test('files from the older screen open whole', async () => {
     {'type': 'facts', at, 'child-died': 'yes', 'in-area': 'yes', 'abuse-or-neglect-known-or-suspected': 'yes', 'looked-after': 'no'},
     {type: 'authority-aware', at: '2026-12-23T23:30:00+00:00'},
     {type: 'notification-sent', at: '2026-12-24'}, {type: 'rapid-review-sent', at: '2026-12-24'}]);
-  assert.match(await item(page, SENT), /Done/);
+  assert.match(await item(page, 'Rapid review sent'), /Done/);
   assert.doesNotMatch(await page.innerText('.sg-answer'), /send (it|the rapid review)/i);
 
   page = await reopen(await pages.open(), olderFile({'fact:immediate-danger': 'yes', 'where': 'abroad', 'aware': '31/02/2026'}));

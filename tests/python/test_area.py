@@ -106,7 +106,7 @@ class Records(unittest.TestCase):
 
     def test_a_step_has_its_schema_and_its_clock(self):
         record = make_incident()
-        step = record.evaluate().next_steps[0]
+        step = next(step for step in record.evaluate().next_steps if step.act == 'notification-sent')
         self.assertEqual((step.schema['type'], record.describe(step.act)['required']), ('object', ['at']))
         self.assertIsInstance(step.clock.due, datetime.date)
         self.assertEqual(notify_panel(record.evaluate()).holder_name, 'the local authority')
@@ -251,7 +251,7 @@ class Warnings(unittest.TestCase):
         record.add('information-received', at='2026-12-21', by='school', summary=text)
         summary = record.evaluate().summary
         self.assertEqual(summary.danger, is_danger)
-        return len(summary.notices)
+        return len(summary.safety_notices)
 
     def test_danger_in_a_return_gives_a_notice(self):
         usual = self.count_notices('Attendance has fallen')
@@ -290,7 +290,7 @@ class ChecklistTest(unittest.TestCase):
             'id': 'notification-sent', 'name': notify.name, 'section': notify.section, 'state': 'due',
             'who': 'the local authority', 'due': datetime.date(2026, 12, 30), 'suggested': False, 'done': None,
             'act': 'notification-sent', 'subject': None, 'to_do_label': notify.to_do_label,
-            'done_label': notify.done_label, 'urgency': 'by', 'basis': 'guidance', 'started_by': 'e1',
+            'done_label': notify.done_label, 'urgency': 'by', 'basis': 'guidance', 'started_by': None,
             'ended_by': None, 'ended_because': None})
         self.assertEqual([dict(item) for item in pickle.loads(pickle.dumps(result)).checklist],
                          [dict(item) for item in result.checklist])
@@ -313,7 +313,7 @@ class ChecklistTest(unittest.TestCase):
 
     def test_a_result_lists_and_finds_its_tables(self):
         result = LEEDS.create('concern').evaluate()
-        self.assertEqual((result.tables, result.find_table('returns')), ((), None))
+        self.assertEqual(([table.id for table in result.tables], result.find_table('returns')), (['chronology'], None))
 
     def test_every_next_step_is_one_of_the_event_types(self):
         incident = make_incident()

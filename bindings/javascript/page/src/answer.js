@@ -119,8 +119,9 @@ export function stepList({steps}) {
  */
 export function answerCard(summary, ruling, old, extra = {}) {
   const {top = null, contacts = []} = extra;
-  const {words, look} = urgency({...summary, strip: statusOf(ruling) ?? summary.strip}, ruling.clocks);
-  const acts = look === 'today' || summary.urgency === 'by' || summary.action !== 'none';
+  const status = summary.urgency === 'next' ? statusOf(ruling) : null;
+  const {words, look} = urgency({...summary, strip: status ?? summary.strip}, ruling.clocks);
+  const acts = look === 'today' || summary.urgency === 'by' || (summary.action !== 'none' && summary.steps.length > 0);
   const contact = isOpen(summary) ? ruling.result?.ring?.says : null;
   return element('section', {class: `sg-answer sg-answer--${look}`, 'aria-labelledby': 'answer'},
     element('p', {class: 'sg-answer__when'}, words),
