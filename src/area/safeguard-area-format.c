@@ -95,6 +95,14 @@ read_midnight (SafeguardMoment moment, const char *text)
   return g_strcmp0 (stored, text) == 0 ? moment : meant;
 }
 
+/* A request has its own limit on the size of its input. */
+static gboolean
+check_room (SafeguardAreaRecord *self, GError **error)
+{
+  return safeguard_area_has_one_policy (self->area)
+         || safeguard_area_record_check_room (self, error);
+}
+
 static gboolean
 import_event (SafeguardAreaRecord *self,
               const SafeguardNode *node,
@@ -111,8 +119,7 @@ import_event (SafeguardAreaRecord *self,
   if (node->kind != SAFEGUARD_NODE_MAP)
     return safeguard_field_error (error, SAFEGUARD_ERROR_WRONG_TYPE, NULL, NULL,
                                   "an event must be an object");
-  if (!safeguard_area_record_check_room (self, error)
-      || !get_string (node, "id", FALSE, &parts.id, error)
+  if (!check_room (self, error) || !get_string (node, "id", FALSE, &parts.id, error)
       || !get_string (node, "type", TRUE, &parts.type, error)
       || !get_string (node, "at", TRUE, &at, error)
       || !get_string (node, "by", FALSE, &parts.by, error)
@@ -203,7 +210,7 @@ safeguard_area_record_import_event (SafeguardAreaRecord *self,
 {
   static const char *const without[] = {SAFEGUARD_FIELD_CORRECTS, NULL};
 
-  if (!safeguard_area_record_check_room (self, error))
+  if (!check_room (self, error))
     return FALSE;
 
   const char *own = safeguard_event_get_id (event);

@@ -9,9 +9,6 @@
 /* An empty record with the input's id, under the subject's policy. (transfer full) */
 SafeguardAreaRecord *safeguard_subject_new_record (const SafeguardSubject *subject,
                                                    const char *kind);
-/* The same, with the events that the kind's convert() finds in the input. (transfer full) */
-SafeguardAreaRecord *
-safeguard_subject_convert (const SafeguardSubject *subject, const char *kind, GError **error);
 /* Evaluates @record at the subject's time, if it has one. In JSON, the member "result" describes
  * the last part of the type @shown. (transfer full): a SafeguardResult */
 SafeguardRuling *safeguard_subject_evaluate (const SafeguardSubject *subject,

@@ -2,7 +2,6 @@
 /* Makes and evaluates the record for a request whose input is a simple file. */
 #include "safeguard-request-record-private.h"
 
-#include "safeguard-event-fields-private.h"
 #include "safeguard-result-details-private.h"
 
 /* With no time, anything undated happened on the date of the policy. */
@@ -44,30 +43,6 @@ safeguard_subject_new_record (const SafeguardSubject *subject, const char *kind)
     }
 
   return record;
-}
-
-SafeguardAreaRecord *
-safeguard_subject_convert (const SafeguardSubject *subject, const char *kind, GError **error)
-{
-  g_autoptr (SafeguardAreaRecord) record = safeguard_subject_new_record (subject, kind);
-  g_autoptr (SafeguardJson) json = safeguard_json_new_line ();
-
-  safeguard_json_begin_object (json);
-  SAFEGUARD_NODE_FOREACH (member, subject->record)
-    if (!g_str_equal (member->key, "id"))
-      {
-        safeguard_json_set_name (json, member->key);
-        safeguard_field_write_value (member, json);
-      }
-  safeguard_json_end_object (json);
-
-  g_autofree char *text = safeguard_json_to_text (json);
-
-  if (record->kind->convert (record, text, error))
-    return g_steal_pointer (&record);
-  safeguard_request_locate (subject->record, error);
-
-  return NULL;
 }
 
 /* Whether @at is the current time, and not one that somebody chose. */

@@ -160,6 +160,14 @@ class RoutesTest(CommandTest):
                                 'input': {'present': ['overdose'], **more}})
             self.assertTrue(answer['summary']['danger'], more)
 
+    def test_a_simple_file_keeps_its_own_limits(self):
+        """A stored record has at most 10,000 events, and gives them the ids e1, e2 and so on."""
+        events = [{'type': 'raised', 'at': START}, {'type': 'responded', 'at': START, 'id': 'e1'},
+                  *[{'type': 'responded', 'at': START}] * 10000, {'type': 'immediate-risk', 'at': START}]
+        answer, = self.ask({'verb': 'dispute', 'policy': 'leeds', 'model': True, 'at': TIMES[0],
+                            'input': {'id': 'd-1', 'kind': 'between-practitioners', 'events': events}})
+        self.assertTrue(answer['summary']['danger'])
+
     def test_policies_compare_a_stored_record_as_its_simple_file(self):
         """Cases that have only facts take a quicker path."""
         chance = random.Random(SEED)
