@@ -247,7 +247,14 @@ ends_with_case (const SafeguardRounds *self, const SafeguardAdvicePeriod *period
          && (rule == NULL || rule->counts_from == NULL || rule->by != NULL);
 }
 
-/* (transfer full) (element-type Response) */
+static int
+compare_days (gconstpointer a, gconstpointer b)
+{
+  return (int)safeguard_entry_get_day (&((const Response *)a)->entry)
+         - (int)safeguard_entry_get_day (&((const Response *)b)->entry);
+}
+
+/* The earliest first. (transfer full) (element-type Response) */
 static GArray *
 list_responses (const SafeguardRounds *self, const SafeguardAdvicePeriod *period)
 {
@@ -271,6 +278,7 @@ list_responses (const SafeguardRounds *self, const SafeguardAdvicePeriod *period
       if (event == period->end.event)
         break;
     }
+  g_array_sort (responses, compare_days);
 
   return responses;
 }
