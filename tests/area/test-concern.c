@@ -598,7 +598,7 @@ test_steps (void)
               check_submitted (record, step, TRUE, FALSE);
             }
           /* The note is a new report, which the referral did not cover. */
-          g_assert_cmpint (offers_referral, ==, j == 1 || j == 3);
+          g_assert_cmpint (offers_referral, ==, j != 2);
         }
     }
 }

@@ -83,7 +83,8 @@ def entry_order_does_not_matter(history: History) -> Faults:
 
     A decision covers only the reports that were entered before it, so a late report rightly asks for more.
     """
-    reports = [event for event in history.events if event['type'] in REPORTS]
+    reports = [event for event in history.events
+               if event['type'] in (*REPORTS, 'taken-into-police-protection')]
     if history.kind in CASES and any(report['at'][:10] != history.events[0]['at'][:10] for report in reports):
         yield SKIPPED
         return

@@ -4,6 +4,7 @@
 
 #include "safeguard-case-facts-private.h"
 #include "safeguard-clock-private.h"
+#include "safeguard-concern-course-private.h"
 #include "safeguard-journey-private.h"
 #include "safeguard-list-private.h"
 #include "safeguard-result-private.h"
@@ -101,7 +102,12 @@ safeguard_concern_warn_of_unused (SafeguardResult *result,
         reason = "it does not say what was decided. Record a judgement";
       else if (!g_ptr_array_find_with_equal_func (used, type, g_str_equal, NULL))
         reason = "no timescale in this record uses it. Check whether an earlier step is missing";
-      if (reason != NULL)
-        safeguard_unused_events_add (result, events->pdata[i], reason);
+      if (reason == NULL)
+        continue;
+
+      g_autofree char *name = safeguard_concern_name_event (result, type);
+
+      safeguard_unused_events_add_type (result, name,
+                                        safeguard_event_peek_moment (events->pdata[i]), reason);
     }
 }
