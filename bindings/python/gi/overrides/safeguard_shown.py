@@ -162,7 +162,7 @@ def page_of(ruling: Any) -> str:
     parts = [_picture(ruling), f'<p><strong>{_line(summary.headline)}</strong></p>',
              _list(getattr(summary, 'safety_notices', summary.notices)), _steps(steps),
              f'<p>And {n_hidden} more on the checklist.</p>' if n_hidden else '',
-             _list(getattr(summary, 'other_notices', ())),
+             _list(getattr(summary, 'other_notices', [])),
              *(f'<p>{_line(name.capitalize())}: {_line(summary.get_row(name))}</p>' for name in row_names),
              f'<p>{_line(summary.family)}</p>' if summary.family else '',
              f'<p><em>{_line(summary.why)}</em></p>' if summary.why else '',
