@@ -118,6 +118,8 @@ def draw_index(area: Area, db: sqlite3.Connection) -> str:
             continue
         if result.summary.danger:
             alerts = f'<p role="alert">{link}: {escape(result.summary.headline)}</p>{alerts}'
+        elif result.summary.urgency in ('now', 'today'):  # Urgent work may have no due date.
+            alerts += f'<p><b>{link}: {escape(result.summary.headline)}</b></p>'
         records.append([link, KINDS[record.kind], escape(result.summary.headline)])
         due += [[escape(clock.due_text or 'No fixed date'), link, escape(clock.name), escape(clock.holder_name or ''),
                  '<b>overdue</b>' if clock.overdue else clock.state.replace('-', ' ')] for clock in result.due]

@@ -606,10 +606,11 @@ summarise_at_once (SafeguardSummaryParts *parts, GListModel *entries)
     }
 }
 
-/* Urgent work that is not an alarm still goes before the due dates. */
+/* Urgent work that is not an alarm still goes before the due dates, whatever the period. */
 static void
-summarise_pressing (SafeguardSummaryParts *parts, GListModel *undated, GListModel *entries)
+summarise_pressing (SafeguardSummaryParts *parts, GListModel *undated, SafeguardDiary *diary)
 {
+  g_autoptr (GListModel) entries = safeguard_diary_get_entries (diary, NULL, NULL);
   const GPtrArray *lists[] = {safeguard_list_peek_all (undated), safeguard_list_peek_all (entries)};
   guint n = 0;
 
@@ -754,7 +755,7 @@ write_diary (SafeguardRequest *request,
   if (alarms->len > 0)
     summarise_alarms (&parts, alarms);
   else
-    summarise_pressing (&parts, undated, entries);
+    summarise_pressing (&parts, undated, diary);
   summarise_at_once (&parts, undated);
   summarise_at_once (&parts, entries);
   safeguard_answer_summary_write (request, &parts, builder);

@@ -44,6 +44,10 @@ void safeguard_year_evaluate_row (const SafeguardYearAsked *asked,
 SafeguardResult *safeguard_year_evaluate_record (const SafeguardYearAsked *asked,
                                                  SafeguardAreaRecord *record,
                                                  GError **error);
+/* Corrects @step, which was read from @clock, if the checklist of @result has ended that item. */
+void safeguard_year_step_follow_checklist (SafeguardYearStep *step,
+                                           SafeguardResult *result,
+                                           SafeguardClock *clock);
 /* The timescale of a stage of a dispute, unless it is only a suggestion. */
 SafeguardYearStep safeguard_year_step_of_stage (const SafeguardDisputeStage *stage);
 

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "safeguard-year-area-records-private.h"
 
+#include "safeguard-plan-private.h"
 #include "safeguard-area-record-private.h"
 #include "safeguard-event-private.h"
 
@@ -231,4 +232,36 @@ safeguard_year_evaluate_now (SafeguardAreaRecord *record, GError **error)
 {
   return safeguard_area_record_evaluate_at (record, safeguard_area_get_now (record->area),
                                             G_MAXINT64, error);
+}
+
+void
+safeguard_year_step_follow_checklist (SafeguardYearStep *step,
+                                      SafeguardResult *result,
+                                      SafeguardClock *clock)
+{
+  if (step->timing != SAFEGUARD_YEAR_TIMING_DUE && step->timing != SAFEGUARD_YEAR_TIMING_LATE)
+    return;
+
+  const GPtrArray *items = safeguard_result_peek_plan (result)->items;
+  const SafeguardItemParts *ended = NULL;
+
+  for (guint i = 0; i < items->len; i++)
+    {
+      const SafeguardItemParts *item = safeguard_checklist_item_peek_parts (items->pdata[i]);
+
+      if (item->clock != clock)
+        continue;
+      if (safeguard_item_parts_is_open (item) || item->state == SAFEGUARD_ITEM_STATE_LATER)
+        return;
+      ended = item;
+    }
+  if (ended == NULL)
+    return;
+  if (ended->state == SAFEGUARD_ITEM_STATE_NOT_NEEDED)
+    *step = (SafeguardYearStep){SAFEGUARD_YEAR_TIMING_NONE};
+  else if (ended->done == 0 || step->due == 0)
+    step->timing = SAFEGUARD_YEAR_TIMING_NOT_KNOWN;
+  else
+    step->timing = ended->done <= step->due ? SAFEGUARD_YEAR_TIMING_IN_TIME
+                                            : SAFEGUARD_YEAR_TIMING_DONE_LATE;
 }

@@ -37,8 +37,15 @@ read_result (SafeguardResult *result, gconstpointer item, SafeguardYearEvaluatio
 
   for (guint i = 0; i < g_list_model_get_n_items (clocks); i++)
     for (guint step = 0; step < G_N_ELEMENTS (ids); step++)
-      if (g_str_equal (safeguard_clock_get_id (safeguard_list_peek (clocks, i)), ids[step]))
-        out->steps[step] = safeguard_year_step_of_clock (safeguard_list_peek (clocks, i));
+      {
+        SafeguardClock *clock = safeguard_list_peek (clocks, i);
+
+        if (!g_str_equal (safeguard_clock_get_id (clock), ids[step]))
+          continue;
+        out->steps[step] = safeguard_year_step_of_clock (clock);
+        if (incident->record != NULL)
+          safeguard_year_step_follow_checklist (&out->steps[step], result, clock);
+      }
   out->working_days[0] = safeguard_year_count_working_days (result->context.policy, incident->known,
                                                             date_by (incident->notified, on));
   out->working_days[1] = safeguard_year_count_working_days (

@@ -56,7 +56,10 @@ safeguard_year_judge_stored_dispute (const SafeguardYearAsked *asked,
   const SafeguardDisputeStage *stage = safeguard_dispute_log_get_last (log);
 
   if (stage != NULL)
-    read_stage (stage, out);
+    {
+      read_stage (stage, out);
+      safeguard_year_step_follow_checklist (&out->settling, log->result, stage->clock);
+    }
   out->note = make_note (log);
   out->settling.done = log->closed;
   out->is_withdrawn = g_strcmp0 (log->outcome, "withdrawn") == 0;

@@ -7,3 +7,7 @@ foreach name : ['due-wheel', 'entries', 'icalendar', 'properties', 'redate']
       include_directories: [test_inc, include_directories('..' / 'calendar')], dependencies: internal_dep),
     env: diary_env, suite: ['unit', 'diary'], protocol: 'tap', timeout: 120)
 endforeach
+test('diary-checklist', python, args: files('test_checklist.py'), depends: libsafeguard,
+  env: {'SAFEGUARD_LIBRARY': libsafeguard.full_path(), 'PYTHONDONTWRITEBYTECODE': '1',
+    'PYTHONPATH': meson.project_source_root() / 'bindings' / 'python'},
+  suite: 'languages', timeout: 120)

@@ -1,0 +1,134 @@
+# SPDX-License-Identifier: LGPL-2.1-or-later
+"""The diary and its calendar file follow a record's checklist."""
+import json
+import unittest
+import uuid
+
+import safeguard
+
+TODAY = '2026-12-22'
+AREA = safeguard.Area.open('leeds', now=TODAY)
+DOOR = safeguard.Door()
+
+
+def diary(record, **options):
+    return DOOR.ask('diary', inputs=[json.loads(record.to_json())], at=TODAY, today=TODAY, **options)
+
+
+def calendar(record, **options):
+    """From each UID to its date, or to None if it is cancelled."""
+    text = diary(record, icalendar=True, **options)['icalendar'].replace('\r\n ', '')
+    events = [dict(line.split(':', 1) for line in event.splitlines() if line)
+              for event in text.split('BEGIN:VEVENT')[1:]]
+    return {event['UID']: None if event.get('STATUS') == 'CANCELLED' else event['DTSTART;VALUE=DATE']
+            for event in events}
+
+
+def find_uid(record, date):
+    uid, = [uid for uid, due in calendar(record).items() if due == date]
+    return uid
+
+
+def old_uid(timescale, place=1):
+    """The UID that version 1.3 gave."""
+    return str(uuid.uuid5(uuid.uuid5(uuid.NAMESPACE_DNS, 'safeguard.invalid'), f'leeds\nr-1\n{timescale}\n{place}\n'))
+
+
+def concern(*types):
+    record = AREA.create('concern', 'r-1')
+    for name in types:
+        record.add(name, at='2026-12-14')
+    return record
+
+
+class Calendar(unittest.TestCase):
+    def setUp(self):
+        self.record = AREA.create('incident', 'r-1')
+        self.record.add('authority-aware', at='2026-12-18')
+        self.record.add('notification-sent', at='2026-12-21')
+        self.asked = self.record.add('information-requested', at='2026-12-21', agencies=['police'], due='2026-12-30')
+        self.record.add('information-requested', at='2026-12-21', agencies=['school'], due='2027-01-03')
+        self.police, self.school = find_uid(self.record, '20261230'), find_uid(self.record, '20270103')
+
+    def test_a_retraction_cancels_only_its_own_date(self):
+        self.record.retract(self.asked, 'Wrong record')
+        for _ in range(60):
+            self.record.add('facts', in_area=True)
+        events = calendar(self.record)
+        self.assertEqual((events[self.police], events[self.school]), (None, '20270103'))
+        self.assertIsNone(events[old_uid('agency-return', 2)])
+
+    def test_a_corrected_agency_is_cancelled(self):
+        self.record.correct(self.asked, 'Wrong agency', agencies=['probation'])
+        self.assertIsNone(calendar(self.record)[self.police])
+        self.assertNotEqual(find_uid(self.record, '20261230'), self.police)
+
+    def test_a_corrected_date_moves_and_is_not_cancelled_in_its_old_period(self):
+        self.record.correct(self.asked, 'Wrong date', due='2027-01-06')
+        self.assertEqual(calendar(self.record)[self.police], '20270106')
+        self.assertNotIn(self.police, calendar(self.record, to='2026-12-31'))
+
+    def test_a_date_comes_back_if_its_completion_is_retracted(self):
+        received = self.record.add('information-received', agency='police')
+        self.assertIsNone(calendar(self.record)[self.police])
+        self.record.retract(received, 'Wrong record')
+        self.assertEqual(calendar(self.record)[self.police], '20261230')
+
+    def test_older_uids_are_kept_or_cancelled(self):
+        events = calendar(self.record)
+        self.assertIsNotNone(events[old_uid('rapid-review')])
+        self.assertEqual([events[old_uid('agency-return', place)] for place in (1, 2)], [None, None])
+
+    def test_closure_cancels_every_date(self):
+        record = concern('referral-received')
+        before = calendar(record)
+        self.assertTrue(any(before.values()))
+        record.add('no-further-action')
+        after = calendar(record)
+        self.assertLessEqual(set(before), set(after))
+        self.assertFalse(any(after.values()))
+
+
+class Alarms(unittest.TestCase):
+    def test_harm_during_an_assessment_is_an_alarm(self):
+        record = concern('referral-received', 'referral-decided')
+        self.assertEqual(diary(record)['alarms'], [])
+        record.add('facts', significant_harm=True)
+        result, answer = record.evaluate(), diary(record)
+        self.assertEqual([(alarm['code'], alarm['checklist_id']) for alarm in answer['alarms']],
+                         [('harm-comes-first', result.summary.steps[0].checklist_id)])
+        self.assertEqual({entry['checklist_id'] for entry in answer['entries'] + answer['undated']},
+                         {item.id for item in result.checklist if item.urgency in ('now', 'today')}
+                         | {clock.checklist_id for clock in result.due})
+
+    def test_a_closed_case_is_not_an_alarm_until_there_is_a_new_report(self):
+        record = concern()
+        record.add('facts', at='2026-12-14', significant_harm=True, immediate_danger=False)
+        for day, name in enumerate(('referral-received', 'strategy-discussion', 'section-47-enquiry-completed',
+                                    'conference-not-required', 'assessment-completed', 'case-closed'), 15):
+            record.add(name, at=f'2026-12-{day}')
+        answer = diary(record)
+        self.assertEqual(answer['alarms'] + answer['entries'] + answer['undated'], [])
+        record.add('facts', sexual_abuse=True)
+        self.assertEqual([alarm['code'] for alarm in diary(record)['alarms']], ['harm-comes-first'])
+
+
+class SimpleFiles(unittest.TestCase):
+    def test_a_simple_file_has_the_diary_of_its_stored_record(self):
+        def outline(answer):
+            return ([alarm['code'] for alarm in answer['alarms']],
+                    [(entry['name'], entry['due'], entry['urgency'], bool(entry['checklist_id']))
+                     for entry in answer['entries'] + answer['undated']])
+
+        for kind, members, name in (('concern', {'kind': 'journey'}, 'referral-received'),
+                                    ('incident', {}, 'authority-aware')):
+            with self.subTest(kind):
+                record = AREA.create(kind, 'r-1')
+                record.add(name, at='2026-12-14')
+                simple = {'id': 'r-1', 'events': [{'type': name, 'at': '2026-12-14'}], **members}
+                answer = DOOR.ask('diary', policy='leeds', model=True, lapsed=True, at=TODAY, inputs=[simple])
+                self.assertEqual(outline(answer), outline(diary(record)))
+
+
+if __name__ == '__main__':
+    unittest.main()
