@@ -98,8 +98,9 @@ typedef struct
   char *record;
   SafeguardResult *result;
   GPtrArray *open, *ended;
-  GHashTable *events; /* every entry so far, by its calendar event */
-  GHashTable *due;    /* the clocks that the result lists as due */
+  GHashTable *events;           /* every entry so far, by its calendar event */
+  GHashTable *due;              /* the clocks that the result lists as due */
+  GPtrArray *running, *stopped; /* the entries that the clocks alone would give */
 } Listing;
 
 static gboolean
@@ -107,6 +108,28 @@ is_due (const Listing *self, const SafeguardItemParts *item)
 {
   return g_hash_table_contains (self->due, item->clock)
          && g_strcmp0 (safeguard_clock_get_checklist_id (item->clock), item->id) == 0;
+}
+
+/* An audit's requests with the same date share a clock, and so a calendar event. It must outlast
+ * each of them, so it keeps the UID that version 1.3 gave it. */
+static gboolean
+shares_event (const Listing *self, const SafeguardItemParts *item)
+{
+  return self->result->kind == &safeguard_kind_audit && item->group != NULL;
+}
+
+static void
+name_shared_event (const Listing *self, SafeguardDiaryEntry *entry)
+{
+  for (guint i = 0; i < self->running->len; i++)
+    {
+      const SafeguardDiaryEntry *other = self->running->pdata[i];
+
+      if (other->clock != entry->clock)
+        continue;
+      g_clear_pointer (&entry->key, g_free);
+      entry->place = other->place;
+    }
 }
 
 static void
@@ -128,6 +151,8 @@ add_open_items (Listing *self)
       SafeguardDiaryEntry *entry = safeguard_diary_entry_new (self->record, clock, 1);
 
       set_item (entry, item);
+      if (shares_event (self, item))
+        name_shared_event (self, entry);
       entry->pressing_rank = is_pressing ? i + 1 : 0;
       entry->has_no_timescale = clock != item->clock;
       if (entry->key == NULL && g_hash_table_contains (self->events, entry))
@@ -148,7 +173,8 @@ add_ended_items (Listing *self)
       const SafeguardItemParts *item = safeguard_checklist_item_peek_parts (items->pdata[i]);
 
       /* A forecast has not been in a calendar. */
-      if (item->state == SAFEGUARD_ITEM_STATE_LATER && item->due != 0)
+      if ((item->state == SAFEGUARD_ITEM_STATE_LATER && item->due != 0)
+          || shares_event (self, item))
         continue;
 
       g_autoptr (SafeguardDiaryEntry) entry
@@ -185,11 +211,8 @@ is_for_information (const Listing *self, const SafeguardDiaryEntry *entry)
 static void
 add_other_clocks (Listing *self)
 {
-  g_autoptr (GPtrArray) running = g_ptr_array_new_with_free_func (g_object_unref);
-  g_autoptr (GPtrArray) stopped = g_ptr_array_new_with_free_func (g_object_unref);
+  const GPtrArray *running = self->running, *stopped = self->stopped;
 
-  list_clocks (self->record, SAFEGUARD_RULING (self->result), running,
-               self->ended != NULL ? stopped : NULL);
   for (guint i = 0; i < running->len; i++)
     {
       SafeguardDiaryEntry *entry = running->pdata[i];
@@ -210,8 +233,11 @@ list_checklist (char *record, SafeguardResult *result, GPtrArray *open, GPtrArra
   const GPtrArray *clocks = safeguard_list_peek_all (safeguard_result_get_due (result));
   g_autoptr (GHashTable) events = safeguard_diary_entry_new_set ();
   g_autoptr (GHashTable) due = g_hash_table_new (NULL, NULL);
-  Listing self = {record, result, open, ended, events, due};
+  g_autoptr (GPtrArray) running = g_ptr_array_new_with_free_func (g_object_unref);
+  g_autoptr (GPtrArray) stopped = g_ptr_array_new_with_free_func (g_object_unref);
+  Listing self = {record, result, open, ended, events, due, running, stopped};
 
+  list_clocks (record, SAFEGUARD_RULING (result), running, ended != NULL ? stopped : NULL);
   for (guint i = 0; i < clocks->len; i++)
     g_hash_table_add (due, clocks->pdata[i]);
   add_open_items (&self);

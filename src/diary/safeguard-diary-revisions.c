@@ -17,11 +17,11 @@ struct _SafeguardRevisions
   const SafeguardKind *kind;
   SafeguardMoment at;
   GPtrArray *stored;
-  GArray *lengths; /* of guint: how many stored events each revision has, in ascending order */
+  GArray *lengths; /* of guint: how many stored events each revision has, the most important last */
   GPtrArray *open, *ended;
 };
 
-/* The ids of the events that ended an item and left it without a date. (transfer container) */
+/* The ids of the events that ended an item without completing it. (transfer container) */
 static GHashTable *
 find_endings (SafeguardResult *result)
 {
@@ -32,7 +32,7 @@ find_endings (SafeguardResult *result)
     {
       const SafeguardItemParts *item = safeguard_checklist_item_peek_parts (items->pdata[i]);
 
-      if (item->ended_by != NULL && item->due == 0 && item->state != SAFEGUARD_ITEM_STATE_DONE)
+      if (item->ended_by != NULL && item->state != SAFEGUARD_ITEM_STATE_DONE)
         g_hash_table_add (ids, (gpointer)item->ended_by);
     }
 
@@ -40,12 +40,13 @@ find_endings (SafeguardResult *result)
 }
 
 /* A correction, a retraction or an event that is entered out of order can change which event
- * started an item, and so its id. */
+ * started an item, and so its id. A new due date can merge two calendar events. */
 static GArray *
 find_lengths (SafeguardResult *result)
 {
   g_autoptr (GHashTable) endings = find_endings (result);
   GArray *lengths = g_array_new (FALSE, FALSE, sizeof (guint));
+  g_autoptr (GArray) corrected = g_array_new (FALSE, FALSE, sizeof (guint));
   const SafeguardMoment *latest = NULL;
 
   for (guint i = 0; i < result->stored->len; i++)
@@ -54,12 +55,15 @@ find_lengths (SafeguardResult *result)
       const SafeguardMoment *at = safeguard_event_peek_moment (event);
       gboolean is_late = latest != NULL && safeguard_moment_compare (at, latest) < 0;
 
-      if (is_late || safeguard_event_peek_particular (event, SAFEGUARD_FIELD_CORRECTS) != NULL
-          || g_hash_table_contains (endings, safeguard_event_get_id (event)))
+      if (safeguard_event_peek_particular (event, SAFEGUARD_FIELD_CORRECTS) != NULL)
+        g_array_append_val (corrected, i);
+      else if (is_late || safeguard_event_peek_particular (event, "due") != NULL
+               || g_hash_table_contains (endings, safeguard_event_get_id (event)))
         g_array_append_val (lengths, i);
       if (!is_late && at->day <= result->context.at.day)
         latest = at;
     }
+  g_array_append_vals (lengths, corrected->data, corrected->len);
   if (lengths->len > MAX_REVISIONS)
     g_array_remove_range (lengths, 0, lengths->len - MAX_REVISIONS);
 

@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "safeguard-year-area-records-private.h"
 
-#include "safeguard-plan-private.h"
 #include "safeguard-area-record-private.h"
 #include "safeguard-event-private.h"
+#include "safeguard-plan-private.h"
 
 /* The rows that have been evaluated for one area on one date. */
 typedef struct
