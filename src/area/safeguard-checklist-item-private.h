@@ -32,6 +32,7 @@ typedef struct
   const char *started_by;    /* the id of an event */
   const char *ended_by;      /* the id of an event */
   const char *ended_because; /* a sentence, for an item that ended without being done */
+  const char *finding;       /* the code of the finding that asks for it, if any; a static string */
 
   /* How the summary shows the item while it is open. */
   const char *by; /* the default comes from the due date or the urgency */

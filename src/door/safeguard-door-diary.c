@@ -426,32 +426,62 @@ add_result_alarms (GArray *alarms, const char *record, SafeguardRuling *result)
     }
 }
 
-/* Danger is an alarm in any record. So is a concern's first item that cannot wait. */
-static void
-add_checklist_alarm (GArray *alarms, const char *record, SafeguardResult *result)
+#define ALARM_DANGER 0
+#define ALARM_HARM 1
+#define NO_ALARM G_N_ELEMENTS (alarm_codes)
+
+/* The place in alarm_codes for an item of a concern. Routine work for today is not an alarm. */
+static guint
+find_alarm_code (const SafeguardPlan *plan, const SafeguardItemParts *item)
 {
-  const SafeguardPlan *plan = safeguard_result_peek_plan (result);
-  const GPtrArray *ranked = plan->ranked;
-  guint i = 0;
+  if (!safeguard_diary_is_pressing (item, plan->result->context.at.day))
+    return NO_ALARM;
+  for (guint code = 0; code < NO_ALARM; code++)
+    if (g_strcmp0 (item->finding, alarm_codes[code]) == 0)
+      return code;
 
-  while (i < ranked->len
-         && !safeguard_diary_is_pressing (safeguard_checklist_item_peek_parts (ranked->pdata[i]),
-                                          result->context.at.day))
-    i++;
+  return item->urgency == SAFEGUARD_URGENCY_NOW || (item->advice_place != 0 && item->clock == NULL)
+                 || MAX (item->action, plan->answer.action) >= SAFEGUARD_ACTION_REFER_TODAY
+             ? ALARM_HARM
+             : NO_ALARM;
+}
 
-  SafeguardChecklistItem *item = i < ranked->len ? ranked->pdata[i] : NULL;
-
-  if (!plan->answer.danger && (item == NULL || result->kind != &safeguard_kind_concern))
-    return;
-
-  g_autoptr (SafeguardSummary) summary = safeguard_ruling_get_summary (SAFEGUARD_RULING (result));
-  Alarm alarm
-      = {record, plan->answer.danger ? 0 : 1,
-         g_strdup (plan->answer.danger || i == 0 ? safeguard_summary_get_headline (summary)
-                                                 : safeguard_checklist_item_get_to_do_label (item)),
-         item != NULL ? g_strdup (safeguard_checklist_item_get_id (item)) : NULL};
+/* @rank is the item's place on the ranked checklist. The summary's headline is about the first. */
+static void
+add_alarm (GArray *alarms, const char *record, const SafeguardPlan *plan, guint rank, guint code)
+{
+  SafeguardChecklistItem *item = rank < plan->ranked->len ? plan->ranked->pdata[rank] : NULL;
+  g_autoptr (SafeguardSummary) summary
+      = rank == 0 ? safeguard_ruling_get_summary (SAFEGUARD_RULING (plan->result)) : NULL;
+  Alarm alarm = {record, code,
+                 g_strdup (summary != NULL ? safeguard_summary_get_headline (summary)
+                                           : safeguard_checklist_item_get_to_do_label (item)),
+                 item != NULL ? g_strdup (safeguard_checklist_item_get_id (item)) : NULL};
 
   g_array_append_val (alarms, alarm);
+}
+
+/* Danger is an alarm in any record. Otherwise a concern has at most one alarm with each code. */
+static void
+add_checklist_alarms (GArray *alarms, const char *record, SafeguardResult *result)
+{
+  const SafeguardPlan *plan = safeguard_result_peek_plan (result);
+  gboolean is_added[NO_ALARM] = {FALSE};
+
+  if (plan->answer.danger)
+    add_alarm (alarms, record, plan, 0, ALARM_DANGER);
+  if (plan->answer.danger || result->kind != &safeguard_kind_concern)
+    return;
+  for (guint i = 0; i < plan->ranked->len; i++)
+    {
+      guint code
+          = find_alarm_code (plan, safeguard_checklist_item_peek_parts (plan->ranked->pdata[i]));
+
+      if (code == NO_ALARM || is_added[code])
+        continue;
+      is_added[code] = TRUE;
+      add_alarm (alarms, record, plan, i, code);
+    }
 }
 
 /* What is gathered from the records, one at a time. */
@@ -493,7 +523,7 @@ gather (SafeguardKeptRecord *record, gpointer data, GError **error)
   if (!safeguard_diary_put (self->diary, record->id, record->ruling, error))
     return FALSE;
   if (safeguard_ruling_has_checklist (record->ruling))
-    add_checklist_alarm (self->alarms, record->id, SAFEGUARD_RESULT (record->ruling));
+    add_checklist_alarms (self->alarms, record->id, SAFEGUARD_RESULT (record->ruling));
   else if (record->ruling->parts != NULL)
     add_result_alarms (self->alarms, record->id, record->ruling);
   else

@@ -69,7 +69,7 @@ class Calendar(unittest.TestCase):
         self.assertNotIn(self.police, calendar(self.record, to='2026-12-31'))
 
     def test_a_date_comes_back_if_its_completion_is_retracted(self):
-        received = self.record.add('information-received', agency='police')
+        received = self.record.add('information-received', by='police')
         self.assertIsNone(calendar(self.record)[self.police])
         self.record.retract(received, 'Wrong record')
         self.assertEqual(calendar(self.record)[self.police], '20261230')
@@ -100,6 +100,21 @@ class Alarms(unittest.TestCase):
         self.assertEqual({entry['checklist_id'] for entry in answer['entries'] + answer['undated']},
                          {item.id for item in result.checklist if item.urgency in ('now', 'today')}
                          | {clock.checklist_id for clock in result.due})
+
+    def test_routine_work_for_today_is_listed_without_an_alarm(self):
+        answer = diary(concern('contact-received'))
+        self.assertEqual((answer['alarms'], answer['summary']['urgency']), ([], 'today'))
+        self.assertEqual(answer['undated'][0]['urgency'], 'today')
+
+    def test_a_move_during_an_enquiry_is_an_alarm_until_the_step_is_done(self):
+        def list_items():
+            return [one['checklist_id'] for one in diary(record)['alarms'] if one['code'] == 'enquiry-between-areas']
+
+        record = concern('referral-received', 'strategy-discussion')
+        record.add('transferred-out')
+        item, = list_items()
+        record.add('step-done', step=item)
+        self.assertEqual(list_items(), [])
 
     def test_a_closed_case_is_not_an_alarm_until_there_is_a_new_report(self):
         record = concern()

@@ -99,6 +99,7 @@ add_open (SafeguardPlan *plan,
           phrase = task->findings[0].headline;
         }
       item.state = SAFEGUARD_ITEM_STATE_DUE;
+      item.finding = task->findings[i].code;
       item.by = safeguard_at_once_say_when (&plan->result->context.at);
       item.to_do_label = safeguard_finding_get_message (finding);
       item.citations = safeguard_finding_get_citations (finding);
