@@ -400,7 +400,7 @@ import_step (SafeguardAreaRecord *record,
   return renamed != NULL && safeguard_area_record_import_event (record, renamed, error);
 }
 
-/* The summary is the concern's. The other members are those of @details. */
+/* The summary is the concern's. The other members are those of @details, unless it is NULL. */
 static SafeguardRuling *
 evaluate_as_concern (const SafeguardSubject *subject,
                      SafeguardJourney *journey,
@@ -416,7 +416,7 @@ evaluate_as_concern (const SafeguardSubject *subject,
 
   SafeguardRuling *result = safeguard_subject_evaluate (subject, record, G_TYPE_NONE, error);
 
-  if (result != NULL)
+  if (result != NULL && details != NULL)
     safeguard_result_show_only (SAFEGUARD_RESULT (result), details);
 
   return result;
@@ -441,11 +441,14 @@ safeguard_judge_journey (const SafeguardSubject *subject, GError **error)
 
   g_autoptr (SafeguardJourneyRuling) details
       = safeguard_journeys_follow_at (journeys, journey, subject->at, error);
+  gboolean is_diary
+      = g_strcmp0 (request->verb, "diary") == 0 || g_strcmp0 (request->verb, "redate") == 0;
 
-  /* A diary or a comparison uses only the details. */
-  if (details == NULL || g_strcmp0 (request->verb, "journey") != 0
+  /* A comparison uses only the details. */
+  if (details == NULL || (!is_diary && g_strcmp0 (request->verb, "journey") != 0)
       || !fits_concern (subject, journey, details->way))
     return (SafeguardRuling *)g_steal_pointer (&details);
 
-  return evaluate_as_concern (subject, journey, SAFEGUARD_RULING (details), error);
+  return evaluate_as_concern (subject, journey, is_diary ? NULL : SAFEGUARD_RULING (details),
+                              error);
 }
