@@ -4,7 +4,6 @@
 #include "safeguard-checklist-item-private.h"
 #include "safeguard-diary-entry-private.h"
 
-gboolean safeguard_ruling_has_checklist (SafeguardRuling *ruling);
 /* Adds the entries of @ruling to @open, which is empty. Unless @ended is NULL, it gets the entries
  * that an earlier calendar file may have. @record is a GRefString. */
 void safeguard_diary_list_entries (char *record,

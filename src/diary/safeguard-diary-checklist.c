@@ -43,11 +43,14 @@ safeguard_diary_is_pressing (const SafeguardItemParts *item, SafeguardDayNumber 
 static SafeguardClock *
 make_clock (const SafeguardContext *context, const SafeguardItemParts *item, SafeguardDayNumber due)
 {
+  /* An agreed action's words and owner may identify a child. Its headline does not. */
+  gboolean may_be_personal = item->subject != NULL && item->headline != NULL;
+  const char *to_do = due == 0 && item->to_do_label != NULL ? item->to_do_label : item->name;
   SafeguardAgreedDate date = {.id = item->id,
-                              .name = item->name,
+                              .name = may_be_personal ? item->headline : to_do,
                               .starts = "date-set",
                               .met_by = item->act,
-                              .owner = item->who,
+                              .owner = may_be_personal ? NULL : item->who,
                               .agreed = MIN (due, context->at.day),
                               .due = due,
                               .citations = item->citations};
@@ -101,6 +104,7 @@ typedef struct
   GHashTable *events;           /* every entry so far, by its calendar event */
   GHashTable *due;              /* the clocks that the result lists as due */
   GPtrArray *running, *stopped; /* the entries that the clocks alone would give */
+  GHashTable *shared;           /* from a clock that several items have to the first of them */
 } Listing;
 
 static gboolean
@@ -110,12 +114,39 @@ is_due (const Listing *self, const SafeguardItemParts *item)
          && g_strcmp0 (safeguard_clock_get_checklist_id (item->clock), item->id) == 0;
 }
 
-/* An audit's requests with the same date share a clock, and so a calendar event. It must outlast
- * each of them, so it keeps the UID that version 1.3 gave it. */
+/* (transfer container) */
+static GHashTable *
+find_shared_clocks (const GPtrArray *items)
+{
+  g_autoptr (GHashTable) firsts = g_hash_table_new (NULL, NULL);
+  GHashTable *shared = g_hash_table_new (NULL, NULL);
+
+  for (guint i = 0; i < items->len; i++)
+    {
+      const SafeguardItemParts *item = safeguard_checklist_item_peek_parts (items->pdata[i]);
+      gpointer first = g_hash_table_lookup (firsts, item->clock);
+
+      if (first != NULL)
+        g_hash_table_insert (shared, item->clock, first);
+      else if (item->clock != NULL)
+        g_hash_table_insert (firsts, item->clock, (gpointer)item);
+    }
+
+  return shared;
+}
+
+static gboolean
+is_audit_request (const Listing *self, const SafeguardItemParts *item)
+{
+  return self->result->kind == &safeguard_kind_audit && item->group != NULL;
+}
+
+/* Items that share a clock, such as the returns from several agencies, share a calendar event. It
+ * must outlast each of them, so it keeps the UID that version 1.3 gave it. */
 static gboolean
 shares_event (const Listing *self, const SafeguardItemParts *item)
 {
-  return self->result->kind == &safeguard_kind_audit && item->group != NULL;
+  return is_audit_request (self, item) || g_hash_table_contains (self->shared, item->clock);
 }
 
 static void
@@ -171,10 +202,11 @@ add_ended_items (Listing *self)
   for (guint i = 0; i < items->len; i++)
     {
       const SafeguardItemParts *item = safeguard_checklist_item_peek_parts (items->pdata[i]);
+      const SafeguardItemParts *first = g_hash_table_lookup (self->shared, item->clock);
+      gboolean is_forecast = item->state == SAFEGUARD_ITEM_STATE_LATER && item->due != 0;
 
-      /* A forecast has not been in a calendar. */
-      if ((item->state == SAFEGUARD_ITEM_STATE_LATER && item->due != 0)
-          || shares_event (self, item))
+      /* These have never had a calendar event of their own. */
+      if (is_forecast || is_audit_request (self, item) || (first != NULL && first != item))
         continue;
 
       g_autoptr (SafeguardDiaryEntry) entry
@@ -183,6 +215,7 @@ add_ended_items (Listing *self)
       if (entry == NULL)
         continue;
       set_item (entry, item);
+      entry->is_replaced = g_hash_table_contains (self->due, item->clock);
       safeguard_diary_entry_add_once (entry, self->events, self->ended);
     }
 }
@@ -235,7 +268,8 @@ list_checklist (char *record, SafeguardResult *result, GPtrArray *open, GPtrArra
   g_autoptr (GHashTable) due = g_hash_table_new (NULL, NULL);
   g_autoptr (GPtrArray) running = g_ptr_array_new_with_free_func (g_object_unref);
   g_autoptr (GPtrArray) stopped = g_ptr_array_new_with_free_func (g_object_unref);
-  Listing self = {record, result, open, ended, events, due, running, stopped};
+  g_autoptr (GHashTable) shared = find_shared_clocks (safeguard_result_peek_plan (result)->items);
+  Listing self = {record, result, open, ended, events, due, running, stopped, shared};
 
   list_clocks (record, SAFEGUARD_RULING (result), running, ended != NULL ? stopped : NULL);
   for (guint i = 0; i < clocks->len; i++)
@@ -266,16 +300,10 @@ safeguard_diary_list_entries (char *record,
                               GPtrArray *open,
                               GPtrArray *ended)
 {
-  if (safeguard_ruling_has_checklist (ruling))
+  if (SAFEGUARD_IS_RESULT (ruling) && SAFEGUARD_RESULT (ruling)->kind != NULL)
     list_checklist (record, SAFEGUARD_RESULT (ruling), open, ended);
   else
     list_clocks (record, ruling, open, ended);
   set_area (open, ruling);
   set_area (ended, ruling);
-}
-
-gboolean
-safeguard_ruling_has_checklist (SafeguardRuling *ruling)
-{
-  return SAFEGUARD_IS_RESULT (ruling) && SAFEGUARD_RESULT (ruling)->kind != NULL;
 }

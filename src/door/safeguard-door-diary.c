@@ -8,7 +8,6 @@
 #include "safeguard-diary-private.h"
 #include "safeguard-issue-remedy-private.h"
 #include "safeguard-json-private.h"
-#include "safeguard-level-ruling-private.h"
 #include "safeguard-list-private.h"
 #include "safeguard-plan-private.h"
 #include "safeguard-policy-show-private.h"
@@ -151,7 +150,7 @@ find_matter (SafeguardDiary *diary, const SafeguardKeptRecord *record)
       || g_hash_table_contains (diary->records, record->id))
     return NULL;
 
-  gboolean is_closed = safeguard_ruling_has_checklist (record->ruling)
+  gboolean is_closed = SAFEGUARD_IS_RESULT (record->ruling)
                            ? safeguard_result_get_status (SAFEGUARD_RESULT (record->ruling))
                                  == SAFEGUARD_RECORD_STATUS_CLOSED
                            : ruling->progress->outcome != NULL;
@@ -346,6 +345,7 @@ alarm_clear (gpointer alarm)
   g_free (((Alarm *)alarm)->checklist_id);
 }
 
+/* For a result that has no checklist. */
 static void
 add_alarms (GArray *alarms, const char *record, SafeguardRuling *ruling)
 {
@@ -363,67 +363,6 @@ add_alarms (GArray *alarms, const char *record, SafeguardRuling *ruling)
 
         g_array_append_val (alarms, alarm);
       }
-}
-
-static gboolean
-has_started_clock (SafeguardRuling *ruling)
-{
-  g_autoptr (GListModel) clocks = safeguard_ruling_get_clocks (ruling);
-
-  for (guint i = 0; i < g_list_model_get_n_items (clocks); i++)
-    if (SAFEGUARD_CLOCK (safeguard_list_peek (clocks, i))->started.day != 0)
-      return TRUE;
-
-  return FALSE;
-}
-
-/* A judgement of harm starts no timescale, so only an alarm can put it in the diary. */
-static void
-add_judgement_alarm (GArray *alarms, guint first, const char *record, SafeguardRuling *ruling)
-{
-  SafeguardRuling *lead = ruling->lead != NULL ? ruling->lead : ruling;
-
-  if (!SAFEGUARD_IS_LEVEL_RULING (lead) || !SAFEGUARD_LEVEL_RULING (lead)->judged.leads)
-    return;
-
-  g_autoptr (SafeguardSummary) summary = safeguard_ruling_get_summary (ruling);
-
-  if (safeguard_summary_is_danger (summary)
-      || safeguard_summary_get_action (summary) < SAFEGUARD_ACTION_REFER_TODAY)
-    return;
-
-  Alarm alarm = {record, 1, g_strdup (safeguard_summary_get_headline (summary))};
-
-  g_array_set_size (alarms, first);
-  g_array_append_val (alarms, alarm);
-}
-
-/* A result's summary has the alarm in the right words if it depends on a note. A concern that needs
- * action today is an alarm too, until a timescale starts and puts it in the diary. */
-static void
-add_result_alarms (GArray *alarms, const char *record, SafeguardRuling *result)
-{
-  guint first = alarms->len;
-  gboolean is_concern = SAFEGUARD_IS_LEVEL_RULING (result->lead);
-
-  for (guint i = 0; i < result->parts->len; i++)
-    add_alarms (alarms, record, result->parts->pdata[i]);
-  if (alarms->len == first && !is_concern && result->lead != NULL && result->lead->notes == NULL)
-    return;
-
-  g_autoptr (SafeguardSummary) summary = safeguard_ruling_get_summary (result);
-  gboolean is_danger = safeguard_summary_is_danger (summary);
-
-  if (is_danger
-      || (alarms->len == first && is_concern && !has_started_clock (result)
-          && safeguard_summary_get_urgency (summary) >= SAFEGUARD_URGENCY_TODAY))
-    {
-      Alarm alarm
-          = {record, is_danger ? 0 : 1, g_strdup (safeguard_summary_get_headline (summary))};
-
-      g_array_set_size (alarms, first);
-      g_array_append_val (alarms, alarm);
-    }
 }
 
 #define ALARM_DANGER 0
@@ -518,18 +457,13 @@ static gboolean
 gather (SafeguardKeptRecord *record, gpointer data, GError **error)
 {
   Gathered *self = data;
-  guint first = self->alarms->len;
 
   if (!safeguard_diary_put (self->diary, record->id, record->ruling, error))
     return FALSE;
-  if (safeguard_ruling_has_checklist (record->ruling))
+  if (SAFEGUARD_IS_RESULT (record->ruling))
     add_checklist_alarms (self->alarms, record->id, SAFEGUARD_RESULT (record->ruling));
-  else if (record->ruling->parts != NULL)
-    add_result_alarms (self->alarms, record->id, record->ruling);
   else
     add_alarms (self->alarms, record->id, record->ruling);
-  if (!safeguard_ruling_has_checklist (record->ruling))
-    add_judgement_alarm (self->alarms, first, record->id, record->ruling);
   if (!SAFEGUARD_IS_DUTIES_RULING (record->ruling))
     g_set_object (&record->ruling, (SafeguardRuling *)find_matter (self->diary, record));
 

@@ -79,6 +79,13 @@ class Calendar(unittest.TestCase):
         self.assertIsNotNone(events[old_uid('rapid-review')])
         self.assertEqual([events[old_uid('agency-return', place)] for place in (1, 2)], [None, None])
 
+    def test_an_agreed_action_is_listed_without_its_words(self):
+        before = len(diary(self.record)['undated'])
+        self.record.add('immediate-action-determined', what='Visit Child Q', owner='Aunt of Child Q')
+        answer = diary(self.record, icalendar=True)
+        self.assertEqual(len(answer['undated']), before + 1)
+        self.assertNotIn('Child Q', str(answer))
+
     def test_closure_cancels_every_date(self):
         record = concern('referral-received')
         before = calendar(record)
