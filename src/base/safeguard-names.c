@@ -21,6 +21,7 @@ typedef struct
 {
   const char *id;
   const char *said;
+  GPtrArray *words; /* of @said; NULL until they are needed */
 } Name;
 
 /* --- what was understood */
@@ -89,12 +90,19 @@ struct _SafeguardNames
   SafeguardUnderstood *understood;
 };
 
+static void
+clear_name (gpointer name)
+{
+  g_clear_pointer (&((Name *)name)->words, g_ptr_array_unref);
+}
+
 SafeguardNames *
 safeguard_names_new (void)
 {
   SafeguardNames *self = g_new0 (SafeguardNames, 1);
 
   self->names = g_array_new (FALSE, FALSE, sizeof (Name));
+  g_array_set_clear_func (self->names, clear_name);
   self->understood = safeguard_understood_new ();
 
   return self;
@@ -398,6 +406,21 @@ are_among (GPtrArray *words, GPtrArray *others)
   return words->len > 1 && count_common (words, others) == words->len;
 }
 
+/* Threads that ask at once each split the name, and the first result is kept. */
+static GPtrArray *
+peek_words (Name *name)
+{
+  if (g_atomic_pointer_get (&name->words) == NULL)
+    {
+      GPtrArray *words = split (name->said, TRUE);
+
+      if (!g_atomic_pointer_compare_and_exchange (&name->words, NULL, words))
+        g_ptr_array_unref (words);
+    }
+
+  return g_atomic_pointer_get (&name->words);
+}
+
 /* The one thing alone of which a name fits; NULL if there is none, or more than one. */
 static const char *
 find_fitting (SafeguardNames *self,
@@ -408,10 +431,9 @@ find_fitting (SafeguardNames *self,
 
   for (guint i = 0; i < self->names->len; i++)
     {
-      const Name *name = &g_array_index (self->names, Name, i);
-      g_autoptr (GPtrArray) others = split (name->said, TRUE);
+      Name *name = &g_array_index (self->names, Name, i);
 
-      if (!fits (words, others))
+      if (!fits (words, peek_words (name)))
         continue;
       if (found != NULL && strcmp (found, name->id) != 0)
         return NULL;
