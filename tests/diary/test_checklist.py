@@ -81,7 +81,7 @@ class Calendar(unittest.TestCase):
 
     def test_an_agreed_action_is_listed_without_its_words(self):
         before = len(diary(self.record)['undated'])
-        self.record.add('immediate-action-determined', what='Visit Child Q', owner='Aunt of Child Q')
+        self.record.add('immediate-action-determined', action='Visit Child Q', owner='Aunt of Child Q')
         answer = diary(self.record, icalendar=True)
         self.assertEqual(len(answer['undated']), before + 1)
         self.assertNotIn('Child Q', str(answer))
