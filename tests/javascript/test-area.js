@@ -31,8 +31,8 @@ await test('a checklist item has dates, and JSON.stringify() writes them', () =>
     assertEqual(stored(item), {
         act: item.id, done: null, due: '2026-12-30', id: 'notification-sent', name: item.name, section: item.section,
         state: 'due', subject: null, who: 'the local authority', suggested: false,
-        toDoLabel: item.toDoLabel, doneLabel: item.doneLabel, urgency: 'by', basis: 'guidance', citations: stored(item.citations),
-        startedBy: null, endedBy: null, endedBecause: null,
+        to_do_label: item.toDoLabel, done_label: item.doneLabel, urgency: 'by', basis: 'guidance', citations: stored(item.citations),
+        started_by: null, ended_by: null, ended_because: null,
     });
 });
 
