@@ -182,9 +182,6 @@ write_summary (SafeguardRuling *ruling, SafeguardSummaryParts *parts)
 {
   SafeguardResult *self = SAFEGUARD_RESULT (ruling);
 
-  if (SAFEGUARD_IS_VOTE_RULING (self->shown) && ruling->lead == self->shown
-      && ruling->parts->len > 1)
-    return FALSE;
   *parts = safeguard_plan_summarise (safeguard_result_peek_plan (self));
   parts->is_past = ruling->is_past;
   safeguard_summary_add_safety_notice (parts, ruling->by_newest);

@@ -228,8 +228,30 @@ add_sign_offs (SafeguardComposer *self, SafeguardVote *vote)
   flush_lines (self, "signed-off", lines);
 }
 
+/* The ids of the checklist's items that are done. (transfer container) */
+static GHashTable *
+index_done (SafeguardResult *result)
+{
+  const GPtrArray *items = safeguard_result_peek_plan (result)->items;
+  GHashTable *done = g_hash_table_new (g_str_hash, g_str_equal);
+
+  for (guint i = 0; i < items->len; i++)
+    {
+      const SafeguardItemParts *item = safeguard_checklist_item_peek_parts (items->pdata[i]);
+
+      if (item->state == SAFEGUARD_ITEM_STATE_DONE)
+        g_hash_table_add (done, (gpointer)item->id);
+    }
+
+  return done;
+}
+
+/* The steps are worded as they were at the meeting. The checklist says which remain. */
 static void
-add_next_steps (SafeguardComposer *self, SafeguardSummary *summary)
+add_next_steps (SafeguardComposer *self,
+                SafeguardSummary *summary,
+                const char *vote_id,
+                GHashTable *done)
 {
   const GPtrArray *steps = safeguard_list_peek_all (safeguard_summary_get_steps (summary));
   g_autoptr (GString) lines = g_string_new (NULL);
@@ -238,7 +260,11 @@ add_next_steps (SafeguardComposer *self, SafeguardSummary *summary)
     {
       const char *act = safeguard_summary_step_get_act (steps->pdata[i]);
       const char *by = safeguard_summary_step_get_by (steps->pdata[i]);
+      g_autofree char *id
+          = safeguard_item_make_id (SAFEGUARD_SUMMARY_STEP (steps->pdata[i])->rule, vote_id, NULL);
 
+      if (g_hash_table_contains (done, id))
+        continue;
       add_line (self, lines,
                 by != NULL
                     ? safeguard_composer_fill (self, "step-when", "step", act, "when", by, NULL)
@@ -248,7 +274,10 @@ add_next_steps (SafeguardComposer *self, SafeguardSummary *summary)
 }
 
 static void
-add_vote (SafeguardComposer *self, SafeguardVoteRuling *ruling)
+add_vote (SafeguardComposer *self,
+          SafeguardVoteRuling *ruling,
+          const char *vote_id,
+          GHashTable *done)
 {
   SafeguardVote *vote = ruling->vote;
   g_autoptr (SafeguardSummary) summary = safeguard_ruling_get_summary (SAFEGUARD_RULING (ruling));
@@ -271,19 +300,22 @@ add_vote (SafeguardComposer *self, SafeguardVoteRuling *ruling)
                                            : "vote-quorum-unknown"));
   add_ballots (self, vote);
   add_sign_offs (self, vote);
-  add_next_steps (self, summary);
+  add_next_steps (self, summary, vote_id, done);
 }
 
 static void
 add_votes (SafeguardComposer *self)
 {
   const GPtrArray *votes = safeguard_list_peek_all (safeguard_result_get_votes (self->result));
+  g_autoptr (GPtrArray) events = safeguard_history_sort_events (self->context->history);
+  g_autoptr (GHashTable) done = index_done (self->result);
 
   safeguard_composer_add_heading (self, 1, "votes");
   if (votes->len == 0)
     safeguard_composer_add_paragraph (self, "no-votes");
-  for (guint i = 0; i < votes->len; i++)
-    add_vote (self, votes->pdata[i]);
+  for (guint i = 0, n = 0; i < events->len && n < votes->len; i++)
+    if (safeguard_meeting_event_get_type_of (events->pdata[i]) == SAFEGUARD_MEETING_VOTE)
+      add_vote (self, votes->pdata[n++], safeguard_event_get_id (events->pdata[i]), done);
 }
 
 static void

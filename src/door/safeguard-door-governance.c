@@ -263,14 +263,15 @@ safeguard_record_read_meeting (SafeguardRequest *request,
   return read_meeting (request, node, governance, NULL, error);
 }
 
-/* A record gives the quorum at the start, but a request can ask about any time in the meeting. */
+/* A record gives the quorum at the start, and cannot say that nobody came. A request can ask about
+ * any time on the day, and its list of attendees is complete even if it is empty. */
 static void
-ask_at (SafeguardResult *result, SafeguardMoment at)
+ask_at (SafeguardResult *result, SafeguardMeeting *meeting, SafeguardMoment at)
 {
   SafeguardRuling *ruling = SAFEGUARD_RULING (result);
-  g_autoptr (SafeguardMeetingRuling) start = g_ptr_array_steal_index (ruling->parts, 0);
 
-  safeguard_result_take_part (result, safeguard_meeting_ruling_new (start->meeting, at));
+  g_object_unref (g_ptr_array_steal_index (ruling->parts, 0));
+  safeguard_result_take_part (result, safeguard_meeting_ruling_new (meeting, at));
   result->shown = ruling->lead;
 }
 
@@ -293,13 +294,19 @@ safeguard_judge_meeting (const SafeguardSubject *subject, GError **error)
             : NULL;
 
   if (ruling == NULL)
-    safeguard_request_place_at (place_of (subject->record, "items"), error);
-  else if (ruling->at.day == 0)
     {
-      if (subject->at != NULL)
-        ask_at (SAFEGUARD_RESULT (ruling), safeguard_moment_from_date_time (subject->at));
-      ruling->at = ruling->lead->at;
+      safeguard_request_place_at (place_of (subject->record, "items"), error);
+      return NULL;
     }
+
+  gboolean is_afterwards = ruling->at.day != 0;
+
+  if (subject->at != NULL && !is_afterwards)
+    ask_at (SAFEGUARD_RESULT (ruling), meeting, safeguard_moment_from_date_time (subject->at));
+  else if (meeting->attendees->len == 0)
+    ask_at (SAFEGUARD_RESULT (ruling), meeting, meeting->moment);
+  if (!is_afterwards)
+    ruling->at = ruling->lead->at;
 
   return ruling;
 }

@@ -121,14 +121,10 @@ find_last_part (SafeguardResult *result, GType type, guint *count)
   return last;
 }
 
-/* The summary is about the vote, unless that would hide danger. */
 static void
 lead_with_vote (SafeguardResult *result, SafeguardRuling *vote, guint n_votes)
 {
-  g_autoptr (SafeguardSummary) summary = safeguard_ruling_get_summary (SAFEGUARD_RULING (result));
-
-  if (!safeguard_summary_is_danger (summary))
-    SAFEGUARD_RULING (result)->lead = vote;
+  SAFEGUARD_RULING (result)->lead = vote;
   if (n_votes > 1)
     result->shown_notice
         = g_strdup_printf ("The record has %u votes. This result is for the latest.", n_votes);

@@ -1,6 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "safeguard-meeting-private.h"
-#include "safeguard-name-key-private.h"
 
 #include <string.h>
 
@@ -20,7 +19,22 @@ struct _SafeguardRoll
 static gboolean
 is_there (const SafeguardRoll *self, const char *person)
 {
-  return g_hash_table_size (self->away) == 0 || !g_hash_table_contains (self->away, person);
+  return !g_hash_table_contains (self->away, person);
+}
+
+/* The person who arrived or left, as the list of attendees spells the name; or NULL. */
+static const char *
+find_person (const SafeguardMeeting *meeting, SafeguardEvent *event)
+{
+  const char *by = safeguard_event_get_by (event);
+
+  /* Matching another spelling is much slower, and there is a roll for every item and vote. */
+  if (by == NULL || g_hash_table_contains (meeting->spellings, by))
+    return by;
+
+  const SafeguardAttendee *attendee = g_hash_table_lookup (meeting->people, by);
+
+  return attendee != NULL ? attendee->person : NULL;
 }
 
 /* Those who arrive were not there before; those who leave were there until then. */
@@ -29,12 +43,12 @@ call_people (SafeguardRoll *self, const SafeguardMoment *at)
 {
   SafeguardRecord *record = SAFEGUARD_RECORD (self->meeting);
   g_autofree guint *order = safeguard_record_order (record);
-  g_autoptr (GHashTable) seen = safeguard_name_table_new (SAFEGUARD_NAME_OF_PERSON, NULL, NULL);
+  g_autoptr (GHashTable) seen = g_hash_table_new (g_str_hash, g_str_equal);
 
   for (guint i = 0; i < safeguard_record_get_n_events (record); i++)
     {
       SafeguardEvent *event = safeguard_record_peek_event (record, order[i]);
-      const char *person = safeguard_event_get_by (event);
+      const char *person = find_person (self->meeting, event);
       gboolean arrives = strcmp (safeguard_event_get_event_type (event), "arrived") == 0;
       gboolean happened = safeguard_moment_compare (safeguard_event_peek_moment (event), at) <= 0;
       gboolean first = person != NULL && g_hash_table_add (seen, (gpointer)person);
@@ -60,7 +74,7 @@ safeguard_roll_new (SafeguardMeeting *meeting, const SafeguardMoment *at)
   SafeguardRoll *self = g_new0 (SafeguardRoll, 1);
 
   self->meeting = meeting;
-  self->away = safeguard_name_table_new (SAFEGUARD_NAME_OF_PERSON, NULL, NULL);
+  self->away = g_hash_table_new (g_str_hash, g_str_equal);
   self->members = g_hash_table_new (NULL, NULL);
   call_people (self, at);
   for (guint i = 0; i < meeting->attendees->len; i++)

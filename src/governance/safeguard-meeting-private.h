@@ -40,9 +40,10 @@ struct _SafeguardMeeting
   SafeguardBody *unlisted; /* the same as @body if the policy does not list it; otherwise NULL */
   SafeguardNaming naming;
   SafeguardMoment moment;
-  GPtrArray *attendees; /* of SafeguardAttendee */
-  GHashTable *people;   /* the last entry of each */
-  GPtrArray *items;     /* of SafeguardMeetingItem */
+  GPtrArray *attendees;  /* of SafeguardAttendee */
+  GHashTable *people;    /* the last entry of each */
+  GHashTable *spellings; /* the set of their names, exactly as written */
+  GPtrArray *items;      /* of SafeguardMeetingItem */
   SafeguardIndex *item_ids;
   gboolean is_attendance_unknown; /* it has no attendees because none has been entered yet */
 };

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #pragma once
 
+#include "safeguard-vote-private.h"
+
 /* The ids of the steps that can follow a vote, apart from its sign-off. */
 #define SAFEGUARD_VOTE_STEP_NOTIFY "notify-panel"
 #define SAFEGUARD_VOTE_STEP_ASK_COUNCIL "ask-council"
@@ -9,3 +11,8 @@
 #define SAFEGUARD_VOTE_STEP_CONFIRM "confirm-decision"
 #define SAFEGUARD_VOTE_STEP_REFER "refer-decision"
 #define SAFEGUARD_VOTE_STEP_DUTY "vote-duty"
+
+/* The timescale for notifying. If it is not known when the council became aware, it starts at the
+ * vote, which gives the latest possible date. NULL if there is no date to count from, or the
+ * calendar does not reach that far. (transfer full) */
+SafeguardClock *safeguard_vote_start_notify_clock (const SafeguardVote *vote);

@@ -104,20 +104,26 @@ add_notify_votes (SafeguardVoteRuling *self, SafeguardSummaryParts *out)
     safeguard_summary_add_row (out, "vote", text->str);
 }
 
-/* If it is not known when the council became aware, counts from the vote for the latest possible
- * date. Returns 0 if there is no day to count from, or the calendar does not reach that far. */
+SafeguardClock *
+safeguard_vote_start_notify_clock (const SafeguardVote *vote)
+{
+  SafeguardDayNumber day = vote->aware != 0 ? vote->aware : vote->day;
+
+  if (day == 0)
+    return NULL;
+
+  SafeguardMoment start = safeguard_moment_from_day (day);
+
+  return safeguard_timescales_start_from (vote->governance->assurance->timescales, NOTIFY_TIMESCALE,
+                                          &start, NULL, G_MININT64, NULL);
+}
+
+/* Returns 0 if the date is not known. */
 static SafeguardDayNumber
 find_latest_date (SafeguardVoteRuling *self, SafeguardSummaryParts *out)
 {
   SafeguardGovernance *governance = self->vote->governance;
-  SafeguardDayNumber day = self->vote->aware != 0 ? self->vote->aware : self->vote->day;
-
-  if (day == 0)
-    return 0;
-
-  SafeguardMoment start = safeguard_moment_from_day (day);
-  g_autoptr (SafeguardClock) clock = safeguard_timescales_start_from (
-      governance->assurance->timescales, NOTIFY_TIMESCALE, &start, NULL, G_MININT64, NULL);
+  g_autoptr (SafeguardClock) clock = safeguard_vote_start_notify_clock (self->vote);
 
   if (clock == NULL)
     return 0;

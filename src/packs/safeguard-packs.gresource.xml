@@ -83,6 +83,7 @@
     <file alias="population.csv" compressed="true">published/population.csv</file>
   </gresource>
   <gresource prefix="/org/safeguard/defaults">
+    <file alias="record-steps.yaml">defaults/record-steps.yaml</file>
     <file alias="review-checklist.yaml">defaults/review-checklist.yaml</file>
   </gresource>
   <gresource prefix="/org/safeguard/profiles">

@@ -9,6 +9,7 @@
 #include "safeguard-pack-check-private.h"
 #include "safeguard-phrase-private.h"
 #include "safeguard-policy-diff-private.h"
+#include "safeguard-step-wording-private.h"
 #include "safeguard-wording-private.h"
 #include "safeguard-model-left-out-private.h"
 #include "safeguard-national-rules-private.h"
@@ -505,6 +506,7 @@ safeguard_policy_check (SafeguardLayers *layers, SafeguardIssueLog *log)
   safeguard_pack_check_names (layers, log);
   safeguard_pack_check_gaps (layers, log);
   safeguard_wording_check (layers, log);
+  safeguard_step_wording_check (layers, log);
 
   return TRUE;
 }

@@ -26,11 +26,23 @@ typedef struct
 static gboolean
 is_left_out (const char *key)
 {
-  static const char *const keys[]
-      = {"calendar",           "carries-over", "event-names", "first-screen",
-         "first-screens",      "in-force",     "replaced",    "timescale-words",
-         "order-of-questions", "sources",      "status",      "because",
-         "verified",           "when",         "documents",   NULL};
+  static const char *const keys[] = {"calendar",
+                                     "carries-over",
+                                     "event-names",
+                                     "first-screen",
+                                     "first-screens",
+                                     "in-force",
+                                     "replaced",
+                                     "timescale-words",
+                                     "order-of-questions",
+                                     "sources",
+                                     "status",
+                                     "because",
+                                     "verified",
+                                     "when",
+                                     "documents",
+                                     "record-steps",
+                                     NULL};
 
   return key != NULL && (g_str_has_prefix (key, "x-") || g_strv_contains (keys, key));
 }

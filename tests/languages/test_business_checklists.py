@@ -2,6 +2,8 @@
 """The checklists of a meeting, a fund and an audit, from the first entry to the last."""
 import json
 import random
+import pathlib
+import tempfile
 import unittest
 from datetime import date
 
@@ -37,11 +39,45 @@ class Meeting(unittest.TestCase):
         record = meeting_of(PARTNERS)
         record.add('vote', id='v1', at='2026-11-10', decision='notify-serious-incident', council='yes')
         self.assertEqual([clock.due_day for clock in record.evaluate().due], [date(2026, 11, 17)])
-        self.assertEqual(items(record, '2026-11-18')['notify-panel/v1'].state, 'overdue')
+        self.assertEqual(items(record, '2026-11-18')['notify-panel/v1'].state, 'due')
         record.add('step-done', step='notify-panel/v1')
         self.assertEqual(record.evaluate('2026-11-18').status, 'closed')
         record.add('vote', id='v2', at='2026-11-10', decision='notify-serious-incident', council='yes')
         self.assertEqual(steps(record), ['notify-panel/v2'])
+
+    def test_an_old_vote_on_notifying_is_a_check_and_not_a_missed_duty(self):
+        for ballots, step in (({'council': 'yes'}, 'notify-panel/v1'), ({'police': 'yes'}, 'ask-council/v1'),
+                              ({'council': 'no', 'police': 'yes'}, 'challenge-decision/v1')):
+            record = meeting_of(PARTNERS)
+            record.add('vote', id='v1', at='2026-11-10', decision='notify-serious-incident', **ballots)
+            self.assertEqual(items(record, '2026-11-17')[step].urgency, 'today')
+            later = record.evaluate('2026-11-18')
+            self.assertEqual((steps(record, '2026-11-18'), later.summary.urgency, len(later.due)), ([step], 'by', 0))
+
+    def test_the_vote_request_and_the_minutes_follow_the_checklist(self):
+        def views():
+            answer = Door().ask('vote', input=json.loads(record.to_json()), at='2026-11-11')
+            return ([step['checklist_id'] for step in answer['summary']['steps']],
+                    b'Notify the national panel.' in record.document('minutes', 'html'))
+
+        record = meeting_of(PARTNERS)
+        record.add('vote', id='v1', at='2026-11-10', decision='notify-serious-incident', council='yes')
+        self.assertEqual(views(), (['notify-panel/v1'], True))
+        record.add('step-done', step='notify-panel/v1')
+        self.assertEqual(views(), ([], False))
+
+    def test_a_request_counts_who_was_present_at_its_time(self):
+        def ask(meeting, **more):
+            answer = Door().ask('meeting', policy='rutland', model=True,
+                                input={'body': 'executive', 'at': '2026-11-10T10:00', **meeting}, **more)
+            return answer['result']['quorate'], [step['checklist_id'] for step in answer['summary']['steps']]
+
+        meeting = {'present': [{'person': agency, 'agency': agency} for agency in PARTNERS],
+                   'events': [{'type': 'left', 'at': '2026-11-10T11:00', 'by': 'Police '}]}
+        self.assertEqual(ask(meeting), ('yes', []))
+        self.assertEqual(ask(meeting, at='2026-11-12'), ('yes', []))
+        self.assertEqual(ask(meeting, at='2026-11-10T11:30'), ('no', ['quorum']))
+        self.assertEqual(ask({'present': []}), ('no', ['quorum']))
 
 
 class Routes(unittest.TestCase):
@@ -49,7 +85,8 @@ class Routes(unittest.TestCase):
         rng, door, at = random.Random(1), Door(), '2026-11-10'
         area = Area.open('rutland', now='2026-12-01')
         for verb in ('meeting', 'vote') * 20:
-            agencies = rng.sample(PARTNERS, rng.randint(0, 3))
+            # Only a file can say that nobody attended.
+            agencies = rng.sample(PARTNERS, rng.randint(1 if verb == 'meeting' else 0, 3))
             if verb == 'meeting':
                 record = meeting_of(agencies)
                 file = {'body': 'executive', 'present': [{'person': name, 'agency': name} for name in agencies]}
@@ -108,6 +145,25 @@ class Audit(unittest.TestCase):
         self.assertEqual(record.evaluate().status, 'closed')
         record.add('evidence-requested', agency='School 3')
         self.assertEqual(record.evaluate().status, 'open')
+
+
+class OwnWording(unittest.TestCase):
+    def test_a_pack_changes_labels_and_owners_and_nothing_else(self):
+        def checklist(packs):
+            record = Area.open('stockport', now='2020-06-10', packs=packs).create('fund')
+            record.add('pledged', from_='police', pence=5000)
+            return items(record)
+
+        pack = {'safeguard-pack': 1, 'id': 'own-steps', 'overlays': 'stockport', 'in-force': {'from': '2020-01-01'},
+                'record-steps': {'fund': {'contribution-requested': {'do': 'Invoice for {year}.', 'who': 'finance'}}}}
+        with tempfile.TemporaryDirectory() as folder:
+            path = pathlib.Path(folder, 'own-steps.yaml')
+            path.write_text(json.dumps(pack))
+            own, usual = checklist(path), checklist(None)
+        item = own['contribution-requested/2020-21/police']
+        self.assertEqual((item.to_do_label, item.who, item.name),
+                         ('Invoice for 2020-21.', 'finance', usual[item.id].name))
+        self.assertEqual(*([(one.id, one.state, one.urgency) for one in each.values()] for each in (own, usual)))
 
 
 if __name__ == '__main__':

@@ -37,6 +37,7 @@ TOLD = {
         r'|sign-advice\.(family|steps)|act\.do|stage\.do|decides\.by|fund-tie\.says'
         r'|(pack|reviews|thresholds|escalation|governance)\.(names|steps|families|first-screens|event-names'
         r'|timescale-words|order-of-questions)|timescale\.(applies-to|at-once|at-once-by|first-screen)',
+    'the labels on a checklist, which change no state or date': r'pack\.record-steps',
     'where it stands, and who has read that':
         r'.+\.(cite|verified|checked)|(citation|source|section|paragraph|left-out|status|in-part|endorsed)\..+'
         r'|pack\.(sources|status)|thresholds\.summary-of',

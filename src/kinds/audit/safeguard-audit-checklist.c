@@ -4,12 +4,13 @@
 
 #include "safeguard-clock-private.h"
 #include "safeguard-list-private.h"
+#include "safeguard-worded-item-private.h"
 
 /* Why an event ends an item that it does not complete. */
 static const char *const endings[SAFEGUARD_AUDIT_UNKNOWN_EVENT] = {
     [SAFEGUARD_AUDIT_EXCUSED] = "The agency was excused.",
-    [SAFEGUARD_AUDIT_RETURN_RECEIVED] = "A return was received without a request.",
-    [SAFEGUARD_AUDIT_SIGNED_OFF] = "The audit was signed off without it.",
+    [SAFEGUARD_AUDIT_RETURN_RECEIVED] = "A return has already been received.",
+    [SAFEGUARD_AUDIT_SIGNED_OFF] = "The audit has been signed off.",
 };
 
 typedef struct
@@ -18,12 +19,21 @@ typedef struct
   const SafeguardAudit *audit; /* NULL until it is opened */
 } Checklist;
 
-/* The id is the act, followed by @suffix unless that is NULL. @end is the event that completed or
- * ended the item, or NULL. */
+/* (transfer full) */
+static char *
+word (const Checklist *self, SafeguardAuditEventType act, const char *key, const char *agencies)
+{
+  return safeguard_plan_word_step (self->plan, safeguard_audit_event_types[act], key,
+                                   (const char *const[]){"{agency}", agencies, NULL});
+}
+
+/* The id is the act, followed by @suffix unless that is NULL. @agency is for the labels, and may be
+ * NULL. @end is the event that completed or ended the item, or NULL. */
 static void
 add_item (const Checklist *self,
           SafeguardAuditEventType act,
           const char *suffix,
+          const char *agency,
           SafeguardEvent *end,
           SafeguardItemParts parts)
 {
@@ -48,7 +58,8 @@ add_item (const Checklist *self,
       parts.done = type == act ? safeguard_audit_get_day (end) : 0;
       parts.ended_because = type == act ? NULL : endings[type];
     }
-  safeguard_plan_add (self->plan, &parts);
+  safeguard_plan_add_worded (self->plan, parts.act, (const char *const[]){"{agency}", agency, NULL},
+                             parts);
 }
 
 static void
@@ -63,22 +74,12 @@ add_start (const Checklist *self)
 
       end = first->asked != NULL ? first->asked : first->received;
     }
-  add_item (
-      self, SAFEGUARD_AUDIT_OPENED, NULL, audit != NULL ? audit->scheme->opened : NULL,
-      (SafeguardItemParts){.name = "Open the audit",
-                           .to_do_label = "Record whether it is a section 11 or section 175 audit.",
-                           .done_label = "Audit opened",
-                           .brief = "Open the audit",
-                           .section = "Start",
-                           .state = SAFEGUARD_ITEM_STATE_DUE});
-  add_item (self, SAFEGUARD_AUDIT_RETURN_REQUESTED, NULL, end,
-            (SafeguardItemParts){
-                .name = "Ask agencies for their returns",
-                .to_do_label = "Ask agencies for their returns, and set a due date.",
-                .done_label = "Returns requested",
-                .brief = "Ask agencies for their returns",
-                .section = "Start",
-                .state = audit == NULL ? SAFEGUARD_ITEM_STATE_LATER : SAFEGUARD_ITEM_STATE_DUE});
+  add_item (self, SAFEGUARD_AUDIT_OPENED, NULL, NULL, audit != NULL ? audit->scheme->opened : NULL,
+            (SafeguardItemParts){.section = "Start", .state = SAFEGUARD_ITEM_STATE_DUE});
+  add_item (self, SAFEGUARD_AUDIT_RETURN_REQUESTED, NULL, NULL, end,
+            (SafeguardItemParts){.section = "Start",
+                                 .state = audit == NULL ? SAFEGUARD_ITEM_STATE_LATER
+                                                        : SAFEGUARD_ITEM_STATE_DUE});
 }
 
 /* --- returns and evidence */
@@ -101,19 +102,9 @@ group_clear (Group *self)
 
 G_DEFINE_AUTO_CLEANUP_CLEAR_FUNC (Group, group_clear)
 
-/* (transfer full) */
-static char *
-ask_for (SafeguardAuditEventType act, gboolean is_late, guint count, const char *names)
-{
-  return g_strdup_printf ("%s %s from %s.", is_late ? "Chase the overdue" : "Collect the",
-                          act == SAFEGUARD_AUDIT_EVIDENCE_RECEIVED ? "evidence"
-                          : count == 1                             ? "return"
-                                                                   : "returns",
-                          names);
-}
-
 static Group
-make_group (SafeguardAuditEventType act,
+make_group (const Checklist *self,
+            SafeguardAuditEventType act,
             const GPtrArray *requests,
             SafeguardAuditRequestState state)
 {
@@ -131,7 +122,7 @@ make_group (SafeguardAuditEventType act,
   g_autofree char *names = safeguard_audit_name_agencies (members);
   Group group = {.id = safeguard_item_make_id (safeguard_audit_event_types[act],
                                                is_late ? "overdue" : NULL, NULL),
-                 .label = ask_for (act, is_late, members->len, names),
+                 .label = word (self, act, is_late ? "chase-all" : "do-all", names),
                  .first = members->pdata[0]};
 
   if (group.first->due != last->due)
@@ -186,21 +177,16 @@ add_request (const Checklist *self,
   g_autofree char *from
       = g_strjoin (": ", request->agency->name,
                    request->standard != NULL ? request->standard->provision->name : NULL, NULL);
-  g_autofree char *name = g_strconcat (is_return ? "Return" : "Evidence", " from ", from, NULL);
-  g_autofree char *done
-      = g_strconcat (is_return ? "Return" : "Evidence", " received from ", from, NULL);
-  g_autofree char *to_do = ask_for (act, is_late, 1, from);
+  g_autofree char *to_do = word (self, act, is_late ? "chase" : "do", from);
 
   /* The headline already names the agencies whose returns are missing. */
   self->plan->is_statement |= is_return && safeguard_audit_request_is_open (request)
                               && request->due != 0
                               && request->due <= self->plan->result->context.at.day;
   self->plan->is_verdict |= is_return && safeguard_audit_request_is_open (request);
-  add_item (self, act, suffix, find_end (self->audit, request),
+  add_item (self, act, suffix, from, find_end (self->audit, request),
             (SafeguardItemParts){
-                .name = name,
                 .to_do_label = to_do,
-                .done_label = done,
                 .section = is_return ? "Returns" : "More evidence",
                 .state = is_late ? SAFEGUARD_ITEM_STATE_OVERDUE : SAFEGUARD_ITEM_STATE_DUE,
                 .who = request->agency->name,
@@ -221,8 +207,8 @@ add_requests (const Checklist *self, SafeguardAuditEventType act, const GPtrArra
   g_autoptr (GListModel) clocks
       = safeguard_ruling_get_clocks (SAFEGUARD_RULING (self->plan->result));
   g_autoptr (GHashTable) by_date = index_clocks (clocks, act);
-  g_auto (Group) late = make_group (act, requests, SAFEGUARD_AUDIT_REQUEST_OVERDUE);
-  g_auto (Group) waiting = make_group (act, requests, SAFEGUARD_AUDIT_REQUEST_WAITING);
+  g_auto (Group) late = make_group (self, act, requests, SAFEGUARD_AUDIT_REQUEST_OVERDUE);
+  g_auto (Group) waiting = make_group (self, act, requests, SAFEGUARD_AUDIT_REQUEST_WAITING);
 
   for (guint i = 0; i < requests->len; i++)
     {
@@ -244,8 +230,9 @@ can_moderate (const SafeguardAuditAgency *agency)
 
 /* NULL unless several returns can be moderated. (transfer full) */
 static char *
-ask_to_moderate_all (const SafeguardAudit *audit)
+ask_to_moderate_all (const Checklist *self)
 {
+  const SafeguardAudit *audit = self->audit;
   g_autoptr (GPtrArray) ready = g_ptr_array_new ();
 
   for (guint i = 0; i < audit->agencies->len; i++)
@@ -254,31 +241,25 @@ ask_to_moderate_all (const SafeguardAudit *audit)
 
   g_autofree char *names = safeguard_audit_name_agencies (ready);
 
-  return ready->len > 1 ? g_strdup_printf ("Moderate the returns from %s.", names) : NULL;
+  return ready->len > 1 ? word (self, SAFEGUARD_AUDIT_MODERATED, "do-all", names) : NULL;
 }
 
 static void
 add_moderation (const Checklist *self)
 {
   const SafeguardAudit *audit = self->audit;
-  g_autofree char *all = ask_to_moderate_all (audit);
+  g_autofree char *all = ask_to_moderate_all (self);
 
   for (guint i = 0; i < audit->agencies->len; i++)
     {
       const SafeguardAuditAgency *agency = audit->agencies->pdata[i];
-      g_autofree char *name = g_strconcat ("Moderate the return from ", agency->name, NULL);
-      g_autofree char *to_do = g_strconcat (name, ".", NULL);
-      g_autofree char *done = g_strdup_printf ("Return from %s moderated", agency->name);
       SafeguardEvent *end = agency->request.state == SAFEGUARD_AUDIT_REQUEST_EXCUSED
                                 ? agency->request.excused
                                 : audit->signed_off;
 
-      add_item (self, SAFEGUARD_AUDIT_MODERATED, agency->key,
+      add_item (self, SAFEGUARD_AUDIT_MODERATED, agency->key, agency->name,
                 agency->is_moderated ? agency->moderation : end,
-                (SafeguardItemParts){.name = name,
-                                     .to_do_label = to_do,
-                                     .done_label = done,
-                                     .section = "Moderation",
+                (SafeguardItemParts){.section = "Moderation",
                                      .state = can_moderate (agency) ? SAFEGUARD_ITEM_STATE_DUE
                                                                     : SAFEGUARD_ITEM_STATE_LATER,
                                      .subject = agency->name,
@@ -306,11 +287,8 @@ safeguard_audit_propose (const SafeguardAudit *audit, SafeguardPlan *plan)
       add_requests (&self, SAFEGUARD_AUDIT_EVIDENCE_RECEIVED, audit->evidence);
       add_moderation (&self);
     }
-  add_item (&self, SAFEGUARD_AUDIT_SIGNED_OFF, NULL, audit != NULL ? audit->signed_off : NULL,
-            (SafeguardItemParts){.name = "Sign off the audit",
-                                 .to_do_label = "Sign off the audit.",
-                                 .done_label = "Audit signed off",
-                                 .section = "Sign-off",
+  add_item (&self, SAFEGUARD_AUDIT_SIGNED_OFF, NULL, NULL, audit != NULL ? audit->signed_off : NULL,
+            (SafeguardItemParts){.section = "Sign-off",
                                  .state = audit != NULL && safeguard_audit_is_ready (audit)
                                               ? SAFEGUARD_ITEM_STATE_DUE
                                               : SAFEGUARD_ITEM_STATE_LATER});

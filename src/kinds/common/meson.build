@@ -13,4 +13,5 @@ safeguard_sources += files(
   'safeguard-text-danger.c',
   'safeguard-unused-acts.c',
   'safeguard-vote-event.c',
+  'safeguard-worded-item.c',
 )

@@ -3,6 +3,7 @@
 #include "safeguard-kind-fund-private.h"
 
 #include "safeguard-fund-ruling-private.h"
+#include "safeguard-worded-item-private.h"
 
 typedef struct
 {
@@ -59,9 +60,11 @@ add_item (const Case *self,
       parts.state = done != NULL ? SAFEGUARD_ITEM_STATE_DONE : SAFEGUARD_ITEM_STATE_NOT_RECORDED;
       parts.done = done != NULL ? safeguard_event_peek_moment (done)->day : 0;
       parts.ended_by = safeguard_event_get_id (done != NULL ? done : passed);
-      parts.ended_because = done != NULL ? NULL : "The business case went ahead without it.";
+      parts.ended_because
+          = done != NULL ? NULL : "A later step of the business case is already recorded.";
     }
-  safeguard_plan_add (self->plan, &parts);
+  safeguard_plan_add_worded (self->plan, parts.act,
+                             (const char *const[]){"{case}", self->title, NULL}, parts);
 }
 
 /* Returns whether every test is answered. */
@@ -70,7 +73,9 @@ add_tests (const Case *self, SafeguardEvent *passed)
 {
   const SafeguardChecklist *list
       = self->funding->access->len > 0 ? self->funding->access->pdata[0] : NULL;
-  g_autofree char *all = g_strdup_printf ("Test %s.", self->title);
+  g_autofree char *all
+      = safeguard_plan_word_step (self->plan, safeguard_fund_type_text (SAFEGUARD_FUND_TESTED),
+                                  "do-all", (const char *const[]){"{case}", self->title, NULL});
   gboolean is_complete = TRUE;
 
   for (guint i = 0; list != NULL && i < list->tests->len; i++)
@@ -101,21 +106,15 @@ add_approval (const Case *self,
 {
   gboolean is_decision = type == SAFEGUARD_FUND_DECIDED;
   const char *by = is_decision ? self->funding->decision_by : self->funding->signature_by;
-  g_autofree char *to_do
-      = g_strdup_printf ("%s %s.", is_decision ? "Decide on" : "Sign off", self->title);
 
   if (by != NULL)
-    add_item (
-        self, type, done, committed,
-        (SafeguardItemParts){
-            .name = is_decision ? "Decide on the business case" : "Sign off the business case",
-            .to_do_label = to_do,
-            .done_label = is_decision ? "Business case decided" : "Business case signed off",
-            .state = is_ready ? SAFEGUARD_ITEM_STATE_DUE : SAFEGUARD_ITEM_STATE_LATER,
-            .who = safeguard_actors_name (self->funding->actors, by),
-            .citations = safeguard_funding_cite (self->funding, "before-commitment"),
-            .detail = by,
-            .detail_field = "by"});
+    add_item (self, type, done, committed,
+              (SafeguardItemParts){
+                  .state = is_ready ? SAFEGUARD_ITEM_STATE_DUE : SAFEGUARD_ITEM_STATE_LATER,
+                  .who = safeguard_actors_name (self->funding->actors, by),
+                  .citations = safeguard_funding_cite (self->funding, "before-commitment"),
+                  .detail = by,
+                  .detail_field = "by"});
 }
 
 static void

@@ -4,6 +4,7 @@
 
 #include "safeguard-clock-private.h"
 #include "safeguard-outlook-private.h"
+#include "safeguard-worded-item-private.h"
 
 typedef struct
 {
@@ -12,19 +13,8 @@ typedef struct
   gint year, this_year;
   const char *year_text;
   const char *section;
+  const char *amount; /* only for a payment */
 } Section;
-
-static const struct
-{
-  const char *to_do, *done;
-} labels[SAFEGUARD_FUND_N_TYPES] = {
-    [SAFEGUARD_FUND_BUDGET_PROPOSED] = {"Propose a new total or an uplift", "Budget proposed"},
-    [SAFEGUARD_FUND_CONTRIBUTIONS_AGREED] = {"Agree the contributions", "Contributions agreed"},
-    [SAFEGUARD_FUND_PLEDGED] = {"Get a promise from", "Contribution promised by"},
-    [SAFEGUARD_FUND_BUDGETED] = {"Set the spending budget", "Spending budget set"},
-    [SAFEGUARD_FUND_CONTRIBUTION_REQUESTED] = {"Request payment from", "Payment requested from"},
-    [SAFEGUARD_FUND_RECEIVED] = {"Receive the contribution from", "Contribution received from"},
-};
 
 static const SafeguardFundAct *
 find_act (const Section *self, SafeguardFundType type, int contributor)
@@ -63,15 +53,11 @@ add_item (const Section *self,
   const char *who_name = who != NULL ? who->name : NULL;
   g_autofree char *id = g_strjoin ("/", safeguard_fund_type_text (type), self->year_text,
                                    who != NULL ? who->id : NULL, NULL);
-  g_autofree char *name = g_strjoin (" ", labels[type].to_do, who_name, NULL);
-  g_autofree char *to_do = g_strdup_printf (
-      "%s for %s.", parts.to_do_label != NULL ? parts.to_do_label : name, self->year_text);
-  g_autofree char *done_label = g_strjoin (" ", labels[type].done, who_name, NULL);
+  const char *const values[] = {
+      "{year}",   self->year_text, "{amount}", self->amount != NULL ? self->amount : "the amount",
+      "{agency}", who_name,        NULL};
 
   parts.id = id;
-  parts.name = name;
-  parts.to_do_label = to_do;
-  parts.done_label = done_label;
   parts.section = self->section;
   parts.act = safeguard_fund_type_text (type);
   parts.subject = who != NULL ? who->id : NULL;
@@ -79,9 +65,8 @@ add_item (const Section *self,
   parts.detail = self->year_text;
   parts.detail_field = "year";
   parts.is_minor = parts.due == 0 && type != SAFEGUARD_FUND_PLEDGED;
-  if (parts.who == NULL)
-    parts.who = who != NULL && type != SAFEGUARD_FUND_CONTRIBUTION_REQUESTED ? who_name
-                                                                             : name_host (funding);
+  parts.who = who != NULL && type != SAFEGUARD_FUND_CONTRIBUTION_REQUESTED ? who_name
+                                                                           : name_host (funding);
   if (done != NULL)
     {
       parts.state = SAFEGUARD_ITEM_STATE_DONE;
@@ -89,7 +74,7 @@ add_item (const Section *self,
       parts.ended_by = done->id;
       parts.ended_because = NULL;
     }
-  safeguard_plan_add (self->plan, &parts);
+  safeguard_plan_add_worded (self->plan, parts.act, values, parts);
 }
 
 /* An item that @end, which may be NULL, has ended. */
@@ -106,7 +91,7 @@ add_payment (const Section *self, const SafeguardPromise *promise)
   int who = promise->contributor;
   gint64 unpaid = safeguard_promise_outstanding (promise);
   g_autofree char *amount = safeguard_pence_to_text (unpaid > 0 ? unpaid : promise->pledged);
-  g_autofree char *to_do = g_strdup_printf ("Pay the contribution of %s", amount);
+  Section payment = *self;
   const SafeguardFundAct *paid
       = unpaid <= 0 && promise->received > 0 ? find_act (self, SAFEGUARD_FUND_RECEIVED, who) : NULL;
   SafeguardItemParts parts = {.state = SAFEGUARD_ITEM_STATE_DUE};
@@ -118,15 +103,15 @@ add_payment (const Section *self, const SafeguardPromise *promise)
                         choose_later (find_act (self, SAFEGUARD_FUND_LAPSED, who),
                                       find_act (self, SAFEGUARD_FUND_WAIVED, who)),
                         "The contribution lapsed or was waived.");
-  add_item (self, SAFEGUARD_FUND_CONTRIBUTION_REQUESTED, who,
+  payment.amount = amount;
+  add_item (&payment, SAFEGUARD_FUND_CONTRIBUTION_REQUESTED, who,
             find_act (self, SAFEGUARD_FUND_CONTRIBUTION_REQUESTED, who), parts);
-  parts.to_do_label = to_do;
   parts.due = promise->due;
   parts.clock = promise->clock;
   parts.basis = SAFEGUARD_BASIS_LOCAL;
   if (unpaid > 0)
     parts.state = safeguard_item_parts_find_state (&parts, self->plan->result->context.at.day);
-  add_item (self, SAFEGUARD_FUND_RECEIVED, who, paid, parts);
+  add_item (&payment, SAFEGUARD_FUND_RECEIVED, who, paid, parts);
 }
 
 static void
@@ -149,8 +134,7 @@ static SafeguardItemParts
 make_planned (const Section *self, const SafeguardProposal *proposal, gboolean is_ready)
 {
   if (self->year <= self->this_year && proposal->year != self->year)
-    return make_ended (SAFEGUARD_ITEM_STATE_NOT_RECORDED, NULL,
-                       "The financial year began without it.");
+    return make_ended (SAFEGUARD_ITEM_STATE_NOT_RECORDED, NULL, "The financial year has begun.");
 
   return (SafeguardItemParts){.state
                               = is_ready ? SAFEGUARD_ITEM_STATE_DUE : SAFEGUARD_ITEM_STATE_LATER};
@@ -203,7 +187,6 @@ add_setting (const Section *self, const SafeguardProposal *proposal)
             agreed != NULL ? make_ended (SAFEGUARD_ITEM_STATE_NOT_RECORDED, agreed,
                                          "The contributions are already agreed.")
                            : make_planned (self, proposal, TRUE));
-  agreement.who = "the partners";
   agreement.due = safeguard_financial_year_end (self->year - 1);
   agreement.suggested = TRUE;
   add_item (self, SAFEGUARD_FUND_CONTRIBUTIONS_AGREED, SAFEGUARD_NO_CONTRIBUTOR, agreed, agreement);
@@ -243,14 +226,10 @@ static gint
 add_start (SafeguardPlan *plan, const SafeguardFundRuling *statement)
 {
   const GPtrArray *events = safeguard_history_get_events (plan->result->context.history);
-  SafeguardItemParts parts
-      = {.id = "first-entry",
-         .name = "Make the first entry",
-         .to_do_label = "Record the contributions that were promised or received.",
-         .done_label = "First entry made",
-         .section = "Start",
-         .who = name_host (statement->funding),
-         .act = safeguard_fund_type_text (SAFEGUARD_FUND_RECEIVED)};
+  SafeguardItemParts parts = {.id = "first-entry",
+                              .section = "Start",
+                              .who = name_host (statement->funding),
+                              .act = safeguard_fund_type_text (SAFEGUARD_FUND_RECEIVED)};
 
   for (guint i = 0; i < events->len; i++)
     {
@@ -262,7 +241,7 @@ add_start (SafeguardPlan *plan, const SafeguardFundRuling *statement)
       parts.ended_by = safeguard_event_get_id (events->pdata[i]);
     }
   parts.state = safeguard_item_parts_find_state (&parts, statement->day);
-  safeguard_plan_add (plan, &parts);
+  safeguard_plan_add_worded (plan, parts.id, NULL, parts);
 
   return parts.done != 0 ? safeguard_day_number_get_financial_year (parts.done) : statement->year;
 }
@@ -275,8 +254,6 @@ add_standstill (SafeguardPlan *plan, SafeguardClock *clock)
   const char *const *met_by = (const char *const *)clock->rule->met_by;
   SafeguardItemParts parts = {.id = clock->rule->id,
                               .name = safeguard_clock_get_name (clock),
-                              .to_do_label = "Review the contributions for future years.",
-                              .done_label = "Future contributions reviewed",
                               .section = "Review of contributions"};
   SafeguardFundType type;
 
@@ -292,7 +269,7 @@ add_standstill (SafeguardPlan *plan, SafeguardClock *clock)
     parts.ended_because = "The period has ended.";
   else if (parts.done == 0 && safeguard_clock_get_kind (clock) != SAFEGUARD_TIMESCALE_KIND_DUTY)
     parts.state = SAFEGUARD_ITEM_STATE_LATER;
-  safeguard_plan_add (plan, &parts);
+  safeguard_plan_add_worded (plan, "standstill", NULL, parts);
 }
 
 void

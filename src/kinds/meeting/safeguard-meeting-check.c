@@ -56,21 +56,29 @@ get_subject (SafeguardEvent *event)
   return safeguard_meeting_event_is_movement (event) ? safeguard_event_get_by (event) : NULL;
 }
 
-/* (transfer full) (nullable) */
-static char *
-make_subject_key (SafeguardEvent *event)
+/* Every change is compared with every event, so an event keeps its key. Events are shared between
+ * threads. (nullable) */
+static const char *
+peek_subject_key (SafeguardEvent *event, GQuark quark)
 {
-  const char *subject = event != NULL ? get_subject (event) : NULL;
+  const char *kept = event != NULL ? g_object_get_qdata (G_OBJECT (event), quark) : NULL;
+  const char *subject = event != NULL && kept == NULL ? get_subject (event) : NULL;
 
-  return subject != NULL ? safeguard_name_make_key (subject, SAFEGUARD_NAME_OF_PERSON) : NULL;
+  if (subject == NULL)
+    return kept;
+
+  char *key = safeguard_name_make_key (subject, SAFEGUARD_NAME_OF_PERSON);
+
+  if (!g_object_replace_qdata (G_OBJECT (event), quark, NULL, key, g_free, NULL))
+    g_free (key);
+
+  return g_object_get_qdata (G_OBJECT (event), quark);
 }
 
 static gboolean
-is_same_subject (const char *key, SafeguardEvent *event)
+is_same_subject (const char *key, SafeguardEvent *event, GQuark quark)
 {
-  g_autofree char *other = key != NULL ? make_subject_key (event) : NULL;
-
-  return other != NULL && g_str_equal (key, other);
+  return key != NULL && g_strcmp0 (key, peek_subject_key (event, quark)) == 0;
 }
 
 /* The events that the change can affect or depend on. All of them depend on the event that sets the
@@ -81,8 +89,9 @@ list_related (const GPtrArray *events, SafeguardEvent *event, SafeguardEvent *re
   SafeguardEvent *first = safeguard_meeting_events_find (events, SAFEGUARD_MEETING_OPENED);
   SafeguardMeetingEventType type
       = safeguard_meeting_event_get_type_of (event != NULL ? event : replaced);
-  g_autofree char *new_subject = make_subject_key (event);
-  g_autofree char *old_subject = make_subject_key (replaced);
+  GQuark quark = g_quark_from_static_string ("safeguard-meeting-subject");
+  const char *new_subject = peek_subject_key (event, quark);
+  const char *old_subject = peek_subject_key (replaced, quark);
   GPtrArray *related = g_ptr_array_new ();
 
   if (first == NULL)
@@ -95,8 +104,9 @@ list_related (const GPtrArray *events, SafeguardEvent *event, SafeguardEvent *re
     {
       SafeguardEvent *other = events->pdata[i];
 
-      if (affects_all || other == first || other == replaced || is_same_subject (new_subject, other)
-          || is_same_subject (old_subject, other))
+      if (affects_all || other == first || other == replaced
+          || is_same_subject (new_subject, other, quark)
+          || is_same_subject (old_subject, other, quark))
         g_ptr_array_add (related, other);
     }
 

@@ -2,16 +2,20 @@
 /* The checklist of a meeting: its attendance, its quorum, its votes and what follows from them. */
 #include "safeguard-kind-meeting-private.h"
 
+#include "safeguard-clock-private.h"
 #include "safeguard-list-private.h"
 #include "safeguard-meeting-private.h"
 #include "safeguard-vote-private.h"
 #include "safeguard-vote-steps-private.h"
+#include "safeguard-worded-item-private.h"
 
-#define CHAIR "the chair"
-
-/* The item is done if @event is given. */
-static void
-add_item (SafeguardPlan *plan, SafeguardEvent *event, SafeguardItemParts parts)
+/* The item is done if @event is given. @decision is NULL unless the step is about a vote. */
+static SafeguardChecklistItem *
+add_item (SafeguardPlan *plan,
+          const char *step,
+          const char *decision,
+          SafeguardEvent *event,
+          SafeguardItemParts parts)
 {
   if (event != NULL)
     {
@@ -21,7 +25,9 @@ add_item (SafeguardPlan *plan, SafeguardEvent *event, SafeguardItemParts parts)
     }
   if (parts.state != SAFEGUARD_ITEM_STATE_NOT_NEEDED)
     parts.ended_because = NULL;
-  safeguard_plan_add (plan, &parts);
+
+  return safeguard_plan_add_worded (plan, step, (const char *const[]){"{decision}", decision, NULL},
+                                    parts);
 }
 
 /* --- the meeting */
@@ -35,18 +41,15 @@ add_quorum (SafeguardPlan *plan, SafeguardMeetingRuling *ruling)
   const SafeguardDecision *quorum = ruling->meeting->body->quorum;
 
   add_item (
-      plan, NULL,
+      plan, "quorum", NULL, NULL,
       (SafeguardItemParts){
           .id = "quorum",
-          .name = "Decisions made without a quorum are confirmed",
           .to_do_label = step != NULL ? step->act : "Confirm the decisions at a quorate meeting.",
-          .done_label = "Lack of a quorum dealt with",
           .section = "Meeting",
           .state = step != NULL ? SAFEGUARD_ITEM_STATE_DUE : SAFEGUARD_ITEM_STATE_NOT_NEEDED,
           .citations = ruling->answer.row != SAFEGUARD_NO_ROW
                            ? safeguard_decision_get_citations (quorum, ruling->answer.row)
                            : NULL,
-          .who = CHAIR,
           .ended_because = ruling->answer.answer == SAFEGUARD_QUORATE_YES
                                ? "The meeting was quorate."
                                : "The record does not show that a quorum was missed."});
@@ -57,30 +60,32 @@ add_meeting (SafeguardPlan *plan, const GPtrArray *events)
 {
   SafeguardMeetingRuling *ruling = safeguard_result_get_meeting (plan->result);
   SafeguardEvent *attended = safeguard_meeting_events_find (events, SAFEGUARD_MEETING_ATTENDED);
+  gboolean is_known = ruling != NULL && !ruling->meeting->is_attendance_unknown;
   gboolean is_vote_only = ruling == NULL && SAFEGUARD_RULING (plan->result)->parts->len > 0;
   SafeguardItemParts parts
       = {.id = "opened",
          .act = "opened",
-         .name = "The meeting is held",
-         .to_do_label = "Record which group met and who attended, or record a vote.",
-         .brief = "Record which group met",
          .section = "Meeting",
          .state = is_vote_only ? SAFEGUARD_ITEM_STATE_NOT_NEEDED : SAFEGUARD_ITEM_STATE_DUE,
          .basis = plan->answer.basis,
          .why = plan->answer.why,
          .ended_because = "The vote was held outside a meeting."};
 
-  add_item (plan, safeguard_meeting_events_find (events, SAFEGUARD_MEETING_OPENED), parts);
+  add_item (plan, parts.id, NULL, safeguard_meeting_events_find (events, SAFEGUARD_MEETING_OPENED),
+            parts);
   parts.id = parts.act = "attended";
-  parts.name = "Attendance is recorded";
-  parts.to_do_label = "Record who attended, to find out whether the meeting was quorate.";
-  parts.brief = "Record who attended";
   if (ruling == NULL && !is_vote_only)
     parts.state = SAFEGUARD_ITEM_STATE_LATER;
-  add_item (plan, attended, parts);
-  if (ruling != NULL && attended != NULL)
+  if (is_known)
+    {
+      /* Only a request can give an empty list. */
+      parts.state = SAFEGUARD_ITEM_STATE_NOT_NEEDED;
+      parts.ended_because = "Nobody attended.";
+    }
+  add_item (plan, parts.id, NULL, attended, parts);
+  if (is_known)
     add_quorum (plan, ruling);
-  else if (!is_vote_only)
+  else if (!is_vote_only && !SAFEGUARD_IS_VOTE_RULING (plan->result->shown))
     plan->is_verdict = FALSE;
 }
 
@@ -97,40 +102,46 @@ typedef struct
 
 typedef struct
 {
-  const char *id, *name;
+  const char *id;
   SafeguardUrgency urgency; /* only set for the steps after a vote on whether to notify */
 } StepRule;
 
 static const StepRule step_rules[] = {
-    {SAFEGUARD_VOTE_STEP_NOTIFY, "The national panel is notified", SAFEGUARD_URGENCY_BY},
-    {SAFEGUARD_VOTE_STEP_ASK_COUNCIL, "The council is asked whether it will notify",
-     SAFEGUARD_URGENCY_TODAY},
-    {SAFEGUARD_VOTE_STEP_CHALLENGE, "The disagreement about notifying is settled or escalated",
-     SAFEGUARD_URGENCY_TODAY},
-    {SAFEGUARD_VOTE_STEP_REASONS, "The reasons for not notifying are recorded",
-     SAFEGUARD_URGENCY_NEXT},
-    {SAFEGUARD_VOTE_STEP_DUTY, "The duty that applies whatever the vote is met"},
-    {SAFEGUARD_VOTE_STEP_REFER, "The decision is referred"},
+    {SAFEGUARD_VOTE_STEP_NOTIFY, SAFEGUARD_URGENCY_BY},
+    {SAFEGUARD_VOTE_STEP_ASK_COUNCIL, SAFEGUARD_URGENCY_TODAY},
+    {SAFEGUARD_VOTE_STEP_CHALLENGE, SAFEGUARD_URGENCY_TODAY},
+    {SAFEGUARD_VOTE_STEP_REASONS, SAFEGUARD_URGENCY_NEXT},
+    {SAFEGUARD_VOTE_STEP_DUTY},
+    {SAFEGUARD_VOTE_STEP_REFER},
 };
+
+static void
+add_number (SafeguardChecklistItem *item, guint number)
+{
+  SafeguardItemParts parts = *safeguard_checklist_item_peek_parts (item);
+  g_autofree char *label = g_strdup_printf ("Vote %u: %s", number, parts.to_do_label);
+
+  parts.to_do_label = label;
+  safeguard_checklist_item_set_parts (item, &parts);
+}
 
 static void
 add_to_vote (const Vote *self, const char *rule, SafeguardEvent *done, SafeguardItemParts parts)
 {
   const SafeguardVoteRule *decision = self->ruling->vote->rule;
   g_autofree char *id = safeguard_item_make_id (rule, safeguard_event_get_id (self->event), NULL);
-  g_autofree char *name = g_strjoin (
-      ": ", parts.name, parts.urgency == SAFEGUARD_URGENCY_UNKNOWN ? decision->name : NULL, NULL);
-  g_autofree char *numbered = g_strdup_printf ("Vote %u: %s", self->number, parts.to_do_label);
 
   parts.id = id;
-  parts.name = name;
   parts.section = "Decisions";
   parts.subject = parts.act != NULL ? safeguard_event_get_id (self->event) : NULL;
   parts.started_by = safeguard_event_get_id (self->event);
   parts.citations = decision->citations;
+
+  SafeguardChecklistItem *item = add_item (
+      self->plan, rule, decision->name != NULL ? decision->name : decision->id, done, parts);
+
   if (self->number > 0 && parts.advice_place == 0)
-    parts.to_do_label = numbered;
-  add_item (self->plan, done, parts);
+    add_number (item, self->number);
 }
 
 static const SafeguardSummaryStep *
@@ -145,31 +156,51 @@ find_step (SafeguardSummary *summary, const char *rule)
   return NULL;
 }
 
+/* The last date for notifying, or NULL unless it has passed. (transfer full) */
+static char *
+say_passed_date (const Vote *self)
+{
+  g_autoptr (SafeguardClock) clock = safeguard_vote_start_notify_clock (self->ruling->vote);
+  SafeguardDayNumber due = clock != NULL ? clock->dates.due.day : 0;
+
+  return due != 0 && due < self->plan->result->context.at.day ? safeguard_day_number_to_text (due)
+                                                              : NULL;
+}
+
 /* A meeting has no event for these steps, so "step-done" completes them. */
 static void
 add_step (const Vote *self, const StepRule *rule, const SafeguardSummaryStep *step)
 {
   SafeguardPlan *plan = self->plan;
-  SafeguardItemParts parts = {.name = rule->name,
-                              .to_do_label = step->act,
+  SafeguardItemParts parts = {.to_do_label = step->act,
                               .who = step->who,
                               .due = step->due,
                               .by = step->due == 0 ? step->by : NULL,
+                              .state = SAFEGUARD_ITEM_STATE_DUE,
                               .urgency = rule->urgency};
+  g_autofree char *passed = rule->urgency >= SAFEGUARD_URGENCY_BY ? say_passed_date (self) : NULL;
+  g_autofree char *headline = NULL, *by = NULL;
 
-  parts.state = safeguard_item_parts_find_state (&parts, plan->result->context.at.day);
-  if (parts.state == SAFEGUARD_ITEM_STATE_OVERDUE)
+  /* A notification belongs in the incident's record, so its absence here is not a missed duty. */
+  if (passed != NULL)
     {
-      parts.headline = "The council must notify the national panel today if the criteria are met. "
-                       "This record does not show that it has.";
-      parts.brief = "The council must notify if the criteria are met";
+      parts.headline = headline
+          = g_strdup_printf ("Check whether the council notified the national panel by %s. "
+                             "If it has not notified, it must do so today if the criteria are met.",
+                             passed);
+      parts.by = by
+          = g_strdup_printf ("as soon as you can (the last date for notifying was %s)", passed);
+      parts.to_do_label = "Check whether the national panel was notified.";
+      parts.brief = "Check whether the national panel was notified";
+      parts.suggested = TRUE;
+      parts.urgency = SAFEGUARD_URGENCY_BY;
     }
   if (self->has_headline && rule->urgency != SAFEGUARD_URGENCY_UNKNOWN)
     {
       parts.advice_place = 1;
       plan->is_verdict = FALSE;
       /* The vote's headline would give a past date as the target. */
-      if (parts.state == SAFEGUARD_ITEM_STATE_OVERDUE)
+      if (passed != NULL)
         g_clear_pointer (&plan->answer.headline, g_free);
     }
   add_to_vote (self, rule->id, NULL, parts);
@@ -187,10 +218,8 @@ add_confirmation (const Vote *self, const SafeguardSummaryStep *step)
 
   add_to_vote (self, SAFEGUARD_VOTE_STEP_CONFIRM, NULL,
                (SafeguardItemParts){
-                   .name = "The decision is confirmed",
                    .to_do_label
                    = step != NULL ? step->act : "Check who was present before you act on the vote.",
-                   .who = CHAIR,
                    .state = is_in_doubt && !is_covered ? SAFEGUARD_ITEM_STATE_DUE
                                                        : SAFEGUARD_ITEM_STATE_NOT_NEEDED,
                    .ended_because = is_covered
@@ -233,8 +262,6 @@ add_sign_off (const Vote *self)
 
   add_to_vote (self, SAFEGUARD_VOTE_SIGNED_OFF, find_sign_off (vote),
                (SafeguardItemParts){
-                   .name = "The decision is signed off",
-                   .to_do_label = "Sign off the decision.",
                    .who = safeguard_actors_name (vote->governance->actors, vote->rule->sign_off),
                    .state = find_unsigned_state (self->ruling),
                    .act = SAFEGUARD_VOTE_SIGNED_OFF,
@@ -252,9 +279,7 @@ add_vote (const Vote *self)
       = safeguard_ruling_get_summary (SAFEGUARD_RULING (self->ruling));
 
   add_to_vote (self, SAFEGUARD_EVENT_VOTE, self->event,
-               (SafeguardItemParts){.name = "A vote is held",
-                                    .to_do_label = "Hold the vote.",
-                                    .act = SAFEGUARD_EVENT_VOTE});
+               (SafeguardItemParts){.act = SAFEGUARD_EVENT_VOTE});
   /* Notifying never waits for a quorum. */
   if (vote->quorate != 0 && !safeguard_vote_rule_is_to_notify (vote->rule))
     add_confirmation (self, find_step (summary, SAFEGUARD_VOTE_STEP_CONFIRM));

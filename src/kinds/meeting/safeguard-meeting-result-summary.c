@@ -62,12 +62,13 @@ safeguard_meeting_fill_answer (SafeguardPlan *plan)
 {
   const GPtrArray *parts = SAFEGUARD_RULING (plan->result)->parts;
   guint n_votes = g_list_model_get_n_items (safeguard_result_get_votes (plan->result));
-  SafeguardRuling *lead = find_lead (parts);
+  gboolean is_about_vote = SAFEGUARD_IS_VOTE_RULING (plan->result->shown);
+  SafeguardRuling *lead = is_about_vote ? plan->result->shown : find_lead (parts);
   g_autoptr (GPtrArray) rules = g_ptr_array_new_with_free_func (g_free);
 
   if (lead != NULL)
     safeguard_ruling_fill_summary (lead, &plan->answer);
-  if (parts->len < 2)
+  if (parts->len < 2 || is_about_vote)
     return lead;
   if (SAFEGUARD_IS_VOTE_RULING (lead))
     safeguard_summary_remove_rows (&plan->answer);

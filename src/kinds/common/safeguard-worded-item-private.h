@@ -1,0 +1,19 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#pragma once
+
+#include "safeguard-plan-private.h"
+
+/* Items whose labels and owners come from `record-steps` in the packs. For @values, see
+ * safeguard_step_wording_fill(). */
+
+/* (transfer full) (nullable) */
+char *safeguard_plan_word_step (const SafeguardPlan *plan,
+                                const char *step,
+                                const char *key,
+                                const char *const *values);
+/* Adds an item for @step. The packs give the labels that @parts lacks, and can replace its owner.
+ */
+SafeguardChecklistItem *safeguard_plan_add_worded (SafeguardPlan *plan,
+                                                   const char *step,
+                                                   const char *const *values,
+                                                   SafeguardItemParts parts);

@@ -1,0 +1,17 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#pragma once
+
+#include "safeguard-layers-private.h"
+
+/* The labels and owners of the steps of a meeting, a fund and an audit. The defaults are in
+ * src/packs/defaults, and a pack changes them under `record-steps`. */
+
+/* @values has pairs of a placeholder, such as "{year}", and its text, and ends at the first NULL.
+ * They are replaced in order, so put users' text last. @values may be NULL. Returns NULL if the
+ * step has no @key. (transfer full) */
+char *safeguard_step_wording_fill (const SafeguardLayers *layers,
+                                   const char *kind,
+                                   const char *step,
+                                   const char *key,
+                                   const char *const *values);
+void safeguard_step_wording_check (const SafeguardLayers *layers, SafeguardIssueLog *log);

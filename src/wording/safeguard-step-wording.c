@@ -1,0 +1,94 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#include "safeguard-step-wording-private.h"
+
+#include "safeguard-packs.h"
+
+#define DEFAULTS "/org/safeguard/defaults/record-steps.yaml"
+
+static const SafeguardNode *
+get_defaults (void)
+{
+  static SafeguardDocument *defaults;
+
+  if (g_once_init_enter (&defaults))
+    {
+      g_autoptr (GBytes) bytes = g_resource_lookup_data (safeguard_packs_get_resource (), DEFAULTS,
+                                                         G_RESOURCE_LOOKUP_FLAGS_NONE, NULL);
+      SafeguardDocument *read = safeguard_document_read (DEFAULTS, g_bytes_get_data (bytes, NULL),
+                                                         g_bytes_get_size (bytes), NULL);
+
+      g_assert (read != NULL);
+      g_once_init_leave (&defaults, read);
+    }
+
+  return safeguard_document_get_root (defaults);
+}
+
+static const SafeguardNode *
+get_changes (const SafeguardLayers *layers, guint layer)
+{
+  return safeguard_pack_find (safeguard_layers_get_pack (layers, layer), "record-steps");
+}
+
+static const char *
+find_text (const SafeguardNode *kinds, const char *kind, const char *step, const char *key)
+{
+  const char *text
+      = safeguard_node_say (safeguard_node_get (safeguard_node_get (kinds, kind), step), key);
+
+  return text != NULL && *text != '\0' ? text : NULL;
+}
+
+char *
+safeguard_step_wording_fill (const SafeguardLayers *layers,
+                             const char *kind,
+                             const char *step,
+                             const char *key,
+                             const char *const *values)
+{
+  const char *found = NULL;
+
+  for (guint i = safeguard_layers_get_n_packs (layers); found == NULL && i > 0; i--)
+    found = find_text (get_changes (layers, i - 1), kind, step, key);
+  if (found == NULL)
+    found = find_text (get_defaults (), kind, step, key);
+  if (found == NULL)
+    return NULL;
+
+  GString *text = g_string_new (found);
+
+  for (; values != NULL && values[0] != NULL && values[1] != NULL; values += 2)
+    g_string_replace (text, values[0], values[1], 0);
+
+  return g_string_free (text, FALSE);
+}
+
+/* @changes can only have the keys of @defaults, except that any step can have an owner. */
+static void
+check_changes (const SafeguardNode *changes, const SafeguardNode *defaults, SafeguardIssueLog *log)
+{
+  g_autoptr (GPtrArray) keys = g_ptr_array_new ();
+  gboolean is_step = defaults->first->kind == SAFEGUARD_NODE_SCALAR;
+
+  SAFEGUARD_NODE_FOREACH (child, defaults)
+    g_ptr_array_add (keys, (gpointer)child->key);
+  if (is_step && safeguard_node_get (defaults, "who") == NULL)
+    g_ptr_array_add (keys, (gpointer) "who");
+  g_ptr_array_add (keys, NULL);
+  if (changes == NULL
+      || !safeguard_node_check_keys (changes, (const char *const *)keys->pdata, log))
+    return;
+  if (is_step)
+    safeguard_node_check_texts (changes, (const char *const *)keys->pdata, log);
+  else
+    SAFEGUARD_NODE_FOREACH (child, defaults)
+      check_changes (safeguard_node_get (changes, child->key), child, log);
+}
+
+void
+safeguard_step_wording_check (const SafeguardLayers *layers, SafeguardIssueLog *log)
+{
+  for (guint i = 0; i < safeguard_layers_get_n_packs (layers); i++)
+    if (get_changes (layers, i) != NULL)
+      check_changes (get_changes (layers, i), get_defaults (), log);
+}
