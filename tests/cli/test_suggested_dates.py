@@ -195,7 +195,8 @@ class SuggestedDatesTest(CommandTest):
         for to, who in (('team managers', 'the senior managers'), ('head of service', 'the senior managers'),
                         ('stage 4', 'the delegated safeguarding partners')):
             events = [RAISED, {**ESCALATED, 'to': to}, {'type': 'at-risk', 'at': '2026-12-17'}]
-            self.assertEqual(self.dispute(HULL, events, '2026-12-17')['summary']['steps'][0]['who'], who)
+            steps = self.dispute(HULL, events, '2026-12-17')['summary']['steps']
+            self.assertEqual([step['who'] for step in steps[:2] if step['checklist_id'] == 'at-risk'], [who])
 
     def test_people_do_not_see_the_ids_of_model_stages(self):
         for to in ('line mangers', 'nobody', 'stage 2'):

@@ -10,3 +10,5 @@ if has_node and get_option('introspection')
   endforeach
 endif
 benchmark('record-growth', python, args: files('growth.py'), depends: libsafeguard, env: language_env, timeout: 300)
+test('walk-rewording', python, args: files('test_rewording.py'), depends: libsafeguard, env: language_env,
+  suite: ['languages', 'walk'], timeout: 300)

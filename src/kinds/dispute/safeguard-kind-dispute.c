@@ -445,7 +445,10 @@ add_turn (const SafeguardDisputeLog *log, SafeguardSummaryParts *parts)
       || (stage->challenger == NULL && stage->responses->len == 0))
     return;
 
-  g_autofree char *where = safeguard_dispute_describe_stage (stage->number, stage->name);
+  /* The name of a group's stage would only repeat the group. */
+  g_autofree char *where = stage->body != NULL && log->who == stage->body
+                               ? g_strdup_printf ("stage %u", stage->number)
+                               : safeguard_dispute_describe_stage (stage->number, stage->name);
   g_autofree char *text
       = g_strdup_printf ("Waiting for %s to %s%s%s.", log->who, log->action,
                          where != NULL ? ", at " : "", where != NULL ? where : "");
