@@ -172,7 +172,7 @@ class Pinned(CommandTest):
         says = 'Under the newest rules: ' + self.assess(**record)['summary']['headline']
         answer = self.assess(*PIN, **record)
         self.assertEqual((answer['packs_version'], answer['pinned']['newest_say']), (FIRST, says))
-        self.assertEqual(answer['summary']['notices'][1], says)
+        self.assertIn(says, answer['summary']['safety_notices'])
         self.assertIn('ambulance', self.assess(*PIN, present=['overdose'])['pinned']['newest_say'])
         well = self.assess(*PIN, present=['good-progress'], absent=['immediate-danger', 'signs-of-harm',
                                                                     'likely-significant-harm', 'significant-harm'])

@@ -52,7 +52,7 @@ class ShortPacks(CommandTest):
         for area, address in (('suffolk', 'childrens-topics/threshold-document-and-guidance/'),
                               ('sutton', 'info/200235/safeguarding_children/1386/early_intervention/2')):
             shown = self.text('assess', '--policy', area, '--on', '2026-12-18', '-', given=NEEDS)
-            self.assertRegex(shown, rf'(?m)^https://www\.\S+/{address}\.$')
+            self.assertRegex(shown, rf'(?m)^ *https://www\.\S+/{address}\.$')
 
     def test_after_a_year_a_line_says_so(self):
         for day, old in (('2026-12-18', False), ('2027-12-01', False), ('2027-12-02', True)):

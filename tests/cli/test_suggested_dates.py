@@ -131,7 +131,9 @@ class SuggestedDatesTest(CommandTest):
         returns = clock(answer, 'agency-returns')
         self.assertEqual((returns['due'], returns['state'], returns['basis']), ('2026-12-23', 'overdue', 'local'))
         self.assertEqual(clock(answer, 'rapid-review-meeting')['basis'], 'model')
-        self.assertIn('7 Jan 2027', answer['summary']['headline'])
+        dates = [step['due'] for step in answer['summary']['steps']]
+        self.assertEqual(dates[0], '2026-12-23')
+        self.assertIn('2027-01-07', dates)
 
     def overlay(self, text):
         return '--model', '--packs', self.file('own.yaml', OVERLAY + text)
