@@ -446,7 +446,7 @@ find_turn (const Reader *self)
       log->who = stage->body != NULL       ? stage->body
                  : stage->awaited->len > 0 ? keep (log, join_names (stage->awaited))
                                            : UNNAMED_RESPONDENT;
-      log->action = stage->challenger != NULL
+      log->action = stage->challenger != NULL && stage->body == NULL
                         ? keep (log, g_strconcat ("respond to ", stage->challenger, NULL))
                         : "respond";
     }

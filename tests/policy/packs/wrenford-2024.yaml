@@ -92,7 +92,7 @@ escalation:
       covers: [threshold-decision, child-protection-plan]
       cite: {document: rules}
       stages:
-        - {id: talk, name: They talk, holder: parties, leads-to: [managers], cite: {document: rules}}
+        - {id: talk, name: They talk, holder: parties, responds: parties, leads-to: [managers], cite: {document: rules}}
         - {id: managers, name: Their managers, holder: parties, final: true, cite: {document: rules}}
       acts:
         appealed: {name: An appeal is made, reopens: true, enters: managers, cite: {document: rules}}
