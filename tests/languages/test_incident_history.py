@@ -80,6 +80,10 @@ class Decisions(unittest.TestCase):
                 self.assert_notify_by(record, date)
                 self.assertEqual(summary(record).urgency, 'now')
 
+    def test_harm_reported_again_after_a_contradicted_decision(self):
+        record = make('incident', *HARMED, NOT_MET, event('facts', 10, child_seriously_harmed=True))
+        self.assert_notify_by(record, '2026-11-09')
+
     def test_correction(self):
         record = make('incident', *UNHARMED, NOT_MET)
         record.correct('e2', 'Wrong box', child_seriously_harmed=True)

@@ -50,7 +50,7 @@ def a_national_duty_never_silently_disappears(history: History) -> Faults:
             is_ruled_out |= any((item.id, item.state) == ('contradicted-decision', 'due')
                                 for item in after.result.checklist)
             if not is_ruled_out and all(new.id != clock.id or new.state in ('not-applicable', 'not-started')
-                                        for new in after.result.clocks):
+                                        for new in (*after.result.clocks, *after.result.due)):
                 yield f'{clock.id} after {after.entries[-1].act}', after.result.summary.headline
 
 

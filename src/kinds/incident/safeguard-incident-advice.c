@@ -277,6 +277,15 @@ find_earlier (const SafeguardIncidentPlan *self, const Advice *advice)
       if (is_immediate_action (PARTS (item)))
         return item;
     }
+  for (guint i = 0; asked->urgency < SAFEGUARD_URGENCY_TODAY && i < items->len; i++)
+    {
+      const SafeguardItemParts *item = PARTS (items->pdata[i]);
+
+      if (item->urgency >= SAFEGUARD_URGENCY_TODAY && safeguard_item_parts_is_open (item))
+        return NULL;
+      if (item->state == SAFEGUARD_ITEM_STATE_OVERDUE)
+        return item->is_minor && item->headline != NULL ? items->pdata[i] : NULL;
+    }
   for (guint i = 0; asked->state == SAFEGUARD_ITEM_STATE_LATER && items->pdata[i] != advice->asked;
        i++)
     {
@@ -287,6 +296,13 @@ find_earlier (const SafeguardIncidentPlan *self, const Advice *advice)
     }
 
   return NULL;
+}
+
+/* The full stop that @text lacks, if any. */
+static const char *
+get_stop (const char *text)
+{
+  return text == NULL || g_str_has_suffix (text, ".") ? "" : ".";
 }
 
 /* A due date stays in the headline, after whatever has to be done first. */
@@ -315,9 +331,9 @@ set_headline (const SafeguardIncidentPlan *self, const Advice *advice)
                                               : safeguard_checklist_item_get_to_do_label (earlier);
 
   take_text (&answer->headline,
-             g_strconcat (start, g_str_has_suffix (start, ".") ? "" : ".",
-                          answer->headline != NULL ? " " : NULL, answer->headline, NULL));
-  if (first->urgency >= SAFEGUARD_URGENCY_TODAY)
+             g_strconcat (start, get_stop (start), answer->headline != NULL ? " " : NULL,
+                          answer->headline, get_stop (answer->headline), NULL));
+  if (first->urgency >= SAFEGUARD_URGENCY_TODAY || first->state == SAFEGUARD_ITEM_STATE_OVERDUE)
     take_text (&answer->brief,
                safeguard_summary_shorten (first->brief != NULL ? first->brief : start));
   if (first->urgency >= SAFEGUARD_URGENCY_TODAY && first->why != NULL)

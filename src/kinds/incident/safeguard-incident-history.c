@@ -227,6 +227,9 @@ get_criteria_time (const History *self, SafeguardDayNumber *start)
             continue;
           safeguard_report_time_add (&time, get_time (self, fact));
           safeguard_report_time_add (&time, self->reports->facts[fact].reviewed);
+          /* Harm that is reported again may be new, and the decision already contradicts it. */
+          if (state == SAFEGUARD_ROW_STATE_YES && g_strv_contains (harm_facts, get_id (self, fact)))
+            safeguard_report_time_add (&time, self->reports->facts[fact].answered);
           latest = MAX (latest, since);
           if ((met == 0 || since < met) && is_met_on (self, criterion, since))
             met = since;

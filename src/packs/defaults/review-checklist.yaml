@@ -92,7 +92,7 @@ information-requested:
    done: Agencies asked for information, who: the business unit, clock: agencies-asked}
 information-received:
   {order: 20, name: "Return from {who}", do: "Get the return from {who}.", done: "Return received from {who}",
-   why: The rapid review needs each agency's information.}
+   headline: Chase the missing returns today., why: The rapid review needs each agency's information.}
 returns-complete:
   {order: 30, name: Every agency has sent its return, do: Collect the agencies' returns., done: All returns received,
    who: the agencies that are asked, clock: agency-returns}
