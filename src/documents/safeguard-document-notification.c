@@ -88,7 +88,9 @@ compose (SafeguardComposer *self)
   safeguard_composer_add_heading (self, 1, "duty");
   safeguard_composer_add_paragraph (self, conclusion);
   if (due != NULL
-      && (g_str_equal (conclusion, "undetermined") || g_str_equal (conclusion, "depends-on-note")))
+      && (safeguard_incident_ruling_get_notifiable (safeguard_result_get_incident (self->result))
+              != SAFEGUARD_ANSWER_YES
+          || g_str_equal (conclusion, "depends-on-note")))
     safeguard_paper_add_notice (self->paper, safeguard_composer_fill (self, "due-if-notifiable",
                                                                       "date", due, (char *)NULL));
   add_recipients (self);

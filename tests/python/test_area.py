@@ -290,7 +290,7 @@ class ChecklistTest(unittest.TestCase):
             'id': 'notification-sent', 'name': notify.name, 'section': notify.section, 'state': 'due',
             'who': 'the local authority', 'due': datetime.date(2026, 12, 30), 'suggested': False, 'done': None,
             'act': 'notification-sent', 'subject': None, 'to_do_label': notify.to_do_label,
-            'done_label': notify.done_label, 'urgency': 'by', 'basis': 'guidance', 'started_by': None,
+            'done_label': notify.done_label, 'urgency': 'by', 'basis': 'guidance', 'started_by': aware.ended_by,
             'ended_by': None, 'ended_because': None})
         self.assertEqual([dict(item) for item in pickle.loads(pickle.dumps(result)).checklist],
                          [dict(item) for item in result.checklist])

@@ -33,7 +33,7 @@ def nothing_is_done_without_an_event(history: History) -> Faults:
 
 @invariant('concern', 'incident', share=0.4)
 def a_national_duty_never_silently_disappears(history: History) -> Faults:
-    """An event such as closure can end a duty in a concern, if the checklist says so."""
+    """An event such as closure can end a duty, if the checklist says so."""
     facts = {key: value for event in history.events if event['type'] == 'facts' for key, value in event.items()}
     implied = ('referral-decision',)  # Any later step shows that this was done.
     owed = [clock for clock in duties(history) if is_national(clock) and clock.id not in implied]
@@ -43,12 +43,12 @@ def a_national_duty_never_silently_disappears(history: History) -> Faults:
     news = [history.add('referral-received', {})] if history.kind == 'concern' else []
     for after in news + [after for _, after in after_each_step(history)]:
         explained = {item.id for item in after.result.checklist
-                     if item.ended_by == after.entries[-1].id and item.ended_because and history.kind == 'concern'}
+                     if item.ended_by == after.entries[-1].id and (item.ended_because or item.state == 'done')}
+        # A report that is withheld must still be sent, but has no date to count back from.
+        explained |= {item.id for item in after.result.checklist
+                      if item.state == 'due' and after.entries[-1].act == 'publication-withheld'}
         for clock in (clock for clock in owed if clock.checklist_id not in explained):
             is_ruled_out = history.kind == 'incident' and not NOTIFIABLE.items() <= facts.items()
-            # A decision that ends the duty is not silent if the checklist then challenges it.
-            is_ruled_out |= any((item.id, item.state) == ('contradicted-decision', 'due')
-                                for item in after.result.checklist)
             if not is_ruled_out and all(new.id != clock.id or new.state in ('not-applicable', 'not-started')
                                         for new in (*after.result.clocks, *after.result.due)):
                 yield f'{clock.id} after {after.entries[-1].act}', after.result.summary.headline

@@ -113,6 +113,8 @@ def nothing_that_is_done_is_still_asked_for(history: History) -> Faults:
         is_latest = all(other is event or other['at'] < event['at'][:10]
                         for other in history.events if other['type'] in news)
         is_latest &= sum(other['type'] == 'referral-received' for other in history.events) < 2
+        # A step that is dated before its timescale started does not meet it, and the summary says so.
+        is_latest &= not any('Check both dates' in notice for notice in summary.notices)
         if event['type'] in requests and is_latest and not summary.danger:
             for words in (summary.headline, *(step.act for step in summary.steps)):
                 if re.search(requests[event['type']], words) and ' if ' not in words.lower():

@@ -268,9 +268,8 @@ find_earlier (const SafeguardIncidentPlan *self, const Advice *advice)
   /* Every timescale of a new record depends on this date. */
   if (self->rapid->events->len == 0 && self->result->shown == NULL)
     return safeguard_incident_find_item (self, "authority-aware");
-  for (guint i = 0; asked->urgency < SAFEGUARD_URGENCY_TODAY
-                    && asked->state != SAFEGUARD_ITEM_STATE_OVERDUE && i < steps->len;
-       i++)
+  for (guint i = 0;
+       (asked->urgency < SAFEGUARD_URGENCY_TODAY || asked->clock != NULL) && i < steps->len; i++)
     {
       SafeguardChecklistItem *item = find_item (self, steps->pdata[i]);
 
@@ -327,16 +326,20 @@ set_headline (const SafeguardIncidentPlan *self, const Advice *advice)
     }
 
   const SafeguardItemParts *first = PARTS (earlier);
+  gboolean keeps_reason = first->urgency < SAFEGUARD_URGENCY_NOW && advice->asked != NULL
+                          && PARTS (advice->asked)->state == SAFEGUARD_ITEM_STATE_OVERDUE;
   const char *start = first->headline != NULL ? first->headline
                                               : safeguard_checklist_item_get_to_do_label (earlier);
 
   take_text (&answer->headline,
              g_strconcat (start, get_stop (start), answer->headline != NULL ? " " : NULL,
                           answer->headline, get_stop (answer->headline), NULL));
-  if (first->urgency >= SAFEGUARD_URGENCY_TODAY || first->state == SAFEGUARD_ITEM_STATE_OVERDUE)
+  if (!keeps_reason
+      && (first->urgency >= SAFEGUARD_URGENCY_TODAY
+          || first->state == SAFEGUARD_ITEM_STATE_OVERDUE))
     take_text (&answer->brief,
                safeguard_summary_shorten (first->brief != NULL ? first->brief : start));
-  if (first->urgency >= SAFEGUARD_URGENCY_TODAY && first->why != NULL)
+  if (!keeps_reason && first->urgency >= SAFEGUARD_URGENCY_TODAY && first->why != NULL)
     take_text (&answer->why, safeguard_summary_cite (first->why, first->citations));
   answer->conditional &= first->urgency < SAFEGUARD_URGENCY_NOW;
   put_first (earlier,

@@ -208,6 +208,21 @@ explain_end (const SafeguardIncidentPlan *self, SafeguardItemParts *parts)
         = self->is_closed ? "The review is closed." : "The review has moved on to a later step.";
 }
 
+/* The id of the event that started @clock, or NULL. */
+static const char *
+find_start (const SafeguardIncidentPlan *self, const SafeguardClock *clock)
+{
+  for (char **type = clock->rule->start.events; type != NULL && *type != NULL; type++)
+    {
+      SafeguardEvent *event = safeguard_rapid_review_find (self->rapid, *type);
+
+      if (event != NULL && safeguard_event_peek_moment (event)->day == clock->started.day)
+        return safeguard_event_get_id (event);
+    }
+
+  return NULL;
+}
+
 static void
 finish_item (const SafeguardIncidentPlan *self, SafeguardChecklistItem *item)
 {
@@ -215,6 +230,8 @@ finish_item (const SafeguardIncidentPlan *self, SafeguardChecklistItem *item)
   g_auto (SafeguardSummaryParts) words = {0};
   gboolean is_pending = safeguard_incident_item_is_pending (&parts);
 
+  if (parts.clock != NULL && parts.subject == NULL)
+    parts.started_by = find_start (self, parts.clock);
   if (!is_pending && parts.state != SAFEGUARD_ITEM_STATE_DONE && parts.ended_because == NULL)
     explain_end (self, &parts);
   if (is_pending && parts.due != 0 && !parts.suggested)

@@ -248,7 +248,8 @@ find_outdated (History *self)
 
   SafeguardDayNumber start;
   SafeguardReportTime time = get_criteria_time (self, &start);
-  SafeguardEvent *reviewed = find_first (self, TYPES (REVIEWED));
+  SafeguardEvent *reviewed
+      = find_first (self, TYPES (NOTIFIED)) != NULL ? find_first (self, TYPES (REVIEWED)) : NULL;
   SafeguardEvent *accepted = find_first (self, TYPES ("criteria-met", NOTIFIED));
 
   /* Whatever follows a completed rapid review did not remove a duty. */

@@ -493,11 +493,14 @@ add_steps (const SafeguardContext *context, SafeguardResult *result, GPtrArray *
 {
   SafeguardProceedingRuling *review
       = safeguard_result_find_part (result, SAFEGUARD_TYPE_REVIEW_RULING);
+  const SafeguardLocalReview *local
+      = review != NULL ? SAFEGUARD_REVIEW_RULING (review)->local : NULL;
+  gboolean has_only_actions = local != NULL && local->closed_early != 0;
   g_autoptr (GListModel) next
-      = review != NULL ? safeguard_proceeding_ruling_get_next (review) : NULL;
+      = review != NULL && !has_only_actions ? safeguard_proceeding_ruling_get_next (review) : NULL;
   gboolean is_open = review == NULL || review->progress->outcome == NULL;
 
-  if (is_open && !has_event (context, AWARE))
+  if (is_open && !has_only_actions && !has_event (context, AWARE))
     safeguard_acts_add_step (result, out, AWARE, NULL);
   if (is_open || safeguard_case_events_need_review (result)
       || safeguard_incident_history_is_new (result, NULL)

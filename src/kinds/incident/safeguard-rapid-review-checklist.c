@@ -435,6 +435,12 @@ settle_state (const SafeguardIncidentPlan *self, int rapid_stage, SafeguardItemP
                || (parts->state == SAFEGUARD_ITEM_STATE_LATER
                    && !safeguard_review_ruling_is_under_way (self->review))))
     parts->state = SAFEGUARD_ITEM_STATE_NOT_NEEDED;
+  else if (self->review->local != NULL && self->review->local->closed_early != 0
+           && parts->state == SAFEGUARD_ITEM_STATE_DUE && (parts->due == 0 || parts->suggested))
+    {
+      parts->state = SAFEGUARD_ITEM_STATE_NOT_NEEDED;
+      parts->ended_because = "The review was closed, apart from its actions.";
+    }
   move_deadline (self, parts);
 }
 
