@@ -153,7 +153,7 @@ test('the record continues to a local review and its actions', async () => {
   assert.match(await item(page, 'Signed off by the police'), /Done/);
   await record(page, `Record: ${SENT}`);
   await record(page, 'Record: It is decided to hold a local child safeguarding practice review');
-  assert.match(await item(page, 'Publish the review'), /Due Thu 24 Jun 2027/);
+  assert.match(await item(page, 'Publish the local review'), /Due Thu 24 Jun 2027/);
   await record(page, 'A reviewer is appointed');
   assert.doesNotMatch(await page.innerText('.sg-answer'), /Appoint/);
   await record(page, 'An action is agreed', async () => {
@@ -167,7 +167,7 @@ test('the record continues to a local review and its actions', async () => {
   await page.emulateMedia({media: 'print'});
   await page.evaluate(() => dispatchEvent(new Event('beforeprint')));
   const paper = await page.innerText('.sg-checklist');
-  assert.match(paper, /Publish the review\.\s+Later Due Thu 24 Jun 2027/, 'paper has the folded steps');
+  assert.match(paper, /Publish the local review\.\s+Later Due Thu 24 Jun 2027/, 'paper has the folded steps');
   assert.doesNotMatch(paper, /^Record$/m);
 });
 

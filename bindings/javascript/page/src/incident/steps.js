@@ -22,7 +22,9 @@ const OPTIONS = {
 
 /** @param {RecordView} view @param {import('../records/types').ChecklistItem} item */
 export function openChecklistItem(view, item) {
-  if (item.act === REQUEST)
+  if (item.act === 'facts')
+    openFacts(view);
+  else if (item.act === REQUEST)
     openRequest(view);
   else
     openItem(view, item, OPTIONS[String(item.act)]);
@@ -41,7 +43,7 @@ function openNextStep(view, {act, schema}) {
 /** @param {RecordView} view */
 export function stepsOf(view) {
   const listed = view.evaluation.checklist.filter(canRecord).map(item => String(item.act));
-  const steps = view.evaluation.result.next_steps.filter(step => !listed.includes(step.act));
+  const steps = view.evaluation.result.next_steps.filter(step => step.act === 'facts' || !listed.includes(step.act));
   const others = steps.filter(step => !FREQUENT.includes(step.act));
   return element('div', {class: 'sg-screen'}, element('h2', {class: 'govuk-heading-m'}, 'Add to the record'),
     element('div', {class: 'sg-buttons'}, ...steps.filter(step => FREQUENT.includes(step.act))
