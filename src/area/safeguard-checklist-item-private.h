@@ -36,6 +36,9 @@ typedef struct
 
   /* How the summary shows the item while it is open. */
   const char *by; /* the default comes from the due date or the urgency */
+  /* What @by says. A step for today comes before later ones and is always shown, even if the
+   * response as a whole, such as early help, is not urgent. */
+  SafeguardUrgency stated_urgency;
   const char *contact;
   gboolean anywhere;       /* it applies outside England too */
   gboolean is_minor;       /* left out, unless it is overdue or for today */

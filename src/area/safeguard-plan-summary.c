@@ -47,7 +47,7 @@ make_step (SafeguardChecklistItem *item, SafeguardDayNumber today)
       is_named ? NULL : parts->who, when, parts->due, parts->contact);
 
   step->anywhere = parts->anywhere;
-  step->urgency = parts->urgency;
+  step->urgency = MAX (parts->urgency, parts->stated_urgency);
   step->checklist_id = g_strdup (parts->id);
 
   return step;
@@ -77,7 +77,7 @@ is_in_summary (const SafeguardPlan *plan, const SafeguardItemParts *item)
   if (plan->answer.danger)
     return item->advice_place != 0 || item->urgency == SAFEGUARD_URGENCY_NOW;
 
-  return !item->is_minor || item->urgency >= SAFEGUARD_URGENCY_TODAY;
+  return !item->is_minor || MAX (item->urgency, item->stated_urgency) >= SAFEGUARD_URGENCY_TODAY;
 }
 
 /* (transfer full) */
@@ -160,10 +160,12 @@ safeguard_plan_summarise (const SafeguardPlan *self)
       use_advised_person (self, summary.steps->pdata[summary.steps->len - 1]);
       if (!safeguard_item_parts_is_open (item))
         continue;
+      summary.urgency = first != NULL ? MAX (summary.urgency, item->urgency) : item->urgency;
       first = first != NULL ? first : item;
       summary.action = MAX (summary.action, item->action);
     }
-  summary.urgency = first != NULL ? first->urgency : MIN (summary.urgency, SAFEGUARD_URGENCY_NEXT);
+  if (first == NULL)
+    summary.urgency = MIN (summary.urgency, SAFEGUARD_URGENCY_NEXT);
   if (keeps_headline (self, first))
     return summary;
   if (first != NULL)

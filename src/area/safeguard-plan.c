@@ -119,6 +119,12 @@ compare_numbers (guint a, guint b)
   return (a - 1 > b - 1) - (a - 1 < b - 1);
 }
 
+static gboolean
+is_for_today (const SafeguardItemParts *parts)
+{
+  return MAX (parts->urgency, parts->stated_urgency) >= SAFEGUARD_URGENCY_TODAY;
+}
+
 /* The one ranking. GLib's sort keeps equal items in the order of the process. */
 static int
 compare_items (gconstpointer a, gconstpointer b)
@@ -128,6 +134,8 @@ compare_items (gconstpointer a, gconstpointer b)
   int by_advice = compare_numbers (one->advice_place, other->advice_place);
   int by_date = compare_numbers (MAX (one->due, one->rank_day), MAX (other->due, other->rank_day));
 
+  if (is_for_today (one) != is_for_today (other))
+    return is_for_today (other) - is_for_today (one);
   if (one->urgency != other->urgency)
     return (int)other->urgency - (int)one->urgency;
   if (one->is_minor != other->is_minor)
@@ -170,6 +178,8 @@ rank (SafeguardPlan *self)
           = (SafeguardItemParts *)safeguard_checklist_item_peek_parts (self->items->pdata[i]);
 
       parts->urgency = find_urgency (parts, self->result->context.at.day);
+      if (!safeguard_item_parts_is_open (parts))
+        parts->stated_urgency = SAFEGUARD_URGENCY_UNKNOWN;
       if (safeguard_item_parts_is_open (parts) && parts->clock == NULL && parts->due != 0
           && !parts->suggested)
         parts->clock = start_clock (&self->result->context, parts);

@@ -863,7 +863,8 @@ thresholds:
           id: update-social-worker
           done: Social worker updated
         - &new-discussion {do: Decide whether a new strategy discussion is needed., who: the child's social worker, by: today,
-                           id: consider-new-discussion, done: Need for a new strategy discussion decided, ended-by: strategy-discussion}
+                           id: consider-new-discussion, done: Need for a new strategy discussion decided,
+                           ended-by: [strategy-discussion, section-47-enquiry-started, initial-conference-held]}
     - when: family-without-a-home
       steps:
         - {do: Ask the council's housing team for somewhere to stay., who: "the family, with your help", by: today,
@@ -878,8 +879,9 @@ thresholds:
           urgency: next
     - when: {any: [in-custody, kinship-care]}
       steps:
-        - {do: "Find out who is caring for the child, and who the child trusts there.", who: someone who knows the child, by: today,
-           id: find-trusted-adult, done: Carer and trusted adult identified}
+        - {do: "Find out who is caring for the child, and who the child trusts there.", who: someone who knows the child, by: as soon as you can,
+           id: find-trusted-adult, done: Carer and trusted adult identified, urgency: next,
+           ended-by: [assessment-completed, initial-conference-held, no-further-action]}
     - when: {age: {at-least: 18}}
       steps:
         - do: >-
@@ -952,8 +954,9 @@ thresholds:
           - illness-in-the-family
           - parent-in-prison
       steps:
-        - {do: "Ask who cares for the child, and whether the child cares for a parent.", who: someone who knows the family, by: today,
-           id: ask-who-cares, done: Asked who cares for whom}
+        - {do: "Ask who cares for the child, and whether the child cares for a parent.", who: someone who knows the family, by: as soon as you can,
+           id: ask-who-cares, done: Asked who cares for whom, urgency: next,
+           ended-by: [assessment-completed, initial-conference-held, no-further-action]}
     - when: eating-disorder
       steps:
         - {do: Ask for a referral to the eating disorder team., who: "the family, or their GP", by: today,
@@ -962,8 +965,9 @@ thresholds:
            id: treat-eating-disorder, done: Treatment started, urgency: next}
     - when: child-misuses-substances
       steps:
-        - {do: "Ask who supplies the alcohol or drugs, and why.", who: an adult the child trusts, by: today,
-           id: ask-who-supplies, done: Asked who supplies the alcohol or drugs}
+        - {do: "Ask who supplies the alcohol or drugs, and why.", who: an adult the child trusts, by: as soon as you can,
+           id: ask-who-supplies, done: Asked who supplies the alcohol or drugs, urgency: next,
+           ended-by: [assessment-completed, initial-conference-held, no-further-action]}
     - when: bullying
       steps:
         - {do: Stop the bullying. Ask both children what happened., who: the school, by: today,
@@ -1365,7 +1369,7 @@ thresholds:
             urgency: now
             headline: Find a safe adult to care for the child now
             steps:
-              - {do: See the child., who: social worker, by: now,
+              - {do: "See the child, and make sure a safe adult is caring for them.", who: social worker, by: now,
                  id: see-child, done: Child seen, ended-by: assessment-completed}
               - reply
             family: Tell the parents where the child is, unless that could put anyone at risk.
@@ -1385,7 +1389,7 @@ thresholds:
             urgency: today
             headline: Find the child a safe place for tonight
             steps:
-              - {do: See the child., who: social worker, by: now,
+              - {do: "See the child, and make sure they have a safe place for tonight.", who: social worker, by: now,
                  id: see-child, done: Child seen, ended-by: assessment-completed}
               - reply
               - {do: Complete the assessment., who: children's social care, clock: assessment,
@@ -1452,8 +1456,8 @@ thresholds:
           once-referred:
             steps:
               - reply
-              - {do: See the child. Bring the due date forward if their needs require it., who: social worker or lead practitioner, by: now,
-                 id: see-child, done: Child seen, ended-by: assessment-completed}
+              - {do: See the child. Bring the due date forward if their needs require it., who: social worker or lead practitioner, by: as soon as you can,
+                 id: see-child, done: Child seen, ended-by: assessment-completed, urgency: next}
               - assess-disabled-child
         - when: family-without-a-home
           urgency: today
@@ -1470,11 +1474,11 @@ thresholds:
       by: a social worker decides on the response within one working day
       agreement: services need the family's agreement, but you can share the concern without it
       once-referred:
-        headline: Assess which services the child needs
+        headline: Decide on the referral, then assess the child
         steps:
           - reply
-          - {do: See the child. Bring the due date forward if their needs require it., who: social worker or lead practitioner, by: now,
-             id: see-child, done: Child seen, ended-by: assessment-completed}
+          - {do: See the child. Bring the due date forward if their needs require it., who: social worker or lead practitioner, by: as soon as you can,
+             id: see-child, done: Child seen, ended-by: assessment-completed, urgency: next}
           - {do: Complete the assessment., who: children's social care, clock: assessment,
              id: complete-assessment, done: Assessment completed}
         do: decide which services the child may need, and carry out an assessment

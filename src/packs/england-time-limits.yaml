@@ -76,7 +76,7 @@ timescale-words:
       short: complete the assessment
       after: referral-decision
       steps:
-        - {do: See the child. Bring the due date forward if their needs require it., who: social worker or lead practitioner, by: now}
+        - {do: See the child. Bring the due date forward if their needs require it., who: social worker or lead practitioner, by: as soon as you can}
         - {do: Complete the assessment., who: children's social care}
       family: Tell them when you will visit and what you will ask.
   strategy-discussion:
@@ -113,7 +113,7 @@ timescale-words:
       short: hold the conference
       after: section-47-enquiry
       steps:
-        - {do: "Decide whether a child protection conference is needed, and record your reasons.", who: social worker, by: now}
+        - {do: "Decide whether a child protection conference is needed, and record your reasons.", who: social worker, by: as soon as you can}
         - {do: Hold the conference., who: the council}
       family: Tell them the date, and how they can give their views.
   transfer-in-conference:
@@ -152,7 +152,7 @@ timescale-words:
       headline: Hold the review conference {by}
       short: hold the review conference
       steps:
-        - {do: Invite everyone involved to the review conference., who: social worker, by: today}
+        - {do: Invite everyone involved to the review conference., who: social worker, by: as soon as you can}
         - {do: "Ask the child what has changed, then hold the review conference.", who: social worker}
       family: Tell them the date. If you have a new concern, do not wait for the review.
   review-conference:
@@ -259,7 +259,7 @@ timescale-words:
       headline: Complete the initial health assessment {by}
       short: health assessment
       steps:
-        - {do: "Request the assessment from the health team, and include the consent form.", who: social worker, by: now}
+        - {do: "Request the assessment from the health team, and include the consent form.", who: social worker, by: as soon as you can}
         - {do: Assess the child's health., who: a doctor}
       family: Ask the parents about the child's medical history.
   review-health-assessment:
@@ -269,7 +269,7 @@ timescale-words:
       headline: Complete the review health assessment {by}
       short: health assessment
       steps:
-        - {do: Request the assessment from the health team., who: social worker, by: now}
+        - {do: Request the assessment from the health team., who: social worker, by: as soon as you can}
         - {do: Assess the child's health., who: a nurse or a doctor}
       family: Ask the carer what has changed.
   private-fostering-notice:
@@ -401,7 +401,7 @@ timescale-words:
       headline: Complete the initial assessment {by}
       short: initial assessment
       steps:
-        - {do: See the child. Bring the due date forward if their needs require it., who: social worker, by: now}
+        - {do: See the child. Bring the due date forward if their needs require it., who: social worker, by: as soon as you can}
         - {do: Complete the initial assessment., who: children's social care}
       family: Tell them when you will visit and what you will ask.
   core-assessment:

@@ -5,6 +5,7 @@
 #include "safeguard-clock-findings-private.h"
 #include "safeguard-clock-holiday-end-private.h"
 #include "safeguard-phrase-private.h"
+#include "safeguard-summary-step-private.h"
 
 #include <string.h>
 
@@ -170,6 +171,19 @@ add_following_step (const SafeguardLimitScreen *self, const SafeguardNode *step)
   safeguard_limit_screen_add_step (self, step, by, clock->dates.due.day);
 }
 
+/* Three values of a pack's `by` are keywords. Any other is only wording. */
+static SafeguardUrgency
+read_urgency (const SafeguardNode *step)
+{
+  const char *by = safeguard_node_say (step, "by");
+
+  if (g_strcmp0 (by, "now") == 0)
+    return SAFEGUARD_URGENCY_NOW;
+
+  return g_strcmp0 (by, "today") == 0 || g_strcmp0 (by, "{when}") == 0 ? SAFEGUARD_URGENCY_TODAY
+                                                                       : SAFEGUARD_URGENCY_UNKNOWN;
+}
+
 /* A step that does not say by when is due when the time limit is. */
 void
 safeguard_limit_screen_add_timed_step (const SafeguardLimitScreen *self,
@@ -190,6 +204,8 @@ safeguard_limit_screen_add_timed_step (const SafeguardLimitScreen *self,
 
   safeguard_limit_screen_add_step (self, step, by != NULL ? by : own,
                                    by == NULL && clock != NULL ? find_due (clock) : 0);
+  SAFEGUARD_SUMMARY_STEP (self->out->steps->pdata[self->out->steps->len - 1])->urgency
+      = read_urgency (step);
 }
 
 /* An area's own time limit may have no words but its name. */

@@ -79,6 +79,39 @@ class AdviceItemsTest(unittest.TestCase):
         self.assertEqual(record.evaluate().next_steps[0].act, 'referral-received')
         self.assertEqual([str(one.due) for one in record.evaluate().due], ['2026-12-07'])
 
+    def test_a_step_for_today_comes_first_without_making_the_case_urgent(self):
+        facts = {**NO_HARM, 'disabled': True, 'eating-disorder': True}
+        summary = concern(on(1, **facts), on(1, 'referral-received'), on(2, 'referral-decided')).evaluate().summary
+        self.assertEqual((summary.urgency, summary.steps[0].checklist_id), ('by', 'refer-eating-disorder@e1'))
+
+    def test_the_headline_goes_once_its_step_is_done(self):
+        record = safeguard.Area.open('leeds', now=NOW).create('concern')
+        record.add('facts', {**NO_HARM, 'disabled': True})
+        record.add('referral-received')
+        before = record.evaluate().summary.headline
+        record.add('referral-decided')
+        self.assertNotEqual(record.evaluate().summary.headline, before)
+
+    def test_a_conference_overtakes_the_discussion_of_earlier_reports(self):
+        record = concern(on(1, significant_harm=True, child_protection_plan=True), on(1, 'referral-received'))
+        steps = {'strategy-discussion@e1', 'begin-enquiries@e2', 'consider-new-discussion@e1'}
+        self.assertEqual(steps - list_open(record), {'consider-new-discussion@e1'})
+        record.add(*on(8, 'initial-conference-held'))
+        self.assertEqual({items(record)[step].ended_by for step in steps}, {'e3'})
+        record.add(*on(9, sexual_abuse=True))
+        self.assertIn('strategy-discussion@e4', list_open(record))
+        self.assertIn('refer@e1', list_open(concern(on(1, abuse=True), on(8, 'initial-conference-held'))))
+
+    def test_a_routine_question_ends_with_the_referral_while_a_plan_continues(self):
+        record = concern(on(1, 'initial-conference-held'), on(2, parent_in_prison=True, disabled=True),
+                         on(2, 'referral-received'), on(3, 'no-further-action'))
+        self.assertEqual(items(record)['ask-who-cares@e2'].ended_by, 'e4')
+
+    def test_the_social_worker_hears_of_each_new_report(self):
+        record = concern(on(1, child_protection_plan=True), on(1, 'step-done', step='update-social-worker@e1'),
+                         on(1, 'step-done', step='consider-new-discussion@e1'), on(8, neglect=True))
+        self.assertLessEqual({'update-social-worker@e4', 'consider-new-discussion@e4'}, list_open(record))
+
     def test_early_help_has_the_same_contact_on_a_saturday(self):
         for options in {}, {'packs_version': '2026.12.27'}:
             contacts = []

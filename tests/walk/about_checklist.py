@@ -142,8 +142,26 @@ def the_summary_is_as_urgent_as_the_checklist(history: History) -> Faults:
     for item in urgent:
         if item.id not in shown and (item.act, item.state) not in shared and not summary.danger:
             yield without_numbers(item.id), 'is not shown'
-    if len(shown) > max(5, len(urgent)):
+    needed = {item.id for item in urgent} | {step.checklist_id for step in summary.steps if says_today(step.by)}
+    if len(shown) > max(5, len(needed)):
         yield 'too many steps', history.text
+
+
+def says_today(by: str | None) -> bool:
+    return bool(re.match(r'now|today|tonight|(the )?same day|decide today|before the |as soon as you have', by or ''))
+
+
+@invariant('concern')
+def a_step_for_today_is_shown_before_later_steps(history: History) -> Faults:
+    summary = history.result.summary
+    items = {item.id: item for item in history.result.checklist}
+    shown = {step.checklist_id for step in summary.shown_steps}
+    later = None
+    for step in summary.steps:
+        if says_today(step.by) and (later or step.checklist_id not in shown):
+            yield without_numbers(step.checklist_id), f'"{step.by}" is hidden, or comes after {later}'
+        elif not says_today(step.by) and items[step.checklist_id].urgency not in ('now', 'today'):
+            later = step.checklist_id
 
 
 @invariant()

@@ -13,6 +13,7 @@
  * An entry with no event means "none". */
 
 #define SAFEGUARD_EVENT_DISCUSSION "strategy-discussion"
+#define SAFEGUARD_EVENT_CONFERENCE "initial-conference-held"
 
 /* --- safeguard-kind-concern.c */
 
@@ -47,6 +48,8 @@ void safeguard_advice_history_clear (SafeguardAdviceHistory *self);
 G_DEFINE_AUTO_CLEANUP_CLEAR_FUNC (SafeguardAdviceHistory, safeguard_advice_history_clear)
 /* Whether the answer to @fact is yes. It may be SAFEGUARD_NO_FACT. */
 gboolean safeguard_advice_has_fact (SafeguardLevelRuling *advice, int fact);
+/* Whether the pack says that an event of @type makes the step unnecessary. */
+gboolean safeguard_advice_period_is_ended_by (const SafeguardAdvicePeriod *self, const char *type);
 /* The fact whose date starts the step's timescale, or SAFEGUARD_NO_FACT. */
 int safeguard_advice_period_find_start_fact (const SafeguardAdvicePeriod *self,
                                              SafeguardThresholds *thresholds);

@@ -16,7 +16,9 @@ typedef struct
 
   guint lead; /* the place of the step that the headline asks for */
   gboolean is_lead_open;
-  gboolean is_discussed; /* a strategy discussion took the place of that step */
+  gboolean is_discussed;  /* a strategy discussion took the place of that step */
+  gboolean is_first_over; /* the advice starts with a timescale that has been met or has ended */
+  gboolean needs_discussion;
 } Maker;
 
 static const SafeguardDutyStep *
@@ -110,6 +112,7 @@ static void
 place_in_summary (const Maker *self, const SafeguardAdvicePeriod *period, SafeguardItemParts *item)
 {
   item->urgency = MAX (item->urgency, find_urgency (self, period));
+  item->stated_urgency = item->by != NULL ? period->step->urgency : SAFEGUARD_URGENCY_UNKNOWN;
   item->anywhere = period->step->anywhere;
   item->contact = period->step->contact;
   item->is_minor = period->place == 0 && item->urgency >= SAFEGUARD_URGENCY_TODAY;
@@ -320,6 +323,12 @@ add_round (const Maker *self,
       item.due = 0;
       because = g_strdup_printf ("The item '%s' covers this step.", own->name);
     }
+  else if (self->needs_discussion && period->place != self->lead
+           && safeguard_advice_period_is_ended_by (period, SAFEGUARD_EVENT_DISCUSSION))
+    {
+      item.state = SAFEGUARD_ITEM_STATE_NOT_NEEDED;
+      because = g_strdup ("A strategy discussion is already due.");
+    }
   else if (has_run_out (own, round))
     {
       item.state = SAFEGUARD_ITEM_STATE_NOT_NEEDED;
@@ -368,12 +377,17 @@ consider_lead (Maker *self, const SafeguardAdvicePeriod *period, const Safeguard
 {
   gboolean waits = waits_for_event (self, period);
 
+  if (period->place == 1 && waits && self->is_referred)
+    self->is_first_over = !is_open (find_case_item (self, period));
   if (period->place == 0 || (self->lead != 0 && self->lead < period->place)
       || (waits && !is_open (find_case_item (self, period))))
     return;
   self->lead = period->place;
   self->is_lead_open = waits || last->outcome == SAFEGUARD_ROUND_OPEN;
-  self->is_discussed = !self->is_lead_open && safeguard_event_begins_enquiry (last->end.event);
+  self->is_discussed = !self->is_lead_open
+                       && (safeguard_event_begins_enquiry (last->end.event)
+                           || g_str_equal (safeguard_event_get_event_type (last->end.event),
+                                           SAFEGUARD_EVENT_CONFERENCE));
 }
 
 static gboolean
@@ -489,8 +503,12 @@ safeguard_concern_advice_add_items (SafeguardPlan *plan)
 
   for (guint i = 0; i < history.periods->len; i++)
     {
-      g_ptr_array_add (lists, safeguard_rounds_list (rounds, history.periods->pdata[i]));
-      consider_lead (&self, history.periods->pdata[i], get_last (lists->pdata[i]));
+      const SafeguardAdvicePeriod *period = history.periods->pdata[i];
+
+      g_ptr_array_add (lists, safeguard_rounds_list (rounds, period));
+      consider_lead (&self, period, get_last (lists->pdata[i]));
+      self.needs_discussion |= g_strcmp0 (period->step->event, SAFEGUARD_EVENT_DISCUSSION) == 0
+                               && get_last (lists->pdata[i])->outcome == SAFEGUARD_ROUND_OPEN;
     }
   /* Urgent work on the case comes before a general request for facts. */
   if (self.advice->duty == NULL && !plan->answer.danger && !plan->answer.provisional
@@ -507,6 +525,6 @@ safeguard_concern_advice_add_items (SafeguardPlan *plan)
   put_advice_first (&self);
   if (self.is_discussed)
     follow_case (&self);
-  if (!self.is_lead_open && !plan->answer.danger)
+  if ((!self.is_lead_open || self.is_first_over) && !plan->answer.danger)
     g_clear_pointer (&plan->answer.headline, g_free);
 }

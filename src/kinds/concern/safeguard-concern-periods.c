@@ -30,6 +30,15 @@ safeguard_advice_history_clear (SafeguardAdviceHistory *self)
   g_array_unref (self->raises);
 }
 
+gboolean
+safeguard_advice_period_is_ended_by (const SafeguardAdvicePeriod *self, const char *type)
+{
+  const SafeguardDutyStep *rule = safeguard_summary_step_get_source (self->step)->step;
+
+  return rule != NULL && rule->ended_by != NULL
+         && g_strv_contains ((const char *const *)rule->ended_by, type);
+}
+
 int
 safeguard_advice_period_find_start_fact (const SafeguardAdvicePeriod *self,
                                          SafeguardThresholds *thresholds)
@@ -72,7 +81,7 @@ add_question (SafeguardSummaryParts *parts)
       "the person with the concern", safeguard_phrase ("summary-today"), 0, NULL);
 
   step->rule = g_strdup ("find-out");
-  step->urgency = parts->urgency;
+  step->urgency = MAX (parts->urgency, SAFEGUARD_URGENCY_TODAY);
   step->event = g_strdup (SAFEGUARD_EVENT_FACTS);
   safeguard_summary_step_get_source (step)->done = "Facts about the child recorded";
   g_ptr_array_insert (parts->steps, 0, step);

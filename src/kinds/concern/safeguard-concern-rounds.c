@@ -192,6 +192,11 @@ calls_for_step (const SafeguardRounds *self, const SafeguardAdvicePeriod *period
     return news->kind == NEWS_SERIOUS;
   if (is_done_by (period, SAFEGUARD_EVENT_DISCUSSION) || period->leads_to_discussion)
     return news->kind != NEWS_MINOR;
+  /* A child's own social worker must hear of each new report, and consider it. */
+  if (news->kind == NEWS_SERIOUS && period->step->event == NULL
+      && (safeguard_summary_step_get_source (period->step)->calls_social_care
+          || safeguard_advice_period_is_ended_by (period, SAFEGUARD_EVENT_DISCUSSION)))
+    return TRUE;
   /* More news does not call for early help to start again, but it does call for another record. */
   if (facts == NULL || facts[0] == NULL)
     return news->kind != NEWS_MINOR
@@ -215,18 +220,22 @@ find_outcome (const SafeguardRounds *self,
               const SafeguardAdvicePeriod *period,
               SafeguardEvent *event)
 {
-  const SafeguardDutyStep *rule = safeguard_summary_step_get_source (period->step)->step;
   const char *type = safeguard_event_get_event_type (event);
 
   /* New facts complete a step only if they change the advice. */
   if (is_done_by (period, type))
     return safeguard_is_case_event (type) ? SAFEGUARD_ROUND_OPEN : SAFEGUARD_ROUND_DONE;
-  if (rule != NULL && rule->ended_by != NULL
-      && g_strv_contains ((const char *const *)rule->ended_by, type))
+  if (safeguard_advice_period_is_ended_by (period, type))
     return SAFEGUARD_ROUND_OVERTAKEN;
   if ((period->leads_to_discussion || is_done_by (period, SAFEGUARD_EVENT_DISCUSSION)
        || is_done_by (period, SAFEGUARD_EVENT_REFERRAL))
       && safeguard_event_begins_enquiry (event))
+    return SAFEGUARD_ROUND_OVERTAKEN;
+  /* A conference follows an enquiry, but it may not have heard of a report that nobody passed on.
+   */
+  if ((period->leads_to_discussion || is_done_by (period, SAFEGUARD_EVENT_DISCUSSION))
+      && g_str_equal (type, SAFEGUARD_EVENT_CONFERENCE)
+      && !is_done_by (period, SAFEGUARD_EVENT_REFERRAL))
     return SAFEGUARD_ROUND_OVERTAKEN;
   /* Possible harm needs its own response, even if the child has a social worker. */
   if (self->advice->action <= SAFEGUARD_ACTION_CHILD_IN_NEED
