@@ -192,7 +192,7 @@ add_lapsed (Finder *self,
             guint ended,
             gboolean implied)
 {
-  if (self->lapsed == NULL)
+  if (self->lapsed == NULL || rule == NULL)
     return;
 
   SafeguardOwed owed = *add_clock (self, rule, round);
@@ -297,10 +297,13 @@ find_end (const Finder *self, const SafeguardCaseDuty *duty, Round *round)
        i = safeguard_way_get_strand (self->way, i)->parent)
     {
       const SafeguardStrand *strand = safeguard_way_get_strand (self->way, i);
+      gboolean outlasts_closure
+          = strand->kind == SAFEGUARD_STRAND_CARE
+            || (strand->kind == SAFEGUARD_STRAND_ENQUIRY && self->way->away == 0);
 
-      /* A closure does not end care, or work that began after it. */
+      /* A closure does not end care, an unfinished enquiry, or work that began after it. */
       if (self->journey->held == 0
-          && (strand->to == 0 ? strand->kind == SAFEGUARD_STRAND_CARE
+          && (strand->to == 0 ? outlasts_closure
                               : strand->last_event < round->first_event
                                     && strand->kind == SAFEGUARD_STRAND_REFERRAL))
         break;

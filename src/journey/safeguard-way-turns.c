@@ -218,6 +218,10 @@ find_next (SafeguardWayTurns *self, guint8 what, guint *next)
           = referral == SAFEGUARD_NO_STRAND ? of_any : MIN (self->latest[referral], of_none);
       if (!does (self, i - 1, what))
         continue;
+      /* No further action on a contact decides nothing about a referral. */
+      if (referral == SAFEGUARD_NO_STRAND
+          && event_at (self, i - 1)->step == SAFEGUARD_STEP_NO_FURTHER_ACTION)
+        continue;
       of_any = i - 1;
       if (referral == SAFEGUARD_NO_STRAND)
         of_none = i - 1;

@@ -86,12 +86,26 @@ close_referral (SafeguardHappening *happening, guint8 says)
   return TRUE;
 }
 
+/* Routine work does not answer a contact, and its answer may be entered twice. */
 static gboolean
 follows_contact (const SafeguardHappening *happening)
 {
-  return happening->event > 0
-         && g_array_index (happening->way->events, SafeguardWayEvent, happening->event - 1).step
-                == SAFEGUARD_STEP_CONTACT;
+  const guint64 routine = SAFEGUARD_STEP_BIT (OTHER) | SAFEGUARD_STEP_BIT (CORE_GROUP)
+                          | SAFEGUARD_STEP_BIT (PLAN_REVIEW) | SAFEGUARD_STEP_BIT (PLACEMENT)
+                          | SAFEGUARD_STEP_BIT (VISIT) | SAFEGUARD_STEP_BIT (CARE_REVIEW);
+
+  for (guint i = happening->event; i-- > 0;)
+    {
+      const SafeguardWayEvent *event
+          = &g_array_index (happening->way->events, SafeguardWayEvent, i);
+      gboolean is_same_answer
+          = event->step == happening->entry->step && event->at.day == happening->at.day;
+
+      if (!is_same_answer && (routine >> event->step & 1) == 0)
+        return event->step == SAFEGUARD_STEP_CONTACT;
+    }
+
+  return FALSE;
 }
 
 /* No further action on a new contact does not close the referral that was already open. */
@@ -186,11 +200,18 @@ complete_assessment (SafeguardHappening *happening)
   guint referral = safeguard_happening_find_referral (happening);
   SafeguardCaseRow *row = safeguard_way_take_assessment (happening->way, referral);
 
+  /* The end of an assessment that was already under way does not answer a newer referral. */
+  SAFEGUARD_FOREACH_OPEN (i, happening->way, SAFEGUARD_STRAND_REFERRAL)
+  {
+    if (row != NULL || names_strand (happening))
+      break;
+    if (safeguard_way_strand_at (happening->way, i)->to == 0)
+      row = safeguard_way_take_assessment (happening->way, i);
+    if (row != NULL)
+      referral = i;
+  }
   if (row == NULL)
-    {
-      referral = find_waiting (happening, referral);
-      row = safeguard_way_take_assessment (happening->way, referral);
-    }
+    referral = find_waiting (happening, referral);
 
   SafeguardStrand *strand
       = referral != SAFEGUARD_NO_STRAND ? safeguard_way_strand_at (happening->way, referral) : NULL;

@@ -81,7 +81,7 @@ static const Way ways[] = {
      ENQUIRY "case-closed=2026-01-22", "no-open-case", "", ""},
     {"one that was not stays open", "2026-01-26",
      REFERRED "strategy-discussion=2026-01-08 case-closed=2026-01-22", "section-47-enquiry",
-     "section-47-enquiry - running", ""},
+     "section-47-enquiry - running, initial-conference 2026-01-29 running", ""},
     {"conference held late", "2026-02-12",
      ENQUIRY "initial-conference-held=2026-01-30 core-group-held=2026-02-11 " ASSESSED,
      "child-protection-plan",
