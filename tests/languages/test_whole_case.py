@@ -110,6 +110,25 @@ class Closure(unittest.TestCase):
         self.assertEqual(due('referral-received 09-07,case-closed 09-08,strategy-discussion 11-02'),
                          [('initial-conference', '2026-11-23')])
 
+    def test_it_does_not_end_the_conference_of_an_unfinished_enquiry(self):
+        for day in ('11-03', '12-01'):
+            script = f'referral-received 11-02,strategy-discussion 11-02,case-closed {day}'
+            self.assertEqual(due(script), [('initial-conference', '2026-11-23')])
+            self.assertEqual(due(script + ',conference-not-required 12-02'), [])
+
+    def test_no_action_on_a_contact_leaves_the_referral_alone(self):
+        for between in ('', 'no-further-action 12-22', 'private-fostering-known 12-21'):
+            found = items(make(f'referral-received 12-21,contact-received 12-21,{between},no-further-action 12-22'))
+            self.assertEqual([found[key].state for key in ('contact-decision@e2', 'referral-decision', 'assessment')],
+                             ['done', 'due', 'due'], between)
+
+    def test_the_headline_says_which_help_continues(self):
+        for script in ('early-help-began 12-02',
+                       'facts 12-01 additional-need=yes,early-help-began 12-02,step-done 12-02 step=rule-out-harm@e1',
+                       'referral-received 12-01,early-help-began 12-02,case-closed 12-02'):
+            self.assertIn('Early help continues', make(script).evaluate().summary.headline)
+            self.assertNotIn('continues', make(script + ',early-help-ended 12-10').evaluate().summary.headline)
+
 
 class Duties(unittest.TestCase):
     def test_a_child_who_moves_in_needs_a_conference(self):
@@ -139,6 +158,40 @@ class Duties(unittest.TestCase):
         self.assertEqual(items(record)['assessment'].started_by, 'e1')
         record.retract('e1', 'Wrong record')
         self.assertEqual(items(record)['assessment@e2'].state, 'overdue')
+
+    def test_an_id_never_passes_to_another_event(self):
+        scripts = ['referral-received 09-07,assessment-completed 10-01,assessment-started 11-02',
+                   'became-looked-after 09-07,placement-made 11-02',
+                   'taken-into-police-protection 09-07,emergency-protection-order-made 12-21']
+        scripts += [','.join(f'{event["type"]} {event["at"][5:]}' for event in reversed(list(random_events(seed))))
+                    for seed in range(10)]
+        for script in scripts:
+            record, starts = make(script), {}
+            for event in record.current_events:
+                for item in (item for item in items(record).values() if item.started_by):
+                    self.assertEqual(starts.setdefault(item.id, item.started_by), item.started_by, (item.id, script))
+                record.retract(event['id'], 'Wrong record')
+
+    def test_a_step_that_is_done_stays_with_its_referral(self):
+        record = make('referral-received 11-02,step-done 11-03 step=assessment/prepare@e1,referral-received 09-07')
+        self.assertEqual(items(record)['assessment/prepare@e1'].state, 'done')
+        record.retract('e1', 'Wrong record')
+        self.assertEqual(items(record)['assessment/prepare@e3'].state, 'due')
+
+    def test_an_earlier_assessment_does_not_answer_a_new_referral(self):
+        found = items(make('referral-received 09-07,assessment-started 09-08,referral-received 12-21,'
+                           'assessment-completed 12-22'))
+        self.assertEqual([found[key].state for key in ('assessment', 'referral-decision@e3', 'assessment@e3')],
+                         ['done', 'due', 'due'])
+
+    def test_a_repeated_event_shows_each_step_once(self):
+        for act in ('contact-received', 'referral-received', 'allegation-known', 'authority-aware', 'transferred-in'):
+            steps = [step.act for step in make(f'{act} 12-01,{act} 12-02').evaluate().summary.steps]
+            self.assertCountEqual(steps, set(steps))
+
+    def test_an_overdue_conference_is_not_also_a_question(self):
+        self.assertEqual([step.checklist_id for step in make('strategy-discussion 11-03').evaluate().summary.steps],
+                         ['section-47-enquiry', 'initial-conference'])
 
     def test_an_open_item_never_disappears(self):
         for seed in range(60):

@@ -132,14 +132,18 @@ def the_first_next_step_records_the_first_step(history: History) -> Faults:
 
 @invariant()
 def the_summary_is_as_urgent_as_the_checklist(history: History) -> Faults:
-    """One step of an audit speaks for all the overdue returns, because there can be hundreds."""
+    """One step of an audit speaks for all the overdue returns, because there can be hundreds.
+
+    A concern shows a step once, even if a repeated event has started it twice.
+    """
     summary = history.result.summary
     urgent = [item for item in history.result.checklist if item.urgency in ('now', 'today')]
     if bool(urgent) != (summary.urgency in ('now', 'today')):
         yield 'urgency', f'{summary.urgency}, but the urgent items are {[item.id for item in urgent]}'
     shown = {step.checklist_id for step in summary.shown_steps}
     shared = {(item.act, item.state) for item in urgent if item.id in shown and history.kind == 'audit'}
-    for item in urgent:
+    rules = {key.partition('@')[0] for key in shown if history.kind == 'concern'}
+    for item in (item for item in urgent if item.id.partition('@')[0] not in rules):
         if item.id not in shown and (item.act, item.state) not in shared and not summary.danger:
             yield without_numbers(item.id), 'is not shown'
     needed = {item.id for item in urgent} | {step.checklist_id for step in summary.steps if says_today(step.by)}
@@ -191,13 +195,17 @@ def a_concern_closes_and_a_new_report_opens_it(history: History) -> Faults:
             yield 'closure hides danger', closed.text
         return
     if outlasts & {event['type'] for event in history.events}:
-        yield SKIPPED
-        return
-    if not closed.is_closed:
-        yield 'still open', closed.text
-    for clock in closed.later(100).result.due:
-        if clock.id in ('referral-decision', 'assessment', 'initial-conference'):
-            yield clock.id, 'is due after closure'
+        kept = {clock.id for clock in closed.result.due}
+        for clock in history.later(1).result.due:
+            if clock.due and clock.id not in kept and re.search('looked-after|review-conference|core-group|lado|fgm',
+                                                                clock.id):
+                yield clock.id, 'is hidden by closure'
+    else:
+        if not closed.is_closed:
+            yield 'still open', closed.text
+        for clock in closed.later(100).result.due:
+            if clock.id in ('referral-decision', 'assessment', 'initial-conference'):
+                yield clock.id, 'is due after closure'
     again = closed.later(30).add('facts', {'sexual-abuse': 'yes', 'happened-again': 'yes'})
     if again.is_closed or again.result.summary.urgency not in ('now', 'today'):
         yield 'closure hides a new report', again.text

@@ -33,8 +33,10 @@ def nothing_is_done_without_an_event(history: History) -> Faults:
 
 @invariant('concern', 'incident', share=0.4)
 def a_national_duty_never_silently_disappears(history: History) -> Faults:
-    """An event such as closure can end a duty, if the checklist says so."""
+    """An event such as closure can end a duty, if the checklist says so. In a concern, only these endings can."""
     facts = {key: value for event in history.events if event['type'] == 'facts' for key, value in event.items()}
+    endings = ('case-closed', 'no-further-action', 'conference-not-required', 'ceased-to-be-looked-after',
+               'placement-made', 'transferred-out', 'conference-held-elsewhere', 'taken-over-elsewhere')
     implied = ('referral-decision',)  # Any later step shows that this was done.
     owed = [clock for clock in duties(history) if is_national(clock) and clock.id not in implied]
     if not owed:
@@ -42,8 +44,11 @@ def a_national_duty_never_silently_disappears(history: History) -> Faults:
         return
     news = [history.add('referral-received', {})] if history.kind == 'concern' else []
     for after in news + [after for _, after in after_each_step(history)]:
+        act = after.entries[-1].act
+        can_end = history.kind != 'concern' or act.endswith('-ended') or act in endings
         explained = {item.id for item in after.result.checklist
-                     if item.ended_by == after.entries[-1].id and (item.ended_because or item.state == 'done')}
+                     if item.ended_by == after.entries[-1].id
+                     and (item.ended_because and can_end or item.state == 'done')}
         # A report that is withheld must still be sent, but has no date to count back from.
         explained |= {item.id for item in after.result.checklist
                       if item.state == 'due' and after.entries[-1].act == 'publication-withheld'}

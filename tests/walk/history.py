@@ -177,10 +177,12 @@ class History:
     def position(self) -> set[tuple[str, ...]]:
         """What is open and when it is due, without the wording.
 
-        A concern's ended items show what was advised as the entries were made, so they are left out.
+        A concern's ended items show what was advised as the entries were made, so its met timescales stand in.
         """
         summary = self.result.summary
         return ({('urgency', str(summary.urgency), str(summary.action), str(summary.danger))}
                 | {('due', clock.id, str(clock.due), str(clock.state)) for clock in self.result.due}
+                | {('met', clock.id, str(clock.due), str(clock.state)) for clock in self.result.clocks
+                   if self.kind == 'concern' and clock.state in ('met', 'met-late')}
                 | {('checklist', str(item.act), str(item.state), str(item.due)) for item in self.result.checklist
                    if self.kind != 'concern' or item.state in OPEN})

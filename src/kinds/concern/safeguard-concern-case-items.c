@@ -108,49 +108,67 @@ list_runs (const Maker *self)
   return runs;
 }
 
-/* From the id of the first stored event of each type to its position, from 1. Retracted events
- * count, so that no later entry or retraction changes it. (transfer container) */
-static GHashTable *
-index_first_events (SafeguardHistory *history)
+/* A step can have several names, such as a first visit and a visit. */
+static gboolean
+is_same_step (const char *type, const char *other_type)
+{
+  const SafeguardStepEntry *one = safeguard_step_find_id (type);
+  const SafeguardStepEntry *other = one != NULL ? safeguard_step_find_id (other_type) : NULL;
+
+  return other != NULL && one->step == other->step && one->step >= SAFEGUARD_STEP_CONTACT;
+}
+
+static gboolean
+can_start (const SafeguardTimescaleRule *rule, const char *type)
+{
+  /* Care begins with a placement, even if none is recorded. */
+  if (rule != NULL && is_same_step (type, "became-looked-after")
+      && g_str_equal (rule->id,
+                      safeguard_case_limit_get_timescale (SAFEGUARD_CASE_LIMIT_FIRST_VISIT)))
+    return TRUE;
+  for (; rule != NULL; rule = rule->national)
+    for (char **start = rule->start.events; *start != NULL; start++)
+      if (g_str_equal (type, *start) || is_same_step (type, *start))
+        return TRUE;
+
+  return FALSE;
+}
+
+/* The id of the first stored event that can start @rule, or NULL. Retracted events count, so that
+ * no later entry, correction or retraction changes it. */
+static const char *
+find_first_start (const SafeguardTimescaleRule *rule, SafeguardHistory *history)
 {
   const GPtrArray *versions = safeguard_history_get_versions (history);
-  g_autoptr (GHashTable) types = g_hash_table_new (g_str_hash, g_str_equal);
-  GHashTable *firsts = g_hash_table_new (g_str_hash, g_str_equal);
 
   for (guint i = 0; i < versions->len; i++)
-    if (g_hash_table_add (types, (gpointer)safeguard_event_get_event_type (versions->pdata[i])))
-      g_hash_table_insert (firsts, (gpointer)safeguard_event_get_id (versions->pdata[i]),
-                           GUINT_TO_POINTER (i + 1));
+    if (can_start (rule, safeguard_event_get_event_type (versions->pdata[i])))
+      return safeguard_event_get_id (versions->pdata[i]);
 
-  return firsts;
+  return NULL;
 }
 
-static guint
-find_position (GHashTable *firsts, const Run *run)
-{
-  return run->started_by != NULL ? GPOINTER_TO_UINT (g_hash_table_lookup (firsts, run->started_by))
-                                 : 0;
-}
-
-/* From each timescale to the run whose item has the timescale's own id. (transfer container) */
+/* From each timescale to the event whose item has the timescale's own id, as it did in 1.3. A run
+ * that no single event started can have no other id. (transfer container) */
 static GHashTable *
-index_first_runs (const GArray *runs, SafeguardHistory *history)
+index_first_starts (const GArray *runs, SafeguardTimescales *timescales, SafeguardHistory *history)
 {
-  g_autoptr (GHashTable) firsts = index_first_events (history);
-  GHashTable *found = g_hash_table_new (g_str_hash, g_str_equal);
+  GHashTable *starts = g_hash_table_new (g_str_hash, g_str_equal);
 
   for (guint i = 0; i < runs->len; i++)
     {
-      Run *run = &g_array_index (runs, Run, i);
-      const Run *other = g_hash_table_lookup (found, run->owed.clock->rule->id);
-      guint position = find_position (firsts, run);
+      const Run *run = &g_array_index (runs, Run, i);
+      char *rule = run->owed.clock->rule->id;
 
-      if ((position != 0 || run->started_by == NULL)
-          && (other == NULL || position < find_position (firsts, other)))
-        g_hash_table_insert (found, run->owed.clock->rule->id, run);
+      if (run->started_by == NULL)
+        g_hash_table_insert (starts, rule, NULL);
+      else if (!g_hash_table_contains (starts, rule))
+        g_hash_table_insert (starts, rule,
+                             (gpointer)find_first_start (
+                                 safeguard_timescales_find (timescales, rule, NULL), history));
     }
 
-  return found;
+  return starts;
 }
 
 /* --- an open item */
@@ -300,6 +318,15 @@ is_leading (const Maker *self, const Run *run)
                  && g_strcmp0 (after->text, self->next->clock->rule->id) == 0));
 }
 
+/* Once the summary says to hold the conference today, it must not ask whether one is needed. */
+static gboolean
+is_conference_due (const Run *run, const SafeguardItemParts *item)
+{
+  return item->urgency >= SAFEGUARD_URGENCY_TODAY && !run->owed.unknown
+         && g_str_equal (run->owed.clock->rule->id,
+                         safeguard_case_limit_get_timescale (SAFEGUARD_CASE_LIMIT_CONFERENCE));
+}
+
 /* Adds a step that has no event of its own, and that ends with @main_item. */
 static void
 add_side_step (const Maker *self,
@@ -309,7 +336,9 @@ add_side_step (const Maker *self,
                const char *name)
 {
   g_autofree char *id = safeguard_item_make_id (run->owed.clock->rule->id, name, run->started_by);
-  gboolean is_shown = is_leading (self, run) || is_protection (self, run) || step->contact != NULL;
+  g_autofree char *group = safeguard_item_make_id (run->owed.clock->rule->id, name, NULL);
+  gboolean is_shown = (is_leading (self, run) && !is_conference_due (run, main_item))
+                      || is_protection (self, run) || step->contact != NULL;
   SafeguardItemParts item
       = {.id = id,
          .name = step->act,
@@ -325,6 +354,7 @@ add_side_step (const Maker *self,
          .stated_urgency = step->urgency,
          .contact = step->contact,
          .is_minor = !is_shown,
+         .group = group,
          .rank_day = main_item->due,
          .headline = main_item->headline,
          .brief = main_item->brief,
@@ -343,6 +373,7 @@ static void
 add_forecast (const Maker *self, const Run *run, const SafeguardSummaryStep *step, const char *rule)
 {
   g_autofree char *id = safeguard_item_make_id (run->owed.clock->rule->id, rule, run->started_by);
+  g_autofree char *group = safeguard_item_make_id (run->owed.clock->rule->id, rule, NULL);
   SafeguardItemParts item
       = {.id = id,
          .name = step->act,
@@ -352,7 +383,8 @@ add_forecast (const Maker *self, const Run *run, const SafeguardSummaryStep *ste
          .citations = safeguard_timescales_find (self->screen.timescales, rule, NULL)->citations,
          .started_by = run->started_by,
          .by = step->by,
-         .is_forecast = TRUE};
+         .is_forecast = TRUE,
+         .group = group};
 
   safeguard_plan_add (self->plan, &item);
 }
@@ -413,6 +445,9 @@ add_item (const Maker *self, const Run *run, const char *id)
   g_autofree char *done
       = act != NULL ? safeguard_concern_name_event (self->plan->result, act) : NULL;
   g_autofree char *because = NULL;
+  /* A step that may not be needed must not hide one that is. */
+  g_autofree char *group
+      = safeguard_item_make_id (clock->rule->id, doubt != NULL ? "doubtful" : NULL, NULL);
 
   safeguard_summary_parts_init (&words);
   screen.out = &words;
@@ -433,6 +468,7 @@ add_item (const Maker *self, const Run *run, const char *id)
                              .started_by = run->started_by,
                              .by = doubt != NULL ? doubt : step->by,
                              .contact = step->contact,
+                             .group = group,
                              .headline = words.headline,
                              .brief = words.brief,
                              .why = words.why};
@@ -475,7 +511,8 @@ safeguard_concern_add_timescale_items (SafeguardPlan *plan)
   g_autoptr (SafeguardWhomToRing) ring = safeguard_whom_to_ring (thresholds->layers, calendar, at);
   g_autoptr (GPtrArray) next
       = self.journey != NULL ? safeguard_journey_ruling_pick_next (self.journey) : NULL;
-  g_autoptr (GHashTable) firsts = index_first_runs (runs, result->context.history);
+  g_autoptr (GHashTable) firsts
+      = index_first_starts (runs, thresholds->timescales, result->context.history);
 
   self.next = next != NULL && next->len > 0 ? next->pdata[0] : NULL;
   self.screen = (SafeguardLimitScreen){.layers = thresholds->layers,
@@ -489,8 +526,8 @@ safeguard_concern_add_timescale_items (SafeguardPlan *plan)
     {
       const Run *run = &g_array_index (runs, Run, i);
       const char *rule = run->owed.clock->rule->id;
-      g_autofree char *id = safeguard_item_make_id (
-          rule, NULL, g_hash_table_lookup (firsts, rule) != run ? run->started_by : NULL);
+      gboolean is_first = g_strcmp0 (g_hash_table_lookup (firsts, rule), run->started_by) == 0;
+      g_autofree char *id = safeguard_item_make_id (rule, NULL, is_first ? NULL : run->started_by);
 
       add_item (&self, run, id);
     }

@@ -78,7 +78,7 @@ add_open (SafeguardPlan *plan,
           const Task *task,
           SafeguardItemParts item)
 {
-  for (guint i = 0; i < G_N_ELEMENTS (task->findings); i++)
+  for (guint i = 0; i < G_N_ELEMENTS (task->findings) && task->findings[i].code != NULL; i++)
     {
       SafeguardFinding *finding = safeguard_concern_find_finding (journey, task->findings[i].code);
       const char *phrase = task->findings[i].headline;
@@ -197,6 +197,7 @@ add_contacts (SafeguardPlan *plan, const SafeguardWay *way)
                                  .started_by = started_by,
                                  .ended_by = safeguard_concern_get_event_id (way, end),
                                  .by = safeguard_at_once_say_when (&plan->result->context.at),
+                                 .group = "contact-decision",
                                  .headline = safeguard_phrase ("summary-contact-open"),
                                  .why = "The contact has no recorded outcome."};
 

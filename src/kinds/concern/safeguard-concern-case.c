@@ -330,29 +330,26 @@ is_on_hold (SafeguardResult *result, const SafeguardWay *way)
 
 /* The plan applies "step-done" only after propose(). */
 static gboolean
-is_marked_done (const SafeguardPlan *plan, const SafeguardItemParts *item)
-{
-  const GPtrArray *events = plan->result->steps_done;
-
-  if (item->act != NULL && !g_str_equal (item->act, SAFEGUARD_EVENT_STEP_DONE))
-    return FALSE;
-  for (guint i = 0; i < events->len; i++)
-    if (g_strcmp0 (safeguard_event_peek_particular (events->pdata[i], SAFEGUARD_FIELD_STEP),
-                   item->id)
-        == 0)
-      return TRUE;
-
-  return FALSE;
-}
-
-static gboolean
 has_open_item (const SafeguardPlan *plan)
 {
+  const GPtrArray *events = plan->result->steps_done;
+  g_autoptr (GHashTable) done = g_hash_table_new (g_str_hash, g_str_equal);
+
+  for (guint i = 0; i < events->len; i++)
+    {
+      const char *id = safeguard_event_peek_particular (events->pdata[i], SAFEGUARD_FIELD_STEP);
+
+      if (id != NULL)
+        g_hash_table_add (done, (gpointer)id);
+    }
   for (guint i = 0; i < plan->items->len; i++)
     {
       const SafeguardItemParts *item = safeguard_checklist_item_peek_parts (plan->items->pdata[i]);
+      gboolean has_own_event
+          = item->act != NULL && !g_str_equal (item->act, SAFEGUARD_EVENT_STEP_DONE);
 
-      if (safeguard_item_parts_is_open (item) && !is_marked_done (plan, item))
+      if (safeguard_item_parts_is_open (item)
+          && (has_own_event || !g_hash_table_contains (done, item->id)))
         return TRUE;
     }
 
@@ -380,20 +377,39 @@ end_waiting_items (SafeguardPlan *plan, SafeguardEvent *closure)
 
 /* Takes @headline. */
 static void
+set_headline (SafeguardPlan *plan, char *headline, const char *brief)
+{
+  g_free (plan->answer.headline);
+  g_free (plan->answer.brief);
+  plan->answer.headline = headline;
+  plan->answer.brief = g_strdup (brief);
+  plan->answer.conditional = FALSE;
+  plan->is_verdict = TRUE;
+}
+
+/* Replaces the advice too. Takes @headline. */
+static void
 answer_with (SafeguardPlan *plan, char *headline, const char *brief)
 {
   SafeguardSummaryParts *answer = &plan->answer;
 
-  g_free (answer->headline);
-  g_free (answer->brief);
+  set_headline (plan, headline, brief);
   g_clear_pointer (&answer->why, g_free);
   g_clear_pointer (&answer->family, g_free);
   safeguard_summary_remove_rows (answer);
-  answer->headline = headline;
-  answer->brief = g_strdup (brief);
-  answer->conditional = FALSE;
   answer->action = SAFEGUARD_ACTION_NONE;
-  plan->is_verdict = TRUE;
+}
+
+/* Help that goes on without a timescale, or NULL. */
+static const char *
+say_what_continues (const SafeguardWay *way)
+{
+  if (safeguard_way_find_lasting (way, SAFEGUARD_STRAND_NEED_PLAN) != NULL)
+    return "The child in need plan continues";
+
+  return safeguard_way_find_lasting (way, SAFEGUARD_STRAND_EARLY_HELP) != NULL
+             ? "Early help continues"
+             : NULL;
 }
 
 /* Explains why a closure has not closed the case. */
@@ -450,6 +466,9 @@ safeguard_concern_case_set_status (SafeguardPlan *plan)
     plan->status = SAFEGUARD_RECORD_STATUS_ON_HOLD;
   if (has_open_item (plan))
     return;
+
+  const char *help = say_what_continues (journey->way);
+
   if (is_closed (result, journey->way))
     {
       SafeguardEvent *closure = safeguard_concern_case_find_closure (result);
@@ -458,12 +477,19 @@ safeguard_concern_case_set_status (SafeguardPlan *plan)
 
       plan->status = SAFEGUARD_RECORD_STATUS_CLOSED;
       end_waiting_items (plan, closure);
-      answer_with (plan, g_strdup_printf ("The case was closed on %s. Nothing more is due.", day),
+      answer_with (plan,
+                   g_strdup_printf ("The case was closed on %s. %s.", day,
+                                    help != NULL ? help : "Nothing more is due"),
                    "The case is closed");
+      return;
     }
-  else if (safeguard_concern_case_is_only_steps (result))
+  if (safeguard_concern_case_is_only_steps (result))
     answer_with (
         plan,
         g_strdup ("Nothing is due. Record the next step, or close the case if the work has ended."),
         "Nothing is due");
+  if (help != NULL)
+    set_headline (
+        plan, g_strdup_printf ("%s. Review it with the family, and record any new concern.", help),
+        help);
 }
