@@ -114,7 +114,7 @@ timescale-words:
       after: section-47-enquiry
       steps:
         - {do: "Decide whether a child protection conference is needed, and record your reasons.", who: social worker, by: as soon as you can}
-        - {do: Hold the conference., who: the council}
+        - {do: Hold the initial child protection conference., who: the council}
       family: Tell them the date, and how they can give their views.
   transfer-in-conference:
     at-once: contact the child's previous council, and agree who will visit until the conference
@@ -124,7 +124,7 @@ timescale-words:
       short: transfer-in conference
       steps:
         - {do: "With the other council, agree who will visit the child until the conference.", who: social worker, by: now}
-        - {do: Hold the conference., who: the council where the child lives now}
+        - {do: Hold the transfer-in conference., who: the council where the child lives now}
       family: Tell them the date, and how they can give their views.
   conference-elsewhere:
     at-once: keep visiting the child until the conference
@@ -134,7 +134,7 @@ timescale-words:
       short: keep visiting the child
       steps:
         - {do: Keep visiting the child. You are still responsible for the plan., who: the child's social worker, by: now}
-        - {do: Hold the conference., who: the council where the child lives now}
+        - {do: Hold the transfer-in conference., who: the council where the child lives now}
       family: Tell them who will visit the child until the conference.
   core-group:
     at-once: act on any new concern about the child without waiting for the meeting
@@ -167,7 +167,7 @@ timescale-words:
       short: hold the first review
       after: looked-after-first-visit
       steps:
-        - {do: Hold the review., who: the council}
+        - {do: Hold the first looked-after review., who: the council}
       family: Tell the parents the date, unless that could put anyone at risk.
   looked-after-second-review:
     at-once: act on any new concern about the child without waiting for the review
@@ -176,7 +176,7 @@ timescale-words:
       headline: Hold the looked-after review {by}
       short: hold the review
       steps:
-        - {do: Hold the review., who: the council}
+        - {do: Hold the looked-after review., who: the council}
       family: Tell the parents the date, unless that could put anyone at risk.
   looked-after-later-review:
     at-once: act on any new concern about the child without waiting for the review
