@@ -12,3 +12,8 @@ safeguard_review_step_get (const SafeguardLayers *layers, const char *id, const 
 const char *
 safeguard_review_step_say (const SafeguardLayers *layers, const char *id, const char *key);
 void safeguard_review_steps_check (const SafeguardLayers *layers, SafeguardIssueLog *log);
+
+/* To read several keys of a step, list its node in each layer once, and pick from those.
+ * (transfer container) */
+GPtrArray *safeguard_review_step_list_versions (const SafeguardLayers *layers, const char *id);
+const SafeguardNode *safeguard_review_step_pick (const GPtrArray *versions, const char *key);

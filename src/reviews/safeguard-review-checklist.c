@@ -32,19 +32,35 @@ get_changes (const SafeguardLayers *layers, guint layer)
   return safeguard_pack_find (safeguard_layers_get_pack (layers, layer), "reviews.checklist");
 }
 
+GPtrArray *
+safeguard_review_step_list_versions (const SafeguardLayers *layers, const char *id)
+{
+  GPtrArray *versions = g_ptr_array_new ();
+
+  for (guint i = safeguard_layers_get_n_packs (layers); i-- > 0;)
+    g_ptr_array_add (versions, (gpointer)safeguard_node_get (get_changes (layers, i), id));
+  g_ptr_array_add (versions, (gpointer)safeguard_node_get (get_defaults (), id));
+
+  return versions;
+}
+
+const SafeguardNode *
+safeguard_review_step_pick (const GPtrArray *versions, const char *key)
+{
+  const SafeguardNode *value = NULL;
+
+  for (guint i = 0; value == NULL && i < versions->len; i++)
+    value = safeguard_node_get (versions->pdata[i], key);
+
+  return value;
+}
+
 const SafeguardNode *
 safeguard_review_step_get (const SafeguardLayers *layers, const char *id, const char *key)
 {
-  for (guint i = safeguard_layers_get_n_packs (layers); i-- > 0;)
-    {
-      const SafeguardNode *value
-          = safeguard_node_get (safeguard_node_get (get_changes (layers, i), id), key);
+  g_autoptr (GPtrArray) versions = safeguard_review_step_list_versions (layers, id);
 
-      if (value != NULL)
-        return value;
-    }
-
-  return safeguard_node_get (safeguard_node_get (get_defaults (), id), key);
+  return safeguard_review_step_pick (versions, key);
 }
 
 const char *

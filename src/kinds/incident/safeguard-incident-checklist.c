@@ -17,13 +17,9 @@
 
 /* The packs' text for @key, or @otherwise. (transfer full) */
 static char *
-say (const SafeguardIncidentPlan *self,
-     const char *rule,
-     const char *key,
-     const char *who,
-     const char *otherwise)
+say (const GPtrArray *step, const char *key, const char *who, const char *otherwise)
 {
-  const char *text = safeguard_review_step_say (self->layers, rule, key);
+  const char *text = safeguard_node_as_text (safeguard_review_step_pick (step, key), NULL);
 
   return text != NULL ? safeguard_template_fill (text, (const char *[]){"who", who, NULL})
                       : g_strdup (otherwise);
@@ -34,22 +30,22 @@ safeguard_incident_item_new (const SafeguardIncidentPlan *self,
                              const char *rule,
                              SafeguardItemParts parts)
 {
-  g_autofree char *name = say (self, rule, "name", parts.who, parts.name);
-  g_autofree char *to_do = say (self, rule, "do", parts.who, parts.to_do_label);
-  g_autofree char *done = say (self, rule, "done", parts.who, parts.done_label);
-  const char *who = safeguard_review_step_say (self->layers, rule, "who");
+  g_autoptr (GPtrArray) step = safeguard_review_step_list_versions (self->layers, rule);
+  g_autofree char *name = say (step, "name", parts.who, parts.name);
+  g_autofree char *to_do = say (step, "do", parts.who, parts.to_do_label);
+  g_autofree char *done = say (step, "done", parts.who, parts.done_label);
+  const char *who = safeguard_node_as_text (safeguard_review_step_pick (step, "who"), NULL);
   gboolean is_shown = FALSE;
 
-  safeguard_node_as_boolean (safeguard_review_step_get (self->layers, rule, "in-summary"), NULL,
-                             &is_shown);
+  safeguard_node_as_boolean (safeguard_review_step_pick (step, "in-summary"), NULL, &is_shown);
   if (who != NULL && (parts.clock == NULL || safeguard_clock_get_holder_name (parts.clock) == NULL))
     parts.who = who;
   parts.name = parts.subject != NULL && parts.name != NULL ? parts.name : name;
   parts.to_do_label = to_do;
   parts.done_label = done;
-  parts.headline = safeguard_review_step_say (self->layers, rule, "headline");
-  parts.brief = safeguard_review_step_say (self->layers, rule, "short");
-  parts.why = safeguard_review_step_say (self->layers, rule, "why");
+  parts.headline = safeguard_node_as_text (safeguard_review_step_pick (step, "headline"), NULL);
+  parts.brief = safeguard_node_as_text (safeguard_review_step_pick (step, "short"), NULL);
+  parts.why = safeguard_node_as_text (safeguard_review_step_pick (step, "why"), NULL);
   parts.is_minor = !is_shown && parts.urgency < SAFEGUARD_URGENCY_TODAY;
 
   return safeguard_checklist_item_new (&parts);
