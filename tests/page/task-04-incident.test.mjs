@@ -190,7 +190,7 @@ test('danger shows before the form is sent, and the date of awareness can wait',
     await choose(page, 'Is abuse or neglect', 'Yes');
     await choose(page, 'happen in this local authority', 'Yes');
   });
-  assert.deepEqual(await boldDates(page), []);
+  assert.match(await item(page, 'Notify the national panel'), /Suggested date: Tue 5 Jan 2027/);
   await record(page, `Record: ${AWARE}`, async () => {
     assert.equal(await page.getByLabel('When?').inputValue(), '');
     await page.getByLabel('When?').fill('23/12/2026');

@@ -20,13 +20,14 @@ async function says(page, summary) {
   const card = page.locator(summary.danger ? '#danger .sg-answer' : '.sg-two__answer .sg-answer');
   const text = plain(await card.innerText());
   let from = 0;
-  for (const part of [summary.headline, ...summary.steps.map(step => step.do), summary.family,
-    summary.danger ? summary.why : summary.reason ?? summary.why].filter(Boolean)) {
+  for (const part of [summary.headline, ...summary.danger ? [] : summary.safety_notices,
+    ...summary.steps.filter(step => !step.hidden).map(step => step.do), ...summary.other_notices, summary.family,
+    summary.danger ? summary.why : summary.reason ?? summary.why, summary.caveat].filter(Boolean)) {
     const at = text.indexOf(plain(part), from);
     assert.notEqual(at, -1, `not on the page: ${part}`);
     from = at;
   }
-  for (const notice of summary.notices)
+  for (const notice of summary.safety_notices)
     assert.ok(text.includes(plain(notice)) || plain(await page.locator('#screen').innerText()).includes(plain(notice)), notice);
 }
 

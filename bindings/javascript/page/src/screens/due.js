@@ -84,7 +84,8 @@ function startPrompt(view, starts) {
  */
 function dangerCheck(view) {
   const step = view.evaluation.result.next_steps.find(one => one.checklist_id && DANGER in one.schema.properties);
-  return step ? element('div', {class: 'sg-buttons'}, button('Record whether a child is in danger',
+  const label = view.evaluation.summary.danger ? 'Record whether the danger has ended' : 'Record whether a child is in danger';
+  return step ? element('div', {class: 'sg-buttons'}, button(label,
     () => view.openStep(step.act, {schema: {...step.schema, required: [...step.schema.required, DANGER]}, main: [DANGER]}))) : null;
 }
 
