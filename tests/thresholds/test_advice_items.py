@@ -74,6 +74,26 @@ class AdviceItemsTest(unittest.TestCase):
                 self.assertIn(record.evaluate().summary.urgency, ('now', 'today'), sign)
         self.assertEqual(list_open(concern(*history, on(9, additional_need=True))), {'review-after-closure@e4'})
 
+    def test_a_closure_never_covers_a_correction_that_reports_harm(self):
+        judgement = on(1, 'judgement', duty='early-help', by='social-worker', reason='Seen at home')
+        for event, change in ('e1', {'sexual-abuse': True}), ('e2', {'duty': 'section-47'}):
+            record = concern(on(1, age=4), judgement, on(2, 'case-closed'))
+            record.correct(event, 'Mistake', change)
+            self.assertIn(record.evaluate().summary.urgency, ('now', 'today'), change)
+
+    def test_a_change_of_age_opens_a_closed_case(self):
+        history = [on(1, sexual_activity=True, age=15), on(2, 'case-closed')]
+        self.assertEqual(list_open(concern(*history, on(4, age=15))), set())
+        self.assertIn('refer@e3', list_open(concern(*history, on(4, age=12))))
+        record = concern(*history)
+        record.correct('e1', 'Mistake', {'age': 12})
+        self.assertEqual(list_open(record), {'review-after-closure@e1'})
+
+    def test_a_child_who_is_no_longer_back_is_reported_again(self):
+        record = concern(on(1, goes_missing=True), on(1, 'step-done', step='report-missing@e1'),
+                         on(2, child_back=True), on(2, 'case-closed'), on(4, child_back=False))
+        self.assertEqual(record.evaluate().summary.steps[0].checklist_id, 'report-missing@e5')
+
     def test_a_long_record_still_answers_a_new_report(self):
         record = concern(on(1, neglect=True), *[on(2, age=9)] * 60, on(3, 'case-closed'), on(4, fgm_found=True))
         self.assertEqual(record.evaluate().next_steps[0].act, 'referral-received')

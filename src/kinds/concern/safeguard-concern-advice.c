@@ -149,6 +149,8 @@ say_limit (const Maker *self, const SafeguardAdvicePeriod *period)
 {
   SafeguardClock *clock = period->step->clock;
 
+  if (clock == NULL && waits_for_event (self, period))
+    return g_strdup ("after the referral");
   if (get_timescale (period) == NULL || clock == NULL)
     return g_strdup (period->step->by);
   if (get_rule (period)->by != NULL || clock->dates.due.day == 0)

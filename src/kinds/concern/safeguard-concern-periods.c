@@ -14,6 +14,7 @@ typedef struct
   SafeguardAdviceHistory history;
   GHashTable *latest; /* from a step's rule to its latest period */
   SafeguardAction action;
+  gboolean is_possible_harm;
 } Reader;
 
 static void
@@ -142,6 +143,14 @@ still_applies (const SafeguardAdvicePeriod *period,
              advice, safeguard_advice_period_find_start_fact (period, advice->thresholds));
 }
 
+/* Possible harm and suspected harm can have the same action. */
+static gboolean
+is_raised (const Reader *self, SafeguardAction action, const char *duty)
+{
+  return action > MAX (self->action, SAFEGUARD_ACTION_EARLY_HELP)
+         || (self->is_possible_harm && g_strcmp0 (duty, SAFEGUARD_DUTY_SUSPECTED_HARM) == 0);
+}
+
 /* @parts is the advice of @result, which @entry brought about. */
 static void
 read_advice (Reader *self,
@@ -152,6 +161,7 @@ read_advice (Reader *self,
   SafeguardLevelRuling *advice
       = safeguard_level_ruling_peek_advice (safeguard_result_get_concern (result));
   GPtrArray *periods = self->history.periods;
+  const char *duty = advice->duty != NULL ? safeguard_duty_get_id (advice->duty) : NULL;
 
   if (advice->duty == NULL && !parts->danger
       && (advice->assumed == NULL || advice->action != SAFEGUARD_ACTION_RECORD))
@@ -186,10 +196,11 @@ read_advice (Reader *self,
           && !still_applies (period, advice, parts->danger))
         period->end = entry;
     }
-  if (parts->action > MAX (self->action, SAFEGUARD_ACTION_EARLY_HELP) && entry.event != NULL
+  if (is_raised (self, parts->action, duty) && entry.event != NULL
       && safeguard_is_case_event (safeguard_event_get_event_type (entry.event)))
     g_array_append_val (self->history.raises, entry);
   self->action = parts->action;
+  self->is_possible_harm = g_strcmp0 (duty, SAFEGUARD_DUTY_POSSIBLE_HARM) == 0;
   self->history.needed_review |= safeguard_case_events_need_review (result);
 }
 

@@ -24,6 +24,8 @@ typedef struct
   SafeguardEntry entry;
   NewsKind kind;
   int fact; /* or SAFEGUARD_NO_FACT */
+  gboolean is_correction;
+  gboolean is_setback; /* @fact is no longer true */
 } News;
 
 typedef struct
@@ -37,6 +39,7 @@ struct _SafeguardRounds
   SafeguardResult *result;
   SafeguardLevelRuling *advice;
   const SafeguardEpisodes *episodes;
+  SafeguardEntryOrder *order;
   GArray *news;           /* in the order of entry */
   GHashTable *steps_done; /* from an item's id to the first event that names it */
   GHashTable *last_done;  /* from a step's rule to the last such event that was used */
@@ -52,12 +55,33 @@ has_type (SafeguardEvent *event, const char *type)
 
 /* --- news */
 
+static gboolean
+is_correction (const SafeguardRounds *self, const SafeguardEntry *entry)
+{
+  return entry->number > safeguard_entry_order_find (self->order, entry->event, NULL).number;
+}
+
 static void
 add_news (SafeguardRounds *self, SafeguardEntry entry, NewsKind kind, int fact)
 {
-  News news = {entry, kind, fact};
+  News news = {entry, kind, fact, is_correction (self, &entry), FALSE};
 
   g_array_append_val (self->news, news);
+}
+
+/* Whether @said takes back good news, such as that a missing child is back. */
+static gboolean
+is_setback (const SafeguardRounds *self, const SafeguardFactEntry *said, GHashTable *present)
+{
+  if (said->says == SAFEGUARD_SAYS_YES || said->says == SAFEGUARD_SAYS_OCCURRED
+      || said->says == SAFEGUARD_SAYS_CONFIRMED)
+    g_hash_table_add (present, GINT_TO_POINTER (said->fact));
+
+  return said->says == SAFEGUARD_SAYS_NO
+         && g_hash_table_remove (present, GINT_TO_POINTER (said->fact))
+         && safeguard_signs_is_outcome (
+             safeguard_duties_peek_signs (self->advice->thresholds->duties), said->fact,
+             SAFEGUARD_NO_FACT);
 }
 
 static void
@@ -65,12 +89,18 @@ add_facts (SafeguardRounds *self)
 {
   g_autoptr (GPtrArray) entries = safeguard_episodes_list_entries (self->episodes);
   g_autoptr (GHashTable) serious = safeguard_episodes_collect_serious (self->episodes);
+  g_autoptr (GHashTable) present = g_hash_table_new (NULL, NULL);
 
   for (guint i = 0; i < entries->len; i++)
     {
       const SafeguardFactEntry *said = entries->pdata[i];
 
-      if (g_hash_table_contains (serious, said))
+      if (is_setback (self, said, present))
+        {
+          add_news (self, said->entry, NEWS_SERIOUS, said->fact);
+          g_array_index (self->news, News, self->news->len - 1).is_setback = TRUE;
+        }
+      else if (g_hash_table_contains (serious, said))
         add_news (self, said->entry, NEWS_SERIOUS, said->fact);
       else if (said->says == SAFEGUARD_SAYS_YES || said->says == SAFEGUARD_SAYS_OCCURRED
                || said->says == SAFEGUARD_SAYS_SUGGESTED)
@@ -93,6 +123,17 @@ add_event (SafeguardRounds *self, SafeguardEvent *event)
                || safeguard_episodes_is_resent_note (self->episodes, event)))
     return;
   add_news (self, safeguard_episodes_find_entry (self->episodes, event), kind, SAFEGUARD_NO_FACT);
+
+  /* A judgement that is corrected to one of harm is news from the time of the correction. */
+  static const char *const outcomes[] = {"duty", "level"};
+
+  for (guint i = 0; kind == NEWS_SERIOUS && i < G_N_ELEMENTS (outcomes); i++)
+    {
+      SafeguardEntry entry = safeguard_entry_order_find (self->order, event, outcomes[i]);
+
+      if (is_correction (self, &entry))
+        add_news (self, entry, kind, SAFEGUARD_NO_FACT);
+    }
 }
 
 static int
@@ -123,6 +164,7 @@ safeguard_rounds_new (SafeguardResult *result, const SafeguardAdviceHistory *his
   self->result = result;
   self->advice = safeguard_level_ruling_peek_advice (safeguard_result_get_concern (result));
   self->episodes = safeguard_case_events_peek_episodes (result);
+  self->order = safeguard_entry_order_new (result->context.history);
   self->news = g_array_new (FALSE, FALSE, sizeof (News));
   self->steps_done = g_hash_table_new (g_str_hash, g_str_equal);
   self->last_done = g_hash_table_new (g_str_hash, g_str_equal);
@@ -150,6 +192,7 @@ safeguard_rounds_new (SafeguardResult *result, const SafeguardAdviceHistory *his
 void
 safeguard_rounds_free (SafeguardRounds *self)
 {
+  safeguard_entry_order_free (self->order);
   g_array_unref (self->news);
   g_hash_table_unref (self->steps_done);
   g_hash_table_unref (self->last_done);
@@ -235,7 +278,8 @@ find_outcome (const SafeguardRounds *self,
    */
   if ((period->leads_to_discussion || is_done_by (period, SAFEGUARD_EVENT_DISCUSSION))
       && g_str_equal (type, SAFEGUARD_EVENT_CONFERENCE)
-      && !is_done_by (period, SAFEGUARD_EVENT_REFERRAL))
+      && !is_done_by (period, SAFEGUARD_EVENT_REFERRAL)
+      && !safeguard_advice_period_is_ended_by (period, SAFEGUARD_EVENT_REFERRAL))
     return SAFEGUARD_ROUND_OVERTAKEN;
   /* Possible harm needs its own response, even if the child has a social worker. */
   if (self->advice->action <= SAFEGUARD_ACTION_CHILD_IN_NEED
@@ -296,6 +340,9 @@ list_responses (const SafeguardRounds *self, const SafeguardAdvicePeriod *period
 static gboolean
 covers (const SafeguardEntry *response, const News *news)
 {
+  if (news->is_correction && response->number < news->entry.number)
+    return FALSE;
+
   return news->kind == NEWS_REFERRAL
              ? safeguard_entry_get_day (response) >= safeguard_entry_get_day (&news->entry)
              : safeguard_entry_covers (response, &news->entry);
@@ -405,7 +452,7 @@ date_rounds (const SafeguardRounds *self, const SafeguardAdvicePeriod *period, G
     {
       const News *news = &g_array_index (self->news, News, i);
 
-      if (news->fact != fact || news->entry.number < period->previous_end
+      if (news->fact != fact || news->is_setback || news->entry.number < period->previous_end
           || !is_before_end (period, &news->entry))
         continue;
       while (place + 1 < rounds->len
@@ -453,7 +500,7 @@ safeguard_rounds_list (SafeguardRounds *self, const SafeguardAdvicePeriod *perio
   g_autoptr (GPtrArray) news = g_ptr_array_new ();
   g_autoptr (GArray) responses = list_responses (self, period);
   Search search = {.rounds = self, .period = period, .news = news, .responses = responses};
-  News opening = {period->start, NEWS_MINOR, SAFEGUARD_NO_FACT};
+  News opening = {.entry = period->start, .fact = SAFEGUARD_NO_FACT};
   GArray *rounds = g_array_new (FALSE, FALSE, sizeof (SafeguardRound));
 
   search.is_referred = is_done_by (period, SAFEGUARD_EVENT_REFERRAL) && period->place != 0
@@ -509,19 +556,94 @@ index_news (const SafeguardRounds *self)
   return kinds;
 }
 
-GArray *
-safeguard_rounds_list_after_closures (SafeguardRounds *self, const char *rule)
+static SafeguardRound *
+add_review (SafeguardRounds *self, const char *rule, SafeguardEntry entry, GArray *rounds)
+{
+  SafeguardRound round = {.id = make_id (self, rule, &entry), .start = entry};
+  SafeguardEvent *done = g_hash_table_lookup (self->steps_done, round.id);
+
+  if (done != NULL)
+    end_round (&round, safeguard_episodes_find_entry (self->episodes, done), SAFEGUARD_ROUND_DONE);
+  g_array_append_val (rounds, round);
+
+  return &g_array_index (rounds, SafeguardRound, rounds->len - 1);
+}
+
+/* The same signs can be more serious at another age. This finds each event, and each correction,
+ * that changes it. (transfer full) (element-type SafeguardEntry) */
+static GArray *
+list_age_changes (const SafeguardRounds *self)
 {
   const GPtrArray *events = safeguard_history_get_events (self->result->context.history);
-  g_autoptr (GHashTable) kinds = index_news (self);
-  GArray *rounds = g_array_new (FALSE, FALSE, sizeof (SafeguardRound));
-  SafeguardEntry closure = {0};
-  SafeguardRound *last = NULL;
+  GArray *changes = g_array_new (FALSE, FALSE, sizeof (SafeguardEntry));
+  const char *known = NULL;
+
+  for (guint i = 0; i < events->len; i++)
+    {
+      const char *age = safeguard_event_peek_particular (events->pdata[i], "age");
+
+      if (age == NULL || g_strcmp0 (age, known) == 0)
+        continue;
+
+      SafeguardEntry entry = safeguard_entry_order_find (self->order, events->pdata[i], "age");
+
+      known = age;
+      g_array_append_val (changes, entry);
+    }
+
+  return changes;
+}
+
+static int
+compare_entries (gconstpointer a, gconstpointer b)
+{
+  return (int)((const SafeguardEntry *)a)->number - (int)((const SafeguardEntry *)b)->number;
+}
+
+/* Every event, and every correction of the age, in the order of entry. A change of age is added to
+ * @kinds as minor news. (transfer full) (element-type SafeguardEntry) */
+static GArray *
+list_entries (const SafeguardRounds *self, GHashTable *kinds)
+{
+  const GPtrArray *events = safeguard_history_get_events (self->result->context.history);
+  g_autoptr (GArray) changes = list_age_changes (self);
+  GArray *entries = g_array_new (FALSE, FALSE, sizeof (SafeguardEntry));
 
   for (guint i = 0; i < events->len; i++)
     {
       SafeguardEntry entry = safeguard_episodes_find_entry (self->episodes, events->pdata[i]);
-      guint kind = GPOINTER_TO_UINT (g_hash_table_lookup (kinds, entry.event));
+
+      g_array_append_val (entries, entry);
+    }
+  for (guint i = 0; i < changes->len; i++)
+    {
+      SafeguardEntry entry = g_array_index (changes, SafeguardEntry, i);
+
+      if (is_correction (self, &entry))
+        g_array_append_val (entries, entry);
+      else if (!g_hash_table_contains (kinds, entry.event))
+        g_hash_table_insert (kinds, entry.event, GUINT_TO_POINTER (NEWS_MINOR + 1));
+    }
+  g_array_sort (entries, compare_entries);
+
+  return entries;
+}
+
+GArray *
+safeguard_rounds_list_after_closures (SafeguardRounds *self, const char *rule)
+{
+  g_autoptr (GHashTable) kinds = index_news (self);
+  g_autoptr (GArray) entries = list_entries (self, kinds);
+  GArray *rounds = g_array_new (FALSE, FALSE, sizeof (SafeguardRound));
+  SafeguardEntry closure = {0};
+  SafeguardRound *last = NULL;
+
+  for (guint i = 0; i < entries->len; i++)
+    {
+      SafeguardEntry entry = g_array_index (entries, SafeguardEntry, i);
+      News news = {.entry = entry, .is_correction = is_correction (self, &entry)};
+      guint kind = news.is_correction ? NEWS_MINOR + 1
+                                      : GPOINTER_TO_UINT (g_hash_table_lookup (kinds, entry.event));
       gboolean closes
           = g_hash_table_contains (self->closures, safeguard_event_get_id (entry.event));
       gboolean is_open = last != NULL && last->outcome == SAFEGUARD_ROUND_OPEN;
@@ -534,18 +656,11 @@ safeguard_rounds_list_after_closures (SafeguardRounds *self, const char *rule)
           closure = closes ? entry : (SafeguardEntry){0};
           continue;
         }
-      if (kind == 0 || is_open || closure.event == NULL || safeguard_entry_covers (&closure, &entry)
-          || (last != NULL && safeguard_entry_covers (&last->end, &entry)))
+      if (kind == 0 || is_open || closure.event == NULL || covers (&closure, &news)
+          || (last != NULL && covers (&last->end, &news)))
         continue;
 
-      SafeguardRound round = {.id = make_id (self, rule, &entry), .start = entry};
-      SafeguardEvent *done = g_hash_table_lookup (self->steps_done, round.id);
-
-      if (done != NULL)
-        end_round (&round, safeguard_episodes_find_entry (self->episodes, done),
-                   SAFEGUARD_ROUND_DONE);
-      g_array_append_val (rounds, round);
-      last = &g_array_index (rounds, SafeguardRound, rounds->len - 1);
+      last = add_review (self, rule, entry, rounds);
     }
 
   return rounds;
