@@ -196,8 +196,12 @@ class ScreenTest(CommandTest):
                     summary, said = answer['summary'], ' '.join(shown.split())
                     self.assertLessEqual(len(shown.splitlines()), 25)
                     self.assertIn(summary['headline'][:40], ''.join(shown.splitlines()[:2]))
-                    for text in (*(step['do'] for step in summary['steps']), summary['family'], summary['why']):
+                    steps = [step['do'] for place, step in enumerate(summary['steps'])
+                             if place < 5 or step['by'] in ('now', 'today')]
+                    for text in (*steps, summary['family'], summary['why']):
                         self.assertIn(text or '', said)
+                    for step in summary['steps'][5:]:
+                        self.assertIn(step['do'], ' '.join(self.text(*command, *AT, '--explain', note).split()))
                     self.assertIn(answer['suggested'][0]['fact'], said)
                     for suggestion in answer['suggested']:
                         self.assertNotIn(f'? {suggestion["ask"]}', shown)

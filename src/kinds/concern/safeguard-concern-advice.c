@@ -125,24 +125,6 @@ place_in_summary (const Maker *self, const SafeguardAdvicePeriod *period, Safegu
                                                             : "Tell children's social care today";
 }
 
-static void
-reword_case_item (const Maker *self,
-                  const SafeguardAdvicePeriod *period,
-                  SafeguardChecklistItem *item)
-{
-  SafeguardItemParts parts = *safeguard_checklist_item_peek_parts (item);
-
-  if (period->place == 0 || parts.advice_place != 0)
-    return;
-  parts.to_do_label = period->step->act;
-  parts.is_forecast = parts.state == SAFEGUARD_ITEM_STATE_LATER;
-  if (get_timescale (period) == NULL ? parts.state == SAFEGUARD_ITEM_STATE_DUE
-                                     : parts.due != 0 && parts.due == period->step->due)
-    parts.by = period->step->by;
-  place_in_summary (self, period, &parts);
-  safeguard_checklist_item_set_parts (item, &parts);
-}
-
 /* When a step is due whose timescale has no start date. (transfer full) (nullable) */
 static char *
 say_limit (const Maker *self, const SafeguardAdvicePeriod *period)
@@ -158,6 +140,27 @@ say_limit (const Maker *self, const SafeguardAdvicePeriod *period)
 
   return g_strconcat ("within ", safeguard_clock_get_limit (clock),
                       waits_for_event (self, period) ? " of the referral" : "", NULL);
+}
+
+static void
+reword_case_item (const Maker *self,
+                  const SafeguardAdvicePeriod *period,
+                  SafeguardChecklistItem *item)
+{
+  SafeguardItemParts parts = *safeguard_checklist_item_peek_parts (item);
+  g_autofree char *limit = say_limit (self, period);
+
+  if (period->place == 0 || parts.advice_place != 0)
+    return;
+  parts.to_do_label = period->step->act;
+  parts.is_forecast = parts.state == SAFEGUARD_ITEM_STATE_LATER;
+  if (get_timescale (period) == NULL ? parts.state == SAFEGUARD_ITEM_STATE_DUE
+                                     : parts.due != 0 && parts.due == period->step->due)
+    parts.by = period->step->by;
+  else if (parts.is_forecast && parts.due == 0)
+    parts.by = limit;
+  place_in_summary (self, period, &parts);
+  safeguard_checklist_item_set_parts (item, &parts);
 }
 
 static SafeguardItemParts
