@@ -104,6 +104,10 @@ class AdviceItemsTest(unittest.TestCase):
         summary = concern(on(1, **facts), on(1, 'referral-received'), on(2, 'referral-decided')).evaluate().summary
         self.assertEqual((summary.urgency, summary.steps[0].checklist_id), ('by', 'refer-eating-disorder@e1'))
 
+    def test_a_routine_visit_is_asked_for_once(self):
+        record = concern(on(1, young_carer=True), on(1, 'referral-received'))
+        self.assertEqual(list_open(record) & {'assessment/prepare@e2', 'see-child@e2'}, {'assessment/prepare@e2'})
+
     def test_the_headline_goes_once_its_step_is_done(self):
         record = safeguard.Area.open('leeds', now=NOW).create('concern')
         record.add('facts', {**NO_HARM, 'disabled': True})

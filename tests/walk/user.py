@@ -89,6 +89,8 @@ def do_item(history: History, item: Any) -> History:
     name = next((name for name in SUBJECT_FIELDS if name in schema['properties']), None)
     if item.act == 'step-done':
         fields['step'] = item.id
+    elif item.subject and history.kind == 'concern':
+        fields['strand'] = item.subject
     elif item.subject and name:
         fields[name] = [item.subject] if name == 'agencies' else item.subject
     if (year := re.search(r'\d{4}-\d\d', item.id)) and 'year' in schema['properties']:

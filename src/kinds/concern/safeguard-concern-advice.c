@@ -264,6 +264,21 @@ has_run_out (const SafeguardItemParts *other, const SafeguardRound *round)
          && other->clock->started.day >= round->last_day;
 }
 
+/* The assessment's timescale has its own step for a routine visit. An urgent visit is separate. */
+static gboolean
+is_part_of_assessment (const Maker *self, const SafeguardAdvicePeriod *period)
+{
+  if (!g_str_equal (period->step->rule, "see-child")
+      || period->step->urgency >= SAFEGUARD_URGENCY_TODAY)
+    return FALSE;
+  for (guint i = 0; i < self->n_case_items; i++)
+    if (safeguard_item_parts_is_open (get_item (self, i))
+        && g_strcmp0 (get_item (self, i)->act, "assessment-completed") == 0)
+      return TRUE;
+
+  return FALSE;
+}
+
 /* A step for a particular sign cites the source of that sign. (transfer full) (nullable) */
 static GListModel *
 cite_sign (const Maker *self, const SafeguardAdvicePeriod *period)
@@ -333,6 +348,11 @@ add_round (const Maker *self,
     {
       item.state = SAFEGUARD_ITEM_STATE_NOT_NEEDED;
       because = g_strdup ("A strategy discussion is already due.");
+    }
+  else if (is_part_of_assessment (self, period))
+    {
+      item.state = SAFEGUARD_ITEM_STATE_NOT_NEEDED;
+      because = g_strdup ("The assessment has its own step for seeing the child.");
     }
   else if (has_run_out (own, round))
     {
