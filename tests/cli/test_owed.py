@@ -26,7 +26,7 @@ OWED = (
     ('suspect-released', 'possible-harm', 'police and social worker', 'before the release, otherwise today'),
     ('allegation-against-staff', 'possible-harm', 'the employer', 'by Tue 29 Dec 2026'),
     ('harms-others', 'possible-harm', 'social worker', 'today'),
-    ('substance-misuse-in-the-family', 'possible-harm', 'someone who knows the family', 'today'),
+    ('substance-misuse-in-the-family', 'possible-harm', 'someone who knows the family', 'as soon as you can'),
     # Reason by themselves.
     ('forced-marriage', 'suspected-harm', 'the person with the concern', 'now'),
     ('honour-based-abuse', 'suspected-harm', 'the person with the concern', 'today'),
@@ -35,16 +35,16 @@ OWED = (
      'by Tue 29 Dec 2026'),
     # No duty by themselves, and somebody who asks.
     ('mental-health-problems-in-the-family', 'early-help', 'someone who knows the parent', 'now'),
-    ('learning-disability-in-the-family', 'early-help', 'someone who knows the family', 'today'),
-    ('illness-in-the-family', 'early-help', 'someone who knows the family', 'today'),
-    ('parent-in-prison', 'early-help', 'someone who knows the family', 'today'),
+    ('learning-disability-in-the-family', 'early-help', 'someone who knows the family', 'as soon as you can'),
+    ('illness-in-the-family', 'early-help', 'someone who knows the family', 'as soon as you can'),
+    ('parent-in-prison', 'early-help', 'someone who knows the family', 'as soon as you can'),
     ('eating-disorder', 'early-help', 'the eating disorder team', 'within one week if urgent, otherwise four weeks'),
-    ('child-misuses-substances', 'early-help', 'an adult the child trusts', 'today'),
+    ('child-misuses-substances', 'early-help', 'an adult the child trusts', 'as soon as you can'),
     ('bullying', 'early-help', 'the school', 'today'),
     ('unborn-child', None, 'midwife, or anyone concerned', 'as soon as you have a concern'),
     ('home-educated', None, "the council's education service", 'allow at least 15 days for a reply'),
-    ('in-custody', None, 'someone who knows the child', 'today'),
-    ('kinship-care', None, 'someone who knows the child', 'today'),
+    ('in-custody', None, 'someone who knows the child', 'as soon as you can'),
+    ('kinship-care', None, 'someone who knows the child', 'as soon as you can'),
     ('protective-factor', None, None, None),
 )
 # What a sign means at an age: the duty, and words of the answer.
