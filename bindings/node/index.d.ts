@@ -279,6 +279,7 @@ export interface SummaryStep {
   contact: string | null;
   /** The checklist item that the step shows, if the answer is about a record. */
   checklist_id?: string;
+  urgency?: Summary['urgency'];
   /** Present if a screen should count the step instead of showing it. */
   hidden?: true;
 }

@@ -612,7 +612,10 @@ write_step (const SafeguardSummaryStep *step, guint position, SafeguardJson *bui
   safeguard_json_add_text (builder, "due", due);
   safeguard_json_add_text (builder, "contact", step->contact);
   if (step->checklist_id != NULL)
-    safeguard_json_add_text (builder, "checklist_id", step->checklist_id);
+    {
+      safeguard_json_add_text (builder, "checklist_id", step->checklist_id);
+      safeguard_json_add_nick (builder, "urgency", SAFEGUARD_TYPE_URGENCY, (int)step->urgency);
+    }
   if (!is_shown (step, position))
     safeguard_json_add_boolean (builder, "hidden", TRUE);
   safeguard_json_end_object (builder);

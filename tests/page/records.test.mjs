@@ -303,8 +303,9 @@ test('danger in the reason for a step is listed as urgent until somebody checks 
   await no.check();
   await answered(page);
   await page.getByRole('link', {name: 'Back', exact: true}).click();
-  // The check has ended, but the new referral still has a step for now.
-  await page.locator('#urgent').getByText('Not saved').waitFor();
-  assert.doesNotMatch(await page.innerText('#urgent'), /999/);
-  assert.match(await page.innerText('#urgent'), /C-2.*Now: See the child/s);
+  // The check has ended, and the referral's first due date is next week.
+  const listed = page.locator('main li').filter({hasText: 'Not saved'});
+  assert.match(await listed.innerText(), /C-2.*See the child/s);
+  assert.doesNotMatch(await listed.innerText(), /999/);
+  assert.equal(await page.locator('#urgent').count(), 0);
 });

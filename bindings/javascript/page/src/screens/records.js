@@ -22,7 +22,7 @@ import {missingRulesNote} from '../rules/saved-with.js';
 
 const TITLE = 'What is due across your records';
 const MAX_FILES = 1000;
-// The values of a summary's `urgency` that cannot wait.
+// The values of `urgency` that cannot wait.
 const URGENT = ['now', 'today'];
 
 /** @type {Listed[]} */
@@ -119,8 +119,11 @@ function stateOf({overdue, state, left, slack}) {
  */
 const currentSteps = ({summary}, today) => summary.steps.filter(({by, due, hidden}) => by && !hidden && (!due || due <= today));
 
-/** @param {Row} row */
-const isUrgent = ({summary}) => URGENT.includes(summary.urgency);
+/**
+ * A step can be for today although the answer as a whole is not urgent.
+ * @param {Row} row
+ */
+const isUrgent = ({summary}) => [summary, ...summary.steps].some(({urgency}) => URGENT.includes(urgency ?? ''));
 
 /**
  * @param {import('../types').Tools} tools
