@@ -214,8 +214,12 @@ find_next (SafeguardWayTurns *self, guint8 what, guint *next)
     {
       guint referral = self->referrals[i - 1];
 
-      next[i - 1]
-          = referral == SAFEGUARD_NO_STRAND ? of_any : MIN (self->latest[referral], of_none);
+      /* A strategy discussion is about the child, whichever referral the suspicion came under. */
+      gboolean takes_any
+          = referral == SAFEGUARD_NO_STRAND
+            || (what == MEETS && event_at (self, i - 1)->step == SAFEGUARD_STEP_HARM_SUSPECTED);
+
+      next[i - 1] = takes_any ? of_any : MIN (self->latest[referral], of_none);
       if (!does (self, i - 1, what))
         continue;
       /* No further action on a contact decides nothing about a referral. */

@@ -184,6 +184,16 @@ class Duties(unittest.TestCase):
         self.assertEqual([found[key].state for key in ('assessment', 'referral-decision@e3', 'assessment@e3')],
                          ['done', 'due', 'due'])
 
+    def test_a_discussion_answers_a_suspicion_under_an_earlier_referral(self):
+        record = make('referral-received 11-02,significant-harm-suspected 11-02,referral-received 11-03,'
+                      'strategy-discussion 11-04')
+        self.assertEqual([item.id for item in items(record).values()
+                          if item.act == 'strategy-discussion' and item.state in OPEN], [])
+
+    def test_an_assessment_that_has_not_started_is_not_for_today(self):
+        steps = make('facts 12-21 disabled=yes').evaluate().summary.steps
+        self.assertNotEqual({step.checklist_id: step.by for step in steps}['assessment'], 'today')
+
     def test_a_repeated_event_shows_each_step_once(self):
         for act in ('contact-received', 'referral-received', 'allegation-known', 'authority-aware', 'transferred-in'):
             steps = [step.act for step in make(f'{act} 12-01,{act} 12-02').evaluate().summary.steps]

@@ -479,6 +479,9 @@ add_item (const Maker *self, const Run *run, const char *id)
   else
     because = end_item (self, run, &item);
   item.ended_because = because;
+  /* The words for a step with no due date say "today", which is wrong until it has started. */
+  if (clock->state == SAFEGUARD_CLOCK_STATE_NOT_STARTED)
+    item.by = NULL;
   if (run->is_open && !safeguard_item_parts_is_open (&item))
     item.state = SAFEGUARD_ITEM_STATE_DUE;
   if (run->is_open && (is_protection (self, run) || safeguard_owed_is_at_once (&run->owed)))
