@@ -2,6 +2,7 @@
 #include "safeguard-list-private.h"
 #include "safeguard-phrase-private.h"
 #include "safeguard-procedure-diff-private.h"
+#include "safeguard-review-checklist-private.h"
 #include "safeguard-reviews-private.h"
 
 #include <string.h>
@@ -163,6 +164,52 @@ compare_each (const SafeguardReviews *const sides[2],
     }
 }
 
+/* A pack that only repeats a default does not differ from one that leaves it out. */
+static void
+compare_step (const SafeguardReviews *const sides[2], const char *id, SafeguardDifferences *out)
+{
+  static const struct
+  {
+    const char *key, *term;
+  } keys[] = {{"clock", "stage-limit"}, {"stage", "timescale-stage"}};
+  g_autofree char *rule_id = g_strconcat ("checklist/", id, NULL);
+  g_autofree char *name = safeguard_differences_words (id);
+  g_autoptr (GPtrArray) none = g_ptr_array_new ();
+  g_autoptr (GListModel) uncited = safeguard_citations_gather (none);
+  GListModel *const citations[2] = {uncited, uncited};
+  SafeguardComparedRule rule = {"reviews", rule_id, SAFEGUARD_ASPECT_ACT, name};
+
+  for (guint i = 0; i < G_N_ELEMENTS (keys); i++)
+    {
+      const SafeguardNode *was = safeguard_review_step_get (sides[0]->layers, id, keys[i].key);
+      const SafeguardNode *is = safeguard_review_step_get (sides[1]->layers, id, keys[i].key);
+
+      safeguard_differences_add_key (out, &rule, keys[i].key, keys[i].term,
+                                     was != NULL ? was->parent : NULL,
+                                     is != NULL ? is->parent : NULL, citations);
+    }
+}
+
+/* Compares each step that a layer of either policy changes. */
+static void
+compare_checklists (const SafeguardReviews *const sides[2], SafeguardDifferences *out)
+{
+  g_autoptr (GHashTable) seen = g_hash_table_new (g_str_hash, g_str_equal);
+
+  for (guint side = 0; side < 2; side++)
+    for (guint i = 0; i < safeguard_layers_get_n_packs (sides[side]->layers); i++)
+      {
+        const SafeguardNode *steps = safeguard_pack_find (
+            safeguard_layers_get_pack (sides[side]->layers, i), "reviews.checklist");
+
+        if (steps == NULL)
+          continue;
+        SAFEGUARD_NODE_FOREACH (step, steps)
+          if (g_hash_table_add (seen, (gpointer)step->key))
+            compare_step (sides, step->key, out);
+      }
+}
+
 void
 safeguard_reviews_diff (const SafeguardReviews *first,
                         const SafeguardReviews *second,
@@ -177,6 +224,7 @@ safeguard_reviews_diff (const SafeguardReviews *first,
   compare_each (sides, SAFEGUARD_ASPECT_NOTIFIES, is_notified_by, "by", out);
   compare_each (sides, SAFEGUARD_ASPECT_TOLD, tells, "to", out);
   compare_each (sides, SAFEGUARD_ASPECT_STARTED, starts, "clock", out);
+  compare_checklists (sides, out);
   if (first->procedure != NULL && second->procedure != NULL)
     safeguard_procedures_compare (first->procedure, second->procedure, "reviews", out);
   else if (first->procedure != NULL)

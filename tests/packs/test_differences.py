@@ -37,7 +37,10 @@ TOLD = {
         r'|sign-advice\.(family|steps)|act\.do|stage\.do|decides\.by|fund-tie\.says'
         r'|(pack|reviews|thresholds|escalation|governance)\.(names|steps|families|first-screens|event-names'
         r'|timescale-words|order-of-questions)|timescale\.(applies-to|at-once|at-once-by|first-screen)',
-    'the labels on a checklist, which change no state or date': r'pack\.record-steps',
+    'the labels and layout of a checklist, which change no due date':
+        r'pack\.record-steps|review-step\.(do|done|who|headline|short|why|same-as|order|in-summary)',
+    'how a step of the advice is tracked; its duty is compared, with its urgency and timescales':
+        r'duty-step\.(done-by|ended-by|counts-from|urgency|office-hours)',
     'where it stands, and who has read that':
         r'.+\.(cite|verified|checked)|(citation|source|section|paragraph|left-out|status|in-part|endorsed)\..+'
         r'|pack\.(sources|status)|thresholds\.summary-of',

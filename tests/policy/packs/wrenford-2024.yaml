@@ -75,6 +75,9 @@ thresholds:
   consent: {says: Parents agree to a referral unless asking them would put the child at risk., cite: {document: rules}}
 
 reviews:
+  checklist:
+    attended: {clock: rapid-review}
+    facts-gathered: {stage: rapid-review}
   criteria:
     rows:
       - id: harmed-at-home
