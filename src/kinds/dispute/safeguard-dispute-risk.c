@@ -22,6 +22,7 @@ typedef struct
   SafeguardProceedingRuling *ruling;
   SafeguardPlan *plan;
   Risk danger, at_risk, unknown;
+  gboolean is_unknown_closed; /* the dispute was closed after the last report of @unknown */
 } Risks;
 
 static void
@@ -61,6 +62,8 @@ read_events (Risks *self)
                          "true")
                   == 0,
               is_safe || is_at_risk);
+      if (closes || self->unknown.report == event)
+        self->is_unknown_closed = closes;
     }
 }
 
@@ -200,12 +203,14 @@ add_unknown (const Risks *self)
 
   if (self->unknown.ending != NULL)
     parts.state = SAFEGUARD_ITEM_STATE_DONE;
-  else if (log->outcome != NULL || log->is_danger || log->is_at_risk)
+  else if (self->is_unknown_closed || log->is_danger || log->is_at_risk)
     {
       parts.state = SAFEGUARD_ITEM_STATE_NOT_NEEDED;
-      parts.ended_because
-          = log->outcome != NULL ? SAFEGUARD_DISPUTE_IS_CLOSED : "The record already shows a risk.";
+      parts.ended_because = self->is_unknown_closed ? SAFEGUARD_DISPUTE_IS_CLOSED
+                                                    : "The record already shows a risk.";
     }
+  else if (log->outcome != NULL)
+    self->plan->status = SAFEGUARD_RECORD_STATUS_OPEN;
   add_item (self, &self->unknown, parts);
 }
 

@@ -458,17 +458,12 @@ add_turn (const SafeguardDisputeLog *log, SafeguardSummaryParts *parts)
 
 /* `at-risk-ended` also answers `risk-not-known`. */
 static void
-warn_of_unused_events (SafeguardResult *result, SafeguardSummaryParts *parts)
+warn_of_unused_events (SafeguardResult *result, SafeguardPlan *plan)
 {
-  SafeguardEvent *head = find_head (&result->context);
-  gboolean was_unknown
-      = head != NULL
-        && g_strcmp0 (safeguard_event_peek_particular (head, SAFEGUARD_FIELD_RISK_NOT_KNOWN),
-                      "true")
-               == 0;
+  gboolean was_unknown = safeguard_dispute_find_item (plan, SAFEGUARD_FIELD_RISK_NOT_KNOWN) != NULL;
   const char *used[] = {was_unknown ? SAFEGUARD_EVENT_AT_RISK_ENDED : NULL, NULL};
 
-  safeguard_unused_acts_summarise (result, used, parts);
+  safeguard_unused_acts_summarise (result, used, &plan->answer);
 }
 
 /* A risk to the child can outlast the dispute. */
@@ -503,8 +498,8 @@ propose (const SafeguardContext *context, SafeguardResult *result, SafeguardPlan
     }
   safeguard_ruling_fill_summary (ruling, &plan->answer);
   add_turn (log, &plan->answer);
-  warn_of_unused_events (result, &plan->answer);
   safeguard_dispute_add_risks (log, plan);
+  warn_of_unused_events (result, plan);
   safeguard_dispute_add_process (log, plan);
   safeguard_dispute_use_advice (log, plan);
   safeguard_text_danger_propose (context, plan, IMMEDIATE_RISK_ENDED);
