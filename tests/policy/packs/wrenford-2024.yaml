@@ -74,6 +74,10 @@ thresholds:
       - {id: well, when: {all: [cared-for, {not: needs-help}]}, then: {level: 1}, cite: {document: rules}}
   consent: {says: Parents agree to a referral unless asking them would put the child at risk., cite: {document: rules}}
 
+record-steps:
+  fund:
+    contribution-requested: {who: the finance team}
+
 reviews:
   checklist:
     attended: {clock: rapid-review}
