@@ -18,6 +18,7 @@ TYPES = {'Citation': 'citation', 'Finding': 'finding', 'Lapsed': 'lapsed', 'Cloc
 # In every answer; those that somebody stored with an earlier version have none.
 SINCE_1_2 = {'summary', 'library_version', 'packs_version', 'headline', 'short'}
 SINCE_1_3 = {'action', 'emergency_service', 'tell_family', 'provisional', 'conditional', 'basis', 'rule', 'rows'}
+SINCE_1_4 = {'safety_notices', 'other_notices', 'caveat'}
 STRICT = [os.environ['TSC'], '--strict', '--noEmit', '--skipLibCheck', '--target', 'es2022', '--lib', 'es2022']
 
 
@@ -47,7 +48,7 @@ class TypesTest(unittest.TestCase):
                     nullable = 'null' in kinds or any(isinstance(kind, list) and 'null' in kind for kind in kinds)
                     nullable = nullable or None in value.get('enum', [])
                     self.assertEqual((bool(optional), type_.endswith('| null')),
-                                     (member not in {*schema['required'], *SINCE_1_2, *SINCE_1_3}, nullable))
+                                     (member not in {*schema['required'], *SINCE_1_2, *SINCE_1_3, *SINCE_1_4}, nullable))
 
     def test_a_caller(self):
         with tempfile.TemporaryDirectory() as name:
