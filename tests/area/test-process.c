@@ -290,7 +290,7 @@ test_note (void)
       = g_list_model_get_item (safeguard_result_get_next_steps (result), 0);
 
   g_assert_true (safeguard_result_is_provisional (result));
-  g_assert_cmpstr (safeguard_next_step_get_act (first), ==, "immediate-action-done");
+  g_assert_cmpstr (safeguard_next_step_get_act (first), ==, "note-reviewed");
   assert_due (record, "notify-panel 2026-12-30");
 }
 

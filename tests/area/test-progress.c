@@ -266,8 +266,10 @@ test_review_headline (void)
       = safeguard_ruling_get_summary (SAFEGUARD_RULING (safeguard_result_get_review (result)));
 
   g_assert_cmpstr (find_due (safeguard_result_get_due (result), "rapid-review"), ==, "2026-06-23");
-  g_assert_cmpstr (safeguard_summary_get_headline (whole), ==,
-                   safeguard_summary_get_headline (review));
+  /* Nobody has recorded that the child is safe, so that comes before the review's date. */
+  g_assert_cmpint (safeguard_summary_get_urgency (whole), ==, SAFEGUARD_URGENCY_TODAY);
+  g_assert_true (g_str_has_suffix (safeguard_summary_get_headline (whole),
+                                   safeguard_summary_get_headline (review)));
   g_assert_cmpint (safeguard_summary_get_action (whole), ==, SAFEGUARD_ACTION_REFER_NOW);
 }
 

@@ -193,10 +193,9 @@ class EarliestDateTest(SummaryTest):
             for day, urgency in (('11', 'by'), ('14', 'today'), ('16', 'today'), ('29', 'today')):
                 with self.subTest(model=model, day=day):
                     answer = self.ask('review', listed(WRITTEN), f'2026-12-{day}T10:00', model=model)
-                    self.assertEqual(self.due_dates(answer), ['2026-12-14', '2026-12-23'])
-                    # The model's sign-off and sharing with the family come first, and have no due date.
+                    # The model's sign-off and sharing with the family come first, with their suggested dates.
                     self.assertEqual([step['due'] for step in answer['summary']['steps']],
-                                     [None, None] * model + ['2026-12-14', '2026-12-23'])
+                                     ['2026-11-25', '2026-12-09'] * model + ['2026-12-14', '2026-12-23'])
                     self.assertEqual(answer['summary']['urgency'], urgency)
                     self.assertIn('14 Dec 2026', answer['summary']['headline'])
                     self.assertNotIn('14 Dec', json.dumps(answer['summary']['rows']))

@@ -60,7 +60,8 @@ class NationalLimits(unittest.TestCase):
                 with self.subTest(at):
                     result = record.evaluate(at)
                     self.assertEqual([(clock.due_text, clock.overdue) for clock in result.due], [(earliest, late)])
-                    self.assertEqual([item.state for item in result.checklist], ['overdue' if late else 'due'])
+                    self.assertEqual([item.state for item in result.checklist if item.due],
+                                     ['overdue' if late else 'due'])
                     self.assertEqual(result.summary.urgency, 'today')
                     self.assertIn('start-time-not-known', [finding.code for finding in result.findings])
                     entries = diary(record, at, to=earliest[:10])['entries']
@@ -83,7 +84,7 @@ class NationalLimits(unittest.TestCase):
             codes = [finding.code for finding in record.evaluate().findings]
             self.assertEqual('clock-met-within-range' in codes, expected == 'undecided')
             self.assertEqual(list(record.evaluate().due), [])
-            self.assertEqual([item.state for item in record.evaluate().checklist], ['done'])
+            self.assertEqual([item.state for item in record.evaluate().checklist if item.due], ['done'])
 
     def test_adding_the_time_settles_it(self):
         record = concern(child_found_or_returned='2026-12-01', return_home_interview_held='2026-12-04T09:00')

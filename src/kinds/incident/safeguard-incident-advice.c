@@ -297,6 +297,35 @@ find_earlier (const SafeguardIncidentPlan *self, const Advice *advice)
   return NULL;
 }
 
+/* A report is signed off before it is sent, so a suggested step is as urgent as the deadline that
+ * it leads up to. Returns the first such item, or @asked if there is none. */
+static SafeguardChecklistItem *
+bring_forward_preparation (const SafeguardIncidentPlan *self, SafeguardChecklistItem *asked)
+{
+  const SafeguardItemParts *deadline = PARTS (asked);
+  SafeguardChecklistItem *first = asked;
+
+  if (deadline->due == 0 || deadline->suggested || !safeguard_item_parts_is_open (deadline))
+    return asked;
+  for (guint i = 0; i < self->plan->items->len; i++)
+    {
+      SafeguardChecklistItem *item = self->plan->items->pdata[i];
+      SafeguardItemParts parts = *PARTS (item);
+
+      if (!parts.suggested || !safeguard_item_parts_is_open (&parts) || parts.advice_place == 0
+          || parts.advice_place > deadline->advice_place || parts.due > deadline->due)
+        continue;
+      parts.urgency = MAX (parts.urgency, deadline->urgency);
+      if (parts.urgency >= SAFEGUARD_URGENCY_TODAY)
+        parts.by = "today";
+      safeguard_checklist_item_set_parts (item, &parts);
+      if (parts.advice_place < PARTS (first)->advice_place)
+        first = item;
+    }
+
+  return first;
+}
+
 /* The full stop that @text lacks, if any. */
 static const char *
 get_stop (const char *text)
@@ -316,7 +345,7 @@ set_headline (const SafeguardIncidentPlan *self, const Advice *advice)
   if (earlier == NULL)
     {
       if (advice->asked != NULL)
-        put_first (advice->asked, SAFEGUARD_URGENCY_UNKNOWN);
+        put_first (bring_forward_preparation (self, advice->asked), SAFEGUARD_URGENCY_UNKNOWN);
       if (advice->asked != NULL && is_immediate_action (PARTS (advice->asked))
           && self->is_past_first_steps)
         take_text (&answer->why,
