@@ -508,8 +508,11 @@ drop_fact_questions (SafeguardRuling *result)
   for (guint i = 0; i < items->len; i++)
     if (g_strcmp0 (safeguard_checklist_item_get_act (items->pdata[i]), "facts") == 0)
       return;
-  g_clear_object (&result->questions);
-  result->questions = safeguard_ruling_get_questions (safeguard_ruling_peek_shown (result));
+
+  g_autoptr (GListModel) questions
+      = safeguard_ruling_get_questions (safeguard_ruling_peek_shown (result));
+
+  g_set_object (&result->questions, questions);
 }
 
 gboolean

@@ -755,7 +755,7 @@ thresholds:
           - {none: [seen-by-childrens-doctor]}
       steps:
         - {do: Arrange for a paediatrician to see the baby., who: children's social care, by: now, anywhere: true,
-           id: see-paediatrician, done: Examination by a paediatrician arranged}
+           id: see-paediatrician, outlasts-closure: true, done: Examination by a paediatrician arranged}
     # What is reason by itself is discussed at once, whatever else comes first.
     - when:
         any:
@@ -823,6 +823,7 @@ thresholds:
           who: parent or carer
           by: now
           id: report-missing
+          outlasts-closure: true
           done: Police told that the child is missing
     - when: privately-fostered
       steps:
@@ -1101,6 +1102,7 @@ thresholds:
           who: anyone who is with the child
           by: now
           id: get-medical-help
+          outlasts-closure: true
           done: Medical help obtained
         - {do: "Tell children's social care too.", who: the person with the concern, by: now, contact: true, not-for: social-worker,
            id: refer, done: Referral made, done-by: referral-received}
@@ -1120,6 +1122,7 @@ thresholds:
             who: social worker
             by: now
             id: get-medical-help
+            outlasts-closure: true
             done: Medical help obtained
           - reply
       clocks: [referral-decision, assessment]
@@ -1303,6 +1306,7 @@ thresholds:
               who: parent or carer
               by: now
               id: report-missing
+              outlasts-closure: true
               done: Police told that the child is missing
             - {do: "Once the child is back, ask what happened.", who: parent or carer, by: today,
                id: ask-what-happened, done: Child asked what happened, ended-by: return-home-interview-held}

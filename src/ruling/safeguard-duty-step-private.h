@@ -21,6 +21,7 @@ typedef struct
   gboolean contacts;   /* children's social care is contacted */
   gboolean to_officer; /* the designated officer is */
   gboolean in_office_hours;
+  gboolean outlasts_closure;
   gboolean anywhere; /* it applies outside England too */
   SafeguardAudience not_for;
 } SafeguardDutyStep;

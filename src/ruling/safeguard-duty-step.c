@@ -54,6 +54,8 @@ add_defaults (SafeguardDutyStep *self)
   };
 
   self->has_default_id = self->id == NULL;
+  self->outlasts_closure
+      = self->has_default_id && self->urgency == SAFEGUARD_URGENCY_NOW && !self->contacts;
   if (self->id == NULL)
     self->id = g_strdup_printf ("step-%08x", g_str_hash (self->act));
   if (self->done_by == NULL && g_str_equal (self->id, "strategy-discussion"))
@@ -104,6 +106,8 @@ read_step (const SafeguardNode *node, const char *id, SafeguardIssueLog *log)
   safeguard_node_as_boolean (safeguard_node_get (node, "office-hours"), log,
                              &self->in_office_hours);
   add_defaults (self);
+  safeguard_node_as_boolean (safeguard_node_get (node, "outlasts-closure"), log,
+                             &self->outlasts_closure);
 
   return self;
 }

@@ -40,7 +40,7 @@ TOLD = {
     'the labels and layout of a checklist, which change no due date':
         r'pack\.record-steps|review-step\.(do|done|who|headline|short|why|same-as|order|in-summary)',
     'how a step of the advice is tracked; its duty is compared, with its urgency and timescales':
-        r'duty-step\.(done-by|ended-by|counts-from|urgency|office-hours)',
+        r'duty-step\.(done-by|ended-by|counts-from|urgency|office-hours|outlasts-closure)',
     'where it stands, and who has read that':
         r'.+\.(cite|verified|checked)|(citation|source|section|paragraph|left-out|status|in-part|endorsed)\..+'
         r'|pack\.(sources|status)|thresholds\.summary-of',

@@ -30,6 +30,18 @@ class AdviceItemsTest(unittest.TestCase):
                 item = items(record)[result.summary.steps[0].checklist_id]
                 self.assertEqual((item.state, item.started_by, item.ended_by), ('done', 'e1', event))
 
+    def test_closure_does_not_replace_a_doctor_or_the_police(self):
+        for options in {}, {'packs_version': '2026.12.27'}:
+            for fact in 'talk-of-suicide', 'goes-missing':
+                record = safeguard.Area.open('leeds', now=NOW, **options).create('concern')
+                for event in on(4, **{fact: True}), on(4, 'referral-received'), on(7, 'no-further-action'):
+                    record.add(*event)
+                result = record.evaluate()
+                self.assertEqual(result.status, 'open', fact)
+                self.assertIn(result.summary.urgency, ('now', 'today'))
+                record.add('step-done', step=result.summary.steps[0].checklist_id)
+                self.assertEqual(record.evaluate().status, 'closed', fact)
+
     def test_a_deadline_counts_from_the_first_report(self):
         """Both are due after 1 working day, and 4 December is a Friday."""
         for fact, rule, act in (('fgm-found', 'fgm-report', 'fgm-reported'),

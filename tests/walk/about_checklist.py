@@ -201,6 +201,9 @@ def a_concern_closes_and_a_new_report_opens_it(history: History) -> Faults:
                                                                 clock.id):
                 yield clock.id, 'is hidden by closure'
     else:
+        for item in closed.result.checklist:
+            if item.state in OPEN and item.id.startswith(('get-medical-help', 'report-missing', 'see-paediatrician')):
+                closed = do_item(closed, item)
         if not closed.is_closed:
             yield 'still open', closed.text
         for clock in closed.later(100).result.due:

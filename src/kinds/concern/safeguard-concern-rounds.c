@@ -290,11 +290,14 @@ find_outcome (const SafeguardRounds *self,
   return SAFEGUARD_ROUND_OPEN;
 }
 
-/* Closing a case does not end danger, or a duty to report that has its own timescale. */
+/* Closing a case does not end danger, a need for a doctor or the police, or a timed report. */
 static gboolean
 ends_with_case (const SafeguardRounds *self, const SafeguardAdvicePeriod *period)
 {
   const SafeguardDutyStep *rule = safeguard_summary_step_get_source (period->step)->step;
+
+  if (rule != NULL && rule->outlasts_closure)
+    return FALSE;
 
   return (period->place == 0 || self->advice->harm.danger != SAFEGUARD_ANSWER_YES)
          && (rule == NULL || rule->counts_from == NULL || rule->by != NULL);
