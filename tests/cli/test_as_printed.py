@@ -237,7 +237,8 @@ class Reviews(Asked):
                 self.assertNotIn('Hold the rapid review', self.incident(area, month, '08'))
 
     def test_by_its_day_where_the_time_runs_until_then(self):
-        self.assertRegex(self.incident('salford', '2023-10', '08'), '^Send the rapid review .* by Mon 23 Oct 2023')
+        self.assertRegex(self.incident('salford', '2023-10', '08'),
+                         r'^Make sure the child is safe[^.]*\. Send the rapid review [^.]* by Mon 23 Oct 2023')
 
     def test_until_then_it_is_to_be_held(self):
         self.assertRegex(self.incident('salford', '2023-10', '12'), r'Hold the rapid review[^(]*\([^)]*by Mon 23 Oct')

@@ -36,6 +36,10 @@ find_first_position (const GPtrArray *versions, guint position)
 
       if (other < day)
         break;
+      /* A simple file has no order of entry, and its facts are what was notified. */
+      if (recorded == G_MININT64
+          && g_str_equal (safeguard_event_get_event_type (versions->pdata[i]), "notification-sent"))
+        return i;
       if (other > day
           && (earlier == G_MININT64 || recorded == G_MININT64
               || safeguard_moment_from_instant (earlier).day
