@@ -99,7 +99,8 @@ class FirstDaysTest(CommandTest):
             # Fifteen: ten more after 5 January.
             self.assertEqual(review['by'], 'by Tue 19 Jan 2027 if the panel is notified today')
             notified = acts.index('Notify the national panel of the serious incident.')
-            self.assertEqual(acts.index(review['do']), notified + 1)
+            between = summary['steps'][notified:acts.index(review['do'])]
+            self.assertEqual({step['due'] for step in between}, {'2027-01-05'})
             self.assertTrue(all('If ' in act for act in acts if 'Ofsted' in act), acts)
             self.assertEqual(answer['result']['next'][0]['id'], 'notify-panel')
 
@@ -124,7 +125,10 @@ class FirstDaysTest(CommandTest):
                     self.assertRegex(' '.join(summary['notices']), NO_DAY)
                     self.assertNotIn('today', summary['headline'])
                 elif result['by_reference'] is not None:
-                    self.assertEqual(summary['short'], "Ask for your partnership's own policy")
+                    if [event['type'] for event in request['input']['events']] == ['raised', 'responded']:
+                        self.assertEqual(summary['steps'][0]['who'], 'the agency that raised it')
+                    else:
+                        self.assertEqual(summary['short'], "Ask for your partnership's own policy")
                     self.assertIn(result['by_reference']['policy'], ' '.join(summary['notices']))
                 seen.add((bool(days), result['stage'] is not None))
         self.assertEqual(len(seen), 3)

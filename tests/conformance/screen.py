@@ -4,21 +4,25 @@
 
 def rows(summary):
     """(label, text) of each line below the headline and the notices."""
-    first, *others = summary['steps'] or [{}]
+    shown = [step for step in summary['steps'] if not step.get('hidden')]
+    first, *others = shown or [{}]
     yield from (('do', first.get('do')), ('who', first.get('who')), ('when', first.get('by')),
                 ('contact', first.get('contact')))
     for step in others:
         known = [step[key] for key in ('who', 'by', 'contact') if step[key] not in (None, first['contact'])]
         yield 'then', step['do'] + (f' ({"; ".join(known)})' if known else '')
+    if hidden := len(summary['steps']) - len(shown):
+        yield 'and', f'{hidden} more {"step" if hidden == 1 else "steps"} on the checklist'
+    yield from (('note' if shown else '', notice) for notice in summary['other_notices'])
     yield from ((row['name'], row['text']) for row in summary['rows'])
     yield from (('family', summary['family']), ('why', summary.get('reason', summary['why'])),
-                ('rule', summary['rule']))
+                ('rule', summary['rule']), ('sources', summary['caveat']))
 
 
 def draw(answer):
     summary = answer['summary']
     alarm = ['!!! POSSIBLE DANGER' if summary['conditional'] else '!!! IMMEDIATE DANGER', '!!! ' + summary['headline']]
-    lines = [*(alarm if summary['danger'] else [summary['headline']]), *summary['notices']]
+    lines = [*(alarm if summary['danger'] else [summary['headline']]), *summary['safety_notices']]
     lines += [f'  {label:<15} {text}' for label, text in rows(summary) if text]
     # An answer to a note goes on with its suggestions.
     if summary['questions'] and 'suggested' not in answer:

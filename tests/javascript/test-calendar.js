@@ -84,7 +84,7 @@ await test('a timescale says what its source says', () => {
     assertEqual([review.get_id(), review.get_limit(), review.get_starts(), review.get_edition()],
         ['rapid-review', '15 working days', 'the later of authority-aware and partners-aware',
             'stockport-2019']);
-    assertEqual(review.get_met_by(), ['review-undertaken']);
+    assertEqual(review.get_met_by(), ['review-undertaken', 'rapid-review-sent']);
     assertEqual(review.get_kind(), Safeguard.TimescaleKind.DUTY);
     assert(review.is_verified());
     assert(review.get_name().length > 0);

@@ -48,7 +48,8 @@ class TypesTest(unittest.TestCase):
                     nullable = 'null' in kinds or any(isinstance(kind, list) and 'null' in kind for kind in kinds)
                     nullable = nullable or None in value.get('enum', [])
                     self.assertEqual((bool(optional), type_.endswith('| null')),
-                                     (member not in {*schema['required'], *SINCE_1_2, *SINCE_1_3, *SINCE_1_4}, nullable))
+                                     (member not in {*schema['required'], *SINCE_1_2, *SINCE_1_3, *SINCE_1_4},
+                                      nullable))
 
     def test_a_caller(self):
         with tempfile.TemporaryDirectory() as name:

@@ -99,7 +99,7 @@ class Clocks(PolicyCase):
         self.assertTrue(review.get_name())
         self.assertEqual(review.get_limit(), '15 working days')
         self.assertEqual(review.get_starts(), 'the later of authority-aware and partners-aware')
-        self.assertEqual(review.get_met_by(), ['review-undertaken'])
+        self.assertEqual(review.get_met_by(), ['review-undertaken', 'rapid-review-sent'])
         self.assertEqual(review.get_kind(), Safeguard.TimescaleKind.DUTY)
         self.assertEqual(review.get_edition(), 'stockport-2019')
         self.assertTrue(review.is_verified())
