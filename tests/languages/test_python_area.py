@@ -65,7 +65,8 @@ class AreaTest(unittest.TestCase):
         record = incident()
         step = record.evaluate().next_steps[0]
         self.assertEqual(step.schema['properties']['at'], record.describe(step.act)['properties']['at'])
-        self.assertEqual(record.add(step.act, {'at': '2026-12-22'}), 'e3')
+        action, = step.schema['properties']['action']['oneOf'][0]['enum']
+        self.assertEqual(record.add(step.act, {'at': '2026-12-22', 'action': action}), 'e3')
 
     def test_pickle(self):
         record = incident()
