@@ -12,7 +12,8 @@ found=$(mktemp -d)
 trap 'rm -rf "$found"' EXIT
 status=0
 # What libFuzzer exits with when it finds something is 77, which Meson takes for a skipped test.
-"$target" -error_exitcode=1 -seed=1 -max_len=4096 -timeout=20 -rss_limit_mb=2048 -print_final_stats=1 \
+# In a short run, the entropic schedule can spend most of the time counting the features of the seeds.
+"$target" -error_exitcode=1 -entropic=0 -seed=1 -max_len=4096 -timeout=20 -rss_limit_mb=2048 -print_final_stats=1 \
   -max_total_time="${SAFEGUARD_FUZZ_SECONDS:-0}" \
   -artifact_prefix="$PWD/" -dict="$dictionary" "$found" "$corpus" "$@" 2>&1 || status=$?
 exit "$status"
