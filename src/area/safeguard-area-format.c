@@ -4,6 +4,7 @@
 
 #include <string.h>
 
+#include "safeguard-area-format-private.h"
 #include "safeguard-document-write-private.h"
 #include "safeguard-error-danger-private.h"
 #include "safeguard-event-draft-private.h"
@@ -13,7 +14,7 @@
 #include "safeguard-area-partnership-private.h"
 
 /* The newest format that this version reads. It writes the lowest that can express the record. */
-#define RECORD_FORMAT 1
+#define RECORD_FORMAT 2
 
 static const char *const head_keys[]
     = {SAFEGUARD_RECORD_FORMAT_KEY, "kind", "id", "area", "events", NULL};
@@ -222,12 +223,33 @@ safeguard_area_load (SafeguardArea *self, const char *json, const char *kind, GE
 
 /* --- writing */
 
+/* Version 1.3 would ignore or misread these events. */
+int
+safeguard_event_get_format (SafeguardEvent *event)
+{
+  static const char *const types[] = {"erased", "imported", "transferred", NULL};
+
+  return g_strv_contains (types, safeguard_event_get_event_type (event)) ? 2 : 1;
+}
+
+static int
+choose_format (const GPtrArray *events)
+{
+  int format = 1;
+
+  for (guint i = 0; i < events->len; i++)
+    format = MAX (format, safeguard_event_get_format (events->pdata[i]));
+
+  return format;
+}
+
 /* Leaves the object open. */
 static void
 write_head (SafeguardAreaRecord *self, SafeguardJson *json)
 {
   safeguard_json_begin_object (json);
-  safeguard_json_add_integer (json, SAFEGUARD_RECORD_FORMAT_KEY, RECORD_FORMAT);
+  safeguard_json_add_integer (json, SAFEGUARD_RECORD_FORMAT_KEY,
+                              choose_format (SAFEGUARD_RECORD (self)->events));
   safeguard_json_add_text (json, "kind", self->kind->name);
   safeguard_json_add_text (json, "id", self->id);
   safeguard_json_add_text (json, "area", safeguard_area_get_id (self->area));
