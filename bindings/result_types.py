@@ -38,7 +38,9 @@ KINDS = {
 BY_HAND = {
     'Arrangements': ('v.Value', '    may(body: string, act: string, matter: string): RightRuling;\n'
                                 '    search(words: string): readonly PolicyItem[];\n'),
-    'Result': ('v.FindsTables', '    findTable(id: string): Table | null;\n'),
+    'Result': ('v.FindsTables', '    findTable(id: string): Table | null;\n'
+                                '    changesSince(earlier: Result | string | Record<string, unknown>): '
+                                'readonly ResultChange[];\n'),
     'Table': ('v.Rows', '    readonly columns: Column[];\n'
                         '    readonly rows: Record<string, string | number | bigint | boolean | null>[];\n'),
 }

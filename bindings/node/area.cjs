@@ -293,7 +293,9 @@ class AreaRecord {
       ({at, known} = checkOptions(at, ['at', 'known']));
     const revision = this.#revision;
     const keys = revision.client.now() + optionalKey('at', at) + optionalKey('known', known);
-    const fetch = (/** @type {string} */ path) => revision.ask('evaluate', `${keys},"attribute":"${path}"`).value;
+    const fetch = (/** @type {string} */ path, /** @type {unknown} */ earlier = undefined) => earlier === undefined
+      ? revision.ask('evaluate', `${keys},"attribute":"${path}"`).value
+      : revision.ask('evaluate', `${keys},"attribute":"${path}"${textKey('earlier', earlier)}`).changes;
     return new Result({summary: fetch('summary')}, fetch, '');
   }
 

@@ -1071,7 +1071,17 @@ export namespace results {
     readonly dispute: DisputeRuling | null;
     readonly meeting: MeetingRuling | null;
     readonly fund: FundRuling | null;
+    readonly nextChange: Date | null;
+    toBriefJson(): string;
     findTable(id: string): Table | null;
+    changesSince(earlier: Result | string | Record<string, unknown>): readonly ResultChange[];
+  }
+  interface ResultChange extends Value {
+    readonly kind: string;
+    readonly checklistId: string | null;
+    readonly before: string | null;
+    readonly after: string | null;
+    readonly text: string;
   }
   interface LevelRuling extends Ruling {
     readonly alsoOwed: readonly Duty[];

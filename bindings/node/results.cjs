@@ -38,6 +38,15 @@ module.exports = {
     ['dispute', 'OBJECT', 'LATER', 'DisputeRuling'],
     ['meeting', 'OBJECT', 'LATER', 'MeetingRuling'],
     ['fund', 'OBJECT', 'LATER', 'FundRuling'],
+    ['next_change', 'TIME', 'LATER'],
+    ['to_brief_json', 'TEXT', 'METHOD'],
+  ]},
+  ResultChange: {parent: null, attributes: [
+    ['kind', 'TEXT', 'NOW'],
+    ['checklist_id', 'TEXT', 'NOW'],
+    ['before', 'TEXT', 'NOW'],
+    ['after', 'TEXT', 'NOW'],
+    ['text', 'TEXT', 'NOW'],
   ]},
   LevelRuling: {parent: 'Ruling', attributes: [
     ['also_owed', 'LIST', 'LATER', 'Duty'],

@@ -5,7 +5,7 @@
 /** @type {Record<string, {parent: string | null, attributes: string[][]}>} */
 const TYPES = require('./results.cjs');
 
-/** @typedef {(path: string) => any} Fetch */
+/** @typedef {(path: string, earlier?: unknown) => any} Fetch With a brief result, it gets the changes. */
 
 /** @param {string} name */
 function camelCase(name) {
@@ -38,6 +38,8 @@ function readWhen(text) {
 const classes = {};
 /** @type {(owner: Value, name: string, kind: string, type: string) => any} */
 let read;
+/** @type {(this: Value, earlier: any) => readonly Value[]} */
+let changesSince;
 const INSPECT = Symbol.for('nodejs.util.inspect.custom');
 
 class Value {
@@ -64,6 +66,10 @@ class Value {
   }
 
   static {
+    changesSince = function (earlier) {
+      const brief = earlier?.toBriefJson?.() ?? (earlier?.['safeguard-brief'] ? JSON.stringify(earlier) : earlier ?? null);
+      return Object.freeze(Array.from(this.#fetch('status', brief), item => new classes.ResultChange(item, this.#fetch, '')));
+    };
     read = (owner, name, kind, type) => {
       const fetch = owner.#fetch;
       if (owner.#data[name] === undefined)
@@ -145,6 +151,8 @@ for (const member of ['columns', 'rows']) {
     },
   });
 }
+for (const alias of ['changesSince', 'changes_since'])
+  Object.defineProperty(classes.Result.prototype, alias, {get: () => changesSince});
 for (const alias of ['findTable', 'find_table']) {
   Object.defineProperty(classes.Result.prototype, alias, {
     /**

@@ -87,4 +87,32 @@ GListModel *safeguard_result_get_documents (SafeguardResult *self);
 SAFEGUARD_AVAILABLE_IN_1_4
 SafeguardRecordStatus safeguard_result_get_status (SafeguardResult *self);
 
+SAFEGUARD_AVAILABLE_IN_1_4
+char *safeguard_result_to_brief_json (SafeguardResult *self);
+SAFEGUARD_AVAILABLE_IN_1_4
+GDateTime *safeguard_result_dup_next_change (SafeguardResult *self);
+SAFEGUARD_AVAILABLE_IN_1_4
+GListModel *
+safeguard_result_changes_since (SafeguardResult *self, SafeguardResult *earlier, GError **error);
+SAFEGUARD_AVAILABLE_IN_1_4
+GListModel *
+safeguard_result_changes_since_json (SafeguardResult *self, const char *earlier, GError **error);
+
+#define SAFEGUARD_TYPE_RESULT_CHANGE (safeguard_result_change_get_type ())
+
+SAFEGUARD_AVAILABLE_IN_1_4
+G_DECLARE_FINAL_TYPE (
+    SafeguardResultChange, safeguard_result_change, SAFEGUARD, RESULT_CHANGE, GObject)
+
+SAFEGUARD_AVAILABLE_IN_1_4
+const char *safeguard_result_change_get_kind (SafeguardResultChange *self);
+SAFEGUARD_AVAILABLE_IN_1_4
+const char *safeguard_result_change_get_checklist_id (SafeguardResultChange *self);
+SAFEGUARD_AVAILABLE_IN_1_4
+const char *safeguard_result_change_get_before (SafeguardResultChange *self);
+SAFEGUARD_AVAILABLE_IN_1_4
+const char *safeguard_result_change_get_after (SafeguardResultChange *self);
+SAFEGUARD_AVAILABLE_IN_1_4
+const char *safeguard_result_change_get_text (SafeguardResultChange *self);
+
 G_END_DECLS

@@ -6,6 +6,7 @@
 
 #include "safeguard-area-record-private.h"
 #include "safeguard-attributes-private.h"
+#include "safeguard-brief-private.h"
 #include "safeguard-concern-form-private.h"
 #include "safeguard-documents-private.h"
 #include "safeguard-door-files-private.h"
@@ -523,6 +524,31 @@ write_statement (SafeguardResult *result,
          || safeguard_door_add_workbook (safeguard_outlook_make_workbook (outlook, error), json);
 }
 
+static void
+write_change (gpointer change, SafeguardJson *json)
+{
+  safeguard_object_write_attribute (change, "", FALSE, json);
+}
+
+/* @earlier is a brief result, as an object or a string. */
+static gboolean
+write_changes (SafeguardResult *result,
+               const SafeguardNode *earlier,
+               SafeguardJson *json,
+               GError **error)
+{
+  g_auto (SafeguardBrief) brief = {NULL};
+  g_autoptr (GListModel) changes = NULL;
+
+  if (earlier->kind == SAFEGUARD_NODE_SCALAR)
+    changes = safeguard_result_changes_since_json (result, earlier->text, error);
+  else if (safeguard_brief_read (&brief, earlier, error))
+    changes = safeguard_result_compare (result, &brief, error);
+  safeguard_json_add_list (json, "changes", changes, write_change);
+
+  return changes != NULL;
+}
+
 gboolean
 safeguard_door_record_evaluate (SafeguardRequest *request, SafeguardJson *builder, GError **error)
 {
@@ -534,6 +560,8 @@ safeguard_door_record_evaluate (SafeguardRequest *request, SafeguardJson *builde
   gboolean with_workbook = get_flag (request, "with-workbook");
   gboolean with_statement = get_flag (request, "with-statement") || with_workbook;
   gboolean with_form = get_flag (request, "with-form");
+  gboolean is_brief = get_flag (request, "brief") && attribute == NULL;
+  const SafeguardNode *earlier = safeguard_node_get (request->root, "earlier");
   SafeguardResult *result = open_required (&self, NULL, error) ? evaluate (&self, error) : NULL;
 
   if (result == NULL)
@@ -541,12 +569,17 @@ safeguard_door_record_evaluate (SafeguardRequest *request, SafeguardJson *builde
   if (attribute == NULL)
     {
       note_sources (request, result);
-      safeguard_ruling_write (SAFEGUARD_RULING (result), builder, request->explain);
+      if (is_brief)
+        safeguard_result_write_brief (result, builder);
+      else
+        safeguard_ruling_write (SAFEGUARD_RULING (result), builder, request->explain);
     }
   else if (!write_attribute (&self, attribute, is_whole, builder))
     return safeguard_field_error (error, SAFEGUARD_ERROR_WRONG_VALUE, "attribute", NULL,
                                   "the result has no such attribute");
-  if (with_checklist)
+  if (earlier != NULL && !write_changes (result, earlier, builder, error))
+    return FALSE;
+  if (with_checklist && !is_brief)
     safeguard_result_write_checklist (result, builder);
   if (with_tables)
     safeguard_result_write_tables (result, builder);

@@ -291,7 +291,9 @@ class AreaRecord:
         if at is not None or known is not None:
             keys += _when('at', at) + _when('known', known)
 
-        def fetch(path: str, is_whole: bool) -> Any:
+        def fetch(path: str, is_whole: bool, earlier: Optional[str] = None) -> Any:
+            if earlier is not None:
+                return revision.ask('evaluate', f'{keys},"attribute":"{path}"{_text("earlier", earlier)}')['changes']
             whole = ',"whole":true' if is_whole else ''
             return revision.ask('evaluate', f'{keys},"attribute":"{path}"{whole}')['value']
 

@@ -9,14 +9,15 @@ import zoneinfo
 from typing import Any, Callable, ClassVar, Dict, Generic, List, NoReturn, Optional, Tuple, Type, TypeVar, Union
 from typing import TYPE_CHECKING, cast
 
+from ._error import refusal
 from ._year import Listing
 
 if TYPE_CHECKING:
-    from .results import Table
+    from .results import Result, ResultChange, Table
 
 T = TypeVar('T')
-# Gets the attribute at a path, with or without all its details.
-Fetch = Callable[[str, bool], Any]
+# Gets the attribute at a path, with or without all its details. Given a brief result too, it gets the changes.
+Fetch = Callable[..., Any]
 # Takes the JSON value, and the object and name that it belongs to.
 Convert = Callable[[Any, 'Value', str], Any]
 _TYPES: Dict[str, Type[Value]] = {}
@@ -133,6 +134,17 @@ class FindsTables(Value):
         """Returns the table with this id, or None."""
         tables: Tuple[Table, ...] = self['tables']
         return next((table for table in tables if table.id == id), None)
+
+    def changes_since(self, earlier: Union[Result, str, Dict[str, Any]]) -> Tuple[ResultChange, ...]:
+        """Lists what has changed since an earlier result for this record, or its stored `to_brief_json()`."""
+        if not isinstance(earlier, (FindsTables, str, dict)):
+            raise refusal('wrong-type', f'expected a result or its brief JSON, but found {type(earlier).__name__}',
+                          'earlier')
+        if self._fetch is None:
+            raise AttributeError('a copy of a result can only be the earlier one. Evaluate the record again')
+        brief = earlier if isinstance(earlier, (str, dict)) else earlier.to_brief_json()
+        changes = self._fetch('status', False, brief if isinstance(brief, str) else json.dumps(brief))
+        return cast('Tuple[ResultChange, ...]', tuple(map(_TYPES['ResultChange'], changes)))
 
 
 class Rows(Value):

@@ -50,6 +50,17 @@ class Result(Ruling, v.FindsTables):
     dispute: v.Attribute[Union[DisputeRuling, MaybeNone]] = v.Attribute(v.objects('DisputeRuling'), is_later=True)
     meeting: v.Attribute[Union[MeetingRuling, MaybeNone]] = v.Attribute(v.objects('MeetingRuling'), is_later=True)
     fund: v.Attribute[Union[FundRuling, MaybeNone]] = v.Attribute(v.objects('FundRuling'), is_later=True)
+    next_change: v.Attribute[Optional[datetime.datetime]] = v.Attribute(v.when, is_later=True)
+    to_brief_json: v.Method[str] = v.Method()
+
+
+class ResultChange(v.Value):
+    __slots__ = ()
+    kind: v.Attribute[str] = v.Attribute()
+    checklist_id: v.Attribute[Optional[str]] = v.Attribute()
+    before: v.Attribute[Optional[str]] = v.Attribute()
+    after: v.Attribute[Optional[str]] = v.Attribute()
+    text: v.Attribute[str] = v.Attribute()
 
 
 class LevelRuling(Ruling):

@@ -1,0 +1,169 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Writes and reads the short form of a result. */
+#include "safeguard-brief-private.h"
+
+#include "safeguard-clock-private.h"
+#include "safeguard-plan-private.h"
+
+#define FORMAT_KEY "safeguard-brief"
+
+/* It has a time if the item's timescale is in hours. */
+static SafeguardMoment
+get_due (const SafeguardItemParts *item)
+{
+  return item->clock != NULL && item->clock->dates.due.day == item->due
+             ? safeguard_due_to_moment (&item->clock->dates.due)
+             : safeguard_moment_from_day (item->due);
+}
+
+void
+safeguard_brief_init (SafeguardBrief *self, SafeguardResult *result)
+{
+  const SafeguardPlan *plan = safeguard_result_peek_plan (result);
+  g_autoptr (SafeguardSummary) summary = safeguard_ruling_get_summary (SAFEGUARD_RULING (result));
+  SafeguardLevelRuling *concern = safeguard_result_get_concern (result);
+  SafeguardLevel *level = concern != NULL ? safeguard_level_ruling_get_level (concern) : NULL;
+  SafeguardUrgency urgency = safeguard_summary_get_urgency (summary);
+
+  *self = (SafeguardBrief){
+      .kind = result->kind->name,
+      .id = result->context.id,
+      .status = safeguard_enum_get_id (SAFEGUARD_TYPE_RECORD_STATUS, (int)plan->status),
+      .urgency = safeguard_enum_get_id (SAFEGUARD_TYPE_URGENCY, (int)urgency),
+      .level = level != NULL ? safeguard_level_get_id (level) : NULL,
+      .level_name = level != NULL ? safeguard_level_get_name (level) : NULL,
+      .danger = safeguard_summary_is_danger (summary),
+      .items = g_array_new (FALSE, FALSE, sizeof (SafeguardBriefItem))};
+  for (guint i = 0; i < plan->items->len; i++)
+    {
+      const SafeguardItemParts *parts = safeguard_checklist_item_peek_parts (plan->items->pdata[i]);
+      SafeguardBriefItem item
+          = {parts->id, parts->name,
+             safeguard_enum_get_id (SAFEGUARD_TYPE_ITEM_STATE, (int)parts->state),
+             safeguard_enum_get_id (SAFEGUARD_TYPE_URGENCY, (int)parts->urgency), get_due (parts)};
+
+      g_array_append_val (self->items, item);
+    }
+}
+
+void
+safeguard_brief_clear (SafeguardBrief *self)
+{
+  g_clear_pointer (&self->items, g_array_unref);
+}
+
+static gboolean
+read_items (SafeguardBrief *self, const SafeguardNode *list)
+{
+  if (list == NULL || list->kind != SAFEGUARD_NODE_LIST)
+    return FALSE;
+  SAFEGUARD_NODE_FOREACH (node, list)
+    {
+      const char *due = safeguard_node_say (node, "due_at");
+      SafeguardBriefItem item = {.id = safeguard_node_say (node, "id"),
+                                 .name = safeguard_node_say (node, "name"),
+                                 .state = safeguard_node_say (node, "state"),
+                                 .urgency = safeguard_node_say (node, "urgency")};
+
+      if (due == NULL)
+        due = safeguard_node_say (node, "due");
+      if (item.id == NULL || item.name == NULL || item.state == NULL || item.urgency == NULL
+          || (due != NULL && !safeguard_moment_parse (due, NULL, &item.due, NULL)))
+        return FALSE;
+      g_array_append_val (self->items, item);
+    }
+
+  return TRUE;
+}
+
+gboolean
+safeguard_brief_read (SafeguardBrief *self, const SafeguardNode *root, GError **error)
+{
+  const SafeguardNode *summary = safeguard_node_get (root, "summary");
+
+  *self
+      = (SafeguardBrief){.kind = safeguard_node_say (root, "kind"),
+                         .id = safeguard_node_say (root, "id"),
+                         .status = safeguard_node_say (root, "status"),
+                         .urgency = safeguard_node_say (summary, "urgency"),
+                         .level = safeguard_node_say (root, "level"),
+                         .level_name = safeguard_node_say (root, "level_name"),
+                         .danger = g_strcmp0 (safeguard_node_say (summary, "danger"), "true") == 0,
+                         .items = g_array_new (FALSE, FALSE, sizeof (SafeguardBriefItem))};
+
+  return (g_strcmp0 (safeguard_node_say (root, FORMAT_KEY), "1") == 0 && self->status != NULL
+          && self->urgency != NULL && read_items (self, safeguard_node_get (root, "checklist")))
+         || safeguard_field_error_with_remedy (
+             error, SAFEGUARD_ERROR_WRONG_VALUE, "earlier",
+             "Give a result's brief JSON, not its full JSON or the record.",
+             "this is not a complete brief result in format 1");
+}
+
+static void
+write_item (gpointer item, SafeguardJson *json)
+{
+  const SafeguardItemParts *parts = safeguard_checklist_item_peek_parts (item);
+  SafeguardMoment due = get_due (parts);
+
+  safeguard_json_begin_object (json);
+  safeguard_json_add_text (json, "id", parts->id);
+  safeguard_json_add_text (json, "name", parts->name);
+  safeguard_json_add_text (json, "section", parts->section);
+  safeguard_json_add_nick (json, "state", SAFEGUARD_TYPE_ITEM_STATE, (int)parts->state);
+  safeguard_json_add_nick (json, "urgency", SAFEGUARD_TYPE_URGENCY, (int)parts->urgency);
+  safeguard_json_add_text (json, "who", parts->who);
+  safeguard_json_add_day (json, "due", parts->due);
+  if (due.has_time)
+    safeguard_json_add_moment (json, "due_at", &due);
+  safeguard_json_add_boolean (json, "suggested", parts->suggested);
+  safeguard_json_add_day (json, "done", parts->done);
+  safeguard_json_add_text (json, "act", parts->act);
+  safeguard_json_add_text (json, "subject", parts->subject);
+  safeguard_json_end_object (json);
+}
+
+void
+safeguard_result_write_brief (SafeguardResult *self, SafeguardJson *json)
+{
+  g_autoptr (SafeguardSummary) summary = safeguard_ruling_get_summary (SAFEGUARD_RULING (self));
+  g_auto (SafeguardBrief) brief = {NULL};
+
+  safeguard_brief_init (&brief, self);
+  safeguard_json_begin_object (json);
+  safeguard_json_add_integer (json, FORMAT_KEY, 1);
+  safeguard_json_add_text (json, "kind", brief.kind);
+  safeguard_json_add_text (json, "id", brief.id);
+  safeguard_json_add_text (json, "area", safeguard_area_get_id (self->context.area));
+  safeguard_json_add_integer (json, "revision", self->revision);
+  safeguard_json_add_moment (json, "at", &self->context.at);
+  safeguard_json_add_text (json, "status", brief.status);
+  safeguard_json_add_text (json, "level", brief.level);
+  safeguard_json_add_text (json, "level_name", brief.level_name);
+  safeguard_json_set_name (json, "summary");
+  safeguard_summary_write (summary, json);
+  safeguard_json_add_list (json, "checklist", safeguard_result_get_checklist (self), write_item);
+  safeguard_json_end_object (json);
+}
+
+/**
+ * safeguard_result_to_brief_json:
+ * @self: a result
+ *
+ * Writes the status, level, summary and checklist as one line of JSON. Store it to use
+ * [method@Result.changes_since_json] later. It may contain personal data, so store it securely.
+ *
+ * Returns: (transfer full): the JSON, as `brief` in `safeguard-ruling.schema.json` describes it
+ *
+ * Since: 1.4
+ */
+char *
+safeguard_result_to_brief_json (SafeguardResult *self)
+{
+  g_return_val_if_fail (SAFEGUARD_IS_RESULT (self) && self->kind != NULL, NULL);
+
+  g_autoptr (SafeguardJson) json = safeguard_json_new_line ();
+
+  safeguard_result_write_brief (self, json);
+
+  return safeguard_json_to_text (json);
+}

@@ -1,0 +1,333 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Compares two results for one record. */
+#include "safeguard-brief-private.h"
+
+#include <string.h>
+
+#include "safeguard-list-private.h"
+
+/**
+ * SafeguardResultChange:
+ *
+ * One difference between two results for a record. See [method@Result.changes_since].
+ *
+ * Since: 1.4
+ */
+struct _SafeguardResultChange
+{
+  GObject parent_instance;
+
+  const char *kind;
+  char *checklist_id, *before, *after, *text;
+};
+
+G_DEFINE_FINAL_TYPE (SafeguardResultChange, safeguard_result_change, G_TYPE_OBJECT)
+
+static void
+safeguard_result_change_finalize (GObject *object)
+{
+  SafeguardResultChange *self = SAFEGUARD_RESULT_CHANGE (object);
+
+  g_free (self->checklist_id);
+  g_free (self->before);
+  g_free (self->after);
+  g_free (self->text);
+
+  G_OBJECT_CLASS (safeguard_result_change_parent_class)->finalize (object);
+}
+
+static void
+safeguard_result_change_class_init (SafeguardResultChangeClass *klass)
+{
+  G_OBJECT_CLASS (klass)->finalize = safeguard_result_change_finalize;
+}
+
+static void
+safeguard_result_change_init (SafeguardResultChange *self)
+{
+}
+
+/* Adds a change if the values differ. @item is NULL for the record as a whole. */
+static void
+add (GPtrArray *out,
+     const char *kind,
+     const SafeguardBriefItem *item,
+     const char *before,
+     const char *after,
+     const char *label,
+     const char *detail)
+{
+  if (g_strcmp0 (before, after) == 0)
+    return;
+
+  SafeguardResultChange *self = g_object_new (SAFEGUARD_TYPE_RESULT_CHANGE, NULL);
+
+  self->kind = kind;
+  self->checklist_id = item != NULL ? g_strdup (item->id) : NULL;
+  self->before = g_strdup (before);
+  self->after = g_strdup (after);
+  self->text = g_strconcat (label, ": ", item != NULL ? item->name : detail, NULL);
+  g_ptr_array_add (out, self);
+}
+
+static const char *
+get_label (const char *value)
+{
+  static const char *const labels[][2] = {{"done", "Done"},
+                                          {"due", "To do"},
+                                          {"overdue", "Overdue"},
+                                          {"later", "To do later"},
+                                          {"not-needed", "Not needed"},
+                                          {"not-recorded", "Not recorded"},
+                                          {"now", "Act now"},
+                                          {"today", "Act today"},
+                                          {"by", "Act by the due date"},
+                                          {"next", "Do next"},
+                                          {"open", "Open"},
+                                          {"on-hold", "On hold"},
+                                          {"closed", "Closed"}};
+
+  for (guint i = 0; i < G_N_ELEMENTS (labels); i++)
+    if (g_str_equal (value, labels[i][0]))
+      return labels[i][1];
+
+  return "Not known";
+}
+
+static void
+compare_due (const SafeguardBriefItem *old, const SafeguardBriefItem *item, GPtrArray *out)
+{
+  if (old->due.has_time == item->due.has_time
+      && safeguard_moment_compare (&old->due, &item->due) == 0)
+    return;
+
+  g_autofree char *before = old->due.day != 0 ? safeguard_moment_to_iso (&old->due) : NULL;
+  g_autofree char *after = item->due.day != 0 ? safeguard_moment_to_iso (&item->due) : NULL;
+  g_autofree char *date = after != NULL ? safeguard_moment_to_text (&item->due) : NULL;
+  g_autofree char *label = g_strconcat (date != NULL ? "Date is now " : "Date removed", date, NULL);
+
+  add (out, "moved", item, before, after, label, NULL);
+}
+
+/* @old is NULL if the earlier result did not have the item. */
+static void
+compare_item (const SafeguardBriefItem *old, const SafeguardBriefItem *item, GPtrArray *out)
+{
+  gboolean is_done = g_str_equal (item->state, "done");
+  gboolean is_gone = g_str_equal (item->state, "not-needed");
+  const char *kind = old == NULL ? "new" : is_gone ? "gone" : "state";
+
+  if (is_done || g_str_equal (item->state, "overdue"))
+    kind = is_done ? "done" : "overdue";
+  add (out, kind, item, old != NULL ? old->state : NULL, item->state, get_label (item->state),
+       NULL);
+  if (old == NULL || is_done || is_gone)
+    return;
+  if (g_str_equal (old->state, item->state))
+    add (out, "urgency", item, old->urgency, item->urgency, get_label (item->urgency), NULL);
+  compare_due (old, item, out);
+}
+
+static void
+compare_items (GArray *earlier, GArray *later, GPtrArray *out)
+{
+  g_autoptr (GHashTable) unmatched = g_hash_table_new (g_str_hash, g_str_equal);
+
+  for (guint i = 0; i < earlier->len; i++)
+    {
+      SafeguardBriefItem *old = &g_array_index (earlier, SafeguardBriefItem, i);
+
+      g_hash_table_insert (unmatched, (gpointer)old->id, old);
+    }
+  for (guint i = 0; i < later->len; i++)
+    {
+      const SafeguardBriefItem *item = &g_array_index (later, SafeguardBriefItem, i);
+
+      compare_item (g_hash_table_lookup (unmatched, item->id), item, out);
+      g_hash_table_remove (unmatched, item->id);
+    }
+  for (guint i = 0; i < earlier->len; i++)
+    {
+      const SafeguardBriefItem *old = &g_array_index (earlier, SafeguardBriefItem, i);
+
+      if (g_hash_table_remove (unmatched, old->id))
+        add (out, "gone", old, old->state, NULL, "No longer listed", NULL);
+    }
+}
+
+GListModel *
+safeguard_result_compare (SafeguardResult *self, const SafeguardBrief *earlier, GError **error)
+{
+  g_auto (SafeguardBrief) now = {NULL};
+
+  safeguard_brief_init (&now, self);
+  if (g_strcmp0 (earlier->id, now.id) != 0 || g_strcmp0 (earlier->kind, now.kind) != 0)
+    {
+      safeguard_field_error_with_remedy (error, SAFEGUARD_ERROR_WRONG_VALUE, "earlier",
+                                         "Give a result with the same id and kind.",
+                                         "the earlier result is for a different record");
+      return NULL;
+    }
+
+  GPtrArray *out = g_ptr_array_new ();
+  g_autoptr (SafeguardSummary) summary
+      = now.danger ? safeguard_ruling_get_summary (SAFEGUARD_RULING (self)) : NULL;
+
+  add (out, "danger", NULL, earlier->danger ? "yes" : "no", now.danger ? "yes" : "no", "Danger",
+       now.danger ? safeguard_summary_get_headline (summary) : "No longer reported");
+  add (out, "urgency", NULL, earlier->urgency, now.urgency, "Urgency", get_label (now.urgency));
+  add (out, "level", NULL, earlier->level, now.level, "Level",
+       now.level != NULL ? now.level_name : "Not known");
+  add (out, "status", NULL, earlier->status, now.status, "Status", get_label (now.status));
+  compare_items (earlier->items, now.items, out);
+
+  return safeguard_list_new_take (SAFEGUARD_TYPE_RESULT_CHANGE, out);
+}
+
+/**
+ * safeguard_result_changes_since:
+ * @self: a result
+ * @earlier: a result for the same record, from any time, revision or version of the rules
+ * @error: return location for an error
+ *
+ * Lists any change of danger, urgency, level or status, followed by the changes to the checklist.
+ * Wording is not compared. A result for another record gives %SAFEGUARD_ERROR_WRONG_VALUE.
+ *
+ * Returns: (transfer full): a list of [class@ResultChange], which may be empty
+ *
+ * Since: 1.4
+ */
+GListModel *
+safeguard_result_changes_since (SafeguardResult *self, SafeguardResult *earlier, GError **error)
+{
+  g_return_val_if_fail (SAFEGUARD_IS_RESULT (self) && self->kind != NULL, NULL);
+  g_return_val_if_fail (SAFEGUARD_IS_RESULT (earlier) && earlier->kind != NULL, NULL);
+  g_return_val_if_fail (error == NULL || *error == NULL, NULL);
+
+  g_auto (SafeguardBrief) brief = {NULL};
+
+  safeguard_brief_init (&brief, earlier);
+
+  return safeguard_result_compare (self, &brief, error);
+}
+
+/**
+ * safeguard_result_changes_since_json:
+ * @self: a result
+ * @earlier: up to 8 MiB from [method@Result.to_brief_json]
+ * @error: return location for an error
+ *
+ * Does the same as [method@Result.changes_since] for a stored result. Any other JSON is an error.
+ *
+ * Returns: (transfer full): a list of [class@ResultChange], which may be empty
+ *
+ * Since: 1.4
+ */
+GListModel *
+safeguard_result_changes_since_json (SafeguardResult *self, const char *earlier, GError **error)
+{
+  g_return_val_if_fail (SAFEGUARD_IS_RESULT (self) && self->kind != NULL, NULL);
+  g_return_val_if_fail (earlier != NULL, NULL);
+  g_return_val_if_fail (error == NULL || *error == NULL, NULL);
+
+  g_autoptr (SafeguardDocument) document
+      = safeguard_document_read_record ("earlier", earlier, strlen (earlier), error);
+  g_auto (SafeguardBrief) brief = {NULL};
+
+  if (document == NULL
+      || !safeguard_brief_read (&brief, safeguard_document_get_root (document), error))
+    return NULL;
+
+  return safeguard_result_compare (self, &brief, error);
+}
+
+/**
+ * safeguard_result_change_get_kind:
+ * @self: a change
+ *
+ * Gets what changed. For the record, it is "danger", "urgency", "level" or "status". For a
+ * checklist item, it is "new", "done", "overdue", "gone", "state", "urgency" or "moved".
+ *
+ * Returns: the kind of change
+ *
+ * Since: 1.4
+ */
+const char *
+safeguard_result_change_get_kind (SafeguardResultChange *self)
+{
+  g_return_val_if_fail (SAFEGUARD_IS_RESULT_CHANGE (self), NULL);
+
+  return self->kind;
+}
+
+/**
+ * safeguard_result_change_get_checklist_id:
+ * @self: a change
+ *
+ * Gets the id of the checklist item that changed.
+ *
+ * Returns: (nullable): the id, or %NULL if the change is to the record as a whole
+ *
+ * Since: 1.4
+ */
+const char *
+safeguard_result_change_get_checklist_id (SafeguardResultChange *self)
+{
+  g_return_val_if_fail (SAFEGUARD_IS_RESULT_CHANGE (self), NULL);
+
+  return self->checklist_id;
+}
+
+/**
+ * safeguard_result_change_get_before:
+ * @self: a change
+ *
+ * Gets the earlier value: an id such as "due", or an ISO 8601 date or time if the item moved.
+ *
+ * Returns: (nullable): the value, or %NULL if there was none
+ *
+ * Since: 1.4
+ */
+const char *
+safeguard_result_change_get_before (SafeguardResultChange *self)
+{
+  g_return_val_if_fail (SAFEGUARD_IS_RESULT_CHANGE (self), NULL);
+
+  return self->before;
+}
+
+/**
+ * safeguard_result_change_get_after:
+ * @self: a change
+ *
+ * Gets the new value, in the same form as [method@ResultChange.get_before].
+ *
+ * Returns: (nullable): the value, or %NULL if there is none
+ *
+ * Since: 1.4
+ */
+const char *
+safeguard_result_change_get_after (SafeguardResultChange *self)
+{
+  g_return_val_if_fail (SAFEGUARD_IS_RESULT_CHANGE (self), NULL);
+
+  return self->after;
+}
+
+/**
+ * safeguard_result_change_get_text:
+ * @self: a change
+ *
+ * Describes the change for people, such as "Overdue: Notify the national panel".
+ *
+ * Returns: the description
+ *
+ * Since: 1.4
+ */
+const char *
+safeguard_result_change_get_text (SafeguardResultChange *self)
+{
+  g_return_val_if_fail (SAFEGUARD_IS_RESULT_CHANGE (self), NULL);
+
+  return self->text;
+}

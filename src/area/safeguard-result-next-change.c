@@ -1,0 +1,206 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Finds when a result will change. Many rules depend on the time, so this evaluates the record at
+ * later times instead of repeating them. A lasting change is found by bisection. A temporary change
+ * is found only if it covers a time from list_times(), so a new rule of that sort may need one. */
+#include "safeguard-brief-private.h"
+
+#include "safeguard-area-import-private.h"
+#include "safeguard-area-record-private.h"
+#include "safeguard-clock-private.h"
+#include "safeguard-plan-private.h"
+
+#define NEVER G_MAXINT64
+/* The last duties to a child who is not yet born end at the age of 25. */
+#define MAX_DAYS (26 * 366)
+/* After this many times the search stops, and its answer is early. */
+#define MAX_TIMES 100
+
+typedef struct
+{
+  SafeguardAreaRecord *record;
+  const SafeguardBrief *brief;
+  gboolean is_now;
+} Search;
+
+/* If the rules reject the record, that is a change too. The caller gets the error at that time. */
+static gboolean
+has_changed (const Search *self, gint64 time)
+{
+  g_autoptr (SafeguardResult) result
+      = (self->is_now ? safeguard_area_record_evaluate_now : safeguard_area_record_evaluate_at) (
+          self->record, safeguard_moment_from_instant (time), G_MAXINT64, NULL);
+  g_autoptr (GListModel) changes
+      = result != NULL ? safeguard_result_compare (result, self->brief, NULL) : NULL;
+
+  return changes == NULL || g_list_model_get_n_items (changes) > 0;
+}
+
+/* A change may end or begin at @time, so both sides are tried. */
+static void
+add_time (GArray *times, gint64 time)
+{
+  const gint64 sides[] = {time - 1, time};
+
+  g_array_append_vals (times, sides, 2);
+}
+
+static void
+add_day (GArray *times, SafeguardDayNumber day)
+{
+  if (day == 0)
+    return;
+  add_time (times, safeguard_day_number_to_instant (day));
+  add_time (times, safeguard_day_number_to_instant (day + 1));
+}
+
+static void
+add_packs (GArray *times, const GPtrArray *packs)
+{
+  for (guint i = 0; i < packs->len; i++)
+    {
+      add_day (times, safeguard_pack_get_from (packs->pdata[i]));
+      add_day (times, safeguard_pack_get_to (packs->pdata[i]));
+    }
+}
+
+static int
+compare_times (gconstpointer a, gconstpointer b)
+{
+  return (*(const gint64 *)a > *(const gint64 *)b) - (*(const gint64 *)a < *(const gint64 *)b);
+}
+
+/* Adds the times to try, apart from those of events, and sorts them. */
+static void
+list_times (SafeguardResult *result, GArray *times)
+{
+  const GPtrArray *items = safeguard_result_peek_plan (result)->ranked;
+  const SafeguardContext *context = &result->context;
+  const SafeguardEditions *editions
+      = safeguard_catalogue_peek_editions (safeguard_area_peek_catalogue (context->area));
+  const char *areas[] = {safeguard_area_get_id (context->area), "england"};
+  /* A rule about a child's age can apply for just one year. */
+  guint max_gap = safeguard_result_get_concern (result) != NULL ? 365 : MAX_DAYS;
+  SafeguardDayNumber year_end;
+  guint year, month, day;
+
+  for (guint i = 0; i < items->len; i++)
+    {
+      const SafeguardItemParts *item = safeguard_checklist_item_peek_parts (items->pdata[i]);
+
+      add_day (times, item->due);
+      if (item->clock != NULL && item->clock->dates.due.has_time)
+        add_time (times, item->clock->dates.due.instant + 1);
+    }
+  for (guint i = 0; i < G_N_ELEMENTS (areas); i++)
+    {
+      add_packs (times, safeguard_editions_get_of (editions, areas[i]));
+      add_packs (times, safeguard_editions_get_overlays (editions, areas[i]));
+    }
+  safeguard_day_number_to_ymd (context->at.day, &year, &month, &day);
+  if (safeguard_day_number_from_ymd (month > 3 ? year + 1 : year, 3, 31, &year_end))
+    add_day (times, year_end);
+  /* Every day of the first week is tried, because some steps wait for a working day. */
+  for (guint n = 1; n < MAX_DAYS + max_gap; n += n < 7 ? 1 : MIN (n, max_gap))
+    {
+      gint64 time = safeguard_day_number_to_instant (context->at.day + MIN (n, MAX_DAYS));
+
+      g_array_append_val (times, time);
+    }
+  g_array_sort (times, compare_times);
+}
+
+/* Most changes happen at midnight, so this finds the date before the time. */
+static gint64
+bisect (const Search *self, gint64 same, gint64 changed)
+{
+  while (changed - same > 1)
+    {
+      SafeguardDayNumber first = safeguard_moment_from_instant (same).day;
+      SafeguardDayNumber last = safeguard_moment_from_instant (changed - 1).day;
+      gint64 middle = same + (changed - same) / 2;
+
+      if (first < last)
+        middle = safeguard_day_number_to_instant ((first + last + 1) / 2);
+      else if (changed == safeguard_day_number_to_instant (last + 1))
+        middle = changed - 1;
+      *(has_changed (self, middle) ? &changed : &same) = middle;
+    }
+
+  return changed;
+}
+
+static gint64
+search (const Search *self, const GArray *times, gint64 same)
+{
+  for (guint i = 0, n_tried = 0; i < times->len; i++)
+    {
+      gint64 time = g_array_index (times, gint64, i);
+
+      if (time <= same)
+        continue;
+      if (has_changed (self, time))
+        return bisect (self, same, time);
+      if (++n_tried == MAX_TIMES)
+        return time;
+      same = time;
+    }
+
+  return NEVER;
+}
+
+/**
+ * safeguard_result_dup_next_change:
+ * @self: a result
+ *
+ * Finds the first time when [method@Result.changes_since] would list a change, if the record and
+ * the packs stay the same. A scheduled job can skip the record until then. Wording and contact
+ * details can change sooner, so always evaluate a record before you show it.
+ *
+ * This evaluates the record many times, so store the answer. The answer can be early if the record
+ * has events that are dated in the future, or dozens of due dates.
+ *
+ * Returns: (transfer full) (nullable): the time, or %NULL if nothing changes in the next 26 years
+ *
+ * Since: 1.4
+ */
+GDateTime *
+safeguard_result_dup_next_change (SafeguardResult *self)
+{
+  g_return_val_if_fail (SAFEGUARD_IS_RESULT (self) && self->stored != NULL, NULL);
+
+  g_autoptr (SafeguardAreaRecord) record
+      = safeguard_area_record_new (self->context.area, self->kind, self->context.id);
+  g_autoptr (GArray) times = g_array_new (FALSE, FALSE, sizeof (gint64));
+  g_auto (SafeguardBrief) brief = {NULL};
+  const Search as_now = {record, &brief, TRUE}, as_at = {record, &brief, FALSE};
+  gint64 now = self->context.at.instant, next = NEVER;
+
+  for (guint i = 0; i < self->stored->len; i++)
+    {
+      SafeguardEvent *event = self->stored->pdata[i];
+      const SafeguardMoment *at = safeguard_event_peek_moment (event);
+
+      g_ptr_array_add (SAFEGUARD_RECORD (record)->events, g_object_ref (event));
+      if (safeguard_moment_compare (at, &self->context.at) > 0)
+        add_time (times, at->has_time ? at->instant : safeguard_day_number_to_instant (at->day));
+    }
+  safeguard_brief_init (&brief, self);
+
+  /* Future events count differently if the caller gave a time. Try each way that gives @self. */
+  gboolean may_be_now = times->len > 0 && !has_changed (&as_now, now);
+
+  list_times (self, times);
+  if (!may_be_now || !has_changed (&as_at, now))
+    next = search (&as_at, times, now);
+
+  gint64 other = may_be_now ? search (&as_now, times, now) : NEVER;
+
+  next = MIN (next, other);
+  if (next == NEVER)
+    return NULL;
+
+  SafeguardMoment moment = safeguard_moment_from_instant (next);
+  g_autoptr (GDateTime) whole = safeguard_moment_to_date_time (&moment);
+
+  return g_date_time_add (whole, next % G_USEC_PER_SEC);
+}
