@@ -24,6 +24,8 @@ const AMOUNTS = new Set([
   'so_far', 'spent', 'to_pay', 'was', 'year_before',
 ]);
 const YEARLY_AMOUNT = /^contribution_\d+$/;
+// V8 finds this several times faster than /\d{16}/.
+const LONG_NUMBER = new RegExp('\\d'.repeat(16));
 // What may stand beside a question. The library would answer in spite of some other keys, and only tell of them.
 const OPTIONS = ['on', 'at', 'known-on', 'today', 'explain', 'readings', 'lapsed', 'model', 'leave-out-unknown', 'svg'];
 // More than the library reads, so that a circle ends.
@@ -159,10 +161,10 @@ function write(value, depth = 0) {
  */
 function read(text, ofFund) {
   // No answer has a NUL, so that it can mark what was a number.
-  const exact = /\d{16}/.test(text)
+  const exact = LONG_NUMBER.test(text)
     ? text.replace(/"(?:[^"\\]|\\.)*"|-?\d{16,}(?![\d.eE])/g, found => found[0] === '"' ? found : `"\\u0000${found}"`)
     : text;
-  if (exact === text && !ofFund && !text.includes('"pence"'))
+  if (exact === text && !ofFund && !/pence"(?<="pence")/.test(text))
     return JSON.parse(text);
   return JSON.parse(exact, (key, value) => {
     if (typeof value === 'string' && value[0] === '\0')
@@ -505,9 +507,15 @@ function sizesOf(files) {
   return BigInt64Array.from(files, file => BigInt(file.data.length));
 }
 
-/** The day in England, wherever the server stands: the library itself reads no clock. */
+let lastDate = {hour: NaN, day: ''};
+
+/** The date in England, wherever the server is. Formatting is slow, and the date only changes on the hour. */
 function today() {
-  return new Intl.DateTimeFormat('sv-SE', {timeZone: 'Europe/London'}).format(new Date());
+  const time = new Date();
+  const hour = Math.floor(time.getTime() / 3600000);
+  if (hour !== lastDate.hour)
+    lastDate = {hour, day: new Intl.DateTimeFormat('sv-SE', {timeZone: 'Europe/London'}).format(time)};
+  return lastDate.day;
 }
 
 /**
@@ -534,4 +542,4 @@ function open(options = {}) {
   return new Door(checkOptions(options, ['packs']).packs);
 }
 
-module.exports = {answerBy, checkObject, checkOptions, checkText, membersOf, open, openForRecords, refuse, typeOf, write, Door, SafeguardError};
+module.exports = {answerBy, checkObject, checkOptions, checkText, membersOf, open, openForRecords, refuse, typeOf, write, Door, LONG_NUMBER, SafeguardError};

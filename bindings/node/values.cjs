@@ -2,6 +2,7 @@
 /* eslint-env node */
 'use strict';
 // The classes of a result. They ask the library for each detail when it is first read.
+const {LONG_NUMBER} = require('./door.cjs');
 /** @type {Record<string, {parent: string | null, attributes: string[][]}>} */
 const TYPES = require('./results.cjs');
 
@@ -18,7 +19,7 @@ function camelCase(name) {
  * @param {(digits: string) => unknown} convert
  */
 function parse(text, convert = BigInt) {
-  if (!/\d{16}/.test(text))
+  if (!LONG_NUMBER.test(text))
     return JSON.parse(text);
   // The library writes no NUL, so one can mark such a number.
   const marked = text.replace(/"[^"\\]*(?:\\.[^"\\]*)*"|-?\d[\d.eE+-]*/g,

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "safeguard-checklist-item-private.h"
 
+#include <string.h>
+
 #include "safeguard-clock-private.h"
 #include "safeguard-list-private.h"
 
@@ -38,7 +40,8 @@ struct _SafeguardChecklistItem
 {
   GObject parent_instance;
 
-  SafeguardItemParts parts; /* the item owns the strings */
+  SafeguardItemParts parts;
+  char *strings; /* those of @parts, in one block */
 };
 
 G_DEFINE_FINAL_TYPE (SafeguardChecklistItem, safeguard_checklist_item, G_TYPE_OBJECT)
@@ -75,12 +78,11 @@ static const glong texts[]
        TEXT (detail),     TEXT (group),    TEXT (group_label)};
 
 static void
-clear_parts (SafeguardItemParts *parts)
+clear_parts (SafeguardChecklistItem *self)
 {
-  for (guint i = 0; i < G_N_ELEMENTS (texts); i++)
-    g_free (G_STRUCT_MEMBER (char *, parts, texts[i]));
-  g_clear_object (&parts->citations);
-  g_clear_object (&parts->clock);
+  g_free (self->strings);
+  g_clear_object (&self->parts.citations);
+  g_clear_object (&self->parts.clock);
 }
 
 static void
@@ -88,7 +90,7 @@ safeguard_checklist_item_finalize (GObject *object)
 {
   SafeguardChecklistItem *self = SAFEGUARD_CHECKLIST_ITEM (object);
 
-  clear_parts (&self->parts);
+  clear_parts (self);
 
   G_OBJECT_CLASS (safeguard_checklist_item_parent_class)->finalize (object);
 }
@@ -244,20 +246,39 @@ safeguard_checklist_item_init (SafeguardChecklistItem *self)
   self->parts.state = SAFEGUARD_ITEM_STATE_LATER;
 }
 
+/* Points @parts at copies of its strings, and returns their block. An empty string becomes NULL. */
 static char *
-dup_unless_empty (const char *text)
+copy_strings (SafeguardItemParts *parts)
 {
-  return text != NULL && *text != '\0' ? g_strdup (text) : NULL;
+  gsize sizes[G_N_ELEMENTS (texts)], total = 1;
+
+  for (guint i = 0; i < G_N_ELEMENTS (texts); i++)
+    {
+      const char *text = G_STRUCT_MEMBER (char *, parts, texts[i]);
+
+      sizes[i] = text != NULL && *text != '\0' ? strlen (text) + 1 : 0;
+      total += sizes[i];
+    }
+
+  char *block = g_malloc (total), *at = block;
+
+  for (guint i = 0; i < G_N_ELEMENTS (texts); i++)
+    {
+      char **text = &G_STRUCT_MEMBER (char *, parts, texts[i]);
+
+      *text = sizes[i] > 0 ? memcpy (at, *text, sizes[i]) : NULL;
+      at += sizes[i];
+    }
+
+  return block;
 }
 
 void
 safeguard_checklist_item_set_parts (SafeguardChecklistItem *self, const SafeguardItemParts *parts)
 {
   SafeguardItemParts copy = *parts;
+  char *strings = copy_strings (&copy);
 
-  for (guint i = 0; i < G_N_ELEMENTS (texts); i++)
-    G_STRUCT_MEMBER (char *, &copy, texts[i])
-        = dup_unless_empty (G_STRUCT_MEMBER (char *, &copy, texts[i]));
   if (copy.clock != NULL)
     g_object_ref (copy.clock);
   if (copy.citations != NULL && g_list_model_get_n_items (copy.citations) > 0)
@@ -270,7 +291,8 @@ safeguard_checklist_item_set_parts (SafeguardChecklistItem *self, const Safeguar
   if (copy.suggested && copy.state == SAFEGUARD_ITEM_STATE_OVERDUE)
     copy.state = SAFEGUARD_ITEM_STATE_DUE;
   copy.suggested = copy.suggested && copy.due != 0;
-  clear_parts (&self->parts);
+  clear_parts (self);
+  self->strings = strings;
   self->parts = copy;
 }
 

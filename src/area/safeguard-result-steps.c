@@ -91,6 +91,33 @@ meets (SafeguardClock *clock, const char *type, const char *to)
   return FALSE;
 }
 
+/* A step can outlive its result. */
+typedef struct
+{
+  SafeguardFields *fields;
+  const SafeguardKind *kind;
+  SafeguardPolicy *policy;
+} Form;
+
+static char *
+form_to_schema (gpointer data)
+{
+  const Form *form = data;
+
+  return safeguard_fields_to_schema (form->fields, form->kind,
+                                     &(SafeguardContext){.policy = form->policy});
+}
+
+static void
+free_form (gpointer data)
+{
+  Form *form = data;
+
+  safeguard_fields_unref (form->fields);
+  g_object_unref (form->policy);
+  g_free (form);
+}
+
 void
 safeguard_result_add_step (SafeguardResult *self,
                            GPtrArray *out,
@@ -99,14 +126,17 @@ safeguard_result_add_step (SafeguardResult *self,
 {
   const GPtrArray *due = safeguard_list_peek_all (safeguard_result_get_due (self));
   SafeguardClock *met = NULL;
+  Form *form = g_new (Form, 1);
 
+  *form = (Form){safeguard_fields_ref ((SafeguardFields *)fields), self->kind,
+                 g_object_ref (self->context.policy)};
   for (guint i = 0; met == NULL && i < due->len; i++)
     if (meets (due->pdata[i], fields->type,
                step != NULL ? safeguard_next_step_get_to (step) : NULL))
       met = due->pdata[i];
   g_ptr_array_add (out, safeguard_next_step_new_form (
                             step, fields->type, fields->title,
-                            safeguard_fields_to_schema (fields, self->kind, &self->context), met));
+                            (SafeguardStepForm){form_to_schema, form, free_form}, met));
 }
 
 static gboolean

@@ -88,9 +88,12 @@ safeguard_london_offset (gint64 seconds)
       (SafeguardDayNumber)(SAFEGUARD_FIRST_DAY_OF_1970 + seconds / SAFEGUARD_SECONDS_A_DAY), &year,
       &month, &day);
 
-  return seconds >= change_in (year, G_DATE_MARCH) && seconds < change_in (year, G_DATE_OCTOBER)
-             ? 3600
-             : 0;
+  if (month == G_DATE_MARCH)
+    return seconds >= change_in (year, month) ? 3600 : 0;
+  if (month == G_DATE_OCTOBER)
+    return seconds < change_in (year, month) ? 3600 : 0;
+
+  return month > G_DATE_MARCH && month < G_DATE_OCTOBER ? 3600 : 0;
 }
 
 GDateTime *

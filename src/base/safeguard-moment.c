@@ -244,6 +244,17 @@ safeguard_day_number_to_iso (SafeguardDayNumber number)
   return text;
 }
 
+/* Returns the end of the digits. */
+static char *
+put_digits (char *at, guint number)
+{
+  if (number >= 10)
+    at = put_digits (at, number / 10);
+  *at = (char)('0' + number % 10);
+
+  return at + 1;
+}
+
 /* English always: a date in a ruling must not change with the server's locale. */
 char *
 safeguard_day_number_to_text (SafeguardDayNumber number)
@@ -255,8 +266,17 @@ safeguard_day_number_to_text (SafeguardDayNumber number)
 
   safeguard_day_number_to_ymd (number, &year, &month, &day);
 
-  return g_strdup_printf ("%s %u %s %u", weekdays[safeguard_day_number_weekday (number) - 1], day,
-                          months[month - 1], year);
+  /* printf() takes several times as long. */
+  char text[32], *at = g_stpcpy (text, weekdays[safeguard_day_number_weekday (number) - 1]);
+
+  *at++ = ' ';
+  at = put_digits (at, day);
+  *at++ = ' ';
+  at = g_stpcpy (at, months[month - 1]);
+  *at++ = ' ';
+  *put_digits (at, year) = '\0';
+
+  return g_strdup (text);
 }
 
 GDate *

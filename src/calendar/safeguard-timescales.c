@@ -249,7 +249,7 @@ safeguard_timescales_find (SafeguardTimescales *self, const char *id, GError **e
     {
       SafeguardTimescaleRule *rule = g_ptr_array_index (self->rules, i);
 
-      if (strcmp (rule->id, id) == 0)
+      if (*rule->id == *id && strcmp (rule->id, id) == 0)
         return rule;
     }
 

@@ -103,6 +103,7 @@ struct _SafeguardDecisionTable
   SafeguardRowTerms *terms;
   SafeguardPartition *partition;
   GArray *ranks;
+  guint8 *used; /* for each fact, whether a row mentions it */
   SafeguardEngine engine;
   gsize alike; /* worked out when somebody first asks: see safeguard-alike.c */
 };

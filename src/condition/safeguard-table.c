@@ -52,6 +52,18 @@ safeguard_table_row_clear (SafeguardTableRow *row)
 }
 
 static void
+mark_used (SafeguardTable *self, const SafeguardCondition *condition)
+{
+  if (condition == NULL)
+    return;
+  if (condition->kind <= SAFEGUARD_CONDITION_CHOICE)
+    self->used[condition->fact] = TRUE;
+  else
+    for (guint i = 0; i < condition->n_parts; i++)
+      mark_used (self, condition->parts[i]);
+}
+
+static void
 list_ranks (SafeguardTable *self)
 {
   for (guint i = 0; i < self->n_rows; i++)
@@ -308,8 +320,14 @@ new_unfilled (SafeguardVocabulary *vocabulary,
   self->n_rows = n_rows;
   self->n_row_words = (n_rows + 63) / 64;
   self->rows = g_new0 (SafeguardTableRow, n_rows + 1);
+  self->used = g_new0 (guint8, self->partition->n_facts);
   for (guint i = 0; i < n_rows; i++)
-    copy_row (&self->rows[i], &ordered[i]);
+    {
+      copy_row (&self->rows[i], &ordered[i]);
+      mark_used (self, ordered[i].condition);
+      for (guint j = 0; j < ordered[i].n_readings; j++)
+        mark_used (self, ordered[i].readings[j].condition);
+    }
   list_ranks (self);
   safeguard_engine_build (self);
 
@@ -366,6 +384,7 @@ safeguard_table_free (SafeguardTable *self)
       g_free ((char *)self->rows[i].id);
     }
   g_free (self->rows);
+  g_free (self->used);
   safeguard_engine_clear (&self->engine);
   g_free ((guint *)self->alike);
   g_array_unref (self->ranks);
@@ -418,31 +437,8 @@ safeguard_table_get_ranks (const SafeguardTable *self, guint *n_ranks)
   return (const gint32 *)(void *)self->ranks->data;
 }
 
-static gboolean
-mentions (const SafeguardCondition *condition, guint fact)
-{
-  if (condition == NULL)
-    return FALSE;
-  if (condition->kind <= SAFEGUARD_CONDITION_CHOICE)
-    return condition->fact == fact;
-  for (guint i = 0; i < condition->n_parts; i++)
-    if (mentions (condition->parts[i], fact))
-      return TRUE;
-
-  return FALSE;
-}
-
 gboolean
 safeguard_table_uses (const SafeguardTable *self, guint fact)
 {
-  for (guint i = 0; i < self->n_rows; i++)
-    {
-      if (mentions (self->rows[i].condition, fact))
-        return TRUE;
-      for (guint j = 0; j < self->rows[i].n_readings; j++)
-        if (mentions (self->rows[i].readings[j].condition, fact))
-          return TRUE;
-    }
-
-  return FALSE;
+  return fact < self->partition->n_facts && self->used[fact];
 }

@@ -31,7 +31,8 @@ struct _SafeguardNextStep
   char *by_name;
   SafeguardStepAnswer answer;
   GListModel *citations;
-  char *schema;          /* or NULL */
+  SafeguardStepForm form;
+  char *schema;          /* NULL until it is read */
   SafeguardClock *clock; /* or NULL */
   char *checklist_id;    /* or NULL */
 };
@@ -59,6 +60,8 @@ safeguard_next_step_finalize (GObject *object)
   g_free (self->holder_name);
   g_free (self->by_name);
   g_clear_object (&self->citations);
+  if (self->form.data != NULL)
+    self->form.free_data (self->form.data);
   g_free (self->schema);
   g_free (self->checklist_id);
   g_clear_object (&self->clock);
@@ -188,14 +191,17 @@ safeguard_next_step_new (const SafeguardProcedure *procedure,
 }
 
 SafeguardNextStep *
-safeguard_next_step_new_form (
-    SafeguardNextStep *step, const char *act, const char *name, char *schema, SafeguardClock *clock)
+safeguard_next_step_new_form (SafeguardNextStep *step,
+                              const char *act,
+                              const char *name,
+                              SafeguardStepForm form,
+                              SafeguardClock *clock)
 {
   SafeguardNextStep *self = g_object_new (SAFEGUARD_TYPE_NEXT_STEP, NULL);
 
   self->act = g_strdup (act);
   self->name = g_strdup (name);
-  self->schema = schema;
+  self->form = form;
   g_set_object (&self->clock, clock);
   self->holder_name = g_strdup (step != NULL ? step->holder_name : "");
   self->by_name = g_strdup (step != NULL ? step->by_name : "");
@@ -236,6 +242,9 @@ const char *
 safeguard_next_step_get_schema (SafeguardNextStep *self)
 {
   g_return_val_if_fail (SAFEGUARD_IS_NEXT_STEP (self), NULL);
+
+  if (self->form.data != NULL && g_once_init_enter (&self->schema))
+    g_once_init_leave (&self->schema, self->form.to_schema (self->form.data));
 
   return self->schema;
 }
@@ -424,7 +433,7 @@ safeguard_next_step_write (gpointer step, SafeguardJson *builder)
   safeguard_json_add_text (builder, "holder_name", self->holder_name);
   safeguard_json_add_nick (builder, "answer", SAFEGUARD_TYPE_STEP_ANSWER, (int)self->answer);
   safeguard_json_add_list (builder, "citations", self->citations, safeguard_citation_write);
-  if (self->schema != NULL)
+  if (safeguard_next_step_get_schema (self) != NULL)
     {
       g_autoptr (SafeguardDocument) schema
           = safeguard_document_read ("schema", self->schema, strlen (self->schema), NULL);

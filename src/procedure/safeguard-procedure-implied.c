@@ -18,8 +18,8 @@ only_starts_clocks (const SafeguardProcedure *self, const char *act)
       if (rule->national != NULL)
         rule = rule->national;
       /* A step must not stop the stage's own timescale from starting. */
-      if (safeguard_timescale_rule_find_told (rule, "stage") == NULL
-          && g_strv_contains ((const char *const *)rule->met_by, act))
+      if (g_strv_contains ((const char *const *)rule->met_by, act)
+          && safeguard_timescale_rule_find_told (rule, "stage") == NULL)
         return FALSE;
       starts = starts
                || (rule->start.kind != SAFEGUARD_START_DUE_OF && rule->start.events != NULL

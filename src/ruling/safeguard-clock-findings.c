@@ -6,6 +6,7 @@
 #include "safeguard-finding-private.h"
 #include "safeguard-gap-private.h"
 #include "safeguard-list-private.h"
+#include "safeguard-summary-findings-private.h"
 #include "safeguard-policy-difference-private.h"
 #include "safeguard-timescales-private.h"
 
@@ -464,14 +465,21 @@ add_doubts (SafeguardClock *clock, GPtrArray *findings)
                                                       due, "clock", name, NULL));
   if (clock->dates.due.range != 0)
     g_ptr_array_add (findings, make_range_finding (clock, &clock->dates.due));
-  if (due != NULL && clock->rule->after_hours >= 0 && !clock->started.has_time
-      && !clock->dates.due.has_time && clock->dates.due.from == clock->started.day
-      && clock->state != SAFEGUARD_CLOCK_STATE_MET)
-    g_ptr_array_add (findings, safeguard_finding_new ("start-assumed-within-hours", NULL, NULL,
-                                                      "name", name, NULL));
+  safeguard_clock_add_assumed_start (clock, findings);
   if (safeguard_clock_is_start_doubled (clock))
     g_ptr_array_add (findings,
                      safeguard_finding_new ("doubled-hour", NULL, NULL, "name", name, NULL));
+}
+
+void
+safeguard_clock_add_assumed_start (SafeguardClock *clock, GPtrArray *findings)
+{
+  if (clock->dates.due.day != 0 && clock->rule->after_hours >= 0 && !clock->started.has_time
+      && !clock->dates.due.has_time && clock->dates.due.from == clock->started.day
+      && clock->state != SAFEGUARD_CLOCK_STATE_MET)
+    g_ptr_array_add (findings,
+                     safeguard_finding_new ("start-assumed-within-hours", NULL, NULL, "name",
+                                            safeguard_clock_get_name (clock), NULL));
 }
 
 void

@@ -164,7 +164,12 @@ free_source (gpointer data)
 SafeguardStepSource *
 safeguard_summary_step_get_source (SafeguardSummaryStep *step)
 {
-  GQuark quark = g_quark_from_static_string ("safeguard-step-source");
+  static gsize key;
+
+  if (g_once_init_enter (&key))
+    g_once_init_leave (&key, g_quark_from_static_string ("safeguard-step-source"));
+
+  GQuark quark = (GQuark)key;
   SafeguardStepSource *source = g_object_get_qdata (G_OBJECT (step), quark);
 
   if (source == NULL)

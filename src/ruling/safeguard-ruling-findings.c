@@ -4,6 +4,7 @@
 #include "safeguard-clock-findings-private.h"
 #include "safeguard-finding-private.h"
 #include "safeguard-list-private.h"
+#include "safeguard-summary-findings-private.h"
 #include "safeguard-model-left-out-private.h"
 #include "safeguard-clock-private.h"
 
@@ -208,6 +209,12 @@ add_replaced (const SafeguardLayers *layers, const SafeguardPack *pack, GPtrArra
 
 #define DAYS_OF_A_YEAR 365
 
+static gboolean
+is_old (const SafeguardLayers *layers, const SafeguardReadInPart *part)
+{
+  return safeguard_layers_get_on (layers) > part->read + DAYS_OF_A_YEAR;
+}
+
 /* Of an area's own document that was read in part: what to open, and after a year that it is old.
  */
 static void
@@ -218,7 +225,7 @@ add_read_in_part (const SafeguardLayers *layers, GPtrArray *findings)
   if (part == NULL)
     return;
 
-  gboolean old = safeguard_layers_get_on (layers) > part->read + DAYS_OF_A_YEAR;
+  gboolean old = is_old (layers, part);
   g_autofree char *when = safeguard_day_number_to_text (part->read);
   g_autofree char *document = part->url != NULL ? g_strdup_printf ("%s, %s", part->title, part->url)
                                                 : g_strdup (part->title);
@@ -314,4 +321,19 @@ safeguard_ruling_add_common_findings (const SafeguardLayers *layers,
   add_layer_findings (layers, findings);
   safeguard_ruling_add_replaced_findings (layers, sections, clocks, findings);
   add_unverified_findings (clocks, findings);
+}
+
+void
+safeguard_ruling_add_caveat_findings (const SafeguardLayers *layers,
+                                      GListModel *clocks,
+                                      GPtrArray *findings)
+{
+  const SafeguardReadInPart *part = safeguard_pack_get_in_part (safeguard_layers_get_own (layers));
+
+  for (guint i = 0; i < g_list_model_get_n_items (clocks); i++)
+    safeguard_clock_add_assumed_start (safeguard_list_peek (clocks, i), findings);
+  add_overlay_holidays (layers, "calendar.one-offs", "date", clocks, findings);
+  add_overlay_holidays (layers, "calendar.moves", "to", clocks, findings);
+  if (part != NULL && is_old (layers, part))
+    add_read_in_part (layers, findings);
 }

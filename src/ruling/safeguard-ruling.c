@@ -5,6 +5,7 @@
 #include "safeguard-gap-private.h"
 #include "safeguard-json-private.h"
 #include "safeguard-list-private.h"
+#include "safeguard-summary-findings-private.h"
 #include "safeguard-old-text-private.h"
 #include "safeguard-question-private.h"
 #include "safeguard-ruling-findings-private.h"
@@ -392,14 +393,22 @@ peek_decided (SafeguardRuling *self)
   return peek (self, &self->decided, SAFEGUARD_TYPE_LOCAL_DECISION, make_decided);
 }
 
+static void
+add_old_text (SafeguardRuling *self, GPtrArray *findings)
+{
+  static const char *const escalation[] = {"escalation", NULL};
+  gboolean is_dispute = g_strcmp0 (SAFEGUARD_RULING_GET_CLASS (self)->kind, "dispute") == 0;
+
+  safeguard_old_text_add_finding (self->layers, is_dispute ? escalation : sections_of (self),
+                                  findings);
+}
+
 static GPtrArray *
 make_findings (SafeguardRuling *self)
 {
   if (self->parts != NULL)
     return safeguard_ruling_combine_findings (self);
 
-  static const char *const escalation[] = {"escalation", NULL};
-  gboolean is_dispute = g_strcmp0 (SAFEGUARD_RULING_GET_CLASS (self)->kind, "dispute") == 0;
   GPtrArray *findings = g_ptr_array_copy (safeguard_ruling_peek_own_findings (self),
                                           safeguard_list_copy_object, NULL);
 
@@ -407,10 +416,24 @@ make_findings (SafeguardRuling *self)
                                          safeguard_list_peek_all (peek_decided (self)), findings);
   safeguard_ruling_add_common_findings (self->layers, sections_of (self), peek_clocks (self),
                                         findings);
-  safeguard_old_text_add_finding (self->layers, is_dispute ? escalation : sections_of (self),
-                                  findings);
+  add_old_text (self, findings);
 
   return findings;
+}
+
+GListModel *
+safeguard_ruling_list_summary_findings (SafeguardRuling *self)
+{
+  if (self->parts != NULL || safeguard_ruling_peek_own_findings (self)->len == 0)
+    return safeguard_ruling_get_findings (self);
+
+  GPtrArray *findings = g_ptr_array_copy (safeguard_ruling_peek_own_findings (self),
+                                          safeguard_list_copy_object, NULL);
+
+  safeguard_ruling_add_caveat_findings (self->layers, peek_clocks (self), findings);
+  add_old_text (self, findings);
+
+  return safeguard_list_new_take (SAFEGUARD_TYPE_FINDING, findings);
 }
 
 static GPtrArray *
