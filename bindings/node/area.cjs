@@ -8,6 +8,8 @@ const {classes, parse, readWhen, Result} = require('./values.cjs');
 
 // The library keeps a longer record between requests, so that adding an event does not read all the others.
 const MAX_SENT_LENGTH = 2000;
+// Most of the text of these lists is citations and forms, which are fetched when one is first read.
+const SHALLOW_LISTS = ['due', 'next_steps', 'checklist'];
 const NOT_IN_PAYLOAD = ['id', 'type', 'at', 'by', 'recorded'];
 
 /**
@@ -118,16 +120,57 @@ class Revision {
   ask(verb, keys) {
     if (this.start.length <= MAX_SENT_LENGTH)
       return this.client.ask(verb, `${keys},"input":${this.text()}`);
-    try {
-      if (this.token)
-        return this.client.ask(verb, `${keys},"kept":"${this.token}"`);
-    } catch (error) {
-      if (!(error instanceof SafeguardError) || error.code !== 'unknown-entry' || error.path !== 'kept')
-        throw error;
-    }
+    const answer = this.askKept(verb, keys, this.token);
+    if (answer)
+      return answer;
     this.token = this.client.ask('open', `${this.client.now()},"keep":true`, this.text()).kept;
     return this.client.ask(verb, `${keys},"kept":"${this.token}"`);
   }
+
+  /**
+   * Returns null if the library does not have the record.
+   * @param {string} verb
+   * @param {string} keys
+   * @param {string} [token]
+   */
+  askKept(verb, keys, token) {
+    try {
+      return token ? this.client.ask(verb, `${keys},"kept":"${token}"`) : null;
+    } catch (error) {
+      if (!(error instanceof SafeguardError) || error.code !== 'unknown-entry' || error.path !== 'kept')
+        throw error;
+      return null;
+    }
+  }
+}
+
+/**
+ * Returns a function that gets the details of one result. The library keeps its latest results, and evaluates an older one again.
+ * @param {Revision} revision
+ * @param {string} times
+ */
+function fetchResult(revision, times) {
+  /** @type {string | undefined} */
+  let token;
+  /** @type {Record<string, Record<string, unknown>[]>} */
+  const lists = {};
+  const ask = (/** @type {string} */ path, detail = '') => {
+    const keys = `${times},"attribute":"${path}"${detail}`;
+    const answer = revision.askKept('evaluate', keys, token) ?? revision.ask('evaluate', `${keys},"keep":true`);
+    token = answer.kept ?? token;
+    return answer;
+  };
+  return (/** @type {string} */ path, /** @type {unknown} */ earlier = undefined) => {
+    if (earlier !== undefined)
+      return ask(path, textKey('earlier', earlier)).changes;
+    const [name, ...rest] = path.split('.');
+    if (SHALLOW_LISTS.includes(name) && rest.length === 2) {
+      const item = (lists[name] ??= ask(name).value)[Number(rest[0])];
+      if (rest[1] in item)
+        return item[rest[1]];
+    }
+    return ask(path, SHALLOW_LISTS.includes(path) ? ',"shallow":true' : '').value;
+  };
 }
 
 class AreaEvent {
@@ -293,9 +336,7 @@ class AreaRecord {
       ({at, known} = checkOptions(at, ['at', 'known']));
     const revision = this.#revision;
     const keys = revision.client.now() + optionalKey('at', at) + optionalKey('known', known);
-    const fetch = (/** @type {string} */ path, /** @type {unknown} */ earlier = undefined) => earlier === undefined
-      ? revision.ask('evaluate', `${keys},"attribute":"${path}"`).value
-      : revision.ask('evaluate', `${keys},"attribute":"${path}"${textKey('earlier', earlier)}`).changes;
+    const fetch = fetchResult(revision, keys);
     return new Result({summary: fetch('summary')}, fetch, '');
   }
 

@@ -12,13 +12,14 @@ typedef enum
   RECURSIVE = 1 << 2,
   NULLABLE = 1 << 3,
   OWNED = 1 << 4,
+  NESTED = 1 << 5,
 } Flags;
 
 typedef struct
 {
   SafeguardJson *json;
   const char *path; /* the part that is still to be followed */
-  gboolean is_whole;
+  SafeguardDetail detail;
   gboolean is_nested; /* inside a RECURSIVE attribute */
   gboolean is_found;
 } Walk;
@@ -45,7 +46,9 @@ enter (Walk *walk, gboolean is_seeking, const char *name, Flags flags)
       return TRUE;
     }
   if ((flags & (LATER | METHOD | RECURSIVE)) != 0
-      && (!walk->is_whole || ((flags & RECURSIVE) != 0 && walk->is_nested)))
+      && (walk->detail != SAFEGUARD_DETAIL_WHOLE || ((flags & RECURSIVE) != 0 && walk->is_nested)))
+    return FALSE;
+  if ((flags & NESTED) != 0 && walk->detail == SAFEGUARD_DETAIL_SHALLOW)
     return FALSE;
   safeguard_json_set_name (walk->json, name);
 
@@ -193,7 +196,7 @@ write_Object (Walk *walk, gpointer self, gboolean is_seeking)
 #define DATE(name, get, flags) VALUE (name, flags, put_date (walk->json, get (self), flags))
 #define TIME(name, get, flags) VALUE (name, flags, put_time (walk->json, get (self), flags))
 #define VARIANT(name, get, flags) VALUE (name, flags, put_variant (walk->json, get (self), flags))
-#define JSON TEXT
+#define JSON(name, get, flags) TEXT (name, get, (flags) | NESTED)
 #define BOOLEAN(name, get, flags)                                                                  \
   VALUE (name, flags, safeguard_json_put_boolean (walk->json, get (self)))
 #define INTEGER(name, get, flags)                                                                  \
@@ -203,9 +206,9 @@ write_Object (Walk *walk, gpointer self, gboolean is_seeking)
          safeguard_json_put_text (                                                                 \
              walk->json, safeguard_enum_get_id (safeguard_##type##_get_type (), (int)get (self))))
 #define OBJECT(name, get, flags, Type)                                                             \
-  ATTRIBUTE (name, flags, put_object (walk, get (self), flags, write_##Type))
+  ATTRIBUTE (name, (flags) | NESTED, put_object (walk, get (self), flags, write_##Type))
 #define LIST(name, get, flags, Type)                                                               \
-  ATTRIBUTE (name, flags, put_list (walk, get (self), flags, write_##Type))
+  ATTRIBUTE (name, (flags) | NESTED, put_list (walk, get (self), flags, write_##Type))
 #define VALUE(name, flags, put) ATTRIBUTE (name, flags, if (*walk->path == '\0') put)
 
 #define TYPE(Type, Parent) static void write_##Type (Walk *, gpointer, gboolean);
@@ -232,10 +235,10 @@ write_Object (Walk *walk, gpointer self, gboolean is_seeking)
 gboolean
 safeguard_object_write_attribute (gpointer object,
                                   const char *path,
-                                  gboolean is_whole,
+                                  SafeguardDetail detail,
                                   SafeguardJson *json)
 {
-  Walk walk = {.json = json, .path = path, .is_whole = is_whole};
+  Walk walk = {.json = json, .path = path, .detail = detail};
 
   if (G_IS_LIST_MODEL (object))
     put_list (&walk, object, NOW, write_PolicyItem);

@@ -78,8 +78,9 @@ safeguard_door_arrangements (SafeguardRequest *request, SafeguardJson *json, GEr
   safeguard_door_begin_answer (json);
   safeguard_json_set_name (json, "value");
 
-  gboolean is_found
-      = safeguard_object_write_attribute (value, path != NULL ? path : "", is_whole, json);
+  gboolean is_found = safeguard_object_write_attribute (
+      value, path != NULL ? path : "", is_whole ? SAFEGUARD_DETAIL_WHOLE : SAFEGUARD_DETAIL_USUAL,
+      json);
 
   if (!is_compact && SAFEGUARD_IS_RULING (value))
     {

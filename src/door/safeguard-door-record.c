@@ -476,14 +476,14 @@ evaluate (Opened *self, GError **error)
 
 /* Returns FALSE if the result has no such attribute. */
 static gboolean
-write_attribute (Opened *self, const char *attribute, gboolean is_whole, SafeguardJson *json)
+write_attribute (Opened *self, const char *attribute, SafeguardDetail detail, SafeguardJson *json)
 {
   SafeguardResult *result = self->held->result;
 
   safeguard_door_begin_answer (json);
   safeguard_json_set_name (json, "value");
 
-  gboolean is_found = safeguard_object_write_attribute (result, attribute, is_whole, json);
+  gboolean is_found = safeguard_object_write_attribute (result, attribute, detail, json);
 
   if (!self->is_compact)
     {
@@ -554,7 +554,10 @@ safeguard_door_record_evaluate (SafeguardRequest *request, SafeguardJson *builde
 {
   g_auto (Opened) self = {.request = request, .is_compact = get_flag (request, "compact")};
   const char *attribute = get_text (request, "attribute");
-  gboolean is_whole = get_flag (request, "whole");
+  SafeguardDetail part
+      = get_flag (request, "shallow") ? SAFEGUARD_DETAIL_SHALLOW : SAFEGUARD_DETAIL_USUAL;
+  SafeguardDetail detail = get_flag (request, "whole") ? SAFEGUARD_DETAIL_WHOLE : part;
+  gboolean keeps = get_flag (request, "keep");
   gboolean with_checklist = get_flag (request, "with-checklist");
   gboolean with_tables = get_flag (request, "with-tables");
   gboolean with_workbook = get_flag (request, "with-workbook");
@@ -574,7 +577,7 @@ safeguard_door_record_evaluate (SafeguardRequest *request, SafeguardJson *builde
       else
         safeguard_ruling_write (SAFEGUARD_RULING (result), builder, request->explain);
     }
-  else if (!write_attribute (&self, attribute, is_whole, builder))
+  else if (!write_attribute (&self, attribute, detail, builder))
     return safeguard_field_error (error, SAFEGUARD_ERROR_WRONG_VALUE, "attribute", NULL,
                                   "the result has no such attribute");
   if (earlier != NULL && !write_changes (result, earlier, builder, error))
@@ -587,6 +590,12 @@ safeguard_door_record_evaluate (SafeguardRequest *request, SafeguardJson *builde
     return FALSE;
   if (with_form)
     safeguard_concern_form_write (result, builder);
+  if (keeps && self.held->token == NULL)
+    {
+      self.held->token = safeguard_make_random_id ();
+    }
+  if (keeps)
+    safeguard_json_add_text (builder, "kept", self.held->token);
 
   return TRUE;
 }

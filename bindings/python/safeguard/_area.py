@@ -27,6 +27,8 @@ Fields = Mapping[str, Any]
 
 # The library keeps a longer record between requests, so that adding an event does not read all the others.
 _MAX_SENT_LENGTH = 2000
+# Most of the text of these lists is citations and forms, which are fetched when one is first read.
+_SHALLOW_LISTS = frozenset(('due', 'next_steps', 'checklist'))
 _PLAIN_TYPES = frozenset((str, bool, int))
 _write_plain = json.JSONEncoder(separators=(',', ':'), check_circular=False).encode
 
@@ -215,12 +217,53 @@ class _Revision:
         while True:
             if self.token is None:
                 self.token = self.area._ask('open', self.area._now() + ',"keep":true', self.text().encode())['kept']
-            try:
-                return self.area._ask(verb, f'{keys},"kept":"{self.token}"')
-            except Error as error:
-                if (error.code, error.path) != ('unknown-entry', 'kept'):
-                    raise
-                self.token = None
+            answer = self.ask_kept(verb, keys, self.token)
+            if answer is not None:
+                return answer
+            self.token = None
+
+    def ask_kept(self, verb: str, keys: str, token: Optional[str]) -> Optional[Dict[str, Any]]:
+        """Returns None if the library does not have the record."""
+        try:
+            return None if token is None else self.area._ask(verb, f'{keys},"kept":"{token}"')
+        except Error as error:
+            if (error.code, error.path) != ('unknown-entry', 'kept'):
+                raise
+            return None
+
+
+class _Evaluation:
+    """Gets the details of one result. The library keeps its latest results, and evaluates an older one again."""
+
+    __slots__ = ('_revision', '_keys', '_token', '_lists')
+
+    def __init__(self, revision: _Revision, keys: str) -> None:
+        self._revision = revision
+        self._keys = keys
+        self._token: Optional[str] = None
+        self._lists: Dict[str, List[Dict[str, Any]]] = {}
+
+    def fetch(self, path: str, is_whole: bool, earlier: Optional[str] = None) -> Any:
+        if earlier is not None:
+            return self._ask(path, _text('earlier', earlier), 'changes')
+        if is_whole:
+            return self._ask(path, ',"whole":true')
+        name, *rest = path.split('.')
+        if name in _SHALLOW_LISTS and len(rest) == 2:
+            if name not in self._lists:
+                self._lists[name] = self._ask(name, '')
+            item = self._lists[name][int(rest[0])]
+            if rest[1] in item:
+                return item[rest[1]]
+        return self._ask(path, ',"shallow":true' if path in _SHALLOW_LISTS else '')
+
+    def _ask(self, path: str, detail: str, member: str = 'value') -> Any:
+        keys = f'{self._keys},"attribute":"{path}"{detail}'
+        answer = self._revision.ask_kept('evaluate', keys, self._token)
+        if answer is None:
+            answer = self._revision.ask('evaluate', keys + ',"keep":true')
+            self._token = answer['kept']
+        return answer[member]
 
 
 class AreaRecord:
@@ -290,13 +333,7 @@ class AreaRecord:
         keys = revision.area._now()
         if at is not None or known is not None:
             keys += _when('at', at) + _when('known', known)
-
-        def fetch(path: str, is_whole: bool, earlier: Optional[str] = None) -> Any:
-            if earlier is not None:
-                return revision.ask('evaluate', f'{keys},"attribute":"{path}"{_text("earlier", earlier)}')['changes']
-            whole = ',"whole":true' if is_whole else ''
-            return revision.ask('evaluate', f'{keys},"attribute":"{path}"{whole}')['value']
-
+        fetch = _Evaluation(revision, keys).fetch
         return Result({'summary': fetch('summary', False)}, fetch)
 
     def document(self, name: str, format: Optional[str] = None, to: Optional[str] = None,

@@ -64,8 +64,8 @@ class Attribute(Generic[T]):
         return value if value is None or self._convert is None else self._convert(value, owner, name)
 
     def __get__(self, owner: Optional[Value], _type: Optional[type] = None) -> T:
-        value: Any = self if owner is None else self.read(owner)
-        return cast(T, value)
+        value: T = cast(T, self) if owner is None else self.read(owner)
+        return value
 
 
 class Method(Attribute[Callable[[], T]]):
