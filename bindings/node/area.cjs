@@ -328,6 +328,32 @@ class AreaRecord {
   }
 
   /**
+   * @param {string} id
+   * @param {string} reason
+   * @param {object | null} [fields]
+   */
+  erase(id, reason, fields) {
+    this.#change(`,"type":"erased"${textKey('corrects', id)}${textKey('reason', reason)}`, fields);
+  }
+
+  /**
+   * @param {string} name
+   * @param {unknown} value
+   */
+  setExtra(name, value) {
+    textKey('name', name);
+    const {client} = this.#revision;
+    const answer = this.#revision.ask('open', `${client.now()},"fields":{${write(name)}:${write(value)}}`);
+    this.#revision = new Revision(client, answer.record_text.slice(0, -']}'.length), answer);
+  }
+
+  /** @param {string} name */
+  findExtra(name) {
+    textKey('name', name);
+    return name.startsWith('x-') ? parse(this.toJson())[name] ?? null : null;
+  }
+
+  /**
    * @param {any} [at] or an object with `at` and `known`
    * @param {unknown} [known]
    */
@@ -379,7 +405,8 @@ class AreaRecord {
     }
     const answer = old.ask('add', old.client.now() + keys + written);
     // JavaScript joins long strings without copying them.
-    this.#revision = new Revision(old.client, `${old.start}${old.number > 0 ? ',' : ''}${answer.event_text}`, answer);
+    const start = answer.record_text?.slice(0, -']}'.length) ?? `${old.start}${old.number > 0 ? ',' : ''}${answer.event_text}`;
+    this.#revision = new Revision(old.client, start, answer);
     return answer.event_id;
   }
 }

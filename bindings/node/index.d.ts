@@ -989,6 +989,12 @@ export class AreaRecord {
   add(type: string, fields?: Fields | null): string;
   /** Changes the given fields of an event. An empty string removes a field. */
   correct(id: string, reason: string, fields: Fields): void;
+  /** Removes an event, its corrections and anything derived from it, for good. The fields can have `recorded-by` and `only`. */
+  erase(id: string, reason: string, fields?: Fields | null): void;
+  /** Stores a JSON value with the record. `null` removes it. */
+  setExtra(name: `x-${string}`, value: unknown): void;
+  /** Returns one of your own members of the record, or `null`. */
+  findExtra(name: `x-${string}`): unknown;
   /** Retracts an event that was entered by mistake. The fields can have `recorded-by`. */
   retract(id: string, reason: string, fields?: Fields | null): void;
   /** Applies the area's rules. It ignores events after `at`, and entries recorded after `known`. */

@@ -21,7 +21,9 @@ MEMBERS = {
         **{name: f'@overload\ndef {name}(self, id: str, reason: str, fields: _Fields = ..., /, **named: _Field) '
                  '-> bool: ...\n'
                  f'@overload\ndef {name}(self, id: str, /, *, reason: str, **named: _Field) -> bool: ...'
-           for name in ('correct', 'retract')},
+           for name in ('correct', 'retract', 'erase')},
+        'set_extra': 'def set_extra(self, name: str, value: Any) -> bool: ...',
+        'find_extra': 'def find_extra(self, name: str) -> Any: ...',
         'describe': 'def describe(self, type: str) -> dict[str, Any]: ...',
         'current_events': '@property\ndef current_events(self) -> Tuple["Event", ...]: ...',
         'as_known': 'def as_known(self, known: Union[str, datetime.date]) -> "AreaRecord": ...',

@@ -91,6 +91,22 @@ gboolean safeguard_area_record_correct (SafeguardAreaRecord *self,
                                         GVariant *fields,
                                         GError **error);
 
+SAFEGUARD_AVAILABLE_IN_1_4
+gboolean safeguard_area_record_erase (SafeguardAreaRecord *self,
+                                      const char *id,
+                                      const char *reason,
+                                      GVariant *fields,
+                                      GError **error);
+
+SAFEGUARD_AVAILABLE_IN_1_4
+gboolean safeguard_area_record_set_extra (SafeguardAreaRecord *self,
+                                          const char *name,
+                                          const char *value,
+                                          GError **error);
+
+SAFEGUARD_AVAILABLE_IN_1_4
+char *safeguard_area_record_find_extra (SafeguardAreaRecord *self, const char *name);
+
 SAFEGUARD_AVAILABLE_IN_1_3
 gboolean safeguard_area_record_retract (SafeguardAreaRecord *self,
                                         const char *id,

@@ -6,6 +6,7 @@
 
 #include "safeguard-actions-private.h"
 #include "safeguard-document-write-private.h"
+#include "safeguard-erasure-private.h"
 #include "safeguard-error-danger-private.h"
 #include "safeguard-event-draft-private.h"
 #include "safeguard-event-fields-private.h"
@@ -101,17 +102,10 @@ describe (SafeguardAreaRecord *self,
   return NULL;
 }
 
-/* Finds the event to correct or retract. */
-static SafeguardEvent *
-find_replaced (SafeguardAreaRecord *self, const SafeguardEventChange *change, GError **error)
+static gboolean
+check_id_and_reason (SafeguardAreaRecord *self, const SafeguardEventChange *change, GError **error)
 {
-  SafeguardEvent *event
-      = safeguard_history_find (safeguard_area_record_peek_history (self), change->corrects);
-
-  if (event == NULL && safeguard_record_has_id (SAFEGUARD_RECORD (self), change->corrects))
-    safeguard_field_error_with_remedy (error, SAFEGUARD_ERROR_UNKNOWN_ENTRY, "id",
-                                       "Add a new event instead.", "the event has been retracted");
-  else if (event == NULL)
+  if (!safeguard_record_has_id (SAFEGUARD_RECORD (self), change->corrects))
     safeguard_field_error (error, SAFEGUARD_ERROR_UNKNOWN_ENTRY, "id", NULL,
                            "the record has no event with this id");
   else if (change->reason == NULL || change->reason[strspn (change->reason, " \t\r\n")] == '\0')
@@ -121,7 +115,23 @@ find_replaced (SafeguardAreaRecord *self, const SafeguardEventChange *change, GE
     safeguard_field_error (error, SAFEGUARD_ERROR_NOT_UTF8, "reason", NULL,
                            "the reason is not valid UTF-8");
   else
-    return event;
+    return TRUE;
+
+  return FALSE;
+}
+
+/* Finds the event to correct or retract. */
+static SafeguardEvent *
+find_replaced (SafeguardAreaRecord *self, const SafeguardEventChange *change, GError **error)
+{
+  SafeguardEvent *event
+      = safeguard_history_find (safeguard_area_record_peek_history (self), change->corrects);
+
+  if (event != NULL || !safeguard_record_has_id (SAFEGUARD_RECORD (self), change->corrects))
+    return check_id_and_reason (self, change, error) ? event : NULL;
+  safeguard_field_error_with_remedy (error, SAFEGUARD_ERROR_UNKNOWN_ENTRY, "id",
+                                     "Add a new event instead.",
+                                     "the event has been retracted or erased");
 
   return NULL;
 }
@@ -177,6 +187,21 @@ check (SafeguardAreaRecord *self,
                                                             : NULL);
 }
 
+gboolean
+safeguard_area_record_check_removal (SafeguardAreaRecord *self,
+                                     SafeguardEvent *event,
+                                     SafeguardMoment now,
+                                     GError **error)
+{
+  g_autoptr (SafeguardPolicy) policy = find_policy (self, event, now.day, now.day, error);
+  SafeguardContext context = make_context (self, policy, now);
+  SafeguardEventParts parts = {.type = SAFEGUARD_EVENT_RETRACTED, .when = now};
+  g_autoptr (SafeguardEvent) retraction
+      = policy != NULL ? safeguard_event_make (&parts, error) : NULL;
+
+  return retraction != NULL && check (self, &context, retraction, event, error);
+}
+
 static SafeguardEvent *
 make_change (SafeguardAreaRecord *self, SafeguardEventChange *change, GError **error)
 {
@@ -194,6 +219,11 @@ make_change (SafeguardAreaRecord *self, SafeguardEventChange *change, GError **e
   /* Read under the lock, so that entries are recorded in order. */
   if (change->now.day == 0)
     change->now = safeguard_area_get_now (self->area);
+  if (change->corrects != NULL && g_strcmp0 (type, SAFEGUARD_EVENT_ERASED) == 0)
+    return check_id_and_reason (self, change, error)
+                   && (id = choose_id (self, change, error)) != NULL
+               ? safeguard_erasure_apply (self, change, id, error)
+               : NULL;
   if (change->corrects != NULL)
     {
       if ((replaced = find_replaced (self, change, error)) == NULL)
@@ -240,7 +270,22 @@ safeguard_area_record_change (SafeguardAreaRecord *self,
   return event;
 }
 
-static SafeguardEvent *
+/* Returns a copy of the event's id that lasts as long as the record, even after an erasure. */
+static const char *
+change_and_keep_id (SafeguardAreaRecord *self, SafeguardEventChange change, GError **error)
+{
+  SAFEGUARD_HOLD_RECORD (self);
+  SafeguardEvent *event = make_change (self, &change, error);
+  GStringChunk *ids = g_object_get_data (G_OBJECT (self), "safeguard-ids");
+
+  if (ids == NULL)
+    g_object_set_data_full (G_OBJECT (self), "safeguard-ids", ids = g_string_chunk_new (128),
+                            (GDestroyNotify)g_string_chunk_free);
+
+  return event != NULL ? g_string_chunk_insert (ids, safeguard_event_get_id (event)) : NULL;
+}
+
+static const char *
 change_with (SafeguardAreaRecord *self,
              SafeguardEventChange change,
              GVariant *fields,
@@ -248,20 +293,22 @@ change_with (SafeguardAreaRecord *self,
 {
   g_autoptr (GVariant) owned = fields != NULL ? g_variant_ref_sink (fields) : NULL;
   g_autoptr (SafeguardDocument) read = safeguard_fields_read_variant (owned, error);
-  SafeguardEvent *event = NULL;
+  const char *id = NULL;
 
   if (read != NULL)
     {
       change.fields = safeguard_document_get_root (read);
-      event = safeguard_area_record_change (self, &change, error);
+      id = change_and_keep_id (self, change, error);
     }
   else
     safeguard_error_name_event (error, change.corrects == NULL ? change.type : NULL,
                                 change.corrects);
-  if (event == NULL)
+  if (id == NULL)
     safeguard_error_add_event_danger (error, self->area, change.type, owned, read);
+  else
+    safeguard_area_record_notify (self);
 
-  return event;
+  return id;
 }
 
 gboolean
@@ -335,9 +382,7 @@ safeguard_area_record_add (SafeguardAreaRecord *self,
   g_return_val_if_fail (type != NULL, NULL);
   g_return_val_if_fail (error == NULL || *error == NULL, NULL);
 
-  SafeguardEvent *event = change_with (self, (SafeguardEventChange){.type = type}, fields, error);
-
-  return event != NULL ? safeguard_event_get_id (event) : NULL;
+  return change_with (self, (SafeguardEventChange){.type = type}, fields, error);
 }
 
 /**
@@ -402,6 +447,41 @@ safeguard_area_record_retract (
                           .type = SAFEGUARD_EVENT_RETRACTED, .corrects = id, .reason = reason},
                       fields, error)
          != NULL;
+}
+
+/**
+ * safeguard_area_record_erase:
+ * @self: a record
+ * @id: the id of the event, or of one of its corrections
+ * @reason: the reason, which is stored. Do not put personal data in it
+ * @fields: (nullable): `recorded-by`, `only` and any fields of your own, as an `a{sv}`. A floating
+ * reference is consumed
+ * @error: return location for an error
+ *
+ * Removes an event for good, with its corrections and anything derived from it, such as a note's
+ * suggestions and their reviews. Each leaves a marker with its id, and the revision goes up.
+ * Erasing the event again changes nothing. Discard any earlier results, which keep their content.
+ *
+ * If `only` lists text fields, the event stays, and those fields become "Erased" in every version.
+ * This also works where the event cannot be removed, such as in a fund's locked period.
+ *
+ * Errors: those of [method@AreaRecord.retract], except that a retracted event can be erased.
+ *
+ * Returns: %TRUE if the event is erased
+ *
+ * Since: 1.4
+ */
+gboolean
+safeguard_area_record_erase (
+    SafeguardAreaRecord *self, const char *id, const char *reason, GVariant *fields, GError **error)
+{
+  g_return_val_if_fail (IS_USABLE (self), FALSE);
+  g_return_val_if_fail (id != NULL && reason != NULL, FALSE);
+  g_return_val_if_fail (error == NULL || *error == NULL, FALSE);
+
+  SafeguardEventChange change = {.type = SAFEGUARD_EVENT_ERASED, .corrects = id, .reason = reason};
+
+  return change_with (self, change, fields, error) != NULL;
 }
 
 SafeguardFields *

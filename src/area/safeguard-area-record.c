@@ -12,8 +12,8 @@
  *
  * The events of one concern, incident, dispute, meeting, fund or audit.
  *
- * Get a record from [method@Area.create] or [method@Area.load]. Nothing in it is ever changed or
- * removed: a correction is a further event, so you can reproduce any earlier result.
+ * Get a record from [method@Area.create] or [method@Area.load]. A correction is a further event, so
+ * you can reproduce any earlier result. Only [method@AreaRecord.erase] removes anything.
  *
  * ```c
  * GVariant *entered = g_variant_new_parsed ("{'at': <'2026-12-12'>}");

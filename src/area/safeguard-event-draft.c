@@ -83,7 +83,9 @@ write_given (Draft *self, const SafeguardNode *value, GHashTable *seen, Safeguar
   if (!g_hash_table_add (seen, (gpointer)name))
     return safeguard_field_error (&self->error, SAFEGUARD_ERROR_DUPLICATE_KEY, name, NULL,
                                   "the field is given twice, under two names");
-  if (safeguard_value_is_empty (value) || (field != NULL && field->is_derived))
+  if (field != NULL ? safeguard_value_is_empty (value) || field->is_derived
+                    : safeguard_node_is_nothing (value)
+                          || (value->kind == SAFEGUARD_NODE_SCALAR && *value->text == '\0'))
     return TRUE;
   safeguard_json_set_name (json, name);
   if (field == NULL)

@@ -3,6 +3,7 @@
 
 #include <string.h>
 
+#include "safeguard-erasure-private.h"
 #include "safeguard-history-head-private.h"
 #include "safeguard-history-steal-private.h"
 #include "safeguard-record-private.h"
@@ -100,7 +101,7 @@ safeguard_history_apply (SafeguardHistory *self, SafeguardEvent *stored)
                        ? GPOINTER_TO_UINT (g_hash_table_lookup (self->positions, corrects))
                        : self->slots->len + 1;
 
-  if (position == 0)
+  if (position == 0 || safeguard_event_is_erasure (stored))
     return;
   g_hash_table_insert (self->positions, g_strdup (safeguard_event_get_id (stored)),
                        GUINT_TO_POINTER (position));

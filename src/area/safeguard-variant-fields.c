@@ -14,6 +14,7 @@ typedef struct
   GVariant *fields;
   const char *problem; /* with the first value that cannot be stored; or NULL */
   char *field;         /* that has that value */
+  gboolean is_own;     /* the field that is being read starts with "x-" */
 } Reading;
 
 static void
@@ -49,6 +50,8 @@ write_container (Reading *self, GVariant *value, SafeguardJson *json)
 
       if (is_map)
         safeguard_json_set_name (json, g_variant_get_string (key, NULL));
+      if (value == self->fields)
+        self->is_own = g_str_has_prefix (g_variant_get_string (key, NULL), "x-");
       write_value (self, is_map ? member : child, json);
       if (self->problem != NULL && value == self->fields)
         self->field = g_variant_dup_string (key, NULL);
@@ -87,6 +90,8 @@ write_value (Reading *self, GVariant *value, SafeguardJson *json)
       inner = g_variant_n_children (value) > 0 ? g_variant_get_child_value (value, 0) : NULL;
       if (inner != NULL)
         write_value (self, inner, json);
+      else if (self->is_own)
+        safeguard_json_put_plain (json, "null");
       else
         safeguard_json_put_text (json, "");
       break;

@@ -4,12 +4,13 @@
 
 #include <string.h>
 
-#include "safeguard-area-record-private.h"
+#include "safeguard-area-format-private.h"
 #include "safeguard-attributes-private.h"
 #include "safeguard-brief-private.h"
 #include "safeguard-concern-form-private.h"
 #include "safeguard-documents-private.h"
 #include "safeguard-door-files-private.h"
+#include "safeguard-erasure-private.h"
 #include "safeguard-event-fields-private.h"
 #include "safeguard-event-types-private.h"
 #include "safeguard-fields-schema-private.h"
@@ -235,6 +236,24 @@ write_opened (Opened *self, gboolean with_current, SafeguardJson *json)
     safeguard_json_add_list (json, "current_events", current, safeguard_event_write);
 }
 
+static gboolean
+set_extras (Opened *self, GError **error)
+{
+  const SafeguardNode *fields = safeguard_node_get (self->request->root, "fields");
+
+  if (fields == NULL)
+    return TRUE;
+  safeguard_node_is_map (fields, self->request->log);
+  if (self->held == NULL)
+    safeguard_node_require (self->request->root, "input", self->request->log);
+  if (!safeguard_request_check (self->request, error) || self->held == NULL
+      || !safeguard_area_record_merge_extras (self->held->record, fields, error))
+    return FALSE;
+  g_clear_pointer (&self->held->token, g_free);
+
+  return TRUE;
+}
+
 gboolean
 safeguard_door_record_open (SafeguardRequest *request, SafeguardJson *builder, GError **error)
 {
@@ -254,6 +273,8 @@ safeguard_door_record_open (SafeguardRequest *request, SafeguardJson *builder, G
         "an id can only be given for a new record");
   if (self.held == NULL && kind != NULL
       && !set_record (&self, safeguard_area_create (self.area, kind, id, error)))
+    return FALSE;
+  if (!set_extras (&self, error))
     return FALSE;
 
   safeguard_door_begin_answer (builder);
@@ -290,6 +311,7 @@ read_change (SafeguardRequest *request, SafeguardEventChange *change, GError **e
                                                  "a new event cannot have a separate reason");
 
   return change->type == NULL || strcmp (change->type, SAFEGUARD_EVENT_RETRACTED) == 0
+         || strcmp (change->type, SAFEGUARD_EVENT_ERASED) == 0
          || safeguard_field_error_with_remedy (error, SAFEGUARD_ERROR_WRONG_VALUE, "type",
                                                "Leave out the type.",
                                                "a correction cannot change the type of an event");
@@ -324,10 +346,20 @@ safeguard_door_record_add (SafeguardRequest *request, SafeguardJson *builder, GE
   /* Both belong to the revision before. */
   g_clear_pointer (&self.held->token, g_free);
   g_clear_object (&self.held->result);
+  if (safeguard_event_is_erasure (event))
+    safeguard_door_drop_held (request->door, self.held->record->id);
 
   safeguard_door_begin_answer (builder);
   safeguard_json_add_text (builder, "event_id", safeguard_event_get_id (event));
   write_record (&self, builder);
+  /* Adding such an event to the caller's copy would not be enough. */
+  if (safeguard_event_get_format (event) > 1
+      && (self.is_compact || safeguard_node_get (request->root, "kept") != NULL))
+    {
+      g_autofree char *text = safeguard_area_record_to_json (self.held->record);
+
+      safeguard_json_add_text (builder, "record_text", text);
+    }
   if (self.is_compact)
     {
       g_autofree char *text = safeguard_event_to_json (event);
@@ -340,8 +372,9 @@ safeguard_door_record_add (SafeguardRequest *request, SafeguardJson *builder, GE
       safeguard_event_write (event, builder);
       if (change.fields != NULL)
         safeguard_request_hear (request, change.fields);
-      safeguard_answer_summary_printf (
-          request, builder, "%s", "The event is added. Evaluate the record to see what to do.");
+      safeguard_answer_summary_printf (request, builder,
+                                       "The event is %s. Evaluate the record to see what to do.",
+                                       safeguard_event_is_erasure (event) ? "erased" : "added");
     }
   safeguard_json_end_object (builder);
 

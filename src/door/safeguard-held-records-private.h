@@ -22,5 +22,7 @@ G_DEFINE_AUTOPTR_CLEANUP_FUNC (SafeguardHeldRecord, safeguard_held_record_free)
 /* Removes the record with @token from @door, so that only one thread uses it. Returns NULL if there
  * is none. (transfer full) */
 SafeguardHeldRecord *safeguard_door_take_held (SafeguardDoor *door, const char *token);
+/* Drops every held revision of the record with @id. */
+void safeguard_door_drop_held (SafeguardDoor *door, const char *id);
 /* Takes @held, which has a token. The records that were used longest ago may be dropped. */
 void safeguard_door_hold (SafeguardDoor *door, SafeguardHeldRecord *held);

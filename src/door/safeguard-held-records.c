@@ -54,6 +54,21 @@ safeguard_door_take_held (SafeguardDoor *door, const char *token)
   return found;
 }
 
+void
+safeguard_door_drop_held (SafeguardDoor *door, const char *id)
+{
+  g_autoptr (GPtrArray) dropped = new_list (); /* freed outside the lock */
+
+  G_LOCK (held);
+  GPtrArray *list = peek_list (door);
+
+  for (guint i = list->len; i-- > 0;)
+    if (g_str_equal (safeguard_area_record_get_id (((SafeguardHeldRecord *)list->pdata[i])->record),
+                     id))
+      g_ptr_array_add (dropped, g_ptr_array_steal_index (list, i));
+  G_UNLOCK (held);
+}
+
 static guint
 count_events (const SafeguardHeldRecord *held)
 {

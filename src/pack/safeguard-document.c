@@ -100,13 +100,18 @@ leave_out_nothing (SafeguardDocument *document, SafeguardNode *node)
   for (SafeguardNode *child = (SafeguardNode *)node->first, *next; child != NULL; child = next)
     {
       next = (SafeguardNode *)child->next;
-      if (node->kind == SAFEGUARD_NODE_MAP && says_nothing (child))
+
+      /* An application's own values are kept exactly. */
+      gboolean is_own = child->key != NULL && child->key[0] == 'x' && child->key[1] == '-';
+
+      if (!is_own && node->kind == SAFEGUARD_NODE_MAP && says_nothing (child))
         {
           node->n_children--;
           keep_left_out (document, child);
           continue;
         }
-      leave_out_nothing (document, child);
+      if (!is_own)
+        leave_out_nothing (document, child);
       *end = child;
       end = &child->next;
     }

@@ -144,6 +144,50 @@ test_format_1 (void)
     }
 }
 
+/* The id and the index of actions must not point into an erased event. */
+static void
+test_erasure (void)
+{
+  g_autoptr (SafeguardAreaRecord) record = load_kept ("fund");
+
+  for (guint i = 0; i < 3; i++)
+    {
+      const char *id = safeguard_area_record_add (
+          record, "action-agreed",
+          FIELDS (
+              "{'action': <'Z9'>, 'what': <'Call'>, 'owner': <'police'>, 'due': <'2027-03-01'>}"),
+          NULL);
+      g_autofree char *copy = g_strdup (id);
+
+      g_assert_true (
+          safeguard_area_record_correct (record, id, "Typo", FIELDS ("{'what': <'Write'>}"), NULL));
+      g_assert_true (safeguard_area_record_erase (record, id, "Wrong record", NULL, NULL));
+      g_assert_cmpstr (id, ==, copy);
+    }
+
+  g_autofree char *saved = safeguard_area_record_to_json (record);
+
+  g_assert_null (strstr (saved, "Z9"));
+}
+
+static void
+test_extras (void)
+{
+  static const char *const malformed[] = {"", "1, 2", "{", "\"open"};
+  g_autoptr (SafeguardAreaRecord) record = load_kept ("fund");
+
+  g_assert_true (
+      safeguard_area_record_set_extra (record, "x-a", "{\"b\": null, \"c\": 1.50}", NULL));
+  for (guint i = 0; i < G_N_ELEMENTS (malformed); i++)
+    g_assert_false (safeguard_area_record_set_extra (record, "x-a", malformed[i], NULL));
+
+  g_autofree char *value = safeguard_area_record_find_extra (record, "x-a");
+
+  g_assert_cmpstr (value, ==, "{\"b\":null,\"c\":1.50}");
+  g_assert_true (safeguard_area_record_set_extra (record, "x-a", NULL, NULL));
+  g_assert_null (safeguard_area_record_find_extra (record, "x-a"));
+}
+
 static void
 test_corrections (void)
 {
@@ -515,6 +559,8 @@ main (int argc, char **argv)
       return 0;
     }
   g_test_init (&argc, &argv, NULL);
+  g_test_add_func ("/area/erasure", test_erasure);
+  g_test_add_func ("/area/extras", test_extras);
   g_test_add_func ("/area/format-1", test_format_1);
   g_test_add_func ("/area/corrections", test_corrections);
   g_test_add_func ("/area/retractions", test_retractions);

@@ -79,6 +79,15 @@ await test('a correction moves the due date, and null removes a field', () => {
     assertEqual([record.area.id, record.id, record.kind, record.revision], ['leeds', 'r-1', 'incident', 5]);
 });
 
+await test('erasing keeps own members and other events', () => {
+    const record = makeIncident('2026-12-11'), own = {tags: [], team: null};
+    record.set_extra('x-own', own);
+    record.add('notification-sent', {'x-own': own});
+    record.erase('e2', 'Wrong child');
+    assertEqual(record.currentEvents.map(event => event.id), ['e1', 'e3']);
+    assertEqual([record.find_extra('x-own'), JSON.parse(record.to_json()).events[2]['x-own'], record.find_extra('x-other')], [own, own, null]);
+});
+
 await test('a date means its end', () => {
     const record = leeds.create('incident');
     record.add('authority-aware', {at: new Date('2026-06-01T22:30:00Z')});

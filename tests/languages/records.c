@@ -48,6 +48,7 @@ change (SafeguardAreaRecord *record, JsonObject *step, GError **error)
     }
 
   return (g_str_equal (action, "correct") ? safeguard_area_record_correct
+          : g_str_equal (action, "erase") ? safeguard_area_record_erase
                                           : safeguard_area_record_retract) (
              record, get_text (step, "id"), get_text (step, "reason"), fields, error)
              ? g_strdup_printf ("{\"revision\": %u}", safeguard_area_record_get_revision (record))

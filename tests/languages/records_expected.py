@@ -43,7 +43,7 @@ def request_of(step):
     if step['do'] == 'add':
         return {'verb': 'record-add', 'type': step['type'], 'fields': step['fields']}
     return {'verb': 'record-add', 'corrects': step['id'], 'reason': step['reason'], 'fields': step['fields'],
-            **({'type': 'retracted'} if step['do'] == 'retract' else {})}
+            **{'correct': {}, 'retract': {'type': 'retracted'}, 'erase': {'type': 'erased'}}[step['do']]}
 
 
 def as_requests(with_packs=True):

@@ -95,6 +95,15 @@ class Records(unittest.TestCase):
                          [('first', None), ('second', 'Told by the police'), ('third', None)])
         self.assertEqual(len(record.current_events), 1)
 
+    def test_erasing_keeps_own_members_and_other_events(self):
+        record, own = make_incident(), {'tags': [], 'team': None}
+        record.set_extra('x-own', own)
+        record.add('notification-sent', x_own=own)
+        record.erase('e2', 'Wrong child', recorded_by='u-1')
+        self.assertEqual([event.id for event in record.current_events], ['e1', 'e3'])
+        self.assertEqual((record.find_extra('x-own'), record.events[2]['x-own'], record.find_extra('x-other')),
+                         (own, own, None))
+
     def test_a_date_means_its_end(self):
         record = LEEDS.create('incident')
         record.add('authority-aware', at=datetime.datetime(2026, 6, 1, 23, 30))

@@ -133,14 +133,15 @@ def a_corrected_record_equals_one_typed_correctly(history: History) -> Faults:
 
 
 @invariant(share=0.3)
-def adding_then_retracting_changes_nothing(history: History) -> Faults:
+def adding_then_retracting_or_erasing_changes_nothing(history: History) -> Faults:
     rng = random.Random(str(history.today))
     for step in rng.sample(history.result.next_steps, min(2, len(history.result.next_steps))):
         if after := history.try_add(step.act, fill(step.schema, history.today, rng, 0.5)):
-            undone = after.with_entry(Entry(after.entries[-1].id, 'retract', {}, history.today))
-            yield from differences(history, undone)
-            if undone.text != history.text:
-                yield step.act, undone.text
+            for act in ('retract', 'erase'):
+                undone = after.with_entry(Entry(after.entries[-1].id, act, {}, history.today))
+                yield from differences(history, undone)
+                if undone.text != history.text:
+                    yield f'{act} {step.act}', undone.text
 
 
 @invariant('incident', 'dispute', 'concern', share=0.4)

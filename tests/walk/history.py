@@ -66,7 +66,7 @@ def door_of(setting: Setting) -> safeguard.Door:
 
 @dataclass(frozen=True, eq=False)
 class Entry:
-    """One call that changes a record. `act` is a type of event, or "correct" or "retract"."""
+    """One call that changes a record. `act` is a type of event, or "correct", "retract" or "erase"."""
     id: str
     act: str
     fields: Json
@@ -76,8 +76,8 @@ class Entry:
         MovingArea.today = self.entered
         if self.act == 'correct':
             record.correct(self.id, 'Typing mistake', self.fields)
-        elif self.act == 'retract':
-            record.retract(self.id, 'Wrong record')
+        elif self.act in ('retract', 'erase'):
+            getattr(record, self.act)(self.id, 'Wrong record')
         else:
             record.add(self.act, {**self.fields, 'id': self.id})
 

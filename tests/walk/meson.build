@@ -16,5 +16,7 @@ test('walk-summaries', python, args: files('test_summaries.py'), depends: libsaf
   suite: ['languages', 'walk'], timeout: 300)
 test('walk-accepted-funds', python, args: files('test_accepted_funds.py'), depends: libsafeguard, env: language_env,
   suite: ['languages', 'walk'], timeout: 300)
+test('walk-erasure', python, args: files('test_erasure.py'), depends: libsafeguard, env: language_env,
+  suite: ['languages', 'walk'], timeout: 300)
 test('walk-year', python, args: files('test_year.py'), depends: libsafeguard, env: language_env,
   suite: ['languages', 'walk'], timeout: 300)

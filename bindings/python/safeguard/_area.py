@@ -48,6 +48,17 @@ def _when(name: str, value: Optional[When]) -> str:
     return ',' + written.text[1:-1]
 
 
+def _write_exactly(value: Fields) -> str:
+    """Keeps plain JSON as it is, including 3.0. Other values, such as dates, are converted as in a request."""
+    try:
+        return json.dumps(value, allow_nan=False)
+    except (TypeError, ValueError, RecursionError):
+        written = Written(value)
+    if written.faults:
+        raise written.faults[0]
+    return written.text
+
+
 def _make_id() -> str:
     """A random UUID, in a fraction of the time that the module uuid takes."""
     digits = os.urandom(16).hex()
@@ -114,8 +125,10 @@ class Area:
         id = _make_id()
         return AreaRecord(self, {**empty, 'id': id, 'record_text': empty['record_text'].replace(empty['id'], id)})
 
-    def load(self, json: Union[str, bytes], kind: Optional[str] = None) -> AreaRecord:
+    def load(self, json: Union[str, bytes, Fields], kind: Optional[str] = None) -> AreaRecord:
         """Loads a record saved with `to_json()`. With `kind`, it also converts one of the command's older files."""
+        if isinstance(json, Mapping):
+            json = _write_exactly(json)
         if not isinstance(json, (str, bytes)):
             raise refusal('wrong-type', f'expected a stored record, but found {type(json).__name__}', 'json')
         keys = ('' if kind is None else _text('kind', kind)) + (',"keep":true' if len(json) > _MAX_SENT_LENGTH else '')
@@ -327,6 +340,25 @@ class AreaRecord:
         """Retracts an event that was entered by mistake. The fields can have `recorded_by`."""
         self._change(',"type":"retracted"' + _text('corrects', id) + _text('reason', reason), fields, named)
 
+    def erase(self, id: str, reason: str, fields: Optional[Fields] = None, /, **named: Any) -> None:
+        """Removes an event, its corrections and anything derived from it. This cannot be undone.
+
+        The fields can have `recorded_by`, and `only` to erase a list of text fields and keep the event.
+        """
+        self._change(',"type":"erased"' + _text('corrects', id) + _text('reason', reason), fields, named)
+
+    def set_extra(self, name: str, value: Any) -> None:
+        """Stores a JSON value with the record, under a name that starts with 'x-'. None removes it."""
+        _text('name', name)
+        keys = f'{self.area._now()},"fields":{_write_exactly({name: value})}'
+        with self._lock:
+            self._replace_text(self._revision.ask('open', keys))
+
+    def find_extra(self, name: str) -> Any:
+        """Returns one of your own members of the record, or None."""
+        _text('name', name)
+        return json.loads(self.to_json()).get(name) if name.startswith('x-') else None
+
     def evaluate(self, at: Optional[When] = None, known: Optional[When] = None) -> Result:
         """Applies the area's rules. It ignores events after `at`, and entries recorded after `known`."""
         revision = self._revision
@@ -377,11 +409,18 @@ class AreaRecord:
             return error.danger
         return None
 
+    def _replace_text(self, answer: Dict[str, Any]) -> None:
+        text: str = answer['record_text']
+        self._revision = _Revision(self.area, [text[:-len(']}')]], len(text), answer)
+
     def _change(self, keys: str, fields: Optional[Fields], named: Dict[str, Any]) -> str:
         written = self._write_fields(keys, fields, named)
         with self._lock:
             old = self._revision
             answer = old.ask('add', f'{old.area._now()}{keys},"fields":{written}')
+            if 'record_text' in answer:
+                self._replace_text(answer)
+                return str(answer['event_id'])
             part = (',' if old.number else '') + answer['event_text']
             old.parts[old.n_parts:] = [part]
             self._revision = _Revision(old.area, old.parts, old.length + len(part), answer)

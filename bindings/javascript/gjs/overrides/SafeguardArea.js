@@ -71,7 +71,7 @@ function toVariant(name, value) {
     if (value instanceof Variant)
         return value;
     if (value === null || value === undefined)
-        return Variant.new_string('');
+        return new Variant('ms', null);
     if (typeof value === 'string')
         return Variant.new_string(wholeText(name, value));
     if (typeof value === 'boolean')
@@ -194,8 +194,10 @@ function adaptArea({Area, Arrangements, Catalogue}) {
 /** @param {any} prototype */
 function adaptRecord(prototype) {
     replace(prototype, 'add', (add, type, fields) => add(type, pack(fields)));
-    for (const name of ['correct', 'retract'])
+    for (const name of ['correct', 'retract', 'erase'])
         replace(prototype, name, (change, id, reason, fields) => change(id, reason, pack(fields)));
+    replace(prototype, 'set_extra', (set, name, value) => set(name, toJson(value ?? null)));
+    replace(prototype, 'find_extra', (find, name) => JSON.parse(find(name)));
     replace(prototype, 'describe', (describe, type) => JSON.parse(describe(type)));
     replace(prototype, 'document', (document, name, format, to, at) => {
         if (isPlainObject(to))

@@ -31,8 +31,10 @@ def _whole_text(name: str, text: str) -> str:
 def _to_variant(name: str, value: Any) -> Any:
     """`value` has only the types that values.payload() returns."""
     variant = GLib.Variant
-    if value is None or isinstance(value, str):
-        return variant.new_string(_whole_text(name, value or ''))
+    if value is None:
+        return variant.new_maybe(_ITEM_TYPE, None)
+    if isinstance(value, str):
+        return variant.new_string(_whole_text(name, value))
     if hasattr(value, 'value_nick'):
         return variant.new_string(value.value_nick)
     if isinstance(value, bool):
@@ -216,6 +218,7 @@ def _adapt_area(klass: Any) -> None:
 def _adapt_record(klass: Any) -> None:
     add_variant, correct_variant, retract_variant, describe_text = \
         klass.add, klass.correct, klass.retract, klass.describe
+    erase_variant, set_text, find_text = klass.erase, klass.set_extra, klass.find_extra
     evaluate_at, make_document = klass.evaluate, klass.document
 
     def add(self: Any, type: Optional[str] = None, fields: Fields = None, /, **named: Any) -> Any:
@@ -232,6 +235,17 @@ def _adapt_record(klass: Any) -> None:
         id, reason = _argument('id', id, named), _argument('reason', reason, named)
         return retract_variant(self, id, reason, _pack(fields, named))
 
+    def erase(self: Any, id: Optional[str] = None, reason: Optional[str] = None, fields: Fields = None, /,
+              **named: Any) -> Any:
+        id, reason = _argument('id', id, named), _argument('reason', reason, named)
+        return erase_variant(self, id, reason, _pack(fields, named))
+
+    def set_extra(self: Any, name: str, value: Any) -> Any:
+        return set_text(self, name, json.dumps(value, allow_nan=False))
+
+    def find_extra(self: Any, name: str) -> Any:
+        return json.loads(find_text(self, name) or 'null')
+
     def describe(self: Any, type: str) -> Any:
         return json.loads(describe_text(self, type))
 
@@ -241,9 +255,9 @@ def _adapt_record(klass: Any) -> None:
     def document(self: Any, name: str, format: Optional[str] = None, to: Optional[str] = None, at: Any = None) -> Any:
         return make_document(self, name, format, to, _time('at', at))
 
-    for method in (add, correct, retract, describe, evaluate, document):
+    for method in (add, correct, retract, erase, set_extra, find_extra, describe, evaluate, document):
         _replace(klass, method)  # type: ignore[arg-type]
-    for name in ('add', 'correct', 'retract', 'describe', 'document', 'evaluate'):
+    for name in ('add', 'correct', 'retract', 'erase', 'set_extra', 'describe', 'document', 'evaluate'):
         setattr(klass, name, _with_path(getattr(klass, name)))
     klass.current_events = property(lambda self: self.dup_current_events(), doc=klass.dup_current_events.__doc__)
     klass.__reduce_ex__ = lambda self, _protocol: (_reload, (self.area, self.to_json()))

@@ -211,7 +211,7 @@ export class AreaRecord {
   /** @param {object} request */
   async #change(request) {
     const answer = await this.#ask('add', {...request, compact: true});
-    const text = `${this.text.slice(0, -END.length)}${this.revision > 0 ? ',' : ''}${answer.event_text}${END}`;
+    const text = answer.record_text ?? `${this.text.slice(0, -END.length)}${this.revision > 0 ? ',' : ''}${answer.event_text}${END}`;
     return new AreaRecord(this.#library, {...this.#opened, revision: answer.revision, record_text: text});
   }
 }

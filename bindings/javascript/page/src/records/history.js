@@ -84,9 +84,11 @@ function entry(view, event, seen) {
 function corrections(view) {
   const stored = view.record.events;
   const byId = new Map(stored.map(event => [event.id, event]));
-  const lines = stored.filter(event => event.corrects).map(event => {
+  const lines = stored.filter(event => event.corrects || event.erases).map(event => {
     const earlier = byId.get(event.corrects) ?? event;
     const who = [event.recorded && ` on ${dayInWords(event.recorded, 'short')}`, event['recorded-by'] && ` by ${event['recorded-by']}`];
+    if (event.erases)
+      return element('li', {class: 'sg-typed'}, `Erased${who.filter(Boolean).join('')}. Reason: ${event[WHY]}`);
     return element('li', {class: 'sg-typed'}, `${event.type === 'retracted' ? 'Removed' : 'Corrected'}${who.filter(Boolean).join('')}. `
       + `First entered as ${eventTitle(view, earlier)}. Reason: ${event[WHY]}`);
   });

@@ -1,0 +1,29 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#pragma once
+
+#include "safeguard-area-record-private.h"
+
+/* An erasure is added to the end of a record, and a marker takes the place of each event that it
+ * removes. Both have this type, and neither is part of the history. */
+#define SAFEGUARD_EVENT_ERASED "erased"
+
+/* Whether @event is an erasure or a marker. */
+gboolean safeguard_event_is_erasure (SafeguardEvent *event);
+
+/* Hold the record's lock for these functions. */
+
+/* Returns the erasure, borrowed from the record. A new one gets @id. */
+SafeguardEvent *safeguard_erasure_apply (SafeguardAreaRecord *record,
+                                         const SafeguardEventChange *change,
+                                         const char *id,
+                                         GError **error);
+/* A full record still has room to erase each of its events. */
+gboolean safeguard_erasure_check_room (SafeguardAreaRecord *record, GError **error);
+/* Checks that the rules accept the record without @event, which is in its history. */
+gboolean safeguard_area_record_check_removal (SafeguardAreaRecord *self,
+                                              SafeguardEvent *event,
+                                              SafeguardMoment now,
+                                              GError **error);
+
+/* The data of a record that indexes its agreed actions. It borrows from the events. */
+#define SAFEGUARD_ACTION_INDEX_KEY "safeguard-agreed-actions"

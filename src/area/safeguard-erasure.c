@@ -1,0 +1,370 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Erasing an event. This is the only change that rewrites stored events. */
+#include "safeguard-erasure-private.h"
+
+#include <string.h>
+
+#include "safeguard-area-import-private.h"
+#include "safeguard-area-request-private.h"
+#include "safeguard-document-write-private.h"
+#include "safeguard-issue-remedy-private.h"
+#include "safeguard-event-draft-private.h"
+#include "safeguard-event-fields-private.h"
+
+#define ERASES "erases"   /* in an erasure, the id of the event */
+#define ERASURE "erasure" /* in a marker, the id of the erasure */
+#define ONLY "only"
+#define PLACEHOLDER "Erased"
+
+/* The events that only confirm or adjust another event, and the field that names it. */
+static const struct
+{
+  const char *type, *field;
+} links[] = {{SAFEGUARD_EVENT_NOTE_REVIEWED, "note"},
+             {SAFEGUARD_EVENT_STEP_DONE, SAFEGUARD_FIELD_STEP},
+             {"signed-off", "vote"},
+             {"corrected", "entry"}};
+
+typedef struct
+{
+  SafeguardAreaRecord *record;
+  const SafeguardEventChange *change;
+  GHashTable *originals; /* from the id of each stored event to its first version */
+  SafeguardEvent *target, *erasure;
+  const SafeguardNode *only; /* the names of the fields to erase, or NULL for the whole event */
+  SafeguardEvent *source;    /* the event that is being rewritten */
+} Erasing;
+
+static const char *
+get_text (SafeguardEvent *event, const char *name)
+{
+  return safeguard_event_peek_particular (event, name);
+}
+
+gboolean
+safeguard_event_is_erasure (SafeguardEvent *event)
+{
+  return g_str_equal (safeguard_event_get_event_type (event), SAFEGUARD_EVENT_ERASED)
+         && (get_text (event, ERASES) != NULL || get_text (event, ERASURE) != NULL);
+}
+
+gboolean
+safeguard_erasure_check_room (SafeguardAreaRecord *record, GError **error)
+{
+  return SAFEGUARD_RECORD (record)->events->len / 2 < record->kind->max_events
+         || safeguard_area_record_check_room (record, error);
+}
+
+/* --- finding the events */
+
+static GHashTable *
+index_originals (const GPtrArray *stored)
+{
+  GHashTable *originals = g_hash_table_new (g_str_hash, g_str_equal);
+
+  for (guint i = 0; i < stored->len; i++)
+    {
+      const char *corrects = get_text (stored->pdata[i], SAFEGUARD_FIELD_CORRECTS);
+      gpointer first = corrects != NULL ? g_hash_table_lookup (originals, corrects) : NULL;
+
+      g_hash_table_insert (originals, (gpointer)safeguard_event_get_id (stored->pdata[i]),
+                           first != NULL ? first : stored->pdata[i]);
+    }
+
+  return originals;
+}
+
+static SafeguardEvent *
+get_original (const Erasing *self, SafeguardEvent *event)
+{
+  return g_hash_table_lookup (self->originals, safeguard_event_get_id (event));
+}
+
+/* Returns NULL if @event was retracted. */
+static SafeguardEvent *
+find_current (const Erasing *self, SafeguardEvent *event)
+{
+  return safeguard_history_find (safeguard_area_record_peek_history (self->record),
+                                 safeguard_event_get_id (event));
+}
+
+static gboolean
+is_derived (const Erasing *self, SafeguardEvent *event)
+{
+  const char *type = safeguard_event_get_event_type (event), *named = NULL;
+  const char *id = safeguard_event_get_id (self->target);
+
+  for (guint i = 0; i < G_N_ELEMENTS (links); i++)
+    if (g_str_equal (type, links[i].type))
+      named = get_text (event, links[i].field);
+  if (named == NULL || !g_str_equal (type, SAFEGUARD_EVENT_STEP_DONE))
+    return g_strcmp0 (named, id) == 0;
+
+  /* The id of a checklist item ends with the event that started it. */
+  g_autofree char *suffix = g_strconcat ("@", id, NULL);
+
+  return g_str_has_suffix (named, suffix);
+}
+
+/* The first versions of the events to remove. A review that was moved to another note stays. */
+static GHashTable *
+find_removed (const Erasing *self, const GPtrArray *stored)
+{
+  GHashTable *removed = g_hash_table_new (NULL, NULL);
+
+  g_hash_table_add (removed, self->target);
+  for (guint i = 0; i < stored->len; i++)
+    if (is_derived (self, stored->pdata[i]))
+      {
+        SafeguardEvent *current = find_current (self, stored->pdata[i]);
+
+        if (current == NULL || is_derived (self, current))
+          g_hash_table_add (removed, get_original (self, stored->pdata[i]));
+      }
+
+  return removed;
+}
+
+/* --- rewriting them */
+
+static gboolean
+is_chosen (const Erasing *self, const char *name)
+{
+  if (self->only != NULL)
+    SAFEGUARD_NODE_FOREACH (item, self->only)
+      if (g_str_equal (item->text, name))
+        return TRUE;
+
+  return g_str_equal (name, SAFEGUARD_FIELD_REASON);
+}
+
+/* Without ONLY, an event that stays keeps just the fields that link it to others. */
+static void
+write_remainder (Erasing *self, SafeguardJson *json)
+{
+  static const char *const kept[] = {SAFEGUARD_FIELD_CORRECTS,
+                                     SAFEGUARD_FIELD_RECORDED_BY,
+                                     ERASES,
+                                     ONLY,
+                                     "note",
+                                     "vote",
+                                     "entry",
+                                     "pence",
+                                     NULL};
+
+  safeguard_json_begin_object (json);
+  SAFEGUARD_NODE_FOREACH (value, safeguard_event_peek_payload (self->source, NULL))
+    if (is_chosen (self, value->key))
+      safeguard_json_add_text (json, value->key, PLACEHOLDER);
+    else if (self->only != NULL || g_strv_contains (kept, value->key))
+      {
+        safeguard_json_set_name (json, value->key);
+        safeguard_field_write_value (value, json);
+      }
+  safeguard_json_end_object (json);
+}
+
+static void
+write_marker (Erasing *self, SafeguardJson *json)
+{
+  safeguard_json_begin_object (json);
+  safeguard_json_add_text (json, ERASURE, safeguard_event_get_id (self->erasure));
+  safeguard_json_end_object (json);
+}
+
+/* The draft has the form of a retraction. */
+static void
+write_erasure (Erasing *self, SafeguardJson *json)
+{
+  safeguard_json_begin_object (json);
+  safeguard_json_add_text (json, ERASES, safeguard_event_get_id (self->target));
+  SAFEGUARD_NODE_FOREACH (value, safeguard_event_peek_payload (self->source, NULL))
+    if (!g_str_equal (value->key, SAFEGUARD_FIELD_CORRECTS))
+      {
+        safeguard_json_set_name (json, value->key);
+        safeguard_field_write_value (value, json);
+      }
+  safeguard_json_end_object (json);
+}
+
+/* The values have already been accepted, so this cannot fail. (transfer full) */
+static SafeguardEvent *
+rewrite (Erasing *self, SafeguardEvent *event, void (*write) (Erasing *, SafeguardJson *))
+{
+  self->source = event;
+
+  g_autoptr (SafeguardDocument) written
+      = safeguard_document_write ("event", (SafeguardWriteItem)write, self, NULL);
+  g_autoptr (SafeguardDocument) payload = safeguard_document_copy_except (
+      "payload", safeguard_document_get_root (written), (const char *const[]){NULL});
+  SafeguardEvent *head = write == write_marker ? self->erasure : event;
+  SafeguardEventParts parts = {.type = safeguard_event_get_event_type (head),
+                               .when = *safeguard_event_peek_moment (head),
+                               .id = safeguard_event_get_id (event),
+                               .recorded = safeguard_event_get_recorded (event),
+                               .by = safeguard_event_get_by (head),
+                               .read = payload};
+
+  if (write == write_remainder && parts.by != NULL && is_chosen (self, "by"))
+    parts.by = PLACEHOLDER;
+
+  return safeguard_event_make (&parts, NULL);
+}
+
+static SafeguardAreaRecord *
+copy_erased (Erasing *self)
+{
+  const SafeguardAreaRecord *old = self->record;
+  const GPtrArray *stored = SAFEGUARD_RECORD (self->record)->events;
+  SafeguardAreaRecord *copy = safeguard_area_record_new (old->area, old->kind, old->id);
+  gboolean is_whole = self->only == NULL && !safeguard_event_is_erasure (self->target);
+  g_autoptr (GHashTable) removed = find_removed (self, stored);
+
+  for (guint i = 0; i <= stored->len; i++)
+    {
+      SafeguardEvent *event = i < stored->len ? stored->pdata[i] : self->erasure;
+      g_autoptr (SafeguardEvent) changed = NULL;
+
+      if (event == self->erasure)
+        changed = rewrite (self, event, write_erasure);
+      else if (is_whole && g_hash_table_contains (removed, get_original (self, event)))
+        changed = rewrite (self, event, write_marker);
+      else if (is_whole ? is_derived (self, event) : get_original (self, event) == self->target)
+        changed = rewrite (self, event, write_remainder);
+      safeguard_record_store (SAFEGUARD_RECORD (copy), changed != NULL ? changed : event);
+    }
+
+  return copy;
+}
+
+/* --- checks */
+
+static gboolean
+has_field (const Erasing *self, const char *name)
+{
+  const GPtrArray *stored = SAFEGUARD_RECORD (self->record)->events;
+
+  for (guint i = 0; i < stored->len; i++)
+    if (get_original (self, stored->pdata[i]) == self->target
+        && (g_str_equal (name, "by")
+                ? safeguard_event_get_by (stored->pdata[i]) != NULL
+                : safeguard_node_get (safeguard_event_peek_payload (stored->pdata[i], NULL), name)
+                      != NULL))
+      return TRUE;
+
+  return FALSE;
+}
+
+static gboolean
+reject_only (GError **error, const char *problem)
+{
+  return safeguard_field_error_with_remedy (error, SAFEGUARD_ERROR_WRONG_VALUE, ONLY,
+                                            "Name other fields, or erase the whole event.", "%s",
+                                            problem);
+}
+
+static gboolean
+check_only (const Erasing *self, GError **error)
+{
+  const char *type = safeguard_event_get_event_type (self->target);
+
+  if (self->only == NULL || self->only->first == NULL)
+    return reject_only (error, "the list of fields is empty");
+
+  g_autoptr (SafeguardFields) fields = safeguard_area_record_get_fields (self->record, type, error);
+
+  if (fields == NULL)
+    return FALSE;
+  SAFEGUARD_NODE_FOREACH (name, self->only)
+    {
+      const SafeguardField *field = safeguard_fields_find (fields, name->text);
+
+      if (!has_field (self, name->text) || g_str_equal (name->text, SAFEGUARD_FIELD_CORRECTS)
+          || (field != NULL && field->type != SAFEGUARD_FIELD_TEXT))
+        return reject_only (error, "the event has no text field with that name");
+      if (g_str_equal (type, SAFEGUARD_EVENT_NOTE) && g_str_equal (name->text, "text"))
+        return reject_only (error, "a note's text cannot be erased without its suggestions");
+    }
+
+  return TRUE;
+}
+
+static gboolean
+can_evaluate (SafeguardAreaRecord *record)
+{
+  g_autoptr (SafeguardResult) result
+      = safeguard_area_record_evaluate_untimed (record, G_MAXINT64, NULL);
+
+  return result != NULL;
+}
+
+static gboolean
+check_whole (const Erasing *self, GError **error)
+{
+  SafeguardEvent *current = find_current (self, self->target);
+
+  if (current == NULL
+      || safeguard_area_record_check_removal (self->record, current, self->change->now, error))
+    return TRUE;
+  safeguard_error_set_remedy (error,
+                              "To erase its text and keep the event, list the fields in 'only'.");
+
+  return FALSE;
+}
+
+/* Also drops everything that was worked out from the old events. */
+static void
+take_events (SafeguardAreaRecord *record, SafeguardAreaRecord *from)
+{
+  g_object_set_data (G_OBJECT (record), SAFEGUARD_ACTION_INDEX_KEY, NULL);
+  g_clear_pointer (&record->state, record->kind->free_state);
+  g_clear_pointer (&record->history, safeguard_history_free);
+  record->n_applied = 0;
+  g_hash_table_remove_all (SAFEGUARD_RECORD (record)->ids);
+  g_ptr_array_set_size (SAFEGUARD_RECORD (record)->events, 0);
+  safeguard_record_take_events (SAFEGUARD_RECORD (record), SAFEGUARD_RECORD (from));
+}
+
+SafeguardEvent *
+safeguard_erasure_apply (SafeguardAreaRecord *record,
+                         const SafeguardEventChange *change,
+                         const char *id,
+                         GError **error)
+{
+  const GPtrArray *stored = SAFEGUARD_RECORD (record)->events;
+  g_autoptr (GHashTable) originals = index_originals (stored);
+  g_autoptr (SafeguardFields) fields = safeguard_fields_new (SAFEGUARD_EVENT_ERASED, NULL);
+  Erasing self
+      = {record, change, originals, .target = g_hash_table_lookup (originals, change->corrects)};
+  const char *earlier
+      = safeguard_event_is_erasure (self.target) ? get_text (self.target, ERASURE) : NULL;
+
+  if (earlier != NULL && g_hash_table_contains (originals, earlier))
+    return g_hash_table_lookup (originals, earlier);
+  if (earlier != NULL)
+    return self.target;
+  safeguard_fields_add (fields, ONLY, ONLY, SAFEGUARD_FIELD_TEXTS);
+
+  g_autoptr (SafeguardEvent) draft
+      = safeguard_event_draft (NULL, NULL, fields, change, NULL, id, error);
+
+  if (draft == NULL || !safeguard_erasure_check_room (record, error))
+    return NULL;
+  self.erasure = draft;
+  self.only = safeguard_node_get (safeguard_event_peek_payload (draft, NULL), ONLY);
+  if (self.only != NULL || safeguard_node_get (change->fields, ONLY) != NULL
+          ? !check_only (&self, error)
+          : !check_whole (&self, error))
+    return NULL;
+
+  g_autoptr (SafeguardAreaRecord) copy = copy_erased (&self);
+
+  if (self.only != NULL && !can_evaluate (copy) && can_evaluate (record))
+    {
+      reject_only (error, "the rules need the value of one of these fields");
+      return NULL;
+    }
+  take_events (record, copy);
+
+  return stored->pdata[stored->len - 1];
+}
