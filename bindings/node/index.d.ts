@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: LGPL-2.1-or-later
+import type {CheckedFields, LiteralFields} from './events.js';
 
 /** A date ("2019-10-01"), a date and time in London ("2019-10-01T09:00"), or a `Date`. */
 export type Moment = string | Date;
@@ -986,7 +987,8 @@ export class AreaRecord {
   listEventTypes(): string[];
   describe(type: string): EventSchema;
   /** Adds an event and returns its id. A rejected event changes nothing. */
-  add(type: string, fields?: Fields | null): string;
+  add<Type extends string, Given extends LiteralFields | Fields | null | undefined>(
+    type: Type, fields?: CheckedFields<Type, Given, Fields | null>): string;
   /** Changes the given fields of an event. An empty string removes a field. */
   correct(id: string, reason: string, fields: Fields): void;
   /** Removes an event, its corrections and anything derived from it, for good. The fields can have `recorded-by` and `only`. */

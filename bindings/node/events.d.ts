@@ -1,0 +1,303 @@
+// SPDX-License-Identifier: LGPL-2.1-or-later
+// Checks the fields given to add(). Keep the rules the same as in Python's mypy_plugin.py.
+
+/** Makes TypeScript infer 'yes' rather than string. */
+export type LiteralFields = Readonly<Record<string, '' | 0>>;
+
+/**
+ * `Usual`, unless a field is known to be wrong. The first part is only there to infer `Given`. The second uses an index
+ * signature, because a conditional type would reject generic code.
+ */
+export type CheckedFields<Type, Given, Usual> =
+  | (Type extends never ? Given : never)
+  | Verdicts<Usual, Mistakes<Type, Given>>[[Mistakes<Type, Given>] extends [never] ? string : 'wrong'];
+interface Verdicts<Usual, Message> {
+  [other: string]: Usual;
+  wrong: Usual & {mistake: Message};
+}
+
+type Mistakes<Type, Given> =
+  0 extends 1 & (Type | Given) ? never
+  : Given extends ReadonlyMap<string, unknown> | {getAll: unknown} | null | undefined ? never
+  : [Type] extends [keyof Events] ? IsUnion<Type> extends false
+    ? {[Name in keyof Given & string]: Mistake<Common & Events[Type], Id<Name>, Given[Name]>}[keyof Given & string]
+    : never
+  : never;
+
+type Mistake<Known, Name extends string, Value> =
+  IsPattern<Name> extends true ? never
+  : Name extends `x-${string}` ? never
+  : Name extends keyof Known ? true extends Fits<Known[Name], Value> ? never : `wrong value for ${Name}`
+  : '*' extends keyof Known ? IsMisspelt<Name, keyof Known & string> extends true ? `misspelt field ${Name}` : never
+  : `unknown field ${Name}`;
+
+type Fits<Wanted, Value> =
+  Wanted extends 'any' ? true
+  : {} extends Value ? true
+  : Value extends null | undefined | '' ? true
+  : Value extends string
+    ? Wanted extends 'text' | 'list' | 'date' ? true : IsPattern<Value> extends true ? true : TextFits<Wanted, Id<Value>>
+  : Value extends boolean ? Wanted extends [infer Choice] ? 'true' extends Choice ? true : false : false
+  : Value extends number | bigint ? NumberFits<Wanted, `${Value}`>
+  : Value extends Date ? Wanted extends 'date' | 'text' ? true : false
+  : Value extends readonly unknown[] ? Wanted extends 'list' ? true : false
+  : true;
+
+type TextFits<Wanted, Text> =
+  Wanted extends [infer Choice] ? Text extends Choice ? true : false
+  : Wanted extends 'integer' ? Text extends `${string}${Digit}${string}` | 'unknown' ? true : false
+  : true;
+
+type NumberFits<Wanted, Text extends string> =
+  Wanted extends 'date' ? false
+  : Wanted extends 'integer' ? Text extends `${string}.${string}` ? false : true
+  : IsPattern<Text> extends true ? true : TextFits<Wanted, Text>;
+
+type Digit = 0 | 1 | 2 | 3 | 4 | 5 | 6 | 7 | 8 | 9;
+type IsUnion<One, All = One> = One extends unknown ? [All] extends [One] ? false : true : never;
+type IsPattern<Text extends string> = {} extends Record<Text, 1> ? true : false;
+type Id<Text extends string> = IsPattern<Text> extends true ? string : Lowercase<Hyphenate<Hyphenate<Text, '_'>, ' '>>;
+type Hyphenate<Text extends string, Gap extends string> =
+  Text extends `${infer Start}${Gap}${infer End}` ? Hyphenate<`${Start}-${End}`, Gap> : Text;
+
+/** One letter is missing, extra, wrong or moved. Numbered names are often that close on purpose. */
+type IsMisspelt<Name extends string, Known extends string> =
+  Name extends `${string}${Digit}${string}` ? false
+  : [Extract<Shorten<Name>, Shorten<LongNames<Known>>>] extends [never] ? false : true;
+type LongNames<Name> = Name extends `${infer _1}${infer _2}${infer _3}${infer _4}${infer _5}${string}` ? Name : never;
+type Shorten<Rest, Start extends string = '', Found = never> =
+  Rest extends `${infer Letter}${infer End}` ? Shorten<End, `${Start}${Letter}`, Found | `${Start}${End}`> : Found | Start;
+
+export {};
+
+// Written by ./run event-types. Do not edit.
+type Common = Record<'at', 'date'> & Record<'id' | 'recorded-by' | 'time' | 'strand' | 'under' | 'latest' |
+  'suggested-by' | 'note', 'any'>;
+interface Events extends
+  Record<'absence-reported' | 'abuse' | 'abuse-linked-to-faith-or-belief' | 'abuse-or-neglect-known-or-suspected' |
+    'abuse-suspected' | 'acknowledged' | 'action-plan-agreed' | 'action-plan-required' | 'action-plan-submitted' |
+    'actions-completed' | 'adviser-commissioned' | 'allegation-against-staff' | 'allegation-known' |
+    'analysis-form-sent' | 'assessment-completed' | 'assessment-started' | 'at-risk' | 'at-risk-ended' |
+    'audit-conducted' | 'authority-aware' | 'became-looked-after' | 'brief-produced' | 'care-order-made' | 'case-closed'
+    | 'ceased-to-be-looked-after' | 'child-death-form-sent' | 'child-death-known' | 'child-found-or-returned' |
+    'child-in-need-plan-began' | 'child-in-need-plan-ended' | 'child-protection-plan-began' |
+    'child-protection-plan-ended' | 'child-seriously-harmed' | 'child-sexual-exploitation' | 'child-told' | 'closed' |
+    'conference-held-elsewhere' | 'conference-not-required' | 'contact-received' | 'core-group-held' |
+    'criminal-exploitation' | 'criteria-met' | 'criteria-not-met' | 'database-informed' | 'dbs-referral-made' |
+    'designated-officer-informed' | 'domestic-abuse' | 'draft-circulated' | 'early-help-began' | 'early-help-ended' |
+    'emergency-protection-order-ended' | 'enforcement-considered' | 'exploitation' | 'facts-gathered' | 'failing-found'
+    | 'family-engaged' | 'family-supported' | 'fgm-found' | 'fgm-reported' | 'findings-reported' | 'first-day-absent' |
+    'first-day-in-care' | 'first-review-conference-held' | 'forced-marriage' | 'goes-missing' | 'group-commissioned' |
+    'harm-of-long-ago' | 'harmful-practice' | 'harms-others' | 'high-risk-domestic-abuse' | 'honour-based-abuse' |
+    'hurt-in-domestic-abuse' | 'immediate-danger' | 'immediate-danger-ended' | 'immediate-risk' | 'immediate-risk-ended'
+    | 'improvement-confirmed' | 'information-needed' | 'information-provided' | 'initial-health-assessment-completed' |
+    'joint-response-begun' | 'joint-response-not-needed' | 'lasting-placement-a-year-old' |
+    'learning-review-commissioned' | 'learning-review-completed' | 'learning-review-decided' |
+    'local-review-commissioned' | 'local-review-decided' | 'local-review-published' | 'local-review-signed-off' |
+    'looked-after-child-visited' | 'looked-after-first-review-held' | 'looked-after-first-visit-held' |
+    'looked-after-later-review-held' | 'looked-after-review-held' | 'looked-after-second-review-held' |
+    'missing-from-education' | 'modern-slavery' | 'national-review-decided' | 'national-review-suggested' | 'neglect' |
+    'no-child-protection-plan' | 'no-further-action' | 'no-review-decided' | 'non-accidental-injury' |
+    'non-mobile-baby-with-bruise' | 'notification-sent' | 'online-grooming-or-images' | 'other-area-told' | 'overdose' |
+    'panel-reviewed' | 'partners-against-notifying' | 'partners-aware' | 'partners-for-notifying' | 'partners-informed'
+    | 'partners-split' | 'paused' | 'person-posing-a-risk' | 'person-removed' | 'placement-made' |
+    'police-protection-ended' | 'policy-approved' | 'policy-published' | 'pre-birth-assessment-completed' |
+    'private-fostering-a-year-old' | 'private-fostering-begins' | 'private-fostering-known' |
+    'private-fostering-notified' | 'private-fostering-visited' | 'progress-monitored' | 'publication-withheld' |
+    'radicalisation' | 'rapid-review-convened' | 'rapid-review-sent' | 'rapid-review-signed-off' | 're-audited' |
+    'redated' | 'referral-decided' | 'referred-to-inspectorate' | 'referred-to-lead-partners' | 'regulator-considered' |
+    'report-sent-before-publication' | 'report-shared-with-family' | 'request-refused' | 'request-sent' | 'resumed' |
+    'return-home-interview-held' | 'returns-complete' | 'review-closed' | 'review-conference-held' |
+    'review-health-assessment-completed' | 'review-meeting-held' | 'review-undertaken' | 'review-written' |
+    'risk-to-unborn-child-known' | 'secretary-of-state-and-ofsted-notified' |
+    'secretary-of-state-and-ofsted-notified-of-care-leaver' | 'section-47-enquiry-completed' |
+    'section-47-enquiry-started' | 'seen-at-hospital' | 'seen-by-childrens-doctor' | 'self-harm' |
+    'senior-manager-informed' | 'sexual-abuse' | 'sexual-activity' | 'sibling-harmed' | 'significant-harm-suspected' |
+    'signs-of-harm' | 'strategy-discussion' | 'substance-misuse-in-the-family' | 'suicidal' | 'suspect-released' |
+    'taken-into-police-protection' | 'taken-over-elsewhere' | 'topic-agreed' | 'transferred-in' | 'transferred-out' |
+    'unexplained-injury' | 'welfare-considered' | 'went-missing' | 'work-reported' | 'work-signed-off' |
+    'young-carer-assessed' | 'young-carer-known', Record<'by' | 'reason', 'text'>>,
+  Record<'action-agreed', Record<'action' | 'by' | 'item' | 'owner' | 'reason' | 'what', 'text'> & Record<'due',
+    'date'>>,
+  Record<'action-changed' | 'immediate-action-determined', Record<'action' | 'by' | 'owner' | 'reason', 'text'> &
+    Record<'due', 'date'>>,
+  Record<'action-completed', Record<'action' | 'by' | 'evidence' | 'reason', 'text'>>,
+  Record<'action-dropped' | 'action-signed-off', Record<'action' | 'by' | 'reason', 'text'>>,
+  Record<'action-moderated', Record<'action' | 'by' | 'reason', 'text'> & Record<'due', 'date'> & Record<'outcome',
+    ['accepted' | 'returned' | 'returned-for-more-work-or-evidence']>>,
+  Record<'adviser-reported' | 'mediated' | 'outcome-recorded' | 'resolved' | 'withdrawn', Record<'by' | 'outcome' |
+    'reason', 'text'>>,
+  Record<'apologies', Record<'agency' | 'person' | 'seat', 'text'> & Record<'role', 'any'>>,
+  Record<'appointed' | 'delegated' | 'substitute-named', Record<'person' | 'post', 'text'> & Record<'seat', 'any'> &
+    Record<'until', 'date'>>,
+  Record<'arrived' | 'left', Record<'by', 'text'>>,
+  Record<'attended', Record<'agency' | 'for' | 'person' | 'role', 'text'> & Record<'as', ['member' | 'substitute' |
+    'observer' | 'adviser' | 'a-member' | 'a-substitute' | 'an-adviser' | 'an-observer']> & Record<'authority' |
+    'nominated', ['yes' | 'no' | '0' | '1' | 'false' | 'n' | 'off' | 'on' | 'true' | 'y']>>,
+  Record<'budget-proposed', Record<'basis-points' | 'pence', 'integer'> & Record<'currency' | 'digest' | 'generated' |
+    'outcome' | 'source', 'any'> & Record<'year', 'text'>>,
+  Record<'budgeted', Record<'currency' | 'digest' | 'generated' | 'outcome' | 'source', 'any'> & Record<'heading' |
+    'year', 'text'> & Record<'pence', 'integer'>>,
+  Record<'carried-forward', Record<'clause' | 'year', 'text'> & Record<'currency' | 'digest' | 'generated' | 'outcome' |
+    'source', 'any'> & Record<'pence', 'integer'>>,
+  Record<'case-refused', Record<'case' | 'reason', 'text'> & Record<'currency' | 'digest' | 'generated' | 'outcome' |
+    'source', 'any'>>,
+  Record<'case-submitted', Record<'currency' | 'digest' | 'generated' | 'outcome' | 'source', 'any'> & Record<'heading',
+    'text'> & Record<'pence', 'integer'>>,
+  Record<'committed', Record<'case' | 'heading', 'text'> & Record<'currency' | 'digest' | 'generated' | 'outcome' |
+    'source', 'any'> & Record<'pence', 'integer'>>,
+  Record<'contribution-requested', Record<'currency' | 'digest' | 'generated' | 'outcome' | 'source', 'any'> &
+    Record<'from' | 'year', 'text'>>,
+  Record<'contributions-agreed', Record<'by' | 'currency' | 'digest' | 'generated' | 'outcome' | 'reason' | 'source',
+    'any'> & Record<'year', 'text'>>,
+  Record<'contributions-discussed', Record<'currency' | 'digest' | 'generated' | 'outcome' | 'source', 'any'> &
+    Record<'year', 'text'>>,
+  Record<'corrected', Record<'currency' | 'digest' | 'generated' | 'outcome' | 'source', 'any'> & Record<'entry' |
+    'reason', 'text'> & Record<'pence', 'integer'>>,
+  Record<'council-involved', Record<'child' | 'council', 'text'> & Record<'role', ['where-it-happened' | 'home' |
+    'looks-after' | 'it-looks-after-the-child' | 'the-child-normally-lives-in-its-area' |
+    'the-incident-happened-in-its-area']>>,
+  Record<'cut-notified' | 'lapsed' | 'waived', Record<'currency' | 'digest' | 'generated' | 'outcome' | 'source', 'any'>
+    & Record<'from' | 'reason' | 'year', 'text'> & Record<'pence', 'integer'>>,
+  Record<'decided', Record<'by' | 'case' | 'reason', 'text'> & Record<'currency' | 'digest' | 'generated' | 'outcome' |
+    'source', 'any'>>,
+  Record<'decision', Record<'item' | 'what', 'text'>>,
+  Record<'delegation-ended' | 'stood-down', Record<'person' | 'post', 'text'> & Record<'seat', 'any'>>,
+  Record<'due', Record<'currency' | 'digest' | 'generated' | 'outcome' | 'source', 'any'> & Record<'from' | 'year',
+    'text'> & Record<'pence', 'integer'>>,
+  Record<'duty-done', Record<'duty', 'text'>>,
+  Record<'emergency-protection-order-extended' | 'emergency-protection-order-made', Record<'by' | 'reason', 'text'> &
+    Record<'until', 'date'>>,
+  Record<'entry', Record<'clause', 'text'> & Record<'currency' | 'digest' | 'generated' | 'outcome' | 'source', 'any'>>,
+  Record<'escalated', Record<'agency-name' | 'by' | 'challenge' | 'outcome' | 'reason' | 'to' | 'wanted', 'text'>>,
+  Record<'evidence-received', Record<'by' | 'reason' | 'standard', 'text'>>,
+  Record<'evidence-requested', Record<'agency' | 'reason' | 'standard', 'text'> & Record<'due', 'date'>>,
+  Record<'excused', Record<'agencies', 'list'> & Record<'reason', 'text'>>,
+  Record<'facts', Record<'*' | 'additional-needs' | 'age-dispute' | 'overdosed' | 'protective-factors' | 'sign-of-harm'
+    | 'young-carers', 'any'> & Record<'abuse' | 'abuse-linked-to-faith-or-belief' |
+    'abuse-or-neglect-known-or-suspected' | 'abuse-possible-cause-of-death' | 'access-refused' | 'additional-need' |
+    'age-disputed' | 'agreed-by-the-leads' | 'allegation-against-staff' | 'anti-social-behaviour' | 'bereaved' |
+    'bullying' | 'care-leaver-under-25' | 'child-back' | 'child-died' | 'child-mental-ill-health' |
+    'child-misuses-substances' | 'child-protection-plan' | 'child-seriously-harmed' | 'child-sexual-exploitation' |
+    'child-told' | 'complex-needs' | 'covers-agencies' | 'covers-boundaries' | 'covers-commissioning-reviews' |
+    'covers-education' | 'covers-funding' | 'covers-joint-working' | 'covers-leaders' | 'covers-residential-settings' |
+    'covers-review-process' | 'covers-scrutiny' | 'covers-sharing' | 'covers-thresholds' | 'covers-training-and-audits'
+    | 'covers-use-of-data' | 'covers-voice-and-disputes' | 'criminal-exploitation' | 'death-expected' |
+    'death-external-cause' | 'death-in-custody' | 'death-possibly-unnatural' | 'death-sudden-unexplained' |
+    'delegated-safeguarding-partner' | 'disabled' | 'domestic-abuse' | 'eating-disorder' | 'emergency-protection-order'
+    | 'excluded-from-school' | 'exploitation' | 'family-without-a-home' | 'fgm-found' | 'forced-marriage' |
+    'goes-missing' | 'good-progress' | 'happened-again' | 'harm-of-long-ago' | 'harmful-practice' | 'harms-others' |
+    'health-or-development-impaired' | 'help-refused' | 'high-risk-domestic-abuse' | 'home-educated' |
+    'homeless-at-16-or-17' | 'honour-based-abuse' | 'hurt-in-domestic-abuse' | 'illness-in-the-family' |
+    'immediate-danger' | 'in-area' | 'in-custody' | 'in-mental-health-unit' | 'in-police-protection' |
+    'increasing-unmet-need' | 'independent-scrutineer' | 'kinship-care' | 'learning-disability-in-the-family' |
+    'likely-significant-harm' | 'lives-in-another-area' | 'looked-after' | 'mental-health-problems-in-the-family' |
+    'missing-from-education' | 'modern-slavery' | 'needs-unclear' | 'neglect' | 'nobody-to-care' |
+    'non-accidental-injury' | 'non-mobile-baby-with-bruise' | 'normally-resident-here' | 'online-grooming-or-images' |
+    'outside-england' | 'overdose' | 'parent-in-prison' | 'person-posing-a-risk' | 'privately-fostered' |
+    'protective-factor' | 'radicalisation' | 'request-for-information' | 'returned-from-care' | 'seen-at-hospital' |
+    'seen-by-childrens-doctor' | 'self-harm' | 'sexual-abuse' | 'sexual-activity' | 'sibling-harmed' |
+    'significant-harm' | 'significant-welfare-concern' | 'signs-of-harm' | 'single-need-met-by-universal' |
+    'special-educational-needs' | 'substance-misuse-in-the-family' | 'suicidal' | 'suspect-released' |
+    'unaccompanied-asylum-seeker' | 'unattended-stillbirth' | 'unborn-child' | 'unexplained-injury' |
+    'viewing-harmful-content' | 'young-carer', ['yes' | 'no' | 'unknown' | '0' | '1' | 'false' | 'n' | 'not-known' |
+    'off' | 'on' | 'true' | 'y']> & Record<'age', 'integer'> & Record<'child' | 'reporter', 'text'>>,
+  Record<'good-practice-recognised' | 'improvements-considered' | 'learning-shared', Record<'by' | 'reason' | 'what',
+    'text'>>,
+  Record<'hold-ended', Record<'by' | 'reason', 'text'> & Record<'waiting-for', ['criminal-proceedings' | 'inquest' |
+    'other' | 'an-inquest' | 'something-else']>>,
+  Record<'hold-reviewed' | 'put-on-hold', Record<'by' | 'reason', 'text'> & Record<'review-on', 'date'> &
+    Record<'waiting-for', ['criminal-proceedings' | 'inquest' | 'other' | 'an-inquest' | 'something-else']>>,
+  Record<'immediate-action-done', Record<'action' | 'by' | 'outcome', 'text'>>,
+  Record<'in-kind', Record<'currency' | 'digest' | 'generated' | 'outcome' | 'source', 'any'> & Record<'from' |
+    'reason', 'text'> & Record<'pence', 'integer'>>,
+  Record<'information-received', Record<'by' | 'reason' | 'summary', 'text'> & Record<'nil', ['yes' | 'no' | '0' | '1' |
+    'false' | 'n' | 'off' | 'on' | 'true' | 'y']>>,
+  Record<'information-requested', Record<'agencies', 'list'> & Record<'by' | 'reason', 'text'> & Record<'due', 'date'>>,
+  Record<'initial-conference-held', Record<'by' | 'reason', 'text'> & Record<'plan', ['yes' | 'no' | '0' | '1' | 'false'
+    | 'n' | 'off' | 'on' | 'true' | 'y']>>,
+  Record<'item', Record<'item', 'text'>>,
+  Record<'judgement', Record<'by' | 'duty' | 'level' | 'reason', 'text'> & Record<'level-duty' | 'level-id' |
+    'level-name' | 'level-response', 'any'> & Record<'signs', 'list'>>,
+  Record<'moderated', Record<'*', 'any'> & Record<'agency' | 'by' | 'reason' | 's11-allegations' | 's11-joint-work' |
+    's11-leadership' | 's11-learning' | 's11-listening' | 's11-policies' | 's11-recruitment' | 's11-training' |
+    's175-allegations' | 's175-attendance' | 's175-governance' | 's175-lead' | 's175-online' | 's175-policies' |
+    's175-pupils' | 's175-records' | 's175-recruitment' | 's175-training', 'text'> & Record<'agree-rest', ['yes' | 'no'
+    | '0' | '1' | 'false' | 'n' | 'off' | 'on' | 'true' | 'y']>>,
+  Record<'note', Record<'child' | 'text', 'text'> & Record<'from-child', ['yes' | 'no' | '0' | '1' | 'false' | 'n' |
+    'off' | 'on' | 'true' | 'y']> & Record<'reading' | 'suggested', 'any'>>,
+  Record<'note-reviewed', Record<'*', 'any'>>,
+  Record<'observed', Record<'indicators', 'list'> & Record<'topics', 'any'>>,
+  Record<'opened', Record<'about' | 'body' | 'lowest-met' | 'name' | 'process', 'text'> & Record<'grades' | 'parties' |
+    'standards', 'list'> & Record<'nobody-attended', 'any'>>,
+  Record<'organisation-joined', Record<'agency' | 'organisation' | 'succeeds', 'text'>>,
+  Record<'paid', Record<'clause' | 'commitment' | 'grant' | 'heading' | 'review', 'text'> & Record<'currency' | 'digest'
+    | 'generated' | 'outcome' | 'source', 'any'> & Record<'pence', 'integer'>>,
+  Record<'panel-answered', Record<'by' | 'reason', 'text'> & Record<'outcome', ['agrees' | 'disagrees' |
+    'more-information' | 'national-review' | 'it-agrees-with-the-decision' | 'it-disagrees-with-the-decision' |
+    'it-is-considering-a-national-review' | 'it-needs-more-information']>>,
+  Record<'partner-signed-off', Record<'by' | 'comment', 'text'>>,
+  Record<'period-locked', Record<'currency' | 'digest' | 'generated' | 'outcome' | 'source', 'any'> & Record<'period',
+    'text'>>,
+  Record<'pledged', Record<'currency' | 'digest' | 'generated' | 'outcome' | 'source', 'any'> & Record<'from' | 'year',
+    'text'> & Record<'pence' | 'years', 'integer'>>,
+  Record<'price-index', Record<'currency' | 'digest' | 'generated' | 'outcome' | 'source', 'any'> & Record<'index',
+    'integer'> & Record<'year', 'text'>>,
+  Record<'publication-planned', Record<'by' | 'reason', 'text'> & Record<'date', 'date'>>,
+  Record<'raised', Record<'about' | 'agency-name' | 'by' | 'challenge' | 'kind' | 'owner' | 'reason' | 'wanted' |
+    'what', 'text'> & Record<'impact' | 'likelihood', 'integer'> & Record<'parties', 'list'> & Record<'review-on',
+    'date'> & Record<'risk-not-known', ['yes' | 'no' | '0' | '1' | 'false' | 'n' | 'off' | 'on' | 'true' | 'y']> &
+    Record<'score', 'any'>>,
+  Record<'received', Record<'clause' | 'from' | 'heading' | 'purpose' | 'year', 'text'> & Record<'currency' | 'digest' |
+    'generated' | 'outcome' | 'source', 'any'> & Record<'pence', 'integer'> & Record<'spend-by', 'date'>>,
+  Record<'recommendation-made', Record<'reason', 'text'> & Record<'recommendation', ['local-review' | 'national-review'
+    | 'learning-review' | 'no-review' | 'a-local-child-safeguarding-practice-review' | 'a-national-review' |
+    'another-type-of-learning-review' | 'no-further-review']>>,
+  Record<'referral-details', Record<'consent', ['given' | 'refused' | 'not-asked' | 'not-safe' | 'it-is-not-safe-to-ask'
+    | 'no' | 'not-asked-yet' | 'yes']> & Record<'strengths', 'text'>>,
+  Record<'referral-received', Record<'by' | 'reason', 'text'> & Record<'in-need', 'any'>>,
+  Record<'released', Record<'commitment' | 'reason', 'text'> & Record<'currency' | 'digest' | 'generated' | 'outcome' |
+    'source', 'any'> & Record<'pence', 'integer'>>,
+  Record<'reminder-sent', Record<'agencies', 'list'> & Record<'by' | 'reason', 'text'> & Record<'to', 'any'>>,
+  Record<'reopened', Record<'agency-name' | 'by' | 'challenge' | 'reason' | 'wanted', 'text'>>,
+  Record<'reservation-posted', Record<'currency' | 'digest' | 'generated' | 'outcome' | 'source', 'any'> &
+    Record<'pence', 'integer'> & Record<'reservation', 'text'>>,
+  Record<'reservation-voided', Record<'currency' | 'digest' | 'generated' | 'outcome' | 'source', 'any'> &
+    Record<'reason' | 'reservation', 'text'>>,
+  Record<'reserve-added' | 'reserve-drawn', Record<'clause' | 'reserve', 'text'> & Record<'currency' | 'digest' |
+    'generated' | 'outcome' | 'source', 'any'> & Record<'pence', 'integer'>>,
+  Record<'reserved', Record<'currency' | 'digest' | 'generated' | 'outcome' | 'source', 'any'> & Record<'heading',
+    'text'> & Record<'pence', 'integer'> & Record<'until', 'date'>>,
+  Record<'responded', Record<'agency-name' | 'by' | 'reason' | 'response', 'text'>>,
+  Record<'return-received', Record<'*', 'any'> & Record<'by' | 'reason' | 's11-allegations' | 's11-joint-work' |
+    's11-leadership' | 's11-learning' | 's11-listening' | 's11-policies' | 's11-recruitment' | 's11-training' |
+    's175-allegations' | 's175-attendance' | 's175-governance' | 's175-lead' | 's175-online' | 's175-policies' |
+    's175-pupils' | 's175-records' | 's175-recruitment' | 's175-training', 'text'>>,
+  Record<'return-requested', Record<'agencies', 'list'> & Record<'due', 'date'> & Record<'reason', 'text'>>,
+  Record<'review-ended', Record<'currency' | 'digest' | 'generated' | 'outcome' | 'source', 'any'> & Record<'review',
+    'text'>>,
+  Record<'review-started', Record<'by' | 'reason' | 'review', 'text'> & Record<'currency' | 'digest' | 'generated' |
+    'outcome' | 'source', 'any'> & Record<'pence', 'integer'>>,
+  Record<'reviewed' | 'scored', Record<'by' | 'owner' | 'reason', 'text'> & Record<'impact' | 'likelihood', 'integer'> &
+    Record<'review-on', 'date'> & Record<'score', 'any'>>,
+  Record<'reviewer-appointed' | 'reviewer-checked', Record<'by' | 'reason', 'text'> & Record<'conflict-of-interest' |
+    'involved-in-case' | 'works-for-agency', ['yes' | 'no' | 'unknown' | '0' | '1' | 'false' | 'n' | 'not-known' | 'off'
+    | 'on' | 'true' | 'y']>>,
+  Record<'signed', Record<'by' | 'case', 'text'> & Record<'currency' | 'digest' | 'generated' | 'outcome' | 'source',
+    'any'>>,
+  Record<'signed-off', Record<'by' | 'reason', 'text'> & Record<'vote', 'any'>>,
+  Record<'signs-of-harm-decided', Record<'about', 'any'> & Record<'by' | 'reason', 'text'>>,
+  Record<'spent', Record<'clause' | 'grant' | 'heading' | 'review', 'text'> & Record<'currency' | 'digest' | 'generated'
+    | 'outcome' | 'source', 'any'> & Record<'pence', 'integer'>>,
+  Record<'step-done', Record<'by' | 'step', 'text'> & Record<'currency' | 'digest' | 'generated' | 'outcome' | 'source',
+    'any'>>,
+  Record<'tested', Record<'answer', ['yes' | 'no' | '0' | '1' | 'false' | 'n' | 'off' | 'on' | 'true' | 'y']> &
+    Record<'case' | 'reason' | 'test', 'text'> & Record<'currency' | 'digest' | 'generated' | 'outcome' | 'source',
+    'any'>>,
+  Record<'undertaken', Record<'currency' | 'digest' | 'generated' | 'outcome' | 'source', 'any'> & Record<'from' |
+    'reason' | 'year', 'text'> & Record<'pence' | 'years', 'integer'>>,
+  Record<'uplift-agreed', Record<'basis-points', 'integer'> & Record<'currency' | 'digest' | 'generated' | 'outcome' |
+    'source', 'any'> & Record<'year', 'text'>>,
+  Record<'vote', Record<'*', 'any'> & Record<'conflicts', 'list'> & Record<'decision', 'text'> & Record<'health' |
+    'local-authority' | 'police', ['yes' | 'no' | 'abstain' | 'absent' | '0' | '1' | 'abstained' | 'against' | 'false' |
+    'for' | 'n' | 'off' | 'on' | 'true' | 'y']>> {}

@@ -1,0 +1,277 @@
+# SPDX-License-Identifier: LGPL-2.1-or-later
+# Written by ./run event-types. Do not edit.
+"""The national and model events, and their fields by type."""
+COMMON = {'date': 'at', 'any': 'id recorded-by time strand under latest suggested-by note'}
+SPELLINGS = {
+    'accepted|returned':
+        'returned-for-more-work-or-evidence',
+    'agrees|disagrees|more-information|national-review':
+        'it-agrees-with-the-decision it-disagrees-with-the-decision '
+        'it-is-considering-a-national-review it-needs-more-information',
+    'criminal-proceedings|inquest|other':
+        'an-inquest something-else',
+    'given|refused|not-asked|not-safe':
+        'it-is-not-safe-to-ask no not-asked-yet yes',
+    'local-review|national-review|learning-review|no-review':
+        'a-local-child-safeguarding-practice-review a-national-review '
+        'another-type-of-learning-review no-further-review',
+    'member|substitute|observer|adviser':
+        'a-member a-substitute an-adviser an-observer',
+    'where-it-happened|home|looks-after':
+        'it-looks-after-the-child the-child-normally-lives-in-its-area '
+        'the-incident-happened-in-its-area',
+    'yes|no':
+        '0 1 false n off on true y',
+    'yes|no|abstain|absent':
+        '0 1 abstained against false for n off on true y',
+    'yes|no|unknown':
+        '0 1 false n not-known off on true y',
+}
+EVENTS = [
+    ('absence-reported abuse abuse-linked-to-faith-or-belief '
+     'abuse-or-neglect-known-or-suspected abuse-suspected acknowledged action-plan-agreed '
+     'action-plan-required action-plan-submitted actions-completed adviser-commissioned '
+     'allegation-against-staff allegation-known analysis-form-sent assessment-completed '
+     'assessment-started at-risk at-risk-ended audit-conducted authority-aware '
+     'became-looked-after brief-produced care-order-made case-closed '
+     'ceased-to-be-looked-after child-death-form-sent child-death-known '
+     'child-found-or-returned child-in-need-plan-began child-in-need-plan-ended '
+     'child-protection-plan-began child-protection-plan-ended child-seriously-harmed '
+     'child-sexual-exploitation child-told closed conference-held-elsewhere '
+     'conference-not-required contact-received core-group-held criminal-exploitation '
+     'criteria-met criteria-not-met database-informed dbs-referral-made '
+     'designated-officer-informed domestic-abuse draft-circulated early-help-began '
+     'early-help-ended emergency-protection-order-ended enforcement-considered exploitation '
+     'facts-gathered failing-found family-engaged family-supported fgm-found fgm-reported '
+     'findings-reported first-day-absent first-day-in-care first-review-conference-held '
+     'forced-marriage goes-missing group-commissioned harm-of-long-ago harmful-practice '
+     'harms-others high-risk-domestic-abuse honour-based-abuse hurt-in-domestic-abuse '
+     'immediate-danger immediate-danger-ended immediate-risk immediate-risk-ended '
+     'improvement-confirmed information-needed information-provided '
+     'initial-health-assessment-completed joint-response-begun joint-response-not-needed '
+     'lasting-placement-a-year-old learning-review-commissioned learning-review-completed '
+     'learning-review-decided local-review-commissioned local-review-decided '
+     'local-review-published local-review-signed-off looked-after-child-visited '
+     'looked-after-first-review-held looked-after-first-visit-held '
+     'looked-after-later-review-held looked-after-review-held '
+     'looked-after-second-review-held missing-from-education modern-slavery '
+     'national-review-decided national-review-suggested neglect no-child-protection-plan '
+     'no-further-action no-review-decided non-accidental-injury non-mobile-baby-with-bruise '
+     'notification-sent online-grooming-or-images other-area-told overdose panel-reviewed '
+     'partners-against-notifying partners-aware partners-for-notifying partners-informed '
+     'partners-split paused person-posing-a-risk person-removed placement-made '
+     'police-protection-ended policy-approved policy-published '
+     'pre-birth-assessment-completed private-fostering-a-year-old private-fostering-begins '
+     'private-fostering-known private-fostering-notified private-fostering-visited '
+     'progress-monitored publication-withheld radicalisation rapid-review-convened '
+     'rapid-review-sent rapid-review-signed-off re-audited redated referral-decided '
+     'referred-to-inspectorate referred-to-lead-partners regulator-considered '
+     'report-sent-before-publication report-shared-with-family request-refused request-sent '
+     'resumed return-home-interview-held returns-complete review-closed '
+     'review-conference-held review-health-assessment-completed review-meeting-held '
+     'review-undertaken review-written risk-to-unborn-child-known '
+     'secretary-of-state-and-ofsted-notified '
+     'secretary-of-state-and-ofsted-notified-of-care-leaver section-47-enquiry-completed '
+     'section-47-enquiry-started seen-at-hospital seen-by-childrens-doctor self-harm '
+     'senior-manager-informed sexual-abuse sexual-activity sibling-harmed '
+     'significant-harm-suspected signs-of-harm strategy-discussion '
+     'substance-misuse-in-the-family suicidal suspect-released taken-into-police-protection '
+     'taken-over-elsewhere topic-agreed transferred-in transferred-out unexplained-injury '
+     'welfare-considered went-missing work-reported work-signed-off young-carer-assessed '
+     'young-carer-known',
+     {'text': 'by reason'}),
+    ('action-agreed', {'text': 'action by item owner reason what', 'date': 'due'}),
+    ('action-changed immediate-action-determined', {'text': 'action by owner reason', 'date': 'due'}),
+    ('action-completed', {'text': 'action by evidence reason'}),
+    ('action-dropped action-signed-off', {'text': 'action by reason'}),
+    ('action-moderated', {'text': 'action by reason', 'date': 'due', 'accepted|returned': 'outcome'}),
+    ('adviser-reported mediated outcome-recorded resolved withdrawn', {'text': 'by outcome reason'}),
+    ('apologies', {'text': 'agency person seat', 'any': 'role'}),
+    ('appointed delegated substitute-named', {'text': 'person post', 'any': 'seat', 'date': 'until'}),
+    ('arrived left', {'text': 'by'}),
+    ('attended',
+     {'text': 'agency for person role',
+      'member|substitute|observer|adviser': 'as',
+      'yes|no': 'authority nominated'}),
+    ('budget-proposed',
+     {'integer': 'basis-points pence',
+      'any': 'currency digest generated outcome source',
+      'text': 'year'}),
+    ('budgeted', {'any': 'currency digest generated outcome source', 'text': 'heading year', 'integer': 'pence'}),
+    ('carried-forward',
+     {'text': 'clause year',
+      'any': 'currency digest generated outcome source',
+      'integer': 'pence'}),
+    ('case-refused', {'text': 'case reason', 'any': 'currency digest generated outcome source'}),
+    ('case-submitted', {'any': 'currency digest generated outcome source', 'text': 'heading', 'integer': 'pence'}),
+    ('committed', {'text': 'case heading', 'any': 'currency digest generated outcome source', 'integer': 'pence'}),
+    ('contribution-requested', {'any': 'currency digest generated outcome source', 'text': 'from year'}),
+    ('contributions-agreed', {'any': 'by currency digest generated outcome reason source', 'text': 'year'}),
+    ('contributions-discussed', {'any': 'currency digest generated outcome source', 'text': 'year'}),
+    ('corrected', {'any': 'currency digest generated outcome source', 'text': 'entry reason', 'integer': 'pence'}),
+    ('council-involved', {'text': 'child council', 'where-it-happened|home|looks-after': 'role'}),
+    ('cut-notified lapsed waived',
+     {'any': 'currency digest generated outcome source',
+      'text': 'from reason year',
+      'integer': 'pence'}),
+    ('decided', {'text': 'by case reason', 'any': 'currency digest generated outcome source'}),
+    ('decision', {'text': 'item what'}),
+    ('delegation-ended stood-down', {'text': 'person post', 'any': 'seat'}),
+    ('due', {'any': 'currency digest generated outcome source', 'text': 'from year', 'integer': 'pence'}),
+    ('duty-done', {'text': 'duty'}),
+    ('emergency-protection-order-extended emergency-protection-order-made', {'text': 'by reason', 'date': 'until'}),
+    ('entry', {'text': 'clause', 'any': 'currency digest generated outcome source'}),
+    ('escalated', {'text': 'agency-name by challenge outcome reason to wanted'}),
+    ('evidence-received', {'text': 'by reason standard'}),
+    ('evidence-requested', {'text': 'agency reason standard', 'date': 'due'}),
+    ('excused', {'list': 'agencies', 'text': 'reason'}),
+    ('facts',
+     {'any': '* additional-needs age-dispute overdosed protective-factors sign-of-harm young-carers',
+      'yes|no|unknown': 'abuse abuse-linked-to-faith-or-belief abuse-or-neglect-known-or-suspected '
+      'abuse-possible-cause-of-death access-refused additional-need age-disputed '
+      'agreed-by-the-leads allegation-against-staff anti-social-behaviour bereaved bullying '
+      'care-leaver-under-25 child-back child-died child-mental-ill-health '
+      'child-misuses-substances child-protection-plan child-seriously-harmed '
+      'child-sexual-exploitation child-told complex-needs covers-agencies covers-boundaries '
+      'covers-commissioning-reviews covers-education covers-funding covers-joint-working '
+      'covers-leaders covers-residential-settings covers-review-process covers-scrutiny '
+      'covers-sharing covers-thresholds covers-training-and-audits covers-use-of-data '
+      'covers-voice-and-disputes criminal-exploitation death-expected death-external-cause '
+      'death-in-custody death-possibly-unnatural death-sudden-unexplained '
+      'delegated-safeguarding-partner disabled domestic-abuse eating-disorder '
+      'emergency-protection-order excluded-from-school exploitation family-without-a-home '
+      'fgm-found forced-marriage goes-missing good-progress happened-again harm-of-long-ago '
+      'harmful-practice harms-others health-or-development-impaired help-refused '
+      'high-risk-domestic-abuse home-educated homeless-at-16-or-17 honour-based-abuse '
+      'hurt-in-domestic-abuse illness-in-the-family immediate-danger in-area in-custody '
+      'in-mental-health-unit in-police-protection increasing-unmet-need '
+      'independent-scrutineer kinship-care learning-disability-in-the-family '
+      'likely-significant-harm lives-in-another-area looked-after '
+      'mental-health-problems-in-the-family missing-from-education modern-slavery '
+      'needs-unclear neglect nobody-to-care non-accidental-injury '
+      'non-mobile-baby-with-bruise normally-resident-here online-grooming-or-images '
+      'outside-england overdose parent-in-prison person-posing-a-risk privately-fostered '
+      'protective-factor radicalisation request-for-information returned-from-care '
+      'seen-at-hospital seen-by-childrens-doctor self-harm sexual-abuse sexual-activity '
+      'sibling-harmed significant-harm significant-welfare-concern signs-of-harm '
+      'single-need-met-by-universal special-educational-needs substance-misuse-in-the-family '
+      'suicidal suspect-released unaccompanied-asylum-seeker unattended-stillbirth '
+      'unborn-child unexplained-injury viewing-harmful-content young-carer',
+      'integer': 'age',
+      'text': 'child reporter'}),
+    ('good-practice-recognised improvements-considered learning-shared', {'text': 'by reason what'}),
+    ('hold-ended', {'text': 'by reason', 'criminal-proceedings|inquest|other': 'waiting-for'}),
+    ('hold-reviewed put-on-hold',
+     {'text': 'by reason',
+      'date': 'review-on',
+      'criminal-proceedings|inquest|other': 'waiting-for'}),
+    ('immediate-action-done', {'text': 'action by outcome'}),
+    ('in-kind', {'any': 'currency digest generated outcome source', 'text': 'from reason', 'integer': 'pence'}),
+    ('information-received', {'text': 'by reason summary', 'yes|no': 'nil'}),
+    ('information-requested', {'list': 'agencies', 'text': 'by reason', 'date': 'due'}),
+    ('initial-conference-held', {'text': 'by reason', 'yes|no': 'plan'}),
+    ('item', {'text': 'item'}),
+    ('judgement',
+     {'text': 'by duty level reason',
+      'any': 'level-duty level-id level-name level-response',
+      'list': 'signs'}),
+    ('moderated',
+     {'any': '*',
+      'text': 'agency by reason s11-allegations s11-joint-work s11-leadership s11-learning '
+      's11-listening s11-policies s11-recruitment s11-training s175-allegations '
+      's175-attendance s175-governance s175-lead s175-online s175-policies s175-pupils '
+      's175-records s175-recruitment s175-training',
+      'yes|no': 'agree-rest'}),
+    ('note', {'text': 'child text', 'yes|no': 'from-child', 'any': 'reading suggested'}),
+    ('note-reviewed', {'any': '*'}),
+    ('observed', {'list': 'indicators', 'any': 'topics'}),
+    ('opened',
+     {'text': 'about body lowest-met name process',
+      'list': 'grades parties standards',
+      'any': 'nobody-attended'}),
+    ('organisation-joined', {'text': 'agency organisation succeeds'}),
+    ('paid',
+     {'text': 'clause commitment grant heading review',
+      'any': 'currency digest generated outcome source',
+      'integer': 'pence'}),
+    ('panel-answered', {'text': 'by reason', 'agrees|disagrees|more-information|national-review': 'outcome'}),
+    ('partner-signed-off', {'text': 'by comment'}),
+    ('period-locked', {'any': 'currency digest generated outcome source', 'text': 'period'}),
+    ('pledged', {'any': 'currency digest generated outcome source', 'text': 'from year', 'integer': 'pence years'}),
+    ('price-index', {'any': 'currency digest generated outcome source', 'integer': 'index', 'text': 'year'}),
+    ('publication-planned', {'text': 'by reason', 'date': 'date'}),
+    ('raised',
+     {'text': 'about agency-name by challenge kind owner reason wanted what',
+      'integer': 'impact likelihood',
+      'list': 'parties',
+      'date': 'review-on',
+      'yes|no': 'risk-not-known',
+      'any': 'score'}),
+    ('received',
+     {'text': 'clause from heading purpose year',
+      'any': 'currency digest generated outcome source',
+      'integer': 'pence',
+      'date': 'spend-by'}),
+    ('recommendation-made',
+     {'text': 'reason',
+      'local-review|national-review|learning-review|no-review': 'recommendation'}),
+    ('referral-details', {'given|refused|not-asked|not-safe': 'consent', 'text': 'strengths'}),
+    ('referral-received', {'text': 'by reason', 'any': 'in-need'}),
+    ('released', {'text': 'commitment reason', 'any': 'currency digest generated outcome source', 'integer': 'pence'}),
+    ('reminder-sent', {'list': 'agencies', 'text': 'by reason', 'any': 'to'}),
+    ('reopened', {'text': 'agency-name by challenge reason wanted'}),
+    ('reservation-posted',
+     {'any': 'currency digest generated outcome source',
+      'integer': 'pence',
+      'text': 'reservation'}),
+    ('reservation-voided', {'any': 'currency digest generated outcome source', 'text': 'reason reservation'}),
+    ('reserve-added reserve-drawn',
+     {'text': 'clause reserve',
+      'any': 'currency digest generated outcome source',
+      'integer': 'pence'}),
+    ('reserved',
+     {'any': 'currency digest generated outcome source',
+      'text': 'heading',
+      'integer': 'pence',
+      'date': 'until'}),
+    ('responded', {'text': 'agency-name by reason response'}),
+    ('return-received',
+     {'any': '*',
+      'text': 'by reason s11-allegations s11-joint-work s11-leadership s11-learning s11-listening '
+      's11-policies s11-recruitment s11-training s175-allegations s175-attendance '
+      's175-governance s175-lead s175-online s175-policies s175-pupils s175-records '
+      's175-recruitment s175-training'}),
+    ('return-requested', {'list': 'agencies', 'date': 'due', 'text': 'reason'}),
+    ('review-ended', {'any': 'currency digest generated outcome source', 'text': 'review'}),
+    ('review-started',
+     {'text': 'by reason review',
+      'any': 'currency digest generated outcome source',
+      'integer': 'pence'}),
+    ('reviewed scored',
+     {'text': 'by owner reason',
+      'integer': 'impact likelihood',
+      'date': 'review-on',
+      'any': 'score'}),
+    ('reviewer-appointed reviewer-checked',
+     {'text': 'by reason',
+      'yes|no|unknown': 'conflict-of-interest involved-in-case works-for-agency'}),
+    ('signed', {'text': 'by case', 'any': 'currency digest generated outcome source'}),
+    ('signed-off', {'text': 'by reason', 'any': 'vote'}),
+    ('signs-of-harm-decided', {'any': 'about', 'text': 'by reason'}),
+    ('spent',
+     {'text': 'clause grant heading review',
+      'any': 'currency digest generated outcome source',
+      'integer': 'pence'}),
+    ('step-done', {'text': 'by step', 'any': 'currency digest generated outcome source'}),
+    ('tested', {'yes|no': 'answer', 'text': 'case reason test', 'any': 'currency digest generated outcome source'}),
+    ('undertaken',
+     {'any': 'currency digest generated outcome source',
+      'text': 'from reason year',
+      'integer': 'pence years'}),
+    ('uplift-agreed', {'integer': 'basis-points', 'any': 'currency digest generated outcome source', 'text': 'year'}),
+    ('vote',
+     {'any': '*',
+      'list': 'conflicts',
+      'text': 'decision',
+      'yes|no|abstain|absent': 'health local-authority police'}),
+]
