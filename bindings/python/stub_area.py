@@ -62,3 +62,7 @@ USUALLY_THERE = {
 for _class, _attributes in USUALLY_THERE.items():
     MEMBERS[_class] = {name: f'@property\ndef {name}(self) -> Union["{kind}", Any]: ...'
                        for name, kind in _attributes.items()}
+MEMBERS['Result'].update(
+    next_change='@property\ndef next_change(self) -> Optional[datetime.datetime]: ...',
+    changes_since='def changes_since(self, earlier: Union["Result", str, dict[str, Any]]) '
+                  '-> Tuple["ResultChange", ...]: ...')

@@ -78,8 +78,6 @@ list_times (SafeguardResult *result, GArray *times)
   const SafeguardEditions *editions
       = safeguard_catalogue_peek_editions (safeguard_area_peek_catalogue (context->area));
   const char *areas[] = {safeguard_area_get_id (context->area), "england"};
-  /* A rule about a child's age can apply for just one year. */
-  guint max_gap = safeguard_result_get_concern (result) != NULL ? 365 : MAX_DAYS;
   SafeguardDayNumber year_end;
   guint year, month, day;
 
@@ -100,7 +98,7 @@ list_times (SafeguardResult *result, GArray *times)
   if (safeguard_day_number_from_ymd (month > 3 ? year + 1 : year, 3, 31, &year_end))
     add_day (times, year_end);
   /* Every day of the first week is tried, because some steps wait for a working day. */
-  for (guint n = 1; n < MAX_DAYS + max_gap; n += n < 7 ? 1 : MIN (n, max_gap))
+  for (guint n = 1; n < 2 * MAX_DAYS; n += n < 7 ? 1 : n)
     {
       gint64 time = safeguard_day_number_to_instant (context->at.day + MIN (n, MAX_DAYS));
 

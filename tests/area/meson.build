@@ -44,3 +44,6 @@ test('area-local-review',
 test('area-escalation',
   executable('test-area-escalation', 'test-escalation.c', dependencies: safeguard_dep),
   suite: ['unit', 'area'], protocol: 'tap', timeout: 120)
+test('area-changes',
+  executable('test-area-changes', 'test-changes.c', dependencies: safeguard_dep),
+  suite: ['unit', 'area'], protocol: 'tap', timeout: 120)

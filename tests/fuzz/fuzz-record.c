@@ -51,6 +51,18 @@ try_text (const char *text, const char *kind)
   g_assert_cmpstr (again, ==, saved);
 }
 
+static void
+try_brief (const char *text)
+{
+  g_autoptr (GError) error = NULL;
+  g_autoptr (SafeguardAreaRecord) record
+      = safeguard_area_create (get_area (), "concern", "r-1", NULL);
+  g_autoptr (SafeguardResult) result = safeguard_area_record_evaluate (record, NULL, NULL, NULL);
+  g_autoptr (GListModel) changes = safeguard_result_changes_since_json (result, text, &error);
+
+  g_assert_true ((changes == NULL) == (error != NULL));
+}
+
 int
 LLVMFuzzerTestOneInput (const uint8_t *data, size_t size)
 {
@@ -58,6 +70,7 @@ LLVMFuzzerTestOneInput (const uint8_t *data, size_t size)
                                       "audit",   "risk",     "partnership", "process"};
   g_autofree char *text = g_strndup (size > 0 ? (const char *)data : "", size);
 
+  try_brief (text);
   try_text (text, NULL);
   for (guint i = 0; i < G_N_ELEMENTS (kinds); i++)
     try_text (text, kinds[i]);

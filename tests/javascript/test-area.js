@@ -36,6 +36,15 @@ await test('a checklist item has dates, and JSON.stringify() writes them', () =>
     });
 });
 
+await test('a result lists its changes, and the time of the next', () => {
+    const incident = makeIncident(), earlier = incident.evaluate('2026-12-30');
+    assertEqual(earlier.nextChange.toISOString(), '2026-12-31T00:00:00.000Z');
+    for (const given of [earlier, earlier.toBriefJson(), JSON.parse(earlier.toBriefJson())]) {
+        const change = incident.evaluate(earlier.nextChange).changesSince(given).find(one => one.checklistId === 'notification-sent');
+        assertEqual([change.kind, change.before, change.after, change.text.split(':')[0]], ['overdue', 'due', 'overdue', 'Overdue']);
+    }
+});
+
 await test('each view names its checklist item', () => {
     const result = makeIncident().evaluate();
     assertEqual(result.statusId, 'open');

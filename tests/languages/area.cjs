@@ -26,6 +26,19 @@ test('a result does not change with its record', async () => {
   assert.ok(String(result.summary).includes(result.summary.headline.slice(0, 20)));
 });
 
+test('a result lists its changes, and the time of the next', async () => {
+  const record = await incident(), earlier = record.evaluate();
+  record.correct('e1', 'Wrong date entered', {at: '2026-12-21'});
+  const result = record.evaluate();
+  assert.deepEqual(result.nextChange, new Date('2026-12-30T00:00Z'));
+  for (const given of [earlier, earlier.toBriefJson(), JSON.parse(earlier.toBriefJson())]) {
+    assert.deepEqual(result.changesSince(given).filter(one => one.checklistId === 'notification-sent').map(one => [one.kind, one.after]),
+      [['state', 'due'], ['moved', '2026-12-30']]);
+  }
+  for (const wrong of [undefined, null, 3, record])
+    assert.throws(() => result.changesSince(wrong), {code: 'wrong-type'});
+});
+
 test('each view names its checklist item', async () => {
   const result = (await incident()).evaluate();
   const item = result.checklist.find(({id}) => id === 'notification-sent');

@@ -122,6 +122,39 @@ read_item (SafeguardChecklistItem *item)
   return object;
 }
 
+/* The brief result, with its changes. */
+static char *
+compare (SafeguardAreaRecord *record, JsonObject *step, GError **error)
+{
+  g_autoptr (SafeguardResult) result = safeguard_area_record_evaluate (record, NULL, NULL, NULL);
+  g_autofree char *earlier = json_to_string (json_object_get_member (step, "earlier"), FALSE);
+  g_autoptr (GListModel) changes = safeguard_result_changes_since_json (result, earlier, error);
+
+  if (changes == NULL)
+    return NULL;
+
+  g_autofree char *brief = safeguard_result_to_brief_json (result);
+  g_autoptr (JsonNode) root = json_from_string (brief, NULL);
+  JsonArray *written = json_array_new ();
+
+  for (guint i = 0; i < g_list_model_get_n_items (changes); i++)
+    {
+      g_autoptr (SafeguardResultChange) one = g_list_model_get_item (changes, i);
+      JsonObject *object = json_object_new ();
+
+      json_object_set_string_member (object, "kind", safeguard_result_change_get_kind (one));
+      json_object_set_string_member (object, "checklist_id",
+                                     safeguard_result_change_get_checklist_id (one));
+      json_object_set_string_member (object, "before", safeguard_result_change_get_before (one));
+      json_object_set_string_member (object, "after", safeguard_result_change_get_after (one));
+      json_object_set_string_member (object, "text", safeguard_result_change_get_text (one));
+      json_array_add_object_element (written, object);
+    }
+  json_object_set_array_member (json_node_get_object (root), "changes", written);
+
+  return json_to_string (root, FALSE);
+}
+
 /* The checklist and the tables. */
 static char *
 list (SafeguardAreaRecord *record, JsonObject *step, GError **error)
@@ -189,6 +222,7 @@ run (JsonArray *scripts, guint position, JsonNode *node, gpointer catalogue)
           = g_str_equal (action, "reload") ? open_area (script, step, catalogue) : NULL;
       g_autofree char *value = later != NULL                      ? reload (&record, later, &error)
                                : g_str_equal (action, "evaluate") ? evaluate (record, step, &error)
+                               : g_str_equal (action, "compare")  ? compare (record, step, &error)
                                : g_str_equal (action, "list")     ? list (record, step, &error)
                                                                   : change (record, step, &error);
 

@@ -21,6 +21,8 @@ function describe(item) {
 function run(record, step) {
   if (step.do === 'evaluate')
     return record.evaluate(step.at, step.known);
+  if (step.do === 'compare')
+    return {...JSON.parse(record.evaluate().toBriefJson()), changes: record.evaluate().changesSince(step.earlier)};
   if (step.do === 'list') {
     const result = record.evaluate(step.at);
     const tables = result.tables.map(({id, title, columns}) => ({id, title, columns, rows: result.findTable(id).rows}));

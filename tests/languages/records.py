@@ -26,6 +26,10 @@ def describe(item):
 def run(record, step):
     if step['do'] == 'evaluate':
         return record.evaluate(step.get('at'), step.get('known')).to_json()
+    if step['do'] == 'compare':
+        result = record.evaluate()
+        return json.dumps({**json.loads(result.to_brief_json()),
+                           'changes': [dict(change) for change in result.changes_since(step['earlier'])]})
     if step['do'] == 'list':
         result = record.evaluate(step.get('at'))
         return json.dumps({'checklist': [describe(item) for item in result.checklist],

@@ -38,6 +38,8 @@ def request_of(step):
         return {'verb': 'record-open'}
     if step['do'] == 'evaluate':
         return {'verb': 'record-evaluate', **{key: step[key] for key in ('at', 'known') if key in step}}
+    if step['do'] == 'compare':
+        return {'verb': 'record-evaluate', 'brief': True, 'earlier': step['earlier']}
     if step['do'] == 'list':
         return {**request_of({**step, 'do': 'evaluate'}), 'with-checklist': True, 'with-tables': True}
     if step['do'] == 'add':

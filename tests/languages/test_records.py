@@ -15,7 +15,7 @@ def value_of(step, answer):
     """What the programs print for a step."""
     if 'error' in answer:
         return {'error': answer['error']['code']}
-    return {'reload': answer.get('record'), 'evaluate': answer, 'list': answer,
+    return {'reload': answer.get('record'), 'evaluate': answer, 'list': answer, 'compare': answer,
             'add': {'id': answer.get('event_id')}}.get(step['do'], {'revision': answer.get('revision')})
 
 

@@ -32,6 +32,18 @@ def copied(value):
     return pickle.loads(pickle.dumps(value))
 
 
+class Changes(unittest.TestCase):
+    def test_the_notification_becomes_overdue(self):
+        incident = make_incident()
+        earlier = incident.evaluate('2026-12-30')
+        self.assertEqual(earlier.next_change.isoformat(), '2026-12-31T00:00:00+00:00')
+        for given in (earlier, earlier.to_brief_json(), json.loads(earlier.to_brief_json())):
+            changes = incident.evaluate(earlier.next_change).changes_since(given)
+            change, = (one for one in changes if one.checklist_id == 'notification-sent')
+            self.assertEqual((change.kind, change.before, change.after), ('overdue', 'due', 'overdue'))
+            self.assertRegex(change.text, '^Overdue: ')
+
+
 class Areas(unittest.TestCase):
     def test_an_area_has_its_names_and_its_policy(self):
         area = Safeguard.Area.open('Leeds')

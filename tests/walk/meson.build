@@ -20,3 +20,5 @@ test('walk-erasure', python, args: files('test_erasure.py'), depends: libsafegua
   suite: ['languages', 'walk'], timeout: 300)
 test('walk-year', python, args: files('test_year.py'), depends: libsafeguard, env: language_env,
   suite: ['languages', 'walk'], timeout: 300)
+test('walk-next-change', python, args: files('test_next_change.py'), depends: libsafeguard, env: language_env,
+  suite: ['languages', 'walk'], timeout: 300)

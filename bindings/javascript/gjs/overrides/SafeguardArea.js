@@ -211,6 +211,25 @@ function adaptRecord(prototype) {
     });
 }
 
+/** @param {any} prototype */
+function adaptResult(prototype) {
+    const sinceResult = prototype.changes_since;
+    prototype.changes_since = function (/** @type {any} */ earlier) {
+        const given = isPlainObject(earlier) ? JSON.stringify(earlier) : earlier;
+        return typeof given === 'string' ? this.changes_since_json(given) : sinceResult.call(this, given);
+    };
+    replace(prototype, 'changes_since');
+    for (const name of ['nextChange', 'next_change']) {
+        Object.defineProperty(prototype, name, {
+            configurable: true,
+            get() {
+                return this.dup_next_change();
+            },
+            set: undefined,
+        });
+    }
+}
+
 /**
  * Call this once, after the general conversions have been added to each class.
  *
@@ -218,6 +237,7 @@ function adaptRecord(prototype) {
  */
 function adapt(Safeguard) { // eslint-disable-line no-unused-vars
     adaptArea(Safeguard);
+    adaptResult(Safeguard.Result.prototype);
     adaptRecord(Safeguard.AreaRecord.prototype);
     replace(Safeguard.NextStep.prototype, 'get_schema', get => JSON.parse(get()));
     for (const member of ['columns', 'rows']) {

@@ -263,6 +263,19 @@ def _adapt_record(klass: Any) -> None:
     klass.__reduce_ex__ = lambda self, _protocol: (_reload, (self.area, self.to_json()))
 
 
+def _adapt_result(klass: Any) -> None:
+    since_result = klass.changes_since
+
+    def changes_since(self: Any, earlier: Any) -> Any:
+        if isinstance(earlier, dict):
+            earlier = json.dumps(earlier)
+        return self.changes_since_json(earlier) if isinstance(earlier, str) else since_result(self, earlier)
+
+    _replace(klass, changes_since)
+    klass.changes_since = _with_path(klass.changes_since)
+    klass.next_change = property(lambda self: self.dup_next_change(), doc=klass.dup_next_change.__doc__)
+
+
 def _adapt_step(klass: Any) -> None:
     get_text = klass.get_schema
 
@@ -340,6 +353,7 @@ def adapt() -> None:
     for name in ('may', 'search'):
         setattr(_raw.Arrangements, name, _with_path(getattr(_raw.Arrangements, name)))
     _adapt_record(_raw.AreaRecord)
+    _adapt_result(_raw.Result)
     _adapt_step(_raw.NextStep)
     _adapt_item(_raw.ChecklistItem)
     _adapt_table(_raw.Table)

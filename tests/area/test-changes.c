@@ -1,0 +1,165 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Comparing results, and finding the next change. */
+#include <safeguard/safeguard.h>
+
+#define EVENT(id, type, at, more) "{'id':'" id "','type':'" type "','at':'" at "'" more "}"
+#define HARMED                                                                                     \
+  ",'in-area':'yes','child-seriously-harmed':'yes','abuse-or-neglect-known-or-suspected':'yes'"
+#define AWARE(at) EVENT ("a", "authority-aware", at, "") "," EVENT ("b", "facts", at, HARMED)
+#define SENT "," EVENT ("c", "notification-sent", "2026-12-23", "")
+#define REFERRED EVENT ("a", "referral-received", "2026-12-21", "")
+#define ENDED "," EVENT ("b", "no-further-action", "2026-12-22", "")
+#define FACT(name) EVENT ("f", "facts", "2026-12-22", ",'" name "':'yes'")
+
+static SafeguardArea *area;
+
+static SafeguardResult *
+evaluate (const char *kind, const char *events, const char *time)
+{
+  g_autoptr (GError) error = NULL;
+  g_autofree char *text = g_strdup_printf (
+      "{'safeguard-record':1,'kind':'%s','id':'1','area':'leeds','events':[%s]}", kind, events);
+  g_autoptr (SafeguardAreaRecord) record
+      = safeguard_area_load (area, g_strdelimit (text, "'", '"'), NULL, &error);
+  g_autoptr (GDateTime) at = safeguard_parse_time (time, NULL);
+
+  g_assert_no_error (error);
+
+  return safeguard_area_record_evaluate (record, at, NULL, NULL);
+}
+
+/* Takes @changes. */
+static char *
+describe (GListModel *changes)
+{
+  GString *text = g_string_new (NULL);
+
+  for (guint i = 0; i < g_list_model_get_n_items (changes); i++)
+    {
+      g_autoptr (SafeguardResultChange) change = g_list_model_get_item (changes, i);
+      const char *values[] = {safeguard_result_change_get_checklist_id (change),
+                              safeguard_result_change_get_before (change),
+                              safeguard_result_change_get_after (change)};
+
+      g_string_append (text, safeguard_result_change_get_kind (change));
+      for (guint j = 0; j < G_N_ELEMENTS (values); j++)
+        g_string_append_printf (text, " %s", values[j] != NULL ? values[j] : "-");
+      g_string_append_c (text, ';');
+    }
+  g_object_unref (changes);
+
+  return g_string_free (text, FALSE);
+}
+
+/* Five working days from 21 December 2026 are 22, 23, 24, 29 and 30 December. */
+static void
+test_changes (void)
+{
+  static const struct
+  {
+    const char *kind, *before, *after, *at, *pattern;
+  } cases[] = {
+      {"incident", AWARE ("2026-12-21"), AWARE ("2026-12-21"), "2026-12-29", ""},
+      {"incident", AWARE ("2026-12-21"), AWARE ("2026-12-21"), "2026-12-30",
+       "*urgency notification-sent by today;*"},
+      {"incident", AWARE ("2026-12-21"), AWARE ("2026-12-21"), "2026-12-31",
+       "*overdue notification-sent due overdue;*"},
+      {"incident", AWARE ("2026-12-21"), AWARE ("2026-12-22"), "2026-12-23",
+       "*moved notification-sent 2026-12-30 2026-12-31;*"},
+      {"incident", AWARE ("2026-12-21"), AWARE ("2026-12-21") SENT, "2026-12-23",
+       "*done notification-sent due done;*state rapid-review-sent later due;*"},
+      {"incident", AWARE ("2026-12-21") SENT, AWARE ("2026-12-21"), "2026-12-23",
+       "*state notification-sent done due;*"},
+      {"concern", "", REFERRED, "2026-12-23",
+       "*overdue referral-decision - overdue;*new assessment - due;*"},
+      {"concern", REFERRED, "", "2026-12-23", "*gone assessment due -;*"},
+      {"concern", REFERRED, REFERRED ENDED, "2026-12-23",
+       "*status - open closed;*gone assessment due not-needed;*"},
+      {"concern", FACT ("additional-need"), FACT ("significant-harm"), "2026-12-23", "*level - *"},
+      {"concern", "", FACT ("immediate-danger"), "2026-12-23", "danger - no yes;urgency - * now;*"},
+      {"concern", FACT ("immediate-danger"), "", "2026-12-23", "danger - yes no;*"},
+  };
+
+  for (guint i = 0; i < G_N_ELEMENTS (cases); i++)
+    {
+      g_autoptr (SafeguardResult) old = evaluate (cases[i].kind, cases[i].before, "2026-12-23");
+      g_autoptr (SafeguardResult) result = evaluate (cases[i].kind, cases[i].after, cases[i].at);
+      g_autofree char *brief = safeguard_result_to_brief_json (old);
+      g_autofree char *direct = describe (safeguard_result_changes_since (result, old, NULL));
+      g_autofree char *stored
+          = describe (safeguard_result_changes_since_json (result, brief, NULL));
+
+      g_assert_cmpuint (strlen (brief), <, 10000);
+      g_assert_cmpstr (stored, ==, direct);
+      if (!g_pattern_match_simple (cases[i].pattern, direct))
+        g_assert_cmpstr (direct, ==, cases[i].pattern);
+    }
+}
+
+static void
+test_rejected (void)
+{
+  g_autoptr (SafeguardResult) result = evaluate ("incident", "", "2026-12-23");
+  g_autoptr (SafeguardResult) other = evaluate ("concern", "", "2026-12-23");
+  g_autofree char *full = safeguard_ruling_to_json (SAFEGUARD_RULING (result));
+  g_autofree char *brief = safeguard_result_to_brief_json (other);
+  const char *texts[] = {"", "{", "[]", "null", "\xff", "{\"safeguard-brief\":1}", full, brief};
+
+  for (guint i = 0; i < G_N_ELEMENTS (texts); i++)
+    {
+      g_autoptr (GError) error = NULL;
+
+      g_assert_null (safeguard_result_changes_since_json (result, texts[i], &error));
+      g_assert_nonnull (error);
+    }
+}
+
+static void
+test_next_change (void)
+{
+  static const struct
+  {
+    const char *kind, *events, *at, *next;
+  } cases[] = {
+      {"incident", AWARE ("2026-12-21"), "2026-12-22", "2026-12-30T00:00"},
+      {"incident", AWARE ("2026-12-21"), "2026-12-30T00:00", "2026-12-31T00:00"},
+      {"incident", AWARE ("2026-12-21") SENT, "2026-12-21", "2026-12-23T00:00"},
+      /* Police protection lasts for 72 hours. */
+      {"concern", EVENT ("a", "taken-into-police-protection", "2026-12-18T14:30", ""),
+       "2026-12-21T09:00", "2026-12-21T14:30:00.000001"},
+      {"concern", REFERRED ENDED, "2026-12-23", NULL},
+      {"concern", REFERRED ENDED "," EVENT ("c", "referral-received", "2028-06-05T10:15", ""),
+       "2026-12-23", "2028-06-05T10:15"},
+      {"fund", EVENT ("a", "received", "2026-12-21", ",'from':'police','pence':1"), "2027-03-20",
+       "2027-04-01T00:00"},
+  };
+
+  for (guint i = 0; i < G_N_ELEMENTS (cases); i++)
+    {
+      g_autoptr (SafeguardResult) result = evaluate (cases[i].kind, cases[i].events, cases[i].at);
+      g_autoptr (GDateTime) next = safeguard_result_dup_next_change (result);
+      g_autoptr (GDateTime) expected
+          = cases[i].next != NULL ? safeguard_parse_time (cases[i].next, NULL) : NULL;
+
+      g_test_message ("case %u", i);
+      g_assert_cmpint (next == NULL, ==, expected == NULL);
+      if (next != NULL)
+        g_assert_cmpint (g_date_time_difference (next, expected), ==, 0);
+    }
+}
+
+int
+main (int argc, char **argv)
+{
+  g_test_init (&argc, &argv, NULL);
+
+  g_autoptr (GDateTime) now = safeguard_parse_time ("2026-12-23", NULL);
+  g_autoptr (SafeguardArea) leeds = safeguard_area_open_full ("leeds", NULL, now, NULL);
+
+  area = leeds;
+  g_test_add_func ("/changes/listed", test_changes);
+  g_test_add_func ("/changes/rejected", test_rejected);
+  g_test_add_func ("/changes/next", test_next_change);
+
+  return g_test_run ();
+}

@@ -1,0 +1,68 @@
+# SPDX-License-Identifier: LGPL-2.1-or-later
+"""Nothing changes before `next_change`, and something changes at it. Give seeds as arguments to try other walks."""
+import random
+import sys
+import unittest
+from datetime import timedelta, timezone
+
+import safeguard
+from history import DAY, KINDS
+from walk import sample
+
+SEEDS = [int(seed) for seed in sys.argv[1:]] or [1, 2, 3]
+TICK = timedelta(microseconds=1)
+
+
+class TimedArea(safeguard.Area):
+    time = '2026-10-01'
+
+    def _now(self):
+        return f',"now":"{self.time}"'
+
+
+def evaluate(record, time):
+    record.area.time = time.isoformat()
+    return record.evaluate()
+
+
+def position(result):
+    """This does not use changes_since(), because next_change does."""
+    level = result.concern and result.concern.level
+    return {(result.status, result.summary.urgency, result.summary.danger, level and level.id),
+            *((item.id, item.state, item.urgency) for item in result.checklist),
+            *((item.id, item.due) for item in result.checklist if item.state not in ('done', 'not-needed'))}
+
+
+class NextChangeTest(unittest.TestCase):
+    def check(self, record, start, rng, is_exact):
+        """Returns the next change. Times are in UTC, so that adding to them is exact."""
+        result = evaluate(record, start)
+        change = result.next_change and result.next_change.astimezone(timezone.utc)
+        span = change - TICK - start if change else 9000 * DAY
+        self.assertGreaterEqual(span, timedelta())
+        for wait in (span, *(min(span, days * DAY) * rng.random() for days in (1, 7, 60, 400, 9000))):
+            self.assertEqual(position(evaluate(record, start + wait)), position(result), (start, wait, change))
+        if change and is_exact:
+            later = evaluate(record, change)
+            self.assertNotEqual(position(later), position(result), change)
+            self.assertTrue(later.changes_since(result.to_brief_json()))
+        self.assertEqual(result.changes_since(result.to_brief_json()), ())
+        return change
+
+    def test_random_histories(self):
+        areas = {}
+        for history in (history for seed in SEEDS for history in sample(seed, list(KINDS), 1)):
+            setting, rng = history.setting, random.Random(str(history))
+            if setting not in areas:
+                areas[setting] = TimedArea(setting.council, packs=setting.packs)
+            record = areas[setting].load(history.stored)
+            # Starting earlier puts some events in the future.
+            days = rng.choice((0, 0, 0, 200, -3))
+            time = history.result.at.astimezone(timezone.utc) + days * DAY
+            with self.subTest(str(history)):
+                for _ in range(3):
+                    time = time and self.check(record, time, rng, days >= 0)
+
+
+if __name__ == '__main__':
+    unittest.main(argv=sys.argv[:1])
