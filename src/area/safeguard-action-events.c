@@ -124,7 +124,7 @@ safeguard_actions_describe (const SafeguardKind *kind, const char *type)
   SafeguardFields *fields = safeguard_fields_new (type, safeguard_actions_get_title (type));
 
   safeguard_actions_add_fields (fields);
-  if (g_str_equal (kind->name, "meeting") && g_str_equal (type, SAFEGUARD_PLAN_EVENT_AGREED))
+  if (kind->has_agenda && g_str_equal (type, SAFEGUARD_PLAN_EVENT_AGREED))
     add_text (fields, "item", "Under which agenda item?");
   add_common_fields (fields);
 

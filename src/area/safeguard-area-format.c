@@ -169,6 +169,14 @@ safeguard_area_load_text (SafeguardArea *self, const char *json, const char *kin
     return NULL;
   if (expected != NULL && !safeguard_text_is_stored_record (json))
     {
+      if (expected->convert == NULL)
+        {
+          safeguard_field_error_with_remedy (
+              error, SAFEGUARD_ERROR_MISSING_KEY, "safeguard-record",
+              "Give the text of a saved record. This kind has no file to convert.",
+              "this is not a stored record");
+          return NULL;
+        }
       record = safeguard_area_create (self, kind, NULL, error);
       return expected->convert (record, json, error) ? g_steal_pointer (&record) : NULL;
     }

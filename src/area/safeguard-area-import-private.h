@@ -17,3 +17,6 @@ gboolean safeguard_area_record_store_node (SafeguardAreaRecord *self,
                                            const SafeguardNode *event,
                                            gboolean is_converted,
                                            GError **error);
+/* The id for an event's name in a simple file, such as "c-and-f" for "C&F". (transfer full)
+ * (nullable) */
+char *safeguard_record_hyphenate (const char *type);

@@ -28,6 +28,27 @@ safeguard_stored_get_string (const SafeguardNode *map,
                                    "the field is required");
 }
 
+char *
+safeguard_record_hyphenate (const char *type)
+{
+  if (type == NULL)
+    return NULL;
+
+  GString *id = g_string_new (NULL);
+
+  for (const char *letter = type; *letter != '\0'; letter++)
+    if (*letter == '&')
+      g_string_append (id, id->len > 0 && id->str[id->len - 1] != '-' ? "-and-" : "and-");
+    else if (g_ascii_isalpha (*letter) || strchr (" _-,/'", *letter) == NULL)
+      g_string_append_c (id, g_ascii_tolower (*letter));
+    else if (*letter != '\'' && id->len > 0 && id->str[id->len - 1] != '-')
+      g_string_append_c (id, '-');
+  if (id->len > 0 && id->str[id->len - 1] == '-')
+    g_string_truncate (id, id->len - 1);
+
+  return g_string_free (id, FALSE);
+}
+
 static gboolean
 check_correction (SafeguardAreaRecord *self,
                   const SafeguardNode *event,
@@ -121,7 +142,9 @@ import_event (SafeguardAreaRecord *self,
     return safeguard_field_error (error, SAFEGUARD_ERROR_DUPLICATE_EVENT, "id", NULL,
                                   "an earlier event has the same id");
 
-  g_autofree char *type = safeguard_name_to_id (parts.type);
+  g_autofree char *name = safeguard_name_to_id (parts.type);
+  g_autofree char *type
+      = is_converted ? safeguard_record_hyphenate (name) : g_steal_pointer (&name);
 
   if (!is_lenient && !check_correction (self, node, type, error))
     return FALSE;

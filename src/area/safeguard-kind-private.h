@@ -82,7 +82,7 @@ typedef struct
   void (*write_details) (const SafeguardContext *context,
                          SafeguardResult *result,
                          SafeguardJson *json);
-  /* Reads one of the command's older files into @record, with safeguard_area_record_import(). */
+  /* Reads a simple file into @record, with safeguard_area_record_import(). May be NULL. */
   gboolean (*convert) (SafeguardAreaRecord *record, const char *text, GError **error);
   /* The type of event that is normally dated in the future, or NULL. If there is one, evaluate() is
    * given the later events too, and leaves them out itself. */
@@ -97,6 +97,7 @@ typedef struct
   char *(*describe_repeats) (SafeguardResult *result);
   /* The kind follows the events about actions itself, so they stay in its history. */
   gboolean has_own_actions;
+  gboolean has_agenda; /* so an action can name its agenda item */
 } SafeguardKind;
 
 /* The most events in a record that is not a fund or an audit. */

@@ -1,12 +1,12 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
-/* The requests "meeting" and "vote". Each reads its input strictly, so that an error has a
- * position, and evaluates it as a record of the kind "meeting". */
+/* The requests "meeting" and "vote". Each evaluates its input as a record of the kind "meeting". */
 #include "safeguard-request-record-private.h"
 
 #include "safeguard-kind-meeting-private.h"
 #include "safeguard-meeting-private.h"
 #include "safeguard-record-private.h"
 #include "safeguard-request-keys-private.h"
+#include "safeguard-simple-file-private.h"
 #include "safeguard-vote-private.h"
 
 /* --- the record */
@@ -20,10 +20,11 @@ convert (const SafeguardSubject *subject,
          GError **error)
 {
   g_autoptr (SafeguardAreaRecord) record = safeguard_subject_new_record (subject, "meeting");
-  gboolean ok = SAFEGUARD_IS_VOTE (checked)
-                    ? safeguard_vote_event_store (record, SAFEGUARD_VOTE (checked), subject->record,
-                                                  safeguard_area_get_now (record->area).day, error)
-                    : safeguard_meeting_import (record, subject->record, skipped, error);
+  gboolean ok
+      = SAFEGUARD_IS_VOTE (checked)
+            ? safeguard_vote_event_import (record, subject->record, SAFEGUARD_VOTE (checked),
+                                           safeguard_area_get_now (record->area).day, error)
+            : safeguard_meeting_import (record, subject->record, skipped, error);
 
   for (guint i = 0; ok && i < checked->events->len; i++)
     ok = safeguard_area_record_import_event (record, checked->events->pdata[i], NULL, error);
@@ -68,149 +69,43 @@ evaluate (const SafeguardSubject *subject,
   return safeguard_subject_evaluate (&whole, record, shown, error);
 }
 
-/* --- a meeting */
-
-static const SafeguardNode *
-place_of (const SafeguardNode *node, const char *key)
-{
-  const SafeguardNode *child = safeguard_node_get (node, key);
-
-  return child != NULL ? child : node;
-}
-
-/* Where the complaint about an attendee belongs. */
-static const SafeguardNode *
-place_of_attendee (const SafeguardNode *node, const GError *failure)
-{
-  SafeguardIssue *issue = safeguard_error_peek_issue (failure);
-  SafeguardError code = issue != NULL ? safeguard_issue_get_code (issue) : 0;
-
-  return place_of (node, code == SAFEGUARD_ERROR_UNKNOWN_ACTOR  ? "agency"
-                         : code == SAFEGUARD_ERROR_UNKNOWN_SEAT ? "for"
-                                                                : "person");
-}
-
-/* The agency or the seat that is complained of; never the person. */
-static const char *
-name_of_attendee (const SafeguardNode *node, const GError *failure)
-{
-  const SafeguardNode *place = place_of_attendee (node, failure);
-
-  return place == safeguard_node_get (node, "person") || place->kind != SAFEGUARD_NODE_SCALAR
-             ? "an attendee"
-             : place->text;
-}
+/* --- reading */
 
 static gboolean
-fill_present (SafeguardRequest *request,
-              const SafeguardNode *node,
-              SafeguardMeeting *meeting,
-              GHashTable *skipped,
-              GError **error)
+recover (gpointer request, const SafeguardNode *node, const char *name, GError **error)
 {
-  const SafeguardNode *list = safeguard_node_require (node, "present", request->log);
+  if (name != NULL && safeguard_request_overhears (request, name, error))
+    return TRUE;
+  if (safeguard_issue_get_line (safeguard_error_peek_issue (*error)) == 0)
+    safeguard_request_locate (node, error);
 
-  if (list == NULL || !safeguard_node_is_list (list, request->log))
-    return safeguard_request_check (request, error);
-  SAFEGUARD_NODE_FOREACH (child, list)
-    {
-      GError *failure = NULL;
-
-      if (!safeguard_node_check_keys (child, safeguard_request_attendee_keys, request->log))
-        return safeguard_request_check (request, error);
-      if (safeguard_meeting_read_attendee (meeting, child, &failure))
-        continue;
-
-      const SafeguardNode *place = place_of_attendee (child, failure);
-
-      if (safeguard_request_overhears (request, name_of_attendee (child, failure), &failure))
-        {
-          if (skipped != NULL)
-            g_hash_table_add (
-                skipped, (gpointer)(place == safeguard_node_get (child, "for") ? place : child));
-          continue;
-        }
-      if (safeguard_issue_get_line (safeguard_error_peek_issue (failure)) == 0)
-        safeguard_request_locate (place, &failure);
-      g_propagate_error (error, failure);
-      return FALSE;
-    }
-
-  return TRUE;
+  return FALSE;
 }
 
-static gboolean
-fill_items (SafeguardRequest *request,
-            const SafeguardNode *node,
-            SafeguardMeeting *meeting,
-            GError **error)
+/* Returns the vote or the meeting, as it was known. (transfer full) */
+static gpointer
+read_file (SafeguardRequest *request,
+           const SafeguardNode *file,
+           GType type,
+           SafeguardGovernance *governance,
+           GHashTable *skipped,
+           GError **error)
 {
-  const SafeguardNode *list = safeguard_node_get (node, "items");
-
-  if (list == NULL || !safeguard_node_is_list (list, request->log))
-    return safeguard_request_check (request, error);
-  SAFEGUARD_NODE_FOREACH (child, list)
-    {
-      GError *failure = NULL;
-      const char *id, *at;
-
-      if (!safeguard_node_check_keys (child, safeguard_request_item_keys, request->log))
-        return safeguard_request_check (request, error);
-      id = safeguard_node_require_text (child, "id", request->log);
-      at = safeguard_node_as_text (safeguard_node_get (child, "at"), request->log);
-      if (!safeguard_request_check (request, error))
-        return FALSE;
-      if (!safeguard_meeting_add_item (meeting, id, at, &failure))
-        return safeguard_request_refuse (place_of (child, at != NULL ? "at" : "id"), failure,
-                                         error);
-    }
-
-  return TRUE;
-}
-
-static SafeguardMeeting *
-make_meeting (SafeguardRequest *request,
-              const SafeguardNode *node,
-              SafeguardGovernance *governance,
-              GError **error)
-{
-  const SafeguardNode *body = safeguard_node_require (node, "body", request->log);
-  const char *id = safeguard_node_as_text (body, request->log);
-  const char *at = safeguard_node_require_text (node, "at", request->log);
+  SafeguardFileReader reader = {request->log, governance, recover, request, skipped, NULL};
+  gboolean is_vote = type == SAFEGUARD_TYPE_VOTE;
   GError *failure = NULL;
-  SafeguardMeeting *meeting;
 
-  if (!safeguard_request_check (request, error))
-    return NULL;
-  meeting = safeguard_meeting_new (governance, id, at, &failure);
-  if (meeting == NULL)
-    safeguard_request_refuse (body, failure, error);
+  if ((is_vote ? safeguard_vote_read_file : safeguard_meeting_read_file) (&reader, file, &failure)
+      && safeguard_record_read_events (request, file, reader.checked, &failure)
+      && (is_vote || safeguard_meeting_read_items (&reader, file, &failure)))
+    return safeguard_record_view_as_known (request, reader.checked);
+  g_clear_object (&reader.checked);
+  g_propagate_error (error, failure);
 
-  return meeting;
+  return NULL;
 }
 
-static SafeguardMeeting *
-read_meeting (SafeguardRequest *request,
-              const SafeguardNode *node,
-              SafeguardGovernance *governance,
-              GHashTable *skipped,
-              GError **error)
-{
-  g_autoptr (SafeguardMeeting) meeting = NULL;
-
-  if (!safeguard_node_check_keys (node, safeguard_request_meeting_keys, request->log))
-    {
-      safeguard_request_check (request, error);
-      return NULL;
-    }
-  meeting = make_meeting (request, node, governance, error);
-  if (meeting == NULL || !fill_present (request, node, meeting, skipped, error)
-      || !safeguard_record_read_events (request, node, SAFEGUARD_RECORD (meeting), error)
-      || !fill_items (request, node, meeting, error))
-    return NULL;
-
-  return safeguard_record_view_as_known (request, g_steal_pointer (&meeting));
-}
+/* --- a meeting */
 
 SafeguardMeeting *
 safeguard_record_read_meeting (SafeguardRequest *request,
@@ -218,7 +113,7 @@ safeguard_record_read_meeting (SafeguardRequest *request,
                                SafeguardGovernance *governance,
                                GError **error)
 {
-  return read_meeting (request, node, governance, NULL, error);
+  return read_file (request, node, SAFEGUARD_TYPE_MEETING, governance, NULL, error);
 }
 
 SafeguardRuling *
@@ -227,9 +122,9 @@ safeguard_judge_meeting (const SafeguardSubject *subject, GError **error)
   SafeguardGovernance *governance = safeguard_policy_get_governance (subject->policy, error);
   g_autoptr (GHashTable) skipped = g_hash_table_new (NULL, NULL);
   g_autoptr (SafeguardMeeting) meeting
-      = governance != NULL
-            ? read_meeting (subject->request, subject->record, governance, skipped, error)
-            : NULL;
+      = governance != NULL ? read_file (subject->request, subject->record, SAFEGUARD_TYPE_MEETING,
+                                        governance, skipped, error)
+                           : NULL;
 
   if (meeting == NULL)
     return NULL;
@@ -245,7 +140,9 @@ safeguard_judge_meeting (const SafeguardSubject *subject, GError **error)
 
   if (ruling == NULL)
     {
-      safeguard_request_place_at (place_of (subject->record, "items"), error);
+      const SafeguardNode *items = safeguard_node_get (subject->record, "items");
+
+      safeguard_request_place_at (items != NULL ? items : subject->record, error);
       return NULL;
     }
   if (ruling->at.day == 0)
@@ -256,104 +153,16 @@ safeguard_judge_meeting (const SafeguardSubject *subject, GError **error)
 
 /* --- a vote */
 
-static gboolean
-fill_votes (SafeguardRequest *request,
-            const SafeguardNode *node,
-            SafeguardVote *vote,
-            GError **error)
-{
-  const SafeguardNode *votes = safeguard_node_require (node, "votes", request->log);
-
-  if (votes == NULL || !safeguard_node_is_map (votes, request->log))
-    return safeguard_request_check (request, error);
-  SAFEGUARD_NODE_FOREACH (child, votes)
-    {
-      GError *failure = NULL;
-      int ballot = safeguard_node_as_choice (child, safeguard_vote_event_ballots, request->log);
-
-      if (ballot < 0)
-        return safeguard_request_check (request, error);
-      if (!safeguard_vote_cast (vote, child->key, (SafeguardBallot)(ballot + 1), &failure)
-          && !safeguard_request_overhears (request, child->key, &failure))
-        return safeguard_request_refuse (child, failure, error);
-    }
-
-  return TRUE;
-}
-
-static gboolean
-fill_conflicts (SafeguardRequest *request,
-                const SafeguardNode *node,
-                SafeguardVote *vote,
-                GError **error)
-{
-  const SafeguardNode *list = safeguard_node_get (node, "conflicts");
-
-  if (list == NULL || !safeguard_node_is_list (list, request->log))
-    return safeguard_request_check (request, error);
-  SAFEGUARD_NODE_FOREACH (child, list)
-    {
-      const char *voter = safeguard_node_as_text (child, request->log);
-      GError *failure = NULL;
-
-      if (voter == NULL)
-        return safeguard_request_check (request, error);
-      if (!safeguard_vote_declare_conflict (vote, voter, &failure)
-          && !safeguard_request_overhears (request, voter, &failure))
-        return safeguard_request_refuse (child, failure, error);
-    }
-
-  return TRUE;
-}
-
-static SafeguardVote *
-make_vote (SafeguardRequest *request,
-           const SafeguardNode *node,
-           SafeguardGovernance *governance,
-           GError **error)
-{
-  const SafeguardNode *decision = safeguard_node_require (node, "decision", request->log);
-  const char *id = safeguard_node_as_text (decision, request->log);
-  GError *failure = NULL;
-  SafeguardVote *vote;
-  const SafeguardNode *at = safeguard_node_get (node, "at");
-  SafeguardMoment moment;
-
-  if (!safeguard_request_check (request, error))
-    return NULL;
-  vote = safeguard_vote_new (governance, id, &failure);
-  if (vote == NULL)
-    safeguard_request_refuse (decision, failure, error);
-  else if (at != NULL && at->kind == SAFEGUARD_NODE_SCALAR
-           && safeguard_moment_parse (at->text, NULL, &moment, NULL))
-    vote->day = moment.day;
-
-  return vote;
-}
-
 SafeguardVote *
 safeguard_subject_read_vote (const SafeguardSubject *subject,
                              const SafeguardNode *node,
                              GError **error)
 {
-  SafeguardRequest *request = subject->request;
   SafeguardGovernance *governance = safeguard_policy_get_governance (subject->policy, error);
-  g_autoptr (SafeguardVote) vote = NULL;
 
-  if (governance == NULL)
-    return NULL;
-  if (!safeguard_node_check_keys (node, safeguard_request_vote_keys, request->log))
-    {
-      safeguard_request_check (request, error);
-      return NULL;
-    }
-  vote = make_vote (request, node, governance, error);
-  if (vote == NULL || !fill_votes (request, node, vote, error)
-      || !fill_conflicts (request, node, vote, error)
-      || !safeguard_record_read_events (request, node, SAFEGUARD_RECORD (vote), error))
-    return NULL;
-
-  return safeguard_record_view_as_known (request, g_steal_pointer (&vote));
+  return governance != NULL
+             ? read_file (subject->request, node, SAFEGUARD_TYPE_VOTE, governance, NULL, error)
+             : NULL;
 }
 
 SafeguardRuling *

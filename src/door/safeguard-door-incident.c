@@ -3,31 +3,9 @@
 
 #include "safeguard-acts-private.h"
 #include "safeguard-case-file-private.h"
-#include "safeguard-request-keys-private.h"
 #include "safeguard-request-record-private.h"
 #include "safeguard-reviews-private.h"
-
-/* When @who became aware; one day for all is the authority's. */
-static const SafeguardNode *
-get_awareness (const SafeguardNode *record, const char *who)
-{
-  const SafeguardNode *aware = safeguard_node_get (record, "aware");
-
-  if (aware == NULL || aware->kind != SAFEGUARD_NODE_SCALAR)
-    return safeguard_node_get (aware, who);
-
-  return strcmp (who, "local-authority") == 0 ? aware : NULL;
-}
-
-/* FALSE, with a complaint, if what is said of who was aware cannot be read. */
-static gboolean
-check_awareness (SafeguardRequest *request, const SafeguardNode *record)
-{
-  const SafeguardNode *aware = safeguard_node_get (record, "aware");
-
-  return aware == NULL || aware->kind == SAFEGUARD_NODE_SCALAR
-         || safeguard_node_check_keys (aware, safeguard_request_aware_keys, request->log);
-}
+#include "safeguard-simple-file-private.h"
 
 /* The event that says when the council knew. The date decides the policy, so the policy's names for
  * that event are not available yet. */
@@ -57,14 +35,15 @@ SafeguardDayNumber
 safeguard_incident_find_day (SafeguardRequest *request, const SafeguardNode *record)
 {
   const SafeguardNode *events = safeguard_node_get (record, "events");
-  const SafeguardNode *known[]
-      = {get_awareness (record, "local-authority"), find_awareness_event (events),
-         get_awareness (record, "partners")};
+  const SafeguardNode *dates[SAFEGUARD_N_INCIDENT_DATES];
   SafeguardMoment moment = SAFEGUARD_MOMENT_NONE;
   SafeguardDayNumber day = 0;
 
-  if (!check_awareness (request, record))
+  if (!safeguard_incident_read_dates (record, request->log, dates))
     return 0;
+
+  const SafeguardNode *known[] = {dates[0], find_awareness_event (events), dates[1]};
+
   for (guint i = 0; i < G_N_ELEMENTS (known); i++)
     if (safeguard_node_as_moment (known[i], request->log, &moment))
       {
@@ -74,20 +53,6 @@ safeguard_incident_find_day (SafeguardRequest *request, const SafeguardNode *rec
   safeguard_node_as_day (safeguard_node_get (record, "date"), request->log, &day);
 
   return day != 0 && request->lapsed ? MAX (day, safeguard_request_get_asked_day (request)) : day;
-}
-
-static gboolean
-read_awareness (SafeguardRequest *request,
-                const SafeguardNode *node,
-                SafeguardRecord *record,
-                GError **error)
-{
-  return safeguard_request_add_event (request, get_awareness (node, "local-authority"),
-                                      "authority-aware", record, error)
-         && safeguard_request_add_event (request, get_awareness (node, "partners"),
-                                         "partners-aware", record, error)
-         && safeguard_request_add_event (request, safeguard_node_get (node, "notified"),
-                                         "notification-sent", record, error);
 }
 
 /* The facts have no dates, so they count from the start. */
@@ -145,13 +110,18 @@ safeguard_judge_incident (const SafeguardSubject *subject, GError **error)
     return NULL;
 
   g_autoptr (SafeguardIncident) incident = safeguard_incident_new (reviews);
+  const SafeguardNode *dates[SAFEGUARD_N_INCIDENT_DATES];
 
-  check_awareness (request, record);
+  safeguard_incident_read_dates (record, request->log, dates);
   if (!safeguard_request_check (request, error)
-      || !safeguard_request_fill_case (request, record, SAFEGUARD_CASE (incident), error)
-      || !read_awareness (request, record, SAFEGUARD_RECORD (incident), error)
-      || !safeguard_request_fill_events (request, safeguard_node_get (record, "events"),
-                                         subject->policy, SAFEGUARD_RECORD (incident), error)
+      || !safeguard_request_fill_case (request, record, SAFEGUARD_CASE (incident), error))
+    return NULL;
+  for (guint i = 0; i < G_N_ELEMENTS (dates); i++)
+    if (!safeguard_request_add_event (request, dates[i], safeguard_incident_date_types[i],
+                                      SAFEGUARD_RECORD (incident), error))
+      return NULL;
+  if (!safeguard_request_fill_events (request, safeguard_node_get (record, "events"),
+                                      subject->policy, SAFEGUARD_RECORD (incident), error)
       || !safeguard_request_check (request, error))
     return NULL;
 

@@ -33,9 +33,9 @@ write_proceeding (gpointer item, SafeguardJson *json)
         safeguard_json_set_name (json, member->key);
         safeguard_field_write_value (member, json);
       }
-  /* The conversion marks the events that it finds in a note as guesses. */
-  if (subject->record != subject->request->note_record)
-    safeguard_json_add_items (json, "events", self->events, safeguard_record_write_event);
+  if (subject->record == subject->request->note_record)
+    safeguard_json_add_text (json, "converted", "note");
+  safeguard_json_add_items (json, "events", self->events, safeguard_record_write_event);
   safeguard_json_end_object (json);
 }
 
@@ -60,47 +60,23 @@ new_dispute (SafeguardSubject subject, const GPtrArray *events)
 }
 
 static gboolean
-import_review (const SafeguardSubject *subject,
-               const SafeguardNode *file,
-               SafeguardVote *vote,
-               SafeguardAreaRecord *record,
-               GError **error)
+import_review (Proceeding *self, SafeguardVote *vote, SafeguardAreaRecord *record, GError **error)
 {
-  if (!safeguard_acts_convert (record, file, safeguard_node_get (file, "events"),
-                               (const char *const[]){"parties", NULL}, "authority-aware", error))
+  g_autoptr (SafeguardDocument) document
+      = safeguard_document_write ("record", write_proceeding, self, error);
+  const SafeguardNode *file = document != NULL ? safeguard_document_get_root (document) : NULL;
+
+  if (file == NULL
+      || !safeguard_acts_convert (record, file, safeguard_node_get (file, "events"),
+                                  (const char *const[]){"parties", NULL}, "authority-aware", error))
     return FALSE;
 
   SafeguardDayNumber start = safeguard_events_find_first_day (
       SAFEGUARD_RECORD (record)->events, safeguard_area_get_now (record->area).day);
 
   return vote == NULL
-         || safeguard_vote_event_store (record, vote, safeguard_node_get (subject->record, "vote"),
-                                        start, error);
-}
-
-/* @checked is a dispute, or a review with an optional @vote. (transfer full) */
-static SafeguardRuling *
-evaluate (const SafeguardSubject *subject,
-          gpointer checked,
-          SafeguardVote *vote,
-          GType shown,
-          GError **error)
-{
-  g_autoptr (SafeguardAreaRecord) record
-      = SAFEGUARD_IS_DISPUTE (checked) ? new_dispute (*subject, SAFEGUARD_RECORD (checked)->events)
-                                       : safeguard_subject_new_record (subject, "incident");
-  g_autoptr (SafeguardDocument) document = safeguard_document_write (
-      "record", write_proceeding, &(Proceeding){subject, SAFEGUARD_RECORD (checked)->events},
-      error);
-  const SafeguardNode *file = document != NULL ? safeguard_document_get_root (document) : NULL;
-
-  if (file != NULL
-      && (SAFEGUARD_IS_DISPUTE (checked) ? safeguard_dispute_import (record, file, error)
-                                         : import_review (subject, file, vote, record, error)))
-    return safeguard_subject_evaluate (subject, record, shown, error);
-  safeguard_request_locate (subject->record, error);
-
-  return NULL;
+         || safeguard_vote_event_import (record, safeguard_node_get (self->subject->record, "vote"),
+                                         vote, start, error);
 }
 
 /* A record would only warn of a wrong vote, but the request rejects it. */
@@ -130,24 +106,47 @@ safeguard_judge_review (const SafeguardSubject *subject, GError **error)
   if (review == NULL || (node != NULL && (vote = read_vote (subject, node, error)) == NULL))
     return NULL;
 
-  return evaluate (subject, review, vote, SAFEGUARD_TYPE_REVIEW_RULING, error);
+  g_autoptr (SafeguardAreaRecord) record = safeguard_subject_new_record (subject, "incident");
+
+  if (import_review (&(Proceeding){subject, SAFEGUARD_RECORD (review)->events}, vote, record,
+                     error))
+    return safeguard_subject_evaluate (subject, record, SAFEGUARD_TYPE_REVIEW_RULING, error);
+  safeguard_request_locate (subject->record, error);
+
+  return NULL;
 }
 
-/* Lists in the answer the words of the note that suggest a risk. */
-static void
-report_risk (const SafeguardSubject *subject, SafeguardMoment now)
+/* (transfer full) */
+static SafeguardResult *
+evaluate_dispute (const SafeguardSubject *subject, GPtrArray *events, GError **error)
 {
-  const char *text = safeguard_node_say (subject->record, "note");
-
-  if (text == NULL)
-    return;
-
+  g_autoptr (SafeguardAreaRecord) record = new_dispute (*subject, events);
+  g_autoptr (SafeguardDocument) file = safeguard_document_write (
+      "record", write_proceeding, &(Proceeding){subject, events}, error);
+  g_autoptr (SafeguardNote) risk = NULL;
   g_autoptr (GPtrArray) harm = NULL;
-  g_autoptr (SafeguardNote) note = safeguard_note_find_risk (text, &now, &harm);
 
-  safeguard_request_report_note (subject->request, note);
+  if (file == NULL
+      || !safeguard_dispute_import (record, safeguard_document_get_root (file), &risk, &harm,
+                                    error))
+    {
+      safeguard_request_locate (subject->record, error);
+      return NULL;
+    }
+
+  SafeguardResult *result = (SafeguardResult *)safeguard_subject_evaluate (
+      subject, record, SAFEGUARD_TYPE_DISPUTE_RULING, error);
+
+  if (result == NULL || risk == NULL)
+    return result;
+  /* The answer lists the words that suggest a risk, at its own time. */
+  for (guint i = 0; i < risk->events->len; i++)
+    ((SafeguardNoteEvent *)risk->events->pdata[i])->at = result->context.at;
+  safeguard_request_report_note (subject->request, risk);
   if (harm->len > 0)
     safeguard_request_tell_taken (subject->request, harm);
+
+  return result;
 }
 
 SafeguardRuling *
@@ -159,13 +158,11 @@ safeguard_judge_dispute (const SafeguardSubject *subject, GError **error)
             ? safeguard_record_read_dispute (subject->request, subject->record, escalation, error)
             : NULL;
   g_autoptr (SafeguardResult) result
-      = dispute != NULL ? (SafeguardResult *)evaluate (subject, dispute, NULL,
-                                                       SAFEGUARD_TYPE_DISPUTE_RULING, error)
+      = dispute != NULL ? evaluate_dispute (subject, SAFEGUARD_RECORD (dispute)->events, error)
                         : NULL;
 
   if (result == NULL)
     return NULL;
-  report_risk (subject, result->context.at);
   /* Before its first event a record has no process, but the member "result" still describes it. */
   if (result->shown == NULL)
     {

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #pragma once
 
+#include "safeguard-area-import-private.h"
 #include "safeguard-request-private.h"
 
 /* What stands in a FILE of one matter: {"id", "kind", "parties": [...], "events": [{"type", "at",
@@ -66,6 +67,3 @@ SafeguardFund *safeguard_record_read_fund (SafeguardRequest *request,
                                            const SafeguardNode *entries,
                                            SafeguardFunding *funding,
                                            GError **error);
-/* "Rapid review done" as "rapid-review-done", "C&F" as "c-and-f": people write events as they speak
- * of them. (transfer full) (nullable) */
-char *safeguard_record_hyphenate (const char *type);

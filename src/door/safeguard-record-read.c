@@ -47,41 +47,6 @@ safeguard_record_require_day (SafeguardRequest *request, const SafeguardNode *ma
 
 /* --- events */
 
-/* Small letters, with single hyphens between them: as programs write it. */
-static gboolean
-is_id (const char *type)
-{
-  for (const char *letter = type; *letter != '\0'; letter++)
-    if (!g_ascii_islower (*letter)
-        && (*letter != '-' || letter == type || !g_ascii_islower (letter[1])))
-      return FALSE;
-
-  return TRUE;
-}
-
-char *
-safeguard_record_hyphenate (const char *type)
-{
-  if (type == NULL)
-    return NULL;
-  if (is_id (type))
-    return g_strdup (type);
-
-  GString *id = g_string_new (NULL);
-
-  for (const char *letter = type; *letter != '\0'; letter++)
-    if (*letter == '&')
-      g_string_append (id, id->len > 0 && id->str[id->len - 1] != '-' ? "-and-" : "and-");
-    else if (strchr (" _-,/'", *letter) == NULL)
-      g_string_append_c (id, g_ascii_tolower (*letter));
-    else if (*letter != '\'' && id->len > 0 && id->str[id->len - 1] != '-')
-      g_string_append_c (id, '-');
-  if (id->len > 0 && id->str[id->len - 1] == '-')
-    g_string_truncate (id, id->len - 1);
-
-  return g_string_free (id, FALSE);
-}
-
 static SafeguardEvent *
 make_event (SafeguardRequest *request, const SafeguardNode *node, GError **error)
 {

@@ -199,6 +199,15 @@ class RoutesTest(CommandTest):
         self.assertTrue(loaded['summary']['danger'])
         self.assertEqual(simple['summary'], loaded['summary'])
 
+    def test_loading_reads_the_names_of_events_as_a_request_does(self):
+        file = {'id': 'd-1', 'kind': 'between-practitioners',
+                'events': [{'type': 'Raised,', 'at': START}, {'type': 'Immediate  risk', 'at': START}]}
+        simple, opened = self.ask(
+            {'verb': 'dispute', 'policy': 'leeds', 'model': True, 'at': TIMES[0], 'input': file},
+            {'verb': 'record-open', 'policy': 'leeds', 'now': TIMES[0], 'kind': 'dispute', 'input': file})
+        self.assertEqual([event['type'] for event in opened['record']['events']], ['raised', 'immediate-risk'])
+        self.assertTrue(simple['summary']['danger'])
+
     def test_loading_keeps_what_the_policy_cannot_read(self):
         opened, = self.ask({'verb': 'record-open', 'policy': 'leeds', 'now': TIMES[0], 'kind': 'concern', 'input': {
             'present': 'neglect', 'absent': 'our-own-flag', 'facts': {'bruises': 'no', 'age': 'old'}}})
@@ -290,6 +299,12 @@ class RoutesTest(CommandTest):
             'id': 'd-1', 'parties': ['school', 'local-authority'],
             'events': [{'type': 'raised', 'at': '2026-12-15', 'reason': KNIFE}]}})
         self.assertEqual((answer['summary']['danger'], answer['summary']['urgency']), (True, 'now'))
+
+    def test_a_note_about_a_dispute_is_dated_from_today_and_gains_no_time(self):
+        for note, entered in (('raised yesterday', '2026-11-19'), ('we disagree about neglect', '2026-11-30')):
+            answer, = self.ask({'verb': 'dispute', 'policy': 'leeds', 'model': True, 'today': '2026-11-20',
+                                'at': '2026-11-30', 'input': {'note': note}})
+            self.assertEqual(answer['result']['visits'][0]['entered'], entered)
 
     def test_a_wrong_date_does_not_hide_a_fact(self):
         for more in ({'date': '2027-01-05'}, {'events': {'overdose': '2027-01-05'}}):

@@ -18,7 +18,7 @@ WORDS: dict[str, tuple[str, ...]] = {
     'text': NOTES, 'person': tuple(f'Member {letter}' for letter in 'ABCDEFGHIJKLMN'), 'by': AGENCIES,
     'owner': AGENCIES, 'child': ('A', 'B', 'C'), 'council': ('Leeds', 'kent', 'Cardiff Council'),
     'agency': AGENCIES, 'agencies': AGENCIES, 'parties': PARTNERS, 'action': ('A1', 'A2', 'A3', 'A4'),
-    'agency-name': ('Oak Primary School',),
+    'agency-name': ('Oak Primary School',),  # Documents keep a name as it was typed, so a sentence is unfair here.
     'item': ('Budget', 'Training plan'), 'review': ('Review A', 'Review B'), 'name': ('Autumn round',),
     'what': ('Update the guidance',)}
 USUALLY_GIVEN = ('agency', 'agencies', 'action', 'due', 'owner', 'pence', 'parties', 'agree-rest', *PARTNERS)
@@ -28,6 +28,7 @@ RARE = re.compile('risk$|danger|withdrawn|not-met|closed|dropped|paused|^note$|e
 NOT_WORK = ('facts', 'note', 'immediate-risk', 'at-risk', 'vote', 'paused', 'withdrawn', 'criteria-not-met',
             'put-on-hold', 'council-involved', 'case-refused')
 RECURRING = ('review-conference-held', 'looked-after-child-visited')
+# The first match takes an item's subject. Spending counts against a grant only if `grant` names it, not `note`.
 SUBJECT_FIELDS = ('case', 'action', 'from', 'agency', 'agencies', 'grant', 'note', 'review', 'decision', 'waiting-for',
                   'duty', 'post', 'by')
 NOTIFIABLE = {'child-seriously-harmed': 'yes', 'abuse-or-neglect-known-or-suspected': 'yes', 'in-area': 'yes'}

@@ -184,15 +184,6 @@ add_tables (const SafeguardContext *context, SafeguardResult *result, GPtrArray 
     safeguard_audit_add_tables (peek_audit (result), out);
 }
 
-static gboolean
-convert (SafeguardAreaRecord *record, const char *text, GError **error)
-{
-  return safeguard_field_error_with_remedy (
-      error, SAFEGUARD_ERROR_MISSING_KEY, "safeguard-record",
-      "Give the text of a saved audit. Audits have no older format.",
-      "this is not a stored record");
-}
-
 const SafeguardKind safeguard_kind_audit = {
     .name = "audit",
     .max_events = MAX_EVENTS,
@@ -205,5 +196,4 @@ const SafeguardKind safeguard_kind_audit = {
     .add_steps = add_steps,
     .propose = propose,
     .add_tables = add_tables,
-    .convert = convert,
 };

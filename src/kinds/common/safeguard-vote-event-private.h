@@ -7,9 +7,6 @@
 
 #define SAFEGUARD_EVENT_VOTE "vote"
 
-/* In the order of SafeguardBallot. Ends in NULL. */
-extern const char *const safeguard_vote_event_ballots[];
-
 /* The fields `decision` and `conflicts`, and one for each voter. Fails if the policy has no
  * governance. (transfer full) */
 SafeguardFields *safeguard_vote_event_describe (const SafeguardContext *context, GError **error);
@@ -24,16 +21,10 @@ SafeguardVoteRuling *safeguard_vote_event_assess (SafeguardPolicy *policy,
                                                   SafeguardEvent *event,
                                                   SafeguardDayNumber aware,
                                                   GError **error);
-/* Converts the @vote of an older file, apart from its `events`. If it has no date, it is stored
- * with
- * @otherwise, from which no due date is counted. */
+/* Stores the vote in a simple @file, apart from its `events`. @checked is NULL unless a request has
+ * read it. A vote with no date gets @otherwise, from which no due date is counted. */
 gboolean safeguard_vote_event_import (SafeguardAreaRecord *record,
-                                      const SafeguardNode *vote,
-                                      SafeguardMoment otherwise,
+                                      const SafeguardNode *file,
+                                      SafeguardVote *checked,
+                                      SafeguardDayNumber otherwise,
                                       GError **error);
-/* The same for a @vote that a request has already read from @node. */
-gboolean safeguard_vote_event_store (SafeguardAreaRecord *record,
-                                     SafeguardVote *vote,
-                                     const SafeguardNode *node,
-                                     SafeguardDayNumber otherwise,
-                                     GError **error);

@@ -6,13 +6,15 @@
 #include "safeguard-area-import-private.h"
 #include "safeguard-event-fields-private.h"
 #include "safeguard-request-keys-private.h"
+#include "safeguard-simple-file-private.h"
 #include "safeguard-vote-private.h"
 #include "safeguard-actors-partners-private.h"
 
 /* The date that conversion gave to a vote that had none. Correcting `at` makes it irrelevant. */
 #define ASSUMED_DATE "assumed-date"
 
-const char *const safeguard_vote_event_ballots[] = {"yes", "no", "abstain", "absent", NULL};
+/* In the order of SafeguardBallot. */
+static const char *const ballots[] = {"yes", "no", "abstain", "absent", NULL};
 static const char *const ballot_titles[] = {"For", "Against", "Abstained", "Absent"};
 
 /* --- the fields */
@@ -30,8 +32,8 @@ add_voter (SafeguardFields *fields, const char *id, const char *name, gboolean i
 
   g_ptr_array_set_size (field->choices, 0);
   g_ptr_array_set_size (field->choice_titles, 0);
-  for (guint i = 0; safeguard_vote_event_ballots[i] != NULL; i++)
-    safeguard_field_add_choice (field, safeguard_vote_event_ballots[i], ballot_titles[i]);
+  for (guint i = 0; ballots[i] != NULL; i++)
+    safeguard_field_add_choice (field, ballots[i], ballot_titles[i]);
   field->is_hidden = is_hidden;
   safeguard_fields_add_alias (fields, g_str_has_prefix (name, "the ") ? name + 4 : name, field);
 }
@@ -116,7 +118,7 @@ static gboolean
 cast (SafeguardVote *vote, const SafeguardNode *value, GError **error)
 {
   g_autoptr (SafeguardIssueLog) log = safeguard_issue_log_new (TRUE);
-  int ballot = safeguard_node_as_choice (value, safeguard_vote_event_ballots, log);
+  int ballot = safeguard_node_as_choice (value, ballots, log);
   const char *field = safeguard_field_name_safely (value->key);
 
   if (ballot < 0)
@@ -199,117 +201,140 @@ safeguard_vote_event_assess (SafeguardPolicy *policy,
   return safeguard_vote_ruling_new (vote);
 }
 
-/* --- converting */
+/* --- simple files */
+
+static gboolean
+read_ballots (SafeguardFileReader *self, const SafeguardNode *votes, GError **error)
+{
+  if (safeguard_node_is_map (votes, self->log))
+    SAFEGUARD_NODE_FOREACH (value, votes)
+      {
+        if (self->checked == NULL
+            && (!is_voter (value->key)
+                || g_strv_contains (safeguard_request_event_keys, value->key)))
+          safeguard_node_complain (value, self->log, SAFEGUARD_ERROR_UNKNOWN_ACTOR, NULL,
+                                   "this is not the name of a voter");
+
+        int ballot = safeguard_node_as_choice (value, ballots, self->log);
+
+        if (ballot < 0)
+          break;
+        if (self->checked != NULL
+            && !safeguard_vote_cast (self->checked, value->key, (SafeguardBallot)(ballot + 1),
+                                     error)
+            && !self->recover (self->data, value, value->key, error))
+          return FALSE;
+      }
+
+  return safeguard_issue_log_check (self->log, error);
+}
+
+static gboolean
+read_conflicts (SafeguardFileReader *self, const SafeguardNode *list, GError **error)
+{
+  if (self->checked != NULL && safeguard_node_is_list (list, self->log))
+    SAFEGUARD_NODE_FOREACH (entry, list)
+      {
+        const char *voter = safeguard_node_as_text (entry, self->log);
+
+        if (voter == NULL)
+          break;
+        if (!safeguard_vote_declare_conflict (self->checked, voter, error)
+            && !self->recover (self->data, entry, voter, error))
+          return FALSE;
+      }
+
+  return safeguard_issue_log_check (self->log, error);
+}
+
+gboolean
+safeguard_vote_read_file (SafeguardFileReader *self, const SafeguardNode *file, GError **error)
+{
+  if (!safeguard_node_check_keys (file, safeguard_request_vote_keys, self->log))
+    return safeguard_issue_log_check (self->log, error);
+  /* Loading reports this first, and a request reports it after the decision. */
+  if (self->governance == NULL)
+    safeguard_node_require (file, "votes", self->log);
+
+  const char *decision = safeguard_node_require_text (file, "decision", self->log);
+  const char *at = safeguard_node_say (file, "at");
+  SafeguardMoment moment;
+
+  if (!safeguard_issue_log_check (self->log, error))
+    return FALSE;
+  if (self->governance == NULL)
+    safeguard_node_as_text (safeguard_node_get (file, "at"), self->log);
+  else if ((self->checked = safeguard_vote_new (self->governance, decision, error)) == NULL)
+    return self->recover (self->data, safeguard_node_get (file, "decision"), NULL, error);
+  else if (at != NULL && safeguard_moment_parse (at, NULL, &moment, NULL))
+    SAFEGUARD_VOTE (self->checked)->day = moment.day;
+
+  return read_ballots (self, safeguard_node_require (file, "votes", self->log), error)
+         && read_conflicts (self, safeguard_node_get (file, "conflicts"), error);
+}
 
 typedef struct
 {
-  const SafeguardNode *vote;
-  const char *otherwise;
-  SafeguardIssueLog *log;
-  SafeguardVote *read;
-} OldVote;
+  const SafeguardNode *file;
+  SafeguardVote *checked;
+  const char *at, *otherwise;
+} FileVote;
 
 static void
-begin_vote (const OldVote *self, SafeguardJson *json)
+write_voters (const GPtrArray *entries, SafeguardJson *json)
 {
-  const char *at = safeguard_node_say (self->vote, "at");
-
-  safeguard_json_begin_object (json);
-  safeguard_json_add_text (json, "type", SAFEGUARD_EVENT_VOTE);
-  safeguard_json_add_text (json, "at", at != NULL ? at : self->otherwise);
-  if (at == NULL)
-    safeguard_json_add_text (json, ASSUMED_DATE, self->otherwise);
-}
-
-static void
-write_read_vote (gpointer item, SafeguardJson *json)
-{
-  const OldVote *self = item;
-  const GPtrArray *entries = self->read->entries;
   g_autofree const char **conflicts = g_new0 (const char *, entries->len + 1);
 
-  begin_vote (self, json);
-  safeguard_json_add_text (json, "decision", safeguard_node_say (self->vote, "decision"));
   for (guint i = 0, n = 0; i < entries->len; i++)
     {
       const SafeguardVoterEntry *entry = entries->pdata[i];
 
       if (entry->ballot != 0)
-        safeguard_json_add_text (json, entry->voter,
-                                 safeguard_vote_event_ballots[entry->ballot - 1]);
+        safeguard_json_add_text (json, entry->voter, ballots[entry->ballot - 1]);
       if (entry->conflict)
         conflicts[n++] = entry->voter;
     }
   safeguard_json_add_texts (json, "conflicts", conflicts);
-  safeguard_json_end_object (json);
-}
-
-gboolean
-safeguard_vote_event_store (SafeguardAreaRecord *record,
-                            SafeguardVote *vote,
-                            const SafeguardNode *node,
-                            SafeguardDayNumber otherwise,
-                            GError **error)
-{
-  g_autofree char *date = safeguard_day_number_to_iso (otherwise);
-  const char *at;
-
-  return safeguard_stored_get_string (node, "at", FALSE, &at, error)
-         && safeguard_area_record_import_written (record, write_read_vote,
-                                                  &(OldVote){node, date, NULL, vote}, error);
 }
 
 static void
-write_old_vote (gpointer item, SafeguardJson *json)
+write_vote (gpointer item, SafeguardJson *json)
 {
-  const OldVote *self = item;
+  const FileVote *self = item;
 
-  begin_vote (self, json);
-  SAFEGUARD_NODE_FOREACH (value, self->vote)
-    if (!is_voter (value->key) && strcmp (value->key, ASSUMED_DATE) != 0)
+  safeguard_json_begin_object (json);
+  safeguard_json_add_text (json, "type", SAFEGUARD_EVENT_VOTE);
+  safeguard_json_add_text (json, "at", self->at != NULL ? self->at : self->otherwise);
+  if (self->at == NULL)
+    safeguard_json_add_text (json, ASSUMED_DATE, self->otherwise);
+  SAFEGUARD_NODE_FOREACH (value, self->file)
+    if (self->checked != NULL ? g_str_equal (value->key, "decision") : !is_voter (value->key))
       {
         safeguard_json_set_name (json, value->key);
         safeguard_field_write_value (value, json);
       }
-  SAFEGUARD_NODE_FOREACH (value, safeguard_node_get (self->vote, "votes"))
-    safeguard_json_add_text (json, value->key,
-                             safeguard_vote_event_ballots[safeguard_node_as_choice (
-                                 value, safeguard_vote_event_ballots, self->log)]);
+  if (self->checked != NULL)
+    write_voters (self->checked->entries, json);
+  else
+    SAFEGUARD_NODE_FOREACH (value, safeguard_node_get (self->file, "votes"))
+      safeguard_json_add_text (json, value->key,
+                               ballots[safeguard_node_as_choice (value, ballots, NULL)]);
   safeguard_json_end_object (json);
-}
-
-static void
-check_old_vote (const SafeguardNode *vote, SafeguardIssueLog *log)
-{
-  if (!safeguard_node_check_keys (vote, safeguard_request_vote_keys, log))
-    return;
-
-  const SafeguardNode *votes = safeguard_node_require (vote, "votes", log);
-
-  safeguard_node_require_text (vote, "decision", log);
-  safeguard_node_as_text (safeguard_node_get (vote, "at"), log);
-  if (!safeguard_node_is_map (votes, log))
-    return;
-  SAFEGUARD_NODE_FOREACH (value, votes)
-    if (!is_voter (value->key) || g_strv_contains (safeguard_request_event_keys, value->key))
-      safeguard_node_complain (value, log, SAFEGUARD_ERROR_UNKNOWN_ACTOR, NULL,
-                               "this is not the name of a voter");
-    else
-      safeguard_node_as_choice (value, safeguard_vote_event_ballots, log);
 }
 
 gboolean
 safeguard_vote_event_import (SafeguardAreaRecord *record,
-                             const SafeguardNode *vote,
-                             SafeguardMoment otherwise,
+                             const SafeguardNode *file,
+                             SafeguardVote *checked,
+                             SafeguardDayNumber otherwise,
                              GError **error)
 {
   g_autoptr (SafeguardIssueLog) log = safeguard_issue_log_new (TRUE);
-  g_autofree char *date = safeguard_day_number_to_iso (otherwise.day);
+  g_autofree char *date = safeguard_day_number_to_iso (otherwise);
+  FileVote vote = {file, checked, NULL, date};
 
-  check_old_vote (vote, log);
-
-  return safeguard_issue_log_check (log, error)
-         && safeguard_area_record_import_written (record, write_old_vote,
-                                                  &(OldVote){vote, date, log, NULL}, error);
+  return (checked != NULL
+          || safeguard_vote_read_file (&(SafeguardFileReader){.log = log}, file, error))
+         && safeguard_stored_get_string (file, "at", FALSE, &vote.at, error)
+         && safeguard_area_record_import_written (record, write_vote, &vote, error);
 }

@@ -712,7 +712,7 @@ write_file (gpointer item, SafeguardJson *json)
   if (events != NULL)
     SAFEGUARD_NODE_FOREACH (event, events)
       has_raised |= g_strcmp0 (safeguard_node_say (event, "type"), RAISED) == 0;
-  if (!has_raised)
+  if (!has_raised && safeguard_node_get (self->file, "converted") == NULL)
     safeguard_json_add_text (json, "converted", self->note != NULL ? "note" : "events");
   safeguard_json_end_object (json);
 }
@@ -760,19 +760,23 @@ convert_description (SafeguardAreaRecord *record,
 
 /* A note describes the latest position, so a risk in it comes after every event. */
 static gboolean
-convert_risk (SafeguardAreaRecord *record, const char *text, SafeguardMoment now, GError **error)
+convert_risk (SafeguardAreaRecord *record,
+              const char *text,
+              SafeguardMoment now,
+              SafeguardNote **risk,
+              GPtrArray **harm,
+              GError **error)
 {
   g_autoptr (GPtrArray) events
       = safeguard_history_sort_events (safeguard_area_record_peek_history (record));
   SafeguardMoment at = safeguard_moment_from_day (now.day);
-  g_autoptr (GPtrArray) harm = NULL;
 
   for (guint i = 0; i < events->len; i++)
     if (safeguard_progress_has_happened (safeguard_event_peek_moment (events->pdata[i]),
                                          now.instant))
       at = *safeguard_event_peek_moment (events->pdata[i]);
 
-  g_autoptr (SafeguardNote) note = safeguard_note_find_risk (text, &at, &harm);
+  const SafeguardNote *note = *risk = safeguard_note_find_risk (text, &at, harm);
 
   return note->events->len == 0
          || safeguard_area_record_import_written (record, write_note_event, note->events->pdata[0],
@@ -780,7 +784,11 @@ convert_risk (SafeguardAreaRecord *record, const char *text, SafeguardMoment now
 }
 
 gboolean
-safeguard_dispute_import (SafeguardAreaRecord *record, const SafeguardNode *root, GError **error)
+safeguard_dispute_import (SafeguardAreaRecord *record,
+                          const SafeguardNode *root,
+                          SafeguardNote **risk,
+                          GPtrArray **harm,
+                          GError **error)
 {
   static const char *const head[] = {"kind", "about", "parties", "note", "converted", NULL};
   const char *words = safeguard_node_say (root, "note");
@@ -800,7 +808,7 @@ safeguard_dispute_import (SafeguardAreaRecord *record, const SafeguardNode *root
          && safeguard_acts_convert (record, file, safeguard_node_get (file, "events"), head, RAISED,
                                     error)
          && convert_description (record, file, now, error)
-         && (words == NULL || convert_risk (record, words, now, error));
+         && (words == NULL || convert_risk (record, words, now, risk, harm, error));
 }
 
 static gboolean
@@ -808,9 +816,12 @@ convert (SafeguardAreaRecord *record, const char *text, GError **error)
 {
   g_autoptr (SafeguardDocument) read
       = safeguard_acts_read_file (record, text, safeguard_request_dispute_keys, error);
+  g_autoptr (SafeguardNote) risk = NULL;
+  g_autoptr (GPtrArray) harm = NULL;
 
   return read != NULL
-         && safeguard_dispute_import (record, safeguard_document_get_root (read), error);
+         && safeguard_dispute_import (record, safeguard_document_get_root (read), &risk, &harm,
+                                      error);
 }
 
 static void

@@ -15,6 +15,8 @@
 #include "safeguard-list-private.h"
 #include "safeguard-local-events-private.h"
 #include "safeguard-rapid-review-private.h"
+#include "safeguard-request-keys-private.h"
+#include "safeguard-simple-file-private.h"
 #include "safeguard-stored-note-private.h"
 #include "safeguard-text-danger-private.h"
 #include "safeguard-vote-event-private.h"
@@ -624,23 +626,35 @@ import_dated (SafeguardAreaRecord *record,
                                                (const char *[]){type, date->text}, error);
 }
 
+const char *const safeguard_incident_date_types[] = {AWARE, "partners-aware", "notification-sent"};
+
+gboolean
+safeguard_incident_read_dates (const SafeguardNode *file,
+                               SafeguardIssueLog *log,
+                               const SafeguardNode **dates)
+{
+  const SafeguardNode *aware = safeguard_node_get (file, "aware");
+  gboolean is_simple = aware == NULL || aware->kind == SAFEGUARD_NODE_SCALAR;
+
+  dates[0] = is_simple ? aware : safeguard_node_get (aware, "local-authority");
+  dates[1] = safeguard_node_get (aware, "partners");
+  dates[2] = safeguard_node_get (file, "notified");
+
+  return is_simple || safeguard_node_check_keys (aware, safeguard_request_aware_keys, log);
+}
+
 static gboolean
 convert_dates (SafeguardAreaRecord *record, const SafeguardNode *file, GError **error)
 {
-  static const char *const aware_keys[] = {"local-authority", "partners", NULL};
-  const SafeguardNode *aware = safeguard_node_get (file, "aware");
+  const SafeguardNode *dates[SAFEGUARD_N_INCIDENT_DATES];
   const SafeguardNode *events = safeguard_node_get (file, "events");
   g_autoptr (SafeguardIssueLog) log = safeguard_issue_log_new (TRUE);
-  gboolean is_one_date = aware != NULL && aware->kind == SAFEGUARD_NODE_SCALAR;
 
-  if (aware != NULL && !is_one_date && safeguard_node_is_map (aware, log))
-    safeguard_node_check_keys (aware, aware_keys, log);
-  if (!safeguard_issue_log_check (log, error)
-      || !import_dated (record, AWARE,
-                        is_one_date ? aware : safeguard_node_get (aware, aware_keys[0]), error)
-      || !import_dated (record, "partners-aware", safeguard_node_get (aware, aware_keys[1]), error)
-      || !import_dated (record, "notification-sent", safeguard_node_get (file, "notified"), error))
-    return FALSE;
+  if (!safeguard_incident_read_dates (file, log, dates))
+    return safeguard_issue_log_check (log, error);
+  for (guint i = 0; i < G_N_ELEMENTS (dates); i++)
+    if (!import_dated (record, safeguard_incident_date_types[i], dates[i], error))
+      return FALSE;
   if (events == NULL)
     return TRUE;
   if (events->kind != SAFEGUARD_NODE_MAP)
@@ -678,7 +692,7 @@ convert (SafeguardAreaRecord *record, const char *text, GError **error)
   start = safeguard_moment_from_day (safeguard_events_find_first_day (events, start.day));
 
   return safeguard_case_events_convert (record, file, start, error)
-         && (vote == NULL || safeguard_vote_event_import (record, vote, start, error));
+         && (vote == NULL || safeguard_vote_event_import (record, vote, NULL, start.day, error));
 }
 
 static void

@@ -159,5 +159,6 @@ const SafeguardKind safeguard_kind_meeting = {
     .add_tables = safeguard_meeting_add_tables,
     .propose = safeguard_meeting_propose,
     .write_details = safeguard_meeting_write_members,
+    .has_agenda = TRUE,
     .convert = safeguard_meeting_convert,
 };

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
-/* Converts the command's files for a meeting and for a vote. */
+/* Reads and converts a meeting's simple file. */
 #include "safeguard-kind-meeting-private.h"
 
 #include <string.h>
@@ -7,6 +7,7 @@
 #include "safeguard-area-record-private.h"
 #include "safeguard-event-fields-private.h"
 #include "safeguard-request-keys-private.h"
+#include "safeguard-simple-file-private.h"
 
 typedef struct
 {
@@ -54,18 +55,6 @@ write_entry (gpointer item, SafeguardJson *json)
   safeguard_json_end_object (json);
 }
 
-static void
-check_list (const SafeguardNode *list,
-            const char *const *keys,
-            const char *required,
-            SafeguardIssueLog *log)
-{
-  if (safeguard_node_is_list (list, log))
-    SAFEGUARD_NODE_FOREACH (entry, list)
-      if (safeguard_node_check_keys (entry, keys, log))
-        safeguard_node_require_text (entry, required, log);
-}
-
 /* @list may be NULL. */
 static gboolean
 import_list (SafeguardAreaRecord *record,
@@ -98,21 +87,78 @@ safeguard_meeting_import (SafeguardAreaRecord *record,
 }
 
 static gboolean
-import_meeting (SafeguardAreaRecord *record, const SafeguardNode *root, GError **error)
+read_attendee (SafeguardFileReader *self, const SafeguardNode *entry, GError **error)
 {
-  g_autoptr (SafeguardIssueLog) log = safeguard_issue_log_new (TRUE);
+  if (safeguard_node_check_keys (entry, safeguard_request_attendee_keys, self->log)
+      && self->checked == NULL)
+    safeguard_node_require_text (entry, "person", self->log);
+  if (!safeguard_issue_log_check (self->log, error))
+    return FALSE;
+  if (self->checked == NULL || safeguard_meeting_read_attendee (self->checked, entry, error))
+    return TRUE;
 
-  if (safeguard_node_check_keys (root, safeguard_request_meeting_keys, log))
+  gboolean is_seat = g_error_matches (*error, SAFEGUARD_ERROR, SAFEGUARD_ERROR_UNKNOWN_SEAT);
+  gboolean is_agency = g_error_matches (*error, SAFEGUARD_ERROR, SAFEGUARD_ERROR_UNKNOWN_ACTOR);
+  const SafeguardNode *field = safeguard_node_get (entry, is_seat     ? "for"
+                                                          : is_agency ? "agency"
+                                                                      : "person");
+
+  if (self->skipped != NULL)
+    g_hash_table_add (self->skipped, (gpointer)(is_seat ? field : entry));
+
+  /* A result can name the agency or the seat, but never the person. */
+  return self->recover (self->data, field != NULL ? field : entry,
+                        field != NULL && (is_seat || is_agency) ? field->text : "an attendee",
+                        error);
+}
+
+gboolean
+safeguard_meeting_read_file (SafeguardFileReader *self, const SafeguardNode *file, GError **error)
+{
+  const char *body = NULL, *at = NULL;
+
+  if (safeguard_node_check_keys (file, safeguard_request_meeting_keys, self->log))
     {
-      safeguard_node_require_text (root, "body", log);
-      safeguard_node_require_text (root, "at", log);
-      check_list (safeguard_node_require (root, "present", log), safeguard_request_attendee_keys,
-                  "person", log);
-      check_list (safeguard_node_get (root, "items"), safeguard_request_item_keys, "id", log);
+      body = safeguard_node_require_text (file, "body", self->log);
+      at = safeguard_node_require_text (file, "at", self->log);
     }
+  if (!safeguard_issue_log_check (self->log, error))
+    return FALSE;
+  if (self->governance != NULL
+      && (self->checked = safeguard_meeting_new (self->governance, body, at, error)) == NULL)
+    return self->recover (self->data, safeguard_node_get (file, "body"), NULL, error);
+  if (safeguard_node_is_list (safeguard_node_require (file, "present", self->log), self->log))
+    SAFEGUARD_NODE_FOREACH (entry, safeguard_node_get (file, "present"))
+      if (!read_attendee (self, entry, error))
+        return FALSE;
 
-  return safeguard_issue_log_check (log, error)
-         && safeguard_meeting_import (record, root, NULL, error);
+  return safeguard_issue_log_check (self->log, error);
+}
+
+gboolean
+safeguard_meeting_read_items (SafeguardFileReader *self, const SafeguardNode *file, GError **error)
+{
+  if (safeguard_node_is_list (safeguard_node_get (file, "items"), self->log))
+    SAFEGUARD_NODE_FOREACH (item, safeguard_node_get (file, "items"))
+      {
+        if (!safeguard_node_check_keys (item, safeguard_request_item_keys, self->log))
+          break;
+
+        const char *id = safeguard_node_require_text (item, "id", self->log);
+
+        if (self->checked == NULL)
+          continue;
+
+        const char *at = safeguard_node_as_text (safeguard_node_get (item, "at"), self->log);
+
+        if (!safeguard_issue_log_check (self->log, error))
+          return FALSE;
+        if (!safeguard_meeting_add_item (self->checked, id, at, error))
+          return self->recover (self->data, safeguard_node_get (item, at != NULL ? "at" : "id"),
+                                NULL, error);
+      }
+
+  return safeguard_issue_log_check (self->log, error);
 }
 
 gboolean
@@ -121,6 +167,7 @@ safeguard_meeting_convert (SafeguardAreaRecord *record, const char *text, GError
   g_autoptr (SafeguardDocument) document
       = safeguard_document_read_record ("record", text, strlen (text), error);
   g_autoptr (SafeguardIssueLog) log = safeguard_issue_log_new (TRUE);
+  SafeguardFileReader reader = {.log = log};
 
   if (document == NULL)
     return FALSE;
@@ -132,9 +179,11 @@ safeguard_meeting_convert (SafeguardAreaRecord *record, const char *text, GError
 
   safeguard_node_is_list (events, log);
   if (!safeguard_issue_log_check (log, error)
-      || !(is_vote ? safeguard_vote_event_import (record, root,
-                                                  safeguard_area_get_now (record->area), error)
-                   : import_meeting (record, root, error)))
+      || !(is_vote ? safeguard_vote_event_import (record, root, NULL,
+                                                  safeguard_area_get_now (record->area).day, error)
+                   : safeguard_meeting_read_file (&reader, root, error)
+                         && safeguard_meeting_read_items (&reader, root, error)
+                         && safeguard_meeting_import (record, root, NULL, error)))
     return FALSE;
   if (events != NULL)
     SAFEGUARD_NODE_FOREACH (event, events)
