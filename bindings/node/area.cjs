@@ -148,14 +148,18 @@ class Revision {
  * Returns a function that gets the details of one result. The library keeps its latest results, and evaluates an older one again.
  * @param {Revision} revision
  * @param {string} times
+ * @param {{revision: number}} erased the revision after the last erasure
  */
-function fetchResult(revision, times) {
+function fetchResult(revision, times, erased) {
   /** @type {string | undefined} */
   let token;
   /** @type {Record<string, Record<string, unknown>[]>} */
   const lists = {};
   const ask = (/** @type {string} */ path, detail = '') => {
     const keys = `${times},"attribute":"${path}"${detail}`;
+    // The library must not keep erased text again.
+    if (erased.revision > revision.number)
+      return revision.client.ask('evaluate', keys, revision.text());
     const answer = revision.askKept('evaluate', keys, token) ?? revision.ask('evaluate', `${keys},"keep":true`);
     token = answer.kept ?? token;
     return answer;
@@ -253,6 +257,7 @@ class AreaRecord {
   #area;
   #id;
   #kind;
+  #erased = {revision: 0};
   #revision;
 
   /**
@@ -334,6 +339,7 @@ class AreaRecord {
    */
   erase(id, reason, fields) {
     this.#change(`,"type":"erased"${textKey('corrects', id)}${textKey('reason', reason)}`, fields);
+    this.#erased.revision = this.revision;
   }
 
   /**
@@ -362,7 +368,7 @@ class AreaRecord {
       ({at, known} = checkOptions(at, ['at', 'known']));
     const revision = this.#revision;
     const keys = revision.client.now() + optionalKey('at', at) + optionalKey('known', known);
-    const fetch = fetchResult(revision, keys);
+    const fetch = fetchResult(revision, keys, this.#erased);
     return new Result({summary: fetch('summary')}, fetch, '');
   }
 

@@ -306,8 +306,11 @@ check_whole (const Erasing *self, GError **error)
   if (current == NULL
       || safeguard_area_record_check_removal (self->record, current, self->change->now, error))
     return TRUE;
-  safeguard_error_set_remedy (error,
-                              "To erase its text and keep the event, list the fields in 'only'.");
+  safeguard_error_set_remedy (
+      error,
+      error != NULL && g_error_matches (*error, SAFEGUARD_ERROR, SAFEGUARD_ERROR_PERIOD_LOCKED)
+          ? "To erase its text and keep the event, list the fields in 'only'."
+          : "Erase the events that depend on it first, or list its text fields in 'only'.");
 
   return FALSE;
 }

@@ -3,6 +3,7 @@
 import json
 import random
 import unittest
+from unittest import mock
 
 import safeguard
 from history import HERE, KINDS, SETTINGS
@@ -14,8 +15,8 @@ AREA = safeguard.Area.open('rutland', now=NOW)
 NOTE = f'{MARKER} has an unexplained bruise on her arm.'
 
 
-def everything(record, known=None):
-    result = record.evaluate(known=known)
+def everything(record):
+    result = record.evaluate()
     texts = [record.to_json(), result.to_json(), *(repr(table.rows) for table in result.tables),
              *(item.id + item.name for item in result.checklist)]
     for name, to in {info.name: info.to for info in result.documents}.items():
@@ -134,7 +135,7 @@ class Erasure(Case):
         record = AREA.create('fund')
         spent = record.add('spent', at='2026-05-01', heading='reviews', pence=500, review=MARKER, x_note=MARKER)
         record.correct(spent, MARKER, pence=700)
-        lock = record.add('period-locked', period='2026-27 Q1')
+        lock = record.add('period-locked', period='2026-27-q1')
         self.assert_rejected('period-locked', record.erase, spent, 'Names a child')
         self.assert_rejected('wrong-value', record.erase, spent, 'Names a child', only=['pence'])
         self.assert_rejected('wrong-value', record.erase, lock, 'Names a child', only=['period'])
@@ -160,6 +161,24 @@ class Erasure(Case):
             with self.assertRaises(safeguard.Error) as caught:
                 door.ask('record-open', kept=token, **keys)
             self.assertEqual(caught.exception.code, 'unknown-entry')
+
+    def test_an_earlier_result_is_not_cached_again(self):
+        record = AREA.create('concern')
+        record.add('referral-received', reason=MARKER * 400)
+        earlier = record.evaluate()
+        record.erase('e1', 'Wrong child')
+        with mock.patch.object(AREA, '_ask', wraps=AREA._ask) as ask:
+            self.assertIn('assessment', [clock.id for clock in earlier.due])
+        self.assertEqual({'"keep"' in call.args[1] for call in ask.call_args_list}, {False})
+
+    def test_a_calendar_is_cancelled_by_retracting_first(self):
+        record, counts = AREA.create('concern'), []
+        record.add('referral-received')
+        for change in (record.retract, record.erase):
+            change('e1', 'Wrong child')
+            diary = str(safeguard.Door().ask('diary', inputs=[json.loads(record.to_json())], at=NOW, icalendar=True))
+            counts.append(('BEGIN:VEVENT' in diary, 'STATUS:CANCELLED' in diary))
+        self.assertEqual(counts, [(True, True), (False, False)])
 
     def test_format_1_is_kept_until_an_erasure(self):
         for kind in KINDS:

@@ -248,9 +248,10 @@ class _Revision:
 class _Evaluation:
     """Gets the details of one result. The library keeps its latest results, and evaluates an older one again."""
 
-    __slots__ = ('_revision', '_keys', '_token', '_lists')
+    __slots__ = ('_revision', '_keys', '_token', '_lists', '_erased')
 
-    def __init__(self, revision: _Revision, keys: str) -> None:
+    def __init__(self, revision: _Revision, keys: str, erased: List[int]) -> None:
+        self._erased = erased
         self._revision = revision
         self._keys = keys
         self._token: Optional[str] = None
@@ -272,6 +273,9 @@ class _Evaluation:
 
     def _ask(self, path: str, detail: str, member: str = 'value') -> Any:
         keys = f'{self._keys},"attribute":"{path}"{detail}'
+        if self._erased and self._erased[-1] > self._revision.number:
+            # The library must not keep erased text again.
+            return self._revision.area._ask('evaluate', keys, self._revision.text().encode())[member]
         answer = self._revision.ask_kept('evaluate', keys, self._token)
         if answer is None:
             answer = self._revision.ask('evaluate', keys + ',"keep":true')
@@ -288,6 +292,7 @@ class AreaRecord:
         text: str = answer['record_text']
         self._kind: str = answer['kind']
         self._id: str = answer['id']
+        self._erased: List[int] = []  # the revision after each erasure
         self._lock = threading.Lock()
         # The list of events is the last member, and stays open.
         self._revision = _Revision(area, [text[:-len(']}')]], len(text), answer)
@@ -346,6 +351,7 @@ class AreaRecord:
         The fields can have `recorded_by`, and `only` to erase a list of text fields and keep the event.
         """
         self._change(',"type":"erased"' + _text('corrects', id) + _text('reason', reason), fields, named)
+        self._erased.append(self.revision)
 
     def set_extra(self, name: str, value: Any) -> None:
         """Stores a JSON value with the record, under a name that starts with 'x-'. None removes it."""
@@ -365,7 +371,7 @@ class AreaRecord:
         keys = revision.area._now()
         if at is not None or known is not None:
             keys += _when('at', at) + _when('known', known)
-        fetch = _Evaluation(revision, keys).fetch
+        fetch = _Evaluation(revision, keys, self._erased).fetch
         return Result({'summary': fetch('summary', False)}, fetch)
 
     def document(self, name: str, format: Optional[str] = None, to: Optional[str] = None,
