@@ -698,11 +698,20 @@ tell_dispute (SafeguardRuling *ruling, SafeguardSummaryParts *out)
   if (proceeding->progress->risk)
     {
       safeguard_screen_show_danger (&subject, out);
+      /* The area's escalation process is not the source of this advice. */
+      if (out->steps->len > 0)
+        safeguard_summary_set_rule (out, ruling->layers,
+                                    SAFEGUARD_SUMMARY_STEP (out->steps->pdata[0])->citations, NULL,
+                                    NULL);
       return;
     }
   if (proceeding->progress->outcome != NULL)
     {
       tell_outcome (ruling, out);
+      if (out->why == NULL)
+        safeguard_summary_set_rule (out, ruling->layers,
+                                    safeguard_procedure_get_citations (proceeding->procedure), NULL,
+                                    "rule for this");
       if (self->events_from_note)
         qualify_headline ("the disagreement is over", out);
       return;

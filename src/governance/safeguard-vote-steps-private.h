@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #pragma once
 
+#include "safeguard-summary-notices-private.h"
 #include "safeguard-vote-private.h"
 
 /* The ids of the steps that can follow a vote, apart from its sign-off. */
@@ -18,6 +19,7 @@
 SafeguardClock *safeguard_vote_start_notify_clock (const SafeguardVote *vote);
 /* The id of the step that follows a vote on notifying, or NULL for any other vote. */
 const char *safeguard_vote_ruling_find_notify_step (SafeguardVoteRuling *self);
-/* The notice about the voters @ids who did not attend, or NULL if there are none. (transfer full)
- */
-char *safeguard_vote_say_not_attending (SafeguardGovernance *governance, char **ids);
+/* Sets the one notice about the voters @ids who did not attend, if there are any. */
+void safeguard_vote_note_not_attending (SafeguardGovernance *governance,
+                                        char **ids,
+                                        SafeguardSummaryParts *out);

@@ -299,26 +299,21 @@ set_rule (SafeguardVoteRuling *self, SafeguardSummaryParts *out)
         out, "This decision is not listed, so the general voting rule is used.");
 }
 
-char *
-safeguard_vote_say_not_attending (SafeguardGovernance *governance, char **ids)
+void
+safeguard_vote_note_not_attending (SafeguardGovernance *governance,
+                                   char **ids,
+                                   SafeguardSummaryParts *out)
 {
   if (ids[0] == NULL)
-    return NULL;
+    return;
 
   g_autofree char *names = safeguard_governance_list_briefly (governance, (const char *const *)ids);
+  g_autofree char *notice
+      = g_strdup_printf ("Check the attendance. A vote was counted for %s, but they "
+                         "are not recorded as attending as a member at the time.",
+                         names);
 
-  return g_strdup_printf ("Check the attendance. A vote was counted for %s, but they "
-                          "are not recorded as attending as a member at the time.",
-                          names);
-}
-
-static void
-add_not_attending (SafeguardVoteRuling *self, SafeguardSummaryParts *out)
-{
-  g_auto (GStrv) ids = safeguard_vote_ruling_list_not_attending (self);
-  g_autofree char *notice = safeguard_vote_say_not_attending (self->vote->governance, ids);
-
-  safeguard_summary_add_notice (out, notice);
+  safeguard_summary_set_notice (out, "not-attending", notice);
 }
 
 /* The headline already gives the doubt if it has changed the outcome of an ordinary vote. */
@@ -352,6 +347,7 @@ safeguard_vote_ruling_summarise (SafeguardRuling *ruling, SafeguardSummaryParts 
   gboolean is_notifying = timescale != NULL && timescale->limit_text != NULL;
   gboolean is_deadlocked = safeguard_vote_ruling_is_deadlocked (self);
   const char *referee = safeguard_vote_ruling_get_referee (self);
+  g_auto (GStrv) absent = safeguard_vote_ruling_list_not_attending (self);
 
   safeguard_summary_tell_finding (out, g_ptr_array_index (findings, 0));
   for (guint i = 0; i < findings->len; i++)
@@ -366,7 +362,7 @@ safeguard_vote_ruling_summarise (SafeguardRuling *ruling, SafeguardSummaryParts 
     }
   safeguard_governance_add_notice (ruling, "decision-name-matched", out);
   safeguard_governance_add_notice (ruling, "council-decides-notifying", out);
-  add_not_attending (self, out);
+  safeguard_vote_note_not_attending (self->vote->governance, absent, out);
   set_rule (self, out);
   if (is_notifying)
     summarise_notifying (self, timescale, out);

@@ -284,7 +284,7 @@ tell_duty_in_case (const Screen *screen, const SafeguardRule *duty)
   add_steps_of_duty (screen, duty, told);
 }
 
-/* "Known: signs of sexual abuse (Children Act 1989, section 47(1)(b))"; (transfer full) */
+/* "Reported: signs of sexual abuse (Children Act 1989, section 47(1)(b))"; (transfer full) */
 static char *
 say_sign (const Screen *screen, const char *name, const SafeguardRule *duty)
 {

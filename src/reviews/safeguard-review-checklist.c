@@ -93,8 +93,8 @@ static void
 check_step (SafeguardPack *pack, const SafeguardNode *step, SafeguardIssueLog *log)
 {
   static const char *const texts[]
-      = {"name",  "do",    "done",    "who",        "headline", "short",      "why",
-         "clock", "stage", "same-as", "if-overdue", "due-with", "if-outcome", NULL};
+      = {"name",  "do",      "done",       "who",      "headline",   "short",     "why", "clock",
+         "stage", "same-as", "if-overdue", "due-with", "if-outcome", "why-after", NULL};
   static const char *const on_hold[] = {"waits", "continues", NULL};
   static const char *const comes_first[] = {"always", "before-deadlines", "never", NULL};
   gboolean flag;
@@ -108,6 +108,7 @@ check_step (SafeguardPack *pack, const SafeguardNode *step, SafeguardIssueLog *l
   if (safeguard_node_get (step, "comes-first") != NULL)
     safeguard_node_as_choice (safeguard_node_get (step, "comes-first"), comes_first, log);
   safeguard_node_as_boolean (safeguard_node_get (step, "in-summary"), log, &flag);
+  safeguard_node_as_boolean (safeguard_node_get (step, "makes-safe"), log, &flag);
   safeguard_node_as_boolean (safeguard_node_get (step, "essential"), log, &flag);
   safeguard_node_as_boolean (safeguard_node_get (step, "milestone"), log, &flag);
   g_free (safeguard_node_as_texts (safeguard_node_get (step, "hidden-after"), log));

@@ -98,7 +98,7 @@ safeguard_summary_add_clocks (SafeguardSummaryParts *self,
     }
 }
 
-/* "Known: neglect (Children Act 1989, section 47(1)(b))" */
+/* "Reported: neglect (Children Act 1989, section 47(1)(b))" */
 char *
 safeguard_summary_cite (const char *text, GListModel *citations)
 {

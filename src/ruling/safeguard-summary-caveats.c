@@ -111,6 +111,5 @@ safeguard_summary_add_edition_caveat (SafeguardSummaryParts *self, const Safegua
   g_autofree char *notice
       = safeguard_phrase_fill ("summary-edition", "year", year, "newer", newer_year, (char *)NULL);
 
-  if (!g_ptr_array_find_with_equal_func (self->notices, notice, g_str_equal, NULL))
-    safeguard_summary_add_caveat (self, notice);
+  safeguard_summary_add_caveat (self, notice);
 }

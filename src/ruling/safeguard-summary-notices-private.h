@@ -7,8 +7,12 @@
 typedef struct
 {
   gboolean is_about_safety;
-  char *caveat; /* its short form, if it is about a source; otherwise NULL */
+  char *caveat;   /* its short form, if it is about a source; otherwise NULL */
+  const char *id; /* a static string, or NULL */
 } SafeguardNoticeKind;
 
+/* Adds @notice and removes any others with @id, a static string. Does nothing if @notice is NULL.
+ */
+void safeguard_summary_set_notice (SafeguardSummaryParts *self, const char *id, const char *notice);
 const SafeguardNoticeKind *safeguard_summary_peek_notice_kind (const SafeguardSummaryParts *self,
                                                                guint position);

@@ -13,25 +13,35 @@ free_kind (gpointer kind)
 }
 
 static void
-add_with_kind (SafeguardSummaryParts *self,
-               const char *notice,
-               gboolean is_about_safety,
-               const char *caveat)
+add_with_kind (SafeguardSummaryParts *self, const char *notice, SafeguardNoticeKind kind)
 {
   if (notice == NULL)
     return;
 
   char *text = g_strdup (notice);
-  SafeguardNoticeKind kind = {is_about_safety, g_strdup (caveat)};
 
   g_ptr_array_add (self->notices, text);
-  if (!is_about_safety && caveat == NULL)
+  if (!kind.is_about_safety && kind.caveat == NULL && kind.id == NULL)
     return;
+  kind.caveat = g_strdup (kind.caveat);
   if (self->notice_kinds == NULL)
     self->notice_kinds = g_hash_table_new_full (NULL, NULL, NULL, free_kind);
   g_hash_table_insert (self->notice_kinds, text, g_memdup2 (&kind, sizeof kind));
 }
 
+void
+safeguard_summary_set_notice (SafeguardSummaryParts *self, const char *id, const char *notice)
+{
+  for (guint i = self->notices->len; notice != NULL && i-- > 0;)
+    if (g_strcmp0 (safeguard_summary_peek_notice_kind (self, i)->id, id) == 0)
+      {
+        g_hash_table_remove (self->notice_kinds, self->notices->pdata[i]);
+        g_free (g_ptr_array_steal_index (self->notices, i));
+      }
+  add_with_kind (self, notice, (SafeguardNoticeKind){.id = id});
+}
+
+/* This only stops the same sentence from being shown twice. To find a notice, give it an id. */
 static gboolean
 is_repeat (const SafeguardSummaryParts *self, const char *notice)
 {
@@ -41,13 +51,13 @@ is_repeat (const SafeguardSummaryParts *self, const char *notice)
 void
 safeguard_summary_add_notice (SafeguardSummaryParts *self, const char *notice)
 {
-  add_with_kind (self, notice, FALSE, NULL);
+  add_with_kind (self, notice, (SafeguardNoticeKind){0});
 }
 
 void
 safeguard_summary_add_safety_notice (SafeguardSummaryParts *self, const char *notice)
 {
-  add_with_kind (self, notice, TRUE, NULL);
+  add_with_kind (self, notice, (SafeguardNoticeKind){.is_about_safety = TRUE});
 }
 
 void
@@ -56,7 +66,7 @@ safeguard_summary_add_short_caveat (SafeguardSummaryParts *self,
                                     const char *brief)
 {
   if (notice != NULL && !is_repeat (self, notice))
-    add_with_kind (self, notice, FALSE, brief);
+    add_with_kind (self, notice, (SafeguardNoticeKind){.caveat = (char *)brief});
 }
 
 void
@@ -68,7 +78,7 @@ safeguard_summary_add_caveat (SafeguardSummaryParts *self, const char *notice)
 const SafeguardNoticeKind *
 safeguard_summary_peek_notice_kind (const SafeguardSummaryParts *self, guint position)
 {
-  static const SafeguardNoticeKind ordinary = {FALSE, NULL};
+  static const SafeguardNoticeKind ordinary = {0};
   const SafeguardNoticeKind *kind
       = self->notice_kinds != NULL
             ? g_hash_table_lookup (self->notice_kinds, self->notices->pdata[position])
@@ -85,7 +95,7 @@ safeguard_summary_merge_notices (SafeguardSummaryParts *self, const SafeguardSum
       const SafeguardNoticeKind *kind = safeguard_summary_peek_notice_kind (other, i);
 
       if (!is_repeat (self, other->notices->pdata[i]))
-        add_with_kind (self, other->notices->pdata[i], kind->is_about_safety, kind->caveat);
+        add_with_kind (self, other->notices->pdata[i], *kind);
     }
 }
 

@@ -127,7 +127,7 @@ const char *safeguard_level_ruling_peek_level_code (SafeguardLevelRuling *self);
 void safeguard_level_ruling_write_result (SafeguardRuling *ruling, SafeguardJson *builder);
 /* Of the whole ruling what one line about it is made of, and its place among others. */
 void safeguard_level_ruling_write_headline (SafeguardRuling *ruling, SafeguardJson *builder);
-/* "Known: neglect", from the facts behind the duty; NULL if there are none. (transfer full) */
+/* "Reported: neglect", from the facts behind the duty; NULL if there are none. (transfer full) */
 char *safeguard_level_ruling_name_known (SafeguardLevelRuling *self);
 
 /* --- safeguard-level-judgements.c */

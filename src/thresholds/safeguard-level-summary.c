@@ -333,7 +333,7 @@ safeguard_level_ruling_name_known (SafeguardLevelRuling *self)
   return safeguard_phrase_fill ("summary-known", "facts", names, (char *)NULL);
 }
 
-/* "Known: needs unclear (Safeguarding Children in Stockport, ...)" */
+/* "Reported: needs unclear (Safeguarding Children in Stockport, ...)" */
 static char *
 say_why (SafeguardLevelRuling *self)
 {

@@ -88,7 +88,7 @@ class AnswersTest(CommandTest):
             for more in [], ['domestic-abuse'], ['additional-need']:
                 case = {'present': ['likely-significant-harm', *more]}
                 shown = ' '.join(self.text('assess', *policy, '-', given=json.dumps(case).encode()).split())
-                self.assertRegex(shown, 'why (Level 4: [^.]*\\. )?Known: [^(]*significant harm is likely')
+                self.assertRegex(shown, 'why (Level 4: [^.]*\\. )?Reported: [^(]*significant harm is likely')
 
     def test_words_of_an_assessment(self):
         case = {'date': '2019-10-01', 'present': ['significant-welfare-concern'],

@@ -93,7 +93,7 @@ class ContactOfToday(CommandTest):
         for area in AREAS:
             why = ' '.join(self.screen(well, *area).split()).split(' why ')[1]
             self.assertRegex(why, r'^(Points to level 1: Universal services\. )?'
-                                  r'Known: good progress with universal services \(')
+                                  r'Reported: good progress with universal services \(')
 
     def test_a_sign_that_was_looked_into_is_a_need(self):
         case = {'present': ['goes-missing', 'good-progress'],

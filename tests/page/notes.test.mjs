@@ -203,7 +203,7 @@ test('the case record and paper say which suggestions are confirmed', async () =
     assert.match(text, /Suggestion \([^)]*neglect[^)]*\):?\s+Not confirmed/);
     assert.match(text, /Suggestion \([^)]*bull[^)]*\):?\s+Confirmed/);
     assert.match(text, /Provisional/);
-    assert.doesNotMatch(text, /Known: [^.]*neglect/);
+    assert.doesNotMatch(text, /Reported: [^.]*neglect/);
   }
 });
 

@@ -350,6 +350,63 @@ class Summaries(unittest.TestCase):
         summary = make('dispute', ('raised', {'kind': 'between-partners'}), council='norfolk').result.summary
         self.assertNotIn('Meet today', summary.headline)
 
+    def test_a_pack_says_which_actions_make_children_safe(self):
+        rules = 'reviews: {checklist: {family-until-safe: {do: Wait.}, other-children: %s, strategy-discussion: %s}}'
+        for value in ('true', 'false'):
+            step = '{makes-safe: %s}' % value
+            summary = summarise_with(rules % (step, step), 'incident', 'authority-aware', HARMED, 'notification-sent')
+            self.assertEqual(summary.family == 'Wait.', value == 'true')
+
+    def test_a_pack_says_when_a_reason_applies(self):
+        for act in ('notification-sent', 'partners-aware'):
+            summary = summarise_with('reviews: {checklist: {rapid-review-sent: {why: Ours., why-after: %s}}}' % act,
+                                     'incident', 'authority-aware', 'notification-sent')
+            self.assertEqual(summary.why.startswith('Ours.'), act == 'notification-sent')
+
+    def test_suspected_harm_is_not_called_known(self):
+        summary = make('concern', yes('neglect'), 'significant-harm-suspected').result.summary
+        self.assertRegex(summary.why, 'Reported: significant harm')
+
+    def test_calling_999_is_not_credited_to_an_escalation_process(self):
+        history = make('dispute', ('raised', {'priority': 'urgent'}), 'immediate-risk', overlay='limits.yaml')
+        self.assertEqual(history.result.summary.basis, 'guidance')
+
+    def test_a_missing_rule_gives_way_to_a_step(self):
+        risk = make('risk', ('raised', {'what': 'Vacancies', 'score': 9}), council='cheshire-west-and-chester')
+        meeting = make('meeting', ('opened', {'body': 'panel'}), council='salford').add(
+            'attended', {'person': 'A', 'agency': 'police'}).add(
+            'vote', {'decision': 'approve-budget', 'local-authority': 'yes', 'health': 'yes', 'police': 'no'})
+        for history in (risk, meeting):
+            summary = history.result.summary
+            self.assertEqual(summary.headline, summary.steps[0].act)
+            self.assertIn('documents included', ' '.join(summary.notices))
+
+    def test_a_published_report_is_followed_by_the_next_one(self):
+        for events in ((), (('duty-done', {'duty': 'yearly-report'}),)):
+            self.assertEqual('next yearly report' in make('partnership', 'opened', *events).text, bool(events))
+
+    def test_escalating_a_risk_comes_before_an_action_that_can_wait(self):
+        history = make('risk', ('raised', {'what': 'Vacancies', 'likelihood': 5, 'impact': 5}), ACTION)
+        self.assertEqual(history.result.next_steps[0].act, 'escalated')
+
+    def test_a_closed_dispute_is_not_credited_to_a_thresholds_document(self):
+        self.assertNotEqual(make('dispute', 'raised', 'resolved', council='norfolk').result.summary.basis, 'local')
+
+    def test_the_last_day_for_notifying_is_called_today(self):
+        for days in (5, 6):
+            steps = make('incident', 'authority-aware', HARMED).later(days).result.summary.steps
+            by, = (step.by for step in steps if step.checklist_id == 'notification-sent')
+            self.assertEqual('today' in by, days == 6)
+
+    def test_late_payments_are_not_put_against_an_expired_grant(self):
+        history = make('fund', ('received', {'from': 'police', 'pence': 500, 'spend-by': '2026-11-04'})).later(5)
+        self.assertIn('funder', history.add('spent', {'pence': 400, 'heading': 'training'}).result.summary.steps[0].act)
+
+    def test_local_duties_and_acts_are_instructions(self):
+        for kind, fields, verb in (('process', {'process': 'action-plan'}, 'Agree'), ('partnership', {}, 'Complete')):
+            history = History(Setting('stockport', date(2019, 10, 1)), kind, date(2020, 2, 7)).add('opened', fields)
+            self.assertEqual(history.result.summary.headline.split()[0], verb)
+
 
 if __name__ == '__main__':
     unittest.main()

@@ -436,8 +436,8 @@ warn_of_ignored (const SafeguardFactEntry *statement, SafeguardIgnored why, gpoi
                                name, date);
   else
     warning = g_strdup_printf ("The answer to '" SAFEGUARD_ASK_AGAIN "' dated %s has no effect, "
-                               "because it follows no repeated report. If something has happened, "
-                               "record what it was.",
+                               "because it follows no repeated report about the same child. If "
+                               "something has happened, record what it was.",
                                date);
   safeguard_result_take_warning (self->result, warning);
 }

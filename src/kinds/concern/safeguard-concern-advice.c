@@ -325,12 +325,14 @@ has_run_out (const SafeguardItemParts *other, const SafeguardRound *round)
 static gboolean
 is_part_of_assessment (const Maker *self, const SafeguardAdvicePeriod *period)
 {
-  if (!g_str_equal (period->step->rule, "see-child")
-      || period->step->urgency >= SAFEGUARD_URGENCY_TODAY)
+  const char *act = safeguard_concern_step_get (SAFEGUARD_RULING (self->plan->result)->layers,
+                                                period->step->rule, "part-of");
+
+  if (act == NULL || period->step->urgency >= SAFEGUARD_URGENCY_TODAY)
     return FALSE;
   for (guint i = 0; i < self->n_case_items; i++)
     if (safeguard_item_parts_is_open (get_item (self, i))
-        && g_strcmp0 (get_item (self, i)->act, "assessment-completed") == 0)
+        && g_strcmp0 (get_item (self, i)->act, act) == 0)
       return TRUE;
 
   return FALSE;

@@ -315,10 +315,11 @@ add_grant (SafeguardPlan *plan, const SafeguardFundRuling *statement, const Safe
 
   const char *values[]
       = {"{host}", name_host (statement->funding), "{amount}", left, "{grant}", name, NULL};
-  const char *key = safeguard_grant_exceeds_balance (grant, statement->book, statement->year)
-                        ? "do-unknown"
-                    : parts.state == SAFEGUARD_ITEM_STATE_OVERDUE ? "do-late"
-                                                                  : "do";
+  const char *key
+      = safeguard_grant_exceeds_balance (grant, statement->book, statement->year)
+            ? (parts.state == SAFEGUARD_ITEM_STATE_OVERDUE ? "do-unknown-late" : "do-unknown")
+        : parts.state == SAFEGUARD_ITEM_STATE_OVERDUE ? "do-late"
+                                                      : "do";
   g_autofree char *label = safeguard_plan_word_step (plan, "spend-grant", key, values);
 
   parts.to_do_label = label;

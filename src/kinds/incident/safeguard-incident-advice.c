@@ -160,6 +160,10 @@ word_item (const SafeguardIncidentPlan *self,
         g_clear_pointer (&step->who, g_free);
       parts.who = parts.who != NULL ? parts.who : step->who;
       parts.by = is_forecast (step) && parts.due != step->due ? NULL : step->by;
+      if (parts.due == self->result->context.at.day && !parts.suggested && !is_forecast (step)
+          && parts.clock != NULL && !parts.clock->dates.due.has_time
+          && step->urgency < SAFEGUARD_URGENCY_TODAY)
+        parts.by = "today, which is the due date";
       parts.contact = step->contact;
       parts.anywhere = step->anywhere;
       parts.is_minor = FALSE;
@@ -454,12 +458,13 @@ explain (const SafeguardIncidentPlan *self, const Advice *advice, gboolean is_of
   gboolean is_action = is_immediate_action (item);
   const char *why
       = safeguard_review_step_say (self->changes, is_action ? item->subject : item->id, "why");
+  const char *after = safeguard_review_step_say (self->changes,
+                                                 is_action ? item->subject : item->id, "why-after");
 
   if (is_action && self->is_past_first_steps)
     why = safeguard_review_step_say (self->changes, "report-after-review", "why");
   else if (why == NULL
-           || (g_str_equal (item->id, "rapid-review-sent")
-               && safeguard_rapid_review_find (self->rapid, "notification-sent") == NULL)
+           || (after != NULL && safeguard_rapid_review_find (self->rapid, after) == NULL)
            || advice->says.conditional || (item->clock != NULL && !is_of_review))
     return;
   take_text (&answer->why, safeguard_summary_cite (why, item->citations));
@@ -653,9 +658,6 @@ is_more_urgent (const Advice *one, const Advice *other)
 static gboolean
 is_review_ahead_of_safety (const SafeguardIncidentPlan *self)
 {
-  static const char *const steps[]
-      = {"strategy-discussion", "other-children", "harmed-siblings", NULL};
-
   if (!self->is_past_first_steps
       && safeguard_rapid_review_find (self->rapid, "notification-sent") == NULL
       && safeguard_rapid_review_find (self->rapid, "review-undertaken") == NULL)
@@ -665,7 +667,7 @@ is_review_ahead_of_safety (const SafeguardIncidentPlan *self)
       const SafeguardItemParts *item = PARTS (self->plan->items->pdata[i]);
 
       if (is_immediate_action (item) && safeguard_item_parts_is_open (item) && item->subject != NULL
-          && g_strv_contains (steps, item->subject))
+          && safeguard_review_step_is (self->changes, item->subject, "makes-safe"))
         return TRUE;
     }
 

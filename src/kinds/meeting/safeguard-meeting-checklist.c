@@ -420,4 +420,17 @@ safeguard_meeting_propose (const SafeguardContext *context,
         n++;
       }
   g_clear_pointer (&order, safeguard_entry_order_free);
+  /* Having no quorum rule is not an answer, so a step that follows a vote replaces it. */
+  if (!SAFEGUARD_IS_MEETING_RULING (lead)
+      || SAFEGUARD_MEETING_RULING (lead)->meeting->body->quorum->table != NULL)
+    return;
+  for (guint i = 0; plan->is_verdict && i < plan->items->len; i++)
+    {
+      const SafeguardItemParts *item = safeguard_checklist_item_peek_parts (plan->items->pdata[i]);
+
+      if (!safeguard_item_parts_is_open (item) || g_hash_table_contains (done, item->id))
+        continue;
+      safeguard_summary_add_notice (&plan->answer, plan->answer.headline);
+      plan->is_verdict = FALSE;
+    }
 }

@@ -113,34 +113,23 @@ add_row (SafeguardSummaryParts *answer,
 
 /* Replaces the votes' notices about voters who did not attend with one that names them all. */
 static void
-merge_not_attending (const GPtrArray *votes, GPtrArray *notices)
+merge_not_attending (const GPtrArray *votes, SafeguardSummaryParts *answer)
 {
   g_autoptr (GPtrArray) all = g_ptr_array_new_with_free_func (g_free);
   SafeguardGovernance *governance = NULL;
-  guint first = G_MAXUINT, position;
 
   for (guint i = 0; i < votes->len; i++)
     {
       governance = SAFEGUARD_VOTE_RULING (votes->pdata[i])->vote->governance;
 
       g_auto (GStrv) ids = safeguard_vote_ruling_list_not_attending (votes->pdata[i]);
-      g_autofree char *notice = safeguard_vote_say_not_attending (governance, ids);
 
-      if (notice == NULL
-          || !g_ptr_array_find_with_equal_func (notices, notice, g_str_equal, &position))
-        continue;
-      /* No kind refers to an ordinary notice, so it can be freed. */
-      g_free (g_ptr_array_steal_index (notices, position));
-      first = MIN (first, position);
       for (char **id = ids; *id != NULL; id++)
         if (!contains (all, *id))
           g_ptr_array_add (all, g_strdup (*id));
     }
-  if (all->len == 0)
-    return;
   g_ptr_array_add (all, NULL);
-  g_ptr_array_insert (notices, (int)first,
-                      safeguard_vote_say_not_attending (governance, (char **)all->pdata));
+  safeguard_vote_note_not_attending (governance, (char **)all->pdata, answer);
 }
 
 /* A vote does not name its incident, so one notification cannot answer another vote. */
@@ -202,7 +191,7 @@ safeguard_meeting_fill_answer (SafeguardPlan *plan)
       safeguard_summary_add_to_rule (&plan->answer, part.rule);
       g_ptr_array_add (rules, g_strdup (part.rule));
     }
-  merge_not_attending (votes, plan->answer.notices);
+  merge_not_attending (votes, &plan->answer);
   explain_other_notification (votes, lead, &plan->answer);
 
   return lead;

@@ -5,6 +5,7 @@
 #include "safeguard-assurance-private.h"
 #include "safeguard-name-key-private.h"
 #include "safeguard-partnership-private.h"
+#include "safeguard-step-wording-private.h"
 #include "safeguard-worded-item-private.h"
 
 typedef enum
@@ -54,6 +55,16 @@ find_type (const char *id)
   return type;
 }
 
+static gboolean
+is_extra_post (SafeguardGovernance *governance, const char *id)
+{
+  g_auto (GStrv) posts = g_strsplit (
+      safeguard_step_wording_peek (governance->layers, "partnership", "appointed", "posts"), " ",
+      -1);
+
+  return g_strv_contains ((const char *const *)posts, id);
+}
+
 /* A post is a seat, or a chair that the packs name without one. Returns NULL for anything else. */
 static const char *
 name_post (SafeguardGovernance *governance, const char *id)
@@ -63,7 +74,7 @@ name_post (SafeguardGovernance *governance, const char *id)
   if (seat != NULL)
     return seat->name;
 
-  return g_str_has_suffix (id, "chair")
+  return is_extra_post (governance, id)
                  && safeguard_actors_find (governance->actors, id, NULL) != NULL
              ? safeguard_actors_name (governance->actors, id)
              : NULL;
@@ -92,7 +103,7 @@ add_post (SafeguardFields *fields, SafeguardGovernance *governance, gboolean sta
   for (char **id = governance->seat_ids; *id != NULL; id++)
     safeguard_field_add_choice (post, *id, name_post (governance, *id));
   for (const char **id = actors; *id != NULL; id++)
-    if (g_str_has_suffix (*id, "chair"))
+    if (is_extra_post (governance, *id))
       safeguard_field_add_choice (post, *id, name_post (governance, *id));
   safeguard_fields_add (fields, "person", "Who?", SAFEGUARD_FIELD_TEXT)->is_required = starts;
   if (starts)

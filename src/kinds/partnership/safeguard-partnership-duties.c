@@ -9,6 +9,8 @@
 #include "safeguard-record-private.h"
 #include "safeguard-worded-item-private.h"
 
+#define IS_DUTY "safeguard-is-duty"
+
 /* Finds a duty by its id, or by an event that completes it. */
 static const SafeguardTimescaleRule *
 find_duty (const GPtrArray *duties, const char *id, const char *type)
@@ -147,12 +149,17 @@ add_item (SafeguardPlan *plan, SafeguardClock *clock, GHashTable *ids)
   g_autofree char *due = parts.due != 0 ? safeguard_day_number_to_iso (parts.due) : NULL;
   gboolean recurs = rule->repeats.kind != SAFEGUARD_REPEATS_NEVER
                     || rule->start.kind == SAFEGUARD_START_NOT_STATED;
+  guint n_before = plan->items->len;
   char *id = recurs && rule->met_by[0] != NULL ? add_earlier_rounds (plan, clock, &parts)
                                                : safeguard_item_make_id (rule->id, due, NULL);
   g_autofree char *to_do = safeguard_plan_word_step (plan, rule->id, "do", NULL);
+  g_autofree char *again = plan->items->len > n_before
+                               ? safeguard_plan_word_step (plan, rule->id, "do-again", NULL)
+                               : NULL;
+  const char *values[] = {"{duty}", safeguard_clock_get_name (clock), NULL};
 
   parts.id = id;
-  parts.to_do_label = to_do;
+  parts.to_do_label = again != NULL ? again : to_do;
   if (rule->met_by[0] != NULL)
     {
       parts.act = SAFEGUARD_EVENT_DUTY_DONE;
@@ -160,9 +167,9 @@ add_item (SafeguardPlan *plan, SafeguardClock *clock, GHashTable *ids)
       parts.subject_field = "duty";
     }
   if (g_hash_table_add (ids, id))
-    safeguard_plan_add_worded (plan, SAFEGUARD_EVENT_DUTY_DONE,
-                               (const char *[]){"{duty}", safeguard_clock_get_name (clock), NULL},
-                               parts);
+    g_object_set_data (
+        G_OBJECT (safeguard_plan_add_worded (plan, SAFEGUARD_EVENT_DUTY_DONE, values, parts)),
+        IS_DUTY, GINT_TO_POINTER (TRUE));
 }
 
 void
@@ -195,12 +202,14 @@ safeguard_duties_make_table (SafeguardResult *result)
       const SafeguardItemParts *item = safeguard_checklist_item_peek_parts (items->pdata[i]);
 
       done = item->done != 0 ? item : done;
-      if (item->clock == NULL || g_strcmp0 (item->section, "Duties") != 0)
+      if (item->clock == NULL || g_object_get_data (items->pdata[i], IS_DUTY) == NULL)
         continue;
       safeguard_listing_put_text (table, item->name);
       safeguard_listing_put_text (table, item->who);
       safeguard_listing_put_day (
-          table, done != NULL && g_str_equal (done->name, item->name) ? done->done : 0);
+          table, done != NULL && g_strcmp0 (done->subject, item->clock->rule->id) == 0
+                     ? done->done
+                     : item->done);
       safeguard_listing_put_day (table, item->due);
       safeguard_listing_put_text (table, item->suggested && safeguard_item_parts_is_open (item)
                                              ? "Suggested"

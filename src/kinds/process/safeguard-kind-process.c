@@ -374,12 +374,15 @@ add_step_item (SafeguardPlan *plan, SafeguardItemParts parts, const SafeguardAct
   g_autofree char *label
       = safeguard_plan_word_step (plan, "step", "do", (const char *[]){"{step}", parts.name, NULL});
   g_autofree char *holder = safeguard_proceeding_ruling_get_holder_name (ruling);
-  g_autofree char *officer = g_strcmp0 (parts.act, "designated-officer-informed") == 0
+  g_autofree char *usual = safeguard_plan_word_step (plan, parts.id, "do", NULL);
+  g_autofree char *contact
+      = parts.act != NULL ? safeguard_plan_word_step (plan, parts.act, "contact", NULL) : NULL;
+  g_autofree char *officer = g_strcmp0 (contact, "designated-officer") == 0
                                  ? safeguard_tell_designated_officer (
                                      SAFEGUARD_RULING (ruling)->layers, &plan->result->context.at)
                                  : NULL;
 
-  parts.to_do_label = to_do != NULL ? to_do : label;
+  parts.to_do_label = to_do != NULL ? to_do : usual != NULL ? usual : label;
   parts.contact = officer;
   if (parts.ended_because == NULL
       && (parts.state == SAFEGUARD_ITEM_STATE_NOT_NEEDED

@@ -257,11 +257,15 @@ add_item (
       parts.citations = self->governance->assurance->risks.citations;
       parts.why = self->plan->answer.headline;
     }
-  /* A review that is months away must not come before a step that can be done now. */
-  if (type != REVIEWED && self->review_on != 0)
+  /* A review or action that is weeks away must not come before a step that can be done now. */
+  const SafeguardActionPlan *actions = self->plan->result->actions;
+
+  if (type != REVIEWED
+      && (self->review_on != 0
+          || (actions != NULL && safeguard_action_plan_count (actions, SAFEGUARD_PLAN_OPEN) > 0)))
     {
       parts.urgency = SAFEGUARD_URGENCY_BY;
-      parts.rank_day = self->review_on - 1;
+      parts.rank_day = self->plan->result->context.at.day;
     }
   safeguard_plan_add_worded (
       self->plan, parts.act,
@@ -492,6 +496,13 @@ propose (const SafeguardContext *context, SafeguardResult *result, SafeguardPlan
     }
   plan->is_verdict = self.scored.event != NULL && self.escalate_to == NULL
                      && self.escalated_to == NULL && self.closed.event == NULL;
+  /* Having no rule is not an answer. */
+  if (plan->is_verdict
+      && safeguard_policy_get_governance (context->policy, NULL)->assurance->risks.table == NULL)
+    {
+      safeguard_summary_add_notice (&plan->answer, plan->answer.headline);
+      plan->is_verdict = FALSE;
+    }
   plan->closes_when_done = self.closed.event != NULL;
   if (self.scored.event != NULL)
     {

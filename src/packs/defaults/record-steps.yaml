@@ -84,6 +84,8 @@ concern:
   begin-enquiries: {covered-by: section-47-enquiry}
   new-information: {do: "Give this new information to the child's social worker, or the duty social worker. {step}"}
   further-discussion: {headline: Hold a strategy discussion now about the new information}
+  # Unless it is urgent, this step is left to an open item that the event in `part-of` completes.
+  see-child: {part-of: assessment-completed}
   find-carer: {covered-by: accommodate-unaccompanied-child}
   check-siblings: {covered-by: check-household}
   consider-other-children: {covered-by: check-household check-siblings}
@@ -287,6 +289,7 @@ fund:
     {who: "{host}",
      do-late: "Agree with the funder whether to spend or repay the remaining {amount} of grant {grant}.",
      do-unknown: "Check which payments used grant {grant}, and correct those entries to name it.",
+     do-unknown-late: "Check which payments used grant {grant} before it expired, and correct those entries to name it. Ask the funder about the rest.",
      name: "Spend grant {grant}", do: "Spend the remaining {amount} of grant {grant}.", done: "Grant {grant} spent"}
   standstill: {do: Review the contributions for future years., done: Future contributions reviewed}
   tested:
@@ -303,11 +306,14 @@ partnership:
   opened:
     {who: the business manager, name: Start the record, done: Record started, short: Start the record,
      do: Record the date from which to count the partnership's duties.}
-  appointed: {name: "Appointment of {post}", do: "Appoint someone as {post}.", short: Fill a vacant post}
-  duty-done: {name: "{duty}", do: "{duty}."}
-  # A step with a duty's id gives its instruction.
-  yearly-report: {do: Publish the yearly report.}
-  annual-report: {do: Publish the annual report.}
+  # `posts` lists the roles that someone can be appointed to although they are not members of a group.
+  appointed:
+    {name: "Appointment of {post}", do: "Fill the vacancy for {post}.", short: Fill a vacant post,
+     posts: independent-chair partnership-chair}
+  duty-done: {name: "{duty}", do: "Complete this duty: {duty}."}
+  # A step with a duty's id gives its instruction. `do-again` is used once the duty has been done before.
+  yearly-report: {do: Publish the yearly report., do-again: Publish the next yearly report.}
+  annual-report: {do: Publish the annual report., do-again: Publish the next annual report.}
   yearly-report-copies: {do: Send the yearly report to the national Panel and the Department for Education.}
   subgroup-reports: {do: Collect a report from each subgroup.}
   independent-scrutiny: {do: Arrange independent scrutiny of the arrangements.}
@@ -328,6 +334,35 @@ process:
      who: whoever keeps this record}
   # For an act that has no `to-do`.
   step: {do: "Complete the step '{step}'."}
+  # A step with an act's id is used instead of that.
+  designated-officer-informed: {contact: designated-officer}
+  team-appointed: {do: Appoint the team and its lead.}
+  brief-produced: {do: Write a brief with the purpose and the deadline.}
+  process-agreed: {do: Agree the process.}
+  work-signed-off: {do: Sign off the work.}
+  work-disseminated: {do: Share the work.}
+  work-embedded: {do: Make the work part of everyday practice.}
+  action-plan-agreed: {do: Agree the action plan.}
+  topic-agreed: {do: Agree the topic.}
+  audit-planned: {do: Add the audit to the year's plan.}
+  audit-conducted: {do: Carry out the audit.}
+  findings-reported: {do: Report the findings.}
+  case-learning-disseminated: {do: Share the learning from each case with the agencies that work with the child.}
+  actions-identified: {do: Identify the actions.}
+  audit-report-shared: {do: Share the audit report.}
+  actions-completed: {do: Complete every action.}
+  actions-signed-off: {do: Sign off the completed actions.}
+  evidence-submitted: {do: Submit the evidence.}
+  brief-cascaded: {do: Share the brief across the partnership.}
+  action-plan-moderated: {do: Moderate the completed plan.}
+  recommendation-made: {do: Make a recommendation.}
+  action-plan-signed-off: {do: Sign off the plan.}
+  re-audited: {do: Repeat the audit to check what has improved.}
+  activity-undertaken: {do: Complete the agency's own quality assurance.}
+  learning-identified: {do: Collate the evidence and identify the learning.}
+  actions-fed-on: {do: Pass the actions to the groups that will carry them out.}
+  outcomes-reviewed: {do: Review the outcomes.}
+  difference-determined: {do: Establish the impact.}
   immediate-risk:
     {name: Act on the immediate risk, do: Call 999. Then tell children's social care., done: The immediate risk has ended,
      short: Call 999 now, who: anyone involved}
@@ -388,7 +423,7 @@ dispute:
     do: Resolve the disagreement, or escalate it.
     do-accept: Decide whether the response resolves your concern, and record that.
     do-decide: Make a decision.
-    do-elsewhere: Find out what was decided, and record the outcome.
+    do-elsewhere: Find out what was decided after the disagreement was escalated, and record the outcome.
     do-on-hold: Agree when to continue, and record it when you do.
     do-other-stage: Resolve the disagreement. The time allowed for stage {stage} is already running.
     done: Stage ended

@@ -79,15 +79,18 @@ family-until-safe:
 
 # The actions under `reviews.at-once`.
 other-children:
+  makes-safe: true
   done: Other children made safe
   headline: Find out today which children are still at risk.
   why: Other children may be at risk, and this cannot wait for a review.
 strategy-discussion:
+  makes-safe: true
   done: Strategy discussion held
   headline: Make sure the child is safe, and hold a strategy discussion today.
   short: "Today: hold a strategy discussion"
   why: Abuse or neglect is known or suspected.
 harmed-siblings:
+  makes-safe: true
   done: Strategy discussion held about the other children
   headline: Hold a strategy discussion about the other children today.
   short: "Today: hold a strategy discussion"
@@ -196,7 +199,7 @@ partner-signed-off:
 rapid-review-sent:
   {order: 150, stage: rapid-review, do: Send the rapid review to the national panel., done: Rapid review sent,
    in-summary: true, essential: true, milestone: true,
-   why: "The national panel has been notified, and a rapid review follows."}
+   why: "The national panel has been notified, and a rapid review follows.", why-after: notification-sent}
 panel-answered:
   {stage: with-the-panel, do: "Record the national panel's response when it arrives, and act on it.",
    done: National panel responded, short: Wait for the national panel's response,
