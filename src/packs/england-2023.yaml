@@ -1173,7 +1173,7 @@ reviews:
       name: The report, or the improvements to be published, goes to Ofsted
       do: >-
         You should send Ofsted (SCR.SIN@ofsted.gov.uk) the report or the improvements, at least 7 working days before
-        publication.
+        publication. Still send it if that date has passed.
       done: Sent to Ofsted
       who: the safeguarding partners
       stage: publication

@@ -390,7 +390,29 @@ class Summaries(unittest.TestCase):
         self.assertEqual(history.result.next_steps[0].act, 'escalated')
 
     def test_a_closed_dispute_is_not_credited_to_a_thresholds_document(self):
-        self.assertNotEqual(make('dispute', 'raised', 'resolved', council='norfolk').result.summary.basis, 'local')
+        summary = make('dispute', 'raised', 'resolved', council='norfolk').result.summary
+        self.assertIn('Resolving professional disagreements', summary.rule)
+
+    def test_each_round_of_a_duty_has_its_own_label(self):
+        report = ('duty-done', {'duty': 'yearly-report'})
+        acts = [step.act for step in make('partnership', 'opened', report, report).result.summary.steps]
+        self.assertCountEqual(acts, set(acts))
+
+    def test_a_later_note_reopens_actions_without_adding_a_child(self):
+        history = make('incident', 'authority-aware', 'notification-sent', 'rapid-review-sent',
+                       ('facts', {'child': 'B', **HARMED[1]}), ('immediate-action-done', {'action': 'other-children'}),
+                       ('immediate-action-done', {'action': DISCUSSION})).later(1)
+        for text in ('Mum would like help with bedtime routines.', 'Dad punched her.'):
+            noted = history.add('note', {'text': text})
+            self.assertIn(noted.result.summary.urgency, ('now', 'today'))
+            self.assertIn('note', noted.result.summary.why)
+            self.assertNotIn('further-child/B', to_do(noted))
+
+    def test_ofsted_still_gets_a_report_that_has_been_published(self):
+        history = make('incident', 'authority-aware', 'notification-sent', 'rapid-review-sent', 'local-review-decided',
+                       'local-review-published')
+        item, = (item for item in history.result.checklist if item.id == 'report-sent-to-ofsted')
+        self.assertIn('if that date has passed', item.to_do_label)
 
     def test_the_last_day_for_notifying_is_called_today(self):
         for days in (5, 6):

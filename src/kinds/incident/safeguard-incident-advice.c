@@ -461,7 +461,11 @@ explain (const SafeguardIncidentPlan *self, const Advice *advice, gboolean is_of
   const char *after = safeguard_review_step_say (self->changes,
                                                  is_action ? item->subject : item->id, "why-after");
 
-  if (is_action && self->is_past_first_steps)
+  if (is_action && self->is_past_first_steps && item->subject != NULL
+      && g_hash_table_contains (self->rapid->done, item->subject)
+      && safeguard_case_events_need_review (self->result))
+    why = safeguard_review_step_say (self->changes, "note-after-action", "why");
+  else if (is_action && self->is_past_first_steps)
     why = safeguard_review_step_say (self->changes, "report-after-review", "why");
   else if (why == NULL
            || (after != NULL && safeguard_rapid_review_find (self->rapid, after) == NULL)

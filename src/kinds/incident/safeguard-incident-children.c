@@ -191,6 +191,19 @@ has_unchecked_note (const SafeguardChild *child, SafeguardMoment at)
   return SAFEGUARD_RULING (ruling)->assumes;
 }
 
+/* Whether every note in @shared comes after the first entry about @child. */
+static gboolean
+has_only_later_notes (const SafeguardChild *shared, const SafeguardChild *child)
+{
+  for (guint i = 0; i < shared->events->len; i++)
+    if (g_str_equal (safeguard_event_get_event_type (shared->events->pdata[i]),
+                     SAFEGUARD_EVENT_NOTE))
+      return safeguard_event_peek_moment (shared->events->pdata[i])->day
+             > safeguard_event_peek_moment (child->events->pdata[0])->day;
+
+  return FALSE;
+}
+
 /* A shared "yes" applies unless the child has a later answer. A shared "no" only fills a gap. */
 static void
 share_answer (const SafeguardChild *shared, const SafeguardChild *child, guint fact)
@@ -286,6 +299,9 @@ safeguard_children_fill (SafeguardResult *result, SafeguardIncident *incident)
     share_facts (shared, is_child, children->pdata[i], !is_child && children->len == 2);
   if (!is_child && !has_unchecked_note (shared, result->context.at))
     g_ptr_array_remove_index (children, 0);
+  /* A later note must not make the first child look like a further one. */
+  else if (!is_child && has_only_later_notes (shared, children->pdata[1]))
+    g_ptr_array_add (children, g_ptr_array_steal_index (children, 0));
   safeguard_facts_free (whole->facts);
   whole->facts = safeguard_facts_copy (get_facts (children->pdata[0]));
   incident->children = g_ptr_array_new_with_free_func (g_object_unref);

@@ -221,7 +221,8 @@ get_act_time (const History *self, const SafeguardIncidentAct *act)
       safeguard_report_time_add (&time, get_time (self, i));
   /* What was done for the first child does not cover one who was reported afterwards. */
   for (guint i = 1; i < safeguard_incident_ruling_count_children (self->facts); i++)
-    if (safeguard_incident_ruling_calls_for (self->facts->children->pdata[i], act))
+    if (safeguard_children_peek (self->result, i)->id != NULL
+        && safeguard_incident_ruling_calls_for (self->facts->children->pdata[i], act))
       safeguard_report_time_add (&time,
                                  get_child_time (self, safeguard_children_peek (self->result, i)));
 

@@ -136,6 +136,23 @@ add_earlier_rounds (SafeguardPlan *plan, SafeguardClock *clock, const SafeguardI
   return g_strdup_printf ("%s/%u", rule->id, round);
 }
 
+/* The instruction for a duty that is already on the checklist. (transfer full) (nullable) */
+static char *
+word_repeat (SafeguardPlan *plan, SafeguardClock *clock)
+{
+  g_autofree char *start
+      = clock->started.day != 0 ? safeguard_day_number_to_text (clock->started.day) : NULL;
+
+  for (guint i = plan->items->len; i-- > 0;)
+    if (g_strcmp0 (safeguard_checklist_item_peek_parts (plan->items->pdata[i])->subject,
+                   clock->rule->id)
+        == 0)
+      return safeguard_plan_word_step (plan, clock->rule->id, "do-again",
+                                       (const char *[]){"{start}", start, NULL});
+
+  return NULL;
+}
+
 static void
 add_item (SafeguardPlan *plan, SafeguardClock *clock, GHashTable *ids)
 {
@@ -149,13 +166,10 @@ add_item (SafeguardPlan *plan, SafeguardClock *clock, GHashTable *ids)
   g_autofree char *due = parts.due != 0 ? safeguard_day_number_to_iso (parts.due) : NULL;
   gboolean recurs = rule->repeats.kind != SAFEGUARD_REPEATS_NEVER
                     || rule->start.kind == SAFEGUARD_START_NOT_STATED;
-  guint n_before = plan->items->len;
   char *id = recurs && rule->met_by[0] != NULL ? add_earlier_rounds (plan, clock, &parts)
                                                : safeguard_item_make_id (rule->id, due, NULL);
   g_autofree char *to_do = safeguard_plan_word_step (plan, rule->id, "do", NULL);
-  g_autofree char *again = plan->items->len > n_before
-                               ? safeguard_plan_word_step (plan, rule->id, "do-again", NULL)
-                               : NULL;
+  g_autofree char *again = word_repeat (plan, clock);
   const char *values[] = {"{duty}", safeguard_clock_get_name (clock), NULL};
 
   parts.id = id;

@@ -311,10 +311,12 @@ partnership:
     {name: "Appointment of {post}", do: "Fill the vacancy for {post}.", short: Fill a vacant post,
      posts: independent-chair partnership-chair}
   duty-done: {name: "{duty}", do: "Complete this duty: {duty}."}
-  # A step with a duty's id gives its instruction. `do-again` is used once the duty has been done before.
+  # A step with a duty's id gives its instruction. `do-again` is used each time after the first.
   yearly-report: {do: Publish the yearly report., do-again: Publish the next yearly report.}
   annual-report: {do: Publish the annual report., do-again: Publish the next annual report.}
-  yearly-report-copies: {do: Send the yearly report to the national Panel and the Department for Education.}
+  yearly-report-copies:
+    do: Send the yearly report to the national Panel and the Department for Education.
+    do-again: Send the report published on {start} to the national Panel and the Department for Education.
   subgroup-reports: {do: Collect a report from each subgroup.}
   independent-scrutiny: {do: Arrange independent scrutiny of the arrangements.}
 

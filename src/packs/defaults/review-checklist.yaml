@@ -113,6 +113,7 @@ support-other-children:
 
 # The reason for any of those actions once the review has been sent or closed.
 report-after-review: {why: The earlier review does not cover a new report.}
+note-after-action: {why: "This was done before, but a note that nobody has checked may describe new harm."}
 
 # The immediate actions that people agree.
 agreed-action-today:
