@@ -626,6 +626,7 @@ safeguard_door_record_evaluate (SafeguardRequest *request, SafeguardJson *builde
   if (keeps && self.held->token == NULL)
     {
       self.held->token = safeguard_make_random_id ();
+      self.held->is_for_result = TRUE;
     }
   if (keeps)
     safeguard_json_add_text (builder, "kept", self.held->token);

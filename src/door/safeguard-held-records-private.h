@@ -8,7 +8,8 @@
 typedef struct
 {
   SafeguardAreaRecord *record;
-  char *token; /* names this revision of the record; NULL until it is first held */
+  char *token;            /* names this revision of the record; NULL until it is first held */
+  gboolean is_for_result; /* it is held only so that details of its result can be read */
 
   /* The last result of this revision, and what it was evaluated for; or NULL. */
   SafeguardResult *result;

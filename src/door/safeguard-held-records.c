@@ -6,6 +6,8 @@
 /* The record that was used last is held whatever its size. */
 #define MAX_RECORDS 64
 #define MAX_EVENTS 500000
+/* These are counted separately, so that evaluating short records does not push out long ones. */
+#define MAX_RESULTS 8
 
 G_LOCK_DEFINE_STATIC (held);
 
@@ -80,14 +82,19 @@ safeguard_door_hold (SafeguardDoor *door, SafeguardHeldRecord *held)
 {
   g_autoptr (GPtrArray) dropped = new_list (); /* freed outside the lock */
   gsize n_events = count_events (held);
+  guint n_alike = 1, max_alike = held->is_for_result ? MAX_RESULTS : MAX_RECORDS;
 
   G_LOCK (held);
   GPtrArray *list = peek_list (door);
 
   for (guint i = list->len; i > 0; i--)
-    if ((n_events += count_events (list->pdata[i - 1])) > MAX_EVENTS
-        || list->len - (i - 1) >= MAX_RECORDS)
-      g_ptr_array_add (dropped, g_ptr_array_steal_index (list, i - 1));
+    {
+      const SafeguardHeldRecord *other = list->pdata[i - 1];
+
+      if (other->is_for_result == held->is_for_result
+          && ((n_events += count_events (other)) > MAX_EVENTS || ++n_alike > max_alike))
+        g_ptr_array_add (dropped, g_ptr_array_steal_index (list, i - 1));
+    }
   g_ptr_array_add (list, held);
   G_UNLOCK (held);
 }
