@@ -9,6 +9,7 @@
 #include "safeguard-layers-place-private.h"
 #include "safeguard-limit-screen-private.h"
 #include "safeguard-list-private.h"
+#include "safeguard-summary-findings-private.h"
 #include "safeguard-phrase-private.h"
 #include "safeguard-ruling-findings-private.h"
 #include "safeguard-summary-caveats-private.h"
@@ -259,9 +260,8 @@ safeguard_summary_new_headline (SafeguardSummaryParts *parts)
 
 /* What the room left to be said: its first finding is the answer. */
 static void
-fill (SafeguardRuling *self, SafeguardSummaryParts *parts)
+fill (SafeguardRuling *self, GListModel *findings, SafeguardSummaryParts *parts)
 {
-  g_autoptr (GListModel) findings = safeguard_ruling_get_findings (self);
   g_autoptr (GListModel) all_clocks = safeguard_ruling_get_clocks (self);
   /* What is said of the layers alone is no answer. */
   gboolean answers = safeguard_ruling_peek_own_findings (self)->len > 0
@@ -385,14 +385,14 @@ safeguard_ruling_omit_first_questions (SafeguardRuling *self)
 GListModel *
 safeguard_ruling_list_first_questions (SafeguardRuling *self, gboolean danger)
 {
-  if (g_object_get_data (G_OBJECT (self), NO_QUESTIONS_KEY) != NULL)
+  if (danger || g_object_get_data (G_OBJECT (self), NO_QUESTIONS_KEY) != NULL)
     return safeguard_list_new_empty (SAFEGUARD_TYPE_QUESTION);
 
   g_autoptr (GListModel) questions = safeguard_ruling_get_questions (self);
   GPtrArray *first = g_ptr_array_new ();
 
-  for (guint i = 0, n = g_list_model_get_n_items (questions);
-       !danger && i < n && first->len < MOST_QUESTIONS; i++)
+  for (guint i = 0, n = g_list_model_get_n_items (questions); i < n && first->len < MOST_QUESTIONS;
+       i++)
     if (safeguard_question_get_ask (safeguard_list_peek (questions, i)) != NULL)
       g_ptr_array_add (first, g_object_ref (safeguard_list_peek (questions, i)));
 
@@ -402,14 +402,14 @@ safeguard_ruling_list_first_questions (SafeguardRuling *self, gboolean danger)
 void
 safeguard_ruling_fill_summary (SafeguardRuling *self, SafeguardSummaryParts *parts)
 {
-  g_autoptr (GListModel) findings = safeguard_ruling_get_findings (self);
+  g_autoptr (GListModel) findings = safeguard_ruling_list_summary_findings (self);
 
   safeguard_summary_add_layer_caveats (parts, self->layers);
   safeguard_summary_add_safety_notice (parts, self->by_newest);
   safeguard_summary_add_finding_caveats (parts, self->layers, findings);
   if (SAFEGUARD_RULING_GET_CLASS (self)->summarise != NULL)
     SAFEGUARD_RULING_GET_CLASS (self)->summarise (self, parts);
-  fill (self, parts);
+  fill (self, findings, parts);
   if (parts->rule == NULL)
     fill_rule (self, parts);
   if (self->notes != NULL && safeguard_notes_has_pending (self->notes))

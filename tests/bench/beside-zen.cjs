@@ -5,7 +5,7 @@
 const assert = require('node:assert/strict');
 const {readFileSync} = require('node:fs');
 
-const {Area} = require(process.argv[2]);
+const {Area, open} = require(process.argv[2]);
 
 async function seconds(work) {
   const before = process.cpuUsage();
@@ -42,6 +42,7 @@ function makeDecision(facts) {
 
 async function timeConcerns(facts, cases) {
   const area = await Area.open('kent');
+  const door = open();
   const decision = makeDecision(facts);
   const rows = cases.map(one => Object.fromEntries(facts.map(fact => [fact.replaceAll('-', '_'), fact in one])));
   return {
@@ -49,6 +50,10 @@ async function timeConcerns(facts, cases) {
       for (const [i, row] of rows.entries())
         assert.equal((await decision.evaluate(row)).result.length, Object.keys(cases[i]).length);
     }) : undefined,
+    'assess': await secondsWhenWarm(() => {
+      for (const one of cases)
+        assert.ok(door.assess('kent', {present: Object.keys(one)}).summary.headline);
+    }),
     'Node.js': await secondsWhenWarm(() => {
       for (const one of cases) {
         const concern = area.create('concern');

@@ -75,6 +75,8 @@ benchmark('beside-plain-c', python, args: files('beside-plain-c.py'), env: doors
 if has_node
   zen_env = language_env
   zen_env.set('G_DEBUG', '')
+  benchmark('screen', python, args: [files('screen.py'), meson.project_source_root(), meson.project_build_root()],
+    env: zen_env, depends: node_addon_files, timeout: 900)
   benchmark('beside-zen', python, args: [files('beside-zen.py'), node_package], env: zen_env, depends: node_addon_files,
     timeout: 900)
 endif

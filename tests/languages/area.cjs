@@ -39,6 +39,15 @@ test('a result lists its changes, and the time of the next', async () => {
     assert.throws(() => result.changesSince(wrong), {code: 'wrong-type'});
 });
 
+test('details can be read after the library has dropped the result', async () => {
+  const record = await incident();
+  const results = Array.from({length: 12}, () => record.evaluate());
+  const lists = results.map(result => result.nextSteps);
+  const expected = JSON.parse(results[11].toJson()).result.next_steps.map(step => [step.schema, step.citations.length]);
+  for (const steps of lists.reverse())
+    assert.deepEqual(steps.map(step => [step.schema, step.citations.length]), expected);
+});
+
 test('each view names its checklist item', async () => {
   const result = (await incident()).evaluate();
   const item = result.checklist.find(({id}) => id === 'notification-sent');

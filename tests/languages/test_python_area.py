@@ -110,6 +110,29 @@ class AreaTest(unittest.TestCase):
     def test_pinned_packs(self):
         self.assertRaises(safeguard.Error, Area.open, 'leeds', packs_version='1999.01.01')
 
+    def test_details_are_the_same_whether_or_not_the_result_is_kept(self):
+        results = [incident().evaluate(at=f'2026-12-{day:02}') for day in range(2, 14)]
+        for result in reversed(results):
+            whole = pickle.loads(pickle.dumps(result))
+            for name in ('due', 'next_steps', 'checklist'):
+                self.assertEqual([dict(item) for item in result[name]], [dict(item) for item in whole[name]])
+        self.assertEqual([result.at.day for result in results], list(range(2, 14)))
+
+    def test_results_do_not_push_out_a_kept_record(self):
+        door = safeguard.Door()
+
+        def ask(verb, **keys):
+            return door.answer({'safeguard-request': 1, 'verb': verb, 'policy': 'leeds', 'now': NOW, **keys})
+
+        stored = json.loads(fund(1).to_json())
+        record = ask('record-open', input=json.loads(incident().to_json()), keep=True)['kept']
+        tokens = [ask('record-evaluate', input=stored, attribute='on', keep=True)['kept'] for _ in range(70)]
+        self.assertEqual(ask('record-evaluate', kept=tokens[-8], attribute='fund.income_total')['value'], 1)
+        self.rejected('unknown-entry', 'kept', ask, 'record-evaluate', kept=tokens[-9])
+        usual, shallow = (ask('record-evaluate', kept=record, attribute='next_steps.0', shallow=flag)['value']
+                          for flag in (False, True))
+        self.assertEqual(set(usual) - set(shallow), {'citations', 'clock', 'schema'})
+
     def test_long_records(self):
         """There are more than the library keeps, so some are sent again."""
         text = fund(30).to_json()
