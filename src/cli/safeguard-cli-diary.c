@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "safeguard-cli-day-private.h"
 #include "safeguard-cli-first-private.h"
+#include "safeguard-cli-json-private.h"
 #include "safeguard-cli-stored-private.h"
 
 #include <string.h>
@@ -151,19 +152,47 @@ is_undated (JsonObject *entry)
          || safeguard_json_boolean (entry, "proposed");
 }
 
+/* Whether it must be done now or today, and is not overdue. */
+static gboolean
+is_urgent (JsonObject *entry)
+{
+  const char *urgency = safeguard_json_text (entry, "urgency");
+
+  return (g_strcmp0 (urgency, "now") == 0 || g_strcmp0 (urgency, "today") == 0)
+         && !safeguard_json_boolean (entry, "overdue");
+}
+
+/* The overdue, urgent or other rows of a list. */
+typedef struct
+{
+  guint n;
+  JsonObject *last;
+} Group;
+
+/* After the first @shown rows of a group, the rest are only counted, so they share one object. */
+static void
+add_row (GPtrArray *rows, JsonObject *entry, Group groups[3], guint shown)
+{
+  Group *group = &groups[safeguard_json_boolean (entry, "overdue") ? 2 : is_urgent (entry)];
+
+  if (group->n++ < shown)
+    group->last = entry;
+  g_ptr_array_add (rows, json_object_ref (group->last));
+}
+
 /* The entries without a day of their own, each duty of a record once however many rounds it has.
  * @suggested picks the model's entries, or the others. */
 static GPtrArray *
-list_undated (JsonObject *answer, gboolean suggested)
+list_undated (JsonObject *answer, gboolean suggested, guint shown)
 {
   static const char *const lists[] = {"entries", "later", "undated"};
   g_autoptr (GHashTable) seen = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, NULL);
-  GPtrArray *rows = g_ptr_array_new ();
+  GPtrArray *rows = g_ptr_array_new_with_free_func ((GDestroyNotify)json_object_unref);
+  Group groups[3] = {{0}};
 
   for (guint i = 0; i < G_N_ELEMENTS (lists); i++)
-    for (guint j = 0; j < safeguard_json_length (answer, lists[i]); j++)
+    SAFEGUARD_FOREACH_ROW (entry, answer, lists[i])
       {
-        JsonObject *entry = safeguard_json_element (answer, lists[i], j);
         const char *clock = safeguard_json_text (entry, "clock");
 
         /* Matters of a kind that have no limit are told one by one. */
@@ -171,7 +200,7 @@ list_undated (JsonObject *answer, gboolean suggested)
             && (strcmp (lists[i], "undated") == 0
                 || g_hash_table_add (
                     seen, g_strconcat (safeguard_json_text (entry, "record"), "\n", clock, NULL))))
-          g_ptr_array_add (rows, entry);
+          add_row (rows, entry, groups, shown);
       }
 
   return rows;
@@ -179,17 +208,14 @@ list_undated (JsonObject *answer, gboolean suggested)
 
 /* What is to be done by a day, or what ends on one. */
 static GPtrArray *
-list_dated (JsonObject *answer, const char *list, gboolean ending)
+list_dated (JsonObject *answer, const char *list, gboolean ending, guint shown)
 {
-  GPtrArray *rows = g_ptr_array_new ();
+  GPtrArray *rows = g_ptr_array_new_with_free_func ((GDestroyNotify)json_object_unref);
+  Group groups[3] = {{0}};
 
-  for (guint i = 0; i < safeguard_json_length (answer, list); i++)
-    {
-      JsonObject *entry = safeguard_json_element (answer, list, i);
-
-      if (!is_undated (entry) && ends_by_itself (entry) == ending)
-        g_ptr_array_add (rows, entry);
-    }
+  SAFEGUARD_FOREACH_ROW (entry, answer, list)
+    if (!is_undated (entry) && ends_by_itself (entry) == ending)
+      add_row (rows, entry, groups, shown);
 
   return rows;
 }
@@ -249,10 +275,8 @@ has_several_records (JsonObject *answer)
   const char *record = NULL;
 
   for (guint i = 0; i < G_N_ELEMENTS (lists); i++)
-    for (guint j = 0; j < safeguard_json_length (answer, lists[i]); j++)
+    SAFEGUARD_FOREACH_ROW (entry, answer, lists[i])
       {
-        JsonObject *entry = safeguard_json_element (answer, lists[i], j);
-
         if (record != NULL && g_strcmp0 (safeguard_json_text (entry, "record"), record) != 0)
           return TRUE;
         record = safeguard_json_text (entry, "record");
@@ -354,10 +378,8 @@ list_not_kept (JsonObject *answer)
 static gboolean
 is_told_as_overdue (JsonObject *answer, JsonObject *rounds)
 {
-  for (guint i = 0; i < safeguard_json_length (answer, "entries"); i++)
+  SAFEGUARD_FOREACH_ROW (entry, answer, "entries")
     {
-      JsonObject *entry = safeguard_json_element (answer, "entries", i);
-
       if (safeguard_json_boolean (entry, "overdue") && safeguard_json_length (rounds, "missed") == 1
           && g_strcmp0 (safeguard_json_text (entry, "clock"), safeguard_json_text (rounds, "clock"))
                  == 0
@@ -399,33 +421,24 @@ print_not_kept (JsonObject *answer, SafeguardPage *page)
   return n > 0 ? MIN (n, MOST_NOT_KEPT + 1) + 1 : 0;
 }
 
-/* Moves the entries that must be done now or today, and are not overdue, from @rows to @urgent. */
 static void
 take_urgent (GPtrArray *rows, GPtrArray *urgent)
 {
-  guint n_kept = 0;
+  gsize n;
+  g_autofree gpointer *all = g_ptr_array_steal (rows, &n);
 
-  for (guint i = 0; i < rows->len; i++)
-    {
-      const char *urgency = safeguard_json_text (rows->pdata[i], "urgency");
-
-      if ((g_strcmp0 (urgency, "now") == 0 || g_strcmp0 (urgency, "today") == 0)
-          && !safeguard_json_boolean (rows->pdata[i], "overdue"))
-        g_ptr_array_add (urgent, rows->pdata[i]);
-      else
-        rows->pdata[n_kept++] = rows->pdata[i];
-    }
-  g_ptr_array_set_size (rows, (int)n_kept);
+  for (gsize i = 0; i < n; i++)
+    g_ptr_array_add (is_urgent (all[i]) ? urgent : rows, all[i]);
 }
 
 static void
 print_first (JsonObject *answer, const char *nothing, SafeguardPage *page)
 {
-  g_autoptr (GPtrArray) dated = list_dated (answer, "entries", FALSE);
-  g_autoptr (GPtrArray) ending = list_dated (answer, "entries", TRUE);
-  g_autoptr (GPtrArray) loose = list_undated (answer, FALSE);
-  g_autoptr (GPtrArray) suggested = list_undated (answer, TRUE);
-  g_autoptr (GPtrArray) urgent = g_ptr_array_new ();
+  g_autoptr (GPtrArray) dated = list_dated (answer, "entries", FALSE, MOST_TOGETHER);
+  g_autoptr (GPtrArray) ending = list_dated (answer, "entries", TRUE, MOST_TOGETHER);
+  g_autoptr (GPtrArray) loose = list_undated (answer, FALSE, MOST_TOGETHER);
+  g_autoptr (GPtrArray) suggested = list_undated (answer, TRUE, MOST_TOGETHER);
+  g_autoptr (GPtrArray) urgent = g_ptr_array_new_with_free_func ((GDestroyNotify)json_object_unref);
 
   take_urgent (loose, urgent);
   take_urgent (dated, urgent);
@@ -540,11 +553,11 @@ print_tables (JsonObject *answer,
               const SafeguardColumn *undated,
               SafeguardPage *page)
 {
-  g_autoptr (GPtrArray) inside = list_dated (answer, "entries", FALSE);
-  g_autoptr (GPtrArray) later = list_dated (answer, "later", FALSE);
-  g_autoptr (GPtrArray) ending = list_dated (answer, "entries", TRUE);
-  g_autoptr (GPtrArray) loose = list_undated (answer, FALSE);
-  g_autoptr (GPtrArray) suggested = list_undated (answer, TRUE);
+  g_autoptr (GPtrArray) inside = list_dated (answer, "entries", FALSE, MANY);
+  g_autoptr (GPtrArray) later = list_dated (answer, "later", FALSE, MANY);
+  g_autoptr (GPtrArray) ending = list_dated (answer, "entries", TRUE, MANY);
+  g_autoptr (GPtrArray) loose = list_undated (answer, FALSE, MANY);
+  g_autoptr (GPtrArray) suggested = list_undated (answer, TRUE, MANY);
   g_autoptr (GPtrArray) not_kept = list_not_kept (answer);
 
   safeguard_page_table (page, "Recurring duties that were missed", rounds_columns, not_kept);
@@ -583,9 +596,8 @@ print_duties (SafeguardCommand *command, JsonObject *answer, SafeguardPage *page
 static void
 print_alarms (JsonObject *answer, SafeguardPage *page)
 {
-  for (guint i = 0; i < safeguard_json_length (answer, "alarms"); i++)
+  SAFEGUARD_FOREACH_ROW (alarm, answer, "alarms")
     {
-      JsonObject *alarm = safeguard_json_element (answer, "alarms", i);
       gboolean danger = g_strcmp0 (safeguard_json_text (alarm, "code"), "immediate-danger") == 0;
       g_autofree char *text = g_strdup_printf ("%s: %s", safeguard_json_text (alarm, "record"),
                                                safeguard_json_text (alarm, "message"));

@@ -36,8 +36,9 @@ add_folder (GPtrArray *files, const char *folder)
     {
       g_autofree char *path = g_build_filename (folder, names->pdata[i], NULL);
 
+      /* A copy has no spare room. */
       if (is_record_name (names->pdata[i]))
-        g_ptr_array_add (files, g_steal_pointer (&path));
+        g_ptr_array_add (files, g_strdup (path));
       else if (g_file_test (path, G_FILE_TEST_IS_DIR)
                && !g_file_test (path, G_FILE_TEST_IS_SYMLINK))
         add_folder (files, path);

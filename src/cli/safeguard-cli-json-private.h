@@ -13,3 +13,12 @@ JsonNode *safeguard_json_ask (SafeguardDoor *door,
                               const GError *failure,
                               const char *request,
                               const SafeguardAside *aside);
+
+/* A diary's long lists are packed, and can only be read with these. @position starts at 0. Returns
+ * NULL after the last row. (transfer full) */
+JsonObject *safeguard_json_next_row (JsonObject *diary, const char *list, guint *position);
+#define SAFEGUARD_FOREACH_ROW(row, diary, list)                                                    \
+  for (guint position = 0, done = 0; !done; done = 1)                                              \
+    for (g_autoptr (JsonObject) row = NULL;                                                        \
+         (row = safeguard_json_next_row (diary, list, &position)) != NULL;                         \
+         json_object_unref (row))

@@ -54,20 +54,94 @@ begin_node (gpointer data, gboolean is_object)
 
 /* Thousands of entries in a diary cite the same few rules. */
 static void
-share_citations (Building *self, JsonObject *object)
+share_member (Building *self, JsonObject *object, const char *name)
 {
-  JsonNode *own = json_object_get_member (object, "citations");
+  JsonNode *own = json_object_get_member (object, name);
 
-  if (own == NULL || !JSON_NODE_HOLDS_ARRAY (own))
+  if (own == NULL || !(JSON_NODE_HOLDS_ARRAY (own) || JSON_NODE_HOLDS_OBJECT (own)))
     return;
 
   g_autofree char *written = safeguard_json_node_to_line (own);
   JsonNode *known = g_hash_table_lookup (self->words, written);
 
   if (known != NULL)
-    json_object_set_member (object, "citations", json_node_ref (known));
+    json_object_set_member (object, name, json_node_ref (known));
   else
     g_hash_table_insert (self->words, g_steal_pointer (&written), json_node_ref (own));
+}
+
+static const char *const packed_lists[] = {"alarms", "entries", "undated", "later", NULL};
+
+static gboolean
+is_packed (JsonObject *object, JsonNode *list)
+{
+  for (guint i = 0; packed_lists[i] != NULL && json_object_has_member (object, "safeguard-diary");
+       i++)
+    if (json_object_get_member (object, packed_lists[i]) == list)
+      return TRUE;
+
+  return FALSE;
+}
+
+static void take_value (gpointer data, const char *text, gboolean quoted);
+
+/* A JsonObject takes 2 kB. So the last row of @list is replaced by a model, which is the first row
+ * with the same members and citations. A string follows, with '=' for each value that matches the
+ * model, and then the other values. */
+static void
+pack_row (Building *self, JsonArray *list)
+{
+  guint last = json_array_get_length (list) - 1;
+  g_autoptr (JsonNode) node = json_node_ref (json_array_get_element (list, last));
+  JsonObject *row = json_node_get_object (node);
+  g_autoptr (GList) names = json_object_get_members (row);
+  g_autoptr (GString) shape = g_string_new (NULL);
+
+  g_string_printf (shape, "%p", (void *)json_object_get_member (row, "citations"));
+  for (GList *name = names; name != NULL; name = name->next)
+    g_string_append_c (g_string_append (shape, name->data), ':');
+  if (!g_hash_table_contains (self->words, shape->str))
+    g_hash_table_insert (self->words, g_strdup (shape->str), json_node_ref (node));
+
+  JsonNode *model = g_hash_table_lookup (self->words, shape->str);
+  g_autoptr (GPtrArray) own = g_ptr_array_new ();
+
+  g_string_truncate (shape, 0);
+  for (GList *name = names; name != NULL; name = name->next)
+    {
+      JsonNode *value = json_object_get_member (row, name->data);
+      gboolean matches = value == json_object_get_member (json_node_get_object (model), name->data);
+
+      g_string_append_c (shape, matches ? '=' : '+');
+      if (!matches)
+        g_ptr_array_add (own, value);
+    }
+  json_array_remove_element (list, last);
+  attach (self, json_node_ref (model));
+  take_value (self, shape->str, TRUE);
+  for (guint i = 0; i < own->len; i++)
+    attach (self, json_node_ref (own->pdata[i]));
+}
+
+JsonObject *
+safeguard_json_next_row (JsonObject *diary, const char *list, guint *position)
+{
+  if (*position >= safeguard_json_length (diary, list))
+    return NULL;
+
+  JsonArray *values = json_object_get_array_member (diary, list);
+  JsonObject *model = json_array_get_object_element (values, (*position)++);
+  const char *match = json_array_get_string_element (values, (*position)++);
+  g_autoptr (GList) names = json_object_get_members (model);
+  JsonObject *row = json_object_new ();
+
+  for (GList *name = names; name != NULL; name = name->next)
+    json_object_set_member (row, name->data,
+                            json_node_ref (*match++ == '='
+                                               ? json_object_get_member (model, name->data)
+                                               : json_array_get_element (values, (*position)++)));
+
+  return row;
 }
 
 static void
@@ -76,8 +150,17 @@ end_node (gpointer data)
   Building *self = data;
   JsonNode *node = g_ptr_array_remove_index (self->open, self->open->len - 1);
 
-  if (JSON_NODE_HOLDS_OBJECT (node))
-    share_citations (self, json_node_get_object (node));
+  if (!JSON_NODE_HOLDS_OBJECT (node))
+    return;
+  share_member (self, json_node_get_object (node), "citations");
+  share_member (self, json_node_get_object (node), "at_once");
+
+  guint depth = self->open->len;
+  JsonNode **open = (JsonNode **)self->open->pdata;
+
+  if (depth >= 2 && JSON_NODE_HOLDS_OBJECT (open[depth - 2])
+      && is_packed (json_node_get_object (open[depth - 2]), open[depth - 1]))
+    pack_row (self, json_node_get_array (open[depth - 1]));
 }
 
 /* A file may have a name that is no UTF-8, and a message may have been cut within a character.
@@ -233,7 +316,15 @@ write_members (JsonObject *object, SafeguardJson *out)
   while (json_object_iter_next_ordered (&iter, &name, &member))
     {
       safeguard_json_set_name (out, name);
-      write_node (member, out);
+      if (!JSON_NODE_HOLDS_ARRAY (member) || !is_packed (object, member))
+        {
+          write_node (member, out);
+          continue;
+        }
+      safeguard_json_begin_array (out);
+      SAFEGUARD_FOREACH_ROW (row, object, name)
+        write_members (row, out);
+      safeguard_json_end_array (out);
     }
   safeguard_json_end_object (out);
 }

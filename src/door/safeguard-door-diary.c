@@ -84,18 +84,16 @@ is_guess (SafeguardDiaryEntry *entry)
 
 /* With the model, a guessed date is left out. Without it, programs rely on getting the date. */
 static void
-write_entry (const SafeguardRequest *request,
-             SafeguardDiaryEntry *entry,
-             GDateTime *at,
-             SafeguardJson *builder)
+write_details (const SafeguardRequest *request,
+               SafeguardDiaryEntry *entry,
+               GDateTime *at,
+               SafeguardJson *builder)
 {
   SafeguardClock *clock = safeguard_diary_entry_get_clock (entry);
   g_autoptr (GListModel) citations = safeguard_clock_get_citations (clock);
   gboolean later = safeguard_diary_entry_is_later_round (entry);
   gboolean has_dates = !request->model || !is_guess (entry);
 
-  safeguard_json_begin_object (builder);
-  safeguard_json_add_text (builder, "record", safeguard_diary_entry_get_record (entry));
   safeguard_json_add_text (builder, "clock", safeguard_clock_get_id (clock));
   safeguard_json_add_text (builder, "checklist_id", safeguard_clock_get_checklist_id (clock));
   safeguard_json_add_nick (builder, "urgency", SAFEGUARD_TYPE_URGENCY, (int)entry->urgency);
@@ -123,6 +121,17 @@ write_entry (const SafeguardRequest *request,
   safeguard_json_add_text (builder, "last", safeguard_clock_get_met_text (clock));
   safeguard_clock_write_at_once (clock, builder);
   safeguard_json_add_list (builder, "citations", citations, safeguard_citation_write);
+}
+
+static void
+write_entry (const SafeguardRequest *request,
+             SafeguardDiaryEntry *entry,
+             GDateTime *at,
+             SafeguardJson *builder)
+{
+  safeguard_json_begin_object (builder);
+  safeguard_json_add_text (builder, "record", safeguard_diary_entry_get_record (entry));
+  write_details (request, entry, at, builder);
   safeguard_json_end_object (builder);
 }
 
@@ -428,12 +437,15 @@ typedef struct
 {
   SafeguardDiary *diary;
   GArray *alarms;
+  const SafeguardRequest *request;
+  GHashTable *clocks; /* see shrink_entry() */
 } Gathered;
 
 static Gathered
 gathered_new (const SafeguardRequest *request)
 {
-  Gathered self = {safeguard_diary_new (), g_array_new (FALSE, FALSE, sizeof (Alarm))};
+  Gathered self = {safeguard_diary_new (), g_array_new (FALSE, FALSE, sizeof (Alarm)), request,
+                   g_hash_table_new_full (g_str_hash, g_str_equal, g_free, g_object_unref)};
   gboolean has_calendar = FALSE;
 
   safeguard_node_as_boolean (safeguard_node_get (request->root, "icalendar"), NULL, &has_calendar);
@@ -448,15 +460,46 @@ gathered_clear (Gathered *self)
 {
   g_object_unref (self->diary);
   g_array_unref (self->alarms);
+  g_hash_table_unref (self->clocks);
 }
 
 G_DEFINE_AUTO_CLEANUP_CLEAR_FUNC (Gathered, gathered_clear)
+
+#define MAX_SHARED_CLOCKS 10000
+
+/* A clock keeps its record's events, which a list of one-off dates does not need. Entries that
+ * differ only in their record then share a clock. */
+static void
+shrink_entry (Gathered *self, SafeguardDiaryEntry *entry)
+{
+  if (safeguard_diary_entry_repeats (entry) || safeguard_diary_entry_is_assumed (entry))
+    return;
+
+  g_autoptr (SafeguardCircumstances) full = entry->clock->circumstances;
+  g_autoptr (SafeguardJson) json = safeguard_json_new_line ();
+
+  entry->clock->circumstances
+      = safeguard_circumstances_new (full->set, NULL, full->given, &full->start, full->at);
+  safeguard_json_begin_object (json);
+  write_details (self->request, entry, NULL, json);
+  safeguard_json_end_object (json);
+
+  g_autofree char *text = safeguard_json_to_text (json);
+  SafeguardClock *same = g_hash_table_lookup (self->clocks, text);
+
+  if (same != NULL)
+    g_set_object (&entry->clock, same);
+  else if (g_hash_table_size (self->clocks) < MAX_SHARED_CLOCKS)
+    g_hash_table_insert (self->clocks, g_strdup (text), g_object_ref (entry->clock));
+}
 
 /* A ruling is large once it has its findings, so it is kept only if the answer needs more of it. */
 static gboolean
 gather (SafeguardKeptRecord *record, gpointer data, GError **error)
 {
   Gathered *self = data;
+  const GPtrArray *entries = self->diary->slots;
+  guint first = entries->len;
 
   if (!safeguard_diary_put (self->diary, record->id, record->ruling, error))
     return FALSE;
@@ -466,6 +509,9 @@ gather (SafeguardKeptRecord *record, gpointer data, GError **error)
     add_alarms (self->alarms, record->id, record->ruling);
   if (!SAFEGUARD_IS_DUTIES_RULING (record->ruling))
     g_set_object (&record->ruling, (SafeguardRuling *)find_matter (self->diary, record));
+  if (record->ruling == NULL && self->diary->skips_earlier && !self->request->draws)
+    for (guint i = first; i < entries->len; i++)
+      shrink_entry (self, entries->pdata[i]);
 
   return TRUE;
 }
