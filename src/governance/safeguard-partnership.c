@@ -383,8 +383,16 @@ end_terms (SafeguardPartnership *self,
            SafeguardDayNumber day)
 {
   guint n = self->terms->len;
-  gboolean found = FALSE;
+  gboolean found = FALSE, is_repeat = FALSE;
 
+  /* Recording a succession twice must not double the successor's terms. */
+  for (guint i = 0; i < n; i++)
+    {
+      const SafeguardTenure *term = g_ptr_array_index (self->terms, i);
+
+      is_repeat |= term->from == day && g_strcmp0 (term->succeeds, organisation) == 0
+                   && strcmp (term->who, successor) == 0;
+    }
   for (guint i = 0; i < n; i++)
     {
       SafeguardTenure *term = g_ptr_array_index (self->terms, i);
@@ -393,6 +401,8 @@ end_terms (SafeguardPartnership *self,
           || !safeguard_term_covers (term, day - 1))
         continue;
       found = TRUE;
+      if (is_repeat && term->until == day - 1)
+        continue;
       safeguard_partnership_add_term (self, SAFEGUARD_TERM_ORGANISATION, term->place, successor,
                                       day, term->until >= day ? term->until : 0)
           ->succeeds
