@@ -798,11 +798,30 @@ guess_move (SafeguardWay *way, const SafeguardMoment *at)
   return entry;
 }
 
+/* A type that is not a step is compared with every name of every step, so the answer is kept. */
+static const SafeguardStepEntry *
+recall_step (const char *type)
+{
+  static SafeguardUnderstood *known;
+  g_autofree char *id = NULL;
+
+  if (g_once_init_enter (&known))
+    g_once_init_leave (&known, safeguard_understood_new ());
+  if (safeguard_understood_recall (known, type, &id))
+    return id != NULL ? safeguard_step_find_id (id) : NULL;
+
+  const SafeguardStepEntry *entry = safeguard_step_find (type);
+
+  safeguard_understood_keep (known, type, entry != NULL ? entry->id : NULL);
+
+  return entry;
+}
+
 /* People say "conference" for both kinds, and "moved" for both ways. */
 static const SafeguardStepEntry *
 find_step (SafeguardWay *way, const char *type, const SafeguardMoment *at)
 {
-  const SafeguardStepEntry *entry = safeguard_step_find (type);
+  const SafeguardStepEntry *entry = recall_step (type);
 
   if (entry != NULL && entry->step == SAFEGUARD_STEP_SOME_MOVE)
     return guess_move (way, at);

@@ -14,6 +14,7 @@ typedef struct
   SafeguardAuditScheme *scheme;
   SafeguardFields *fields[SAFEGUARD_AUDIT_UNKNOWN_EVENT];
   GHashTable *agencies; /* from a key to the name */
+  GHashTable *counts;   /* from a key to how often the current events name it */
   guint n_read;         /* how many stored events @agencies covers */
 } State;
 
@@ -49,6 +50,7 @@ safeguard_audit_free_state (gpointer state)
   for (guint i = 0; i < G_N_ELEMENTS (self->fields); i++)
     g_clear_pointer (&self->fields[i], safeguard_fields_unref);
   g_clear_pointer (&self->agencies, g_hash_table_unref);
+  g_clear_pointer (&self->counts, g_hash_table_unref);
   safeguard_audit_scheme_free (self->scheme);
   g_object_unref (self->policy);
   g_free (self);
@@ -132,21 +134,31 @@ adds_agencies (SafeguardEvent *event)
   return type == SAFEGUARD_AUDIT_RETURN_REQUESTED || type == SAFEGUARD_AUDIT_RETURN_RECEIVED;
 }
 
+/* @change is 1 for a new event, or -1 for one that is being replaced. */
+static void
+count_agencies (State *self, SafeguardEvent *event, int change)
+{
+  g_autoptr (GPtrArray) names
+      = adds_agencies (event) ? safeguard_audit_event_list_agencies (event) : NULL;
+
+  for (guint i = 0; names != NULL && i < names->len; i++)
+    {
+      char *key = safeguard_audit_scheme_make_key (self->scheme, names->pdata[i]);
+      int count = GPOINTER_TO_INT (g_hash_table_lookup (self->counts, key)) + change;
+
+      if (change > 0)
+        g_hash_table_insert (self->agencies, g_strdup (key), g_strdup (names->pdata[i]));
+      else if (count == 0)
+        g_hash_table_remove (self->agencies, key);
+      g_hash_table_insert (self->counts, key, GINT_TO_POINTER (count));
+    }
+}
+
 static void
 read_agencies (State *self, const GPtrArray *events, guint from)
 {
   for (guint i = from; i < events->len; i++)
-    {
-      if (!adds_agencies (events->pdata[i]))
-        continue;
-
-      g_autoptr (GPtrArray) names = safeguard_audit_event_list_agencies (events->pdata[i]);
-
-      for (guint j = 0; j < names->len; j++)
-        g_hash_table_insert (self->agencies,
-                             safeguard_audit_scheme_make_key (self->scheme, names->pdata[j]),
-                             g_strdup (names->pdata[j]));
-    }
+    count_agencies (self, events->pdata[i], 1);
 }
 
 static GHashTable *
@@ -157,23 +169,12 @@ peek_agencies (State *self, const SafeguardContext *context)
   else
     {
       self->agencies = safeguard_name_table_new (SAFEGUARD_NAME_OF_AGENCY, g_free, g_free);
+      self->counts = safeguard_name_table_new (SAFEGUARD_NAME_OF_AGENCY, g_free, NULL);
       read_agencies (self, safeguard_history_get_events (context->history), 0);
     }
   self->n_read = context->stored->len;
 
   return self->agencies;
-}
-
-/* Whether replacing @replaced with @event, which may be NULL, can take an agency off the list. */
-static gboolean
-may_remove_agency (SafeguardEvent *event, SafeguardEvent *replaced)
-{
-  if (replaced == NULL || !adds_agencies (replaced))
-    return FALSE;
-
-  return event == NULL
-         || safeguard_audit_event_get_type_of (event) == SAFEGUARD_AUDIT_RETURN_REQUESTED
-         || g_strcmp0 (safeguard_event_get_by (event), safeguard_event_get_by (replaced)) != 0;
 }
 
 static gboolean
@@ -310,8 +311,11 @@ safeguard_audit_check (const SafeguardContext *context,
       && (self == NULL || !check_agencies (self, context, event, error) || !check_due (event, error)
           || !check_moderation (self->scheme, event, error)))
     return FALSE;
-  if (self != NULL && may_remove_agency (event, replaced))
-    g_clear_pointer (&self->agencies, g_hash_table_unref);
+  if (self != NULL && replaced != NULL)
+    {
+      peek_agencies (self, context);
+      count_agencies (self, replaced, -1);
+    }
 
   return TRUE;
 }

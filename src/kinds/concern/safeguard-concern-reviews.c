@@ -19,6 +19,8 @@ typedef struct
   SafeguardEntry entry;
   SafeguardGrade grade;
   SafeguardJudgement *judgement;
+  int level;
+  SafeguardDayNumber day;
 } Decision;
 
 typedef struct
@@ -31,6 +33,8 @@ typedef struct
   SafeguardEvent *closure, *death; /* either may be NULL */
   GHashTable *done;
   gboolean needs_notice; /* so that a low judgement is still challenged */
+  GPtrArray *groups;     /* of Group */
+  guint n_advised;       /* the items that the plan had before any review */
 } Reviews;
 
 static gboolean
@@ -95,29 +99,92 @@ add_review (Reviews *self,
 
 /* --- a judgement below the indicators */
 
-static gboolean
-is_below (const Reviews *self, const Decision *decision, const SafeguardObservation *seen)
+/* Observations that suggest the same level, so a judgement is below all of them or none. */
+typedef struct
 {
-  int judged = safeguard_judgement_get_level (decision->judgement);
+  SafeguardGrade grade;
+  int level; /* an area's indicator can name one of several levels that have the same response */
+  gboolean has_row;
+  GPtrArray *observations;
+} Group;
 
-  if (judged == 0 || seen->row == NULL || seen->row->level == NULL)
-    return decision->grade < seen->grade;
+static void
+free_group (gpointer group)
+{
+  g_ptr_array_unref (((Group *)group)->observations);
+  g_free (group);
+}
 
-  /* An area's indicator can name one of several levels that have the same response. */
+static Group *
+find_group (Reviews *self, const SafeguardObservation *seen)
+{
   g_autoptr (SafeguardLevel) level
-      = safeguard_grade_make_level (self->thresholds, seen->grade, seen->row->level, NULL);
+      = seen->row != NULL && seen->row->level != NULL
+            ? safeguard_grade_make_level (self->thresholds, seen->grade, seen->row->level, NULL)
+            : NULL;
+  Group own
+      = {seen->grade, level != NULL ? safeguard_level_get_number (level) : 0, seen->row != NULL};
 
-  return safeguard_level_get_number (level) > 0 ? judged < safeguard_level_get_number (level)
-                                                : decision->grade < seen->grade;
+  for (guint i = 0; i < self->groups->len; i++)
+    {
+      Group *group = self->groups->pdata[i];
+
+      if (group->grade == own.grade && group->level == own.level && group->has_row == own.has_row)
+        return group;
+    }
+  own.observations = g_ptr_array_new ();
+  g_ptr_array_add (self->groups, g_memdup2 (&own, sizeof own));
+
+  return self->groups->pdata[self->groups->len - 1];
+}
+
+static gboolean
+is_below (const Decision *decision, const Group *group)
+{
+  return decision->level != 0 && group->level > 0 ? decision->level < group->level
+                                                  : decision->grade < group->grade;
+}
+
+static gboolean
+was_known (gconstpointer seen, gconstpointer decision)
+{
+  const SafeguardEntry *report = &((const SafeguardObservation *)seen)->entry;
+
+  return safeguard_entry_covers (decision, report)
+         || safeguard_entry_is_close_to (decision, report);
+}
+
+/* The first observation of each group that @decision knew of and is below, in their original order.
+ * (transfer container) */
+static GPtrArray *
+list_higher (const Reviews *self, const Decision *decision)
+{
+  GPtrArray *higher = g_ptr_array_new ();
+
+  for (guint i = 0; i < self->groups->len; i++)
+    {
+      const Group *group = self->groups->pdata[i];
+      guint found, place = 0;
+
+      if (!is_below (decision, group)
+          || !g_ptr_array_find_with_equal_func (group->observations, &decision->entry, was_known,
+                                                &found))
+        continue;
+      while (place < higher->len && higher->pdata[place] < group->observations->pdata[found])
+        place++;
+      g_ptr_array_insert (higher, (int)place, group->observations->pdata[found]);
+    }
+
+  return higher;
 }
 
 /* The review is for today, but must not be ranked above the advice, which may be a referral. */
 static void
-set_for_today (const SafeguardPlan *plan, SafeguardItemParts *parts)
+set_for_today (const SafeguardPlan *plan, guint n_advised, SafeguardItemParts *parts)
 {
   parts->by = "today";
   parts->urgency = parts->stated_urgency = SAFEGUARD_URGENCY_TODAY;
-  for (guint i = 0; i < plan->items->len; i++)
+  for (guint i = 0; i < n_advised; i++)
     {
       const SafeguardItemParts *advice
           = safeguard_checklist_item_peek_parts (plan->items->pdata[i]);
@@ -136,26 +203,27 @@ add_manager_review (Reviews *self, const Decision *decision)
   const SafeguardObservation *highest = NULL;
   gboolean has_indicator = FALSE;
   SafeguardEvent *ending = NULL;
+  g_autoptr (GPtrArray) higher = list_higher (self, decision);
 
-  for (guint i = 0; i < self->observations->len; i++)
+  for (guint i = 0; i < higher->len; i++)
     {
-      const SafeguardObservation *seen
-          = &g_array_index (self->observations, SafeguardObservation, i);
+      const SafeguardObservation *seen = higher->pdata[i];
 
-      if ((highest != NULL && seen->grade <= highest->grade) || !is_below (self, decision, seen)
-          || !(safeguard_entry_covers (&decision->entry, &seen->entry)
-               || safeguard_entry_is_close_to (&decision->entry, &seen->entry)))
+      if (highest != NULL && seen->grade <= highest->grade)
         continue;
       highest = seen;
       has_indicator |= seen->row != NULL;
     }
   if (highest == NULL)
     return;
+
+  const Group *group = find_group (self, highest);
+
   for (guint i = 0; ending == NULL && i < self->decisions->len; i++)
     {
       const Decision *later = &g_array_index (self->decisions, Decision, i);
 
-      if (!is_below (self, later, highest)
+      if (later->day >= decision->day && !is_below (later, group)
           && safeguard_entry_covers (&later->entry, &decision->entry))
         ending = later->entry.event;
     }
@@ -175,7 +243,7 @@ add_manager_review (Reviews *self, const Decision *decision)
     judged = safeguard_duty_get_name (
         safeguard_judgement_find_duty (decision->judgement, self->thresholds));
   if (highest->grade >= SAFEGUARD_GRADE_CHILD_IN_NEED)
-    set_for_today (self->plan, &parts);
+    set_for_today (self->plan, self->n_advised, &parts);
   add_review (self, MANAGER_REVIEW,
               (const char *const[]){"{judged}", judged, "{suggested}",
                                     safeguard_level_get_name (suggested), NULL},
@@ -263,6 +331,7 @@ safeguard_concern_add_review_items (SafeguardPlan *plan)
   g_autoptr (GArray) decisions = g_array_new (FALSE, FALSE, sizeof (Decision));
   g_autoptr (GArray) endings = g_array_new (FALSE, FALSE, sizeof (SafeguardEntry));
   g_autoptr (GHashTable) done = safeguard_step_done_index (result);
+  g_autoptr (GPtrArray) groups = g_ptr_array_new_with_free_func (free_group);
   Reviews self = {plan,
                   concern->thresholds,
                   safeguard_case_events_peek_episodes (result),
@@ -272,7 +341,9 @@ safeguard_concern_add_review_items (SafeguardPlan *plan)
                   safeguard_concern_case_find_closure (result),
                   safeguard_concern_find_death (result),
                   done,
-                  !plan->answer.danger && is_crowded (plan)};
+                  !plan->answer.danger && is_crowded (plan),
+                  groups,
+                  plan->items->len};
 
   g_array_set_clear_func (decisions, clear_decision);
   for (guint i = 0; i < events->len; i++)
@@ -282,9 +353,19 @@ safeguard_concern_add_review_items (SafeguardPlan *plan)
 
       one.grade = safeguard_judgement_event_find_grade (event, concern, &one.judgement);
       if (one.grade != SAFEGUARD_GRADE_NONE)
-        g_array_append_val (decisions, one);
+        {
+          one.level = safeguard_judgement_get_level (one.judgement);
+          one.day = safeguard_entry_get_day (&one.entry);
+          g_array_append_val (decisions, one);
+        }
       if (g_strv_contains ((const char *const *)ended_by, safeguard_event_get_event_type (event)))
         g_array_append_val (endings, one.entry);
+    }
+  for (guint i = 0; decisions->len > 0 && i < self.observations->len; i++)
+    {
+      SafeguardObservation *seen = &g_array_index (self.observations, SafeguardObservation, i);
+
+      g_ptr_array_add (find_group (&self, seen)->observations, seen);
     }
   for (guint i = 0; i < decisions->len; i++)
     add_manager_review (&self, &g_array_index (decisions, Decision, i));

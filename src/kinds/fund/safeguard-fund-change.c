@@ -19,6 +19,9 @@ safeguard_fund_peek_posted (const SafeguardContext *context, GError **error)
 {
   SafeguardPosted *posted = *context->state;
 
+  while (posted != NULL && posted->n_stored < context->stored->len
+         && safeguard_fund_ignores (context->stored->pdata[posted->n_stored]))
+    posted->n_stored++;
   if (posted != NULL && posted->n_stored == context->stored->len
       && posted->today == context->at.day)
     return posted;

@@ -86,8 +86,8 @@ safeguard_posted_add (SafeguardPosted *self, SafeguardEvent *event, GError **err
   return TRUE;
 }
 
-static gboolean
-is_for_checklist (SafeguardEvent *event)
+gboolean
+safeguard_fund_ignores (SafeguardEvent *event)
 {
   return g_str_equal (safeguard_event_get_event_type (event), SAFEGUARD_EVENT_STEP_DONE)
          || safeguard_event_names_action (event);
@@ -113,7 +113,7 @@ post (SafeguardPolicy *policy,
             && (until == NULL
                 || safeguard_moment_compare (safeguard_event_peek_moment (event), until) <= 0);
 
-      if (is_for_checklist (event)
+      if (safeguard_fund_ignores (event)
           || safeguard_posted_add (self, event, matters ? &self->error : NULL))
         continue;
       g_hash_table_add (self->rejected, g_object_ref (event));
@@ -237,7 +237,7 @@ find_first_day (const GPtrArray *events)
   SafeguardDayNumber first = 0;
 
   for (guint i = 0; i < events->len; i++)
-    if (!is_for_checklist (events->pdata[i])
+    if (!safeguard_fund_ignores (events->pdata[i])
         && (first == 0 || safeguard_event_peek_moment (events->pdata[i])->day < first))
       first = safeguard_event_peek_moment (events->pdata[i])->day;
 

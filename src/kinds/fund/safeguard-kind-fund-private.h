@@ -78,3 +78,5 @@ gboolean safeguard_fund_convert (SafeguardAreaRecord *record, const char *text, 
 
 /* Adds a notice for each event that has no effect. */
 void safeguard_unused_events_check_fund (SafeguardResult *result, const SafeguardFund *fund);
+/* Whether @event is only for the checklist. */
+gboolean safeguard_fund_ignores (SafeguardEvent *event);

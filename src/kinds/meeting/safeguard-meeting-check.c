@@ -99,8 +99,9 @@ list_related (const GPtrArray *events, SafeguardEvent *event, SafeguardEvent *re
 
   gboolean affects_all
       = type == SAFEGUARD_MEETING_OPENED || (type == SAFEGUARD_MEETING_VOTE && first == replaced);
+  gboolean needs_only_first = !affects_all && replaced == NULL && new_subject == NULL;
 
-  for (guint i = 0; i < events->len; i++)
+  for (guint i = 0; i < events->len && !(needs_only_first && related->len > 0); i++)
     {
       SafeguardEvent *other = events->pdata[i];
 
