@@ -5,8 +5,7 @@
 #include "safeguard-area-record-private.h"
 #include "safeguard-governance-private.h"
 #include "safeguard-history-steal-private.h"
-
-#define INDEX_KEY "safeguard-agreed-actions"
+#include "safeguard-erasure-private.h"
 
 static const struct
 {
@@ -194,14 +193,14 @@ safeguard_actions_is_agreed (SafeguardAreaRecord *record,
 {
   SafeguardHistory *history = safeguard_area_record_peek_history (record);
   const GPtrArray *stored = SAFEGUARD_RECORD (record)->events;
-  Index *index = g_object_get_data (G_OBJECT (record), INDEX_KEY);
+  Index *index = g_object_get_data (G_OBJECT (record), SAFEGUARD_ACTION_INDEX_KEY);
 
   if (index == NULL)
     {
       index = g_new0 (Index, 1);
       index->ids
           = g_hash_table_new (safeguard_action_reference_hash, safeguard_action_reference_equal);
-      g_object_set_data_full (G_OBJECT (record), INDEX_KEY, index, free_index);
+      g_object_set_data_full (G_OBJECT (record), SAFEGUARD_ACTION_INDEX_KEY, index, free_index);
     }
   for (; index->n_read < stored->len; index->n_read++)
     {

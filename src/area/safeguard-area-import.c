@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "safeguard-document-write-private.h"
+#include "safeguard-erasure-private.h"
 #include "safeguard-event-draft-private.h"
 #include "safeguard-event-fields-private.h"
 #include "safeguard-event-time-private.h"
@@ -120,7 +121,9 @@ import_event (SafeguardAreaRecord *self,
   if (node->kind != SAFEGUARD_NODE_MAP)
     return safeguard_field_error (error, SAFEGUARD_ERROR_WRONG_TYPE, NULL, NULL,
                                   "an event must be an object");
-  if (!check_room (self, error)
+  if ((g_strcmp0 (safeguard_node_say (node, "type"), SAFEGUARD_EVENT_ERASED) == 0
+           ? !safeguard_erasure_check_room (self, error)
+           : !check_room (self, error))
       || !safeguard_stored_get_string (node, "id", FALSE, &parts.id, error)
       || !safeguard_stored_get_string (node, "type", TRUE, &parts.type, error)
       || !safeguard_stored_get_string (node, "at", TRUE, &at, error)

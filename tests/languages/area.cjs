@@ -184,3 +184,13 @@ test('the year and the report', async () => {
   assert.equal(area.report([record]).tables.actions_by_source.rows[0].raised, 1);
   assert.throws(() => area.year(record), {code: 'wrong-type'});
 });
+
+test('erasing changes the record, but not its own members or an earlier result', async () => {
+  const record = await incident();
+  const own = {tags: [], team: null};
+  const earlier = record.evaluate();
+  record.setExtra('x-own', own);
+  record.erase('e1', 'Wrong child');
+  assert.deepEqual([record.toJson().includes('north'), record.findExtra('x-own'), record.findExtra('x-other')], [false, own, null]);
+  assert.ok(earlier.due.some(clock => clock.id === 'notify-panel'));
+});
