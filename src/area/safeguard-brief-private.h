@@ -9,12 +9,13 @@ typedef struct
 {
   const char *id, *name, *state, *urgency;
   SafeguardMoment due;
+  gboolean ignores_due; /* when it is compared with a later item */
 } SafeguardBriefItem;
 
 /* The strings are borrowed from the result or the node that was read. */
 typedef struct
 {
-  const char *kind, *id, *status, *urgency, *level, *level_name;
+  const char *kind, *id, *status, *urgency, *level, *level_name, *duty, *duty_name;
   gboolean danger;
   GArray *items; /* of SafeguardBriefItem */
 } SafeguardBrief;

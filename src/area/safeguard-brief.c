@@ -23,6 +23,7 @@ safeguard_brief_init (SafeguardBrief *self, SafeguardResult *result)
   g_autoptr (SafeguardSummary) summary = safeguard_ruling_get_summary (SAFEGUARD_RULING (result));
   SafeguardLevelRuling *concern = safeguard_result_get_concern (result);
   SafeguardLevel *level = concern != NULL ? safeguard_level_ruling_get_level (concern) : NULL;
+  SafeguardDuty *duty = concern != NULL ? safeguard_level_ruling_get_duty (concern) : NULL;
   SafeguardUrgency urgency = safeguard_summary_get_urgency (summary);
 
   *self = (SafeguardBrief){
@@ -32,15 +33,20 @@ safeguard_brief_init (SafeguardBrief *self, SafeguardResult *result)
       .urgency = safeguard_enum_get_id (SAFEGUARD_TYPE_URGENCY, (int)urgency),
       .level = level != NULL ? safeguard_level_get_id (level) : NULL,
       .level_name = level != NULL ? safeguard_level_get_name (level) : NULL,
+      .duty = duty != NULL ? safeguard_duty_get_id (duty) : NULL,
+      .duty_name = duty != NULL ? safeguard_duty_get_name (duty) : NULL,
       .danger = safeguard_summary_is_danger (summary),
       .items = g_array_new (FALSE, FALSE, sizeof (SafeguardBriefItem))};
   for (guint i = 0; i < plan->items->len; i++)
     {
       const SafeguardItemParts *parts = safeguard_checklist_item_peek_parts (plan->items->pdata[i]);
       SafeguardBriefItem item
-          = {parts->id, parts->name,
+          = {parts->id,
+             parts->name,
              safeguard_enum_get_id (SAFEGUARD_TYPE_ITEM_STATE, (int)parts->state),
-             safeguard_enum_get_id (SAFEGUARD_TYPE_URGENCY, (int)parts->urgency), get_due (parts)};
+             safeguard_enum_get_id (SAFEGUARD_TYPE_URGENCY, (int)parts->urgency),
+             get_due (parts),
+             FALSE};
 
       g_array_append_val (self->items, item);
     }
@@ -87,7 +93,7 @@ safeguard_brief_read (SafeguardBrief *self, const SafeguardNode *root, GError **
                          .status = safeguard_node_say (root, "status"),
                          .urgency = safeguard_node_say (summary, "urgency"),
                          .level = safeguard_node_say (root, "level"),
-                         .level_name = safeguard_node_say (root, "level_name"),
+                         .duty = safeguard_node_say (root, "duty"),
                          .danger = g_strcmp0 (safeguard_node_say (summary, "danger"), "true") == 0,
                          .items = g_array_new (FALSE, FALSE, sizeof (SafeguardBriefItem))};
 
@@ -139,6 +145,7 @@ safeguard_result_write_brief (SafeguardResult *self, SafeguardJson *json)
   safeguard_json_add_text (json, "status", brief.status);
   safeguard_json_add_text (json, "level", brief.level);
   safeguard_json_add_text (json, "level_name", brief.level_name);
+  safeguard_json_add_text (json, "duty", brief.duty);
   safeguard_json_set_name (json, "summary");
   safeguard_summary_write (summary, json);
   safeguard_json_add_list (json, "checklist", safeguard_result_get_checklist (self), write_item);

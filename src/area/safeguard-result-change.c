@@ -117,6 +117,8 @@ compare_item (const SafeguardBriefItem *old, const SafeguardBriefItem *item, GPt
   gboolean is_gone = g_str_equal (item->state, "not-needed");
   const char *kind = old == NULL ? "new" : is_gone ? "gone" : "state";
 
+  if (old == NULL && is_gone)
+    return;
   if (is_done || g_str_equal (item->state, "overdue"))
     kind = is_done ? "done" : "overdue";
   add (out, kind, item, old != NULL ? old->state : NULL, item->state, get_label (item->state),
@@ -125,7 +127,8 @@ compare_item (const SafeguardBriefItem *old, const SafeguardBriefItem *item, GPt
     return;
   if (g_str_equal (old->state, item->state))
     add (out, "urgency", item, old->urgency, item->urgency, get_label (item->urgency), NULL);
-  compare_due (old, item, out);
+  if (!old->ignores_due)
+    compare_due (old, item, out);
 }
 
 static void
@@ -150,7 +153,7 @@ compare_items (GArray *earlier, GArray *later, GPtrArray *out)
     {
       const SafeguardBriefItem *old = &g_array_index (earlier, SafeguardBriefItem, i);
 
-      if (g_hash_table_remove (unmatched, old->id))
+      if (g_hash_table_remove (unmatched, old->id) && !g_str_equal (old->state, "not-needed"))
         add (out, "gone", old, old->state, NULL, "No longer listed", NULL);
     }
 }
@@ -178,6 +181,8 @@ safeguard_result_compare (SafeguardResult *self, const SafeguardBrief *earlier, 
   add (out, "urgency", NULL, earlier->urgency, now.urgency, "Urgency", get_label (now.urgency));
   add (out, "level", NULL, earlier->level, now.level, "Level",
        now.level != NULL ? now.level_name : "Not known");
+  add (out, "duty", NULL, earlier->duty, now.duty, "Duty",
+       now.duty != NULL ? now.duty_name : "Not known");
   add (out, "status", NULL, earlier->status, now.status, "Status", get_label (now.status));
   compare_items (earlier->items, now.items, out);
 
@@ -190,8 +195,9 @@ safeguard_result_compare (SafeguardResult *self, const SafeguardBrief *earlier, 
  * @earlier: a result for the same record, from any time, revision or version of the rules
  * @error: return location for an error
  *
- * Lists any change of danger, urgency, level or status, followed by the changes to the checklist.
- * Wording is not compared. A result for another record gives %SAFEGUARD_ERROR_WRONG_VALUE.
+ * Lists any change of danger, urgency, level, duty or status, and then the changes to the
+ * checklist. Wording is not compared. A result for another record gives
+ * %SAFEGUARD_ERROR_WRONG_VALUE.
  *
  * Returns: (transfer full): a list of [class@ResultChange], which may be empty
  *
@@ -245,8 +251,8 @@ safeguard_result_changes_since_json (SafeguardResult *self, const char *earlier,
  * safeguard_result_change_get_kind:
  * @self: a change
  *
- * Gets what changed. For the record, it is "danger", "urgency", "level" or "status". For a
- * checklist item, it is "new", "done", "overdue", "gone", "state", "urgency" or "moved".
+ * Gets what changed. For the record, it is "danger", "urgency", "level", "duty" or "status".
+ * For an item, it is "new", "done", "overdue", "gone", "state", "urgency" or "moved".
  *
  * Returns: the kind of change
  *

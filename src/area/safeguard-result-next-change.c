@@ -146,13 +146,26 @@ search (const Search *self, const GArray *times, gint64 same)
   return NEVER;
 }
 
+/* A date that assumes a start today moves every day, which is no reason to check the record. */
+static void
+ignore_forecasts (SafeguardBrief *brief, const GPtrArray *items)
+{
+  for (guint i = 0; i < items->len; i++)
+    {
+      const SafeguardItemParts *item = safeguard_checklist_item_peek_parts (items->pdata[i]);
+
+      g_array_index (brief->items, SafeguardBriefItem, i).ignores_due
+          = item->is_forecast && item->suggested;
+    }
+}
+
 /**
  * safeguard_result_dup_next_change:
  * @self: a result
  *
  * Finds the first time when [method@Result.changes_since] would list a change, if the record and
- * the packs stay the same. A scheduled job can skip the record until then. Wording and contact
- * details can change sooner, so always evaluate a record before you show it.
+ * the packs stay the same. A scheduled job can skip the record until then. Wording, contacts and
+ * suggested dates can change sooner, so always evaluate a record before you show it.
  *
  * This evaluates the record many times, so store the answer. The answer can be early if the record
  * has events that are dated in the future, or dozens of due dates.
@@ -183,6 +196,7 @@ safeguard_result_dup_next_change (SafeguardResult *self)
         add_time (times, at->has_time ? at->instant : safeguard_day_number_to_instant (at->day));
     }
   safeguard_brief_init (&brief, self);
+  ignore_forecasts (&brief, safeguard_result_peek_plan (self)->items);
 
   /* Future events count differently if the caller gave a time. Try each way that gives @self. */
   gboolean may_be_now = times->len > 0 && !has_changed (&as_now, now);

@@ -18,7 +18,7 @@ evaluate (const char *kind, const char *events, const char *time)
 {
   g_autoptr (GError) error = NULL;
   g_autofree char *text = g_strdup_printf (
-      "{'safeguard-record':1,'kind':'%s','id':'1','area':'leeds','events':[%s]}", kind, events);
+      "{'safeguard-record':1,'kind':'%s','id':'1','area':'rutland','events':[%s]}", kind, events);
   g_autoptr (SafeguardAreaRecord) record
       = safeguard_area_load (area, g_strdelimit (text, "'", '"'), NULL, &error);
   g_autoptr (GDateTime) at = safeguard_parse_time (time, NULL);
@@ -59,7 +59,7 @@ test_changes (void)
   {
     const char *kind, *before, *after, *at, *pattern;
   } cases[] = {
-      {"incident", AWARE ("2026-12-21"), AWARE ("2026-12-21"), "2026-12-29", ""},
+      {"incident", AWARE ("2026-12-21"), AWARE ("2026-12-21"), "2026-12-23T12:00", ""},
       {"incident", AWARE ("2026-12-21"), AWARE ("2026-12-21"), "2026-12-30",
        "*urgency notification-sent by today;*"},
       {"incident", AWARE ("2026-12-21"), AWARE ("2026-12-21"), "2026-12-31",
@@ -75,7 +75,8 @@ test_changes (void)
       {"concern", REFERRED, "", "2026-12-23", "*gone assessment due -;*"},
       {"concern", REFERRED, REFERRED ENDED, "2026-12-23",
        "*status - open closed;*gone assessment due not-needed;*"},
-      {"concern", FACT ("additional-need"), FACT ("significant-harm"), "2026-12-23", "*level - *"},
+      {"concern", FACT ("additional-need"), FACT ("significant-harm"), "2026-12-23",
+       "*level - model-early-help model-child-protection;duty - early-help section-47;*"},
       {"concern", "", FACT ("immediate-danger"), "2026-12-23", "danger - no yes;urgency - * now;*"},
       {"concern", FACT ("immediate-danger"), "", "2026-12-23", "danger - yes no;*"},
   };
@@ -154,9 +155,9 @@ main (int argc, char **argv)
   g_test_init (&argc, &argv, NULL);
 
   g_autoptr (GDateTime) now = safeguard_parse_time ("2026-12-23", NULL);
-  g_autoptr (SafeguardArea) leeds = safeguard_area_open_full ("leeds", NULL, now, NULL);
+  g_autoptr (SafeguardArea) rutland = safeguard_area_open_full ("rutland", NULL, now, NULL);
 
-  area = leeds;
+  area = rutland;
   g_test_add_func ("/changes/listed", test_changes);
   g_test_add_func ("/changes/rejected", test_rejected);
   g_test_add_func ("/changes/next", test_next_change);

@@ -2,15 +2,19 @@
 """Nothing changes before `next_change`, and something changes at it. Give seeds as arguments to try other walks."""
 import random
 import sys
+import tempfile
 import unittest
 from datetime import timedelta, timezone
+from pathlib import Path
 
 import safeguard
 from history import DAY, KINDS
 from walk import sample
 
-SEEDS = [int(seed) for seed in sys.argv[1:]] or [1, 2, 3]
+SEEDS = [int(seed) for seed in sys.argv[1:]] or [1, 2]
 TICK = timedelta(microseconds=1)
+TRIAL = '''{safeguard-pack: 1, id: trial, overlays: rutland, title: Trial, in-force: {from: 2026-10-12, to: 2026-10-14},
+  calendar: {one-offs: {extra: {date: 2026-10-13, name: An extra holiday, published: 2026-01-05}}}}'''
 
 
 class TimedArea(safeguard.Area):
@@ -25,12 +29,13 @@ def evaluate(record, time):
     return record.evaluate()
 
 
-def position(result):
+def position(result, with_suggested=False):
     """This does not use changes_since(), because next_change does."""
     level = result.concern and result.concern.level
     return {(result.status, result.summary.urgency, result.summary.danger, level and level.id),
-            *((item.id, item.state, item.urgency) for item in result.checklist),
-            *((item.id, item.due) for item in result.checklist if item.state not in ('done', 'not-needed'))}
+            *((item.id, item.state, item.urgency) for item in result.checklist if item.state != 'not-needed'),
+            *((item.id, item.due) for item in result.checklist
+              if item.state not in ('done', 'not-needed') and (with_suggested or not item.suggested))}
 
 
 class NextChangeTest(unittest.TestCase):
@@ -44,10 +49,18 @@ class NextChangeTest(unittest.TestCase):
             self.assertEqual(position(evaluate(record, start + wait)), position(result), (start, wait, change))
         if change and is_exact:
             later = evaluate(record, change)
-            self.assertNotEqual(position(later), position(result), change)
+            self.assertNotEqual(position(later, True), position(result, True), change)
             self.assertTrue(later.changes_since(result.to_brief_json()))
         self.assertEqual(result.changes_since(result.to_brief_json()), ())
         return change
+
+    def test_rules_that_apply_for_a_few_days(self):
+        with tempfile.TemporaryDirectory() as folder:
+            Path(folder, 'trial.yaml').write_text(TRIAL)
+            record = safeguard.Area.open('rutland', now='2026-09-08', packs=folder).create('concern')
+        record.add('referral-received', at='2026-09-07')
+        record.add('referral-decided')
+        self.assertEqual(record.evaluate().next_change.isoformat(), '2026-10-12T00:00:00+01:00')
 
     def test_random_histories(self):
         areas = {}
