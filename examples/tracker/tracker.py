@@ -1,8 +1,7 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
-"""Tracks rapid reviews and escalations in SQLite, with a web page on 127.0.0.1."""
+"""Tracks concerns, rapid reviews and escalations in SQLite, with a web page on 127.0.0.1."""
 import argparse
 import contextlib
-import os
 import sqlite3
 from html import escape
 from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
@@ -10,9 +9,9 @@ from typing import Any, Mapping, Optional
 from urllib.parse import parse_qsl, urlencode, urlsplit
 
 from safeguard import Area, AreaRecord, Error
+from store import KINDS, connect, insert
 
 Values = Mapping[str, Any]
-KINDS = {'incident': 'Rapid review', 'dispute': 'Escalation'}
 MAX_FORM_BYTES = 1_000_000
 CONFLICT = 'Your change was not saved, because someone else changed this record. Check it and try again.'
 HEADERS = {'Content-Type': 'text/html; charset=utf-8', 'Cache-Control': 'no-store', 'Content-Security-Policy':
@@ -62,7 +61,8 @@ def draw_form(record: AreaRecord, key: str, title: str, schema: Values, stored: 
         reason = {'type': 'string', 'title': 'Why are you changing this?'}
         buttons = (draw_field('_reason', reason, values.get('_reason', ''), True)
                    + '<button name="_action" value="correct">Correct</button> '
-                   '<button name="_action" value="retract" formnovalidate>Retract</button>')
+                   '<button name="_action" value="retract" formnovalidate>Retract</button> '
+                   '<button name="_action" value="erase" formnovalidate>Erase permanently</button>')
     hidden = {'_form': key, '_target': key.partition(':')[2], '_revision': str(record.revision)}
     fields += ''.join(f'<input type="hidden" name="{name}" value="{escape(value)}">' for name, value in hidden.items())
     return (f'<details id="{escape(key)}"{" open" * is_open}><summary>{escape(title)}</summary>'
@@ -89,11 +89,11 @@ def describe(record: AreaRecord, type: str) -> Values:
 def draw_record(record: AreaRecord, typed: Values) -> str:
     result = record.evaluate()
     steps = [draw_form(record, f'step:{step.act}', step.name, step.schema, None, typed) for step in result.next_steps]
-    if record.kind == 'incident':  # The step asks only for the facts that matter most now.
+    if record.kind != 'dispute':  # The step asks only for the facts that matter most now.
         steps.append(draw_form(record, 'all:facts', 'Record other facts', record.describe('facts'), None, typed))
     events = [draw_form(record, f'event:{event.id}', f'{event.day}: {schema["title"]}', schema, event, typed)
               for event in record.current_events for schema in [describe(record, event.type)]]
-    changes = [[escape(event[name]) for name in ('recorded', 'corrects', 'type', 'correction-reason')]
+    changes = [[escape(event.get(name, '')) for name in ('recorded', 'corrects', 'type', 'correction-reason')]
                for event in record.events if 'corrects' in event]
     items = [[escape(str(cell or '')) for cell in (item.section, item.name, item.state.replace('-', ' '), item.who,
               f'{item.due} (suggested)' if item.suggested else item.due, item.done)] for item in result.checklist]
@@ -124,7 +124,7 @@ def draw_index(area: Area, db: sqlite3.Connection) -> str:
         due += [[escape(clock.due_text or 'No fixed date'), link, escape(clock.name), escape(clock.holder_name or ''),
                  '<b>overdue</b>' if clock.overdue else clock.state.replace('-', ' ')] for clock in result.due]
     kinds = ''.join(f'<button name="kind" value="{kind}">New {name.lower()}</button> ' for kind, name in KINDS.items())
-    return (f'<h1>{escape(area.name)}: rapid reviews and escalations</h1>{alerts}<h2>What is due</h2>'
+    return (f'<h1>{escape(area.name)}: concerns, reviews and escalations</h1>{alerts}<h2>What is due</h2>'
             f'{draw_table("due", ["Due", "Record", "What", "Who", "Status"], sorted(due))}<h2>Records</h2>'
             f'{draw_table("records", ["Record", "Kind", "Summary"], records)}<form method="post" action="/">'
             f'<label>Reference (do not use a name)<input name="id" required></label>{kinds}</form>')
@@ -133,13 +133,15 @@ def draw_index(area: Area, db: sqlite3.Connection) -> str:
 def save(db: sqlite3.Connection, record: AreaRecord, form: Values) -> bool:
     """Applies a form. Returns False if the record has changed since the form was drawn."""
     fields = {name: value for name, value in form.items() if not name.startswith('_')}
-    if form['_action'] == 'retract':
-        record.retract(form['_target'], form['_reason'])
+    if form['_action'] in ('retract', 'erase'):
+        getattr(record, form['_action'])(form['_target'], form['_reason'])
     elif form['_action'] == 'correct':
         record.correct(form['_target'], form['_reason'], fields)
     else:
         record.add(form['_target'], fields)
     with db:
+        if form['_action'] == 'erase':  # The nightly job's copy of the result may have the erased text.
+            db.execute('DELETE FROM briefs WHERE id = ?', (record.id,))
         return db.execute('UPDATE records SET text = ?, revision = ? WHERE id = ? AND revision = ?',
                           (record.to_json(), record.revision, record.id, form['_revision'])).rowcount == 1
 
@@ -149,9 +151,8 @@ def respond(area: Area, db: sqlite3.Connection, query: Values, form: Values) -> 
     id = query.get('id', '')
     if not id and form.get('kind') in KINDS:
         record = area.create(form['kind'], form['id'].strip())
-        with db:
-            if db.execute('INSERT OR IGNORE INTO records VALUES (?, ?, 0)', (record.id, record.to_json())).rowcount:
-                return 303, '', address(record.id)
+        if insert(db, record):
+            return 303, '', address(record.id)
         return 409, 'That reference is already in use.', draw_index(area, db)
     row = db.execute('SELECT text FROM records WHERE id = ?', (id,)).fetchone()
     if row is None:
@@ -181,7 +182,7 @@ class Handler(BaseHTTPRequestHandler):
         if self.headers['Host'] != host or (self.command == 'POST' and self.headers['Origin'] != f'http://{host}'):
             return self.send_error(403, f'Open http://{host}/')
         try:
-            with contextlib.closing(sqlite3.connect(self.database)) as db:
+            with contextlib.closing(connect(self.database)) as db:
                 query = dict(parse_qsl(urlsplit(self.path).query))
                 status, message, page = respond(self.area, db, query, self.read_form())
         except Error as error:
@@ -221,11 +222,8 @@ if __name__ == '__main__':
     parser.add_argument('--port', type=int, default=8000, help='0 chooses a free port')
     options = parser.parse_args()
     try:
-        Handler.area, Handler.database = Area.open(options.area), os.path.abspath(options.database)
-        os.close(os.open(Handler.database, os.O_CREAT | os.O_RDWR, 0o600))
-        os.chmod(Handler.database, 0o600)
-        with contextlib.closing(sqlite3.connect(Handler.database)) as setup:
-            setup.execute('CREATE TABLE IF NOT EXISTS records (id TEXT PRIMARY KEY, text TEXT, revision INTEGER)')
+        Handler.area, Handler.database = Area.open(options.area), options.database
+        connect(Handler.database).close()
         server = ThreadingHTTPServer(('127.0.0.1', options.port), Handler)
     except (Error, OSError, sqlite3.Error) as failure:
         parser.exit(1, f'{failure}\n')

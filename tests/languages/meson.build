@@ -228,3 +228,5 @@ if has_sqlite and find_program('sqlite3', required: false).found()
     suite: ['languages', 'conformance', 'examples', 'extended'], timeout: 300)
 endif
 summary(languages_tested, bool_yn: true, section: 'Languages tested')
+test('tracker-jobs', python, args: files('../examples/test_tracker_jobs.py'), depends: libsafeguard, env: language_env,
+  suite: 'languages', timeout: 120)

@@ -1,0 +1,80 @@
+# SPDX-License-Identifier: LGPL-2.1-or-later
+"""A record's life in examples/tracker."""
+import importlib
+import json
+import subprocess
+import sys
+import tempfile
+import unittest
+from pathlib import Path
+
+from safeguard import Area
+
+FOLDER = Path(__file__).resolve().parents[2] / 'examples' / 'tracker'
+sys.path.insert(0, str(FOLDER))
+tracker = importlib.import_module('tracker')
+NOW = '2026-12-22T02:00'
+LEEDS = Area.open('leeds', now=NOW)
+INCIDENT = [{'type': 'authority-aware', 'at': '2026-12-21'},
+            {'type': 'facts', 'at': '2026-12-21', 'child-seriously-harmed': 'yes', 'in-area': 'yes',
+             'abuse-or-neglect-known-or-suspected': 'yes'}]
+
+
+class JobsTest(unittest.TestCase):
+    def setUp(self):
+        folder = tempfile.TemporaryDirectory()
+        self.addCleanup(folder.cleanup)
+        self.path, self.file = Path(folder.name, 'tracker.db'), Path(folder.name, 'input.json')
+        self.db = tracker.connect(self.path)
+        self.addCleanup(self.db.close)
+
+    def job(self, *arguments, now=NOW, status=0):
+        done = subprocess.run([sys.executable, '-B', FOLDER / 'jobs.py', 'leeds', self.path, '--now', now, *arguments],
+                              capture_output=True, encoding='utf-8', check=False)
+        self.assertEqual(done.returncode, status, done.stderr)
+        return done.stdout
+
+    def bring_in(self, kind, events):
+        self.file.write_text(json.dumps(events))
+        self.job('import', kind, 'r-1', self.file)
+
+    def test_a_record_is_skipped_until_it_or_the_rules_change(self):
+        self.bring_in('incident', INCIDENT)
+        self.assertIn('r-1: ', self.job('nightly'))
+        self.assertEqual(self.job('nightly', now='2026-12-29T02:00'), 'Records checked: 0\n')
+        with self.db:
+            self.db.execute("UPDATE briefs SET rules = 'older'")
+        self.assertEqual(self.job('nightly', now='2026-12-29T03:00'), 'Records checked: 1\n')
+        self.assertIn('r-1: Overdue: ', self.job('nightly', now='2026-12-31T02:00'))
+        tracker.respond(LEEDS, self.db, {'id': 'r-1'},
+                        {'_action': 'add', '_target': 'notification-sent', '_revision': '2'})
+        self.assertIn('r-1: Done: ', self.job('nightly', now='2026-12-31T03:00'))
+
+    def test_danger_is_reported_every_night_despite_an_unreadable_record(self):
+        self.bring_in('concern', [{'type': 'facts', 'at': '2026-12-21', 'immediate-danger': 'yes'}])
+        with self.db:
+            self.db.execute("INSERT INTO records VALUES ('a', '{', 0)")
+        for now in (NOW, '2026-12-22T03:00'):
+            self.assertIn('999', self.job('nightly', now=now, status=1))
+
+    def test_erased_text_leaves_the_database_file(self):
+        action = {'type': 'action-agreed', 'at': '2026-12-21', 'action': 'A1', 'what': 'Marker'}
+        self.bring_in('incident', [*INCIDENT, action])
+        self.assertIn('Marker', self.job('nightly'))
+        tracker.respond(LEEDS, self.db, {'id': 'r-1'},
+                        {'_action': 'erase', '_target': 'e3', '_reason': 'Wrong child', '_revision': '3'})
+        self.assertNotIn(b'Marker', self.path.read_bytes())
+        self.assertIn('Wrong child', tracker.respond(LEEDS, self.db, {'id': 'r-1'}, {})[2])
+
+    def test_a_transferred_concern_keeps_its_due_date(self):
+        record = Area.open('kent', now=NOW).import_record(
+            'concern', [{'type': 'imported', 'stage': 'assessment', 'at': '2026-12-01'}], 'c-1')
+        due, = (item.due for item in record.evaluate().checklist if item.id == 'assessment')
+        self.file.write_text(record.to_json())
+        self.job('transfer', 'kent', self.file)
+        self.job('transfer', 'kent', self.file, status=1)
+        self.assertIn(due.isoformat(), tracker.respond(LEEDS, self.db, {'id': 'c-1'}, {})[2])
+
+
+if __name__ == '__main__':
+    unittest.main()
