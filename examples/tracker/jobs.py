@@ -26,7 +26,8 @@ def nightly(area: Area, db: sqlite3.Connection) -> bool:
                 print(f'{id}: {result.summary.headline}')
             # Without an earlier result, everything that the events caused is news.
             for change in result.changes_since(brief or area.create(json.loads(text)['kind'], id).evaluate()):
-                print(f'{id}: {change.text}')
+                if brief or change.kind != 'gone':
+                    print(f'{id}: {change.text}')
         except Error as error:  # One unreadable record must not hide the others.
             print(f'{id}: {error}', file=sys.stderr)
             failures += 1

@@ -254,7 +254,7 @@ safeguard_result_changes_since_json (SafeguardResult *self, const char *earlier,
  * Gets what changed. For the record, it is "danger", "urgency", "level", "duty" or "status".
  * For an item, it is "new", "done", "overdue", "gone", "state", "urgency" or "moved".
  *
- * Returns: the kind of change
+ * Returns: (transfer none): the kind of change
  *
  * Since: 1.4
  */
@@ -272,7 +272,7 @@ safeguard_result_change_get_kind (SafeguardResultChange *self)
  *
  * Gets the id of the checklist item that changed.
  *
- * Returns: (nullable): the id, or %NULL if the change is to the record as a whole
+ * Returns: (transfer none) (nullable): the id, or %NULL for a change to the whole record
  *
  * Since: 1.4
  */
@@ -290,7 +290,7 @@ safeguard_result_change_get_checklist_id (SafeguardResultChange *self)
  *
  * Gets the earlier value: an id such as "due", or an ISO 8601 date or time if the item moved.
  *
- * Returns: (nullable): the value, or %NULL if there was none
+ * Returns: (transfer none) (nullable): the value, or %NULL if there was none
  *
  * Since: 1.4
  */
@@ -308,7 +308,7 @@ safeguard_result_change_get_before (SafeguardResultChange *self)
  *
  * Gets the new value, in the same form as [method@ResultChange.get_before].
  *
- * Returns: (nullable): the value, or %NULL if there is none
+ * Returns: (transfer none) (nullable): the value, or %NULL if there is none
  *
  * Since: 1.4
  */
@@ -326,7 +326,7 @@ safeguard_result_change_get_after (SafeguardResultChange *self)
  *
  * Describes the change for people, such as "Overdue: Notify the national panel".
  *
- * Returns: the description
+ * Returns: (transfer none): the description
  *
  * Since: 1.4
  */
