@@ -512,13 +512,6 @@ add_tables (const SafeguardContext *context, SafeguardResult *result, GPtrArray 
   g_ptr_array_add (out, safeguard_duties_make_table (result));
 }
 
-static gboolean
-convert (SafeguardAreaRecord *record, const char *text, GError **error)
-{
-  return safeguard_field_error (error, SAFEGUARD_ERROR_MISSING_KEY, "safeguard-record", NULL,
-                                "this is not a stored record");
-}
-
 const SafeguardKind safeguard_kind_partnership = {
     .name = "partnership",
     .max_events = SAFEGUARD_CASE_MAX_EVENTS,
@@ -529,5 +522,4 @@ const SafeguardKind safeguard_kind_partnership = {
     .add_steps = add_steps,
     .check = check,
     .add_tables = add_tables,
-    .convert = convert,
 };

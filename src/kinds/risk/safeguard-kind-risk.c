@@ -581,13 +581,6 @@ add_tables (const SafeguardContext *context, SafeguardResult *result, GPtrArray 
   safeguard_listing_put_day (table, self.reviewed);
 }
 
-static gboolean
-convert (SafeguardAreaRecord *record, const char *text, GError **error)
-{
-  return safeguard_field_error (error, SAFEGUARD_ERROR_MISSING_KEY, "safeguard-record", NULL,
-                                "this is not a stored record");
-}
-
 const SafeguardKind safeguard_kind_risk = {
     .name = "risk",
     .max_events = SAFEGUARD_CASE_MAX_EVENTS,
@@ -599,5 +592,4 @@ const SafeguardKind safeguard_kind_risk = {
     .propose = propose,
     .add_steps = add_steps,
     .add_tables = add_tables,
-    .convert = convert,
 };
