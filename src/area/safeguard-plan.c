@@ -130,10 +130,11 @@ rank (SafeguardPlan *self)
   g_ptr_array_sort (self->ranked, compare_items);
 }
 
+/* A suggested date does not mean that a step can wait, unless it is months away. */
 static gboolean
 can_wait_a_week (const SafeguardItemParts *parts, SafeguardDayNumber today)
 {
-  return !is_for_today (parts) && !parts->suggested && parts->due > today + 7;
+  return !is_for_today (parts) && parts->due > today + (parts->suggested ? 90 : 7);
 }
 
 /* Moves the record's own steps in front of its actions, from @start up to @end or the first distant

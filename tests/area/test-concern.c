@@ -479,7 +479,7 @@ check_note (SafeguardArea *area, const char *text)
                    find_value (SAFEGUARD_TYPE_URGENCY, get_text (expected, "urgency")));
   g_assert_cmpint (safeguard_summary_is_danger (before), >=,
                    json_node_get_boolean (get_member (expected, "danger")));
-  g_assert_null (strstr (before_text, "Known:"));
+  g_assert_null (strstr (before_text, "Reported:"));
 
   /* Rejecting one note hides nothing in another, even if the words are the same. */
   review_all (loaded, TRUE);

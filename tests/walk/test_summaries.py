@@ -408,6 +408,10 @@ class Summaries(unittest.TestCase):
             self.assertIn('note', noted.result.summary.why)
             self.assertNotIn('further-child/B', to_do(noted))
 
+    def test_an_action_comes_before_next_years_audit(self):
+        history = make('process', ('opened', {'process': 'audit'}), 'audit-conducted', 'findings-reported', ACTION)
+        self.assertEqual(history.result.next_steps[0].act, 'action-completed')
+
     def test_ofsted_still_gets_a_report_that_has_been_published(self):
         history = make('incident', 'authority-aware', 'notification-sent', 'rapid-review-sent', 'local-review-decided',
                        'local-review-published')
