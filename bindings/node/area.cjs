@@ -541,6 +541,27 @@ class Area {
   }
 
   /**
+   * @param {string} kind
+   * @param {readonly object[]} events
+   * @param {string | null} [id]
+   */
+  importRecord(kind, events, id) {
+    const keys = textKey('kind', kind) + optionalKey('id', id) + optionalKey('input', {events});
+    return new AreaRecord(this, this.#client, this.#client.ask('import', this.#client.now() + keys));
+  }
+
+  /**
+   * @param {AreaRecord} record
+   * @param {object | null} [fields]
+   */
+  transfer(record, fields) {
+    if (!(record instanceof AreaRecord))
+      refuse('wrong-type', `expected a record, but found ${typeOf(record)}`, 'record');
+    const keys = `${optionalKey('fields', fields)},"input":${record.toJson()}`;
+    return new AreaRecord(this, this.#client, this.#client.ask('transfer', this.#client.now() + keys));
+  }
+
+  /**
    * @param {readonly unknown[]} records
    * @param {object} options
    */

@@ -938,6 +938,12 @@ export class Area {
   create(kind: RecordKind, id?: string | null): AreaRecord;
   /** Loads a stored record. With `kind`, it also converts one of the command's older files. */
   load(stored: string | object, kind?: RecordKind | null): AreaRecord;
+  /** Creates a record from another system's events, oldest first. */
+  importRecord(kind: RecordKind, events: readonly {type: string, at: Moment, recorded?: Moment | null, [field: string]: unknown}[],
+    id?: string | null): AreaRecord;
+  /** Returns another council's concern under this one. `at` is when this council was notified of the move. */
+  transfer(record: AreaRecord,
+    fields?: {at?: Moment, by?: string, reason?: string, 'recorded-by'?: string, [own: `x-${string}`]: unknown} | null): AreaRecord;
   /** Finds the overdue and upcoming work in records and files, with this area's rules and date. */
   year(records: readonly (AreaRecord | CaseFile)[], options?: YearOptions): Year;
   /** Drafts the yearly report from them. */

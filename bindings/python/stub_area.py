@@ -13,6 +13,10 @@ MEMBERS = {
     'Area': {
         'open': '@staticmethod\ndef open(name: str, *, packs: Union[None, _Path, Iterable[_Path]] = ..., '
                 'packs_version: Optional[str] = ..., now: Union[None, str, datetime.date] = ...) -> "Area": ...',
+        'import_record': 'def import_record(self, kind: str, events: Union[str, Iterable[Mapping[str, Any]]], '
+                         'id: Optional[str] = ...) -> "AreaRecord": ...',
+        'transfer': 'def transfer(self, record: "AreaRecord", fields: _Fields = ..., /, **named: _Field) '
+                    '-> "AreaRecord": ...',
         'load': 'def load(self, json: Union[_Path, bytes, Mapping[str, Any]], kind: Optional[str] = ...) '
                 '-> "AreaRecord": ...',
     },

@@ -53,6 +53,19 @@ SafeguardAreaRecord *safeguard_area_load (SafeguardArea *self,
                                           const char *kind,
                                           GError **error) G_GNUC_WARN_UNUSED_RESULT;
 
+SAFEGUARD_AVAILABLE_IN_1_4
+SafeguardAreaRecord *safeguard_area_import_record (SafeguardArea *self,
+                                                   const char *kind,
+                                                   const char *events,
+                                                   const char *id,
+                                                   GError **error) G_GNUC_WARN_UNUSED_RESULT;
+
+SAFEGUARD_AVAILABLE_IN_1_4
+SafeguardAreaRecord *safeguard_area_transfer (SafeguardArea *self,
+                                              SafeguardAreaRecord *record,
+                                              GVariant *fields,
+                                              GError **error) G_GNUC_WARN_UNUSED_RESULT;
+
 SAFEGUARD_AVAILABLE_IN_1_3
 SafeguardArea *safeguard_area_record_get_area (SafeguardAreaRecord *self);
 

@@ -14,6 +14,7 @@
 #include "safeguard-variant-fields-private.h"
 #include "safeguard-event-types-private.h"
 #include "safeguard-plan-private.h"
+#include "safeguard-area-transfer-private.h"
 
 #define IS_USABLE(self) (SAFEGUARD_IS_AREA_RECORD (self) && (self)->kind != NULL)
 
@@ -39,6 +40,14 @@ find_policy (SafeguardAreaRecord *self,
           g_ptr_array_add (others, events->pdata[i]);
       policy = safeguard_area_get_policy (
           self->area, self->kind->find_day (replaced != NULL ? others : events, day), NULL);
+    }
+
+  if (replaced != NULL && self->kind->is_about_child && policy == NULL)
+    {
+      g_autoptr (SafeguardArea) area
+          = safeguard_transfer_find_area (self, self->area, NULL, G_MAXINT64, replaced);
+
+      return safeguard_area_get_policy (area, today, error);
     }
 
   return policy != NULL ? policy : safeguard_area_get_policy (self->area, today, error);
@@ -92,6 +101,9 @@ describe (SafeguardAreaRecord *self,
     safeguard_field_error_with_remedy (error, SAFEGUARD_ERROR_UNKNOWN_EVENT, "type",
                                        "Use retract() instead.",
                                        "a retraction cannot be added as an event");
+  else if (strcmp (id, SAFEGUARD_EVENT_IMPORTED) == 0 && change != NULL && change->corrects == NULL
+           && !safeguard_import_require_date (change->fields, error))
+    return NULL;
   else if (strcmp (id, SAFEGUARD_EVENT_STEP_DONE) == 0)
     return safeguard_step_done_describe (NULL);
   else if (!self->kind->has_own_actions && safeguard_actions_get_title (id) != NULL)
@@ -170,6 +182,7 @@ check (SafeguardAreaRecord *self,
   gboolean is_action = !self->kind->has_own_actions && safeguard_event_names_action (subject);
 
   if ((self->kind->check == NULL && !is_action)
+      || safeguard_event_is_of_type (subject, SAFEGUARD_EVENT_IMPORTED)
       || g_str_equal (safeguard_event_get_event_type (subject), SAFEGUARD_EVENT_STEP_DONE))
     return TRUE;
 
@@ -536,6 +549,8 @@ safeguard_area_record_list_fields (SafeguardAreaRecord *self, GError **error)
 
   self->kind->add_types (&context, builder);
   g_strv_builder_add (builder, SAFEGUARD_EVENT_STEP_DONE);
+  if (self->kind->is_about_child)
+    g_strv_builder_add (builder, SAFEGUARD_EVENT_IMPORTED);
   safeguard_actions_add_types (builder);
 
   g_auto (GStrv) types = g_strv_builder_end (builder);

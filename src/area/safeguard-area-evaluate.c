@@ -8,6 +8,7 @@
 #include "safeguard-plan-private.h"
 #include "safeguard-result-private.h"
 #include "safeguard-unused-events-private.h"
+#include "safeguard-area-transfer-private.h"
 
 /* All the events, as they were known. @known gets the stored events that were used. */
 static SafeguardHistory *
@@ -38,7 +39,9 @@ evaluate_snapshot (const SafeguardEvaluation *evaluation,
                    GError **error)
 {
   const SafeguardAreaRecord *self = evaluation->record;
-  SafeguardArea *area = evaluation->area;
+  g_autoptr (SafeguardArea) area = safeguard_transfer_find_area (
+      evaluation->record, evaluation->area, evaluation->is_now ? NULL : &evaluation->at,
+      evaluation->known, NULL);
   SafeguardMoment at = evaluation->at;
   g_autoptr (GPtrArray) later = g_ptr_array_new_with_free_func (g_object_unref);
   g_autoptr (SafeguardHistory) history

@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "safeguard-list-private.h"
+#include "safeguard-area-transfer-private.h"
 
 #define MAX_ID_BYTES 200
 
@@ -66,7 +67,9 @@ copy_as_known (SafeguardRecord *record, GDateTime *known)
   if (self->kind == NULL)
     return g_object_new (SAFEGUARD_TYPE_AREA_RECORD, NULL);
 
-  SafeguardAreaRecord *copy = safeguard_area_record_new (self->area, self->kind, self->id);
+  g_autoptr (SafeguardArea) area = safeguard_transfer_find_area (
+      self, self->area, NULL, safeguard_moment_from_date_time (known).instant, NULL);
+  SafeguardAreaRecord *copy = safeguard_area_record_new (area, self->kind, self->id);
 
   copy->extras = self->extras != NULL ? safeguard_document_ref (self->extras) : NULL;
 

@@ -3,5 +3,8 @@
 
 #include "safeguard-history-private.h"
 
+/* Takes @event, which replaces the one at @position in a history that has not been shared. */
+void safeguard_history_replace (SafeguardHistory *self, guint position, SafeguardEvent *event);
+
 /* As safeguard_history_steal_type(), for the events that @matches accepts. (transfer full) */
 GPtrArray *safeguard_history_steal (SafeguardHistory *self, gboolean (*matches) (SafeguardEvent *));

@@ -163,6 +163,15 @@ safeguard_history_head (SafeguardHistory *self, guint n)
   return head;
 }
 
+void
+safeguard_history_replace (SafeguardHistory *self, guint position, SafeguardEvent *event)
+{
+  if (self->versions == NULL)
+    self->versions = g_ptr_array_copy (self->slots, ref_event, NULL);
+  g_object_unref (self->slots->pdata[position]);
+  self->slots->pdata[position] = event;
+}
+
 static GPtrArray *
 steal (SafeguardHistory *self, const char *type, gboolean (*matches) (SafeguardEvent *))
 {

@@ -5,6 +5,8 @@
 #include <string.h>
 
 #include "safeguard-area-format-private.h"
+#include "safeguard-area-partnership-private.h"
+#include "safeguard-area-transfer-private.h"
 #include "safeguard-attributes-private.h"
 #include "safeguard-brief-private.h"
 #include "safeguard-concern-form-private.h"
@@ -379,6 +381,61 @@ safeguard_door_record_add (SafeguardRequest *request, SafeguardJson *builder, GE
   safeguard_json_end_object (builder);
 
   return TRUE;
+}
+
+static gboolean
+write_new_record (Opened *self, const char *headline, SafeguardJson *json)
+{
+  safeguard_door_begin_answer (json);
+  safeguard_json_add_text (json, "area", safeguard_area_get_id (self->area));
+  safeguard_json_add_text (json, "name", safeguard_area_get_name (self->area));
+  write_opened (self, FALSE, json);
+  if (!self->is_compact)
+    safeguard_answer_summary_printf (self->request, json, "%s Evaluate it to see what to do.",
+                                     headline);
+  safeguard_json_end_object (json);
+
+  return TRUE;
+}
+
+gboolean
+safeguard_door_record_import (SafeguardRequest *request, SafeguardJson *builder, GError **error)
+{
+  g_auto (Opened) self = {.request = request, .is_compact = get_flag (request, "compact")};
+  const char *kind = safeguard_node_require_text (request->root, "kind", request->log);
+  const char *id = get_text (request, "id");
+  const SafeguardNode *input = safeguard_node_require (request->root, "input", request->log);
+
+  if (input != NULL)
+    safeguard_node_refuse_keys (input, (const char *const[]){"events", NULL}, request->log);
+
+  return open_area (&self, error)
+         && set_record (&self, safeguard_area_create (self.area, kind, id, error))
+         && safeguard_area_record_add_all (self.held->record, safeguard_node_get (input, "events"),
+                                           error)
+         && write_new_record (&self, "The record is imported.", builder);
+}
+
+gboolean
+safeguard_door_record_transfer (SafeguardRequest *request, SafeguardJson *builder, GError **error)
+{
+  g_auto (Opened) self = {.request = request, .is_compact = get_flag (request, "compact")};
+  const SafeguardNode *input = safeguard_node_require (request->root, "input", request->log);
+  const SafeguardNode *fields = safeguard_node_get (request->root, "fields");
+  const char *name = safeguard_node_is_map (input, request->log)
+                         ? safeguard_node_require_text (input, "area", request->log)
+                         : NULL;
+
+  safeguard_node_is_map (fields, request->log);
+
+  g_autoptr (SafeguardArea) from
+      = open_area (&self, error) ? safeguard_area_open_other (self.area, name, error) : NULL;
+  g_autoptr (SafeguardAreaRecord) record
+      = from != NULL ? safeguard_area_load_node (from, input, error) : NULL;
+
+  return record != NULL
+         && set_record (&self, safeguard_area_transfer_node (self.area, record, fields, error))
+         && write_new_record (&self, "The record is transferred.", builder);
 }
 
 static int

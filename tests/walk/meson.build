@@ -18,6 +18,8 @@ test('walk-accepted-funds', python, args: files('test_accepted_funds.py'), depen
   suite: ['languages', 'walk'], timeout: 300)
 test('walk-erasure', python, args: files('test_erasure.py'), depends: libsafeguard, env: language_env,
   suite: ['languages', 'walk'], timeout: 300)
+test('walk-moves', python, args: files('test_moves.py'), depends: libsafeguard, env: language_env,
+  suite: ['languages', 'walk'], timeout: 300)
 test('walk-year', python, args: files('test_year.py'), depends: libsafeguard, env: language_env,
   suite: ['languages', 'walk'], timeout: 300)
 test('walk-next-change', python, args: files('test_next_change.py'), depends: libsafeguard, env: language_env,

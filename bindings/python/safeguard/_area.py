@@ -134,6 +134,21 @@ class Area:
         keys = ('' if kind is None else _text('kind', kind)) + (',"keep":true' if len(json) > _MAX_SENT_LENGTH else '')
         return AreaRecord(self, self._ask('open', self._now() + keys, encode(json) if isinstance(json, str) else json))
 
+    def import_record(self, kind: str, events: Iterable[Fields], id: Optional[str] = None) -> AreaRecord:
+        """Creates a record from another system's events. Each needs `type` and `at`, and can have `recorded`."""
+        written = Written({'events': events})
+        if written.faults:
+            raise Error(written.faults[0].details, self.create(kind)._find_danger('', written.text))
+        keys = _text('kind', kind) + ('' if id is None else _text('id', id))
+        return AreaRecord(self, self._ask('import', f'{self._now()}{keys},"input":{written.text}'))
+
+    def transfer(self, record: AreaRecord, fields: Optional[Fields] = None, /, **named: Any) -> AreaRecord:
+        """Returns another council's concern under this one. `at` is when this council was notified of the move."""
+        if not isinstance(record, AreaRecord):
+            raise refusal('wrong-type', f'expected a record, but found {type(record).__name__}', 'record')
+        keys = f',"fields":{record._write_fields("", fields, named)},"input":{record.to_json()}'
+        return AreaRecord(self, self._ask('transfer', self._now() + keys))
+
     def arrangements(self, on: Optional[When] = None) -> Arrangements:
         """Returns the partnership's levels, bodies, processes and other rules on a date. The default is today."""
         return Arrangements(self, _text('policy', self._options[0]) + self._now() + _when('on', on))

@@ -9,6 +9,7 @@ safeguard_sources += files(
   'safeguard-checklist-procedure.c',
   'safeguard-entry-order.c',
   'safeguard-episodes.c',
+  'safeguard-imported.c',
   'safeguard-note-review.c',
   'safeguard-stored-note.c',
   'safeguard-text-danger.c',

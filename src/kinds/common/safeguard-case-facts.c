@@ -13,6 +13,7 @@
 #include "safeguard-result-private.h"
 #include "safeguard-text-danger-private.h"
 #include "safeguard-whole-number-private.h"
+#include "safeguard-concern-moves-private.h"
 
 #define TITLE "Record what is known"
 #define KEPT_AS "case/facts"
@@ -324,6 +325,13 @@ safeguard_facts_fill_value (SafeguardFactsFill *self,
                             SafeguardSays yes)
 {
   if (value != NULL && set_value (self, event, name, value, yes))
+    return;
+
+  /* An earlier council's own fact counts through safeguard_moves_fill(). */
+  SafeguardThresholds *old = safeguard_moves_find_rules (self->result, event);
+
+  if (old != NULL && old != get_thresholds (self)
+      && safeguard_vocabulary_find (old->vocabulary, name) != SAFEGUARD_NO_FACT)
     return;
 
   const char *shown = safeguard_field_name_safely (name);

@@ -10,6 +10,7 @@ safeguard_sources += files(
   'safeguard-concern-endings.c',
   'safeguard-concern-form.c',
   'safeguard-concern-judgement.c',
+  'safeguard-concern-moves.c',
   'safeguard-concern-observed.c',
   'safeguard-concern-patterns.c',
   'safeguard-concern-periods.c',

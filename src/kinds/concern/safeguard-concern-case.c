@@ -10,6 +10,7 @@
 #include "safeguard-ruling-findings-private.h"
 #include "safeguard-summary-questions-private.h"
 #include "safeguard-worded-item-private.h"
+#include "safeguard-concern-moves-private.h"
 
 #define COVERAGE_KEY "safeguard-concern-coverage"
 #define JOURNEY_KEY "safeguard-concern-journey"
@@ -61,6 +62,16 @@ use_coverage (SafeguardArea *area, SafeguardJourney *journey)
   journey->since = given->since;
 }
 
+static gboolean
+has_plan (const SafeguardFacts *facts)
+{
+  int fact
+      = safeguard_vocabulary_find (safeguard_facts_get_vocabulary (facts), "child-protection-plan");
+
+  return fact != SAFEGUARD_NO_FACT
+         && safeguard_facts_get_flag (facts, (guint)fact) == SAFEGUARD_TRUTH_PRESENT;
+}
+
 void
 safeguard_concern_case_follow (SafeguardResult *result, SafeguardConcern *concern)
 {
@@ -73,6 +84,8 @@ safeguard_concern_case_follow (SafeguardResult *result, SafeguardConcern *concer
 
       if (safeguard_is_case_event (type)
           || (!is_step (safeguard_step_find_id (type))
+              && !g_str_equal (type, SAFEGUARD_EVENT_TRANSFERRED)
+              && !safeguard_moves_have_type (result, type)
               && !safeguard_timescales_check_event (concern->thresholds->timescales, type, NULL,
                                                     NULL)))
         continue;
@@ -90,9 +103,10 @@ safeguard_concern_case_follow (SafeguardResult *result, SafeguardConcern *concer
       safeguard_record_store (SAFEGUARD_RECORD (journey), events->pdata[i]);
     }
   if (journey != NULL)
-    g_object_set_data_full (G_OBJECT (result), JOURNEY_KEY,
-                            safeguard_journey_ruling_new (journey, result->context.at),
-                            g_object_unref);
+    g_object_set_data_full (
+        G_OBJECT (result), JOURNEY_KEY,
+        safeguard_moves_follow (result, journey, has_plan (SAFEGUARD_CASE (concern)->facts)),
+        g_object_unref);
 }
 
 SafeguardJourneyRuling *
@@ -150,12 +164,7 @@ safeguard_concern_say_ended (SafeguardResult *result, SafeguardEvent *event)
 gboolean
 safeguard_concern_has_plan (SafeguardResult *result)
 {
-  const SafeguardFacts *facts = safeguard_result_get_concern (result)->facts;
-  int fact
-      = safeguard_vocabulary_find (safeguard_facts_get_vocabulary (facts), "child-protection-plan");
-
-  return fact != SAFEGUARD_NO_FACT
-         && safeguard_facts_get_flag (facts, (guint)fact) == SAFEGUARD_TRUTH_PRESENT;
+  return has_plan (safeguard_result_get_concern (result)->facts);
 }
 
 SafeguardFinding *
@@ -322,7 +331,8 @@ safeguard_concern_case_add_clocks (SafeguardResult *result, SafeguardConcern *co
   /* If a record covers only part of a case, the journey decides what can be late. */
   for (guint i = 0; i < n; i++)
     is_replaced[i] = match_clock (journey->owed, own[i]) || match_clock (journey->lapsed, own[i])
-                     || (given != NULL && given->held != 0);
+                     || (given != NULL && given->held != 0)
+                     || safeguard_moves_predate (result, own[i]);
 
   safeguard_concern_end_timescales (result, journey);
 

@@ -7,6 +7,7 @@
 #include "safeguard-concern-events-private.h"
 #include "safeguard-concern-observed-private.h"
 #include "safeguard-stored-note-private.h"
+#include "safeguard-concern-moves-private.h"
 
 /* From an event to the name of its episode. (transfer container) */
 static GHashTable *
@@ -69,13 +70,14 @@ name_indicators (SafeguardResult *result, SafeguardEvent *event)
   const SafeguardNode *ids
       = safeguard_node_get (safeguard_event_peek_payload (event, NULL), "indicators");
   GString *text = g_string_new (NULL);
+  SafeguardThresholds *old = safeguard_moves_find_rules (result, event);
 
   if (ids != NULL && ids->kind == SAFEGUARD_NODE_LIST)
     SAFEGUARD_NODE_FOREACH (id, ids)
       {
         const SafeguardTopicRow *row
             = id->kind == SAFEGUARD_NODE_SCALAR ? safeguard_topics_find_row (
-                  safeguard_result_get_concern (result)->thresholds, id->text)
+                  old != NULL ? old : safeguard_result_get_concern (result)->thresholds, id->text)
                                                 : NULL;
 
         g_string_append_printf (text, "%s%s",

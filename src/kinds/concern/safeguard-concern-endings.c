@@ -6,6 +6,7 @@
 #include "safeguard-case-events-private.h"
 #include "safeguard-clock-private.h"
 #include "safeguard-concern-steps-private.h"
+#include "safeguard-imported-private.h"
 #include "safeguard-level-ruling-private.h"
 #include "safeguard-worded-item-private.h"
 
@@ -226,9 +227,31 @@ end_earlier_runs (SafeguardResult *result, SafeguardJourneyRuling *journey, cons
     }
 }
 
+/* An assessment can outlast the start of a plan, so one that was not yet due at the import goes on.
+ */
+static void
+end_imported_runs (SafeguardResult *result, SafeguardJourneyRuling *journey)
+{
+  for (guint i = 0, place; i < journey->owed->len; i++)
+    {
+      SafeguardOwed *owed = &g_array_index (journey->owed, SafeguardOwed, i);
+      SafeguardEvent *start = safeguard_imported_find (result, owed->clock->rule->id);
+
+      if (start == NULL || owed->last_event != SAFEGUARD_NO_EVENT || owed->clock->dates.met.day != 0
+          || !g_ptr_array_find (journey->way->kept, start, &place) || owed->first_event > place
+          || (g_str_equal (owed->clock->rule->id, "assessment")
+              && safeguard_day_number_to_instant (owed->clock->dates.due.day + 1)
+                     > safeguard_event_peek_recorded (start)))
+        continue;
+      owed->last_event = place;
+      owed->implied = TRUE;
+    }
+}
+
 void
 safeguard_concern_end_timescales (SafeguardResult *result, SafeguardJourneyRuling *journey)
 {
   end_earlier_runs (result, journey, "referral-decision");
   end_earlier_runs (result, journey, "assessment");
+  end_imported_runs (result, journey);
 }

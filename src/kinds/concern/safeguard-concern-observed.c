@@ -6,6 +6,7 @@
 #include "safeguard-concern-course-private.h"
 #include "safeguard-whole-number-private.h"
 #include "safeguard-worded-item-private.h"
+#include "safeguard-concern-moves-private.h"
 
 #define TITLE "Record what you have seen"
 #define INDICATORS "indicators"
@@ -108,6 +109,15 @@ add_row (GArray *seen, SafeguardEntry entry, const SafeguardTopicRow *row)
   return TRUE;
 }
 
+/* An indicator keeps the meaning that it had in the council that recorded it. */
+static SafeguardThresholds *
+find_rules (SafeguardResult *result, SafeguardEvent *event)
+{
+  SafeguardThresholds *old = safeguard_moves_find_rules (result, event);
+
+  return old != NULL ? old : safeguard_policy_get_thresholds (result->context.policy, NULL);
+}
+
 GArray *
 safeguard_observed_peek (SafeguardResult *result)
 {
@@ -116,7 +126,6 @@ safeguard_observed_peek (SafeguardResult *result)
   if (seen != NULL)
     return seen;
 
-  SafeguardThresholds *thresholds = safeguard_policy_get_thresholds (result->context.policy, NULL);
   const GPtrArray *events = safeguard_history_get_events (result->context.history);
   g_autoptr (GPtrArray) ages = g_ptr_array_new ();
   SafeguardEntryOrder *order = NULL;
@@ -133,6 +142,7 @@ safeguard_observed_peek (SafeguardResult *result)
         order = safeguard_entry_order_new (result->context.history);
 
       g_autoptr (GPtrArray) ids = list_ids (events->pdata[i], INDICATORS);
+      SafeguardThresholds *thresholds = find_rules (result, events->pdata[i]);
       SafeguardEntry entry = safeguard_entry_order_find (order, events->pdata[i], INDICATORS);
 
       for (guint j = 0; j < ids->len; j++)
@@ -279,8 +289,9 @@ safeguard_observed_fill (SafeguardFactsFill *fill, SafeguardThresholds *threshol
     }
   for (guint i = 0; i < events->len; i++)
     if (is_type (events->pdata[i], SAFEGUARD_EVENT_OBSERVED)
-        && has_unknown_id (events->pdata[i], thresholds))
+        && has_unknown_id (events->pdata[i], find_rules (fill->result, events->pdata[i])))
       safeguard_facts_fill_value (fill, events->pdata[i], INDICATORS, NULL, SAFEGUARD_SAYS_YES);
+  safeguard_moves_fill (fill);
 }
 
 /* --- the suggestion */
@@ -288,8 +299,9 @@ safeguard_observed_fill (SafeguardFactsFill *fill, SafeguardThresholds *threshol
 static gboolean
 is_model (const SafeguardObservation *seen)
 {
-  return safeguard_citations_get_basis (seen->citations, SAFEGUARD_BASIS_LOCAL)
-         == SAFEGUARD_BASIS_MODEL;
+  return seen->citations != NULL
+         && safeguard_citations_get_basis (seen->citations, SAFEGUARD_BASIS_LOCAL)
+                == SAFEGUARD_BASIS_MODEL;
 }
 
 /* The highest response comes first, then the area's own, then the latest. */
@@ -336,11 +348,14 @@ safeguard_observed_suggest (SafeguardResult *result, SafeguardThresholds *thresh
           = safeguard_day_number_to_text (safeguard_entry_get_day (&seen[i].entry));
       /* Several of an area's levels can have the same response. */
       g_autoptr (SafeguardLevel) own
-          = seen[i].grade == seen->grade
-                ? safeguard_grade_make_level (thresholds, seen->grade,
-                                              seen[i].row != NULL ? seen[i].row->level : NULL,
-                                              seen[i].citations)
-                : NULL;
+          = seen[i].grade == seen->grade ? safeguard_grade_make_level (
+                thresholds, seen->grade,
+                seen[i].row != NULL
+                        && safeguard_moves_find_rules (result, seen[i].entry.event) == NULL
+                    ? seen[i].row->level
+                    : NULL,
+                seen[i].citations)
+                                         : NULL;
 
       if (level == NULL
           || (own != NULL && safeguard_level_get_number (own) > safeguard_level_get_number (level)))

@@ -5,6 +5,7 @@
 #include "safeguard-concern-steps-private.h"
 #include "safeguard-history-head-private.h"
 #include "safeguard-own-steps-private.h"
+#include "safeguard-concern-moves-private.h"
 
 /* Each assessment reads all the earlier entries, so a limit keeps long records quick. The entries
  * after it count as one change. */
@@ -256,6 +257,7 @@ read_earlier (Reader *self, SafeguardResult *result, guint n, SafeguardEntry ent
 
   safeguard_summary_parts_init (&parts);
   parts.is_past = SAFEGUARD_RULING (result)->is_past;
+  safeguard_moves_share (result, earlier);
   safeguard_concern_assess (earlier, safeguard_result_get_concern (result)->thresholds);
   safeguard_level_ruling_summarise (SAFEGUARD_RULING (safeguard_result_get_concern (earlier)),
                                     &parts);

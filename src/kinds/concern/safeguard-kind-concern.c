@@ -4,6 +4,7 @@
 
 #include <string.h>
 
+#include "safeguard-clock-private.h"
 #include "safeguard-concern-advice-private.h"
 #include "safeguard-concern-case-private.h"
 #include "safeguard-concern-judgement-private.h"
@@ -12,6 +13,7 @@
 #include "safeguard-note-review-private.h"
 #include "safeguard-result-private.h"
 #include "safeguard-text-danger-private.h"
+#include "safeguard-concern-moves-private.h"
 
 static gboolean
 is_judgement (const char *type)
@@ -36,8 +38,19 @@ describe (const SafeguardContext *context, const char *type, GError **error)
   if (g_str_equal (type, SAFEGUARD_EVENT_REFERRAL_DETAILS))
     return safeguard_referral_details_describe ();
 
-  return is_judgement (type) ? safeguard_judgement_event_describe (thresholds)
-                             : safeguard_timescale_event_describe (thresholds, type, error);
+  if (g_str_equal (type, SAFEGUARD_EVENT_IMPORTED))
+    return safeguard_imported_describe (NULL);
+  if (g_str_equal (type, SAFEGUARD_EVENT_TRANSFERRED))
+    return safeguard_transfer_describe ();
+  if (is_judgement (type))
+    return safeguard_judgement_event_describe (thresholds);
+
+  SafeguardFields *fields = safeguard_timescale_event_describe (thresholds, type, error);
+
+  if (fields == NULL && (fields = safeguard_moves_describe (context, type)) != NULL)
+    g_clear_error (error);
+
+  return fields;
 }
 
 static gboolean
@@ -60,6 +73,8 @@ check (const SafeguardContext *context,
        SafeguardEvent *replaced,
        GError **error)
 {
+  if (safeguard_event_is_of_type (event != NULL ? event : replaced, SAFEGUARD_EVENT_TRANSFERRED))
+    return safeguard_transfer_check (context, event, replaced, error);
   if (event != NULL
       && g_str_equal (safeguard_event_get_event_type (event), SAFEGUARD_EVENT_OBSERVED))
     return safeguard_observed_check (event, safeguard_policy_get_thresholds (context->policy, NULL),
@@ -81,6 +96,7 @@ apply (SafeguardResult *result, SafeguardConcern *concern, SafeguardEvent *event
 
   if (safeguard_is_case_event (type) || g_str_equal (type, SAFEGUARD_EVENT_OBSERVED)
       || g_str_equal (type, SAFEGUARD_EVENT_REFERRAL_DETAILS)
+      || g_str_equal (type, SAFEGUARD_EVENT_TRANSFERRED)
       || safeguard_concern_case_owns_event (concern->thresholds, type))
     return;
 
@@ -92,7 +108,12 @@ apply (SafeguardResult *result, SafeguardConcern *concern, SafeguardEvent *event
   if (is_judgement (type) ? safeguard_judgement_event_apply (event, concern, &failure)
                           : safeguard_record_append (SAFEGUARD_RECORD (concern), plain, &failure))
     return;
-  safeguard_result_skip_event (result, event, &failure);
+
+  SafeguardThresholds *old = safeguard_moves_find_rules (result, event);
+
+  if (!safeguard_moves_have_type (result, type)
+      && (old == NULL || !safeguard_thresholds_is_sign (old, type)))
+    safeguard_result_skip_event (result, event, &failure);
 }
 
 typedef struct
@@ -138,6 +159,7 @@ safeguard_concern_assess (SafeguardResult *result, SafeguardThresholds *threshol
     }
   safeguard_concern_case_follow (result, concern);
   safeguard_concern_find_patterns (result, concern);
+  safeguard_moves_add_observations (result);
 
   g_autoptr (SafeguardLevel) suggested = safeguard_observed_suggest (result, thresholds);
   Decisions decisions = {safeguard_case_events_peek_episodes (result), judgements};
@@ -173,10 +195,50 @@ evaluate (const SafeguardContext *context, SafeguardResult *result, GError **err
 
   if (thresholds == NULL)
     return FALSE;
+  safeguard_imported_read (result, NULL);
+  safeguard_moves_read (result);
   safeguard_concern_assess (result, thresholds);
   safeguard_concern_case_add_clocks (result, safeguard_concern_peek_assessed (result));
 
   return TRUE;
+}
+
+/* One item can answer several reports, so every report must come before the imported stage. */
+static gboolean
+follows_all_reports (SafeguardResult *result, SafeguardEvent *event)
+{
+  const SafeguardEpisodes *episodes = safeguard_case_events_peek_episodes (result);
+  g_autoptr (GPtrArray) entries = safeguard_episodes_list_entries (episodes);
+  SafeguardEntry start = safeguard_episodes_find_entry (episodes, event);
+
+  for (guint i = 0; i < entries->len; i++)
+    {
+      const SafeguardEntry *entry = &((const SafeguardFactEntry *)entries->pdata[i])->entry;
+
+      if (entry->number > start.number && !safeguard_entry_is_dated_before (&start, entry))
+        return FALSE;
+    }
+
+  return safeguard_episodes_are_covered (episodes, event, SAFEGUARD_NO_FACT);
+}
+
+static void
+end_imported_advice (SafeguardPlan *plan)
+{
+  if (plan->answer.danger || safeguard_imported_find (plan->result, NULL) == NULL)
+    return;
+  for (guint i = 0; i < plan->items->len; i++)
+    {
+      const SafeguardItemParts *item = safeguard_checklist_item_peek_parts (plan->items->pdata[i]);
+      g_autofree char *rule = g_strndup (item->id, strcspn (item->id, "@"));
+      SafeguardEvent *start = safeguard_item_parts_is_open (item) && item->due == 0
+                                  ? safeguard_imported_find (plan->result, rule)
+                                  : NULL;
+
+      if (start != NULL && (item->clock == NULL || item->clock->started.day == 0)
+          && follows_all_reports (plan->result, start))
+        safeguard_imported_end_item (plan->items->pdata[i], start);
+    }
 }
 
 static void
@@ -194,6 +256,8 @@ propose (const SafeguardContext *context, SafeguardResult *result, SafeguardPlan
   safeguard_concern_case_add_items (plan);
   if (has_advice)
     safeguard_concern_advice_add_items (plan);
+  end_imported_advice (plan);
+  safeguard_moves_add_items (plan);
   safeguard_observed_add_items (plan);
   safeguard_concern_add_review_items (plan);
   safeguard_text_danger_propose (context, plan, SAFEGUARD_EVENT_FACTS);

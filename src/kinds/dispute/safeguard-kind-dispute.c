@@ -13,6 +13,7 @@
 #include "safeguard-dispute-progress-private.h"
 #include "safeguard-document-write-private.h"
 #include "safeguard-event-fields-private.h"
+#include "safeguard-imported-private.h"
 #include "safeguard-list-private.h"
 #include "safeguard-note-private.h"
 #include "safeguard-phrase-private.h"
@@ -324,6 +325,8 @@ describe (const SafeguardContext *context, const char *type, GError **error)
   SafeguardProceeding *proceeding = SAFEGUARD_PROCEEDING (dispute);
   const SafeguardActRule *act = safeguard_acts_find (proceeding->procedure, type);
 
+  if (g_str_equal (type, SAFEGUARD_EVENT_IMPORTED))
+    return safeguard_imported_describe (proceeding->procedure);
   if (act == NULL)
     {
       safeguard_acts_reject (proceeding->procedure, type, error);
@@ -477,11 +480,14 @@ evaluate (const SafeguardContext *context, SafeguardResult *result, GError **err
     return TRUE;
 
   g_autoptr (SafeguardDispute) dispute = new_dispute (context, result, error);
-  g_autoptr (GPtrArray) texts = g_ptr_array_new ();
-  g_autoptr (GHashTable) unanswered = safeguard_text_danger_find_unanswered (context);
 
   if (dispute == NULL)
     return FALSE;
+  safeguard_imported_read (result, SAFEGUARD_PROCEEDING (dispute)->procedure);
+
+  g_autoptr (GPtrArray) texts = g_ptr_array_new ();
+  g_autoptr (GHashTable) unanswered = safeguard_text_danger_find_unanswered (context);
+
   for (guint i = 0; i < events->len; i++)
     {
       guint n_before = texts->len;
@@ -582,6 +588,7 @@ propose (const SafeguardContext *context, SafeguardResult *result, SafeguardPlan
   safeguard_dispute_add_risks (log, plan);
   warn_of_unused_events (log, plan);
   safeguard_dispute_add_process (log, plan);
+  safeguard_imported_end_stages (plan, ruling);
   safeguard_dispute_use_advice (log, plan);
   safeguard_text_danger_propose (context, plan, IMMEDIATE_RISK_ENDED);
 }

@@ -12,6 +12,7 @@
 #include "safeguard-checklist-item-private.h"
 #include "safeguard-clock-private.h"
 #include "safeguard-dispute-extras-private.h"
+#include "safeguard-imported-private.h"
 #include "safeguard-list-private.h"
 #include "safeguard-local-events-private.h"
 #include "safeguard-rapid-review-private.h"
@@ -129,6 +130,8 @@ describe (const SafeguardContext *context, const char *type, GError **error)
     return safeguard_children_describe (context, type);
   if (strcmp (type, SAFEGUARD_EVENT_COUNCIL_INVOLVED) == 0)
     return safeguard_councils_describe ();
+  if (strcmp (type, SAFEGUARD_EVENT_IMPORTED) == 0 && reviews->procedure != NULL)
+    return safeguard_imported_describe (reviews->procedure);
   if (strcmp (type, SAFEGUARD_EVENT_VOTE) == 0)
     return safeguard_vote_event_describe (context, error);
 
@@ -294,6 +297,8 @@ evaluate (const SafeguardContext *context, SafeguardResult *result, GError **err
 
   if (reviews == NULL)
     return FALSE;
+  if (reviews->procedure != NULL)
+    safeguard_imported_read (result, reviews->procedure);
 
   g_autoptr (GPtrArray) events = safeguard_local_events_leave_out (context, reviews->procedure);
   g_autoptr (SafeguardIncident) incident = safeguard_incident_new (reviews);
@@ -502,6 +507,7 @@ propose (const SafeguardContext *context, SafeguardResult *result, SafeguardPlan
   SafeguardSummaryParts *parts = &plan->answer;
 
   safeguard_incident_fill_plan (plan);
+  safeguard_imported_end_stages (plan, safeguard_result_get_review (result));
   warn_of_impossible_dates (context, parts);
   warn_of_unused_events (result, plan);
   explain_danger (result, parts);

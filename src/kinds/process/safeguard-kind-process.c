@@ -3,6 +3,7 @@
 #include "safeguard-act-keys-private.h"
 #include "safeguard-actions-private.h"
 #include "safeguard-acts-private.h"
+#include "safeguard-imported-private.h"
 #include "safeguard-list-private.h"
 #include "safeguard-policy-processes-private.h"
 #include "safeguard-text-danger-private.h"
@@ -160,6 +161,8 @@ describe_allowed (const SafeguardContext *context, const char *type, GError **er
 
   if (act != NULL)
     return safeguard_acts_describe (process.procedure, act);
+  if (g_str_equal (type, SAFEGUARD_EVENT_IMPORTED))
+    return safeguard_imported_describe (process.procedure);
   if (g_str_equal (type, SAFEGUARD_EVENT_VOTE)
       && safeguard_workstreams_find_vote (process.governance,
                                           safeguard_procedure_get_id (process.procedure))
@@ -304,6 +307,7 @@ evaluate (const SafeguardContext *context, SafeguardResult *result, GError **err
     safeguard_result_skip_event (result, opened, &problem);
   if (process.work == NULL)
     return TRUE;
+  safeguard_imported_read (result, process.procedure);
 
   g_autoptr (SafeguardVoteRuling) vote = find_vote (&process, result);
   g_autoptr (GDateTime) at = safeguard_moment_to_date_time (&context->at);
@@ -561,6 +565,7 @@ propose (const SafeguardContext *context, SafeguardResult *result, SafeguardPlan
   else if (events->len > 0)
     safeguard_summary_add_notice (
         &plan->answer, "No steps are counted, because 'opened' is missing or has a later date.");
+  safeguard_imported_end_stages (plan, peek_ruling (result));
   propose_danger (context, plan);
   safeguard_text_danger_propose (context, plan, RISK_ENDED);
 }

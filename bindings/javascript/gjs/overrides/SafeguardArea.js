@@ -186,6 +186,9 @@ function adaptArea({Area, Arrangements, Catalogue}) {
     replace(Arrangements.prototype, 'may');
     replace(Arrangements.prototype, 'search');
     replace(Area.prototype, 'create', (create, kind, id) => create(kind, id ?? null));
+    replace(Area.prototype, 'import_record', (make, kind, events, id) =>
+        make(kind, typeof events === 'string' ? wholeText('events', events) : toJson(events), id ?? null));
+    replace(Area.prototype, 'transfer', (transfer, record, fields) => transfer(record, pack(fields)));
     replace(Area.prototype, 'find_policy', (find, on) => find(on ?? null));
     replace(Area.prototype, 'load', (load, stored, kind) =>
         load(typeof stored === 'string' ? wholeText('json', stored) : toJson(stored), kind ?? null));

@@ -206,11 +206,21 @@ def _adapt_area(klass: Any) -> None:
     def load(self: Any, json: Any, kind: Optional[str] = None) -> Any:
         return load_text(self, _stored_text(json), kind)
 
+    def import_record(self: Any, kind: str, events: Any, id: Optional[str] = None) -> Any:
+        text = events if isinstance(events, str) else json.dumps(values.payload('events', list(events)))
+        return import_text(self, kind, _whole_text('events', text), id)
+
+    def transfer(self: Any, record: Any, fields: Fields = None, /, **named: Any) -> Any:
+        return transfer_variant(self, record, _pack(fields, named))
+
+    import_text, transfer_variant = klass.import_record, klass.transfer
+    _replace(klass, import_record)
+    _replace(klass, transfer)
     open_plain = klass.open
     _replace(klass, load)
     klass.open = staticmethod(_with_path(open, reads_files=True))
     klass.open_full = staticmethod(_with_path(klass.open_full, reads_files=True))
-    for name in ('arrangements', 'create', 'load', 'find_policy'):
+    for name in ('arrangements', 'create', 'load', 'find_policy', 'import_record', 'transfer'):
         setattr(klass, name, _with_path(getattr(klass, name)))
     klass.__reduce_ex__ = _reduce_area
 

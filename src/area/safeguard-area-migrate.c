@@ -1,0 +1,111 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Creates a record from another system's events, with the checks that adding them would make. */
+#include "safeguard-area-transfer-private.h"
+
+#include "safeguard-area-import-private.h"
+#include "safeguard-document-write-private.h"
+#include "safeguard-error-danger-private.h"
+#include "safeguard-event-draft-private.h"
+#include "safeguard-event-fields-private.h"
+
+gboolean
+safeguard_import_require_date (const SafeguardNode *fields, GError **error)
+{
+  const SafeguardNode *at = safeguard_node_get (fields, "at");
+
+  return (at != NULL && !safeguard_value_is_empty (at))
+         || safeguard_field_error_with_remedy (
+             error, SAFEGUARD_ERROR_MISSING_KEY, "at",
+             "Give the date when the event happened or the stage began.",
+             "an imported event needs a date");
+}
+
+static gboolean
+add_event (SafeguardAreaRecord *self,
+           const SafeguardNode *event,
+           SafeguardMoment now,
+           GError **error)
+{
+  SafeguardEventChange change = {.now = now};
+  gint64 instant = now.instant;
+  const char *text;
+
+  if (event->kind != SAFEGUARD_NODE_MAP)
+    return safeguard_field_error (error, SAFEGUARD_ERROR_WRONG_TYPE, NULL, NULL,
+                                  "an event must be an object");
+  if (!safeguard_stored_get_string (event, "type", TRUE, &change.type, error)
+      || !safeguard_stored_get_string (event, "recorded", FALSE, &text, error)
+      || !safeguard_import_require_date (event, error))
+    return FALSE;
+  if (text != NULL && *text != '\0'
+      && (!safeguard_instant_parse (text, &instant, NULL)
+          || safeguard_moment_from_instant (instant).day > now.day))
+    return safeguard_field_error (error, SAFEGUARD_ERROR_IMPOSSIBLE_DATE, "recorded", NULL,
+                                  "the value must be a date or time in the past");
+
+  g_autoptr (GDateTime) recorded = safeguard_recorded_new (MIN (instant, now.instant));
+  g_autoptr (SafeguardDocument) fields = safeguard_document_copy_except (
+      "fields", event, (const char *const[]){"type", "recorded", NULL});
+
+  change.recorded = recorded;
+  change.fields = safeguard_document_get_root (fields);
+
+  return safeguard_area_record_change (self, &change, error) != NULL;
+}
+
+gboolean
+safeguard_area_record_add_all (SafeguardAreaRecord *self,
+                               const SafeguardNode *events,
+                               GError **error)
+{
+  SafeguardMoment now = safeguard_area_get_now (self->area);
+
+  if (events == NULL || events->kind != SAFEGUARD_NODE_LIST)
+    return safeguard_field_error (error, SAFEGUARD_ERROR_WRONG_TYPE, "events", NULL,
+                                  "the events must be a list");
+  SAFEGUARD_NODE_FOREACH (event, events)
+    if (!add_event (self, event, now, error))
+      return safeguard_error_place_event (error, SAFEGUARD_RECORD (self)->events->len);
+
+  return TRUE;
+}
+
+/**
+ * safeguard_area_import_record:
+ * @self: an area
+ * @kind: the kind of record, as for [method@Area.create]
+ * @events: a JSON array of events, oldest first. Each has `type`, `at` and its other fields
+ * @id: (nullable): your reference for the record, or %NULL for a random one
+ * @error: return location for an error
+ *
+ * Creates a record from another system's events. An event can have `recorded`, the time when it was
+ * first entered. If the history before a stage is missing, include the event `imported`.
+ *
+ * Errors: %SAFEGUARD_ERROR_MISSING_KEY if an event has no date; those of [method@Area.create] and
+ * [method@AreaRecord.add]. The error gives the position of the event.
+ *
+ * Returns: (transfer full): the record
+ *
+ * Since: 1.4
+ */
+SafeguardAreaRecord *
+safeguard_area_import_record (
+    SafeguardArea *self, const char *kind, const char *events, const char *id, GError **error)
+{
+  g_return_val_if_fail (SAFEGUARD_IS_AREA (self) && safeguard_area_peek_catalogue (self) != NULL,
+                        NULL);
+  g_return_val_if_fail (kind != NULL && events != NULL, NULL);
+  g_return_val_if_fail (error == NULL || *error == NULL, NULL);
+
+  g_autoptr (SafeguardAreaRecord) record = safeguard_area_create (self, kind, id, error);
+  g_autoptr (SafeguardDocument) read
+      = record != NULL ? safeguard_document_read_record ("record", events, strlen (events), error)
+                       : NULL;
+
+  if (read != NULL
+      && safeguard_area_record_add_all (record, safeguard_document_get_root (read), error))
+    return g_steal_pointer (&record);
+  safeguard_error_add_record_danger (error, self, events);
+
+  return NULL;
+}

@@ -1,0 +1,37 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#pragma once
+
+#include "safeguard-area-record-private.h"
+
+/* Records that come from another council or another system. */
+
+#define SAFEGUARD_EVENT_TRANSFERRED "transferred"
+#define SAFEGUARD_EVENT_IMPORTED "imported"
+#define SAFEGUARD_MAX_TRANSFERS 50
+
+gboolean safeguard_event_is_of_type (SafeguardEvent *event, const char *type);
+/* As safeguard_area_transfer(). @fields is a map, or NULL. */
+SafeguardAreaRecord *safeguard_area_transfer_node (SafeguardArea *self,
+                                                   SafeguardAreaRecord *record,
+                                                   const SafeguardNode *fields,
+                                                   GError **error);
+/* (transfer full) */
+SafeguardFields *safeguard_transfer_describe (void);
+/* Checks a change to an event "transferred". The arguments are those of a kind's check(). */
+gboolean safeguard_transfer_check (const SafeguardContext *context,
+                                   SafeguardEvent *event,
+                                   SafeguardEvent *replaced,
+                                   GError **error);
+/* The council that had @record at @at, as known at @known, or when @entry was added. @at and @entry
+ * may be NULL. Returns @current if the packs lack that council. (transfer full) */
+SafeguardArea *safeguard_transfer_find_area (SafeguardAreaRecord *record,
+                                             SafeguardArea *current,
+                                             const SafeguardMoment *at,
+                                             gint64 known,
+                                             SafeguardEvent *entry);
+/* Adds the list @events to a new record, as safeguard_area_import_record() does. */
+gboolean safeguard_area_record_add_all (SafeguardAreaRecord *self,
+                                        const SafeguardNode *events,
+                                        GError **error);
+/* Fails unless @fields, which may be NULL, has a value for "at". */
+gboolean safeguard_import_require_date (const SafeguardNode *fields, GError **error);

@@ -1,0 +1,256 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Moves a child's record to another council. */
+#include "safeguard-area-transfer-private.h"
+
+#include "safeguard-area-import-private.h"
+#include "safeguard-area-partnership-private.h"
+#include "safeguard-area-request-private.h"
+#include "safeguard-document-write-private.h"
+#include "safeguard-error-danger-private.h"
+#include "safeguard-event-draft-private.h"
+#include "safeguard-event-fields-private.h"
+#include "safeguard-variant-fields-private.h"
+
+gboolean
+safeguard_event_is_of_type (SafeguardEvent *event, const char *type)
+{
+  return g_str_equal (safeguard_event_get_event_type (event), type);
+}
+
+SafeguardFields *
+safeguard_transfer_describe (void)
+{
+  SafeguardFields *fields
+      = safeguard_fields_new (SAFEGUARD_EVENT_TRANSFERRED, "Transferred to another council");
+
+  safeguard_fields_add (fields, "from", "Previous council", SAFEGUARD_FIELD_ANY);
+  safeguard_fields_add (fields, "to", "New council", SAFEGUARD_FIELD_ANY);
+  safeguard_fields_add (fields, "reason", "Reason", SAFEGUARD_FIELD_TEXT);
+
+  return fields;
+}
+
+static gboolean
+check_date (const SafeguardContext *context,
+            SafeguardEvent *event,
+            SafeguardEvent *replaced,
+            GError **error)
+{
+  const GPtrArray *events = safeguard_history_get_events (context->history);
+  const SafeguardMoment *at = safeguard_event_peek_moment (event);
+  gboolean is_in_order = safeguard_moment_compare (at, &context->at) <= 0;
+  int side = 1, n = 0;
+
+  for (guint i = 0; i < events->len; i++)
+    if (events->pdata[i] == replaced)
+      side = -1;
+    else if (safeguard_event_is_of_type (events->pdata[i], SAFEGUARD_EVENT_TRANSFERRED))
+      {
+        is_in_order
+            &= side * safeguard_moment_compare (at, safeguard_event_peek_moment (events->pdata[i]))
+               >= 0;
+        n++;
+      }
+  if (n >= SAFEGUARD_MAX_TRANSFERS)
+    return safeguard_field_error (error, SAFEGUARD_ERROR_TOO_LARGE, NULL, NULL,
+                                  "a record can be transferred at most %d times",
+                                  SAFEGUARD_MAX_TRANSFERS);
+
+  return is_in_order
+         || safeguard_field_error_with_remedy (
+             error, SAFEGUARD_ERROR_WRONG_VALUE, "at",
+             "Give the date when the new council was notified.",
+             "transfers must be in date order, and cannot be in the future");
+}
+
+static gboolean
+keeps_field (SafeguardEvent *event, SafeguardEvent *replaced, const char *name)
+{
+  return g_strcmp0 (safeguard_event_peek_particular (event, name),
+                    safeguard_event_peek_particular (replaced, name))
+         == 0;
+}
+
+gboolean
+safeguard_transfer_check (const SafeguardContext *context,
+                          SafeguardEvent *event,
+                          SafeguardEvent *replaced,
+                          GError **error)
+{
+  if (event != NULL && replaced != NULL && keeps_field (event, replaced, "from")
+      && keeps_field (event, replaced, "to"))
+    return check_date (context, event, replaced, error);
+
+  return safeguard_field_error_with_remedy (
+      error, SAFEGUARD_ERROR_WRONG_VALUE, "type",
+      "Use transfer() to move the record, or to move it back.",
+      "only a transfer can change a record's council");
+}
+
+SafeguardArea *
+safeguard_transfer_find_area (SafeguardAreaRecord *record,
+                              SafeguardArea *current,
+                              const SafeguardMoment *at,
+                              gint64 known,
+                              SafeguardEvent *entry)
+{
+  SAFEGUARD_HOLD_RECORD (record);
+  const GPtrArray *stored = SAFEGUARD_RECORD (record)->events;
+  gboolean follows_entry = FALSE;
+  const char *name = NULL;
+
+  for (guint i = 0; name == NULL && i < stored->len; i++)
+    {
+      SafeguardEvent *event = stored->pdata[i];
+      const char *id = safeguard_event_get_id (event);
+
+      follows_entry |= entry != NULL && g_str_equal (id, safeguard_event_get_id (entry));
+      if (!safeguard_event_is_of_type (event, SAFEGUARD_EVENT_TRANSFERRED)
+          || safeguard_event_peek_particular (event, SAFEGUARD_FIELD_CORRECTS) != NULL)
+        continue;
+
+      SafeguardEvent *corrected
+          = safeguard_history_find (safeguard_area_record_peek_history (record), id);
+
+      if (corrected != NULL && safeguard_event_peek_recorded (corrected) <= known)
+        event = corrected;
+      if (follows_entry || safeguard_event_peek_recorded (event) > known
+          || (at != NULL && safeguard_moment_compare (safeguard_event_peek_moment (event), at) > 0))
+        name = safeguard_event_peek_particular (event, "from");
+    }
+
+  SafeguardArea *area = name != NULL && !safeguard_area_has_one_policy (current)
+                            ? safeguard_area_open_other (current, name, NULL)
+                            : NULL;
+
+  return area != NULL ? area : g_object_ref (current);
+}
+
+typedef struct
+{
+  SafeguardArea *from, *to;
+  const SafeguardNode *fields;
+} Transfer;
+
+static void
+write_fields (gpointer transfer, SafeguardJson *json)
+{
+  const Transfer *self = transfer;
+
+  safeguard_json_begin_object (json);
+  safeguard_json_add_text (json, "from", safeguard_area_get_id (self->from));
+  safeguard_json_add_text (json, "to", safeguard_area_get_id (self->to));
+  if (self->fields != NULL)
+    SAFEGUARD_NODE_FOREACH (field, self->fields)
+      {
+        safeguard_json_set_name (json, field->key);
+        safeguard_field_write_value (field, json);
+      }
+  safeguard_json_end_object (json);
+}
+
+static gboolean
+check_request (SafeguardArea *area,
+               SafeguardAreaRecord *record,
+               const SafeguardNode *fields,
+               GError **error)
+{
+  if (!g_str_equal (record->kind->name, "concern"))
+    return safeguard_field_error_with_remedy (
+        error, SAFEGUARD_ERROR_UNKNOWN_KIND, "kind",
+        g_str_equal (record->kind->name, "incident") ? "Add the event 'council-involved' instead."
+                                                     : "Create a new record in the other area.",
+        "only a concern can be transferred. This %s stays with its own partnership",
+        record->kind->name);
+  if (g_str_equal (safeguard_area_get_id (area), safeguard_area_get_id (record->area)))
+    return safeguard_field_error_with_remedy (
+        error, SAFEGUARD_ERROR_WRONG_VALUE, "area", "Use the area that the child has moved to.",
+        "the record already belongs to '%s'", safeguard_area_get_id (area));
+  for (const char *const *name = (const char *const[]){"from", "to", "id", NULL}; *name != NULL;
+       name++)
+    if (safeguard_node_get (fields, *name) != NULL)
+      return safeguard_field_error_with_remedy (error, SAFEGUARD_ERROR_UNKNOWN_KEY, *name,
+                                                "Leave it out.", "the transfer sets this field");
+
+  return safeguard_area_record_check_room (record, error);
+}
+
+SafeguardAreaRecord *
+safeguard_area_transfer_node (SafeguardArea *self,
+                              SafeguardAreaRecord *record,
+                              const SafeguardNode *fields,
+                              GError **error)
+{
+  SAFEGUARD_HOLD_RECORD (record);
+  g_autoptr (SafeguardDocument) all
+      = check_request (self, record, fields, error) ? safeguard_document_write (
+            "fields", write_fields, &(Transfer){record->area, self, fields}, error)
+                                                    : NULL;
+
+  if (all == NULL)
+    return NULL;
+
+  SafeguardContext context = {.area = self,
+                              .at = safeguard_area_get_now (self),
+                              .history = safeguard_area_record_peek_history (record)};
+  SafeguardEventChange change = {.fields = safeguard_document_get_root (all), .now = context.at};
+  g_autoptr (SafeguardFields) table = safeguard_transfer_describe ();
+  g_autofree char *id = safeguard_area_record_make_event_id (record);
+  g_autoptr (SafeguardEvent) event
+      = safeguard_event_draft (NULL, &context, table, &change, NULL, id, error);
+
+  if (event == NULL || !check_date (&context, event, NULL, error))
+    return NULL;
+
+  SafeguardAreaRecord *moved = safeguard_area_record_new (self, record->kind, record->id);
+
+  moved->extras = record->extras != NULL ? safeguard_document_ref (record->extras) : NULL;
+  for (guint i = 0; i < SAFEGUARD_RECORD (record)->events->len; i++)
+    safeguard_record_store (SAFEGUARD_RECORD (moved), SAFEGUARD_RECORD (record)->events->pdata[i]);
+  safeguard_record_store (SAFEGUARD_RECORD (moved), event);
+
+  return moved;
+}
+
+/**
+ * safeguard_area_transfer:
+ * @self: the area that the child has moved to
+ * @record: a concern from another area, which does not change
+ * @fields: (nullable): `at`, `by`, `reason`, `recorded-by` and your own fields, as an `a{sv}`. A
+ *   floating reference is consumed
+ * @error: return location for an error
+ *
+ * Copies a record to this area, and adds the event `transferred`. `at` is when this council was
+ * notified, and the default is now. Earlier events keep their old rules and due dates, and the
+ * duties on moving in begin.
+ *
+ * Errors: %SAFEGUARD_ERROR_UNKNOWN_KIND unless @record is a concern; %SAFEGUARD_ERROR_WRONG_VALUE
+ * if it is already in this area, or if `at` is in the future or before its last transfer.
+ *
+ * Returns: (transfer full): the record in this area
+ *
+ * Since: 1.4
+ */
+SafeguardAreaRecord *
+safeguard_area_transfer (SafeguardArea *self,
+                         SafeguardAreaRecord *record,
+                         GVariant *fields,
+                         GError **error)
+{
+  g_return_val_if_fail (SAFEGUARD_IS_AREA (self) && safeguard_area_peek_catalogue (self) != NULL,
+                        NULL);
+  g_return_val_if_fail (SAFEGUARD_IS_AREA_RECORD (record) && record->kind != NULL, NULL);
+  g_return_val_if_fail (error == NULL || *error == NULL, NULL);
+
+  g_autoptr (GVariant) owned = fields != NULL ? g_variant_ref_sink (fields) : NULL;
+  g_autoptr (SafeguardDocument) read = safeguard_fields_read_variant (owned, error);
+  SafeguardAreaRecord *moved
+      = read != NULL
+            ? safeguard_area_transfer_node (self, record, safeguard_document_get_root (read), error)
+            : NULL;
+
+  if (moved == NULL)
+    safeguard_error_add_event_danger (error, self, NULL, owned, read);
+
+  return moved;
+}

@@ -1,0 +1,22 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#pragma once
+
+#include "safeguard-acts-private.h"
+#include "safeguard-area-transfer-private.h"
+#include "safeguard-plan-private.h"
+
+/* The event "imported". Wherever @procedure is NULL, the stages are those of a concern. */
+
+/* (transfer full) */
+SafeguardFields *safeguard_imported_describe (const SafeguardProcedure *procedure);
+/* Replaces each "imported" in the result's history with the event that begins its stage. */
+void safeguard_imported_read (SafeguardResult *result, const SafeguardProcedure *procedure);
+/* The event that began the latest imported stage, or NULL. With a concern's @step, the stage must
+ * come after that step. */
+SafeguardEvent *safeguard_imported_find (SafeguardResult *result, const char *step);
+/* Marks @item as not recorded, unless it was done or another event ended it. */
+void safeguard_imported_end_item (SafeguardChecklistItem *item, SafeguardEvent *start);
+/* Does that for the items of a procedure's earlier stages. @part is its ruling, or NULL. */
+void safeguard_imported_end_stages (SafeguardPlan *plan, gconstpointer part);
+/* A copy of @event with another type. @to is for an escalation, or NULL. (transfer full) */
+SafeguardEvent *safeguard_event_retype (SafeguardEvent *event, const char *type, const char *to);

@@ -1,0 +1,172 @@
+# SPDX-License-Identifier: LGPL-2.1-or-later
+"""Records that are transferred from another council, or imported from another system."""
+import random
+import unittest
+from datetime import date
+
+import safeguard
+from history import HERE, OPEN, SETTINGS
+from user import walk
+
+NOW = '2026-12-22T12:00'
+RUTLAND, LEEDS, KENT, STOCKPORT = (safeguard.Area.open(name, now=NOW, packs=HERE / 'moving.yaml')
+                                   for name in ('rutland', 'leeds', 'kent', 'stockport'))
+ACTIONS = ('none', 'record', 'early-help', 'child-in-need', 'refer-today', 'refer-now', 'emergency')
+ON_PLAN = 'abuse 09-01, referral-received 09-02, imported 11-02 stage=child-protection-plan'
+
+
+def make(script, area=LEEDS, kind='concern'):
+    return area.import_record(kind, [{'type': act, 'at': f'2026-{day}', **dict(one.split('=') for one in fields)}
+                                     for act, day, *fields in map(str.split, script.split(','))])
+
+
+def due(record):
+    return {clock.id: str(clock.due) for clock in record.evaluate().due}
+
+
+def states(record):
+    return {item.id.split('@')[0]: str(item.state) for item in record.evaluate().checklist}
+
+
+def response(record):
+    return ACTIONS.index(str(record.evaluate().summary.action))
+
+
+class Case(unittest.TestCase):
+    def rejects(self, code, call, *values, **named):
+        with self.assertRaises(safeguard.Error) as caught:
+            call(*values, **named)
+        self.assertEqual(caught.exception.code, code)
+        return caught.exception
+
+
+class Transfer(Case):
+    def test_a_plan_needs_a_conference_and_keeps_its_review(self):
+        for departure in ('', ', transferred-out 12-01'):
+            moved = KENT.transfer(make('initial-conference-held 11-02' + departure), at='2026-12-01')
+            moved = KENT.load(moved.to_json())
+            self.assertEqual(due(moved)['transfer-in-conference'], '2026-12-22')
+            self.assertEqual(due(moved)['first-review-conference'], '2027-02-02')
+            moved.add('initial-conference-held')
+            self.assertNotIn('transfer-in-conference', due(moved))
+
+    def test_an_assessment_goes_on(self):
+        moved = KENT.transfer(make('referral-received 12-02, transferred-out 12-10'))
+        self.assertEqual(due(moved)['assessment'], '2027-02-08')
+        self.assertNotIn('transfer-in-conference', due(moved))
+        self.assertEqual(states(moved)['take-over'], 'due')
+
+    def test_timescales_are_those_of_the_council_where_they_began(self):
+        moved = KENT.transfer(make('referral-received 12-01', RUTLAND))
+        for record in (moved, LEEDS.transfer(moved), RUTLAND.transfer(moved)):
+            self.assertEqual((due(record)['assessment'], due(record)['family-seen']), ('2026-12-15', '2026-12-04'))
+            record.add('family-seen')
+            self.assertEqual(states(record)['family-seen'], 'done')
+        record = make('neglect 12-01, referral-received 12-01', KENT)
+        self.assertEqual(due(RUTLAND.transfer(record)), due(record))
+
+    def test_a_local_indicator_counts_until_it_is_retracted(self):
+        moved = KENT.transfer(make('observed 12-01 indicators=home/cold', RUTLAND))
+        moved.correct('e1', 'Wrong date', at='2026-12-02', indicators=['home/cold'])
+        self.assertEqual(moved.evaluate().summary.action, 'child-in-need')
+        moved.retract('e1', 'Wrong child')
+        self.assertLess(response(moved), ACTIONS.index('early-help'))
+
+    def test_no_local_fact_gets_a_lower_response(self):
+        facts = STOCKPORT.create('concern').describe('facts')['properties']
+        own = sorted(facts.keys() - KENT.create('concern').describe('facts')['properties'].keys())
+        self.assertTrue(own)
+        for fact in own:
+            if {'enum': ['yes'], 'title': 'Yes'} in facts[fact].get('oneOf', ()):
+                record = make(f'facts 12-21 {fact}=yes', STOCKPORT)
+                self.assertGreaterEqual(response(KENT.transfer(record)), response(record), fact)
+
+    def test_results_before_the_move_do_not_change(self):
+        record = make('neglect 12-01 recorded=2026-12-01')
+        moved = RUTLAND.transfer(KENT.transfer(record, at='2026-12-10'))
+        for when in ({'at': '2026-12-09'}, {'known': '2026-12-15'}):
+            self.assertEqual(str(moved.evaluate(**when).summary), str(record.evaluate(**when).summary))
+
+    def test_a_closed_case_stays_closed_until_a_new_report(self):
+        moved = KENT.transfer(make('referral-received 12-01, no-further-action 12-02'))
+        self.assertEqual(moved.evaluate().status, 'closed')
+        moved.add('abuse')
+        self.assertEqual(moved.evaluate().status, 'open')
+
+    def test_errors(self):
+        moved = KENT.transfer(make('neglect 12-01'), at='2026-12-10')
+        self.rejects('unknown-kind', KENT.transfer, LEEDS.create('incident'))
+        self.rejects('wrong-value', KENT.transfer, moved)
+        self.rejects('wrong-value', LEEDS.transfer, moved, at='2026-12-09')
+        self.rejects('wrong-value', LEEDS.transfer, moved, at='2026-12-23')
+        self.rejects('wrong-value', moved.retract, 'e2', 'Mistake')
+        self.rejects('wrong-value', moved.correct, 'e2', 'Mistake', to='devon')
+        self.rejects('wrong-value', moved.add, 'transferred')
+
+    def test_random_cases_keep_their_response_and_dates(self):
+        for seed, setting in enumerate(one for one in SETTINGS if one.first_day.year == 2026):
+            history = walk(setting, 'concern', random.Random(seed))[-1]
+            record = history.record
+            for name in ('cornwall', 'sheffield', setting.council):
+                with self.subTest(str(history), to=name):
+                    record = safeguard.Area.open(name, now=history.now, packs=setting.packs).transfer(record)
+                    self.assertGreaterEqual(response(record), response(history.record))
+                    self.assertEqual(due(history.record).items() - due(record).items(), set())
+
+
+class Import(Case):
+    def test_a_child_on_a_plan(self):
+        record = make(ON_PLAN)
+        for step in ('referral-decision', 'assessment', 'strategy-discussion', 'make-safe'):
+            self.assertEqual(states(record)[step], 'not-recorded', step)
+        self.assertEqual(due(record), {'first-review-conference': '2027-02-02'})
+        record.retract('e3', 'Wrong child')
+        self.assertEqual(states(record)['assessment'], 'overdue')
+
+    def test_a_later_report_is_not_hidden(self):
+        for day in ('10-01', '11-02', '12-22'):
+            self.assertIn(make(f'{ON_PLAN}, sexual-abuse {day}').evaluate().summary.urgency, ('now', 'today'))
+        self.assertEqual(states(make(f'{ON_PLAN}, referral-received 12-01'))['referral-decision'], 'overdue')
+
+    def test_every_stage_has_work_and_shows_danger(self):
+        for kind, start, danger in (('concern', 'referral-received 06-01', 'immediate-danger'),
+                                    ('incident', 'authority-aware 06-01', 'immediate-risk'),
+                                    ('dispute', 'raised 06-01', 'immediate-risk'),
+                                    ('process', 'opened 06-01 process=allegation', 'immediate-risk')):
+            for choice in make(start, kind=kind).describe('imported')['properties']['stage']['oneOf']:
+                imported = f'imported 12-21 stage={choice["enum"][0]}'
+                with self.subTest(imported):
+                    once = make(f'{start}, {imported}', kind=kind)
+                    self.assertEqual(once.evaluate().status, 'open')
+                    self.assertEqual(states(make(f'{start}, {imported}, {imported}', kind=kind)), states(once))
+                    self.assertTrue(make(f'{start}, {danger} 06-02, {imported}', kind=kind).evaluate().summary.danger)
+
+    def test_a_local_review(self):
+        for start in ('', 'authority-aware 08-03, ', 'authority-aware 08-03, notification-sent 08-04, '):
+            record = make(start + 'imported 11-02 stage=local-review', kind='incident')
+            self.assertEqual(states(record)['rapid-review-convened'], 'not-recorded')
+            self.assertNotIn('overdue', states(record).values())
+            self.assertIn('2027-05-02', due(record).values())
+
+    def test_a_later_death_must_still_be_notified(self):
+        record = make('authority-aware 08-03, imported 11-02 stage=local-review,'
+                      'facts 12-21 child-died=yes looked-after=yes', kind='incident')
+        self.assertIn(states(record)['secretary-of-state-and-ofsted-notified'], OPEN)
+
+    def test_a_dispute_at_stage_2(self):
+        record = make('imported 12-21 stage=first-line-managers', kind='dispute')
+        self.assertEqual(due(record), due(make('raised 12-18, escalated 12-21', kind='dispute')))
+        self.assertEqual(states(record)['response/1'], 'not-recorded')
+
+    def test_dates(self):
+        self.assertEqual(make('neglect 06-01 recorded=2026-06-02T10:00').events[0].recorded.date(), date(2026, 6, 2))
+        self.rejects('impossible-date', make, 'neglect 06-01 recorded=2027-01-01')
+        self.rejects('missing-key', LEEDS.create('concern').add, 'imported', stage='assessment')
+        for at in ({}, {'at': ''}, {'at': None}):
+            error = self.rejects('missing-key', LEEDS.import_record, 'concern', [{'type': 'immediate-danger', **at}])
+            self.assertEqual(error.path, 'events[0].at')
+            self.assertTrue(error.danger)
+
+
+if __name__ == '__main__':
+    unittest.main()
