@@ -209,6 +209,7 @@ interface Events extends
   Record<'hold-reviewed' | 'put-on-hold', Record<'by' | 'reason', 'text'> & Record<'review-on', 'date'> &
     Record<'waiting-for', ['criminal-proceedings' | 'inquest' | 'other' | 'an-inquest' | 'something-else']>>,
   Record<'immediate-action-done', Record<'action' | 'by' | 'outcome', 'text'>>,
+  Record<'imported', Record<'stage', 'text'>>,
   Record<'in-kind', Record<'currency' | 'digest' | 'generated' | 'outcome' | 'source', 'any'> & Record<'from' |
     'reason', 'text'> & Record<'pence', 'integer'>>,
   Record<'information-received', Record<'by' | 'reason' | 'summary', 'text'> & Record<'nil', ['yes' | 'no' | '0' | '1' |

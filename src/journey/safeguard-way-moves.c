@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "safeguard-way-moves-private.h"
 
+#include "safeguard-event-private.h"
+
 /* --- moving away */
 
 /* How much has begun here; a contact begins nothing, and may be the other area's. */
@@ -189,8 +191,11 @@ safeguard_happening_mark_elsewhere (SafeguardHappening *happening, guint plan)
   SafeguardStrand *strand = safeguard_way_strand_at (happening->way, plan);
 
   strand->elsewhere = TRUE;
-  /* The day of the move is not that of the conference from which its reviews are counted. */
-  if (strand->from == happening->at.day)
+  /* The day of the move is not that of the conference from which its reviews are counted. A
+   * transferred record, whose move has "to", does have that date. */
+  if (strand->from == happening->at.day
+      && safeguard_event_peek_particular (happening->way->kept->pdata[happening->event], "to")
+             == NULL)
     safeguard_way_own_row (happening->way, plan)->from = 0;
 }
 

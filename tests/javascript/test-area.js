@@ -216,6 +216,12 @@ await test('arrangements', () => {
     assertEqual(leeds.arrangements().councils[0].id, 'leeds');
 });
 
+await test('an imported plan is transferred', () => {
+    const record = leeds.importRecord('concern', [{type: 'imported', at: '2026-11-02', stage: 'child-protection-plan'}]);
+    const moved = Area.open('kent', {now: '2026-12-22T09:00'}).transfer(record, {at: '2026-12-01'});
+    assertEqual(moved.evaluate().due.map(clock => clock.dueText), ['2026-12-22', '2027-02-02']);
+});
+
 await test('the year and the report take records', () => {
     const record = makeIncident('2026-06-01');
     assertEqual(leeds.year([record]).answer('2026-12-22').includes(record.id), true);

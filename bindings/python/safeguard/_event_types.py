@@ -166,6 +166,7 @@ EVENTS = [
       'date': 'review-on',
       'criminal-proceedings|inquest|other': 'waiting-for'}),
     ('immediate-action-done', {'text': 'action by outcome'}),
+    ('imported', {'text': 'stage'}),
     ('in-kind', {'any': 'currency digest generated outcome source', 'text': 'from reason', 'integer': 'pence'}),
     ('information-received', {'text': 'by reason summary', 'yes|no': 'nil'}),
     ('information-requested', {'list': 'agencies', 'text': 'by reason', 'date': 'due'}),

@@ -18,5 +18,6 @@ SafeguardEvent *safeguard_imported_find (SafeguardResult *result, const char *st
 void safeguard_imported_end_item (SafeguardChecklistItem *item, SafeguardEvent *start);
 /* Does that for the items of a procedure's earlier stages. @part is its ruling, or NULL. */
 void safeguard_imported_end_stages (SafeguardPlan *plan, gconstpointer part);
-/* A copy of @event with another type. @to is for an escalation, or NULL. (transfer full) */
+/* A copy of @event with another type. @to is the id of a stage or a council, or NULL. (transfer
+ * full) */
 SafeguardEvent *safeguard_event_retype (SafeguardEvent *event, const char *type, const char *to);

@@ -334,7 +334,8 @@ safeguard_moves_follow (SafeguardResult *result, SafeguardJourney *journey, gboo
             || (then != NULL
                 && safeguard_way_find_lasting (then->way, SAFEGUARD_STRAND_PLAN) != NULL))
           g_ptr_array_insert (steps, (int)place,
-                              safeguard_event_retype (moved, SAFEGUARD_EVENT_MOVED_IN, NULL));
+                              safeguard_event_retype (moved, SAFEGUARD_EVENT_MOVED_IN,
+                                                      safeguard_area_get_id (context->area)));
         else if (then != NULL)
           move->needs_handover
               = safeguard_concern_has_episode (then->way, SAFEGUARD_STRAND_EARLY_HELP);

@@ -8,6 +8,7 @@
 #include "safeguard-reckoning-private.h"
 #include "safeguard-step-done-private.h"
 #include "safeguard-step-wording-private.h"
+#include "safeguard-imported-private.h"
 
 typedef struct
 {
@@ -345,6 +346,10 @@ add_unused_stage (const SafeguardDisputeLog *log,
   static const char *const steps[] = {"response", "outcome"};
   g_autofree char *name
       = stage.number > 0 ? name_section (log, stage.number) : g_strdup ("Escalation");
+  SafeguardEvent *import
+      = log->stages->len > 0 && stage.number < safeguard_dispute_log_get_last (log)->number
+            ? safeguard_imported_find (log->result, NULL)
+            : NULL;
 
   if (stage.number > 1)
     add_escalation (log, stage.number, NULL, because, plan);
@@ -353,6 +358,7 @@ add_unused_stage (const SafeguardDisputeLog *log,
               (SafeguardItemParts){.id = steps[i],
                                    .who = safeguard_dispute_say (log, "outcome", "who-otherwise"),
                                    .state = SAFEGUARD_ITEM_STATE_NOT_NEEDED,
+                                   .ended_by = get_id (import),
                                    .ended_because = because});
 }
 
