@@ -93,8 +93,8 @@ def draw_record(record: AreaRecord, typed: Values) -> str:
         steps.append(draw_form(record, 'all:facts', 'Record other facts', record.describe('facts'), None, typed))
     events = [draw_form(record, f'event:{event.id}', f'{event.day}: {schema["title"]}', schema, event, typed)
               for event in record.current_events for schema in [describe(record, event.type)]]
-    changes = [[escape(event.get(name, '')) for name in ('recorded', 'corrects', 'type', 'correction-reason')]
-               for event in record.events if 'corrects' in event]
+    changes = [[escape(event.get(name, '')) for name in ('recorded', target, 'type', 'correction-reason')]
+               for event in record.events for target in ('corrects', 'erases') if target in event]
     items = [[escape(str(cell or '')) for cell in (item.section, item.name, item.state.replace('-', ' '), item.who,
               f'{item.due} (suggested)' if item.suggested else item.due, item.done)] for item in result.checklist]
     documents = [[f'<a download="{one.name}.docx" href="{escape(address(record.id, name=one.name, to=one.to or ""))}">'

@@ -9,6 +9,7 @@ typedef struct
 {
   const char *id, *name, *state, *urgency;
   SafeguardMoment due;
+  gboolean suggested;
   gboolean ignores_due; /* when it is compared with a later item */
 } SafeguardBriefItem;
 

@@ -46,6 +46,7 @@ safeguard_brief_init (SafeguardBrief *self, SafeguardResult *result)
              safeguard_enum_get_id (SAFEGUARD_TYPE_ITEM_STATE, (int)parts->state),
              safeguard_enum_get_id (SAFEGUARD_TYPE_URGENCY, (int)parts->urgency),
              get_due (parts),
+             parts->suggested,
              FALSE};
 
       g_array_append_val (self->items, item);

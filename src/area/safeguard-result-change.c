@@ -104,7 +104,8 @@ compare_due (const SafeguardBriefItem *old, const SafeguardBriefItem *item, GPtr
   g_autofree char *before = old->due.day != 0 ? safeguard_moment_to_iso (&old->due) : NULL;
   g_autofree char *after = item->due.day != 0 ? safeguard_moment_to_iso (&item->due) : NULL;
   g_autofree char *date = after != NULL ? safeguard_moment_to_text (&item->due) : NULL;
-  g_autofree char *label = g_strconcat (date != NULL ? "Date is now " : "Date removed", date, NULL);
+  const char *start = item->suggested ? "Suggested date is now " : "Due date is now ";
+  g_autofree char *label = g_strconcat (date != NULL ? start : "Date removed", date, NULL);
 
   add (out, "moved", item, before, after, label, NULL);
 }

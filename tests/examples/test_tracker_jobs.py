@@ -44,7 +44,8 @@ class JobsTest(unittest.TestCase):
         self.assertEqual(self.job('nightly', now='2026-12-29T02:00'), 'Records checked: 0\n')
         with self.db:
             self.db.execute("UPDATE briefs SET rules = 'older'")
-        self.assertEqual(self.job('nightly', now='2026-12-29T03:00'), 'Records checked: 1\n')
+        # The review's date assumes that the notification is sent today.
+        self.assertRegex(self.job('nightly', now='2026-12-29T03:00'), '^r-1: Suggested date .*\nRecords checked: 1$')
         self.assertIn('r-1: Overdue: ', self.job('nightly', now='2026-12-31T02:00'))
         tracker.respond(LEEDS, self.db, {'id': 'r-1'},
                         {'_action': 'add', '_target': 'notification-sent', '_revision': '2'})
@@ -69,7 +70,7 @@ class JobsTest(unittest.TestCase):
     def test_a_transferred_concern_keeps_its_due_date(self):
         record = Area.open('kent', now=NOW).import_record(
             'concern', [{'type': 'imported', 'stage': 'assessment', 'at': '2026-12-01'}], 'c-1')
-        due, = (item.due for item in record.evaluate().checklist if item.id == 'assessment')
+        due, = (item.due for item in record.evaluate().checklist if item.id == 'assessment@e1')
         self.file.write_text(record.to_json())
         self.job('transfer', 'kent', self.file)
         self.job('transfer', 'kent', self.file, status=1)
