@@ -438,14 +438,20 @@ typedef struct
   SafeguardDiary *diary;
   GArray *alarms;
   const SafeguardRequest *request;
-  GHashTable *clocks; /* see shrink_entry() */
+  GHashTable *clocks;  /* see shrink_entry() */
+  GPtrArray *policies; /* the first to switch off each rule */
+  GHashTable *switched_off;
 } Gathered;
 
 static Gathered
 gathered_new (const SafeguardRequest *request)
 {
-  Gathered self = {safeguard_diary_new (), g_array_new (FALSE, FALSE, sizeof (Alarm)), request,
-                   g_hash_table_new_full (g_str_hash, g_str_equal, g_free, g_object_unref)};
+  Gathered self = {safeguard_diary_new (),
+                   g_array_new (FALSE, FALSE, sizeof (Alarm)),
+                   request,
+                   g_hash_table_new_full (g_str_hash, g_str_equal, g_free, g_object_unref),
+                   g_ptr_array_new_with_free_func (g_object_unref),
+                   g_hash_table_new (NULL, NULL)};
   gboolean has_calendar = FALSE;
 
   safeguard_node_as_boolean (safeguard_node_get (request->root, "icalendar"), NULL, &has_calendar);
@@ -461,6 +467,8 @@ gathered_clear (Gathered *self)
   g_object_unref (self->diary);
   g_array_unref (self->alarms);
   g_hash_table_unref (self->clocks);
+  g_ptr_array_unref (self->policies);
+  g_hash_table_unref (self->switched_off);
 }
 
 G_DEFINE_AUTO_CLEANUP_CLEAR_FUNC (Gathered, gathered_clear)
@@ -488,9 +496,27 @@ shrink_entry (Gathered *self, SafeguardDiaryEntry *entry)
   SafeguardClock *same = g_hash_table_lookup (self->clocks, text);
 
   if (same != NULL)
-    g_set_object (&entry->clock, same);
+    {
+      g_set_object (&entry->clock, same);
+      g_clear_pointer (&entry->layers, safeguard_layers_unref);
+    }
   else if (g_hash_table_size (self->clocks) < MAX_SHARED_CLOCKS)
     g_hash_table_insert (self->clocks, g_strdup (text), g_object_ref (entry->clock));
+}
+
+/* Each date has its own policy, and the answer needs only the rules that they switch off. */
+static void
+take_policy (Gathered *self, SafeguardKeptRecord *record)
+{
+  g_autoptr (GArray) off
+      = safeguard_layers_list_switched_off (safeguard_policy_peek_layers (record->policy));
+
+  for (guint i = 0; i < off->len; i++)
+    if (g_hash_table_add (self->switched_off,
+                          (gpointer)g_array_index (off, SafeguardSwitchedOff, i).off))
+      g_ptr_array_add (self->policies, g_object_ref (record->policy));
+  if (record->own_id != NULL)
+    g_clear_object (&record->policy);
 }
 
 /* A ruling is large once it has its findings, so it is kept only if the answer needs more of it. */
@@ -512,6 +538,7 @@ gather (SafeguardKeptRecord *record, gpointer data, GError **error)
   if (record->ruling == NULL && self->diary->skips_earlier && !self->request->draws)
     for (guint i = first; i < entries->len; i++)
       shrink_entry (self, entries->pdata[i]);
+  take_policy (self, record);
 
   return TRUE;
 }
@@ -728,18 +755,6 @@ summarise_alarms (SafeguardSummaryParts *parts, const GArray *alarms)
       is_danger);
 }
 
-static GPtrArray *
-list_policies (const GPtrArray *records)
-{
-  GPtrArray *policies = g_ptr_array_new ();
-
-  for (guint i = 0; i < records->len; i++)
-    g_ptr_array_add (policies,
-                     ((const SafeguardKeptRecord *)g_ptr_array_index (records, i))->policy);
-
-  return policies;
-}
-
 /* When the calendar is made, which is the moment that the diary speaks for unless the request says
  * otherwise: of two files a calendar program keeps the one that was made later. (transfer full) */
 static GDateTime *
@@ -767,7 +782,6 @@ write_diary (SafeguardRequest *request,
 {
   SafeguardDiary *diary = gathered->diary;
   const GArray *alarms = gathered->alarms;
-  g_autoptr (GPtrArray) policies = list_policies (records);
   g_autoptr (GDateTime) stamp = read_stamp (request);
   SafeguardMoment moment
       = at != NULL ? safeguard_moment_from_date_time (at) : SAFEGUARD_MOMENT_NONE;
@@ -794,7 +808,7 @@ write_diary (SafeguardRequest *request,
   write_outside (diary, window, builder);
   if (window->later && window->to != NULL)
     write_later (request, diary, window, builder);
-  safeguard_policies_write_clocks_off (policies, builder);
+  safeguard_policies_write_clocks_off (gathered->policies, builder);
   if (!write_calendar (request, diary, window, stamp, builder, error))
     return FALSE;
 
