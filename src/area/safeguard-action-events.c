@@ -5,7 +5,6 @@
 #include "safeguard-area-record-private.h"
 #include "safeguard-governance-private.h"
 #include "safeguard-history-steal-private.h"
-#include "safeguard-erasure-private.h"
 
 static const struct
 {
@@ -159,62 +158,6 @@ safeguard_actions_check (SafeguardEvent *event, gboolean is_agreed, GError **err
         "only an action that is returned can have a new due date");
 
   return TRUE;
-}
-
-/* An audit or a fund has too many events to search for each change. */
-typedef struct
-{
-  GHashTable *ids; /* from a reference to the id of a stored event that agreed it */
-  guint n_read;
-} Index;
-
-static void
-free_index (gpointer index)
-{
-  g_hash_table_unref (((Index *)index)->ids);
-  g_free (index);
-}
-
-/* The stored event may have been corrected or retracted since. */
-static SafeguardEvent *
-find_agreement (const Index *index, SafeguardHistory *history, const char *reference)
-{
-  const char *id = g_hash_table_lookup (index->ids, reference);
-  SafeguardEvent *event = id != NULL ? safeguard_history_find (history, id) : NULL;
-  const char *current = event != NULL ? get_reference (event) : NULL;
-
-  return current != NULL && safeguard_action_reference_equal (current, reference) ? event : NULL;
-}
-
-gboolean
-safeguard_actions_is_agreed (SafeguardAreaRecord *record,
-                             SafeguardEvent *event,
-                             SafeguardEvent *except)
-{
-  SafeguardHistory *history = safeguard_area_record_peek_history (record);
-  const GPtrArray *stored = SAFEGUARD_RECORD (record)->events;
-  Index *index = g_object_get_data (G_OBJECT (record), SAFEGUARD_ACTION_INDEX_KEY);
-
-  if (index == NULL)
-    {
-      index = g_new0 (Index, 1);
-      index->ids
-          = g_hash_table_new (safeguard_action_reference_hash, safeguard_action_reference_equal);
-      g_object_set_data_full (G_OBJECT (record), SAFEGUARD_ACTION_INDEX_KEY, index, free_index);
-    }
-  for (; index->n_read < stored->len; index->n_read++)
-    {
-      SafeguardEvent *one = stored->pdata[index->n_read];
-
-      if (is_type (one, SAFEGUARD_PLAN_EVENT_AGREED) && get_reference (one) != NULL
-          && find_agreement (index, history, get_reference (one)) == NULL)
-        g_hash_table_insert (index->ids, (char *)get_reference (one),
-                             (char *)safeguard_event_get_id (one));
-    }
-
-  SafeguardEvent *found = find_agreement (index, history, get_reference (event));
-
-  return found != NULL && found != except;
 }
 
 /* --- the result */

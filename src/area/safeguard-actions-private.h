@@ -20,10 +20,6 @@ void safeguard_actions_add_fields (SafeguardFields *fields);
 SafeguardFields *safeguard_actions_describe (const SafeguardKind *kind, const char *type);
 /* @is_agreed is whether another event agrees the action that @event names. */
 gboolean safeguard_actions_check (SafeguardEvent *event, gboolean is_agreed, GError **error);
-/* Whether an event other than @except agrees the action that @event names. Hold the lock. */
-gboolean safeguard_actions_is_agreed (SafeguardAreaRecord *record,
-                                      SafeguardEvent *event,
-                                      SafeguardEvent *except);
 /* Takes the events out of the history of a new @result, and sets its actions. */
 void safeguard_actions_read (SafeguardResult *result);
 

@@ -13,6 +13,7 @@
 #include "safeguard-fields-schema-private.h"
 #include "safeguard-variant-fields-private.h"
 #include "safeguard-event-types-private.h"
+#include "safeguard-history-index-private.h"
 #include "safeguard-plan-private.h"
 #include "safeguard-area-transfer-private.h"
 
@@ -31,10 +32,12 @@ find_policy (SafeguardAreaRecord *self,
 
   if (self->kind->find_day != NULL)
     {
-      const GPtrArray *events
-          = safeguard_history_get_events (safeguard_area_record_peek_history (self));
+      SafeguardHistory *history = safeguard_area_record_peek_history (self);
+      const GPtrArray *events = safeguard_history_get_firsts (history);
       g_autoptr (GPtrArray) others = g_ptr_array_new ();
 
+      if (g_ptr_array_find ((GPtrArray *)events, replaced, NULL))
+        events = safeguard_history_get_events (history);
       for (guint i = 0; replaced != NULL && i < events->len; i++)
         if (events->pdata[i] != replaced)
           g_ptr_array_add (others, events->pdata[i]);
@@ -189,10 +192,11 @@ check (SafeguardAreaRecord *self,
   g_autoptr (SafeguardEvent) event
       = replaced != NULL ? safeguard_event_correct (replaced, stored) : g_object_ref (stored);
   gboolean is_valid
-      = is_action ? event == NULL
-                        || safeguard_actions_check (
-                            event, safeguard_actions_is_agreed (self, event, replaced), error)
-                  : self->kind->check (context, event, replaced, error);
+      = is_action
+            ? event == NULL
+                  || safeguard_actions_check (
+                      event, safeguard_history_is_agreed (context->history, event, replaced), error)
+            : self->kind->check (context, event, replaced, error);
 
   return is_valid
          || safeguard_error_explain_event (error, event != NULL ? event : replaced,

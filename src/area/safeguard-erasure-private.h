@@ -24,6 +24,3 @@ gboolean safeguard_area_record_check_removal (SafeguardAreaRecord *self,
                                               SafeguardEvent *event,
                                               SafeguardMoment now,
                                               GError **error);
-
-/* The data of a record that indexes its agreed actions. It borrows from the events. */
-#define SAFEGUARD_ACTION_INDEX_KEY "safeguard-agreed-actions"

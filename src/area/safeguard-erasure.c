@@ -319,7 +319,6 @@ check_whole (const Erasing *self, GError **error)
 static void
 take_events (SafeguardAreaRecord *record, SafeguardAreaRecord *from)
 {
-  g_object_set_data (G_OBJECT (record), SAFEGUARD_ACTION_INDEX_KEY, NULL);
   g_clear_pointer (&record->state, record->kind->free_state);
   g_clear_pointer (&record->history, safeguard_history_free);
   record->n_applied = 0;

@@ -3,8 +3,10 @@
 
 #include <string.h>
 
+#include "safeguard-actions-private.h"
 #include "safeguard-erasure-private.h"
 #include "safeguard-history-head-private.h"
+#include "safeguard-history-index-private.h"
 #include "safeguard-history-steal-private.h"
 #include "safeguard-record-private.h"
 
@@ -15,6 +17,12 @@ struct _SafeguardHistory
   gboolean has_gaps;
   GPtrArray *events;   /* the slots without the gaps, borrowed; NULL until it is needed */
   GPtrArray *versions; /* of SafeguardEvent; NULL until the first correction */
+
+  /* These are NULL until they are needed. */
+  GPtrArray *firsts;      /* two borrowed events for each type */
+  GHashTable *types;      /* from a type to its place in @firsts */
+  GHashTable *agreements; /* from an action's reference to the slot + 1 that agreed it */
+  GHashTable *ids;        /* @positions for a shared history */
 };
 
 static void
@@ -35,9 +43,19 @@ safeguard_history_new (void)
   return self;
 }
 
+static void
+clear_firsts (SafeguardHistory *self)
+{
+  g_clear_pointer (&self->firsts, g_ptr_array_unref);
+  g_clear_pointer (&self->types, g_hash_table_unref);
+}
+
 void
 safeguard_history_free (SafeguardHistory *self)
 {
+  clear_firsts (self);
+  g_clear_pointer (&self->agreements, g_hash_table_unref);
+  g_clear_pointer (&self->ids, g_hash_table_unref);
   g_clear_pointer (&self->events, g_ptr_array_unref);
   g_clear_pointer (&self->positions, g_hash_table_unref);
   g_clear_pointer (&self->versions, g_ptr_array_unref);
@@ -93,6 +111,98 @@ ref_event (gconstpointer event, gpointer unused)
   return g_object_ref ((gpointer)event);
 }
 
+/* An event about an action can have the same type as one of the kind's own. */
+static const char *
+get_type_key (SafeguardEvent *event)
+{
+  const char *type = safeguard_event_get_event_type (event);
+
+  return safeguard_event_names_action (event) ? safeguard_actions_get_title (type) : type;
+}
+
+static void
+index_type (SafeguardHistory *self, SafeguardEvent *event)
+{
+  if (self->firsts == NULL || event == NULL)
+    return;
+
+  guint place = GPOINTER_TO_UINT (g_hash_table_lookup (self->types, get_type_key (event)));
+
+  if (place == 0)
+    {
+      g_ptr_array_add (self->firsts, event);
+      g_hash_table_insert (self->types, (gpointer)get_type_key (event),
+                           GUINT_TO_POINTER (self->firsts->len));
+      g_ptr_array_add (self->firsts, event);
+    }
+  else if (safeguard_event_peek_moment (event)->day
+           < safeguard_event_peek_moment (self->firsts->pdata[place])->day)
+    self->firsts->pdata[place] = event;
+}
+
+const GPtrArray *
+safeguard_history_get_firsts (SafeguardHistory *self)
+{
+  if (self->positions == NULL)
+    return self->slots;
+  if (self->firsts == NULL)
+    {
+      self->firsts = g_ptr_array_new ();
+      self->types = g_hash_table_new (g_str_hash, g_str_equal);
+      for (guint i = 0; i < self->slots->len; i++)
+        index_type (self, self->slots->pdata[i]);
+    }
+
+  return self->firsts;
+}
+
+static const char *
+get_agreed (SafeguardEvent *event)
+{
+  return event != NULL
+                 && g_str_equal (safeguard_event_get_event_type (event),
+                                 SAFEGUARD_PLAN_EVENT_AGREED)
+             ? safeguard_event_peek_particular (event, "action")
+             : NULL;
+}
+
+/* The event may have been corrected or retracted since it was indexed. */
+static SafeguardEvent *
+find_agreement (SafeguardHistory *self, const char *reference)
+{
+  guint position = GPOINTER_TO_UINT (g_hash_table_lookup (self->agreements, reference));
+  SafeguardEvent *event = position > 0 ? self->slots->pdata[position - 1] : NULL;
+  const char *current = get_agreed (event);
+
+  return current != NULL && safeguard_action_reference_equal (current, reference) ? event : NULL;
+}
+
+static void
+index_agreement (SafeguardHistory *self, guint position)
+{
+  const char *reference
+      = self->agreements != NULL ? get_agreed (self->slots->pdata[position - 1]) : NULL;
+
+  if (reference != NULL && find_agreement (self, reference) == NULL)
+    g_hash_table_insert (self->agreements, g_strdup (reference), GUINT_TO_POINTER (position));
+}
+
+gboolean
+safeguard_history_is_agreed (SafeguardHistory *self, SafeguardEvent *event, SafeguardEvent *except)
+{
+  if (self->agreements == NULL)
+    {
+      self->agreements = g_hash_table_new_full (safeguard_action_reference_hash,
+                                                safeguard_action_reference_equal, g_free, NULL);
+      for (guint i = 0; i < self->slots->len; i++)
+        index_agreement (self, i + 1);
+    }
+
+  SafeguardEvent *found = find_agreement (self, safeguard_event_peek_particular (event, "action"));
+
+  return found != NULL && found != except;
+}
+
 void
 safeguard_history_apply (SafeguardHistory *self, SafeguardEvent *stored)
 {
@@ -108,6 +218,8 @@ safeguard_history_apply (SafeguardHistory *self, SafeguardEvent *stored)
   if (corrects == NULL)
     {
       g_ptr_array_add (self->slots, g_object_ref (stored));
+      index_type (self, stored);
+      index_agreement (self, position);
       if (self->events != NULL)
         g_ptr_array_add (self->events, stored);
       if (self->versions != NULL)
@@ -121,6 +233,10 @@ safeguard_history_apply (SafeguardHistory *self, SafeguardEvent *stored)
 
   g_clear_pointer (&self->events, g_ptr_array_unref);
   self->slots->pdata[position - 1] = old != NULL ? safeguard_event_correct (old, stored) : NULL;
+  if (self->firsts != NULL && g_ptr_array_find (self->firsts, old, NULL))
+    clear_firsts (self);
+  index_type (self, self->slots->pdata[position - 1]);
+  index_agreement (self, position);
   self->has_gaps |= self->slots->pdata[position - 1] == NULL;
   if (self->slots->pdata[position - 1] != NULL)
     g_ptr_array_add (self->versions, g_object_ref (self->slots->pdata[position - 1]));
@@ -179,6 +295,7 @@ steal (SafeguardHistory *self, const char *type, gboolean (*matches) (SafeguardE
   gsize n;
   g_autofree gpointer *events = g_ptr_array_steal (self->slots, &n);
 
+  g_clear_pointer (&self->ids, g_hash_table_unref);
   for (gsize i = 0; i < n; i++)
     g_ptr_array_add ((matches != NULL
                           ? matches (events[i])
@@ -248,15 +365,18 @@ safeguard_history_sort_events (SafeguardHistory *self)
 SafeguardEvent *
 safeguard_history_find (SafeguardHistory *self, const char *id)
 {
-  if (self->positions != NULL)
+  if (self->positions == NULL && g_once_init_enter (&self->ids))
     {
-      guint position = GPOINTER_TO_UINT (g_hash_table_lookup (self->positions, id));
+      GHashTable *ids = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, NULL);
 
-      return position > 0 ? self->slots->pdata[position - 1] : NULL;
+      for (guint i = self->slots->len; i > 0; i--)
+        g_hash_table_insert (ids, g_strdup (safeguard_event_get_id (self->slots->pdata[i - 1])),
+                             GUINT_TO_POINTER (i));
+      g_once_init_leave (&self->ids, ids);
     }
-  for (guint i = 0; i < self->slots->len; i++)
-    if (strcmp (safeguard_event_get_id (self->slots->pdata[i]), id) == 0)
-      return self->slots->pdata[i];
 
-  return NULL;
+  guint position = GPOINTER_TO_UINT (
+      g_hash_table_lookup (self->positions != NULL ? self->positions : self->ids, id));
+
+  return position > 0 ? self->slots->pdata[position - 1] : NULL;
 }

@@ -3,6 +3,7 @@
 #include "safeguard-kind-audit-private.h"
 
 #include "safeguard-actions-private.h"
+#include "safeguard-history-index-private.h"
 #include "safeguard-nearest-private.h"
 #include "safeguard-policy-private.h"
 #include "safeguard-name-key-private.h"
@@ -60,7 +61,7 @@ static State *
 peek_state (const SafeguardContext *context, GError **error)
 {
   SafeguardEvent *opened
-      = safeguard_audit_find_opened (safeguard_history_get_events (context->history));
+      = safeguard_audit_find_opened (safeguard_history_get_firsts (context->history));
   State *self = *context->state;
 
   if (opened == NULL)

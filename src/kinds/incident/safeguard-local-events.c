@@ -2,6 +2,7 @@
 /* The fields, checks and next steps of the events of a local review and its actions. */
 #include "safeguard-local-events-private.h"
 
+#include "safeguard-history-index-private.h"
 #include "safeguard-actions-private.h"
 #include "safeguard-acts-private.h"
 #include "safeguard-review-changes-private.h"
@@ -119,18 +120,12 @@ get_agreed (SafeguardEvent *event)
              : NULL;
 }
 
-/* Whether an event other than @except agrees the action @reference, or any action for NULL. */
 static gboolean
-is_agreed (const GPtrArray *events, const char *reference, SafeguardEvent *except)
+agrees_any (const GPtrArray *events)
 {
   for (guint i = 0; i < events->len; i++)
-    {
-      const char *agreed = events->pdata[i] != except ? get_agreed (events->pdata[i]) : NULL;
-
-      if (agreed != NULL
-          && (reference == NULL || safeguard_action_reference_equal (agreed, reference)))
-        return TRUE;
-    }
+    if (get_agreed (events->pdata[i]) != NULL)
+      return TRUE;
 
   return FALSE;
 }
@@ -163,14 +158,14 @@ safeguard_local_events_check (const SafeguardContext *context,
                               gboolean *is_act,
                               GError **error)
 {
-  const GPtrArray *events = safeguard_history_get_events (context->history);
   const char *reference = safeguard_event_peek_particular (event, "action");
 
   *is_act = !is_used (event, TRUE) || is_also_act (procedure, event);
   if (reference != NULL && is_used (event, TRUE))
-    return safeguard_actions_check (event, is_agreed (events, reference, replaced), error);
+    return safeguard_actions_check (
+        event, safeguard_history_is_agreed (context->history, event, replaced), error);
   if (is_type (event, SAFEGUARD_PLAN_EVENT_COMPLETED) && replaced == NULL
-      && is_agreed (events, NULL, NULL))
+      && agrees_any (safeguard_history_get_firsts (context->history)))
     return safeguard_field_error (error, SAFEGUARD_ERROR_MISSING_KEY, "action", NULL,
                                   "the record has agreed actions, so the field is required");
 
@@ -199,7 +194,7 @@ safeguard_local_events_leave_out (const SafeguardContext *context,
     return g_ptr_array_ref ((GPtrArray *)events);
 
   GPtrArray *others = g_ptr_array_sized_new (events->len);
-  gboolean has_actions = is_agreed (events, NULL, NULL);
+  gboolean has_actions = agrees_any (events);
 
   for (guint i = 0; i < events->len; i++)
     if (!is_used (events->pdata[i], has_actions) || is_also_act (procedure, events->pdata[i]))
@@ -256,7 +251,7 @@ safeguard_local_events_apply (SafeguardResult *result, SafeguardReviewRuling *re
   g_autoptr (GPtrArray) events = safeguard_history_sort_events (result->context.history);
   SafeguardLocalReview *local
       = safeguard_local_review_new (SAFEGUARD_PROCEEDING_RULING (review)->procedure);
-  gboolean has_actions = is_agreed (events, NULL, NULL);
+  gboolean has_actions = agrees_any (events);
   g_autoptr (GError) error = NULL;
 
   for (guint i = 0; i < events->len; i++)

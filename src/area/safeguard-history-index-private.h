@@ -1,0 +1,15 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#pragma once
+
+#include "safeguard-history-private.h"
+
+/* These let a change be checked without reading every event. Their results are borrowed until the
+ * next change. */
+
+/* The first and the earliest event of each type, in that order. A kind's find_day() must need no
+ * others. A shared history gives all its events. */
+const GPtrArray *safeguard_history_get_firsts (SafeguardHistory *self);
+/* Whether an event other than @except agrees the action that @event names. The history must be a
+ * record's own. */
+gboolean
+safeguard_history_is_agreed (SafeguardHistory *self, SafeguardEvent *event, SafeguardEvent *except);
