@@ -74,6 +74,13 @@ class PartnershipTest(unittest.TestCase):
                           ('C', 'Delegate', '2026-11-01')])
         self.assertNotIn('event-not-counted', codes(record))
 
+    def test_a_succession_that_is_recorded_twice_counts_once(self):
+        record = start('stockport', '2019-10-01', '2020-02-01')
+        record.add('organisation-joined', at='2019-10-01', agency='health', organisation='Old')
+        for _ in range(2):
+            record.add('organisation-joined', agency='health', organisation='New', succeeds='Old')
+        self.assertEqual(codes(record).count('organisation-succeeded'), 1)
+
     def test_organisations_and_assurance(self):
         record = start('stockport', '2019-10-01', '2020-02-01')
         record.add('organisation-joined', at='2019-10-01', agency='health', organisation='Old')

@@ -9,7 +9,8 @@ if has_node and get_option('introspection')
       depends: [language_programs, records_needs, safeguard_cli], env: walk_env, suite: ['languages', 'walk'], timeout: 300)
   endforeach
 endif
-benchmark('record-growth', python, args: files('growth.py'), depends: libsafeguard, env: language_env, timeout: 300)
+test('walk-long-records', python, args: files('test_long_records.py'), depends: libsafeguard, env: language_env,
+  suite: ['languages', 'walk'], timeout: 300)
 test('walk-rewording', python, args: files('test_rewording.py'), depends: libsafeguard, env: language_env,
   suite: ['languages', 'walk'], timeout: 300)
 test('walk-summaries', python, args: files('test_summaries.py'), depends: libsafeguard, env: language_env,

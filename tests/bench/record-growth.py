@@ -1,0 +1,165 @@
+# SPDX-License-Identifier: LGPL-2.1-or-later
+"""record-growth.py [SIZE [KIND[:SHAPE]...]]: the cost of a record of SIZE entries, and of one a tenth as long.
+
+Each figure is followed by its multiple of the shorter record's, so 10 is linear. SIZE 0 means each kind's limit.
+"""
+from __future__ import annotations
+
+import itertools
+import multiprocessing
+import random
+import resource
+import sys
+import time
+from collections.abc import Iterator
+from datetime import date
+from pathlib import Path
+
+sys.path.insert(0, str(Path(__file__).resolve().parents[1] / 'walk'))
+import safeguard  # noqa: E402
+from history import DAY, Entry, History, Json, KINDS, MovingArea, PARTNERS, SETTINGS, area_of  # noqa: E402
+from user import NOTES, NOTIFIABLE, fill  # noqa: E402
+
+LIMITS = {'fund': 1_000_000, 'audit': 100_000}
+FIRST_DAY, DAYS = date(2026, 10, 1), 700
+EPISODES = {
+    'concern': ('note', 'observed', 'judgement', 'referral-received', 'strategy-discussion', 'facts',
+                'judgement', 'initial-conference-held', 'child-protection-plan-began', 'case-closed'),
+    'incident': ('rapid-review-sent', 'local-review-decided', 'put-on-hold', 'panel-answered', 'no-review-decided',
+                 'review-closed', 'reopened'),
+    'fund': ('spent', 'spent', 'received', 'spent', 'in-kind'),
+    'dispute': ('responded', 'escalated', 'resolved', 'reopened')}
+
+
+def long_record(kind: str, size: int) -> list[tuple[str, Json]]:
+    """A record with `size` of whatever this kind of record has many of."""
+    names = [f'School {number}' for number in range(size)]
+    if kind == 'concern':
+        return [('note', {'text': NOTES[1]}), ('facts', {'neglect': 'yes'}),
+                ('observed', {'indicators': ['adult-disability/care-often-missed']}),
+                ('judgement', {'level': 2, 'by': 'teacher', 'reason': 'Seen'})] * size
+    if kind == 'incident':
+        return [('authority-aware', {}), ('facts', NOTIFIABLE), ('notification-sent', {}),
+                ('information-requested', {'agencies': names}),
+                *(('information-received', {'by': name}) for name in names),
+                *(('action-agreed', {'action': f'A{n}', 'what': 'Brief staff', 'due': '2027-03-01'})
+                  for n in range(size))]
+    if kind == 'dispute':
+        return [('raised', {'kind': 'between-practitioners'}), *(('responded', {'response': name}) for name in names)]
+    if kind == 'meeting':
+        names = names[:size // 10]  # A meeting has at most 1,000 people.
+        vote = {'decision': 'decision', **dict.fromkeys(PARTNERS, 'yes')}
+        return [('opened', {'body': 'executive'}),
+                *(('attended', {'person': name, 'agency': PARTNERS[n % 3]}) for n, name in enumerate(names)),
+                *(event for name in names[::3]
+                  for event in (('item', {'item': name}), ('vote', vote), ('left', {'by': name}))),
+                *[('vote', vote)] * (size - size // 10)]
+    if kind == 'partnership':
+        return [('appointed', {'post': 'partnership-chair', 'person': name}) for name in names]
+    if kind == 'risk':
+        return [('raised', {'what': 'Vacancies'}), *(('scored', {'score': 4}) for _ in names)]
+    if kind == 'process':
+        return [('opened', {'process': 'allegation'}),
+                *(('action-agreed', {'action': f'A{n}', 'what': 'Brief staff'}) for n in range(size))]
+    if kind == 'fund':
+        return [('spent', {'heading': 'training', 'pence': 1000 + number}) for number in range(size)]
+    return [('opened', {'under': 'section-175'}), ('return-requested', {'agencies': names[::100]}),
+            *(('return-received', {'by': names[n - n % 100]}) for n in range(size))]
+
+
+def make_entries(kind: str, shape: str, size: int) -> Iterator[Entry]:
+    """'long' repeats a few types of event, 'episodes' closes and reopens a case, and 'mixed' uses every type.
+
+    The last two have corrections, retractions, late entries and finished steps. The library rejects some entries.
+    """
+    if shape == 'long':
+        per_name = len(long_record(kind, 300)) // 300
+        for number, (act, fields) in enumerate(long_record(kind, size // per_name + 1)):
+            yield Entry(f'w{number}', act, fields, FIRST_DAY)
+        return
+    rng = random.Random(1)
+    start = History(SETTINGS[0], kind, FIRST_DAY)
+    for act, fields in long_record(kind, 1):
+        start = start.add(act, fields)
+    yield from start.entries
+    record = start.record
+    types = record.list_event_types() if shape == 'mixed' else EPISODES[kind]
+    types = [act for act in types if act != 'opened']
+    schemas = {act: record.describe(act) for act in types}
+    steps = [item.id.split('@')[0] for item in start.result.checklist] or ['none']
+    acts = itertools.cycle(types)
+    for number in itertools.count(10):
+        today = FIRST_DAY + (0 if kind in ('meeting', 'fund') else min(DAYS, number * DAYS // size)) * DAY
+        recent, chance = f'w{max(10, number - rng.randint(1, 20))}', rng.random()
+        if chance < 0.08:
+            yield Entry(recent, 'correct' if chance < 0.06 else 'retract', {'recorded-by': 'clerk'}, today)
+        elif chance < 0.13:
+            yield Entry(f'w{number}', 'step-done', {'step': f'{rng.choice(steps)}@{recent}'}, today)
+        else:
+            act = rng.choice(types) if shape == 'mixed' else next(acts)
+            fields = fill(schemas[act], today, rng, 1 if act == 'observed' else 0.2)
+            for name in fields.keys() & {'action', 'person', 'item', 'organisation', 'succeeds'}:
+                fields[name] += f'-{number // 100}'
+            if act == 'judgement' and kind == 'concern':
+                fields = {'level': rng.randint(1, 4), 'by': 'teacher', 'reason': 'Seen'}
+            fields['at'] = str(max(FIRST_DAY, today - (3 if chance > 0.95 else 0) * DAY))
+            yield Entry(f'w{number}', act, fields, today)
+
+
+def enter(kind: str, shape: str, size: int) -> tuple[str, float]:
+    """The stored record, and the processor time to enter it."""
+    record, seconds, count = area_of(SETTINGS[0]).create(kind, 'R1'), 0.0, 0
+    for entry in itertools.islice(make_entries(kind, shape, size), size * 10):
+        start = time.process_time()
+        try:
+            entry.apply(record)
+        except safeguard.Error:
+            if shape == 'long':
+                raise
+            continue
+        seconds += time.process_time() - start
+        count += 1
+        if count == size:
+            return record.to_json(), seconds
+    raise RuntimeError(f'only {count} entries were accepted')
+
+
+def measure(kind: str, shape: str, size: int) -> dict[str, float]:
+    stored, adding = enter(kind, shape, size)
+    MovingArea.today += DAY
+    marks = [time.process_time()]
+    record = area_of(SETTINGS[0]).load(stored)
+    marks.append(time.process_time())
+    result = record.evaluate()
+    marks.append(time.process_time())
+    _ = str(result.summary), result.checklist, result.next_steps, result.due
+    marks.append(time.process_time())
+    result.to_json()
+    marks.append(time.process_time())
+    times = {name: marks[n + 1] - marks[n] for n, name in enumerate(('load', 'evaluate', 'screen', 'JSON'))}
+    return {'add': adding, **times, 'MB': resource.getrusage(resource.RUSAGE_SELF).ru_maxrss / 1024}
+
+
+def compare(kind: str, shape: str, size: int) -> None:
+    measure(kind, shape, 20)  # Loads the rules.
+    small, large = measure(kind, shape, size // 10), measure(kind, shape, size)
+    print(f'{kind}:{shape} {size}:',
+          ', '.join(f'{name} {value:.2f} ({value / small[name]:.0f})' for name, value in large.items()), flush=True)
+
+
+def main() -> int:
+    size, failures = int(sys.argv[1]) if sys.argv[1:] else 0, 0
+    for kind, _, shape in (name.partition(':') for name in sys.argv[2:] or KINDS):
+        for one in [shape] if shape else ['long', 'mixed'] + ['episodes'] * (kind in EPISODES):
+            # Many corrections in a mixed fund post all its events again.
+            limit = 2000 if (kind, one) == ('fund', 'mixed') else LIMITS.get(kind, 10_000)
+            # A process of its own has its own peak of memory.
+            process = multiprocessing.Process(target=compare, args=(kind, one, size or limit))
+            process.start()
+            process.join()
+            failures += process.exitcode != 0
+    return failures
+
+
+if __name__ == '__main__':
+    sys.exit(main())
