@@ -216,13 +216,14 @@ def a_concern_closes_and_a_new_report_opens_it(history: History) -> Faults:
     """Closure must not hide child protection work, care or a report that is due, so those have their own endings."""
     outlasts = {'significant-harm-suspected', 'strategy-discussion', 'section-47-enquiry-started',
                 'initial-conference-held', 'child-protection-plan-began', 'became-looked-after',
-                'taken-into-police-protection', 'allegation-known', 'fgm-found'}
+                'taken-into-police-protection', 'allegation-known', 'fgm-found',
+                'section-47-enquiry', 'child-protection-plan', 'looked-after'}
     closed = history.later(1).add('case-closed', {})
     if history.result.summary.danger:
         if not closed.result.summary.danger or closed.is_closed:
             yield 'closure hides danger', closed.text
         return
-    if outlasts & {event['type'] for event in history.events}:
+    if outlasts & {event.get('stage', event['type']) for event in history.events}:
         kept = {clock.id for clock in closed.result.due}
         for clock in history.later(1).result.due:
             if clock.due and clock.id not in kept and re.search('looked-after|review-conference|core-group|lado|fgm',

@@ -14,6 +14,8 @@ from user import NOTIFIABLE, fill
 @invariant('incident')
 def a_notifiable_incident_is_notified_or_due(history: History) -> Faults:
     acts = {event['type'] for event in history.events}
+    if 'imported' in acts:  # The stage that a notification begins counts as that event.
+        acts |= {item.act for item in history.result.checklist if item.state == 'done'}
     if 'notification-sent' in acts or 'authority-aware' not in acts:
         yield SKIPPED
         return

@@ -107,11 +107,13 @@ class Transfer(Case):
         for seed, setting in enumerate(one for one in SETTINGS if one.first_day.year == 2026):
             history = walk(setting, 'concern', random.Random(seed))[-1]
             record = history.record
+            dates = {('transfer-in-conference' if id == 'conference-elsewhere' else id, day)
+                     for id, day in due(record).items()}
             for name in ('cornwall', 'sheffield', setting.council):
                 with self.subTest(str(history), to=name):
                     record = safeguard.Area.open(name, now=history.now, packs=setting.packs).transfer(record)
                     self.assertGreaterEqual(response(record), response(history.record))
-                    self.assertEqual(due(history.record).items() - due(record).items(), set())
+                    self.assertEqual(dates - {(one.id, str(one.due)) for one in record.evaluate().due}, set())
 
 
 class Import(Case):

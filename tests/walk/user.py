@@ -139,6 +139,8 @@ def take_step(history: History, rng: random.Random, is_messy: bool) -> History:
     if history.kind == 'concern' and history.entries and rng.random() < 0.1:
         act = rng.choice(('observed', 'referral-details'))
         return history.add(act, fill(history.record.describe(act), history.today, rng, 1))
+    if history.kind in (*CASES, 'process') and len(history.entries) == 2 and history.today.day % 5 == 0:
+        return history.add('imported', fill(history.record.describe('imported'), history.today, rng))
     if history.setting == LIMITS and rng.random() < (0.4 if history.entries else 1):
         fields = rng.choice(({}, {'priority': 'urgent'}, {'priority': 'urgent', 'time': '09:15'}, {'time': '16:00'}))
         if not history.entries:

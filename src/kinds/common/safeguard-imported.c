@@ -208,6 +208,25 @@ safeguard_imported_end_item (SafeguardChecklistItem *item, SafeguardEvent *start
   safeguard_checklist_item_set_parts (item, &parts);
 }
 
+/* Reaching a stage does not show that a duty was done before it was due. A later report, such as a
+ * death, can also bring a duty that the earlier stages did not cover. @act may be NULL. */
+static gboolean
+outlasts_import (const SafeguardItemParts *item,
+                 const SafeguardActRule *act,
+                 Import import,
+                 gboolean has_news)
+{
+  if (!safeguard_item_parts_is_open (item) || item->suggested || item->clock == NULL)
+    return FALSE;
+  if (item->due != 0
+      && safeguard_day_number_to_instant (item->due + 1)
+             > safeguard_event_peek_recorded (import.start))
+    return TRUE;
+
+  return act != NULL && act->enters != SAFEGUARD_NO_STAGE ? act->enters > (int)import.stage
+                                                          : has_news;
+}
+
 void
 safeguard_imported_end_stages (SafeguardPlan *plan, gconstpointer part)
 {
@@ -244,10 +263,7 @@ safeguard_imported_end_stages (SafeguardPlan *plan, gconstpointer part)
       const SafeguardActRule *act
           = item->act != NULL ? safeguard_acts_find (ruling->procedure, item->act) : NULL;
 
-      /* A later report, such as a death, can bring a duty that the earlier stages did not cover. */
-      if (has_news && safeguard_item_parts_is_open (item) && !item->suggested
-          && (item->clock != NULL || item->advice_place != 0)
-          && (act == NULL || act->enters == SAFEGUARD_NO_STAGE))
+      if (outlasts_import (item, act, import, has_news))
         continue;
       if ((g_strcmp0 (item->ended_by, safeguard_event_get_id (import.start)) == 0
            || (item->section != NULL && g_hash_table_contains (sections, item->section)))

@@ -5,6 +5,7 @@
 #include "safeguard-acts-private.h"
 #include "safeguard-clock-private.h"
 #include "safeguard-limit-screen-private.h"
+#include "safeguard-imported-private.h"
 #include "safeguard-list-private.h"
 #include "safeguard-local-review-private.h"
 #include "safeguard-review-changes-private.h"
@@ -560,6 +561,7 @@ safeguard_incident_fill_plan (SafeguardPlan *plan)
       safeguard_incident_propose_holds (&self);
       add_closing (&self);
     }
+  safeguard_imported_end_stages (plan, self.process);
   safeguard_incident_propose_advice (&self);
   if (!plan->is_verdict && !has_open_item (plan, FALSE))
     show_minor_items (plan);

@@ -507,7 +507,6 @@ propose (const SafeguardContext *context, SafeguardResult *result, SafeguardPlan
   SafeguardSummaryParts *parts = &plan->answer;
 
   safeguard_incident_fill_plan (plan);
-  safeguard_imported_end_stages (plan, safeguard_result_get_review (result));
   warn_of_impossible_dates (context, parts);
   warn_of_unused_events (result, plan);
   explain_danger (result, parts);
