@@ -6,6 +6,7 @@
 #include "safeguard-list-private.h"
 #include "safeguard-phrase-private.h"
 #include "safeguard-question-private.h"
+#include "safeguard-topics-private.h"
 
 /* No answer lowers a child: what may be told of one of whom danger, harm or a sign of it is known,
  * and what is asked first. */
@@ -381,6 +382,8 @@ find_suggested_duty (SafeguardLevelRuling *self)
   SafeguardGrade grade = safeguard_level_peek_texts (self->suggested_level)->grade;
   SafeguardDuty *suspected = safeguard_duties_find (duties, SAFEGUARD_DUTY_SUSPECTED_HARM);
 
+  if (g_object_get_data (G_OBJECT (self->suggested_level), SAFEGUARD_LEVEL_NEEDS_ENQUIRY) != NULL)
+    return safeguard_duties_find (duties, SAFEGUARD_DUTY_ENQUIRIES);
   if (grade == SAFEGUARD_GRADE_UNIVERSAL && !safeguard_level_ruling_is_safe (self))
     return NULL;
 

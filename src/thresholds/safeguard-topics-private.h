@@ -7,6 +7,8 @@
 
 #define SAFEGUARD_NOTHING_FITS "nothing-fits"
 #define SAFEGUARD_AGE_UNBORN (-1)
+/* Object data on a suggested level: a rule calls for enquiries, and not only for a referral. */
+#define SAFEGUARD_LEVEL_NEEDS_ENQUIRY "safeguard-needs-enquiry"
 
 typedef struct
 {

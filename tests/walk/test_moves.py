@@ -9,8 +9,8 @@ from history import HERE, OPEN, SETTINGS
 from user import walk
 
 NOW = '2026-12-22T12:00'
-RUTLAND, LEEDS, KENT, STOCKPORT = (safeguard.Area.open(name, now=NOW, packs=HERE / 'moving.yaml')
-                                   for name in ('rutland', 'leeds', 'kent', 'stockport'))
+RUTLAND, LEEDS, KENT = (safeguard.Area.open(name, now=NOW, packs=HERE / 'moving.yaml')
+                        for name in ('rutland', 'leeds', 'kent'))
 ACTIONS = ('none', 'record', 'early-help', 'child-in-need', 'refer-today', 'refer-now', 'emergency')
 ON_PLAN = 'abuse 09-01, referral-received 09-02, imported 11-02 stage=child-protection-plan'
 
@@ -72,14 +72,16 @@ class Transfer(Case):
         moved.retract('e1', 'Wrong child')
         self.assertLess(response(moved), ACTIONS.index('early-help'))
 
-    def test_no_local_fact_gets_a_lower_response(self):
-        facts = STOCKPORT.create('concern').describe('facts')['properties']
-        own = sorted(facts.keys() - KENT.create('concern').describe('facts')['properties'].keys())
-        self.assertTrue(own)
-        for fact in own:
-            if {'enum': ['yes'], 'title': 'Yes'} in facts[fact].get('oneOf', ()):
-                record = make(f'facts 12-21 {fact}=yes', STOCKPORT)
-                self.assertGreaterEqual(response(KENT.transfer(record)), response(record), fact)
+    def test_a_local_fact_keeps_its_response(self):
+        old, new = (safeguard.Area.open(name, now=NOW, packs=HERE / 'moving-levels.yaml')
+                    for name in ('rutland', 'kent'))
+        for fact, least in (('amber-marker', 'child-in-need'), ('red-marker', 'refer-today')):
+            for others in ('', 'immediate-danger=no signs-of-harm=no'):
+                record = make(f'facts 12-21 {fact}=yes {others}', old)
+                moved = new.transfer(record)
+                self.assertGreaterEqual(response(moved), max(response(record), ACTIONS.index(least)), fact)
+                moved.retract('e1', 'Wrong child')
+                self.assertLess(response(moved), ACTIONS.index('early-help'))
 
     def test_results_before_the_move_do_not_change(self):
         record = make('neglect 12-01 recorded=2026-12-01')
@@ -154,6 +156,11 @@ class Import(Case):
         record = make('authority-aware 08-03, imported 11-02 stage=local-review,'
                       'facts 12-21 child-died=yes looked-after=yes', kind='incident')
         self.assertIn(states(record)['secretary-of-state-and-ofsted-notified'], OPEN)
+
+    def test_a_notification_that_is_not_yet_due_goes_on(self):
+        record = make('authority-aware 12-21, imported 12-22 stage=referral-to-sub-group',
+                      safeguard.Area.open('salford', now=NOW), 'incident')
+        self.assertEqual(due(record)['notify-panel'], '2026-12-30')
 
     def test_a_dispute_at_stage_2(self):
         record = make('imported 12-21 stage=first-line-managers', kind='dispute')

@@ -19,7 +19,7 @@ typedef struct
 
 static const Stage concern_stages[] = {
     {"early-help", "Early help", "early-help-began", {NULL}},
-    {"assessment", "Assessment", "assessment-started", {"referral-decision"}},
+    {"assessment", "Assessment", "referral-received", {"referral-decision"}},
     {"child-in-need-plan",
      "Child in need plan",
      "child-in-need-plan-began",
@@ -216,7 +216,8 @@ outlasts_import (const SafeguardItemParts *item,
                  Import import,
                  gboolean has_news)
 {
-  if (!safeguard_item_parts_is_open (item) || item->suggested || item->clock == NULL)
+  if ((!safeguard_item_parts_is_open (item) && item->state != SAFEGUARD_ITEM_STATE_LATER)
+      || item->suggested || item->clock == NULL || item->clock->started.day == 0)
     return FALSE;
   if (item->due != 0
       && safeguard_day_number_to_instant (item->due + 1)

@@ -19,7 +19,8 @@ gboolean safeguard_moves_have_type (SafeguardResult *result, const char *type);
 SafeguardFields *safeguard_moves_describe (const SafeguardContext *context, const char *type);
 /* These keep an earlier council's response if it was higher. */
 void safeguard_moves_fill (SafeguardFactsFill *fill);
-void safeguard_moves_add_observations (SafeguardResult *result);
+/* This one returns what safeguard_observed_suggest() then gives, for any concern. */
+SafeguardLevel *safeguard_moves_suggest (SafeguardResult *result, SafeguardThresholds *thresholds);
 /* Follows the steps of @journey across any moves. @has_plan is from the facts. (transfer full)
  * (nullable) */
 SafeguardJourneyRuling *

@@ -18,6 +18,7 @@ typedef struct
   SafeguardThresholds *thresholds; /* NULL if that is the current council, or is not in the packs */
   SafeguardEvent *report; /* its last report, if its rules ask for more than the current ones */
   SafeguardAction action; /* what they ask for */
+  GListModel *citations;  /* of that duty; owned, or NULL */
   gboolean needs_handover;
 } Move;
 
@@ -37,7 +38,10 @@ free_moves (gpointer moves)
 
   g_ptr_array_unref (self->journeys);
   for (guint i = 0; i < self->n; i++)
-    g_clear_object (&self->all[i].policy);
+    {
+      g_clear_object (&self->all[i].policy);
+      g_clear_object (&self->all[i].citations);
+    }
   g_hash_table_unref (self->next);
   g_free (self);
 }
@@ -140,7 +144,7 @@ safeguard_moves_describe (const SafeguardContext *context, const char *type)
 
 /* What @policy asks for, given the entries before @move. */
 static SafeguardAction
-assess (SafeguardResult *result, const Move *move, SafeguardPolicy *policy)
+assess (SafeguardResult *result, Move *move, SafeguardPolicy *policy)
 {
   const SafeguardContext *context = &result->context;
   g_autoptr (SafeguardResult) earlier
@@ -150,7 +154,13 @@ assess (SafeguardResult *result, const Move *move, SafeguardPolicy *policy)
   safeguard_moves_share (result, earlier);
   safeguard_concern_assess (earlier, safeguard_policy_get_thresholds (policy, NULL));
 
-  return safeguard_level_ruling_peek_advice (safeguard_result_get_concern (earlier))->action;
+  SafeguardLevelRuling *advice
+      = safeguard_level_ruling_peek_advice (safeguard_result_get_concern (earlier));
+
+  if (policy == move->policy && advice->duty != NULL)
+    g_set_object (&move->citations, safeguard_duty_get_citations (advice->duty));
+
+  return advice->action;
 }
 
 void
@@ -203,9 +213,10 @@ safeguard_moves_fill (SafeguardFactsFill *fill)
                                   "yes", SAFEGUARD_SAYS_OCCURRED);
 }
 
-void
-safeguard_moves_add_observations (SafeguardResult *result)
+SafeguardLevel *
+safeguard_moves_suggest (SafeguardResult *result, SafeguardThresholds *thresholds)
 {
+  gboolean needs_enquiry = FALSE;
   Moves *self = peek_moves (result);
 
   FOREACH_MOVE (move, self)
@@ -215,6 +226,7 @@ safeguard_moves_add_observations (SafeguardResult *result)
             = {.entry = safeguard_episodes_find_entry (safeguard_case_events_peek_episodes (result),
                                                        move->report),
                .id = SAFEGUARD_EVENT_TRANSFERRED,
+               .citations = move->citations,
                .says = "The previous council's rules called for this response",
                .grade
                = move->action >= SAFEGUARD_ACTION_REFER_TODAY     ? SAFEGUARD_GRADE_CHILD_PROTECTION
@@ -222,7 +234,15 @@ safeguard_moves_add_observations (SafeguardResult *result)
                                                                   : SAFEGUARD_GRADE_TARGETED_HELP};
 
         g_array_append_val (safeguard_observed_peek (result), seen);
+        needs_enquiry |= move->action >= SAFEGUARD_ACTION_REFER_NOW;
       }
+
+  SafeguardLevel *level = safeguard_observed_suggest (result, thresholds);
+
+  if (needs_enquiry)
+    g_object_set_data (G_OBJECT (level), SAFEGUARD_LEVEL_NEEDS_ENQUIRY, GINT_TO_POINTER (TRUE));
+
+  return level;
 }
 
 /* --- the case and its timescales */

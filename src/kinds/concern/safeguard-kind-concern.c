@@ -159,9 +159,8 @@ safeguard_concern_assess (SafeguardResult *result, SafeguardThresholds *threshol
     }
   safeguard_concern_case_follow (result, concern);
   safeguard_concern_find_patterns (result, concern);
-  safeguard_moves_add_observations (result);
 
-  g_autoptr (SafeguardLevel) suggested = safeguard_observed_suggest (result, thresholds);
+  g_autoptr (SafeguardLevel) suggested = safeguard_moves_suggest (result, thresholds);
   Decisions decisions = {safeguard_case_events_peek_episodes (result), judgements};
   SafeguardConcernHistory history = {covers,
                                      is_answered,
