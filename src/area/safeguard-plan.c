@@ -9,14 +9,9 @@
 char *
 safeguard_item_make_id (const char *rule, const char *subject, const char *started_by)
 {
-  GString *id = g_string_new (rule);
-
-  if (subject != NULL)
-    g_string_append_printf (id, "/%s", subject);
-  if (started_by != NULL)
-    g_string_append_printf (id, "@%s", started_by);
-
-  return g_string_free (id, FALSE);
+  return g_strconcat (rule != NULL ? rule : "", subject != NULL ? "/" : "",
+                      subject != NULL ? subject : "", started_by != NULL ? "@" : "", started_by,
+                      NULL);
 }
 
 SafeguardChecklistItem *

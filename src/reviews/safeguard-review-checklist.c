@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "safeguard-review-checklist-private.h"
 
+#include <string.h>
+
 #include "safeguard-keys-private.h"
 #include "safeguard-step-wording-private.h"
 
@@ -78,8 +80,8 @@ safeguard_review_step_fill (const GPtrArray *changes,
 {
   const char *found = safeguard_review_step_say (changes, id, key);
 
-  if (found == NULL)
-    return NULL;
+  if (found == NULL || strchr (found, '{') == NULL)
+    return g_strdup (found);
 
   GString *text = g_string_new (found);
 

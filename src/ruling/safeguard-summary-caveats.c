@@ -72,6 +72,7 @@ safeguard_summary_add_finding_caveats (SafeguardSummaryParts *self,
                                        const SafeguardLayers *layers,
                                        GListModel *findings)
 {
+  /* safeguard_ruling_list_summary_findings() must make each of these. */
   static const char *const about_age[] = {"read-long-ago", "old-text", NULL};
   static const char *const about_dates[]
       = {"holiday-from-overlay", "start-assumed-within-hours", NULL};
