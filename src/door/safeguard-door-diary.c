@@ -539,6 +539,8 @@ gather (SafeguardKeptRecord *record, gpointer data, GError **error)
     for (guint i = first; i < entries->len; i++)
       shrink_entry (self, entries->pdata[i]);
   take_policy (self, record);
+  /* This index is for replacing a record, and each is put only once. */
+  g_hash_table_remove (self->diary->records, record->id);
 
   return TRUE;
 }
@@ -839,6 +841,7 @@ safeguard_door_diary (SafeguardRequest *request, SafeguardJson *builder, GError 
   g_autoptr (GPtrArray) records
       = good ? safeguard_request_judge_each (request, gather, &gathered, error) : NULL;
 
+  g_hash_table_remove_all (gathered.clocks);
   if (records != NULL)
     {
       g_autoptr (GDateTime) at = safeguard_request_get_moment (request);
