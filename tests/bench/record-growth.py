@@ -27,7 +27,7 @@ EPISODES = {
                 'judgement', 'initial-conference-held', 'child-protection-plan-began', 'case-closed'),
     'incident': ('rapid-review-sent', 'local-review-decided', 'put-on-hold', 'panel-answered', 'no-review-decided',
                  'review-closed', 'reopened'),
-    'fund': ('spent', 'spent', 'received', 'spent', 'in-kind'),
+    'fund': ('spent',),
     'dispute': ('responded', 'escalated', 'resolved', 'reopened')}
 
 
@@ -84,7 +84,7 @@ def make_entries(kind: str, shape: str, size: int) -> Iterator[Entry]:
     yield from start.entries
     record = start.record
     types = record.list_event_types() if shape == 'mixed' else EPISODES[kind]
-    types = [act for act in types if act != 'opened']
+    types = [act for act in types if act not in ('opened', 'imported')]  # These happen once.
     schemas = {act: record.describe(act) for act in types}
     steps = [item.id.split('@')[0] for item in start.result.checklist] or ['none']
     acts = itertools.cycle(types)

@@ -14,13 +14,27 @@ keep (const SafeguardContext *context, SafeguardPosted *posted, guint n_stored)
   return posted;
 }
 
+/* A retraction has its own type, so the event that it retracts decides. */
+static gboolean
+is_ignored (const GPtrArray *stored, guint position)
+{
+  const char *id
+      = safeguard_event_peek_particular (stored->pdata[position], SAFEGUARD_FIELD_CORRECTS);
+
+  for (guint i = position; id != NULL && i-- > 0;)
+    if (g_strcmp0 (safeguard_event_get_id (stored->pdata[i]), id) == 0)
+      return safeguard_fund_ignores (stored->pdata[i]);
+
+  return safeguard_fund_ignores (stored->pdata[position]);
+}
+
 SafeguardPosted *
 safeguard_fund_peek_posted (const SafeguardContext *context, GError **error)
 {
   SafeguardPosted *posted = *context->state;
 
   while (posted != NULL && posted->n_stored < context->stored->len
-         && safeguard_fund_ignores (context->stored->pdata[posted->n_stored]))
+         && is_ignored (context->stored, posted->n_stored))
     posted->n_stored++;
   if (posted != NULL && posted->n_stored == context->stored->len
       && posted->today == context->at.day)
