@@ -192,7 +192,7 @@ kept_record_new (SafeguardRequest *request, const SafeguardNode *node, GError **
   return NULL;
 }
 
-/* Records of this size need about 1.9 GB. Each value in their texts counts as one. */
+/* The records are kept in memory. Each value in their texts counts as one. */
 #define MAX_SIZE 6500000
 /* A clock and its entry in the answer take as much memory as this many values. */
 #define CLOCK_SIZE 9
