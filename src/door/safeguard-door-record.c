@@ -428,8 +428,14 @@ safeguard_door_record_transfer (SafeguardRequest *request, SafeguardJson *builde
 
   safeguard_node_is_map (fields, request->log);
 
-  g_autoptr (SafeguardArea) from
-      = open_area (&self, error) ? safeguard_area_open_other (self.area, name, error) : NULL;
+  if (!open_area (&self, error))
+    return FALSE;
+  /* The usual error repeats the name, and text from a record could be personal. */
+  if (safeguard_catalogue_find_area (safeguard_area_peek_catalogue (self.area), name) == NULL)
+    return safeguard_field_error (error, SAFEGUARD_ERROR_UNKNOWN_AREA, "area", NULL,
+                                  "the record's area is not recognised");
+
+  g_autoptr (SafeguardArea) from = safeguard_area_open_other (self.area, name, error);
   g_autoptr (SafeguardAreaRecord) record
       = from != NULL ? safeguard_area_load_node (from, input, error) : NULL;
 
