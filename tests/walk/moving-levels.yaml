@@ -9,6 +9,8 @@ facts:
   amber-marker: {ask: "Does the child have an amber marker?"}
   red-marker: {ask: "Does the child have a red marker?"}
 thresholds:
+  topics:
+    home: {name: Home, indicators: {cold: {says: The home is cold, response: child-in-need, level: amber}}}
   levels:
     - {number: 1, id: green, name: Green, duty: universal}
     - {number: 2, id: amber, name: Amber, duty: section-17}

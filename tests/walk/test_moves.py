@@ -83,6 +83,13 @@ class Transfer(Case):
                 moved.retract('e1', 'Wrong child')
                 self.assertLess(response(moved), ACTIONS.index('early-help'))
 
+    def test_a_low_judgement_is_reviewed_when_councils_share_a_level_id(self):
+        packs = [HERE / 'moving-levels.yaml', HERE / 'moving-same-ids.yaml']
+        old, new = (safeguard.Area.open(name, now=NOW, packs=packs) for name in ('rutland', 'darlington'))
+        moved = new.transfer(make('observed 12-21 indicators=home/cold', old))
+        moved.add('judgement', level=1, by='teacher', reason='Seen')
+        self.assertIn(states(moved).get('manager-review'), OPEN)
+
     def test_results_before_the_move_do_not_change(self):
         record = make('neglect 12-01 recorded=2026-12-01')
         moved = RUTLAND.transfer(KENT.transfer(record, at='2026-12-10'))

@@ -6,6 +6,7 @@
 #include "safeguard-concern-case-private.h"
 #include "safeguard-concern-course-private.h"
 #include "safeguard-concern-judgement-private.h"
+#include "safeguard-concern-moves-private.h"
 #include "safeguard-concern-steps-private.h"
 #include "safeguard-step-done-private.h"
 #include "safeguard-worded-item-private.h"
@@ -115,13 +116,23 @@ free_group (gpointer group)
   g_free (group);
 }
 
+/* The id of a previous council's level could mean a milder level here, so it is not used. */
+static const char *
+find_own_level (Reviews *self, const SafeguardObservation *seen)
+{
+  if (seen->row == NULL
+      || safeguard_moves_find_rules (self->plan->result, seen->entry.event) != NULL)
+    return NULL;
+
+  return seen->row->level;
+}
+
 static Group *
 find_group (Reviews *self, const SafeguardObservation *seen)
 {
+  const char *id = find_own_level (self, seen);
   g_autoptr (SafeguardLevel) level
-      = seen->row != NULL && seen->row->level != NULL
-            ? safeguard_grade_make_level (self->thresholds, seen->grade, seen->row->level, NULL)
-            : NULL;
+      = id != NULL ? safeguard_grade_make_level (self->thresholds, seen->grade, id, NULL) : NULL;
   Group own
       = {seen->grade, level != NULL ? safeguard_level_get_number (level) : 0, seen->row != NULL};
 
@@ -232,7 +243,7 @@ add_manager_review (Reviews *self, const Decision *decision)
     ending = self->closure;
 
   g_autoptr (SafeguardLevel) suggested = safeguard_grade_make_level (
-      self->thresholds, highest->grade, highest->row != NULL ? highest->row->level : NULL, NULL);
+      self->thresholds, highest->grade, find_own_level (self, highest), NULL);
   const char *judged = safeguard_judgement_get_level_name (decision->judgement);
   const char *event = safeguard_event_get_id (decision->entry.event);
   g_autofree char *id = safeguard_item_make_id (MANAGER_REVIEW, NULL, event);
