@@ -54,7 +54,7 @@ function doneButton(view, starts, clock) {
 
 /** @param {RecordView} view @param {Start[]} starts */
 function otherEvents(view, starts) {
-  const types = Object.entries(view.schemas).filter(([type]) => ![...ABOUT_THE_CHILD, STEP_DONE].includes(type));
+  const types = Object.entries(view.schemas).filter(([type]) => ![...ABOUT_THE_CHILD, STEP_DONE, 'imported'].includes(type));
   const all = [...starts, ...types.filter(([type]) => !starts.some(start => start.type === type))
     .map(([type, {title}]) => ({type, title, usual: false, timescales: []}))];
   /** @param {Start} start */
