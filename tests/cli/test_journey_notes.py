@@ -53,7 +53,7 @@ class JourneyNotesTest(CommandTest):
                     self.assertEqual(set(states(answer).values()), {'open'})
                     self.assertTrue(answer['summary']['provisional'])
                     self.assertGreaterEqual(ACTIONS.index(answer['summary']['action']), ACTIONS.index('refer-today'))
-                    self.assertNotIn('Known', answer['summary']['why'])
+                    self.assertNotIn('Reported:', answer['summary']['why'])
                     self.assertEqual(verified_harm(answer), set())
                     self.assertNotIn('strategy-discussion', [clock['id'] for clock in answer['clocks']])
 
