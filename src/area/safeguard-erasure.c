@@ -127,12 +127,25 @@ find_removed (const Erasing *self, const GPtrArray *stored)
 
 /* --- rewriting them */
 
+/* A stored event can spell a field's name differently from its correction. */
+static gboolean
+is_same_field (const char *one, const char *other)
+{
+  if (g_str_has_prefix (other, "x-"))
+    return g_str_equal (one, other);
+
+  g_autofree char *one_id = safeguard_name_to_id (one);
+  g_autofree char *other_id = safeguard_name_to_id (other);
+
+  return g_str_equal (one_id, other_id);
+}
+
 static gboolean
 is_chosen (const Erasing *self, const char *name)
 {
   if (self->only != NULL)
     SAFEGUARD_NODE_FOREACH (item, self->only)
-      if (g_str_equal (item->text, name))
+      if (is_same_field (item->text, name))
         return TRUE;
 
   return g_str_equal (name, SAFEGUARD_FIELD_REASON);
@@ -279,10 +292,10 @@ check_only (const Erasing *self, GError **error)
     {
       const SafeguardField *field = safeguard_fields_find (fields, name->text);
 
-      if (!has_field (self, name->text) || g_str_equal (name->text, SAFEGUARD_FIELD_CORRECTS)
+      if (!has_field (self, name->text) || is_same_field (name->text, SAFEGUARD_FIELD_CORRECTS)
           || (field != NULL && field->type != SAFEGUARD_FIELD_TEXT))
         return reject_only (error, "the event has no text field with that name");
-      if (g_str_equal (type, SAFEGUARD_EVENT_NOTE) && g_str_equal (name->text, "text"))
+      if (g_str_equal (type, SAFEGUARD_EVENT_NOTE) && is_same_field (name->text, "text"))
         return reject_only (error, "a note's text cannot be erased without its suggestions");
     }
 

@@ -205,6 +205,15 @@ class OwnMembers(Case):
         record.set_extra('x-own', None)
         self.assertNotIn('x-own', record.to_json())
 
+    def test_a_field_is_erased_however_it_was_spelt(self):
+        area = safeguard.Area.open('leeds', now='2026-12-22')
+        event = {'id': 'e1', 'type': 'judgement', 'at': '2026-12-21', 'duty': 'section-17', 'by': 'teacher'}
+        correction = {**event, 'id': 'e2', 'corrects': 'e1', 'correction-reason': 'Typo', 'reason': 'Seen'}
+        record = area.load({'safeguard-record': 1, 'kind': 'concern', 'id': 'c', 'area': 'leeds',
+                            'events': [{**event, 'Reason': 'zqmarker'}, correction]})
+        record.erase('e1', 'Wrong child', only=['reason'])
+        self.assertNotIn('zqmarker', record.to_json())
+
     def test_an_event_gives_them_back_exactly(self):
         for value in self.VALUES:
             record = AREA.create('concern')
