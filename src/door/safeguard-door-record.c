@@ -667,7 +667,6 @@ safeguard_door_record_evaluate (SafeguardRequest *request, SafeguardJson *builde
     return FALSE;
   if (attribute == NULL)
     {
-      note_sources (request, result);
       if (is_brief)
         safeguard_result_write_brief (result, builder);
       else
@@ -678,6 +677,8 @@ safeguard_door_record_evaluate (SafeguardRequest *request, SafeguardJson *builde
                                   "the result has no such attribute");
   if (earlier != NULL && !write_changes (result, earlier, builder, error))
     return FALSE;
+  if (attribute == NULL)
+    note_sources (request, result);
   if (with_checklist && !is_brief)
     safeguard_result_write_checklist (result, builder);
   if (with_tables)
