@@ -1172,8 +1172,8 @@ reviews:
     report-sent-to-ofsted:
       name: The report, or the improvements to be published, goes to Ofsted
       do: >-
-        You should send Ofsted (SCR.SIN@ofsted.gov.uk) the report or the improvements, at least 7 working days before
-        publication. Still send it if that date has passed.
+        You should send Ofsted (SCR.SIN@ofsted.gov.uk) the report or improvements at least 7 working days before
+        publishing (now if late).
       done: Sent to Ofsted
       who: the safeguarding partners
       stage: publication

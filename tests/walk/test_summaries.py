@@ -416,7 +416,7 @@ class Summaries(unittest.TestCase):
         history = make('incident', 'authority-aware', 'notification-sent', 'rapid-review-sent', 'local-review-decided',
                        'local-review-published')
         item, = (item for item in history.result.checklist if item.id == 'report-sent-to-ofsted')
-        self.assertIn('if that date has passed', item.to_do_label)
+        self.assertIn('now if late', item.to_do_label)
 
     def test_the_last_day_for_notifying_is_called_today(self):
         for days in (5, 6):
