@@ -8,26 +8,27 @@ export type LiteralFields = Readonly<Record<string, '' | 0>>;
  * `Usual`, unless a field is known to be wrong. The first part is only there to infer `Given`. The second uses an index
  * signature, because a conditional type would reject generic code.
  */
-export type CheckedFields<Type, Given, Usual> =
+export type CheckedFields<Type, Given, Usual, Rules> =
   | (Type extends never ? Given : never)
-  | Verdicts<Usual, Mistakes<Type, Given>>[[Mistakes<Type, Given>] extends [never] ? string : 'wrong'];
+  | Verdicts<Usual, Mistakes<Type, Given, Rules>>[[Mistakes<Type, Given, Rules>] extends [never] ? string : 'wrong'];
 interface Verdicts<Usual, Message> {
   [other: string]: Usual;
   wrong: Usual & {mistake: Message};
 }
 
-type Mistakes<Type, Given> =
+type Mistakes<Type, Given, Rules> =
   0 extends 1 & (Type | Given) ? never
   : Given extends ReadonlyMap<string, unknown> | {getAll: unknown} | null | undefined ? never
   : [Type] extends [keyof Events] ? IsUnion<Type> extends false
-    ? {[Name in keyof Given & string]: Mistake<Common & Events[Type], Id<Name>, Given[Name]>}[keyof Given & string]
+    ? {[Name in keyof Given & string]: Mistake<Common & Events[Type], Id<Name>, Given[Name], Rules>}[keyof Given & string]
     : never
   : never;
 
-type Mistake<Known, Name extends string, Value> =
+type Mistake<Known, Name extends string, Value, Rules> =
   IsPattern<Name> extends true ? never
   : Name extends `x-${string}` ? never
   : Name extends keyof Known ? true extends Fits<Known[Name], Value> ? never : `wrong value for ${Name}`
+  : unknown extends Rules ? never
   : '*' extends keyof Known ? IsMisspelt<Name, keyof Known & string> extends true ? `misspelt field ${Name}` : never
   : `unknown field ${Name}`;
 

@@ -926,8 +926,10 @@ export interface AreaOptions {
 }
 
 /** A local authority's area, on any date. Open it once, when the program starts. */
-export class Area {
+/** `Rules` is 'bundled' for an area that was opened without `packs`. The names of its events' fields are then checked. */
+export class Area<Rules = any> {
   private constructor();
+  static open(name: string, options?: AreaOptions & {packs?: undefined}): Promise<Area<'bundled'>>;
   static open(name: string, options?: AreaOptions): Promise<Area>;
   /** The id that records store, such as "leeds". */
   readonly id: string;
@@ -935,12 +937,12 @@ export class Area {
   /** Returns the partnership's levels, bodies, processes and other rules on a date. The default is today. */
   arrangements(on?: Moment | {on?: Moment | null} | null): results.Arrangements;
   /** Creates a record with no events. The default id is random. */
-  create(kind: RecordKind, id?: string | null): AreaRecord;
+  create(kind: RecordKind, id?: string | null): AreaRecord<Rules>;
   /** Loads a stored record. With `kind`, it also converts one of the command's older files. */
-  load(stored: string | object, kind?: RecordKind | null): AreaRecord;
+  load(stored: string | object, kind?: RecordKind | null): AreaRecord<Rules>;
   /** Creates a record from another system's events, oldest first. */
   importRecord(kind: RecordKind, events: readonly {type: string, at: Moment, recorded?: Moment | null, [field: string]: unknown}[],
-    id?: string | null): AreaRecord;
+    id?: string | null): AreaRecord<Rules>;
   /** Returns another council's concern under this one. `at` is when this council was notified of the move. */
   transfer(record: AreaRecord,
     fields?: {at?: Moment, by?: string, reason?: string, 'recorded-by'?: string, [own: `x-${string}`]: unknown} | null): AreaRecord;
@@ -978,7 +980,7 @@ export interface AreaEvent {
 }
 
 /** The events of one concern, incident, dispute, meeting, fund or audit. */
-export class AreaRecord {
+export class AreaRecord<Rules = any> {
   private constructor();
   readonly area: Area;
   readonly id: string;
@@ -994,7 +996,7 @@ export class AreaRecord {
   describe(type: string): EventSchema;
   /** Adds an event and returns its id. A rejected event changes nothing. */
   add<Type extends string, Given extends LiteralFields | Fields | null | undefined>(
-    type: Type, fields?: CheckedFields<Type, Given, Fields | null>): string;
+    type: Type, fields?: CheckedFields<Type, Given, Fields | null, Rules>): string;
   /** Changes the given fields of an event. An empty string removes a field. */
   correct(id: string, reason: string, fields: Fields): void;
   /** Removes an event, its corrections and anything derived from it, for good. The fields can have `recorded-by` and `only`. */

@@ -33,6 +33,9 @@ OVERLAYS = [('our-panel-met', {'room': 3}), ('facts', {'our_fact': 'high'}), ('e
             ('vote', {'decision': 'ours', 'education': 'yes'})]
 RIGHT = [(event, fields) for _, event, fields, _ in CASES] + OVERLAYS
 WRONG = [(event, {**fields, **mistake}) for _, event, fields, mistake in CASES]
+# With overlays, any name may be right, but a national field keeps its type.
+OWN_NAMES = [('opened', {'room': 3}), ('facts', {'neglects': 'often'})]
+SETTINGS = [(False, RIGHT, WRONG), (True, RIGHT + OWN_NAMES, WRONG[:1])]
 PYTHON = '''import datetime, typing, safeguard
 record = safeguard.Area.open('leeds').create('concern')
 def untyped(text: str, fields: typing.Dict[str, object], anything: typing.Any) -> str:
@@ -42,8 +45,11 @@ def untyped(text: str, fields: typing.Dict[str, object], anything: typing.Any) -
     record.add('observed', {'indicators': []})
     return record.add(*anything)
 '''
-TYPESCRIPT = '''import type {AreaRecord, Fields, FormFields} from './index';
-declare const record: AreaRecord, text: string, fields: Fields, form: FormFields, anything: any, unsure: unknown;
+TYPESCRIPT = '''import {Area, AreaRecord, Fields, FormFields} from './index';
+declare const text: string, fields: Fields, form: FormFields, anything: any, unsure: unknown;
+const start = async () => (await Area.open('leeds', OPTIONS)).create('concern');
+declare let record: Awaited<ReturnType<typeof start>>, general: AreaRecord;
+general = record; record = general;
 record.add(text, {whatever: 1});
 record.add(anything, {whatever: 1});
 record.add('facts', {neglect: text, age: anything, abuse: unsure, at: new Date()});
@@ -67,8 +73,8 @@ class EventTypesTest(unittest.TestCase):
         self.folder = pathlib.Path(tempfile.mkdtemp())
         self.addCleanup(shutil.rmtree, self.folder)
 
-    def check(self, command, name, start, write):
-        right, wrong = (''.join(write(*call) for call in calls) for calls in (RIGHT, WRONG))
+    def check(self, command, name, start, write, *samples):
+        right, wrong = (''.join(write(*call) for call in calls) for calls in samples)
         (self.folder / name).write_text(start + right + wrong, encoding='utf-8')
         done = subprocess.run([*command, name], cwd=self.folder, capture_output=True, text=True, check=False)
         found = {(file, int(line)) for file, line in re.findall(r'^(\S+?)[:(](\d+)\S* error', done.stdout, re.M)}
@@ -91,15 +97,20 @@ class EventTypesTest(unittest.TestCase):
             keywords = ', '.join(f'{name.replace("-", "_")}={value!r}' for name, value in fields.items())
             return f'record.add({event!r}, {fields})\nrecord.add({event!r}, {keywords})\n'
 
-        (self.folder / 'mypy.ini').write_text('[mypy]\nplugins = safeguard.mypy_plugin\n', encoding='utf-8')
-        self.check(['mypy', '--strict', f'--cache-dir={os.devnull}'], 'caller.py', PYTHON, write)
+        for has_overlays, *samples in SETTINGS:
+            plugin = 'safeguard.mypy_plugin' + (':with_overlays' if has_overlays else '')
+            (self.folder / 'mypy.ini').write_text(f'[mypy]\nplugins = {plugin}\n', encoding='utf-8')
+            self.check(['mypy', '--strict', f'--cache-dir={os.devnull}'], 'caller.py', PYTHON, write, *samples)
 
     @unittest.skipUnless(shutil.which('tsc'), 'TypeScript is not installed')
     def test_typescript(self):
         for name in ('index.d.ts', 'events.d.ts'):
             shutil.copy(BINDINGS / 'node' / name, self.folder)
-        self.check(['tsc', '--strict', '--noEmit', '--target', 'es2022', '--lib', 'es2022', '--module', 'node16'],
-                   'caller.ts', TYPESCRIPT, lambda event, fields: f'record.add({event!r}, {json.dumps(fields)});\n')
+        for has_overlays, *samples in SETTINGS:
+            start = TYPESCRIPT.replace('OPTIONS', '{packs: text}' if has_overlays else '{now: text}')
+            self.check(['tsc', '--strict', '--noEmit', '--target', 'es2022', '--lib', 'es2022', '--module', 'node16'],
+                       'caller.ts', start, lambda event, fields: f'record.add({event!r}, {json.dumps(fields)});\n',
+                       *samples)
 
 
 if __name__ == '__main__':

@@ -106,6 +106,12 @@ class Erasure(Case):
         self.assertEqual([dict(event) for event in record.current_events], others)
         self.assertNotIn(MARKER, everything(record))
 
+    def test_an_empty_field_of_your_own_is_kept(self):
+        record = AREA.create('concern')
+        record.correct(record.add('note', text=NOTE, x_empty='', x_none=None), 'Typo', text='Seen')
+        event = dict(AREA.load(record.to_json()).current_events[0])
+        self.assertEqual({name: event[name] for name in event if name.startswith('x-')}, {'x-empty': ''})
+
     def test_a_step_goes_with_the_event_that_started_it(self):
         record = AREA.create('concern')
         record.add('referral-received')

@@ -1,6 +1,8 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
 """Makes mypy check the fields given to `AreaRecord.add()`. Turn it on with `plugins = safeguard.mypy_plugin`.
 
+If your overlays add fields or facts, use `safeguard.mypy_plugin:with_overlays`. It checks values but not names.
+
 Overloads cannot do this, because one that accepts any string for an overlay's event also accepts every mistake.
 Keep the rules the same as in TypeScript's events.d.ts.
 """
@@ -77,7 +79,7 @@ def _list_fields(call: MethodContext) -> Iterator[Tuple[str, nodes.Expression, t
             yield name.rstrip('_'), value, given
 
 
-def _check_add(call: MethodContext) -> types.Type:
+def _check_add(call: MethodContext, checks_names: bool) -> types.Type:
     event = _read_literal(call.arg_types[0][0]) if call.arg_types[0] else None
     fields = _FIELDS.get(str(event))
     if fields is None:
@@ -88,7 +90,7 @@ def _check_add(call: MethodContext) -> types.Type:
             if not _fits(fields[name], value, given):
                 wanted = _DESCRIPTIONS.get(fields[name]) or 'one of: ' + fields[name].replace('|', ', ')
                 call.api.fail(f'Field "{written}" of event "{event}" must be {wanted}', value, code=errorcodes.ARG_TYPE)
-        elif not name.startswith('x-'):
+        elif checks_names and not name.startswith('x-'):
             intended = _find_intended(name, fields)
             if intended or '*' not in fields:
                 hint = f'. Did you mean "{intended}"?' if intended else ''
@@ -97,9 +99,19 @@ def _check_add(call: MethodContext) -> types.Type:
 
 
 class _EventPlugin(Plugin):
+    checks_names = True
+
     def get_method_hook(self, fullname: str) -> Optional[Callable[[MethodContext], types.Type]]:
-        return _check_add if fullname in _METHODS else None
+        return (lambda call: _check_add(call, self.checks_names)) if fullname in _METHODS else None
+
+
+class _OverlayPlugin(_EventPlugin):
+    checks_names = False
 
 
 def plugin(version: str) -> type:
     return _EventPlugin
+
+
+def with_overlays(version: str) -> type:
+    return _OverlayPlugin
