@@ -130,6 +130,14 @@ char *safeguard_diary_to_icalendar (SafeguardDiary *self,
                                     GDateTime *stamp,
                                     GError **error) G_GNUC_WARN_UNUSED_RESULT;
 
+SAFEGUARD_AVAILABLE_IN_1_4
+char *safeguard_diary_update_icalendar (SafeguardDiary *self,
+                                        const char *earlier,
+                                        const GDate *from,
+                                        const GDate *to,
+                                        GDateTime *stamp,
+                                        GError **error) G_GNUC_WARN_UNUSED_RESULT;
+
 SAFEGUARD_AVAILABLE_IN_1_1
 char *safeguard_diary_to_svg (SafeguardDiary *self,
                               const GDate *from,

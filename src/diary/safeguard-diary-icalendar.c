@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "safeguard-diary-private.h"
 
+#include <string.h>
+
 #include "safeguard-clock-holiday-end-private.h"
 #include "safeguard-icalendar-private.h"
 #include "safeguard-journey-steps-private.h"
@@ -240,9 +242,65 @@ add_cancelled (GString *calendar, GPtrArray *earlier, GHashTable *uids, gint64 s
     }
 }
 
-static char *
-write_calendar (GPtrArray *entries, GPtrArray *earlier, gint64 stamp)
+/* Returns 0 if @line is not a DTSTART as we write it. */
+static SafeguardDayNumber
+read_start (const char *line)
 {
+  g_autofree char *text = g_str_has_prefix (line, "DTSTART;VALUE=DATE:")
+                              ? g_strconcat (line, "T120000Z", NULL)
+                          : g_str_has_prefix (line, "DTSTART:") ? g_strdup (line)
+                                                                : NULL;
+  g_autoptr (GDateTime) time
+      = text != NULL ? g_date_time_new_from_iso8601 (strchr (text, ':') + 1, NULL) : NULL;
+
+  return time != NULL && g_date_time_get_year (time) >= 1900 && g_date_time_get_year (time) < 3000
+             ? safeguard_moment_from_date_time (time).day
+             : 0;
+}
+
+/* Cancels the events of an earlier @file that are not in @uids. Their words may have been erased,
+ * so only the UID and the date are copied. We never fold those lines. */
+static void
+cancel_missing (GString *calendar,
+                const char *file,
+                SafeguardDayNumber first,
+                SafeguardDayNumber last,
+                GHashTable *uids,
+                gint64 stamp)
+{
+  g_autofree char *uid = NULL;
+
+  for (const char *c = file; *c != '\0'; c += strspn (c, "\r\n"))
+    {
+      g_autofree char *line = g_strndup (c, strcspn (c, "\r\n"));
+      SafeguardDayNumber day = uid != NULL ? read_start (line) : 0;
+
+      c += strlen (line);
+      if (g_str_has_prefix (line, "UID:"))
+        {
+          g_free (uid);
+          uid = g_uuid_string_is_valid (line + 4) ? g_strdup (line + 4) : NULL;
+        }
+      if (day == 0 || day < first || (last != 0 && day > last)
+          || !g_hash_table_add (uids, g_strdup (uid)))
+        continue;
+      safeguard_icalendar_begin_event (calendar, uid, stamp);
+      safeguard_icalendar_add_day (calendar, day);
+      safeguard_icalendar_add_words (calendar, "Removed from the diary",
+                                     "This date is no longer in the diary.\n", TRUE);
+      safeguard_icalendar_end_event (calendar);
+    }
+}
+
+static char *
+write_calendar (SafeguardDiary *self,
+                const char *file,
+                SafeguardDayNumber first,
+                SafeguardDayNumber last,
+                gint64 stamp)
+{
+  g_autoptr (GPtrArray) earlier = NULL;
+  g_autoptr (GPtrArray) entries = safeguard_diary_find (self, first, last, &earlier);
   g_autoptr (GHashTable) uids = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, NULL);
   GString *text = safeguard_icalendar_begin ();
 
@@ -255,6 +313,8 @@ write_calendar (GPtrArray *entries, GPtrArray *earlier, gint64 stamp)
         add_open_event (text, entry, uid, stamp);
     }
   add_cancelled (text, earlier, uids, stamp);
+  if (file != NULL)
+    cancel_missing (text, file, first, last, uids, stamp);
 
   return safeguard_icalendar_end (text, g_hash_table_size (uids) == 0);
 }
@@ -295,6 +355,36 @@ char *
 safeguard_diary_to_icalendar (
     SafeguardDiary *self, const GDate *from, const GDate *to, GDateTime *stamp, GError **error)
 {
+  return safeguard_diary_update_icalendar (self, NULL, from, to, stamp, error);
+}
+
+/**
+ * safeguard_diary_update_icalendar:
+ * @self: a diary
+ * @earlier: (nullable): the last calendar file that you made for the same people
+ * @from: (nullable): the first date to include, or %NULL for no limit
+ * @to: (nullable): the last date to include, or %NULL for no limit
+ * @stamp: the time when the file is made
+ * @error: return location for an error
+ *
+ * Writes the same file as [method@Diary.to_icalendar], and also cancels any other event that
+ * @earlier has in the period. Use it after you erase an event, or delete or transfer a record.
+ * Those cancelled events keep only their UID and date.
+ *
+ * Returns: (transfer full): the text, or %NULL on error. The error is
+ *   %SAFEGUARD_ERROR_OUT_OF_RANGE if @to is before @from, or %SAFEGUARD_ERROR_WRONG_VALUE if
+ *   @earlier is not a complete calendar file from this library
+ *
+ * Since: 1.4
+ */
+char *
+safeguard_diary_update_icalendar (SafeguardDiary *self,
+                                  const char *earlier,
+                                  const GDate *from,
+                                  const GDate *to,
+                                  GDateTime *stamp,
+                                  GError **error)
+{
   g_return_val_if_fail (SAFEGUARD_IS_DIARY (self), NULL);
   g_return_val_if_fail (from == NULL || g_date_valid (from), NULL);
   g_return_val_if_fail (to == NULL || g_date_valid (to), NULL);
@@ -313,9 +403,19 @@ safeguard_diary_to_icalendar (
       safeguard_error_set_issue (error, issue);
       return NULL;
     }
+  if (earlier != NULL
+      && (strstr (earlier, "\nPRODID:-//libsafeguard//") == NULL
+          || strstr (earlier, "\nEND:VCALENDAR") == NULL))
+    {
+      g_autoptr (SafeguardIssue) issue = safeguard_issue_new_advised (
+          SAFEGUARD_ERROR_WRONG_VALUE, NULL,
+          "'earlier' is not a complete calendar file from libsafeguard",
+          "Give the text of the last file that you made.");
 
-  g_autoptr (GPtrArray) earlier = NULL;
-  g_autoptr (GPtrArray) entries = safeguard_diary_find (self, first, last, &earlier);
+      safeguard_error_set_issue (error, issue);
+      return NULL;
+    }
 
-  return write_calendar (entries, earlier, safeguard_moment_from_date_time (stamp).instant);
+  return write_calendar (self, earlier, first, last,
+                         safeguard_moment_from_date_time (stamp).instant);
 }

@@ -298,6 +298,8 @@ write_calendar (SafeguardRequest *request,
 {
   gboolean wanted = FALSE;
   g_autofree char *text = NULL;
+  const char *earlier
+      = safeguard_node_as_text (safeguard_node_get (request->root, "earlier"), request->log);
 
   safeguard_node_as_boolean (safeguard_node_get (request->root, "icalendar"), request->log,
                              &wanted);
@@ -311,7 +313,7 @@ write_calendar (SafeguardRequest *request,
       safeguard_node_require (request->root, "at", request->log);
       return safeguard_request_check (request, error);
     }
-  text = safeguard_diary_to_icalendar (diary, window->from, window->to, at, error);
+  text = safeguard_diary_update_icalendar (diary, earlier, window->from, window->to, at, error);
   if (text == NULL)
     return FALSE;
   safeguard_json_add_text (builder, "icalendar", text);

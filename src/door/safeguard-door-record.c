@@ -210,6 +210,8 @@ write_record (Opened *self, SafeguardJson *json)
   SafeguardHeldRecord *held = self->held;
 
   safeguard_json_add_integer (json, "revision", safeguard_area_record_get_revision (held->record));
+  if (self->keeps)
+    held->is_for_result = FALSE;
   if (self->keeps && held->token == NULL)
     held->token = safeguard_make_random_id ();
   if (self->keeps)

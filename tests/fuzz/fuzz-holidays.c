@@ -25,6 +25,21 @@ the_calendar (void)
   return calendar;
 }
 
+/* The other reader of calendar files. */
+static void
+update_diary (const uint8_t *data, size_t size)
+{
+  g_autoptr (SafeguardDiary) diary = safeguard_diary_new ();
+  g_autoptr (GDateTime) stamp = g_date_time_new_utc (2020, 4, 1, 9, 0, 0);
+  g_autofree char *lines = g_strndup ((const char *)data, size);
+  g_autofree char *file = g_strconcat ("\nPRODID:-//libsafeguard//\nEND:VCALENDAR\n"
+                                       "UID:1352862e-72d9-5624-9516-113549be4bd7\n",
+                                       lines, NULL);
+  g_autofree char *text = safeguard_diary_update_icalendar (diary, file, NULL, NULL, stamp, NULL);
+
+  g_assert_true (g_str_is_ascii (text));
+}
+
 int
 LLVMFuzzerTestOneInput (const uint8_t *data, size_t size)
 {
@@ -34,6 +49,7 @@ LLVMFuzzerTestOneInput (const uint8_t *data, size_t size)
   g_autoptr (SafeguardCalendar) calendar
       = list != NULL ? safeguard_calendar_with_list (the_calendar (), list, &error) : NULL;
 
+  update_diary (data, size);
   if (calendar == NULL)
     {
       g_assert_nonnull (error);

@@ -72,6 +72,7 @@ await test('as an iCalendar file', () => {
     assert(text.startsWith('BEGIN:VCALENDAR\r\n'));
     assertEqual(text.split('BEGIN:VEVENT').length, 3);
     assert(text.includes('\r\nDTSTART;VALUE=DATE:20221025\r\n'));
+    assertEqual(new Safeguard.Diary().update_icalendar(text, null, null, '2022-09-30T10:00').split('CANCELLED').length, 3);
     let nick = null;
     try {
         diaryOf(two).to_icalendar('2022-10-31', '2022-10-01', '2022-09-30T09:00');

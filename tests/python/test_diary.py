@@ -160,6 +160,20 @@ class Calendar(DiaryCase):
         self.events = self.calendar.walk('VEVENT')
         self.entries = self.diary.get_entries(*self.window)
 
+    def test_an_update_cancels_the_dates_of_a_deleted_record(self):
+        self.assertEqual(self.diary.update_icalendar(self.text, *self.window, STAMP), self.text)
+        self.diary.remove('child/17; é, 2')
+        for earlier in (self.text, self.text.replace('\r', '')):
+            text = self.diary.update_icalendar(earlier, *self.window, STAMP)
+            self.assertEqual({one['UID']: one['STATUS'] for one in icalendar.Calendar.from_ical(text).walk('VEVENT')},
+                             {one['UID']: 'CONFIRMED' if 'child-2' in one['SUMMARY'] else 'CANCELLED'
+                              for one in self.events})
+            self.assertNotIn('child/17', text.replace('\r\n ', ''))
+        for period in ((None, '2022-08-31'), ('2023-02-01', None)):
+            self.assertNotIn('VEVENT', Safeguard.Diary().update_icalendar(self.text, *period, STAMP))
+        for wrong in ('', 'open.ics', self.text[:-40]):
+            self.assertRaises(GLib.Error, self.diary.update_icalendar, wrong, None, None, STAMP)
+
     def event_of(self, clock, record='child/17; é, 2'):
         return next(event for entry, event in zip(self.entries, self.events)
                     if (entry.clock.id, entry.record) == (clock, record))

@@ -112,6 +112,18 @@ class Erasure(Case):
         event = dict(AREA.load(record.to_json()).current_events[0])
         self.assertEqual({name: event[name] for name in event if name.startswith('x-')}, {'x-empty': ''})
 
+    def test_a_calendar_cancels_erased_dates(self):
+        def export(**keys):
+            return safeguard.Door().answer({'safeguard-request': 1, 'verb': 'diary', 'at': NOW, 'icalendar': True,
+                                            'inputs': [json.loads(record.to_json())], **keys})['icalendar']
+
+        record = AREA.create('concern')
+        record.add('referral-received')
+        earlier = export()
+        record.erase('e1', 'Wrong child')
+        self.assertIn('STATUS:CONFIRMED', earlier)
+        self.assertEqual(export(earlier=earlier).count('STATUS:CANCELLED'), earlier.count('BEGIN:VEVENT'))
+
     def test_a_step_goes_with_the_event_that_started_it(self):
         record = AREA.create('concern')
         record.add('referral-received')
