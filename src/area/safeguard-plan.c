@@ -5,6 +5,21 @@
 #include "safeguard-actions-private.h"
 #include "safeguard-agreed-date-private.h"
 #include "safeguard-clock-private.h"
+#include "safeguard-step-wording-private.h"
+
+/* A deadline that is further away than this gives up the headline to work that can start now. */
+#define MAX_DAYS_TO_LEAD 28
+
+/* When a step is to be done, as its reader sees it. */
+typedef enum
+{
+  WHEN_NOW,
+  WHEN_PRECAUTION, /* for now, but it is a standing rule or may not apply */
+  WHEN_TODAY,
+  WHEN_THIS_WEEK,
+  WHEN_SOON, /* advice that has no due date */
+  WHEN_LATER,
+} When;
 
 char *
 safeguard_item_make_id (const char *rule, const char *subject, const char *started_by)
@@ -57,12 +72,37 @@ get_precedence (const SafeguardItemParts *parts)
   return parts->advice_place == 1 ? 2 : parts->stated_urgency == SAFEGUARD_URGENCY_NOW;
 }
 
-/* The one ranking. GLib's sort keeps equal items in the order of the process. */
-static int
-compare_items (gconstpointer a, gconstpointer b)
+static When
+find_when (const SafeguardPlan *self, const SafeguardItemParts *parts)
 {
-  const SafeguardItemParts *one = safeguard_checklist_item_peek_parts (*(gpointer const *)a);
-  const SafeguardItemParts *other = safeguard_checklist_item_peek_parts (*(gpointer const *)b);
+  SafeguardDayNumber day = MAX (parts->due, parts->rank_day);
+
+  if (parts->stated_urgency == SAFEGUARD_URGENCY_NOW)
+    {
+      const char *rank
+          = parts->group == NULL
+                ? NULL
+                : safeguard_step_wording_peek (SAFEGUARD_RULING (self->result)->layers,
+                                               self->result->kind->name, parts->group, "rank");
+
+      return parts->is_minor || g_strcmp0 (rank, "precaution") == 0 ? WHEN_PRECAUTION : WHEN_NOW;
+    }
+  if (parts->urgency == SAFEGUARD_URGENCY_NOW && parts->stated_urgency != SAFEGUARD_URGENCY_TODAY)
+    return WHEN_NOW;
+  if (is_for_today (parts))
+    return WHEN_TODAY;
+  if (parts->is_minor)
+    return WHEN_LATER;
+  if (parts->urgency == SAFEGUARD_URGENCY_BY && day != 0 && day <= self->result->context.at.day + 7)
+    return WHEN_THIS_WEEK;
+
+  return parts->due == 0 && parts->stated_urgency != SAFEGUARD_URGENCY_UNKNOWN ? WHEN_SOON
+                                                                               : WHEN_LATER;
+}
+
+static int
+compare_urgency (const SafeguardItemParts *one, const SafeguardItemParts *other)
+{
   int by_advice = compare_numbers (one->advice_place, other->advice_place);
   int by_date = compare_numbers (MAX (one->due, one->rank_day), MAX (other->due, other->rank_day));
 
@@ -80,6 +120,53 @@ compare_items (gconstpointer a, gconstpointer b)
     return by_date;
 
   return by_advice != 0 ? by_advice : by_date;
+}
+
+/* The one ranking. GLib's sort keeps equal items in the order of the process. */
+static int
+compare_items (gconstpointer a, gconstpointer b, gpointer plan)
+{
+  const SafeguardItemParts *one = safeguard_checklist_item_peek_parts (*(gpointer const *)a);
+  const SafeguardItemParts *other = safeguard_checklist_item_peek_parts (*(gpointer const *)b);
+  int by_time = (int)find_when (plan, one) - (int)find_when (plan, other);
+
+  return by_time != 0 ? by_time : compare_urgency (one, other);
+}
+
+static const SafeguardItemParts *
+get_ranked (const SafeguardPlan *self, guint place)
+{
+  return safeguard_checklist_item_peek_parts (self->ranked->pdata[place]);
+}
+
+/* Whether the most urgent item makes a better headline than @first, which is to be done sooner. */
+static gboolean
+leads (const SafeguardPlan *self, const SafeguardItemParts *parts, const SafeguardItemParts *first)
+{
+  if (!is_for_today (parts))
+    return !is_for_today (first)
+           && (parts->advice_place == 1
+               || (parts->due != 0
+                   && parts->due <= self->result->context.at.day + MAX_DAYS_TO_LEAD));
+  if (find_when (self, first) == WHEN_PRECAUTION)
+    return parts->urgency >= MIN (first->urgency, SAFEGUARD_URGENCY_TODAY);
+
+  return parts->advice_place == 1;
+}
+
+/* The first step gives the headline, so other advice must not push a referral out of that place. */
+static void
+choose_first (SafeguardPlan *self)
+{
+  guint best = 0;
+
+  for (guint i = 1; i < self->ranked->len; i++)
+    if (find_when (self, get_ranked (self, i)) != WHEN_PRECAUTION
+        && (find_when (self, get_ranked (self, best)) == WHEN_PRECAUTION
+            || compare_urgency (get_ranked (self, i), get_ranked (self, best)) < 0))
+      best = i;
+  if (best != 0 && leads (self, get_ranked (self, best), get_ranked (self, 0)))
+    g_ptr_array_insert (self->ranked, 0, g_ptr_array_steal_index (self->ranked, best));
 }
 
 /* A deadline that no timescale sets still belongs among the due dates. (transfer full) */
@@ -122,7 +209,8 @@ rank (SafeguardPlan *self)
       if (safeguard_item_parts_is_open (parts) || parts->state == SAFEGUARD_ITEM_STATE_LATER)
         g_ptr_array_add (self->ranked, self->items->pdata[i]);
     }
-  g_ptr_array_sort (self->ranked, compare_items);
+  g_ptr_array_sort_with_data (self->ranked, compare_items, self);
+  choose_first (self);
 }
 
 /* A suggested date does not mean that a step can wait, unless it is months away. */
@@ -142,8 +230,7 @@ put_own_steps_first (SafeguardPlan *self, guint start, guint end)
 
   for (guint i = start; i < end; i++)
     {
-      const SafeguardItemParts *parts
-          = safeguard_checklist_item_peek_parts (self->ranked->pdata[i]);
+      const SafeguardItemParts *parts = get_ranked (self, i);
 
       if (!safeguard_item_parts_is_open (parts))
         break;
@@ -173,8 +260,7 @@ fit_actions (SafeguardPlan *self)
 
   guint n_today = 0;
 
-  while (n_today < self->ranked->len
-         && is_for_today (safeguard_checklist_item_peek_parts (self->ranked->pdata[n_today])))
+  while (n_today < self->ranked->len && is_for_today (get_ranked (self, n_today)))
     n_today++;
   put_own_steps_first (self, 0, n_today);
   put_own_steps_first (self, n_today, self->ranked->len);
@@ -199,9 +285,7 @@ make_plan (SafeguardResult *result)
   fit_actions (self);
   safeguard_plan_fit_setting (self);
   if (self->closes_when_done
-      && (self->ranked->len == 0
-          || !safeguard_item_parts_is_open (
-              safeguard_checklist_item_peek_parts (self->ranked->pdata[0]))))
+      && (self->ranked->len == 0 || !safeguard_item_parts_is_open (get_ranked (self, 0))))
     self->status = SAFEGUARD_RECORD_STATUS_CLOSED;
   if (self->answer.danger)
     self->status = SAFEGUARD_RECORD_STATUS_OPEN;

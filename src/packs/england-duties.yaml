@@ -963,7 +963,8 @@ thresholds:
       steps:
         - {do: Stay with the child until help arrives., who: anyone present, by: now, urgency: now, anywhere: true,
            id: stay-with-child, done: Stayed with the child until help arrived,
-           ended-by: [strategy-discussion, section-47-enquiry-started, taken-into-police-protection, became-looked-after, assessment-completed]}
+           ended-by: [strategy-discussion, section-47-enquiry-started, taken-into-police-protection, became-looked-after, assessment-completed,
+                      initial-conference-held]}
         - {do: "Accommodate the child, or find a safe adult to care for them.", who: social worker, by: today,
            id: find-carer, done: Safe carer found,
            ended-by: [became-looked-after, assessment-completed, initial-conference-held]}

@@ -3,6 +3,7 @@
 
 #include <string.h>
 
+#include "safeguard-duty-step-private.h"
 #include "safeguard-list-private.h"
 #include "safeguard-phrase-private.h"
 #include "safeguard-question-private.h"
@@ -172,6 +173,25 @@ is_raised (SafeguardLevelRuling *self)
                     < safeguard_duties_find_place (duties, self->duty));
 }
 
+/* Once children's social care has the referral, the steps are for its own staff. */
+static gboolean
+asks_for_referral (const SafeguardSummaryParts *out)
+{
+  for (guint i = 0; i < out->steps->len; i++)
+    {
+      const SafeguardDutyStep *step
+          = safeguard_summary_step_get_source (out->steps->pdata[i])->step;
+
+      if (step != NULL
+          && (g_strcmp0 (step->done_by, "referral-received") == 0
+              || (step->ended_by != NULL
+                  && g_strv_contains ((const char *const *)step->ended_by, "referral-received"))))
+        return TRUE;
+    }
+
+  return FALSE;
+}
+
 /* The words that follow "If so,". Returns NULL where the duty's own headline says it better. */
 static const char *
 word_referral (SafeguardLevelRuling *cautious, const SafeguardSummaryParts *out)
@@ -181,6 +201,7 @@ word_referral (SafeguardLevelRuling *cautious, const SafeguardSummaryParts *out)
 
   if (out->action < SAFEGUARD_ACTION_REFER_TODAY
       || out->audience == SAFEGUARD_AUDIENCE_SOCIAL_WORKER
+      || (cautious->duty != NULL && !asks_for_referral (out))
       || (cautious->duty != NULL
           && !g_strv_contains (of_harm, safeguard_duty_get_id (cautious->duty))))
     return NULL;

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import collections
+import itertools
 import re
 from dataclasses import replace
 
@@ -169,6 +170,28 @@ def a_step_for_today_is_shown_before_later_steps(history: History) -> Faults:
             yield without_numbers(step.checklist_id), f'"{step.by}" is hidden, or comes after {later}'
         elif not says_today(step.by) and items[step.checklist_id].urgency not in ('now', 'today'):
             later = step.checklist_id
+
+
+@invariant()
+def steps_are_in_order_of_time(history: History) -> Faults:
+    """The first step is the one in the headline, such as a referral today, so a step for now may follow it."""
+    items = {item.id: item for item in history.result.checklist}
+    steps = [(step, items[step.checklist_id]) for step in history.result.summary.steps[1:]]
+    for (first, item), (second, other) in itertools.combinations(steps, 2):
+        is_distant = item.urgency == 'by' and item.due and (item.due - history.today).days > 7
+        if (first.by in ('today', 'tonight') and second.by == 'now') \
+                or (is_distant and other.state in OPEN and second.by in ('as soon as you can', 'as soon as possible')):
+            yield without_numbers(other.id), f'"{second.by}" comes after {item.id}, "{first.by}"'
+
+
+@invariant('concern')
+def a_precaution_leaves_the_headline_to_urgent_work(history: History) -> Faults:
+    precautions = ('check-parents-illness', 'treat-as-child')
+    ids = [step.checklist_id for step in history.result.summary.steps]
+    for item in history.result.checklist:
+        if item.id in ids and ids[0].startswith(precautions) and not item.id.startswith(precautions) \
+                and item.urgency in ('now', 'today'):
+            yield without_numbers(ids[0]), f'comes before {item.id}'
 
 
 @invariant()

@@ -684,6 +684,7 @@ follow_protection (const Maker *self)
       && safeguard_rounds_are_covered (self->rounds, closure))
     {
       safeguard_summary_remove_rows (answer);
+      g_clear_pointer (&answer->rule, g_free);
       if (answer->tell_family <= SAFEGUARD_TELL_FAMILY_YES)
         g_clear_pointer (&answer->family, g_free);
     }

@@ -22,6 +22,7 @@ typedef struct
   SafeguardJourneyRuling *journey; /* or NULL */
   SafeguardLimitScreen screen;     /* each item has its own output */
   const SafeguardOwed *next;       /* the journey's most urgent timescale, or NULL */
+  GHashTable *pressing;            /* the ids of the timescales that are certainly due by today */
 } Maker;
 
 /* --- the runs and their ids */
@@ -399,7 +400,7 @@ add_side_step (const Maker *self,
          .ended_by = main_item->ended_by,
          .ended_because = main_item->ended_because,
          .by = step->by,
-         .stated_urgency = step->urgency,
+         .stated_urgency = MAX (step->urgency, SAFEGUARD_URGENCY_NEXT),
          .contact = step->contact,
          .is_minor = !is_shown,
          .group = group,
@@ -555,9 +556,10 @@ add_item (const Maker *self, const Run *run, const char *id)
   g_autofree char *done
       = act != NULL ? safeguard_concern_name_event (self->plan->result, act) : NULL;
   g_autofree char *because = NULL;
-  /* A step that may not be needed must not hide one that is. */
-  g_autofree char *group
-      = safeguard_item_make_id (clock->rule->id, doubt != NULL ? "doubtful" : NULL, NULL);
+  /* A step that may not be needed must not hide one that is, or repeat it. */
+  gboolean is_repeat = doubt != NULL && g_hash_table_contains (self->pressing, clock->rule->id);
+  g_autofree char *group = safeguard_item_make_id (
+      clock->rule->id, doubt != NULL && !is_repeat ? "doubtful" : NULL, NULL);
   SafeguardEvent *start
       = run->started_by != NULL
             ? safeguard_history_find (self->plan->result->context.history, run->started_by)
@@ -585,6 +587,7 @@ add_item (const Maker *self, const Run *run, const char *id)
          .by = doubt != NULL ? doubt : step->by,
          .stated_urgency = is_protection (self, run) ? words.urgency : step->urgency,
          .contact = step->contact,
+         .is_minor = is_repeat,
          .group = group,
          .headline = words.headline,
          .brief = words.brief,
@@ -612,6 +615,29 @@ add_item (const Maker *self, const Run *run, const char *id)
     add_side_step (self, run, &item, words.steps->pdata[0], "check-order");
   add_side_steps (self, run, &item, TRUE);
   add_overrun (self, run, &item);
+}
+
+/* (transfer container) */
+static GHashTable *
+index_pressing (const Maker *self, const GArray *runs)
+{
+  GHashTable *ids = g_hash_table_new (g_str_hash, g_str_equal);
+
+  for (guint i = 0; i < runs->len; i++)
+    {
+      const Run *run = &g_array_index (runs, Run, i);
+      SafeguardDayNumber due = run->owed.clock->dates.due.day;
+
+      if (!run->is_open || due == 0 || due > self->screen.at->day)
+        continue;
+
+      g_autofree char *doubt = say_doubtful_date (self, run);
+
+      if (doubt == NULL)
+        g_hash_table_add (ids, run->owed.clock->rule->id);
+    }
+
+  return ids;
 }
 
 void
@@ -642,6 +668,10 @@ safeguard_concern_add_timescale_items (SafeguardPlan *plan)
                                .when = safeguard_at_once_say_when (at, plan->answer.is_past),
                                .name_event = safeguard_step_name_event,
                                .timescales = thresholds->timescales};
+
+  g_autoptr (GHashTable) pressing = index_pressing (&self, runs);
+
+  self.pressing = pressing;
   for (guint i = 0; i < runs->len; i++)
     {
       const Run *run = &g_array_index (runs, Run, i);

@@ -643,6 +643,9 @@ safeguard_concern_case_set_status (SafeguardPlan *plan)
 
   gboolean has_action = result->actions != NULL
                         && safeguard_action_plan_count (result->actions, SAFEGUARD_PLAN_OPEN) > 0;
+  const SafeguardNotes *notes = SAFEGUARD_RULING (safeguard_result_get_concern (result))->notes;
+  gboolean needs_opinion
+      = notes != NULL && notes->is_set_aside && plan->answer.action < SAFEGUARD_ACTION_REFER_TODAY;
 
   if (is_closed (result, journey->way))
     {
@@ -659,8 +662,9 @@ safeguard_concern_case_set_status (SafeguardPlan *plan)
                                     : safeguard_level_ruling_lacks_decider (
                                           safeguard_result_get_concern (result))
                                         ? "Check who ruled out harm"
-                                    : has_action ? "Complete or drop each open action"
-                                                 : "Nothing more is due"),
+                                    : needs_opinion ? "Check that someone else has read the note"
+                                    : has_action    ? "Complete or drop each open action"
+                                                    : "Nothing more is due"),
                    "The case is closed");
       return;
     }

@@ -77,7 +77,10 @@ concern:
      covered-by: accommodate-unaccompanied-child}
   accommodate-unaccompanied-child:
     {headline: Find the child a safe place for tonight, past-headline: Find the child a safe place for that night}
-  check-parents-illness: {headline: Check now whether the parent's illness puts the child at risk}
+  report-missing: {headline: "If the child is still missing, call the police now"}
+  # A precaution follows the other steps for now, and leaves the headline to any urgent work.
+  check-parents-illness: {rank: precaution, headline: Check now whether the parent's illness puts the child at risk}
+  treat-as-child: {rank: precaution, headline: Treat the young person as a child until their age is assessed}
   # `headline-enquiry` is used when the step comes first for a referred child who needs section 47 enquiries.
   get-medical-help: {headline-enquiry: "Stay with the child and get medical help now, then hold a strategy discussion"}
   separate-from-accused: {headline-enquiry: "Make sure no child is left with the person accused, then hold a strategy discussion"}
