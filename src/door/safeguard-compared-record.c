@@ -214,7 +214,9 @@ compare (const Compared *compared, SafeguardPolicyDiff *diff, GError **error)
   return comparison;
 }
 
-/* A concern with only facts has the same level and duty without a record, which is much quicker. */
+/* A concern with only facts has the same level and duty without a record, which is much quicker.
+ * Any other concern is read here too, because a fact that neither policy has must be an error, and
+ * judge_concern() would leave it out. */
 static SafeguardPolicyComparison *
 compare_concern (const Compared *compared, SafeguardPolicyDiff *diff, GError **error)
 {

@@ -4,10 +4,12 @@
 #include "safeguard-case-file-private.h"
 #include "safeguard-patterns-private.h"
 #include "safeguard-concern-private.h"
+#include "safeguard-level-choices-private.h"
 #include "safeguard-list-private.h"
 #include "safeguard-names-private.h"
 #include "safeguard-request-keys-private.h"
 #include "safeguard-request-record-private.h"
+#include "safeguard-simple-file-private.h"
 
 static const char *
 text_of (SafeguardRequest *request, const SafeguardNode *map, const char *key)
@@ -97,11 +99,12 @@ add_judgement (SafeguardRequest *request,
   return FALSE;
 }
 
+/* Adds the node of each valid judgement to @valid. */
 static gboolean
 add_judgements (SafeguardRequest *request,
                 const SafeguardNode *record,
-                SafeguardThresholds *thresholds,
                 SafeguardConcern *concern,
+                GPtrArray *valid,
                 GError **error)
 {
   const SafeguardNode *list = safeguard_node_get (record, "judgements");
@@ -110,8 +113,9 @@ add_judgements (SafeguardRequest *request,
     return safeguard_request_check (request, error);
 
   SAFEGUARD_NODE_FOREACH (child, list)
-    if (!add_judgement (request, child, thresholds, concern, error)
-        && !safeguard_request_leave_out (request, child, error))
+    if (add_judgement (request, child, concern->thresholds, concern, error))
+      g_ptr_array_add (valid, (gpointer)child);
+    else if (!safeguard_request_leave_out (request, child, error))
       return FALSE;
 
   return TRUE;
@@ -209,27 +213,22 @@ add_reporter (SafeguardRequest *request,
   return FALSE;
 }
 
-static void
-write_judgement (gpointer judgement, SafeguardJson *json)
+/* A record would skip the whole judgement for this member, but the request has always ignored it.
+ */
+static const char *
+find_ignored (SafeguardThresholds *thresholds, const SafeguardNode *judgement)
 {
-  safeguard_json_begin_object (json);
-  safeguard_json_add_text (json, "type", SAFEGUARD_EVENT_JUDGEMENT);
-  if (safeguard_judgement_get_duty (judgement) != NULL)
-    {
-      safeguard_json_add_text (json, "duty", safeguard_judgement_get_duty (judgement));
-      safeguard_json_add_texts (json, "signs", safeguard_judgement_get_signs (judgement));
-    }
-  else
-    safeguard_json_add_integer (json, "level", safeguard_judgement_get_level (judgement));
-  safeguard_json_add_text (json, "by", safeguard_judgement_get_by (judgement));
-  safeguard_json_add_moment (json, "at", safeguard_judgement_peek_when (judgement));
-  safeguard_json_add_text (json, "reason", safeguard_judgement_get_reason (judgement));
-  safeguard_json_end_object (json);
+  const char *name = safeguard_node_say (judgement, "level");
+  g_autoptr (SafeguardLevel) level
+      = name != NULL ? safeguard_level_choices_find (thresholds, name) : NULL;
+
+  return safeguard_node_get (judgement, "duty") == NULL ? "signs" : level == NULL ? "level" : NULL;
 }
 
 static gboolean
 import_concern (const SafeguardSubject *subject,
                 SafeguardConcern *concern,
+                const GPtrArray *judgements,
                 SafeguardAreaRecord *record,
                 GError **error)
 {
@@ -240,9 +239,10 @@ import_concern (const SafeguardSubject *subject,
 
   for (guint i = 0; ok && i < events->len; i++)
     ok = safeguard_area_record_import_event (record, events->pdata[i], NULL, error);
-  for (guint i = 0; ok && i < concern->judgements->len; i++)
-    ok = safeguard_area_record_import_written (record, write_judgement,
-                                               concern->judgements->pdata[i], error);
+  for (guint i = 0; ok && i < judgements->len; i++)
+    ok = safeguard_file_import_judgement (record, judgements->pdata[i],
+                                          find_ignored (concern->thresholds, judgements->pdata[i]),
+                                          error);
   if (concern->not_understood->len > 0)
     safeguard_area_set_not_understood (record->area, concern->not_understood);
   if (!ok)
@@ -271,12 +271,13 @@ safeguard_judge_concern (const SafeguardSubject *subject, GError **error)
     return NULL;
 
   g_autoptr (SafeguardConcern) concern = safeguard_concern_new (thresholds);
+  g_autoptr (GPtrArray) judgements = g_ptr_array_new ();
 
   if (!safeguard_request_fill_case (request, record, SAFEGUARD_CASE (concern), error)
       || !add_reporter (request, record, SAFEGUARD_CASE (concern), error)
       || !safeguard_request_fill_events (request, safeguard_node_get (record, "events"),
                                          subject->policy, SAFEGUARD_RECORD (concern), error)
-      || !add_judgements (request, record, thresholds, concern, error)
+      || !add_judgements (request, record, concern, judgements, error)
       || !safeguard_request_check (request, error))
     return NULL;
   keep_undated_signs (request, safeguard_node_get (record, "events"), concern);
@@ -287,7 +288,7 @@ safeguard_judge_concern (const SafeguardSubject *subject, GError **error)
 
   g_autoptr (SafeguardAreaRecord) converted = safeguard_subject_new_record (subject, "concern");
 
-  return import_concern (subject, concern, converted, error)
+  return import_concern (subject, concern, judgements, converted, error)
              ? safeguard_subject_evaluate (subject, converted, SAFEGUARD_TYPE_LEVEL_RULING, error)
              : NULL;
 }

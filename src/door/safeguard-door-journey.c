@@ -563,6 +563,9 @@ safeguard_judge_journey (const SafeguardSubject *subject, GError **error)
         return g_steal_pointer (&concern);
     }
 
+  /* The members "result", "clocks" and "findings" need a journey of their own. The concern's
+   * journey has no signs of harm, notes or unread events, and the checklist ends or replaces its
+   * clocks. */
   g_autoptr (SafeguardJourney) known
       = safeguard_record_view_as_known (request, g_object_ref (journey));
   g_autoptr (SafeguardJourneyRuling) details

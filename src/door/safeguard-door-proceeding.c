@@ -1,43 +1,14 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
-/* The requests "review" and "dispute". A record only warns of an event that does not fit, so each
- * request reads its events strictly. That also gives an error its position. */
+/* The requests "review" and "dispute". */
 #include "safeguard-request-record-private.h"
 
 #include "safeguard-acts-private.h"
 #include "safeguard-dispute-extras-private.h"
-#include "safeguard-dispute-import-private.h"
-#include "safeguard-document-write-private.h"
-#include "safeguard-event-fields-private.h"
 #include "safeguard-request-note-private.h"
 #include "safeguard-result-details-private.h"
 #include "safeguard-review-vote-private.h"
+#include "safeguard-simple-file-private.h"
 #include "safeguard-vote-event-private.h"
-
-typedef struct
-{
-  const SafeguardSubject *subject;
-  GPtrArray *events;
-} Proceeding;
-
-static void
-write_proceeding (gpointer item, SafeguardJson *json)
-{
-  static const char *const copied[] = {"kind", "about", "parties", "note", NULL};
-  const Proceeding *self = item;
-  const SafeguardSubject *subject = self->subject;
-
-  safeguard_json_begin_object (json);
-  SAFEGUARD_NODE_FOREACH (member, subject->record)
-    if (g_strv_contains (copied, member->key))
-      {
-        safeguard_json_set_name (json, member->key);
-        safeguard_field_write_value (member, json);
-      }
-  if (subject->record == subject->request->note_record)
-    safeguard_json_add_text (json, "converted", "note");
-  safeguard_json_add_items (json, "events", self->events, safeguard_record_write_event);
-  safeguard_json_end_object (json);
-}
 
 /* A dispute's note describes the latest position, so without a time it follows every event. */
 static SafeguardAreaRecord *
@@ -60,23 +31,24 @@ new_dispute (SafeguardSubject subject, const GPtrArray *events)
 }
 
 static gboolean
-import_review (Proceeding *self, SafeguardVote *vote, SafeguardAreaRecord *record, GError **error)
+import_review (const SafeguardNode *root,
+               GHashTable *skipped,
+               SafeguardVote *vote,
+               SafeguardAreaRecord *record,
+               GError **error)
 {
-  g_autoptr (SafeguardDocument) document
-      = safeguard_document_write ("record", write_proceeding, self, error);
-  const SafeguardNode *file = document != NULL ? safeguard_document_get_root (document) : NULL;
+  const SafeguardActsFile file = {root, safeguard_node_get (root, "events"), skipped, NULL};
 
-  if (file == NULL
-      || !safeguard_acts_convert (record, file, safeguard_node_get (file, "events"),
-                                  (const char *const[]){"parties", NULL}, "authority-aware", error))
+  if (!safeguard_acts_convert (record, &file, (const char *const[]){"parties", NULL},
+                               "authority-aware", error))
     return FALSE;
 
   SafeguardDayNumber start = safeguard_events_find_first_day (
       SAFEGUARD_RECORD (record)->events, safeguard_area_get_now (record->area).day);
 
   return vote == NULL
-         || safeguard_vote_event_import (record, safeguard_node_get (self->subject->record, "vote"),
-                                         vote, start, error);
+         || safeguard_vote_event_import (record, safeguard_node_get (root, "vote"), vote, start,
+                                         error);
 }
 
 /* A record would only warn of a wrong vote, but the request rejects it. */
@@ -96,10 +68,11 @@ SafeguardRuling *
 safeguard_judge_review (const SafeguardSubject *subject, GError **error)
 {
   SafeguardReviews *reviews = safeguard_policy_get_reviews (subject->policy, error);
+  g_autoptr (GHashTable) skipped = g_hash_table_new (NULL, NULL);
   g_autoptr (SafeguardReview) review
-      = reviews != NULL
-            ? safeguard_record_read_review (subject->request, subject->record, reviews, error)
-            : NULL;
+      = reviews != NULL ? safeguard_record_read_review (subject->request, subject->record, reviews,
+                                                        skipped, error)
+                        : NULL;
   const SafeguardNode *node = safeguard_node_get (subject->record, "vote");
   g_autoptr (SafeguardVote) vote = NULL;
 
@@ -108,8 +81,7 @@ safeguard_judge_review (const SafeguardSubject *subject, GError **error)
 
   g_autoptr (SafeguardAreaRecord) record = safeguard_subject_new_record (subject, "incident");
 
-  if (import_review (&(Proceeding){subject, SAFEGUARD_RECORD (review)->events}, vote, record,
-                     error))
+  if (import_review (subject->record, skipped, vote, record, error))
     return safeguard_subject_evaluate (subject, record, SAFEGUARD_TYPE_REVIEW_RULING, error);
   safeguard_request_locate (subject->record, error);
 
@@ -118,17 +90,18 @@ safeguard_judge_review (const SafeguardSubject *subject, GError **error)
 
 /* (transfer full) */
 static SafeguardResult *
-evaluate_dispute (const SafeguardSubject *subject, GPtrArray *events, GError **error)
+evaluate_dispute (const SafeguardSubject *subject,
+                  GPtrArray *events,
+                  GHashTable *skipped,
+                  GError **error)
 {
   g_autoptr (SafeguardAreaRecord) record = new_dispute (*subject, events);
-  g_autoptr (SafeguardDocument) file = safeguard_document_write (
-      "record", write_proceeding, &(Proceeding){subject, events}, error);
+  const SafeguardActsFile file = {subject->record, NULL, skipped,
+                                  subject->record == subject->request->note_record ? "note" : NULL};
   g_autoptr (SafeguardNote) risk = NULL;
   g_autoptr (GPtrArray) harm = NULL;
 
-  if (file == NULL
-      || !safeguard_dispute_import (record, safeguard_document_get_root (file), &risk, &harm,
-                                    error))
+  if (!safeguard_dispute_import (record, file, &risk, &harm, error))
     {
       safeguard_request_locate (subject->record, error);
       return NULL;
@@ -153,13 +126,15 @@ SafeguardRuling *
 safeguard_judge_dispute (const SafeguardSubject *subject, GError **error)
 {
   SafeguardEscalation *escalation = safeguard_policy_get_escalation (subject->policy, error);
+  g_autoptr (GHashTable) skipped = g_hash_table_new (NULL, NULL);
   g_autoptr (SafeguardDispute) dispute
-      = escalation != NULL
-            ? safeguard_record_read_dispute (subject->request, subject->record, escalation, error)
-            : NULL;
+      = escalation != NULL ? safeguard_record_read_dispute (subject->request, subject->record,
+                                                            escalation, skipped, error)
+                           : NULL;
   g_autoptr (SafeguardResult) result
-      = dispute != NULL ? evaluate_dispute (subject, SAFEGUARD_RECORD (dispute)->events, error)
-                        : NULL;
+      = dispute != NULL
+            ? evaluate_dispute (subject, SAFEGUARD_RECORD (dispute)->events, skipped, error)
+            : NULL;
 
   if (result == NULL)
     return NULL;

@@ -19,14 +19,17 @@ SafeguardDayNumber safeguard_incident_find_day (SafeguardRequest *request,
 /* The same of a child's journey: what is asked for, or the last thing that happened. */
 SafeguardDayNumber safeguard_journey_find_day (SafeguardRequest *request,
                                                const SafeguardNode *record);
-/* A record of what @matter holds, as known; FALSE with the error at its place. */
+/* Checks @matter against the rules. An error has its position. @skipped receives the nodes of the
+ * events that were not yet known, or that a comparison leaves out. (transfer full) */
 SafeguardReview *safeguard_record_read_review (SafeguardRequest *request,
                                                const SafeguardNode *matter,
                                                SafeguardReviews *reviews,
+                                               GHashTable *skipped,
                                                GError **error);
 SafeguardDispute *safeguard_record_read_dispute (SafeguardRequest *request,
                                                  const SafeguardNode *matter,
                                                  SafeguardEscalation *escalation,
+                                                 GHashTable *skipped,
                                                  GError **error);
 SafeguardChronology *safeguard_record_read_chronology (SafeguardRequest *request,
                                                        const SafeguardNode *matter,

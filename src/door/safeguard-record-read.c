@@ -125,6 +125,7 @@ static gboolean
 read_event (SafeguardRequest *request,
             const SafeguardNode *node,
             SafeguardRecord *record,
+            GHashTable *skipped,
             GError **error)
 {
   g_autoptr (SafeguardEvent) event = safeguard_record_read_event (request, node, error);
@@ -132,9 +133,12 @@ read_event (SafeguardRequest *request,
 
   if (event == NULL)
     return FALSE;
-  if (safeguard_record_append (record, event, &failure))
-    return TRUE;
-  if (safeguard_request_overhears (request, name_of (node, failure), &failure))
+
+  gboolean is_valid = safeguard_record_append (record, event, &failure);
+
+  if (skipped != NULL && (!is_valid || safeguard_event_peek_recorded (event) > request->known))
+    g_hash_table_add (skipped, (gpointer)node);
+  if (is_valid || safeguard_request_overhears (request, name_of (node, failure), &failure))
     return TRUE;
   safeguard_record_place_error (node, failure, error);
 
@@ -145,6 +149,7 @@ static gboolean
 read_events (SafeguardRequest *request,
              const SafeguardNode *matter,
              SafeguardRecord *record,
+             GHashTable *skipped,
              GError **error)
 {
   const SafeguardNode *events = safeguard_node_require (matter, "events", request->log);
@@ -152,7 +157,7 @@ read_events (SafeguardRequest *request,
   if (events == NULL || !safeguard_node_is_list (events, request->log))
     return safeguard_request_check (request, error);
   SAFEGUARD_NODE_FOREACH (event, events)
-    if (!read_event (request, event, record, error))
+    if (!read_event (request, event, record, skipped, error))
       return FALSE;
 
   return TRUE;
@@ -165,7 +170,7 @@ safeguard_record_read_events (SafeguardRequest *request,
                               GError **error)
 {
   return safeguard_node_get (matter, "events") == NULL
-         || read_events (request, matter, record, error);
+         || read_events (request, matter, record, NULL, error);
 }
 
 gpointer
@@ -213,7 +218,7 @@ safeguard_record_finish (SafeguardRequest *request,
 {
   g_autoptr (GObject) owned = record;
 
-  if (!read_events (request, matter, record, error))
+  if (!read_events (request, matter, record, NULL, error))
     return NULL;
 
   return safeguard_record_view_as_known (request, g_steal_pointer (&owned));
@@ -239,10 +244,11 @@ SafeguardReview *
 safeguard_record_read_review (SafeguardRequest *request,
                               const SafeguardNode *matter,
                               SafeguardReviews *reviews,
+                              GHashTable *skipped,
                               GError **error)
 {
   Head head;
-  SafeguardReview *review = NULL;
+  g_autoptr (SafeguardReview) review = NULL;
 
   read_head (request, matter, &head);
   if (safeguard_request_check (request, error))
@@ -253,17 +259,20 @@ safeguard_record_read_review (SafeguardRequest *request,
     }
   g_free (head.parties);
 
-  return review != NULL ? safeguard_record_finish (request, matter, review, error) : NULL;
+  return review != NULL && read_events (request, matter, SAFEGUARD_RECORD (review), skipped, error)
+             ? safeguard_record_view_as_known (request, g_steal_pointer (&review))
+             : NULL;
 }
 
 SafeguardDispute *
 safeguard_record_read_dispute (SafeguardRequest *request,
                                const SafeguardNode *matter,
                                SafeguardEscalation *escalation,
+                               GHashTable *skipped,
                                GError **error)
 {
   Head head;
-  SafeguardDispute *dispute = NULL;
+  g_autoptr (SafeguardDispute) dispute = NULL;
 
   read_head (request, matter, &head);
   const char *about = safeguard_node_as_text (safeguard_node_get (matter, "about"), request->log);
@@ -283,7 +292,10 @@ safeguard_record_read_dispute (SafeguardRequest *request,
     }
   g_free (head.parties);
 
-  return dispute != NULL ? safeguard_record_finish (request, matter, dispute, error) : NULL;
+  return dispute != NULL
+                 && read_events (request, matter, SAFEGUARD_RECORD (dispute), skipped, error)
+             ? safeguard_record_view_as_known (request, g_steal_pointer (&dispute))
+             : NULL;
 }
 
 SafeguardChronology *
@@ -359,7 +371,7 @@ safeguard_record_read_fund (SafeguardRequest *request,
       return NULL;
     }
   SAFEGUARD_NODE_FOREACH (event, entries)
-    if (!read_event (request, event, SAFEGUARD_RECORD (fund), error))
+    if (!read_event (request, event, SAFEGUARD_RECORD (fund), NULL, error))
       return NULL;
 
   return safeguard_record_view_as_known (request, g_steal_pointer (&fund));

@@ -208,6 +208,22 @@ class RoutesTest(CommandTest):
         self.assertEqual([event['type'] for event in opened['record']['events']], ['raised', 'immediate-risk'])
         self.assertTrue(simple['summary']['danger'])
 
+    def test_a_judgement_can_give_a_level_and_a_duty(self):
+        decision = {'duty': 'early-help', 'by': 'social worker', 'reason': 'Assessed'}
+        file, facts = awkward_cases.case('additional-need')
+        self.check_awkward('assess', 'concern', [
+            ({**file, 'judgements': [{**decision, 'level': level, 'when': START}]},
+             [*facts, {**decision, **kept, 'type': 'judgement', 'at': START}])
+            for level, kept in (('early help', {'level': 'early help'}), (99, {}))])
+
+    def test_an_event_that_was_not_yet_known_does_not_describe_a_dispute(self):
+        answer, = self.ask({'verb': 'dispute', 'policy': 'stockport', 'at': '2020-03-20', 'known-on': '2020-03-10',
+                            'input': {'id': 'd-1', 'kind': 'between-partners', 'events': [
+                                {'type': 'raised', 'at': '2020-03-02', 'recorded': '2020-03-15'},
+                                {'type': 'Raised', 'at': '2020-03-03'}]}})
+        self.assertEqual((answer['result']['kind'], answer['result']['visits'][0]['entered']),
+                         ('between-partners', '2020-03-03'))
+
     def test_loading_keeps_what_the_policy_cannot_read(self):
         opened, = self.ask({'verb': 'record-open', 'policy': 'leeds', 'now': TIMES[0], 'kind': 'concern', 'input': {
             'present': 'neglect', 'absent': 'our-own-flag', 'facts': {'bruises': 'no', 'age': 'old'}}})

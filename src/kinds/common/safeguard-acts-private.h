@@ -39,20 +39,3 @@ void safeguard_acts_add_step (SafeguardResult *result,
                               GPtrArray *out,
                               const char *type,
                               SafeguardNextStep *step);
-
-/* --- the command's older files */
-
-/* Reads @text as an object with no keys but @keys, and gives its `id` to @record. (transfer full)
- */
-SafeguardDocument *safeguard_acts_read_file (SafeguardAreaRecord *record,
-                                             const char *text,
-                                             const char *const *keys,
-                                             GError **error);
-/* Imports the list @events of @file. The members @head of the file become fields of the first event
- * of the type @first, or otherwise of the first event. */
-gboolean safeguard_acts_convert (SafeguardAreaRecord *record,
-                                 const SafeguardNode *file,
-                                 const SafeguardNode *events,
-                                 const char *const *head,
-                                 const char *first,
-                                 GError **error);

@@ -4,7 +4,9 @@
 #include <string.h>
 
 #include "safeguard-actions-private.h"
+#include "safeguard-area-import-private.h"
 #include "safeguard-event-fields-private.h"
+#include "safeguard-simple-file-private.h"
 #include "safeguard-stage-private.h"
 
 /* --- fields */
@@ -199,7 +201,37 @@ safeguard_acts_read_file (SafeguardAreaRecord *record,
 
 typedef struct
 {
+  const char *type;
+  const SafeguardNode *date;
+} DatedEvent;
+
+static void
+write_dated (gpointer item, SafeguardJson *json)
+{
+  const DatedEvent *self = item;
+
+  safeguard_json_begin_object (json);
+  safeguard_json_add_text (json, "type", self->type);
+  safeguard_json_set_name (json, "at");
+  safeguard_field_write_value (self->date, json);
+  safeguard_json_end_object (json);
+}
+
+gboolean
+safeguard_file_import_date (SafeguardAreaRecord *record,
+                            const char *type,
+                            const SafeguardNode *date,
+                            GError **error)
+{
+  return date == NULL
+         || safeguard_area_record_import_written (record, write_dated, &(DatedEvent){type, date},
+                                                  error);
+}
+
+typedef struct
+{
   const SafeguardNode *event, *file;
+  const char *origin;
   const char *const *head;
 } EventWithHead;
 
@@ -210,8 +242,9 @@ write_with_head (gpointer item, SafeguardJson *json)
 
   safeguard_json_begin_object (json);
   SAFEGUARD_NODE_FOREACH (value, self->event)
-    if (!g_strv_contains (self->head, value->key)
-        || safeguard_node_get (self->file, value->key) == NULL)
+    if (g_strv_contains (self->head, value->key)
+            ? safeguard_node_get (self->file, value->key) == NULL
+            : self->origin == NULL || !g_str_equal (value->key, "converted"))
       {
         safeguard_json_set_name (json, value->key);
         safeguard_field_write_value (value, json);
@@ -222,38 +255,54 @@ write_with_head (gpointer item, SafeguardJson *json)
         safeguard_json_set_name (json, value->key);
         safeguard_field_write_value (value, json);
       }
+  if (self->origin != NULL)
+    safeguard_json_add_text (json, "converted", self->origin);
   safeguard_json_end_object (json);
 }
 
-static const SafeguardNode *
-find_first (const SafeguardNode *events, const char *type)
+static gboolean
+is_skipped (const SafeguardActsFile *file, const SafeguardNode *event)
 {
-  SAFEGUARD_NODE_FOREACH (event, events)
-    if (g_strcmp0 (safeguard_node_say (event, "type"), type) == 0)
-      return event;
+  return file->skipped != NULL && g_hash_table_contains (file->skipped, event);
+}
 
-  return events->first;
+const SafeguardNode *
+safeguard_acts_find_first (const SafeguardActsFile *file, const char *type)
+{
+  if (file->events != NULL)
+    SAFEGUARD_NODE_FOREACH (event, file->events)
+      {
+        g_autofree char *id = safeguard_record_hyphenate (safeguard_node_say (event, "type"));
+
+        if (!is_skipped (file, event) && (type == NULL || g_strcmp0 (id, type) == 0))
+          return event;
+      }
+
+  return NULL;
 }
 
 gboolean
 safeguard_acts_convert (SafeguardAreaRecord *record,
-                        const SafeguardNode *file,
-                        const SafeguardNode *events,
+                        const SafeguardActsFile *file,
                         const char *const *head,
                         const char *first,
                         GError **error)
 {
+  const SafeguardNode *events = file->events;
+
   if (events == NULL || events->kind != SAFEGUARD_NODE_LIST)
     return safeguard_field_error (
         error, events == NULL ? SAFEGUARD_ERROR_MISSING_KEY : SAFEGUARD_ERROR_WRONG_TYPE, "events",
         NULL, "the file must have a list called 'events'");
 
-  EventWithHead leading = {find_first (events, first), file, head};
+  EventWithHead leading = {safeguard_acts_find_first (file, first), file->root, file->origin, head};
 
+  if (leading.event == NULL)
+    leading.event = safeguard_acts_find_first (file, NULL);
   SAFEGUARD_NODE_FOREACH (event, events)
     if (event == leading.event && event->kind == SAFEGUARD_NODE_MAP
             ? !safeguard_area_record_import_written (record, write_with_head, &leading, error)
-            : !safeguard_area_record_import (record, event, error))
+            : !is_skipped (file, event) && !safeguard_area_record_import (record, event, error))
       return FALSE;
 
   return TRUE;

@@ -2,6 +2,52 @@
 #pragma once
 
 #include "safeguard-area-record-private.h"
+#include "safeguard-note-private.h"
+
+/* Requests and safeguard_area_load() convert a simple file with the same functions. A request first
+ * checks it against the rules, because it must reject an unknown name with its line and column.
+ * Loading must keep that entry, so that a change to the packs never stops a file from opening. */
+
+/* Reads @text as an object with only @keys, and gives its `id` to @record. (transfer full) */
+SafeguardDocument *safeguard_acts_read_file (SafeguardAreaRecord *record,
+                                             const char *text,
+                                             const char *const *keys,
+                                             GError **error);
+/* Imports an event that has only a date. If @date is NULL, it does nothing. */
+gboolean safeguard_file_import_date (SafeguardAreaRecord *record,
+                                     const char *type,
+                                     const SafeguardNode *date,
+                                     GError **error);
+/* Imports one of a concern's `judgements`, without the member @ignored, which may be NULL. */
+gboolean safeguard_file_import_judgement (SafeguardAreaRecord *record,
+                                          const SafeguardNode *judgement,
+                                          const char *ignored,
+                                          GError **error);
+
+/* The file of a review or a dispute. */
+typedef struct
+{
+  const SafeguardNode *root, *events;
+  GHashTable *skipped; /* the nodes of events to leave out, or NULL */
+  const char *origin;  /* the first event's field `converted`, or NULL */
+} SafeguardActsFile;
+
+/* The first event of @type, or of any type if that is NULL. (nullable) */
+const SafeguardNode *safeguard_acts_find_first (const SafeguardActsFile *file, const char *type);
+/* Imports the events. The members @head of the file become fields of the first event of the type
+ * @first, or otherwise of the first event. */
+gboolean safeguard_acts_convert (SafeguardAreaRecord *record,
+                                 const SafeguardActsFile *file,
+                                 const char *const *head,
+                                 const char *first,
+                                 GError **error);
+/* If the file has a note, @risk and @harm receive what safeguard_note_find_risk() found, and the
+ * caller frees them. */
+gboolean safeguard_dispute_import (SafeguardAreaRecord *record,
+                                   SafeguardActsFile file,
+                                   SafeguardNote **risk,
+                                   GPtrArray **harm,
+                                   GError **error);
 
 /* Reads the simple file of a meeting or a vote. A request checks it against the rules.
  * safeguard_area_load() checks only its structure, and sets only @log. */

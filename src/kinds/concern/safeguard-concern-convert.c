@@ -4,35 +4,40 @@
 
 #include <string.h>
 
-#include "safeguard-area-record-private.h"
 #include "safeguard-event-fields-private.h"
 #include "safeguard-request-keys-private.h"
+#include "safeguard-simple-file-private.h"
 
-static void
-write_event (gpointer member, SafeguardJson *json)
+typedef struct
 {
-  const SafeguardNode *event = member;
-
-  safeguard_json_begin_object (json);
-  safeguard_json_add_text (json, "type", event->key);
-  safeguard_json_set_name (json, "at");
-  safeguard_field_write_value (event, json);
-  safeguard_json_end_object (json);
-}
+  const SafeguardNode *node;
+  const char *ignored;
+} Judgement;
 
 static void
 write_judgement (gpointer item, SafeguardJson *json)
 {
-  const SafeguardNode *judgement = item;
+  const Judgement *self = item;
 
   safeguard_json_begin_object (json);
   safeguard_json_add_text (json, "type", SAFEGUARD_EVENT_JUDGEMENT);
-  SAFEGUARD_NODE_FOREACH (value, judgement)
-    {
-      safeguard_json_set_name (json, strcmp (value->key, "when") == 0 ? "at" : value->key);
-      safeguard_field_write_value (value, json);
-    }
+  SAFEGUARD_NODE_FOREACH (value, self->node)
+    if (g_strcmp0 (value->key, self->ignored) != 0)
+      {
+        safeguard_json_set_name (json, strcmp (value->key, "when") == 0 ? "at" : value->key);
+        safeguard_field_write_value (value, json);
+      }
   safeguard_json_end_object (json);
+}
+
+gboolean
+safeguard_file_import_judgement (SafeguardAreaRecord *record,
+                                 const SafeguardNode *judgement,
+                                 const char *ignored,
+                                 GError **error)
+{
+  return safeguard_area_record_import_written (record, write_judgement,
+                                               &(Judgement){judgement, ignored}, error);
 }
 
 /* Sets @date if the file has one. */
@@ -42,8 +47,6 @@ check_file (const SafeguardNode *file, SafeguardMoment *date, GError **error)
   g_autoptr (SafeguardIssueLog) log = safeguard_issue_log_new (TRUE);
   const SafeguardNode *judgements = safeguard_node_get (file, "judgements");
 
-  safeguard_node_check_keys (file, safeguard_request_contact_keys, log);
-  safeguard_node_as_text (safeguard_node_get (file, "id"), log);
   safeguard_node_as_moment (safeguard_node_get (file, "date"), log, date);
   safeguard_node_is_map (safeguard_node_get (file, "events"), log);
   if (safeguard_node_is_list (judgements, log))
@@ -58,7 +61,7 @@ gboolean
 safeguard_concern_convert (SafeguardAreaRecord *record, const char *text, GError **error)
 {
   g_autoptr (SafeguardDocument) document
-      = safeguard_document_read_record ("record", text, strlen (text), error);
+      = safeguard_acts_read_file (record, text, safeguard_request_contact_keys, error);
   const SafeguardNode *file = document != NULL ? safeguard_document_get_root (document) : NULL;
   SafeguardMoment date = safeguard_moment_from_day (safeguard_area_get_now (record->area).day);
 
@@ -68,17 +71,15 @@ safeguard_concern_convert (SafeguardAreaRecord *record, const char *text, GError
   const SafeguardNode *events = safeguard_node_get (file, "events");
   const SafeguardNode *judgements = safeguard_node_get (file, "judgements");
 
-  if (!safeguard_area_record_set_id (record, safeguard_node_say (file, "id"), error)
-      || !safeguard_case_events_convert (record, file, date, error))
+  if (!safeguard_case_events_convert (record, file, date, error))
     return FALSE;
   if (events != NULL)
     SAFEGUARD_NODE_FOREACH (event, events)
-      if (!safeguard_area_record_import_written (record, write_event, (gpointer)event, error))
+      if (!safeguard_file_import_date (record, event->key, event, error))
         return FALSE;
   if (judgements != NULL)
     SAFEGUARD_NODE_FOREACH (judgement, judgements)
-      if (!safeguard_area_record_import_written (record, write_judgement, (gpointer)judgement,
-                                                 error))
+      if (!safeguard_file_import_judgement (record, judgement, NULL, error))
         return FALSE;
 
   return TRUE;

@@ -8,7 +8,6 @@
 #include "safeguard-unused-acts-private.h"
 #include "safeguard-catalogue-dangers-private.h"
 #include "safeguard-dispute-extras-private.h"
-#include "safeguard-dispute-import-private.h"
 #include "safeguard-dispute-log-private.h"
 #include "safeguard-dispute-progress-private.h"
 #include "safeguard-document-write-private.h"
@@ -18,6 +17,7 @@
 #include "safeguard-note-private.h"
 #include "safeguard-phrase-private.h"
 #include "safeguard-request-keys-private.h"
+#include "safeguard-simple-file-private.h"
 #include "safeguard-summary-rows-private.h"
 #include "safeguard-text-danger-private.h"
 
@@ -693,40 +693,17 @@ write_note_event (gpointer item, SafeguardJson *json)
   safeguard_json_end_object (json);
 }
 
-typedef struct
-{
-  const SafeguardNode *file;
-  SafeguardNote *note; /* which gives the events, if the file has none; otherwise NULL */
-} OlderFile;
-
-/* Writes the file with its list of events. Unless the file has a "raised", the field "converted"
- * marks the event that describes the dispute, and says where the events came from. */
 static void
-write_file (gpointer item, SafeguardJson *json)
+write_note_events (gpointer note, SafeguardJson *json)
 {
-  const OlderFile *self = item;
-  const SafeguardNode *events = safeguard_node_get (self->file, "events");
-  gboolean has_raised = FALSE;
-
   safeguard_json_begin_object (json);
-  SAFEGUARD_NODE_FOREACH (value, self->file)
-    {
-      safeguard_json_set_name (json, value->key);
-      safeguard_field_write_value (value, json);
-    }
-  if (self->note != NULL)
-    safeguard_json_add_items (json, "events", self->note->events, write_note_event);
-  if (events != NULL)
-    SAFEGUARD_NODE_FOREACH (event, events)
-      has_raised |= g_strcmp0 (safeguard_node_say (event, "type"), RAISED) == 0;
-  if (!has_raised && safeguard_node_get (self->file, "converted") == NULL)
-    safeguard_json_add_text (json, "converted", self->note != NULL ? "note" : "events");
+  safeguard_json_add_items (json, "events", ((SafeguardNote *)note)->events, write_note_event);
   safeguard_json_end_object (json);
 }
 
 typedef struct
 {
-  const SafeguardNode *file;
+  const SafeguardActsFile *file;
   SafeguardMoment at;
 } Description;
 
@@ -738,26 +715,27 @@ write_description (gpointer item, SafeguardJson *json)
   safeguard_json_begin_object (json);
   safeguard_json_add_text (json, "type", DESCRIBED);
   safeguard_json_add_moment (json, "at", &self->at);
-  SAFEGUARD_NODE_FOREACH (value, self->file)
-    if (g_strv_contains (head_fields, value->key) || strcmp (value->key, "converted") == 0)
+  SAFEGUARD_NODE_FOREACH (value, self->file->root)
+    if (g_strv_contains (head_fields, value->key))
       {
         safeguard_json_set_name (json, value->key);
         safeguard_field_write_value (value, json);
       }
+  safeguard_json_add_text (json, "converted", self->file->origin);
   safeguard_json_end_object (json);
 }
 
 /* A file with no events does not say when the dispute was raised, so "raised" would be a guess. */
 static gboolean
 convert_description (SafeguardAreaRecord *record,
-                     const SafeguardNode *file,
+                     const SafeguardActsFile *file,
                      SafeguardMoment now,
                      GError **error)
 {
   gboolean has_description = FALSE;
 
   for (const char *const *name = head_fields; *name != NULL; name++)
-    has_description |= safeguard_node_get (file, *name) != NULL;
+    has_description |= safeguard_node_get (file->root, *name) != NULL;
 
   return !has_description || SAFEGUARD_RECORD (record)->events->len > 0
          || safeguard_area_record_import_written (
@@ -792,29 +770,32 @@ convert_risk (SafeguardAreaRecord *record,
 
 gboolean
 safeguard_dispute_import (SafeguardAreaRecord *record,
-                          const SafeguardNode *root,
+                          SafeguardActsFile file,
                           SafeguardNote **risk,
                           GPtrArray **harm,
                           GError **error)
 {
-  static const char *const head[] = {"kind", "about", "parties", "note", "converted", NULL};
-  const char *words = safeguard_node_say (root, "note");
+  const char *words = safeguard_node_say (file.root, "note");
   SafeguardMoment now = safeguard_area_get_now (record->area);
-  g_autoptr (SafeguardNote) note = words != NULL && safeguard_node_get (root, "events") == NULL
-                                       ? safeguard_note_new (words, &now, now.day)
-                                       : NULL;
+  g_autoptr (SafeguardDocument) written = NULL;
 
-  if (note != NULL)
-    safeguard_note_read_dispute (note);
+  file.events = safeguard_node_get (file.root, "events");
+  if (words != NULL && file.events == NULL)
+    {
+      g_autoptr (SafeguardNote) note = safeguard_note_new (words, &now, now.day);
 
-  g_autoptr (SafeguardDocument) written
-      = safeguard_document_write ("record", write_file, &(OlderFile){root, note}, error);
-  const SafeguardNode *file = written != NULL ? safeguard_document_get_root (written) : NULL;
+      safeguard_note_read_dispute (note);
+      if ((written = safeguard_document_write ("record", write_note_events, note, error)) == NULL)
+        return FALSE;
+      file.events = safeguard_node_get (safeguard_document_get_root (written), "events");
+      file.origin = "note";
+    }
+  /* Without a "raised", this marks the event that describes the dispute. */
+  if (file.origin == NULL && safeguard_acts_find_first (&file, RAISED) == NULL)
+    file.origin = "events";
 
-  return file != NULL
-         && safeguard_acts_convert (record, file, safeguard_node_get (file, "events"), head, RAISED,
-                                    error)
-         && convert_description (record, file, now, error)
+  return safeguard_acts_convert (record, &file, head_fields, RAISED, error)
+         && convert_description (record, &file, now, error)
          && (words == NULL || convert_risk (record, words, now, risk, harm, error));
 }
 
@@ -827,8 +808,9 @@ convert (SafeguardAreaRecord *record, const char *text, GError **error)
   g_autoptr (GPtrArray) harm = NULL;
 
   return read != NULL
-         && safeguard_dispute_import (record, safeguard_document_get_root (read), &risk, &harm,
-                                      error);
+         && safeguard_dispute_import (
+             record, (SafeguardActsFile){.root = safeguard_document_get_root (read)}, &risk, &harm,
+             error);
 }
 
 static void

@@ -602,17 +602,6 @@ add_tables (const SafeguardContext *context, SafeguardResult *result, GPtrArray 
 
 /* --- the command's older files */
 
-static void
-write_dated (gpointer item, SafeguardJson *json)
-{
-  const char *const *parts = item;
-
-  safeguard_json_begin_object (json);
-  safeguard_json_add_text (json, "type", parts[0]);
-  safeguard_json_add_text (json, "at", parts[1]);
-  safeguard_json_end_object (json);
-}
-
 /* @date may be NULL. */
 static gboolean
 import_dated (SafeguardAreaRecord *record,
@@ -620,15 +609,12 @@ import_dated (SafeguardAreaRecord *record,
               const SafeguardNode *date,
               GError **error)
 {
-  if (date == NULL)
-    return TRUE;
-  if (date->kind != SAFEGUARD_NODE_SCALAR)
+  if (date != NULL && date->kind != SAFEGUARD_NODE_SCALAR)
     return safeguard_field_error (error, SAFEGUARD_ERROR_WRONG_TYPE,
                                   safeguard_field_name_safely (date->key), NULL,
                                   "the value must be a date");
 
-  return safeguard_area_record_import_written (record, write_dated,
-                                               (const char *[]){type, date->text}, error);
+  return safeguard_file_import_date (record, type, date, error);
 }
 
 const char *const safeguard_incident_date_types[] = {AWARE, "partners-aware", "notification-sent"};
@@ -663,8 +649,8 @@ convert_dates (SafeguardAreaRecord *record, const SafeguardNode *file, GError **
   if (events == NULL)
     return TRUE;
   if (events->kind != SAFEGUARD_NODE_MAP)
-    return safeguard_acts_convert (record, file, events, (const char *const[]){"parties", NULL},
-                                   AWARE, error);
+    return safeguard_acts_convert (record, &(SafeguardActsFile){.root = file, .events = events},
+                                   (const char *const[]){"parties", NULL}, AWARE, error);
   SAFEGUARD_NODE_FOREACH (event, events)
     if (!import_dated (record, event->key, event, error))
       return FALSE;

@@ -595,13 +595,6 @@ add_steps (const SafeguardContext *context, SafeguardResult *result, GPtrArray *
   safeguard_acts_add_step (result, out, SAFEGUARD_EVENT_IMMEDIATE_RISK, NULL);
 }
 
-static gboolean
-convert (SafeguardAreaRecord *record, const char *text, GError **error)
-{
-  return safeguard_field_error (error, SAFEGUARD_ERROR_MISSING_KEY, "safeguard-record", NULL,
-                                "this is not a stored record");
-}
-
 const SafeguardKind safeguard_kind_process = {
     .name = "process",
     .max_events = SAFEGUARD_CASE_MAX_EVENTS,
@@ -613,5 +606,4 @@ const SafeguardKind safeguard_kind_process = {
     .evaluate = evaluate,
     .propose = propose,
     .add_steps = add_steps,
-    .convert = convert,
 };
