@@ -169,10 +169,7 @@ summarise (SafeguardRuling *ruling, SafeguardSummaryParts *parts)
       parts->rule = g_strdup ("No rule applies until more is recorded.");
     }
   for (guint i = 0; i < MIN (n, MAX_WARNINGS_SHOWN); i++)
-    if (g_ptr_array_find_with_equal_func (parts->notices, self->warnings->pdata[i], g_str_equal,
-                                          NULL))
-      continue;
-    else if (i < self->n_safety_warnings)
+    if (i < self->n_safety_warnings)
       safeguard_summary_add_safety_notice (parts, self->warnings->pdata[i]);
     else
       safeguard_summary_add_notice (parts, self->warnings->pdata[i]);

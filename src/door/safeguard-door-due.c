@@ -4,6 +4,7 @@
 #include "safeguard-at-once-private.h"
 #include "safeguard-clock-findings-private.h"
 #include "safeguard-clock-holiday-end-private.h"
+#include "safeguard-concern-steps-private.h"
 #include "safeguard-journey-steps-private.h"
 #include "safeguard-json-private.h"
 #include "safeguard-limit-screen-private.h"
@@ -128,8 +129,8 @@ tell_clock (SafeguardRuling *ruling, SafeguardSummaryParts *out)
           return;
         }
       safeguard_summary_add_safety_notice (out, ended);
-      out->headline
-          = safeguard_phrase_fill ("summary-find-child", "when", screen.when, (char *)NULL);
+      out->headline = safeguard_concern_finding_dup_headline (ruling->layers,
+                                                              "whereabouts-not-known", screen.when);
       g_ptr_array_add (out->steps,
                        safeguard_summary_step_new (safeguard_phrase ("summary-find-and-protect"),
                                                    "social worker", screen.when, 0, ring->says));

@@ -3,6 +3,7 @@
 
 #include "safeguard-nearest-private.h"
 #include "safeguard-rights-private.h"
+#include "safeguard-step-wording-private.h"
 
 #include <string.h>
 
@@ -109,9 +110,12 @@ safeguard_vote_is_taken_by (const SafeguardVote *self, const char *actor)
   if (self->body == NULL || actor == NULL)
     return FALSE;
 
+  const char *listed
+      = safeguard_step_wording_peek (self->governance->layers, "meeting", actor, "groups");
+  g_auto (GStrv) groups = g_strsplit (listed != NULL ? listed : "", " ", -1);
+
   return g_str_equal (self->body, actor)
-         || (g_str_equal (actor, "lead-safeguarding-partners")
-             && g_str_has_prefix (self->body, "lead-") && strstr (self->body, "-partners") != NULL);
+         || g_strv_contains ((const char *const *)groups, self->body);
 }
 
 gboolean

@@ -418,17 +418,9 @@ tell_protection (const Screen *screen)
 
 /* What no source has a number of days for, and is to be done today. The first two come before any
  * sign of harm. */
-static const struct
-{
-  const char *code, *headline;
-} acts[] = {
-    {"whereabouts-not-known", "summary-find-child"},
-    {"harm-in-another-area", "summary-tell-council"},
-    {"enquiry-between-areas", "summary-share-enquiry"},
-    {"plan-from-elsewhere", "summary-share-visits"},
-    {"moved-in-with-a-plan", "summary-ask-other-council"},
-    {"moved-out-with-a-plan", "summary-go-on-seeing"},
-};
+static const char *const acts[]
+    = {"whereabouts-not-known", "harm-in-another-area", "enquiry-between-areas",
+       "plan-from-elsewhere",   "moved-in-with-a-plan", "moved-out-with-a-plan"};
 #define FIRST_ACTS 2
 
 static SafeguardFinding *
@@ -448,15 +440,15 @@ tell_acts (const Screen *screen, guint from, guint to)
 {
   for (guint i = from; i < to; i++)
     {
-      SafeguardFinding *finding = find_finding (screen, acts[i].code);
+      SafeguardFinding *finding = find_finding (screen, acts[i]);
 
       if (finding == NULL)
         continue;
       if (screen->out->headline == NULL)
         {
           screen->out->urgency = i < FIRST_ACTS ? SAFEGUARD_URGENCY_NOW : SAFEGUARD_URGENCY_TODAY;
-          screen->out->headline
-              = safeguard_phrase_fill (acts[i].headline, "when", screen->when, (char *)NULL);
+          screen->out->headline = safeguard_concern_finding_dup_headline (
+              SAFEGUARD_RULING (screen->self)->layers, acts[i], screen->when);
           screen->out->why = safeguard_summary_cite (safeguard_finding_get_message (finding),
                                                      safeguard_finding_get_citations (finding));
         }

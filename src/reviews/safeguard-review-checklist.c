@@ -113,6 +113,7 @@ check_step (SafeguardPack *pack, const SafeguardNode *step, SafeguardIssueLog *l
   safeguard_node_as_boolean (safeguard_node_get (step, "makes-safe"), log, &flag);
   safeguard_node_as_boolean (safeguard_node_get (step, "essential"), log, &flag);
   safeguard_node_as_boolean (safeguard_node_get (step, "milestone"), log, &flag);
+  safeguard_node_as_boolean (safeguard_node_get (step, "whole-plan"), log, &flag);
   g_free (safeguard_node_as_texts (safeguard_node_get (step, "hidden-after"), log));
   safeguard_node_as_integer (safeguard_node_get (step, "order"), 0, SAFEGUARD_REVIEW_STEP_MAX_ORDER,
                              log, &order);

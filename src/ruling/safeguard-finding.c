@@ -2,6 +2,7 @@
 #include "safeguard-finding-private.h"
 
 #include "safeguard-citation-private.h"
+#include "safeguard-finding-equal-private.h"
 #include "safeguard-index-private.h"
 #include "safeguard-json-private.h"
 #include "safeguard-list-private.h"
@@ -327,4 +328,14 @@ safeguard_finding_write (gpointer finding, SafeguardJson *builder)
                            builder);
   safeguard_json_add_list (builder, "citations", self->citations, safeguard_citation_write);
   safeguard_json_end_object (builder);
+}
+
+gboolean
+safeguard_finding_equal (gconstpointer a, gconstpointer b)
+{
+  const SafeguardFinding *one = a, *other = b;
+
+  return one->entry == other->entry
+         && g_strv_equal ((const char *const *)one->arguments,
+                          (const char *const *)other->arguments);
 }

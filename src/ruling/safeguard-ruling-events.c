@@ -2,17 +2,11 @@
 /* The events that a record calls by another name, and what each was taken for. */
 #include "safeguard-ruling-private.h"
 
+#include "safeguard-finding-equal-private.h"
 #include "safeguard-finding-private.h"
 
 /* No more names than this are reported, however long the record is. */
 #define MAX_MATCHED 20
-
-static gboolean
-is_same_finding (gconstpointer a, gconstpointer b)
-{
-  return g_str_equal (safeguard_finding_get_message ((SafeguardFinding *)a),
-                      safeguard_finding_get_message ((SafeguardFinding *)b));
-}
 
 void
 safeguard_ruling_match_event (SafeguardRuling *self, const char *said, const char *id)
@@ -26,7 +20,7 @@ safeguard_ruling_match_event (SafeguardRuling *self, const char *said, const cha
   g_autoptr (SafeguardFinding) finding = safeguard_finding_new (
       "event-name-matched", NULL, NULL, "said", words, "event", id, (char *)NULL);
 
-  if (!g_ptr_array_find_with_equal_func (self->matched, finding, is_same_finding, NULL))
+  if (!g_ptr_array_find_with_equal_func (self->matched, finding, safeguard_finding_equal, NULL))
     g_ptr_array_add (self->matched, g_steal_pointer (&finding));
 }
 

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "safeguard-ruling-private.h"
 
+#include "safeguard-finding-equal-private.h"
 #include "safeguard-list-private.h"
 #include "safeguard-note-hint-private.h"
 #include "safeguard-phrase-private.h"
@@ -111,8 +112,7 @@ static gboolean
 has_finding (const GPtrArray *findings, SafeguardFinding *finding)
 {
   for (guint i = 0; findings != NULL && i < findings->len; i++)
-    if (g_str_equal (safeguard_finding_get_message (g_ptr_array_index (findings, i)),
-                     safeguard_finding_get_message (finding)))
+    if (safeguard_finding_equal (findings->pdata[i], finding))
       return TRUE;
 
   return FALSE;

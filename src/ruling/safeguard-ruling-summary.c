@@ -179,8 +179,7 @@ tell_sooner (SafeguardSummaryParts *parts, SafeguardClock *clock)
       "summary-sooner", "name", safeguard_clock_get_name (clock), "source",
       source != NULL ? source : safeguard_clock_get_edition (sooner), "day", day, (char *)NULL);
 
-  if (!g_ptr_array_find_with_equal_func (parts->notices, notice, g_str_equal, NULL))
-    safeguard_summary_add_notice (parts, notice);
+  safeguard_summary_add_notice (parts, notice);
 
   return TRUE;
 }
@@ -346,9 +345,7 @@ add_ranges (SafeguardRuling *self, SafeguardSummaryParts *parts)
       g_autofree char *notice
           = is_open ? safeguard_clock_describe_range (clock, &clock->dates.due) : NULL;
 
-      if (notice != NULL
-          && !g_ptr_array_find_with_equal_func (parts->notices, notice, g_str_equal, NULL))
-        safeguard_summary_add_notice (parts, notice);
+      safeguard_summary_add_notice (parts, notice);
     }
 }
 

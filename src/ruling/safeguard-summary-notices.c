@@ -12,21 +12,28 @@ free_kind (gpointer kind)
   g_free (kind);
 }
 
+/* A reader never sees the same sentence twice. To find or replace a notice, give it an id. */
 static void
 add_with_kind (SafeguardSummaryParts *self, const char *notice, SafeguardNoticeKind kind)
 {
+  guint position;
+
   if (notice == NULL)
     return;
-
-  char *text = g_strdup (notice);
-
-  g_ptr_array_add (self->notices, text);
+  if (!g_ptr_array_find_with_equal_func (self->notices, notice, g_str_equal, &position))
+    {
+      position = self->notices->len;
+      g_ptr_array_add (self->notices, g_strdup (notice));
+    }
+  else if (!kind.is_about_safety)
+    return;
   if (!kind.is_about_safety && kind.caveat == NULL && kind.id == NULL)
     return;
   kind.caveat = g_strdup (kind.caveat);
   if (self->notice_kinds == NULL)
     self->notice_kinds = g_hash_table_new_full (NULL, NULL, NULL, free_kind);
-  g_hash_table_insert (self->notice_kinds, text, g_memdup2 (&kind, sizeof kind));
+  g_hash_table_insert (self->notice_kinds, self->notices->pdata[position],
+                       g_memdup2 (&kind, sizeof kind));
 }
 
 void
@@ -39,13 +46,6 @@ safeguard_summary_set_notice (SafeguardSummaryParts *self, const char *id, const
         g_free (g_ptr_array_steal_index (self->notices, i));
       }
   add_with_kind (self, notice, (SafeguardNoticeKind){.id = id});
-}
-
-/* This only stops the same sentence from being shown twice. To find a notice, give it an id. */
-static gboolean
-is_repeat (const SafeguardSummaryParts *self, const char *notice)
-{
-  return g_ptr_array_find_with_equal_func (self->notices, notice, g_str_equal, NULL);
 }
 
 void
@@ -65,8 +65,7 @@ safeguard_summary_add_short_caveat (SafeguardSummaryParts *self,
                                     const char *notice,
                                     const char *brief)
 {
-  if (notice != NULL && !is_repeat (self, notice))
-    add_with_kind (self, notice, (SafeguardNoticeKind){.caveat = (char *)brief});
+  add_with_kind (self, notice, (SafeguardNoticeKind){.caveat = (char *)brief});
 }
 
 void
@@ -91,12 +90,7 @@ void
 safeguard_summary_merge_notices (SafeguardSummaryParts *self, const SafeguardSummaryParts *other)
 {
   for (guint i = 0; i < other->notices->len; i++)
-    {
-      const SafeguardNoticeKind *kind = safeguard_summary_peek_notice_kind (other, i);
-
-      if (!is_repeat (self, other->notices->pdata[i]))
-        add_with_kind (self, other->notices->pdata[i], *kind);
-    }
+    add_with_kind (self, other->notices->pdata[i], *safeguard_summary_peek_notice_kind (other, i));
 }
 
 void

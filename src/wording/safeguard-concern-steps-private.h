@@ -18,3 +18,13 @@ safeguard_concern_step_list (const SafeguardLayers *layers, const char *step, co
 
   return g_strsplit (ids != NULL ? ids : "", " ", -1);
 }
+
+/* The headline for the finding @code, or NULL. (transfer full) */
+static inline char *
+safeguard_concern_finding_dup_headline (const SafeguardLayers *layers,
+                                        const char *code,
+                                        const char *when)
+{
+  return safeguard_step_wording_fill (layers, "concern", code, "headline",
+                                      (const char *[]){"{when}", when, NULL});
+}

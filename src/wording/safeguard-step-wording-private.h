@@ -21,5 +21,6 @@ char *safeguard_step_wording_fill (const SafeguardLayers *layers,
                                    const char *const *values);
 void safeguard_step_wording_check (const SafeguardLayers *layers, SafeguardIssueLog *log);
 
+const SafeguardNode *safeguard_step_defaults_peek (const char *kind);
 /* Reads the bundled resource @path into the static variable @cache, once, and returns its root. */
 const SafeguardNode *safeguard_step_defaults_load (const char *path, SafeguardDocument **cache);

@@ -31,6 +31,12 @@ get_defaults (void)
   return safeguard_step_defaults_load (DEFAULTS, &defaults);
 }
 
+const SafeguardNode *
+safeguard_step_defaults_peek (const char *kind)
+{
+  return safeguard_node_get (get_defaults (), kind);
+}
+
 static const SafeguardNode *
 get_changes (const SafeguardLayers *layers, guint layer)
 {
@@ -80,7 +86,7 @@ safeguard_step_wording_fill (const SafeguardLayers *layers,
   return g_string_free (text, FALSE);
 }
 
-/* @changes can only have the keys of @defaults, except that any step can have an owner. */
+/* @changes can only have the keys of @defaults. Any step can have an owner, and none a `rule`. */
 static void
 check_changes (const SafeguardNode *changes, const SafeguardNode *defaults, SafeguardIssueLog *log)
 {
@@ -89,7 +95,8 @@ check_changes (const SafeguardNode *changes, const SafeguardNode *defaults, Safe
   gint64 order, age;
 
   SAFEGUARD_NODE_FOREACH (child, defaults)
-    g_ptr_array_add (keys, (gpointer)child->key);
+    if (!is_step || child->kind == SAFEGUARD_NODE_SCALAR)
+      g_ptr_array_add (keys, (gpointer)child->key);
   if (is_step && safeguard_node_get (defaults, "who") == NULL)
     g_ptr_array_add (keys, (gpointer) "who");
   g_ptr_array_add (keys, NULL);

@@ -8,6 +8,7 @@ checks = {
   'checks': ['test_checks.py', []],
   'floors': ['check_floors.py', [source_root, safeguard_internal]],
   'texts': ['check_texts.py', [source_root]],
+  'wording': ['check_wording.py', [source_root]],
   'codes': ['check_codes.py', [source_root]],
   'links': ['check_links.py', [source_root]],
   'limits': ['check_limits.py', [source_root]],

@@ -16,7 +16,21 @@ import check_linters
 import check_links
 import check_symbols
 import check_texts
+import check_wording
 import house
+
+
+class Wording(unittest.TestCase):
+    def test_only_wording_and_parts_of_ids_are_reported(self):
+        for call, is_wrong in (('g_str_has_suffix (stage->id, "managers")', True),
+                               ('strstr (get_text (step),\n "late")', True),
+                               ('g_str_equal (item->headline, other)', True),
+                               ('strcmp (safeguard_finding_get_message (peek (list, 0)), text)', True),
+                               ('g_str_equal (item->id, "quorum")', False),
+                               ('g_str_has_suffix (item->headline,\n ".")', False),
+                               ('g_str_has_prefix (key, "x-")', False)):
+            found = list(check_wording.find_comparisons(f'rank (void)\n{{\n  return {call};\n}}\n'))
+            self.assertEqual(found, [('rank', 3)] * is_wrong, call)
 
 
 class Floors(unittest.TestCase):

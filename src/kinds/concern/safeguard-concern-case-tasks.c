@@ -7,7 +7,6 @@
 #include "safeguard-case-events-private.h"
 #include "safeguard-concern-steps-private.h"
 #include "safeguard-finding-private.h"
-#include "safeguard-phrase-private.h"
 #include "safeguard-worded-item-private.h"
 
 #define STEP SAFEGUARD_STEP_BIT
@@ -15,8 +14,6 @@
   (STEP (POLICE_PROTECTION) | STEP (PROTECTION_ORDER) | STEP (PROTECTION_ORDER_EXTENDED))
 #define MOVES (STEP (MOVED_IN) | STEP (MOVED_OUT))
 #define CLOSURES (STEP (NO_FURTHER_ACTION) | STEP (CLOSED))
-#define HANDOVERS (STEP (CONFERENCE_ELSEWHERE) | STEP (TAKEN_OVER_ELSEWHERE))
-#define OUTCOMES (STEP (CONFERENCE) | STEP (CONFERENCE_NOT_REQUIRED))
 
 /* A task is open while the journey has one of its findings, which then gives its wording. */
 typedef struct
@@ -25,47 +22,52 @@ typedef struct
   guint64 starts, ends;
   guint64 needs; /* it arises only in a case that has one of these steps */
   SafeguardUrgency urgency;
-  struct
-  {
-    const char *code, *headline;
-  } findings[2];
+  const SafeguardNode *findings;
 } Task;
 
-static const Task tasks[] = {
-    {"find-child",
-     PROTECTION,
-     OUTCOMES | MOVES | STEP (ENQUIRY_COMPLETED) | STEP (CORE_GROUP) | STEP (PLAN_REVIEW)
-         | STEP (CARE) | STEP (CARE_ORDER) | STEP (PLACEMENT) | STEP (VISIT) | STEP (CARE_REVIEW)
-         | STEP (CARE_ENDED),
-     PROTECTION,
-     SAFEGUARD_URGENCY_NOW,
-     {{"whereabouts-not-known", "summary-find-child"}}},
-    {"tell-other-council",
-     PROTECTION,
-     OUTCOMES | MOVES | STEP (ENQUIRY_COMPLETED) | STEP (CARE) | STEP (CARE_ORDER) | STEP (VISIT),
-     STEP (MOVED_OUT),
-     SAFEGUARD_URGENCY_NOW,
-     {{"harm-in-another-area", "summary-tell-council"}}},
-    {"share-enquiry",
-     MOVES,
-     OUTCOMES | HANDOVERS | STEP (ENQUIRY_COMPLETED),
-     STEP (ENQUIRY),
-     SAFEGUARD_URGENCY_NOW,
-     {{"enquiry-between-areas", "summary-share-enquiry"}}},
-    {"handover-in",
-     STEP (MOVED_IN),
-     OUTCOMES | MOVES | CLOSURES | STEP (PLAN_ENDED),
-     STEP (MOVED_IN),
-     SAFEGUARD_URGENCY_TODAY,
-     {{"plan-from-elsewhere", "summary-share-visits"},
-      {"moved-in-with-a-plan", "summary-ask-other-council"}}},
-    {"handover-out",
-     STEP (MOVED_OUT),
-     OUTCOMES | MOVES | CLOSURES | HANDOVERS | STEP (PLAN_ENDED) | STEP (NO_PLAN),
-     STEP (MOVED_OUT),
-     SAFEGUARD_URGENCY_TODAY,
-     {{"moved-out-with-a-plan", "summary-go-on-seeing"}, {"moved-with-work-open", NULL}}},
-};
+static guint64
+read_steps (const SafeguardNode *rule, const char *key)
+{
+  guint64 steps = 0;
+
+  SAFEGUARD_NODE_FOREACH (event, safeguard_node_get (rule, key))
+    steps |= G_GUINT64_CONSTANT (1) << safeguard_step_find_id (event->text)->step;
+
+  return steps;
+}
+
+/* The default steps that have a `rule`. */
+static const GArray *
+get_tasks (void)
+{
+  static GArray *tasks;
+
+  if (g_once_init_enter (&tasks))
+    {
+      GArray *found = g_array_new (FALSE, FALSE, sizeof (Task));
+
+      SAFEGUARD_NODE_FOREACH (step, safeguard_step_defaults_peek ("concern"))
+        {
+          const SafeguardNode *rule = safeguard_node_get (step, "rule");
+
+          if (rule == NULL)
+            continue;
+
+          gboolean is_now = g_str_equal (safeguard_node_say (rule, "urgency"), "now");
+          Task task = {step->key,
+                       read_steps (rule, "starts"),
+                       read_steps (rule, "ends"),
+                       read_steps (rule, "needs"),
+                       is_now ? SAFEGUARD_URGENCY_NOW : SAFEGUARD_URGENCY_TODAY,
+                       safeguard_node_get (rule, "findings")};
+
+          g_array_append_val (found, task);
+        }
+      g_once_init_leave (&tasks, found);
+    }
+
+  return tasks;
+}
 
 /* Returns FALSE unless the journey asks for the task. */
 static gboolean
@@ -74,10 +76,9 @@ add_open (SafeguardPlan *plan,
           const Task *task,
           SafeguardItemParts item)
 {
-  for (guint i = 0; i < G_N_ELEMENTS (task->findings) && task->findings[i].code != NULL; i++)
+  SAFEGUARD_NODE_FOREACH (code, task->findings)
     {
-      SafeguardFinding *finding = safeguard_concern_find_finding (journey, task->findings[i].code);
-      const char *phrase = task->findings[i].headline;
+      SafeguardFinding *finding = safeguard_concern_find_finding (journey, code->text);
 
       if (finding == NULL)
         continue;
@@ -86,26 +87,24 @@ add_open (SafeguardPlan *plan,
       gboolean is_known
           = task->starts == STEP (MOVED_IN) && safeguard_concern_has_plan (plan->result);
       g_autoptr (SafeguardFinding) known
-          = is_known ? safeguard_finding_new (task->findings[0].code, NULL, NULL, (char *)NULL)
+          = is_known ? safeguard_finding_new (task->findings->first->text, NULL, NULL, (char *)NULL)
                      : NULL;
 
       if (is_known)
-        {
-          finding = known;
-          phrase = task->findings[0].headline;
-        }
+        finding = known;
       item.state = SAFEGUARD_ITEM_STATE_DUE;
-      item.finding = task->findings[i].code;
+      item.finding = code->text;
       item.by = safeguard_at_once_say_when (&plan->result->context.at, plan->answer.is_past);
       item.to_do_label = safeguard_finding_get_message (finding);
       item.citations = safeguard_finding_get_citations (finding);
-
-      g_autofree char *headline
-          = phrase != NULL ? safeguard_phrase_fill (phrase, "when", item.by, (char *)NULL)
-                           : safeguard_plan_word_step (plan, task->id, "name", NULL);
-
-      item.headline = headline;
       item.group = safeguard_finding_get_code (finding);
+
+      g_autofree char *headline = safeguard_concern_finding_dup_headline (
+          SAFEGUARD_RULING (plan->result)->layers, item.group, item.by);
+
+      if (headline == NULL)
+        headline = safeguard_plan_word_step (plan, task->id, "name", NULL);
+      item.headline = headline;
       safeguard_plan_add_worded (plan, task->id, NULL, item);
       return TRUE;
     }
@@ -201,7 +200,8 @@ add_contacts (SafeguardPlan *plan, const SafeguardWay *way)
              .group = "contact-decision",
              .headline = safeguard_concern_step_get (SAFEGUARD_RULING (plan->result)->layers,
                                                      "contact-decision", "headline"),
-             .why = "The contact has no recorded outcome."};
+             .why = safeguard_concern_step_get (SAFEGUARD_RULING (plan->result)->layers,
+                                                "contact-decision", "why")};
 
       if (end != SAFEGUARD_NO_EVENT)
         item.done = g_array_index (way->events, SafeguardWayEvent, end).at.day;
@@ -217,8 +217,8 @@ safeguard_concern_add_task_items (SafeguardPlan *plan, SafeguardJourneyRuling *j
       = safeguard_episodes_get_last_day (safeguard_case_events_peek_episodes (plan->result));
 
   add_contacts (plan, journey->way);
-  for (guint i = 0; i < G_N_ELEMENTS (tasks); i++)
-    add_task (plan, journey, &tasks[i]);
+  for (guint i = 0; i < get_tasks ()->len; i++)
+    add_task (plan, journey, &g_array_index (get_tasks (), Task, i));
   if (journey->way->away != 0 && reported >= journey->way->away)
     {
       g_autoptr (SafeguardFinding) finding

@@ -440,8 +440,9 @@ finish_item (const SafeguardIncidentPlan *self, SafeguardChecklistItem *item)
         }
     }
   /* In some areas, the review's timescale starts before the notification. */
-  if (g_str_equal (parts.id, "rapid-review-sent")
-      && safeguard_rapid_review_find (self->rapid, "notification-sent") == NULL)
+  if (parts.why != NULL
+      && !safeguard_incident_has_listed_act (self, safeguard_incident_item_get_rule (item),
+                                             "why-after", TRUE))
     parts.why = NULL;
   if (is_pending && parts.why == NULL && g_list_model_get_n_items (parts.citations) > 0)
     parts.why = words.why = safeguard_summary_cite (

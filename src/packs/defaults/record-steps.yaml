@@ -162,15 +162,73 @@ concern:
     done: Contact answered
     who: social worker
     headline: Decide today how to respond to the contact
-  find-child: {name: Find out where the child is., done: Child found, who: social worker}
+    why: The contact has no recorded outcome.
+  # A step with a `rule` is open while the case has one of its `findings`, and only if it has an event under `needs`.
+  # A pack cannot change the rule, because it must agree with those findings.
+  find-child:
+    name: Find out where the child is.
+    done: Child found
+    who: social worker
+    rule:
+      findings: [whereabouts-not-known]
+      urgency: now
+      starts: &protection [taken-into-police-protection, emergency-protection-order-made, emergency-protection-order-extended]
+      needs: *protection
+      ends: [initial-conference-held, conference-not-required, transferred-in, transferred-out, section-47-enquiry-completed,
+             core-group-held, review-conference-held, became-looked-after, care-order-made, placement-made,
+             looked-after-child-visited, looked-after-review-held, ceased-to-be-looked-after]
   tell-other-council:
-    {name: Tell the council for the area where the child is., done: Other council told, who: social worker}
+    name: Tell the council for the area where the child is.
+    done: Other council told
+    who: social worker
+    rule:
+      findings: [harm-in-another-area]
+      urgency: now
+      starts: *protection
+      needs: [transferred-out]
+      ends: [initial-conference-held, conference-not-required, transferred-in, transferred-out, section-47-enquiry-completed,
+             became-looked-after, care-order-made, looked-after-child-visited]
   share-enquiry:
-    {name: Agree which council will finish the enquiry., done: Agreed who will finish the enquiry, who: social worker}
+    name: Agree which council will finish the enquiry.
+    done: Agreed who will finish the enquiry
+    who: social worker
+    rule:
+      findings: [enquiry-between-areas]
+      urgency: now
+      starts: [transferred-in, transferred-out]
+      needs: [strategy-discussion, section-47-enquiry-started]
+      ends: [initial-conference-held, conference-not-required, conference-held-elsewhere, taken-over-elsewhere,
+             section-47-enquiry-completed]
   handover-in:
-    {name: Agree the handover with the child's previous council., done: Handover agreed, who: social worker,
-     why: Any protection plan must continue when a child moves from another area.}
-  handover-out: {name: Agree the handover with the child's new council., done: Handover agreed, who: social worker}
+    name: Agree the handover with the child's previous council.
+    done: Handover agreed
+    who: social worker
+    why: Any protection plan must continue when a child moves from another area.
+    rule:
+      findings: [plan-from-elsewhere, moved-in-with-a-plan]
+      urgency: today
+      starts: [transferred-in]
+      needs: [transferred-in]
+      ends: [initial-conference-held, conference-not-required, transferred-out, no-further-action, case-closed,
+             child-protection-plan-ended]
+  handover-out:
+    name: Agree the handover with the child's new council.
+    done: Handover agreed
+    who: social worker
+    rule:
+      findings: [moved-out-with-a-plan, moved-with-work-open]
+      urgency: today
+      starts: [transferred-out]
+      needs: [transferred-out]
+      ends: [initial-conference-held, conference-not-required, transferred-in, no-further-action, case-closed,
+             conference-held-elsewhere, taken-over-elsewhere, child-protection-plan-ended, no-child-protection-plan]
+  # The headlines for those findings. The default is the step's name.
+  whereabouts-not-known: {headline: "Find out {when} where the child is"}
+  harm-in-another-area: {headline: "Contact the council for the area where the child is {when}"}
+  enquiry-between-areas: {headline: "Agree {when} which council will finish the enquiry"}
+  plan-from-elsewhere: {headline: "Agree {when} which council will see the child"}
+  moved-in-with-a-plan: {headline: "Ask the other council {when} about any plan"}
+  moved-out-with-a-plan: {headline: Keep visiting the child who has moved away}
   # An age in a note is taken as the child's only up to `max-age`. An older age is probably a parent's.
   note: {max-age: 17}
   note-reviewed:
@@ -255,6 +313,8 @@ meeting:
   signed-off:
     {order: 60, who: "{agency}", do-named: "Sign off {subject}.",
      name: "The decision is signed off: {decision}", do: Sign off the decision., done: "Decision signed off: {decision}"}
+  # `groups` lists the groups whose votes are the lead partners' own, and so are not referred to them.
+  lead-safeguarding-partners: {groups: lead-partners lead-partners-group lead-safeguarding-partners-group}
 
 # {host} holds the fund. The fund's rules say who decides on a business case and who signs it.
 # The steps of each year are ordered together, and so are those of each business case.

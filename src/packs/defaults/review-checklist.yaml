@@ -281,14 +281,14 @@ hold-for-other:
 
 # Learning and actions.
 brief-cascaded: {do: Share the seven-minute brief across the partnership., done: Brief shared}
-action-plan-agreed: {do: Agree the action plan., done: Action plan agreed}
+action-plan-agreed: {do: Agree the action plan., done: Action plan agreed, whole-plan: true}
 actions-completed:
-  {stage: learning-and-actions, do: "Carry out the actions, and share the learning.", done: All actions completed,
+  {stage: learning-and-actions, do: "Carry out the actions, and share the learning.", done: All actions completed, whole-plan: true,
    in-summary: true, why: The review stays open until its actions are complete.}
 action-plan-moderated:
-  {stage: moderation, do: Moderate the completed action plan., done: Action plan moderated, in-summary: true}
+  {stage: moderation, do: Moderate the completed action plan., done: Action plan moderated, whole-plan: true, in-summary: true}
 action-plan-signed-off:
-  {stage: sign-off, do: Sign off the completed action plan., done: Action plan signed off, in-summary: true}
+  {stage: sign-off, do: Sign off the completed action plan., done: Action plan signed off, whole-plan: true, in-summary: true}
 review-closed:
   {do: "Record any further review or actions that were agreed. Otherwise, close the review.", done: Review closed,
    who: the safeguarding partners, short: "Close the review, if nothing more is needed",
