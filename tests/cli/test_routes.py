@@ -214,7 +214,7 @@ class RoutesTest(CommandTest):
         self.check_awkward('assess', 'concern', [
             ({**file, 'judgements': [{**decision, 'level': level, 'when': START}]},
              [*facts, {**decision, **kept, 'type': 'judgement', 'at': START}])
-            for level, kept in (('early help', {'level': 'early help'}), (99, {}))])
+            for level, kept in (('targeted services', {'level': 'targeted services'}), (99, {}))])
 
     def test_an_event_that_was_not_yet_known_does_not_describe_a_dispute(self):
         answer, = self.ask({'verb': 'dispute', 'policy': 'stockport', 'at': '2020-03-20', 'known-on': '2020-03-10',
