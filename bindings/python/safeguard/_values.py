@@ -121,7 +121,7 @@ class Value:
 
     def __repr__(self) -> str:
         """Shows no words about a child, because it may be logged."""
-        name = next(filter(None, map(self._data.get, ('id', 'code', 'fact', 'heading'))), None)
+        name = next(filter(None, map(self._data.get, ('id', 'code', 'fact', 'heading', 'checklist_id'))), None)
         return f'<safeguard.{type(self).__name__}{f" {name}" if name else ""}>'
 
 
