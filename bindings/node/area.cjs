@@ -481,6 +481,7 @@ class Arrangements extends classes.Arrangements {
 
 class Area {
   #client;
+  #overlays;
   #empty = new Map();
 
   /** @param {Client} client */
@@ -489,6 +490,7 @@ class Area {
       throw new TypeError('use Area.open() to get an area');
     const answer = client.ask('open', client.now());
     this.#client = client;
+    this.#overlays = answer.overlays;
     /** @type {string} */
     this.id = answer.area;
     /** @type {string} */
@@ -557,7 +559,7 @@ class Area {
   transfer(record, fields) {
     if (!(record instanceof AreaRecord))
       refuse('wrong-type', `expected a record, but found ${typeOf(record)}`, 'record');
-    const keys = `${optionalKey('fields', fields)},"input":${record.toJson()}`;
+    const keys = `${optionalKey('fields', fields)}${optionalKey('overlays', record.area.#overlays)},"input":${record.toJson()}`;
     return new AreaRecord(this, this.#client, this.#client.ask('transfer', this.#client.now() + keys));
   }
 

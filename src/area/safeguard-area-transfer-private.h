@@ -22,6 +22,14 @@ gboolean safeguard_transfer_check (const SafeguardContext *context,
                                    SafeguardEvent *event,
                                    SafeguardEvent *replaced,
                                    GError **error);
+/* Adds the member "overlays", with the ids of those that were loaded for @area, if there are any.
+ */
+void safeguard_transfer_write_overlays (SafeguardArea *area, SafeguardJson *json);
+/* Fails unless @area has every pack in the list "overlays" of @map. */
+gboolean
+safeguard_transfer_check_overlays (SafeguardArea *area, const SafeguardNode *map, GError **error);
+/* Adds a warning if the result's area lacks an overlay that the transfer @event names. */
+void safeguard_transfer_warn (SafeguardResult *result, SafeguardEvent *event);
 /* The council that had @record at @at, as known at @known, or when @entry was added. @at and @entry
  * may be NULL. Returns @current if the packs lack that council. (transfer full) */
 SafeguardArea *safeguard_transfer_find_area (SafeguardAreaRecord *record,

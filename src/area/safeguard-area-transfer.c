@@ -5,11 +5,15 @@
 #include "safeguard-area-import-private.h"
 #include "safeguard-area-partnership-private.h"
 #include "safeguard-area-request-private.h"
+#include "safeguard-catalogue-private.h"
 #include "safeguard-document-write-private.h"
 #include "safeguard-error-danger-private.h"
 #include "safeguard-event-draft-private.h"
 #include "safeguard-event-fields-private.h"
+#include "safeguard-result-private.h"
 #include "safeguard-variant-fields-private.h"
+
+#define OVERLAYS "overlays"
 
 gboolean
 safeguard_event_is_of_type (SafeguardEvent *event, const char *type)
@@ -25,6 +29,9 @@ safeguard_transfer_describe (void)
 
   safeguard_fields_add (fields, "from", "Previous council", SAFEGUARD_FIELD_ANY);
   safeguard_fields_add (fields, "to", "New council", SAFEGUARD_FIELD_ANY);
+  safeguard_fields_add (fields, OVERLAYS, "Previous council's overlays", SAFEGUARD_FIELD_TEXTS)
+      ->is_hidden
+      = TRUE;
   safeguard_fields_add (fields, "reason", "Reason", SAFEGUARD_FIELD_TEXT);
 
   return fields;
@@ -126,6 +133,67 @@ safeguard_transfer_find_area (SafeguardAreaRecord *record,
   return area != NULL ? area : g_object_ref (current);
 }
 
+static const SafeguardEditions *
+peek_editions (SafeguardArea *area)
+{
+  return safeguard_catalogue_peek_editions (safeguard_area_peek_catalogue (area));
+}
+
+void
+safeguard_transfer_write_overlays (SafeguardArea *area, SafeguardJson *json)
+{
+  const GPtrArray *packs
+      = safeguard_editions_get_overlays (peek_editions (area), safeguard_area_get_id (area));
+  g_autofree const char **ids = g_new0 (const char *, packs->len + 1);
+
+  for (guint i = 0, n = 0; i < packs->len; i++)
+    if (!safeguard_pack_is_bundled (packs->pdata[i]))
+      ids[n++] = safeguard_pack_get_id (packs->pdata[i]);
+  if (ids[0] != NULL)
+    safeguard_json_add_texts (json, OVERLAYS, ids);
+}
+
+static const char *
+find_missing_overlay (SafeguardArea *area, const SafeguardNode *map)
+{
+  const SafeguardNode *ids = safeguard_node_get (map, OVERLAYS);
+
+  if (ids == NULL)
+    return NULL;
+  SAFEGUARD_NODE_FOREACH (id, ids)
+    if (id->kind == SAFEGUARD_NODE_SCALAR
+        && safeguard_editions_find (peek_editions (area), id->text) == NULL)
+      return id->text;
+
+  return NULL;
+}
+
+gboolean
+safeguard_transfer_check_overlays (SafeguardArea *area, const SafeguardNode *map, GError **error)
+{
+  const char *id = find_missing_overlay (area, map);
+
+  return id == NULL
+         || safeguard_field_error_with_remedy (
+             error, SAFEGUARD_ERROR_MISSING_LAYER, OVERLAYS,
+             "Open the new area with that pack too, so that the child keeps their due dates.",
+             "the previous council's overlay '%s' is not loaded", id);
+}
+
+void
+safeguard_transfer_warn (SafeguardResult *result, SafeguardEvent *event)
+{
+  const char *id
+      = find_missing_overlay (result->context.area, safeguard_event_peek_payload (event, NULL));
+
+  if (id != NULL)
+    safeguard_result_take_safety_warning (
+        result,
+        g_strdup_printf ("The previous council's own rules ('%s') are not loaded. They may set "
+                         "earlier due dates or a higher response, so check with that council.",
+                         id));
+}
+
 typedef struct
 {
   SafeguardArea *from, *to;
@@ -140,6 +208,7 @@ write_fields (gpointer transfer, SafeguardJson *json)
   safeguard_json_begin_object (json);
   safeguard_json_add_text (json, "from", safeguard_area_get_id (self->from));
   safeguard_json_add_text (json, "to", safeguard_area_get_id (self->to));
+  safeguard_transfer_write_overlays (self->from, json);
   if (self->fields != NULL)
     SAFEGUARD_NODE_FOREACH (field, self->fields)
       {
@@ -159,15 +228,17 @@ check_request (SafeguardArea *area,
     return safeguard_field_error_with_remedy (
         error, SAFEGUARD_ERROR_UNKNOWN_KIND, "kind",
         g_str_equal (record->kind->name, "incident") ? "Add the event 'council-involved' instead."
-                                                     : "Create a new record in the other area.",
-        "only a concern can be transferred. This %s stays with its own partnership",
+        : g_str_equal (record->kind->name, "dispute")
+            ? "Resolve it where it was raised, and transfer the child's concern."
+            : "Create a new record in the other area.",
+        "only a concern can be transferred. This %s record stays in its own area",
         record->kind->name);
   if (g_str_equal (safeguard_area_get_id (area), safeguard_area_get_id (record->area)))
     return safeguard_field_error_with_remedy (
         error, SAFEGUARD_ERROR_WRONG_VALUE, "area", "Use the area that the child has moved to.",
         "the record already belongs to '%s'", safeguard_area_get_id (area));
-  for (const char *const *name = (const char *const[]){"from", "to", "id", NULL}; *name != NULL;
-       name++)
+  for (const char *const *name = (const char *const[]){"from", "to", "id", OVERLAYS, NULL};
+       *name != NULL; name++)
     if (safeguard_node_get (fields, *name) != NULL)
       return safeguard_field_error_with_remedy (error, SAFEGUARD_ERROR_UNKNOWN_KEY, *name,
                                                 "Leave it out.", "the transfer sets this field");
@@ -187,7 +258,8 @@ safeguard_area_transfer_node (SafeguardArea *self,
             "fields", write_fields, &(Transfer){record->area, self, fields}, error)
                                                     : NULL;
 
-  if (all == NULL)
+  if (all == NULL
+      || !safeguard_transfer_check_overlays (self, safeguard_document_get_root (all), error))
     return NULL;
 
   SafeguardContext context = {.area = self,
@@ -225,7 +297,8 @@ safeguard_area_transfer_node (SafeguardArea *self,
  * duties on moving in begin.
  *
  * Errors: %SAFEGUARD_ERROR_UNKNOWN_KIND unless @record is a concern; %SAFEGUARD_ERROR_WRONG_VALUE
- * if it is already in this area, or if `at` is in the future or before its last transfer.
+ * if it is already in this area, or if `at` is in the future or before its last transfer;
+ * %SAFEGUARD_ERROR_MISSING_LAYER if this area was opened without the previous council's overlays.
  *
  * Returns: (transfer full): the record in this area
  *

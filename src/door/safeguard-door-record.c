@@ -286,6 +286,8 @@ safeguard_door_record_open (SafeguardRequest *request, SafeguardJson *builder, G
   safeguard_json_add_text (builder, "name", safeguard_area_get_name (self.area));
   if (self.held != NULL)
     write_opened (&self, with_current, builder);
+  else
+    safeguard_transfer_write_overlays (self.area, builder);
   if (!self.is_compact)
     safeguard_answer_summary_printf (request, builder, "%s",
                                      self.held != NULL
@@ -429,6 +431,7 @@ safeguard_door_record_transfer (SafeguardRequest *request, SafeguardJson *builde
                          : NULL;
 
   safeguard_node_is_map (fields, request->log);
+  safeguard_node_is_list (safeguard_node_get (request->root, "overlays"), request->log);
 
   if (!open_area (&self, error))
     return FALSE;
@@ -443,6 +446,7 @@ safeguard_door_record_transfer (SafeguardRequest *request, SafeguardJson *builde
 
   return record != NULL
          && set_record (&self, safeguard_area_transfer_node (self.area, record, fields, error))
+         && safeguard_transfer_check_overlays (self.area, request->root, error)
          && write_new_record (&self, "The record is transferred.", builder);
 }
 

@@ -44,6 +44,9 @@ test('area-local-review',
 test('area-escalation',
   executable('test-area-escalation', 'test-escalation.c', dependencies: safeguard_dep),
   suite: ['unit', 'area'], protocol: 'tap', timeout: 120)
+test('area-transfer',
+  executable('test-area-transfer', 'test-transfer.c', dependencies: safeguard_dep),
+  env: {'G_TEST_SRCDIR': meson.current_source_dir()}, suite: ['unit', 'area'], protocol: 'tap', timeout: 120)
 test('area-changes',
   executable('test-area-changes', 'test-changes.c', dependencies: safeguard_dep),
   suite: ['unit', 'area'], protocol: 'tap', timeout: 120)

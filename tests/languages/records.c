@@ -19,14 +19,15 @@ get_time (JsonObject *object, const char *name)
   return text != NULL ? g_date_time_new_from_iso8601 (text, NULL) : NULL;
 }
 
-/* Opens the script's area at the time that @step gives. */
+/* Opens the area of @step, or else of @script, at the time that @step gives. */
 static SafeguardArea *
 open_area (JsonObject *script, JsonObject *step, SafeguardCatalogue *catalogue)
 {
   g_autoptr (GDateTime) now = get_time (step, "now");
   g_autoptr (GError) error = NULL;
-  SafeguardArea *area
-      = safeguard_area_open_full (get_text (script, "area"), catalogue, now, &error);
+  SafeguardArea *area = safeguard_area_open_full (
+      get_text (json_object_has_member (step, "area") ? step : script, "area"), catalogue, now,
+      &error);
 
   g_assert_no_error (error);
 
@@ -204,6 +205,18 @@ reload (SafeguardAreaRecord **record, SafeguardArea *area, GError **error)
   return safeguard_area_record_to_json (loaded);
 }
 
+static char *
+transfer (SafeguardAreaRecord **record, SafeguardArea *area, GError **error)
+{
+  g_autoptr (SafeguardAreaRecord) moved = safeguard_area_transfer (area, *record, NULL, error);
+
+  if (moved == NULL)
+    return NULL;
+  g_set_object (record, moved);
+
+  return safeguard_area_record_to_json (moved);
+}
+
 static void
 run (JsonArray *scripts, guint position, JsonNode *node, gpointer catalogue)
 {
@@ -219,8 +232,9 @@ run (JsonArray *scripts, guint position, JsonNode *node, gpointer catalogue)
       const char *action = get_text (step, "do");
       g_autoptr (GError) error = NULL;
       g_autoptr (SafeguardArea) later
-          = g_str_equal (action, "reload") ? open_area (script, step, catalogue) : NULL;
-      g_autofree char *value = later != NULL                      ? reload (&record, later, &error)
+          = json_object_has_member (step, "now") ? open_area (script, step, catalogue) : NULL;
+      g_autofree char *value = g_str_equal (action, "transfer") ? transfer (&record, later, &error)
+                               : g_str_equal (action, "reload") ? reload (&record, later, &error)
                                : g_str_equal (action, "evaluate") ? evaluate (record, step, &error)
                                : g_str_equal (action, "compare")  ? compare (record, step, &error)
                                : g_str_equal (action, "list")     ? list (record, step, &error)

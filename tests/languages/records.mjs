@@ -43,10 +43,11 @@ async function main() {
   for (const {area, now, kind, id, steps} of JSON.parse(await read(scripts))) {
     let record = (await Area.open(area, {now, packs})).create(kind, id);
     for (const step of steps) {
-      if (step.do === 'reload')
-        record = (await Area.open(area, {now: step.now, packs})).load(JSON.stringify(record));
+      const later = step.now && await Area.open(step.area ?? area, {now: step.now, packs});
       try {
-        show(JSON.stringify(step.do === 'reload' ? record : run(record, step)));
+        if (later)
+          record = step.do === 'transfer' ? later.transfer(record) : later.load(JSON.stringify(record));
+        show(JSON.stringify(later ? record : run(record, step)));
       } catch (error) {
         show(JSON.stringify({error: error.nick ?? error.code ?? String(error)}));
       }

@@ -45,11 +45,12 @@ def run(record, step):
 for script in json.loads(pathlib.Path(SCRIPTS).read_text(encoding='utf-8')):
     record = Area.open(script['area'], now=script['now'], packs=PACKS).create(script['kind'], script['id'])
     for step in script['steps']:
-        if step['do'] == 'reload':
-            record = Area.open(script['area'], now=step['now'], packs=PACKS).load(record.to_json())
-            print(record.to_json())
-            continue
         try:
-            print(run(record, step))
+            if step['do'] in ('reload', 'transfer'):
+                later = Area.open(step.get('area', script['area']), now=step['now'], packs=PACKS)
+                record = later.transfer(record) if step['do'] == 'transfer' else later.load(record.to_json())
+                print(record.to_json())
+            else:
+                print(run(record, step))
         except Error as error:
             print(json.dumps({'error': error.nick}))

@@ -36,6 +36,8 @@ def differences(values):
 def request_of(step):
     if step['do'] == 'reload':
         return {'verb': 'record-open'}
+    if step['do'] == 'transfer':
+        return {'verb': 'record-transfer'}
     if step['do'] == 'evaluate':
         return {'verb': 'record-evaluate', **{key: step[key] for key in ('at', 'known') if key in step}}
     if step['do'] == 'compare':
@@ -64,6 +66,6 @@ def as_requests(with_packs=True):
         common = {'policy': script['area'], 'now': script['now']}
         record = ask(verb='record-open', kind=script['kind'], id=script['id'], **common)['record']
         for step in script['steps']:
-            common['now'] = step.get('now', common['now'])
+            common = {'policy': step.get('area', common['policy']), 'now': step.get('now', common['now'])}
             record = ask(**request_of(step), **common, input=record).get('record', record)
     return requests, answers

@@ -16,6 +16,7 @@ def value_of(step, answer):
     if 'error' in answer:
         return {'error': answer['error']['code']}
     return {'reload': answer.get('record'), 'evaluate': answer, 'list': answer, 'compare': answer,
+            'transfer': answer.get('record'),
             'add': {'id': answer.get('event_id')}}.get(step['do'], {'revision': answer.get('revision')})
 
 

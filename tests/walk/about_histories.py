@@ -166,7 +166,7 @@ def repeating_an_event_never_clears_an_overdue_duty(history: History) -> Faults:
 def saving_and_loading_changes_nothing(history: History) -> Faults:
     record = area_of(history.setting).create(history.kind, 'R1')
     for entry in history.entries:
-        entry.apply(record)
+        record = entry.apply(record, history.setting)
     MovingArea.today = history.today
     if record.evaluate().to_json() != history.result.to_json() or record.to_json() != history.record.to_json():
         yield 'result', 'the loaded record differs'

@@ -214,7 +214,7 @@ def the_bindings_and_the_command_agree(history: History) -> Faults:
     with tempfile.TemporaryDirectory() as folder:
         path = Path(folder, 'record.json')
         path.write_text(history.stored, encoding='utf-8')
-        arguments = [history.setting.council, history.now, str(path), *history.setting.packs]
+        arguments = [history.council, history.now, str(path), *history.setting.packs]
         options = ['--json', '--at', history.now, *(f'--packs={pack}' for pack in history.setting.packs), str(path)]
         for name, command in (('gi', [sys.executable, '-c', GI_PROGRAM, *arguments]),
                               ('Node.js', ['node', '-e', NODE_PROGRAM, *arguments]),

@@ -72,14 +72,20 @@ class Entry:
     fields: Json
     entered: date
 
-    def apply(self, record: safeguard.AreaRecord) -> None:
+    def apply(self, record: safeguard.AreaRecord, setting: Setting) -> safeguard.AreaRecord:
         MovingArea.today = self.entered
+        if self.act == 'transferred':
+            area = area_of(replace(setting, council=self.fields.get('to', setting.council)))
+            moved = json.loads(area.transfer(record, at=self.fields['at']).to_json())
+            moved['events'][-1]['id'] = self.id  # Later entries refer to it, and a transfer cannot be given an id.
+            return area.load(moved)
         if self.act == 'correct':
             record.correct(self.id, 'Typing mistake', self.fields)
         elif self.act in ('retract', 'erase'):
             getattr(record, self.act)(self.id, 'Wrong record')
         else:
             record.add(self.act, {**self.fields, 'id': self.id})
+        return record
 
 
 @dataclass(frozen=True)
@@ -98,14 +104,19 @@ class History:
     def stored(self) -> str:
         record = area_of(self.setting).create(self.kind, 'R1')
         for entry in self.entries:
-            entry.apply(record)
+            record = entry.apply(record, self.setting)
         return record.to_json()
+
+    @property
+    def council(self) -> str:
+        """The council that has the record now."""
+        return str(json.loads(self.stored)['area'])
 
     @property
     def record(self) -> safeguard.AreaRecord:
         stored = self.stored
         MovingArea.today = self.today
-        return area_of(self.setting).load(stored)
+        return area_of(replace(self.setting, council=self.council)).load(stored)
 
     @functools.cached_property
     def result(self) -> safeguard.Result:
@@ -144,8 +155,7 @@ class History:
 
     def with_entry(self, entry: Entry) -> History:
         """Raises safeguard.Error if the entry is rejected."""
-        record = self.record
-        entry.apply(record)
+        record = entry.apply(self.record, self.setting)
         longer = replace(self, entries=self.entries + (entry,))
         vars(longer)['stored'] = record.to_json()
         return longer

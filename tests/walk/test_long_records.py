@@ -15,7 +15,7 @@ AREA = area_of(SETTINGS[0])
 
 def find_error(entry, record):
     try:
-        return entry.apply(record)
+        return entry.apply(record, SETTINGS[0])
     except safeguard.Error as error:
         return error.code
 

@@ -102,6 +102,20 @@ class Transfer(Case):
         moved.add('abuse')
         self.assertEqual(moved.evaluate().status, 'open')
 
+    def test_the_previous_councils_overlay_is_needed(self):
+        record, plain = make('referral-received 12-01', RUTLAND), safeguard.Area.open('kent', now=NOW)
+        self.assertIn('rutland-own-rules', str(self.rejects('missing-layer', plain.transfer, record)))
+        moved = KENT.transfer(record)
+        moved.correct('e2', 'Wrong date', at='2026-12-21')
+        for area in (KENT, plain):
+            self.assertEqual('rutland-own-rules' in str(area.load(moved.to_json()).evaluate().summary), area is plain)
+
+    def test_the_remedy_for_erasing_a_transfer_works(self):
+        moved = KENT.transfer(make('neglect 12-01'), reason='Private')
+        self.assertIn('transfer the record back', self.rejects('wrong-value', moved.erase, 'e2', 'Mistake').remedy)
+        moved.erase('e2', 'Mistake', only=['reason'])
+        self.assertNotIn('Private', LEEDS.transfer(moved).to_json())
+
     def test_errors(self):
         moved = KENT.transfer(make('neglect 12-01'), at='2026-12-10')
         self.rejects('unknown-kind', KENT.transfer, LEEDS.create('incident'))
@@ -148,7 +162,13 @@ class Import(Case):
                 imported = f'imported 12-21 stage={choice["enum"][0]}'
                 with self.subTest(imported):
                     once = make(f'{start}, {imported}', kind=kind)
-                    self.assertEqual(once.evaluate().status, 'open')
+                    result = once.evaluate()
+                    self.assertEqual(result.status, 'open')
+                    overdue = {clock.id for clock in result.due if clock.overdue}
+                    self.assertEqual({clock.id for clock in result.clocks if clock.overdue} - overdue, set())
+                    codes = {finding.code for finding in result.findings}
+                    self.assertEqual('clock-overdue' in codes, bool(overdue))
+                    self.assertFalse(codes & {'act-out-of-order', 'act-lacks-particular'})
                     self.assertEqual(states(make(f'{start}, {imported}, {imported}', kind=kind)), states(once))
                     self.assertTrue(make(f'{start}, {danger} 06-02, {imported}', kind=kind).evaluate().summary.danger)
 
@@ -158,6 +178,8 @@ class Import(Case):
             self.assertEqual(states(record)['rapid-review-convened'], 'not-recorded')
             self.assertNotIn('overdue', states(record).values())
             self.assertIn('2027-05-02', due(record).values())
+        record = make('authority-aware 08-03, imported 11-02 stage=local-review', kind='incident')
+        self.assertEqual(states(record)['notification-sent'], 'not-recorded')
 
     def test_a_later_death_must_still_be_notified(self):
         record = make('authority-aware 08-03, imported 11-02 stage=local-review,'

@@ -4,6 +4,7 @@ import random
 import sys
 import tempfile
 import unittest
+from dataclasses import replace
 from datetime import timedelta, timezone
 from pathlib import Path
 
@@ -65,7 +66,7 @@ class NextChangeTest(unittest.TestCase):
     def test_random_histories(self):
         areas = {}
         for history in (history for seed in SEEDS for history in sample(seed, list(KINDS), 1)):
-            setting, rng = history.setting, random.Random(str(history))
+            setting, rng = replace(history.setting, council=history.council), random.Random(str(history))
             if setting not in areas:
                 areas[setting] = TimedArea(setting.council, packs=setting.packs)
             record = areas[setting].load(history.stored)

@@ -70,7 +70,7 @@ class Rewording(unittest.TestCase):
         for history in histories:
             expected = position(history.result)
             MovingArea.today = history.today
-            result = open_area(history.setting.council, *history.setting.packs).load(history.stored).evaluate()
+            result = open_area(history.council, *history.setting.packs).load(history.stored).evaluate()
             self.assertEqual(position(result), expected, str(history))
             n_reworded += MARK in result.to_json()
         if kind not in ('audit', 'risk', 'process', 'partnership'):  # Their steps may have no wording in a pack.

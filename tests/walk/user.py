@@ -134,6 +134,8 @@ def take_step(history: History, rng: random.Random, is_messy: bool) -> History:
         return history.add('attended', {'person': f'Partner {number}', 'agency': PARTNERS[number]})
     if history.kind != 'incident' and len(history.entries) == 4 and rng.random() < 0.3:
         return history.add('action-agreed', fill(history.record.describe('action-agreed'), history.today, rng, 0.3))
+    if history.kind == 'concern' and len(history.entries) in (3, 6) and history.today.day % 3 == 0:
+        return history.add('transferred', {'to': rng.choice(('kent', 'stockport', history.setting.council))})
     if history.kind == 'concern' and history.entries and rng.random() < 0.25:
         return history.add(rng.choice(CONCERN_NEWS + CONCERN_TURNS), {})
     if history.kind == 'concern' and history.entries and rng.random() < 0.1:

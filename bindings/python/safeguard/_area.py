@@ -94,6 +94,7 @@ class Area:
         answer = self._ask('open', self._now())
         self._id: str = answer['area']
         self._name: str = answer['name']
+        self._overlays: List[str] = answer.get('overlays', [])
         self._empty: Dict[str, Dict[str, Any]] = {}
 
     @classmethod
@@ -147,6 +148,7 @@ class Area:
         if not isinstance(record, AreaRecord):
             raise refusal('wrong-type', f'expected a record, but found {type(record).__name__}', 'record')
         keys = f',"fields":{record._write_fields("", fields, named)},"input":{record.to_json()}'
+        keys += f',"overlays":{json.dumps(record.area._overlays)}'
         return AreaRecord(self, self._ask('transfer', self._now() + keys))
 
     def arrangements(self, on: Optional[When] = None) -> Arrangements:

@@ -18,6 +18,10 @@ SafeguardEvent *safeguard_imported_find (SafeguardResult *result, const char *st
 void safeguard_imported_end_item (SafeguardChecklistItem *item, SafeguardEvent *start);
 /* Does that for the items of a procedure's earlier stages. @part is its ruling, or NULL. */
 void safeguard_imported_end_stages (SafeguardPlan *plan, gconstpointer part);
+/* Removes the overdue clocks of those items from the result's parts. Call it last in evaluate(). */
+void safeguard_imported_remove_breaches (SafeguardResult *result);
+/* The result's clocks, including those, for its checklist. (transfer full) */
+GListModel *safeguard_imported_list_clocks (SafeguardResult *result);
 /* A copy of @event with another type. @to is the id of a stage or a council, or NULL. (transfer
  * full) */
 SafeguardEvent *safeguard_event_retype (SafeguardEvent *event, const char *type, const char *to);

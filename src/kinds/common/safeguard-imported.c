@@ -6,38 +6,20 @@
 #include "safeguard-clock-private.h"
 #include "safeguard-entry-order-private.h"
 #include "safeguard-history-steal-private.h"
+#include "safeguard-list-private.h"
+#include "safeguard-step-wording-private.h"
 #include "safeguard-unused-events-private.h"
 
 #define IMPORTS_KEY "safeguard-imports"
+#define CLOCKS_KEY "safeguard-imported-clocks"
+#define STAGES "/org/safeguard/defaults/import-stages.yaml"
 
 typedef struct
 {
   const char *id, *name;
-  const char *begins;     /* a type of event, or NULL if none begins the stage */
-  const char *earlier[8]; /* a concern's steps that come before it */
+  const char *begins;           /* a type of event, or NULL if none begins the stage */
+  const SafeguardNode *earlier; /* a concern's steps that come before it */
 } Stage;
-
-static const Stage concern_stages[] = {
-    {"early-help", "Early help", "early-help-began", {NULL}},
-    {"assessment", "Assessment", "referral-received", {"referral-decision"}},
-    {"child-in-need-plan",
-     "Child in need plan",
-     "child-in-need-plan-began",
-     {"referral-decision", "assessment"}},
-    {"section-47-enquiry",
-     "Section 47 enquiry",
-     "strategy-discussion",
-     {"refer", "referral-decision"}},
-    {"child-protection-plan",
-     "Child protection plan",
-     "child-protection-plan-began",
-     {"refer", "referral-decision", "assessment", "make-safe", "strategy-discussion",
-      "section-47-enquiry", "initial-conference"}},
-    {"looked-after",
-     "Looked after",
-     "became-looked-after",
-     {"refer", "referral-decision", "assessment"}},
-};
 
 typedef struct
 {
@@ -45,21 +27,44 @@ typedef struct
   guint stage;
 } Import;
 
+static const SafeguardNode *
+find_concern_stage (guint position)
+{
+  static SafeguardDocument *stages;
+
+  SAFEGUARD_NODE_FOREACH (stage, safeguard_step_defaults_load (STAGES, &stages))
+    if (position-- == 0)
+      return stage;
+
+  return NULL;
+}
+
 static guint
 count_stages (const SafeguardProcedure *procedure)
 {
-  return procedure != NULL ? safeguard_procedure_get_n_stages (procedure)
-                           : G_N_ELEMENTS (concern_stages);
+  guint n = 0;
+
+  if (procedure != NULL)
+    return safeguard_procedure_get_n_stages (procedure);
+  while (find_concern_stage (n) != NULL)
+    n++;
+
+  return n;
 }
 
 static Stage
 get_stage (const SafeguardProcedure *procedure, guint position)
 {
   if (procedure == NULL)
-    return concern_stages[position];
+    {
+      const SafeguardNode *node = find_concern_stage (position);
+
+      return (Stage){node->key, safeguard_node_say (node, "name"),
+                     safeguard_node_say (node, "begins"), safeguard_node_get (node, "earlier")};
+    }
 
   const SafeguardStageRule *rule = safeguard_procedure_get_stage (procedure, position);
-  Stage stage = {rule->id, rule->name, NULL, {NULL}};
+  Stage stage = {rule->id, rule->name, NULL, NULL};
 
   for (guint i = 0; stage.begins == NULL && i < safeguard_procedure_get_n_acts (procedure); i++)
     {
@@ -168,6 +173,16 @@ safeguard_imported_read (SafeguardResult *result, const SafeguardProcedure *proc
   g_object_set_data_full (G_OBJECT (result), IMPORTS_KEY, imports, (GDestroyNotify)g_array_unref);
 }
 
+static gboolean
+comes_before (const char *step, guint stage)
+{
+  SAFEGUARD_NODE_FOREACH (earlier, get_stage (NULL, stage).earlier)
+    if (g_str_equal (earlier->text, step))
+      return TRUE;
+
+  return FALSE;
+}
+
 static Import
 find_latest (SafeguardResult *result, const char *step)
 {
@@ -178,7 +193,7 @@ find_latest (SafeguardResult *result, const char *step)
     {
       Import one = g_array_index (imports, Import, i);
 
-      if ((step == NULL || g_strv_contains (concern_stages[one.stage].earlier, step))
+      if ((step == NULL || comes_before (step, one.stage))
           && (latest.start == NULL
               || safeguard_event_peek_moment (one.start)->day
                      >= safeguard_event_peek_moment (latest.start)->day))
@@ -206,6 +221,91 @@ safeguard_imported_end_item (SafeguardChecklistItem *item, SafeguardEvent *start
   parts.ended_by = safeguard_event_get_id (start);
   parts.ended_because = "The record was imported at a later stage.";
   safeguard_checklist_item_set_parts (item, &parts);
+}
+
+/* An import stands for an event whose details and earlier steps are missing. That is not a breach.
+ */
+static gboolean
+is_about_missing_history (gconstpointer finding, gconstpointer start)
+{
+  static const char *const codes[] = {"act-out-of-order", "act-lacks-particular", NULL};
+  g_autoptr (GVariant) arguments = safeguard_finding_get_arguments ((gpointer)finding);
+  g_autofree char *date = safeguard_moment_to_text (safeguard_event_peek_moment ((gpointer)start));
+  const char *act, *when;
+
+  return g_strv_contains (codes, safeguard_finding_get_code ((gpointer)finding))
+         && g_variant_lookup (arguments, "act-id", "&s", &act)
+         && safeguard_event_is_of_type ((gpointer)start, act)
+         && g_variant_lookup (arguments, "when", "&s", &when) && g_str_equal (when, date);
+}
+
+static gboolean
+is_not_recorded (gconstpointer data, gconstpointer plan)
+{
+  const SafeguardClock *clock = data;
+  const GPtrArray *items = ((const SafeguardPlan *)plan)->items;
+  gboolean found = FALSE;
+
+  for (guint i = 0; clock->state == SAFEGUARD_CLOCK_STATE_OVERDUE && i < items->len; i++)
+    {
+      const SafeguardItemParts *item = safeguard_checklist_item_peek_parts (items->pdata[i]);
+
+      if (item->clock == NULL || !g_str_equal (item->clock->rule->id, clock->rule->id))
+        continue;
+      if (item->state != SAFEGUARD_ITEM_STATE_NOT_RECORDED)
+        return FALSE;
+      found = TRUE;
+    }
+
+  return found;
+}
+
+static void
+remove_matches (GListModel **list, GEqualFunc matches, gconstpointer data)
+{
+  g_autoptr (GListModel) all = *list;
+  GPtrArray *kept = g_ptr_array_new_with_free_func (g_object_unref);
+
+  for (guint i = 0; i < g_list_model_get_n_items (all); i++)
+    if (!matches (safeguard_list_peek (all, i), data))
+      g_ptr_array_add (kept, g_list_model_get_item (all, i));
+  *list = safeguard_list_new_take (g_list_model_get_item_type (all), kept);
+}
+
+void
+safeguard_imported_remove_breaches (SafeguardResult *result)
+{
+  SafeguardRuling *whole = SAFEGUARD_RULING (result);
+  SafeguardEvent *start = safeguard_imported_find (result, NULL);
+
+  if (start == NULL)
+    return;
+
+  const SafeguardPlan *plan = safeguard_result_peek_plan (result);
+
+  for (guint i = 0; i < whole->parts->len; i++)
+    {
+      SafeguardRuling *part = whole->parts->pdata[i];
+
+      /* This fills in both lists. */
+      g_object_unref (safeguard_ruling_get_findings (part));
+      remove_matches (&part->clocks, is_not_recorded, plan);
+      remove_matches (&part->own_findings, is_about_missing_history, start);
+      g_clear_object (&part->findings);
+    }
+  g_object_set_data_full (G_OBJECT (result), CLOCKS_KEY, g_steal_pointer (&whole->clocks),
+                          g_object_unref);
+  g_clear_object (&whole->own_findings);
+  g_clear_object (&whole->findings);
+  g_clear_pointer (&result->plan, safeguard_plan_free);
+}
+
+GListModel *
+safeguard_imported_list_clocks (SafeguardResult *result)
+{
+  GListModel *all = g_object_get_data (G_OBJECT (result), CLOCKS_KEY);
+
+  return all != NULL ? g_object_ref (all) : safeguard_ruling_get_clocks (SAFEGUARD_RULING (result));
 }
 
 /* Reaching a stage does not show that a duty was done before it was due. A later report, such as a

@@ -6,6 +6,7 @@
 #include "safeguard-concern-advice-private.h"
 #include "safeguard-concern-events-private.h"
 #include "safeguard-history-head-private.h"
+#include "safeguard-step-wording-private.h"
 #include "safeguard-worded-item-private.h"
 
 #define MOVES_KEY "safeguard-concern-moves"
@@ -175,6 +176,7 @@ safeguard_moves_read (SafeguardResult *result)
   g_object_set_data_full (G_OBJECT (result), MOVES_KEY, self, free_moves);
   FOREACH_MOVE (move, self)
     {
+      safeguard_transfer_warn (result, move->event);
       if (move->thresholds == NULL
           || (move->action = assess (result, move, move->policy)) < SAFEGUARD_ACTION_EARLY_HELP
           || move->action <= assess (result, move, result->context.policy))
@@ -227,7 +229,8 @@ safeguard_moves_suggest (SafeguardResult *result, SafeguardThresholds *threshold
                                                        move->report),
                .id = SAFEGUARD_EVENT_TRANSFERRED,
                .citations = move->citations,
-               .says = "The previous council's rules called for this response",
+               .says = safeguard_step_wording_peek (SAFEGUARD_RULING (result)->layers, "concern",
+                                                    "previous-response", "why"),
                .grade
                = move->action >= SAFEGUARD_ACTION_REFER_TODAY     ? SAFEGUARD_GRADE_CHILD_PROTECTION
                  : move->action == SAFEGUARD_ACTION_CHILD_IN_NEED ? SAFEGUARD_GRADE_CHILD_IN_NEED
@@ -411,21 +414,17 @@ safeguard_moves_add_items (SafeguardPlan *plan)
             = safeguard_item_make_id ("take-over", NULL, safeguard_event_get_id (move->event));
         g_autofree char *because
             = has_ended ? safeguard_concern_say_ended (plan->result, end) : NULL;
+        g_autofree char *why = safeguard_plan_word_step (plan, "take-over", "why", NULL);
 
-        safeguard_plan_add (
-            plan,
-            &(SafeguardItemParts){.id = id,
-                                  .name = "Agree the handover",
-                                  .to_do_label = "Agree in writing with the previous council who "
-                                                 "will see the child and finish the open work.",
-                                  .done_label = "Handover agreed",
-                                  .who = "social worker or lead practitioner",
-                                  .why = "The child moved here while work was still open.",
-                                  .state = has_ended ? SAFEGUARD_ITEM_STATE_NOT_RECORDED
-                                                     : SAFEGUARD_ITEM_STATE_DUE,
-                                  .urgency = SAFEGUARD_URGENCY_TODAY,
-                                  .started_by = safeguard_event_get_id (move->event),
-                                  .ended_by = has_ended ? safeguard_event_get_id (end) : NULL,
-                                  .ended_because = because});
+        safeguard_plan_add_worded (
+            plan, "take-over", NULL,
+            (SafeguardItemParts){.id = id,
+                                 .why = why,
+                                 .state = has_ended ? SAFEGUARD_ITEM_STATE_NOT_RECORDED
+                                                    : SAFEGUARD_ITEM_STATE_DUE,
+                                 .urgency = SAFEGUARD_URGENCY_TODAY,
+                                 .started_by = safeguard_event_get_id (move->event),
+                                 .ended_by = has_ended ? safeguard_event_get_id (end) : NULL,
+                                 .ended_because = because});
       }
 }

@@ -365,6 +365,7 @@ evaluate (const SafeguardContext *context, SafeguardResult *result, GError **err
     safeguard_rapid_review_add_meeting (rapid);
   for (guint i = 0; i < votes->len; i++)
     safeguard_result_take_part (result, g_object_ref (votes->pdata[i]));
+  safeguard_imported_remove_breaches (result);
 
   return TRUE;
 }

@@ -339,6 +339,7 @@ evaluate (const SafeguardContext *context, SafeguardResult *result, GError **err
   safeguard_result_take_part (result, ruling);
   if (vote != NULL)
     safeguard_result_take_part (result, g_steal_pointer (&vote));
+  safeguard_imported_remove_breaches (result);
 
   return TRUE;
 }

@@ -229,6 +229,14 @@ concern:
   plan-from-elsewhere: {headline: "Agree {when} which council will see the child"}
   moved-in-with-a-plan: {headline: "Ask the other council {when} about any plan"}
   moved-out-with-a-plan: {headline: Keep visiting the child who has moved away}
+  # After a transfer.
+  take-over:
+    name: Agree the handover
+    do: Agree in writing with the previous council who will see the child and finish the open work.
+    done: Handover agreed
+    who: social worker or lead practitioner
+    why: The child moved here while work was still open.
+  previous-response: {why: The previous council's rules called for this response}
   # An age in a note is taken as the child's only up to `max-age`. An older age is probably a parent's.
   note: {max-age: 17}
   note-reviewed:
