@@ -17,7 +17,8 @@ typedef enum
   WHEN_PRECAUTION, /* for now, but it is a standing rule or may not apply */
   WHEN_TODAY,
   WHEN_THIS_WEEK,
-  WHEN_SOON, /* advice that has no due date */
+  WHEN_SOON,  /* advice that has no due date */
+  WHEN_DATED, /* business that has a later date, even if that is only suggested */
   WHEN_LATER,
 } When;
 
@@ -59,6 +60,12 @@ compare_numbers (guint a, guint b)
   return (a - 1 > b - 1) - (a - 1 < b - 1);
 }
 
+static int
+compare_dates (const SafeguardItemParts *one, const SafeguardItemParts *other)
+{
+  return compare_numbers (MAX (one->due, one->rank_day), MAX (other->due, other->rank_day));
+}
+
 static gboolean
 is_for_today (const SafeguardItemParts *parts)
 {
@@ -95,6 +102,10 @@ find_when (const SafeguardPlan *self, const SafeguardItemParts *parts)
     return WHEN_LATER;
   if (parts->urgency == SAFEGUARD_URGENCY_BY && day != 0 && day <= self->result->context.at.day + 7)
     return WHEN_THIS_WEEK;
+  if (!self->result->kind->is_about_child && day != 0
+      && (parts->urgency == SAFEGUARD_URGENCY_BY
+          || (parts->urgency == SAFEGUARD_URGENCY_NEXT && parts->suggested)))
+    return WHEN_DATED;
 
   return parts->due == 0 && parts->stated_urgency != SAFEGUARD_URGENCY_UNKNOWN ? WHEN_SOON
                                                                                : WHEN_LATER;
@@ -104,7 +115,7 @@ static int
 compare_urgency (const SafeguardItemParts *one, const SafeguardItemParts *other)
 {
   int by_advice = compare_numbers (one->advice_place, other->advice_place);
-  int by_date = compare_numbers (MAX (one->due, one->rank_day), MAX (other->due, other->rank_day));
+  int by_date = compare_dates (one, other);
 
   if (is_for_today (one) != is_for_today (other))
     return is_for_today (other) - is_for_today (one);
@@ -128,7 +139,11 @@ compare_items (gconstpointer a, gconstpointer b, gpointer plan)
 {
   const SafeguardItemParts *one = safeguard_checklist_item_peek_parts (*(gpointer const *)a);
   const SafeguardItemParts *other = safeguard_checklist_item_peek_parts (*(gpointer const *)b);
-  int by_time = (int)find_when (plan, one) - (int)find_when (plan, other);
+  When when = find_when (plan, one);
+  int by_time = (int)when - (int)find_when (plan, other);
+
+  if (by_time == 0 && when == WHEN_DATED)
+    by_time = compare_dates (one, other);
 
   return by_time != 0 ? by_time : compare_urgency (one, other);
 }

@@ -940,9 +940,11 @@ thresholds:
     - when: privately-fostered
       steps:
         - {do: Tell the council who is caring for the child. Do not assume it already knows., who: "carer, parent or anyone who finds out", by: today, contact: true, not-for: social-worker,
-           id: report-private-fostering, done: Council told of the private fostering, done-by: private-fostering-notified, ended-by: private-fostering-visited}
+           id: report-private-fostering, done: Council told of the private fostering, done-by: private-fostering-notified,
+           ended-by: [private-fostering-visited, became-looked-after]}
         - {do: Visit the home and see the child., who: the council, by: within seven working days,
-           clock: private-fostering-visit, id: visit-private-foster-home, done: Home visited, done-by: private-fostering-visited, urgency: next}
+           clock: private-fostering-visit, id: visit-private-foster-home, done: Home visited, done-by: private-fostering-visited, urgency: next,
+           ended-by: became-looked-after}
       cite: {document: private-fostering-regulations}
     - when: {any: [homeless-at-16-or-17, {all: [family-without-a-home, {age: {at-least: 16, at-most: 17}}]}]}
       steps: [safe-bed]
@@ -1661,9 +1663,11 @@ thresholds:
           short: "Today: report the private fostering"
           steps:
             - {do: Tell the council who is caring for the child. Do not assume it already knows., who: "carer, parent or anyone who finds out", by: today, contact: true,
-               id: report-private-fostering, done: Council told of the private fostering, done-by: private-fostering-notified, ended-by: private-fostering-visited}
+               id: report-private-fostering, done: Council told of the private fostering, done-by: private-fostering-notified,
+               ended-by: [private-fostering-visited, became-looked-after]}
             - {do: Visit the home and see the child., who: the council, clock: private-fostering-visit,
-               id: visit-private-foster-home, done: Home visited, done-by: private-fostering-visited, urgency: next}
+               id: visit-private-foster-home, done: Home visited, done-by: private-fostering-visited, urgency: next,
+               ended-by: became-looked-after}
           family: Explain that the council must be told, and will visit.
           once-referred:
             urgency: today

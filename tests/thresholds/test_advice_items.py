@@ -170,7 +170,7 @@ class MovingOnTest(unittest.TestCase):
         for facts, more in ((on(14, disabled=True), ['assess-parent-carer@e1']), (on(14, neglect=True), []),
                             (on(14, 'contact-received'), [])):
             self.assertEqual(list_steps(facts, on(14, 'referral-received'), on(15, 'referral-decided')),
-                             ['assessment/prepare@e2', 'assessment', *more])
+                             ['assessment/prepare@e2', *more, 'assessment'])
         self.assertEqual(list_steps(on(7, 'strategy-discussion'), on(9, 'section-47-enquiry-completed')),
                          ['initial-conference/prepare@e1', 'initial-conference'])
 

@@ -184,6 +184,15 @@ def steps_are_in_order_of_time(history: History) -> Faults:
             yield without_numbers(other.id), f'"{second.by}" comes after {item.id}, "{first.by}"'
 
 
+@invariant('partnership')
+def a_distant_deadline_follows_a_nearer_suggested_date(history: History) -> Faults:
+    items = {item.id: item for item in history.result.checklist}
+    ranked = [items[step.checklist_id] for step in history.result.summary.steps]
+    for item, other in itertools.combinations([item for item in ranked if item.due and item.state in OPEN], 2):
+        if (item.due - history.today).days > 28 and other.due < item.due:
+            yield without_numbers(other.id), f'{other.due} comes after {item.due}'
+
+
 @invariant('concern')
 def a_precaution_leaves_the_headline_to_urgent_work(history: History) -> Faults:
     precautions = ('check-parents-illness', 'treat-as-child')
@@ -256,7 +265,7 @@ def a_concern_closes_and_a_new_report_opens_it(history: History) -> Faults:
         for item in closed.result.checklist:
             if item.state in OPEN and item.id.startswith(('get-medical-help', 'report-missing', 'see-paediatrician')):
                 closed = do_item(closed, item)
-            elif item.state in OPEN and item.act == 'action-completed':  # An open action keeps any record open.
+            elif item.state in OPEN and item.act in ('action-completed', 'fgm-reported'):  # These outlast closure.
                 closed = do_item(closed, item)
         if has_unweighed_report(history) and refers_for_harm(closed):
             closed = closed.add('referral-received', {}).add('case-closed', {})

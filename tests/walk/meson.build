@@ -25,3 +25,5 @@ test('walk-year', python, args: files('test_year.py'), depends: libsafeguard, en
   suite: ['languages', 'walk'], timeout: 300)
 test('walk-next-change', python, args: files('test_next_change.py'), depends: libsafeguard, env: language_env,
   suite: ['languages', 'walk'], timeout: 300)
+test('walk-concern-steps', python, args: files('test_concern_steps.py'), depends: libsafeguard, env: language_env,
+  suite: ['languages', 'walk'], timeout: 300)

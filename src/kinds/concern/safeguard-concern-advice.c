@@ -157,7 +157,7 @@ say_limit (const Maker *self, const SafeguardAdvicePeriod *period)
 {
   SafeguardClock *clock = period->step->clock;
 
-  if (clock == NULL && waits_for_event (self, period))
+  if ((clock == NULL || clock->dates.due.day == 0) && waits_for_event (self, period))
     return g_strdup ("after the referral");
   if (get_timescale (period) == NULL || clock == NULL)
     return g_strdup (period->step->by);
@@ -752,6 +752,7 @@ add_news_reviews (const Maker *self)
       SafeguardItemParts item
           = {.id = round->id,
              .why = "Something was recorded about the child after the case was closed.",
+             .is_minor = self->outlasts_closure,
              .state = SAFEGUARD_ITEM_STATE_DUE,
              .started_by = get_id (&round->start)};
       g_autofree char *because

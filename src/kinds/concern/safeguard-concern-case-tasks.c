@@ -105,6 +105,8 @@ add_open (SafeguardPlan *plan,
       if (headline == NULL)
         headline = safeguard_plan_word_step (plan, task->id, "name", NULL);
       item.headline = headline;
+      if (item.urgency == SAFEGUARD_URGENCY_NOW)
+        item.by = NULL;
       safeguard_plan_add_worded (plan, task->id, NULL, item);
       return TRUE;
     }

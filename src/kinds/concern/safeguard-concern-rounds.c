@@ -51,6 +51,7 @@ struct _SafeguardRounds
   GHashTable *decisions; /* the events that decided on every sign of harm so far */
   GHashTable
       *begun; /* from the id of an event that completes work to the one that began it, or NULL */
+  SafeguardEvent *taken_up; /* the event that last took up reports, or NULL */
 };
 
 static gboolean
@@ -236,6 +237,7 @@ index_case (SafeguardRounds *self)
         g_hash_table_insert (self->begun, id,
                              first != SAFEGUARD_NO_EVENT ? journey->way->kept->pdata[first] : NULL);
     }
+  self->taken_up = taken_up;
 }
 
 /* A decision that names one sign counts only once the other signs have been decided too. */
@@ -528,6 +530,13 @@ reports_harm (const SafeguardRounds *self, const News *news)
              : self->advice->action >= SAFEGUARD_ACTION_REFER_TODAY;
 }
 
+static gboolean
+is_response_to_harm (const SafeguardAdvicePeriod *period)
+{
+  return period->leads_to_discussion || is_done_by (period, SAFEGUARD_EVENT_DISCUSSION)
+         || is_done_by (period, SAFEGUARD_EVENT_REFERRAL);
+}
+
 /* Whether @response only closes work that began before a report of harm, which nobody has weighed.
  */
 static gboolean
@@ -541,9 +550,9 @@ closes_older_work (const Search *self, const SafeguardEntry *response, const New
     return FALSE;
 
   return reports_harm (rounds, news) && self->period->step->urgency >= SAFEGUARD_URGENCY_TODAY
-         && (self->period->leads_to_discussion
-             || is_done_by (self->period, SAFEGUARD_EVENT_DISCUSSION)
-             || is_done_by (self->period, SAFEGUARD_EVENT_REFERRAL))
+         && (is_response_to_harm (self->period)
+             || (self->period->step->urgency == SAFEGUARD_URGENCY_NOW
+                 && rounds->advice->action >= SAFEGUARD_ACTION_REFER_TODAY))
          && is_newer (rounds, news, taken_up);
 }
 
@@ -751,8 +760,10 @@ describe_open_round (const Search *self, SafeguardRound *round)
       round->follows_death |= death != NULL
                               && !has_type (news->entry.event, SAFEGUARD_EVENT_REFERRAL)
                               && !event_covers (self->rounds, death, news);
-      round->outlasts_closure |= event_covers (self->rounds, closure.event, news)
-                                 && closes_older_work (self, &closure, news);
+      round->outlasts_closure |= is_response_to_harm (self->period)
+                                 && event_covers (self->rounds, closure.event, news)
+                                 && closes_older_work (self, &closure, news)
+                                 && is_newer (self->rounds, news, self->rounds->taken_up);
     }
 }
 

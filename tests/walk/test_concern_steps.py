@@ -1,0 +1,36 @@
+# SPDX-License-Identifier: LGPL-2.1-or-later
+"""Which steps a concern's summary has, and their order."""
+import unittest
+
+from test_summaries import DISCUSSION, REFERRAL, make, to_do, yes
+
+
+class Steps(unittest.TestCase):
+    def test_seeing_a_bruised_baby_comes_before_a_parents_illness(self):
+        facts = yes('non-mobile-baby-with-bruise', 'mental-health-problems-in-the-family')
+        history = make('concern', facts, DISCUSSION)
+        self.assertEqual([step.checklist_id for step in history.result.summary.steps[:3]],
+                         ['see-paediatrician@w1', 'section-47-enquiry', 'check-parents-illness@w1'])
+
+    def test_a_closure_that_answers_nothing_keeps_the_steps_for_now(self):
+        for events, is_kept in (((), True), ((REFERRAL,), False)):
+            history = make('concern', yes('forced-marriage'), *events, 'no-further-action')
+            self.assertEqual('prevent-removal' in to_do(history), is_kept)
+
+    def test_a_report_that_was_referred_after_closure_is_not_called_unanswered(self):
+        history = make('concern', yes('signs-of-harm'), 'case-closed')
+        self.assertIn('stays open', history.text)
+        self.assertNotIn('stays open', history.later(1).add(REFERRAL, {}).later(1).add(*yes('sexual-abuse')).text)
+
+    def test_private_fostering_ends_when_care_begins(self):
+        for facts in (yes('privately-fostered'), yes('privately-fostered', 'significant-harm')):
+            self.assertNotIn('report-private-fostering', to_do(make('concern', facts, 'became-looked-after')))
+
+    def test_social_care_is_not_told_to_refer_a_note_to_itself(self):
+        note = 'note', {'text': 'He is often hungry and his clothes are dirty.'}
+        for events, must_refer in (((note, REFERRAL), False), ((REFERRAL, note), True)):
+            self.assertEqual('tell social care' in make('concern', *events).result.summary.headline, must_refer)
+
+
+if __name__ == '__main__':
+    unittest.main()
