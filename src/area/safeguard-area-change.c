@@ -19,6 +19,19 @@
 
 #define IS_USABLE(self) (SAFEGUARD_IS_AREA_RECORD (self) && (self)->kind != NULL)
 
+static gboolean
+has_moved (SafeguardAreaRecord *self)
+{
+  const GPtrArray *firsts
+      = safeguard_history_get_firsts (safeguard_area_record_peek_history (self));
+
+  for (guint i = 0; i < firsts->len; i++)
+    if (safeguard_event_is_of_type (firsts->pdata[i], SAFEGUARD_EVENT_TRANSFERRED))
+      return TRUE;
+
+  return FALSE;
+}
+
 /* The policy that checks an event on @day, which replaces @replaced. A mistyped date must not stop
  * its own correction, so today's policy is used if the record's date has none. (transfer full) */
 static SafeguardPolicy *
@@ -45,7 +58,7 @@ find_policy (SafeguardAreaRecord *self,
           self->area, self->kind->find_day (replaced != NULL ? others : events, day), NULL);
     }
 
-  if (replaced != NULL && self->kind->is_about_child && policy == NULL)
+  if (replaced != NULL && self->kind->is_about_child && policy == NULL && has_moved (self))
     {
       g_autoptr (SafeguardArea) area
           = safeguard_transfer_find_area (self, self->area, NULL, G_MAXINT64, replaced);

@@ -22,6 +22,7 @@ typedef struct
   const char *id;
   const char *said;
   GPtrArray *words; /* of @said; NULL until they are needed */
+  char *agency_key; /* the same */
 } Name;
 
 /* --- what was understood */
@@ -94,6 +95,7 @@ static void
 clear_name (gpointer name)
 {
   g_clear_pointer (&((Name *)name)->words, g_ptr_array_unref);
+  g_free (((Name *)name)->agency_key);
 }
 
 SafeguardNames *
@@ -243,9 +245,9 @@ initials_of (GPtrArray *words)
 static gboolean
 are_initials (GPtrArray *words, GPtrArray *others)
 {
-  g_autofree char *initials = initials_of (others);
+  g_autofree char *initials = words->len == 1 ? initials_of (others) : NULL;
 
-  return words->len == 1 && strlen (initials) >= LEAST_INITIALS
+  return initials != NULL && strlen (initials) >= LEAST_INITIALS
          && strcmp (g_ptr_array_index (words, 0), initials) == 0;
 }
 
@@ -394,10 +396,14 @@ safeguard_names_understand (SafeguardNames *self, const char *word)
 static gboolean
 are_same (GPtrArray *words, GPtrArray *others)
 {
+  if (words->len == 0 || others->len == 0
+      || *(const char *)words->pdata[0] != *(const char *)others->pdata[0])
+    return FALSE;
+
   g_autofree char *one = join (words);
   g_autofree char *other = join (others);
 
-  return words->len > 0 && strcmp (one, other) == 0;
+  return strcmp (one, other) == 0;
 }
 
 static gboolean
@@ -466,10 +472,12 @@ safeguard_names_find_agency (SafeguardNames *names, const char *name)
 
   for (guint i = 0; i < names->names->len; i++)
     {
-      const Name *one = &g_array_index (names->names, Name, i);
-      g_autofree char *own = safeguard_name_make_key (one->said, SAFEGUARD_NAME_OF_AGENCY);
+      Name *one = &g_array_index (names->names, Name, i);
 
-      if (!g_str_equal (own, key))
+      if (g_once_init_enter (&one->agency_key))
+        g_once_init_leave (&one->agency_key,
+                           safeguard_name_make_key (one->said, SAFEGUARD_NAME_OF_AGENCY));
+      if (!g_str_equal (one->agency_key, key))
         continue;
       if (found != NULL && !g_str_equal (found, one->id))
         return NULL;

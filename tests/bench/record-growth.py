@@ -27,7 +27,7 @@ EPISODES = {
                 'judgement', 'initial-conference-held', 'child-protection-plan-began', 'case-closed'),
     'incident': ('rapid-review-sent', 'local-review-decided', 'put-on-hold', 'panel-answered', 'no-review-decided',
                  'review-closed', 'reopened'),
-    'fund': ('spent',),
+    'fund': ('pledged', 'received', 'case-submitted', 'committed', 'paid', 'reserved', 'spent'),
     'dispute': ('responded', 'escalated', 'resolved', 'reopened')}
 
 
@@ -84,7 +84,7 @@ def make_entries(kind: str, shape: str, size: int) -> Iterator[Entry]:
     yield from start.entries
     record = start.record
     types = record.list_event_types() if shape == 'mixed' else EPISODES[kind]
-    types = [act for act in types if act not in ('opened', 'imported')]  # These happen once.
+    types = [act for act in types if act != 'opened']  # This happens once.
     schemas = {act: record.describe(act) for act in types}
     steps = [item.id.split('@')[0] for item in start.result.checklist] or ['none']
     acts = itertools.cycle(types)
@@ -92,7 +92,8 @@ def make_entries(kind: str, shape: str, size: int) -> Iterator[Entry]:
         today = FIRST_DAY + (0 if kind in ('meeting', 'fund') else min(DAYS, number * DAYS // size)) * DAY
         recent, chance = f'w{max(10, number - rng.randint(1, 20))}', rng.random()
         if chance < 0.08:
-            yield Entry(recent, 'correct' if chance < 0.06 else 'retract', {'recorded-by': 'clerk'}, today)
+            change = {'pence': number} if kind == 'fund' else {'recorded-by': 'clerk'}
+            yield Entry(recent, 'correct' if chance < 0.06 else 'retract', change, today)
         elif chance < 0.13:
             yield Entry(f'w{number}', 'step-done', {'step': f'{rng.choice(steps)}@{recent}'}, today)
         else:
@@ -102,6 +103,9 @@ def make_entries(kind: str, shape: str, size: int) -> Iterator[Entry]:
                 fields[name] += f'-{number // 100}'
             if act == 'judgement' and kind == 'concern':
                 fields = {'level': rng.randint(1, 4), 'by': 'teacher', 'reason': 'Seen'}
+            if (kind, shape) == ('fund', 'episodes'):
+                side = {'from': 'police'} if act in ('pledged', 'received') else {'heading': 'training'}
+                fields = {'pence': number, **side}
             fields['at'] = str(max(FIRST_DAY, today - (3 if chance > 0.95 else 0) * DAY))
             yield Entry(f'w{number}', act, fields, today)
 

@@ -21,8 +21,14 @@ typedef struct
   SafeguardGrade grade;
   SafeguardJudgement *judgement;
   int level;
-  SafeguardDayNumber day;
 } Decision;
+
+/* An event that can end a review. */
+typedef struct
+{
+  SafeguardEntry entry;
+  guint64 max_rank; /* of this one and those before it in its list */
+} Ending;
 
 typedef struct
 {
@@ -30,7 +36,7 @@ typedef struct
   SafeguardThresholds *thresholds;
   const SafeguardEpisodes *episodes;
   GArray *observations, *decisions;
-  GArray *endings; /* of SafeguardEntry: decisions by people who look at the whole history */
+  GArray *endings; /* of Ending: decisions by people who look at the whole history */
   SafeguardEvent *closure, *death; /* either may be NULL */
   GHashTable *done;
   gboolean needs_notice; /* so that a low judgement is still challenged */
@@ -49,6 +55,45 @@ covers (const Reviews *self, SafeguardEvent *event, const SafeguardEntry *report
   /* Filling in the past of a closed case does not open it again. */
   return safeguard_entry_covers (&entry, report)
          || (event == self->closure && safeguard_entry_is_dated_before (report, &entry));
+}
+
+/* An entry never covers one with a higher rank. */
+static guint64
+get_rank (const SafeguardEntry *entry)
+{
+  return (guint64)safeguard_entry_get_day (entry) << 32 | entry->number;
+}
+
+static void
+add_ending (GArray *endings, const SafeguardEntry *entry)
+{
+  Ending one = {*entry, get_rank (entry)};
+
+  if (endings->len > 0)
+    one.max_rank = MAX (one.max_rank, g_array_index (endings, Ending, endings->len - 1).max_rank);
+  g_array_append_val (endings, one);
+}
+
+/* The first of @endings that covers @report, or NULL. */
+static SafeguardEvent *
+find_ending (const GArray *endings, const SafeguardEntry *report)
+{
+  guint from = 0;
+
+  for (guint to = endings->len; from < to;)
+    {
+      guint middle = (from + to) / 2;
+
+      if (g_array_index (endings, Ending, middle).max_rank < get_rank (report))
+        from = middle + 1;
+      else
+        to = middle;
+    }
+  for (guint i = from; i < endings->len; i++)
+    if (safeguard_entry_covers (&g_array_index (endings, Ending, i).entry, report))
+      return g_array_index (endings, Ending, i).entry.event;
+
+  return NULL;
 }
 
 /* Whether a printed summary may have no room for another step. */
@@ -107,12 +152,22 @@ typedef struct
   int level; /* an area's indicator can name one of several levels that have the same response */
   gboolean has_row;
   GPtrArray *observations;
+  SafeguardDayNumber first_day;
+  GArray *endings; /* of Ending: the judgements that are not below it */
 } Group;
+
+static gboolean
+is_below (const Decision *decision, const Group *group)
+{
+  return decision->level != 0 && group->level > 0 ? decision->level < group->level
+                                                  : decision->grade < group->grade;
+}
 
 static void
 free_group (gpointer group)
 {
   g_ptr_array_unref (((Group *)group)->observations);
+  g_array_unref (((Group *)group)->endings);
   g_free (group);
 }
 
@@ -144,16 +199,14 @@ find_group (Reviews *self, const SafeguardObservation *seen)
         return group;
     }
   own.observations = g_ptr_array_new ();
+  own.first_day = safeguard_entry_get_day (&seen->entry);
+  own.endings = g_array_new (FALSE, FALSE, sizeof (Ending));
+  for (guint i = 0; i < self->decisions->len; i++)
+    if (!is_below (&g_array_index (self->decisions, Decision, i), &own))
+      add_ending (own.endings, &g_array_index (self->decisions, Decision, i).entry);
   g_ptr_array_add (self->groups, g_memdup2 (&own, sizeof own));
 
   return self->groups->pdata[self->groups->len - 1];
-}
-
-static gboolean
-is_below (const Decision *decision, const Group *group)
-{
-  return decision->level != 0 && group->level > 0 ? decision->level < group->level
-                                                  : decision->grade < group->grade;
 }
 
 static gboolean
@@ -178,6 +231,7 @@ list_higher (const Reviews *self, const Decision *decision)
       guint found, place = 0;
 
       if (!is_below (decision, group)
+          || safeguard_entry_get_day (&decision->entry) < group->first_day
           || !g_ptr_array_find_with_equal_func (group->observations, &decision->entry, was_known,
                                                 &found))
         continue;
@@ -213,7 +267,6 @@ add_manager_review (Reviews *self, const Decision *decision)
 {
   const SafeguardObservation *highest = NULL;
   gboolean has_indicator = FALSE;
-  SafeguardEvent *ending = NULL;
   g_autoptr (GPtrArray) higher = list_higher (self, decision);
 
   for (guint i = 0; i < higher->len; i++)
@@ -228,16 +281,8 @@ add_manager_review (Reviews *self, const Decision *decision)
   if (highest == NULL)
     return;
 
-  const Group *group = find_group (self, highest);
+  SafeguardEvent *ending = find_ending (find_group (self, highest)->endings, &decision->entry);
 
-  for (guint i = 0; ending == NULL && i < self->decisions->len; i++)
-    {
-      const Decision *later = &g_array_index (self->decisions, Decision, i);
-
-      if (later->day >= decision->day && !is_below (later, group)
-          && safeguard_entry_covers (&later->entry, &decision->entry))
-        ending = later->entry.event;
-    }
   /* A record that was closed under version 1.3 can show a pattern, and must stay closed. */
   if (ending == NULL && !has_indicator && covers (self, self->closure, &highest->entry))
     ending = self->closure;
@@ -269,16 +314,14 @@ add_pattern_review (Reviews *self, const SafeguardObservation *match)
 {
   const char *event = safeguard_event_get_id (match->entry.event);
   g_autofree char *id = safeguard_item_make_id (PATTERN_REVIEW, match->id, event);
-  SafeguardEvent *done = g_hash_table_lookup (self->done, id), *ending = NULL;
+  SafeguardEvent *done = g_hash_table_lookup (self->done, id);
+  SafeguardEvent *ending = find_ending (self->endings, &match->entry);
   const char *const values[] = {"{pattern}", match->says, NULL};
   gboolean is_model = safeguard_citations_get_basis (match->citations, SAFEGUARD_BASIS_LOCAL)
                       == SAFEGUARD_BASIS_MODEL;
   g_autofree char *label
       = safeguard_plan_word_step (self->plan, PATTERN_REVIEW, is_model ? "do-model" : "do", values);
 
-  for (guint i = 0; ending == NULL && i < self->endings->len; i++)
-    if (safeguard_entry_covers (&g_array_index (self->endings, SafeguardEntry, i), &match->entry))
-      ending = g_array_index (self->endings, SafeguardEntry, i).event;
   if (ending == NULL)
     ending = covers (self, self->closure, &match->entry) ? self->closure : self->death;
   add_review (self, PATTERN_REVIEW, values,
@@ -340,7 +383,7 @@ safeguard_concern_add_review_items (SafeguardPlan *plan)
   g_auto (GStrv) ended_by
       = safeguard_concern_step_list (SAFEGUARD_RULING (result)->layers, PATTERN_REVIEW, "ended-by");
   g_autoptr (GArray) decisions = g_array_new (FALSE, FALSE, sizeof (Decision));
-  g_autoptr (GArray) endings = g_array_new (FALSE, FALSE, sizeof (SafeguardEntry));
+  g_autoptr (GArray) endings = g_array_new (FALSE, FALSE, sizeof (Ending));
   g_autoptr (GHashTable) done = safeguard_step_done_index (result);
   g_autoptr (GPtrArray) groups = g_ptr_array_new_with_free_func (free_group);
   Reviews self = {plan,
@@ -366,17 +409,18 @@ safeguard_concern_add_review_items (SafeguardPlan *plan)
       if (one.grade != SAFEGUARD_GRADE_NONE)
         {
           one.level = safeguard_judgement_get_level (one.judgement);
-          one.day = safeguard_entry_get_day (&one.entry);
           g_array_append_val (decisions, one);
         }
       if (g_strv_contains ((const char *const *)ended_by, safeguard_event_get_event_type (event)))
-        g_array_append_val (endings, one.entry);
+        add_ending (endings, &one.entry);
     }
   for (guint i = 0; decisions->len > 0 && i < self.observations->len; i++)
     {
       SafeguardObservation *seen = &g_array_index (self.observations, SafeguardObservation, i);
+      Group *group = find_group (&self, seen);
 
-      g_ptr_array_add (find_group (&self, seen)->observations, seen);
+      group->first_day = MIN (group->first_day, safeguard_entry_get_day (&seen->entry));
+      g_ptr_array_add (group->observations, seen);
     }
   for (guint i = 0; i < decisions->len; i++)
     add_manager_review (&self, &g_array_index (decisions, Decision, i));

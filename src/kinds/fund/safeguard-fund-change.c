@@ -46,16 +46,6 @@ safeguard_fund_peek_posted (const SafeguardContext *context, GError **error)
                context->stored->len);
 }
 
-static SafeguardFundType
-get_type_of (SafeguardEvent *event)
-{
-  SafeguardFundType type = SAFEGUARD_FUND_N_TYPES;
-
-  safeguard_fund_type_find (safeguard_event_get_event_type (event), &type, NULL);
-
-  return type;
-}
-
 static gboolean
 check_unlocked (const SafeguardPosted *posted, SafeguardEvent *event, GError **error)
 {
@@ -74,60 +64,169 @@ check_unlocked (const SafeguardPosted *posted, SafeguardEvent *event, GError **e
       date);
 }
 
-/* Whether no other event needs @event in order to be accepted. */
+/* Whether an event is accepted can depend on these parts of the fund. A correction that changes
+ * none that is needed does not have to post the other events again. */
+#define PART_EVENT "event %s"
+#define PART_AMOUNT "amount %s"
+#define PART_PLEDGES "pledges %d"
+#define PART_REVIEW "review %s"
+#define PART_RESERVES "reserves"
+#define PART_OWN_NAMES "names"
+
+#define ADD_PART(parts, ...) g_ptr_array_add (parts, g_strdup_printf (__VA_ARGS__))
+
 static gboolean
-is_independent (const SafeguardPosted *posted, SafeguardEvent *event)
+needs_amount_of_target (const SafeguardFundAct *act)
 {
-  if (g_hash_table_contains (posted->adjusted, safeguard_event_get_id (event))
-      || (posted->has_accounts && posted->fund->funding->n_added > 0))
+  return act->type == SAFEGUARD_FUND_CORRECTED || act->type == SAFEGUARD_FUND_RELEASED
+         || act->type == SAFEGUARD_FUND_RESERVATION_POSTED
+         || act->type == SAFEGUARD_FUND_RESERVATION_VOIDED;
+}
+
+/* The parts that decide whether @act is accepted. (transfer full) */
+static GPtrArray *
+list_needed (const SafeguardPosted *posted, const SafeguardFundAct *act)
+{
+  GPtrArray *parts = g_ptr_array_new_with_free_func (g_free);
+  gboolean needs_pledges = act->type == SAFEGUARD_FUND_LAPSED || act->type == SAFEGUARD_FUND_WAIVED
+                           || (act->type == SAFEGUARD_FUND_DUE && act->pence > 0);
+
+  if (act->target != NULL)
+    ADD_PART (parts, PART_EVENT, act->target);
+  if (needs_amount_of_target (act))
+    ADD_PART (parts, PART_AMOUNT, act->target);
+  if (needs_pledges)
+    ADD_PART (parts, PART_PLEDGES, act->contributor);
+  if (act->type == SAFEGUARD_FUND_REVIEW_ENDED)
+    ADD_PART (parts, PART_REVIEW, act->review);
+  if (act->type == SAFEGUARD_FUND_RESERVE_DRAWN)
+    ADD_PART (parts, PART_RESERVES);
+  if (needs_pledges || act->postings != NULL
+      || (act->clause != NULL
+          && safeguard_funding_find_clause (posted->fund->funding, act->clause) == NULL))
+    ADD_PART (parts, PART_OWN_NAMES);
+
+  return parts;
+}
+
+/* Adds the parts that one version of an event affects. @other is NULL for a retraction. */
+static void
+add_changed (const SafeguardFunding *funding,
+             const SafeguardFundAct *act,
+             const SafeguardFundAct *other,
+             GPtrArray *parts)
+{
+  const SafeguardFunding *listed = funding->n_added > 0 ? funding->whole : funding;
+
+  ADD_PART (parts, PART_AMOUNT, act->id);
+  if (other == NULL)
+    ADD_PART (parts, PART_EVENT, act->id);
+  if (needs_amount_of_target (act) || (act->type == SAFEGUARD_FUND_PAID && act->target != NULL))
+    ADD_PART (parts, PART_AMOUNT, act->target);
+  if (act->type <= SAFEGUARD_FUND_WAIVED)
+    ADD_PART (parts, PART_PLEDGES, act->contributor);
+  if (act->type == SAFEGUARD_FUND_REVIEW_STARTED)
+    ADD_PART (parts, PART_REVIEW, act->review);
+  if (act->reserve >= 0 || act->postings != NULL)
+    ADD_PART (parts, PART_RESERVES);
+  if ((other == NULL || other->heading != act->heading || other->contributor != act->contributor)
+      && (act->heading >= (int)listed->headings->len
+          || act->contributor >= (int)listed->contributors->len))
+    ADD_PART (parts, PART_OWN_NAMES);
+}
+
+static gboolean
+has_any (GHashTable *set, const GPtrArray *parts)
+{
+  for (guint i = 0; i < parts->len; i++)
+    if (g_hash_table_contains (set, parts->pdata[i]))
+      return TRUE;
+
+  return FALSE;
+}
+
+static void
+move_parts (GPtrArray *parts, GHashTable *set)
+{
+  while (parts->len > 0)
+    g_hash_table_add (set, g_ptr_array_steal_index (parts, parts->len - 1));
+}
+
+/* (transfer full) (nullable) */
+static SafeguardFundAct *
+read_act (const SafeguardPosted *posted, SafeguardEvent *event)
+{
+  g_autoptr (SafeguardEvent) plain = safeguard_event_for_rules (event);
+
+  return safeguard_fund_read_act (posted->fund, plain, NULL);
+}
+
+/* The old version stays in the fund, so the new one is posted last, under another id. That is a
+ * fair check only if it needs nothing but the event that the old one named. */
+static gboolean
+post_version (SafeguardPosted *posted,
+              SafeguardEvent *event,
+              const SafeguardFundAct *act,
+              const SafeguardFundAct *old)
+{
+  g_autoptr (GPtrArray) needed = list_needed (posted, act);
+
+  if (needed->len > (act->target != NULL ? 1 : 0) || g_strcmp0 (act->target, old->target) != 0)
     return FALSE;
 
-  switch (get_type_of (event))
-    {
-    case SAFEGUARD_FUND_SPENT:
-    case SAFEGUARD_FUND_IN_KIND:
-    case SAFEGUARD_FUND_BUDGETED:
-      return TRUE;
-    case SAFEGUARD_FUND_RECEIVED:
-    case SAFEGUARD_FUND_PLEDGED:
-      return !posted->has_give_ups;
-    default:
-      return FALSE;
-    }
+  g_autofree char *id = g_strdup_printf ("version-%u", posted->n_stored);
+  g_autoptr (SafeguardDocument) payload = safeguard_event_read_payload (event, NULL);
+  SafeguardEventParts parts = {.type = safeguard_event_get_event_type (event),
+                               .when = act->moment,
+                               .id = id,
+                               .by = act->by,
+                               .read = payload};
+  g_autoptr (SafeguardEvent) copy = safeguard_event_make (&parts, NULL);
+
+  g_hash_table_add (posted->stale, g_strdup_printf (PART_EVENT, id));
+
+  return safeguard_posted_add (posted, copy, NULL);
 }
 
-/* Whether accepting @event depends on the events that is_independent() lets through. */
-static gboolean
-needs_exact_fund (SafeguardEvent *event)
-{
-  SafeguardFundType type = get_type_of (event);
-
-  return type == SAFEGUARD_FUND_LAPSED || type == SAFEGUARD_FUND_WAIVED
-         || type == SAFEGUARD_FUND_CORRECTED || type == SAFEGUARD_FUND_ENTRY
-         || safeguard_event_peek_particular (event, "clause") != NULL;
-}
-
-/* The old version stays in the fund, so the new one is posted without its id. */
 static gboolean
 correct_quickly (SafeguardPosted *posted, SafeguardEvent *event, SafeguardEvent *replaced)
 {
-  if (!is_independent (posted, replaced) || (event != NULL && needs_exact_fund (event)))
-    return FALSE;
-  if (event != NULL)
-    {
-      g_autoptr (SafeguardDocument) payload = safeguard_event_read_payload (event, NULL);
-      SafeguardEventParts parts = {.type = safeguard_event_get_event_type (event),
-                                   .when = *safeguard_event_peek_moment (event),
-                                   .by = safeguard_event_get_by (event),
-                                   .read = payload};
-      g_autoptr (SafeguardEvent) copy = safeguard_event_make (&parts, NULL);
+  g_autoptr (SafeguardFundAct) old = read_act (posted, replaced);
+  g_autoptr (SafeguardFundAct) act = event != NULL ? read_act (posted, event) : NULL;
+  g_autoptr (GPtrArray) changed = g_ptr_array_new_with_free_func (g_free);
 
-      if (!safeguard_posted_add (posted, copy, NULL))
-        return FALSE;
+  if (old == NULL || (event != NULL && act == NULL) || old->type == SAFEGUARD_FUND_PERIOD_LOCKED
+      || g_hash_table_size (posted->rejected) > 0)
+    return FALSE;
+  while (posted->n_indexed < posted->fund->acts->len)
+    {
+      g_autoptr (GPtrArray) needed
+          = list_needed (posted, posted->fund->acts->pdata[posted->n_indexed++]);
+
+      move_parts (needed, posted->needed);
     }
-  posted->is_stale = TRUE;
+  add_changed (posted->fund->funding, old, act, changed);
+  if (act != NULL)
+    add_changed (posted->fund->funding, act, old, changed);
+  if (has_any (posted->needed, changed) || (act != NULL && !post_version (posted, event, act, old)))
+    return FALSE;
+  move_parts (changed, posted->stale);
 
   return TRUE;
+}
+
+/* Sets @error only if the fund is up to date, because a corrected amount could be the cause. */
+static gboolean
+add_quickly (SafeguardPosted *posted, SafeguardEvent *event, GError **error)
+{
+  if (g_hash_table_size (posted->stale) == 0)
+    return safeguard_posted_add (posted, event, error);
+
+  g_autoptr (SafeguardFundAct) act = read_act (posted, event);
+  g_autoptr (GPtrArray) needed = act != NULL ? list_needed (posted, act) : NULL;
+
+  return act != NULL && !has_any (posted->stale, needed)
+         && safeguard_posted_add (posted, event, NULL);
 }
 
 /* Posts the whole record again, as it would be after the change. */
@@ -174,14 +273,18 @@ safeguard_fund_check_change (const SafeguardContext *context,
           && !(check_unlocked (posted, replaced, error) && check_unlocked (posted, event, error))))
     return FALSE;
   if (replaced != NULL ? correct_quickly (posted, event, replaced)
-                       : !(posted->is_stale && needs_exact_fund (event))
-                             && safeguard_posted_add (posted, event, &failure))
+                       : add_quickly (posted, event, &failure))
     {
       /* An event that is accepted here is always stored. */
       posted->n_stored++;
       return TRUE;
     }
-  if (failure == NULL || posted->is_stale
+  if (replaced == NULL && failure == NULL)
+    {
+      keep (context, NULL, 0);
+      return safeguard_fund_check_change (context, event, NULL, error);
+    }
+  if (replaced != NULL
       || safeguard_posted_has_other_policy (posted, context,
                                             safeguard_event_peek_moment (event)->day))
     return check_all (context, event, replaced, error);

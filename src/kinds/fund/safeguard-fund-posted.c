@@ -16,7 +16,8 @@ safeguard_posted_free (SafeguardPosted *self)
   for (guint i = 0; i < G_N_ELEMENTS (self->fields); i++)
     g_clear_pointer (&self->fields[i], safeguard_fields_unref);
   g_clear_object (&self->described);
-  g_hash_table_unref (self->adjusted);
+  g_hash_table_unref (self->needed);
+  g_hash_table_unref (self->stale);
   g_hash_table_unref (self->rejected);
   g_clear_error (&self->error);
   g_object_unref (self->fund);
@@ -76,10 +77,6 @@ safeguard_posted_add (SafeguardPosted *self, SafeguardEvent *event, GError **err
 
   for (guint i = 0; i < act->n_quarters; i++)
     self->locked[act->first_quarter + i] = TRUE;
-  if (act->type == SAFEGUARD_FUND_CORRECTED)
-    g_hash_table_add (self->adjusted, act->target);
-  self->has_give_ups |= act->type == SAFEGUARD_FUND_LAPSED || act->type == SAFEGUARD_FUND_WAIVED;
-  self->has_accounts |= act->postings != NULL || act->clause != NULL;
   if (self->first_day == 0 || act->moment.day < self->first_day)
     self->first_day = act->moment.day;
 
@@ -104,7 +101,8 @@ post (SafeguardPolicy *policy,
   self->policy = g_object_ref (policy);
   self->fund = safeguard_fund_new (safeguard_policy_get_funding (policy, NULL), "fund", NULL);
   self->rejected = g_hash_table_new_full (NULL, NULL, g_object_unref, NULL);
-  self->adjusted = g_hash_table_new (g_str_hash, g_str_equal);
+  self->needed = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, NULL);
+  self->stale = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, NULL);
   for (guint i = 0; i < events->len; i++)
     {
       SafeguardEvent *event = events->pdata[i];

@@ -23,14 +23,13 @@ typedef struct
   GError *error;         /* for @cause */
 
   gboolean locked[SAFEGUARD_LEDGER_N_QUARTERS];
-  GHashTable *adjusted;  /* the ids that an event "corrected" names */
-  gboolean has_give_ups; /* a contribution has lapsed or was waived */
-  gboolean has_accounts; /* an event names accounts or a clause, which may be the fund's own */
   SafeguardDayNumber first_day;
 
   guint n_stored;           /* the revision of the record that it matches */
   SafeguardDayNumber today; /* when it was made */
-  gboolean is_stale;        /* @fund still has amounts that have since been corrected */
+  GHashTable *needed;       /* the parts of @fund that its first @n_indexed acts depend on */
+  guint n_indexed;
+  GHashTable *stale; /* the parts of @fund that a correction has made out of date */
   SafeguardFunding *described;
   SafeguardFields *fields[SAFEGUARD_FUND_N_TYPES]; /* for @described */
 } SafeguardPosted;

@@ -68,6 +68,8 @@ gboolean safeguard_meeting_check (const SafeguardContext *context,
                                   SafeguardEvent *event,
                                   SafeguardEvent *replaced,
                                   GError **error);
+/* Frees what safeguard_meeting_check() keeps between changes. */
+void safeguard_meeting_index_free (gpointer index);
 /* Adds a part for each vote, with its quorum and its sign-offs. @meeting may be NULL. */
 gboolean safeguard_meeting_add_votes (const SafeguardContext *context,
                                       SafeguardMeeting *meeting,

@@ -154,6 +154,7 @@ const SafeguardKind safeguard_kind_meeting = {
     .add_types = add_types,
     .describe = safeguard_meeting_describe,
     .check = safeguard_meeting_check,
+    .free_state = safeguard_meeting_index_free,
     .evaluate = evaluate,
     .add_steps = add_steps,
     .add_tables = safeguard_meeting_add_tables,

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 /* Checks a change to the record of a meeting. */
 #include "safeguard-kind-meeting-private.h"
+
+#include "safeguard-history-index-private.h"
 #include "safeguard-name-key-private.h"
 
 typedef struct
@@ -56,78 +58,151 @@ get_subject (SafeguardEvent *event)
   return safeguard_meeting_event_is_movement (event) ? safeguard_event_get_by (event) : NULL;
 }
 
-/* Every change is compared with every event, so an event keeps its key. Events are shared between
- * threads. (nullable) */
-static const char *
-peek_subject_key (SafeguardEvent *event, GQuark quark)
+/* Lets a change be checked without reading every event. Its strings belong to the stored events. */
+typedef struct
 {
-  const char *kept = event != NULL ? g_object_get_qdata (G_OBJECT (event), quark) : NULL;
-  const char *subject = event != NULL && kept == NULL ? get_subject (event) : NULL;
+  guint n_stored;
+  GHashTable *positions; /* from an id to the position where the event was first stored */
+  GHashTable *subjects;  /* from a person or item to a set of the positions that ever named them */
+  GHashTable *counted;   /* the positions in @counts */
+  guint counts[SAFEGUARD_MEETING_UNKNOWN + 1];
+} Index;
 
-  if (subject == NULL)
-    return kept;
+void
+safeguard_meeting_index_free (gpointer index)
+{
+  Index *self = index;
 
-  char *key = safeguard_name_make_key (subject, SAFEGUARD_NAME_OF_PERSON);
-
-  if (!g_object_replace_qdata (G_OBJECT (event), quark, NULL, key, g_free, NULL))
-    g_free (key);
-
-  return g_object_get_qdata (G_OBJECT (event), quark);
+  g_hash_table_unref (self->positions);
+  g_hash_table_unref (self->subjects);
+  g_hash_table_unref (self->counted);
+  g_free (self);
 }
 
-static gboolean
-is_same_subject (const char *key, SafeguardEvent *event, GQuark quark)
+/* Arrivals and departures are counted together. */
+static guint *
+peek_count (Index *self, SafeguardEvent *event)
 {
-  return key != NULL && g_strcmp0 (key, peek_subject_key (event, quark)) == 0;
+  return &self->counts[safeguard_meeting_event_is_movement (event)
+                           ? SAFEGUARD_MEETING_ARRIVED
+                           : safeguard_meeting_event_get_type_of (event)];
+}
+
+static void
+index_event (Index *self, const SafeguardContext *context, guint number)
+{
+  SafeguardEvent *event = context->stored->pdata[number];
+  const char *corrects = safeguard_event_peek_particular (event, SAFEGUARD_FIELD_CORRECTS);
+  const char *subject = get_subject (event);
+  gpointer position = GUINT_TO_POINTER (number);
+
+  if (corrects != NULL
+      && !g_hash_table_lookup_extended (self->positions, corrects, NULL, &position))
+    return;
+  g_hash_table_insert (self->positions, (gpointer)safeguard_event_get_id (event), position);
+  if (corrects == NULL && g_hash_table_add (self->counted, position))
+    ++*peek_count (self, event);
+  else if (safeguard_history_find (context->history, corrects) == NULL
+           && g_hash_table_remove (self->counted, position))
+    --*peek_count (self, context->stored->pdata[GPOINTER_TO_UINT (position)]);
+  if (subject == NULL)
+    return;
+
+  GHashTable *named = g_hash_table_lookup (self->subjects, subject);
+
+  if (named == NULL)
+    g_hash_table_insert (self->subjects, (gpointer)subject, named = g_hash_table_new (NULL, NULL));
+  g_hash_table_add (named, position);
+}
+
+static Index *
+peek_index (const SafeguardContext *context)
+{
+  Index *self = *context->state;
+
+  if (self == NULL)
+    {
+      *context->state = self = g_new0 (Index, 1);
+      self->positions = g_hash_table_new (g_str_hash, g_str_equal);
+      self->subjects = safeguard_name_table_new (SAFEGUARD_NAME_OF_PERSON, NULL,
+                                                 (GDestroyNotify)g_hash_table_unref);
+      self->counted = g_hash_table_new (NULL, NULL);
+    }
+  while (self->n_stored < context->stored->len)
+    index_event (self, context, self->n_stored++);
+
+  return self;
+}
+
+/* The positions of @event, which may be NULL, and of the others with its subject. */
+static GList *
+list_positions (const Index *self, SafeguardEvent *event)
+{
+  if (event == NULL)
+    return NULL;
+
+  const char *subject = get_subject (event);
+  GHashTable *named = subject != NULL ? g_hash_table_lookup (self->subjects, subject) : NULL;
+  GList *positions = named != NULL ? g_hash_table_get_keys (named) : NULL;
+  gpointer own;
+
+  return g_hash_table_lookup_extended (self->positions, safeguard_event_get_id (event), NULL, &own)
+             ? g_list_prepend (positions, own)
+             : positions;
+}
+
+static int
+compare_positions (gconstpointer a, gconstpointer b)
+{
+  return GPOINTER_TO_INT (a) - GPOINTER_TO_INT (b);
 }
 
 /* The events that the change can affect or depend on. All of them depend on the event that sets the
  * date of the rules. (transfer container) */
 static GPtrArray *
-list_related (const GPtrArray *events, SafeguardEvent *event, SafeguardEvent *replaced)
+list_related (const SafeguardContext *context, SafeguardEvent *event, SafeguardEvent *replaced)
 {
-  SafeguardEvent *first = safeguard_meeting_events_find (events, SAFEGUARD_MEETING_OPENED);
+  const GPtrArray *firsts = safeguard_history_get_firsts (context->history);
+  SafeguardEvent *first = safeguard_meeting_events_find (firsts, SAFEGUARD_MEETING_OPENED);
   SafeguardMeetingEventType type
       = safeguard_meeting_event_get_type_of (event != NULL ? event : replaced);
-  GQuark quark = g_quark_from_static_string ("safeguard-meeting-subject");
-  const char *new_subject = peek_subject_key (event, quark);
-  const char *old_subject = peek_subject_key (replaced, quark);
   GPtrArray *related = g_ptr_array_new ();
 
   if (first == NULL)
-    first = safeguard_meeting_events_find (events, SAFEGUARD_MEETING_VOTE);
-
-  gboolean affects_all
-      = type == SAFEGUARD_MEETING_OPENED || (type == SAFEGUARD_MEETING_VOTE && first == replaced);
-  gboolean needs_only_first = !affects_all && replaced == NULL && new_subject == NULL;
-
-  for (guint i = 0; i < events->len && !(needs_only_first && related->len > 0); i++)
+    first = safeguard_meeting_events_find (firsts, SAFEGUARD_MEETING_VOTE);
+  if (type == SAFEGUARD_MEETING_OPENED || (type == SAFEGUARD_MEETING_VOTE && first == replaced))
     {
-      SafeguardEvent *other = events->pdata[i];
+      g_ptr_array_extend (related, (GPtrArray *)safeguard_history_get_events (context->history),
+                          NULL, NULL);
+      return related;
+    }
 
-      if (affects_all || other == first || other == replaced
-          || is_same_subject (new_subject, other, quark)
-          || is_same_subject (old_subject, other, quark))
-        g_ptr_array_add (related, other);
+  const Index *index = peek_index (context);
+  g_autoptr (GList) positions
+      = g_list_concat (list_positions (index, event), list_positions (index, replaced));
+
+  positions
+      = g_list_sort (g_list_concat (list_positions (index, first), positions), compare_positions);
+  for (const GList *one = positions; one != NULL; one = one->next)
+    {
+      SafeguardEvent *stored = context->stored->pdata[GPOINTER_TO_UINT (one->data)];
+      SafeguardEvent *current
+          = safeguard_history_find (context->history, safeguard_event_get_id (stored));
+
+      if (current != NULL && (one->prev == NULL || one->prev->data != one->data))
+        g_ptr_array_add (related, current);
     }
 
   return related;
 }
 
 static gboolean
-check_room (const GPtrArray *events, SafeguardEvent *event, GError **error)
+check_room (const SafeguardContext *context, SafeguardEvent *event, GError **error)
 {
-  SafeguardMeetingEventType type = safeguard_meeting_event_get_type_of (event);
   gboolean is_movement = safeguard_meeting_event_is_movement (event);
-  guint n = 0;
 
-  if (events->len < SAFEGUARD_MEETING_MAX_ENTRIES || get_subject (event) == NULL)
-    return TRUE;
-  for (guint i = 0; i < events->len; i++)
-    n += is_movement ? safeguard_meeting_event_is_movement (events->pdata[i])
-                     : safeguard_meeting_event_get_type_of (events->pdata[i]) == type;
-
-  return n < SAFEGUARD_MEETING_MAX_ENTRIES
+  return get_subject (event) == NULL
+         || *peek_count (peek_index (context), event) < SAFEGUARD_MEETING_MAX_ENTRIES
          || safeguard_field_error (error, SAFEGUARD_ERROR_TOO_LARGE, NULL, NULL,
                                    "a meeting can have at most %d %s",
                                    SAFEGUARD_MEETING_MAX_ENTRIES,
@@ -155,13 +230,11 @@ safeguard_meeting_check (const SafeguardContext *context,
                          SafeguardEvent *replaced,
                          GError **error)
 {
-  const GPtrArray *events = safeguard_history_get_events (context->history);
-
-  if ((replaced == NULL && !check_room (events, event, error))
+  if ((replaced == NULL && !check_room (context, event, error))
       || (event != NULL && !check_signed_vote (context->history, event, error)))
     return FALSE;
 
-  g_autoptr (GPtrArray) related = list_related (events, event, replaced);
+  g_autoptr (GPtrArray) related = list_related (context, event, replaced);
   g_autoptr (GHashTable) excused = g_hash_table_new (NULL, NULL);
   Check check = {excused, NULL, NULL};
   guint position;

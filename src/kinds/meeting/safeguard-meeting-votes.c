@@ -17,6 +17,7 @@ typedef struct
   GArray *answers;      /* of SafeguardQuorate; one more than @movements */
   gboolean varies;
   SafeguardMeeting *ticked; /* borrowed, from copy_with_ticks(); NULL if there are no answers */
+  SafeguardDayNumber day; /* of all the movements, if they share one and have times; otherwise 0 */
 } Timeline;
 
 static SafeguardMoment
@@ -71,15 +72,16 @@ is_order_known (const Timeline *self, SafeguardEvent *vote)
 {
   const SafeguardMoment *at = safeguard_event_peek_moment (vote);
 
-  for (guint i = 0; i < self->movements->len; i++)
-    {
-      const SafeguardMoment *moved = safeguard_event_peek_moment (self->movements->pdata[i]);
+  return self->movements->len == 0 || (at->has_time && at->day == self->day);
+}
 
-      if (!at->has_time || !moved->has_time || moved->day != at->day)
-        return FALSE;
-    }
+static void
+add_movement (Timeline *self, SafeguardEvent *event)
+{
+  const SafeguardMoment *at = safeguard_event_peek_moment (event);
 
-  return TRUE;
+  self->day = at->has_time && is_order_known (self, event) ? at->day : 0;
+  g_ptr_array_add (self->movements, event);
 }
 
 /* The quorum after @n_before movements. */
@@ -247,7 +249,9 @@ safeguard_meeting_add_votes (const SafeguardContext *context,
   g_autoptr (GPtrArray) votes = g_ptr_array_new_with_free_func (g_object_unref);
   g_autoptr (GHashTable) by_id = g_hash_table_new (g_str_hash, g_str_equal);
   g_autoptr (SafeguardMeeting) ticked = NULL;
-  Timeline timeline = {movements, answers, FALSE, NULL};
+  Timeline timeline = {movements, answers, FALSE, NULL, 0};
+  g_autoptr (GHashTable) there_now = NULL;
+  g_autoptr (GHashTable) there_ever = NULL;
   gboolean has_attendance
       = safeguard_meeting_events_find (events, SAFEGUARD_MEETING_ATTENDED) != NULL;
   GHashTable *quorums = g_hash_table_new (NULL, NULL);
@@ -256,7 +260,7 @@ safeguard_meeting_add_votes (const SafeguardContext *context,
                           (GDestroyNotify)g_hash_table_unref);
   for (guint i = 0; i < events->len; i++)
     if (is_counted_movement (meeting, events->pdata[i]))
-      g_ptr_array_add (movements, events->pdata[i]);
+      add_movement (&timeline, events->pdata[i]);
   if (meeting != NULL && has_attendance && movements->len <= SAFEGUARD_MEETING_MAX_ENTRIES
       && (safeguard_meeting_events_find (events, SAFEGUARD_MEETING_VOTE) != NULL
           || safeguard_meeting_events_find (events, SAFEGUARD_MEETING_DECISION) != NULL))
@@ -268,7 +272,11 @@ safeguard_meeting_add_votes (const SafeguardContext *context,
     {
       SafeguardEvent *event = events->pdata[i];
 
-      n_before += is_counted_movement (meeting, event);
+      if (is_counted_movement (meeting, event))
+        {
+          n_before++;
+          g_clear_pointer (&there_now, g_hash_table_unref);
+        }
       if (safeguard_meeting_event_get_type_of (event) == SAFEGUARD_MEETING_DECISION)
         g_hash_table_insert (quorums, event,
                              GUINT_TO_POINTER (find_quorum (&timeline, event, n_before)));
@@ -287,10 +295,15 @@ safeguard_meeting_add_votes (const SafeguardContext *context,
         continue;
       if (has_attendance)
         {
-          g_autoptr (SafeguardRoll) roll = call_roll (&timeline, event, n_before);
-          g_autoptr (GHashTable) represented = list_represented (meeting, roll);
+          GHashTable **there = is_order_known (&timeline, event) ? &there_now : &there_ever;
 
-          mark_not_attending (vote, represented);
+          if (*there == NULL)
+            {
+              g_autoptr (SafeguardRoll) roll = call_roll (&timeline, event, n_before);
+
+              *there = list_represented (meeting, roll);
+            }
+          mark_not_attending (vote, *there);
         }
       vote->body = g_strdup (meeting->body->id);
       vote->is_quorum_suggested = safeguard_meeting_is_suggested (meeting);

@@ -214,47 +214,89 @@ check (const SafeguardContext *context,
 
 /* --- evaluation */
 
-/* Ends the terms of @person, or of everyone, before @day. Returns whether they ever had one. */
-static gboolean
-end_terms (SafeguardPartnership *self,
-           SafeguardTenureKind kind,
-           const char *post,
-           const char *person,
-           SafeguardDayNumber day)
+/* The terms of one kind in one post. Events are read in date order. */
+typedef struct
 {
-  const GPtrArray *terms = g_hash_table_lookup (self->places, post);
-  gboolean is_found = FALSE;
+  GHashTable *latest; /* by person, who has one term at a time */
+  GQueue running;     /* a term that has ended is dropped when it is next seen */
+} Terms;
 
-  /* A person has one term at a time, so only their latest can still be running. */
-  for (guint i = terms != NULL ? terms->len : 0; i-- > 0 && !(is_found && person != NULL);)
+static void
+free_terms (gpointer data)
+{
+  Terms *terms = data;
+
+  g_hash_table_unref (terms->latest);
+  g_queue_clear (&terms->running);
+  g_free (terms);
+}
+
+static Terms *
+peek_terms (GHashTable *index, SafeguardTenureKind kind, const char *post)
+{
+  g_autofree char *key = g_strdup_printf ("%d %s", (int)kind, post);
+  Terms *terms = g_hash_table_lookup (index, key);
+
+  if (terms == NULL)
     {
-      SafeguardTenure *term = terms->pdata[i];
-
-      if (term->kind != kind
-          || (person != NULL
-              && !safeguard_name_matches (term->who, person, SAFEGUARD_NAME_OF_PERSON)))
-        continue;
-      is_found = TRUE;
-      if (safeguard_term_covers (term, day))
-        term->until = day - 1;
+      terms = g_new0 (Terms, 1);
+      terms->latest = safeguard_name_table_new (SAFEGUARD_NAME_OF_PERSON, NULL, NULL);
+      g_hash_table_insert (index, g_steal_pointer (&key), terms);
     }
 
-  return is_found;
+  return terms;
 }
 
-static guint
-count_terms (SafeguardPartnership *self,
-             SafeguardTenureKind kind,
-             const char *post,
-             SafeguardDayNumber day)
+static void
+add_term (Terms *terms, SafeguardTenure *term)
 {
-  g_autoptr (GPtrArray) terms = safeguard_partnership_list_terms (self, kind, post, day);
-
-  return terms->len;
+  g_hash_table_insert (terms->latest, term->who, term);
+  g_queue_push_tail (&terms->running, term);
 }
 
 static gboolean
-change_post (SafeguardPartnership *self, EventType type, SafeguardEvent *event, GError **error)
+end_term (SafeguardTenure *term, SafeguardDayNumber day)
+{
+  if (term != NULL && safeguard_term_covers (term, day))
+    term->until = day - 1;
+
+  return term != NULL;
+}
+
+/* Ends the terms of @person, or of everyone, before @day. Returns whether they ever had one. */
+static gboolean
+end_terms (Terms *terms, const char *person, SafeguardDayNumber day)
+{
+  if (person != NULL)
+    return end_term (g_hash_table_lookup (terms->latest, person), day);
+  while (terms->running.length > 0)
+    end_term (g_queue_pop_head (&terms->running), day);
+
+  return g_hash_table_size (terms->latest) > 0;
+}
+
+/* Whether at least @n terms are running on @day. */
+static gboolean
+has_running (Terms *terms, guint n, SafeguardDayNumber day)
+{
+  for (GList *one = terms->running.head, *next; one != NULL && n > 0; one = next)
+    {
+      next = one->next;
+      if (safeguard_term_covers (one->data, day))
+        n--;
+      else
+        g_queue_delete_link (&terms->running, one);
+    }
+
+  return n == 0;
+}
+
+static gboolean
+change_post (SafeguardPartnership *self,
+             GHashTable *index,
+             EventType type,
+             SafeguardEvent *event,
+             GError **error)
 {
   const char *post = safeguard_event_peek_particular (event, "post");
   const char *person = safeguard_event_peek_particular (event, "person");
@@ -265,7 +307,10 @@ change_post (SafeguardPartnership *self, EventType type, SafeguardEvent *event, 
   if (post == NULL || name_post (self->governance, post) == NULL)
     return safeguard_field_error (error, SAFEGUARD_ERROR_UNKNOWN_SEAT, "post", NULL,
                                   "the rules in force do not have this post");
-  if (person == NULL && (type < STOOD_DOWN || count_terms (self, kind, post, day) > 1))
+
+  Terms *terms = peek_terms (index, kind, post);
+
+  if (person == NULL && (type < STOOD_DOWN || has_running (terms, 2, day)))
     return safeguard_field_error (error, SAFEGUARD_ERROR_MISSING_KEY, "person", NULL,
                                   "it does not say who");
   if (!read_until (event, &until, error))
@@ -273,21 +318,20 @@ change_post (SafeguardPartnership *self, EventType type, SafeguardEvent *event, 
 
   const SafeguardSeat *seat = safeguard_governance_find_seat (self->governance, post, NULL);
   guint places = seat != NULL ? seat->count : 1;
-  gboolean had_term
-      = end_terms (self, kind, post, type == APPOINTED && places == 1 ? NULL : person, day);
-  gboolean is_full = count_terms (self, SAFEGUARD_TERM_HOLDS, post, day) >= places;
+  gboolean had_term = end_terms (terms, type == APPOINTED && places == 1 ? NULL : person, day);
+  gboolean is_full = has_running (peek_terms (index, SAFEGUARD_TERM_HOLDS, post), places, day);
 
   if (type == DELEGATION_ENDED && (person != NULL || !had_term))
-    had_term |= end_terms (self, SAFEGUARD_TERM_SUBSTITUTE, post, person, day);
+    had_term |= end_terms (peek_terms (index, SAFEGUARD_TERM_SUBSTITUTE, post), person, day);
   if (type == APPOINTED && is_full)
     return safeguard_field_error (error, SAFEGUARD_ERROR_SEAT_TAKEN, "post", NULL,
                                   "all %u places were filled on that date", places);
   if (type < STOOD_DOWN)
-    safeguard_partnership_add_term (self, kind, post, person, day, until.day);
+    add_term (terms, safeguard_partnership_add_term (self, kind, post, person, day, until.day));
   /* The post is known to be vacant, even though the appointment was never recorded. */
   else if (!had_term && type == STOOD_DOWN && !is_full)
-    safeguard_partnership_add_term (self, kind, post, person != NULL ? person : "Not recorded", 0,
-                                    day - 1);
+    add_term (terms, safeguard_partnership_add_term (
+                         self, kind, post, person != NULL ? person : "Not recorded", 0, day - 1));
   else if (!had_term)
     return safeguard_field_error (error, SAFEGUARD_ERROR_WRONG_VALUE, "person", NULL,
                                   "the record does not show them in this role by that date");
@@ -370,6 +414,8 @@ evaluate (const SafeguardContext *context, SafeguardResult *result, GError **err
 
   g_autoptr (SafeguardPartnership) partnership = safeguard_partnership_new (governance);
   g_autoptr (GPtrArray) events = safeguard_history_sort_events (context->history);
+  g_autoptr (GHashTable) terms
+      = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, free_terms);
   g_autoptr (GPtrArray) duties = g_ptr_array_new ();
   g_autoptr (GPtrArray) assurance = g_ptr_array_new ();
   g_autoptr (GDateTime) at = safeguard_moment_to_date_time (&context->at);
@@ -386,7 +432,7 @@ evaluate (const SafeguardContext *context, SafeguardResult *result, GError **err
       else if (type == ORGANISATION_JOINED)
         join (partnership, event, &problem);
       else if (type != OPENED)
-        change_post (partnership, type, event, &problem);
+        change_post (partnership, terms, type, event, &problem);
       if (problem != NULL)
         safeguard_result_skip_event (result, event, &problem);
     }
@@ -429,7 +475,9 @@ add_appointments (SafeguardPlan *plan, SafeguardDayNumber today)
         continue;
 
       const SafeguardSeat *seat = safeguard_governance_find_seat (governance, term->place, NULL);
-      gboolean is_filled = count_terms (partnership, SAFEGUARD_TERM_HOLDS, term->place, today) > 0;
+      g_autoptr (GPtrArray) holders = safeguard_partnership_list_terms (
+          partnership, SAFEGUARD_TERM_HOLDS, term->place, today);
+      gboolean is_filled = holders->len > 0;
       const char *agency = seat != NULL ? seat->agency : NULL;
       g_autofree char *id = safeguard_item_make_id ("appointed", term->place, NULL);
 
