@@ -334,6 +334,21 @@ keep_danger_in_type (SafeguardRequest *request)
     safeguard_danger_keep (&request->danger, words, safeguard_node_get (request->root, "type"));
 }
 
+/* Whether appending @event, which was just added, to the caller's copy would not be enough. */
+static gboolean
+changes_stored_text (SafeguardAreaRecord *record, SafeguardEvent *event)
+{
+  const GPtrArray *events = SAFEGUARD_RECORD (record)->events;
+
+  /* An import changes only the number of the format. */
+  if (safeguard_event_is_of_type (event, SAFEGUARD_EVENT_IMPORTED))
+    for (guint i = events->len - 1; i-- > 0;)
+      if (safeguard_event_get_format (events->pdata[i]) >= safeguard_event_get_format (event))
+        return FALSE;
+
+  return safeguard_event_get_format (event) > 1;
+}
+
 gboolean
 safeguard_door_record_add (SafeguardRequest *request, SafeguardJson *builder, GError **error)
 {
@@ -358,8 +373,7 @@ safeguard_door_record_add (SafeguardRequest *request, SafeguardJson *builder, GE
   safeguard_door_begin_answer (builder);
   safeguard_json_add_text (builder, "event_id", safeguard_event_get_id (event));
   write_record (&self, builder);
-  /* Adding such an event to the caller's copy would not be enough. */
-  if (safeguard_event_get_format (event) > 1
+  if (changes_stored_text (self.held->record, event)
       && (self.is_compact || safeguard_node_get (request->root, "kept") != NULL))
     {
       g_autofree char *text = safeguard_area_record_to_json (self.held->record);
