@@ -404,7 +404,7 @@ class AreaRecord {
     let given = new Map();
     let written;
     try {
-      given = readFields(fields ?? {});
+      given = readFields(fields ?? {}, keys.startsWith(',"corrects":'));
       written = optionalKey('fields', given);
     } catch (error) {
       throw explainUnwritten(old.client, keys, given, error);
@@ -420,10 +420,12 @@ class AreaRecord {
 /**
  * A request ignores a null, but in a correction it must remove the field, as an empty string does.
  * @param {any} fields
+ * @param {boolean} isCorrection
  */
-function readFields(fields) {
+function readFields(fields, isCorrection) {
   const entries = membersOf(typeof fields.toJSON === 'function' ? fields.toJSON() : fields);
-  return new Map(entries.map(([name, value]) => [name, value === null ? '' : value]));
+  return new Map(entries.map(([name, value]) =>
+    [name, value === null && (isCorrection || !String(name).startsWith('x-')) ? '' : value]));
 }
 
 /** @param {Record<string, any>[]} events */
