@@ -10,6 +10,7 @@ const {classes, parse, readWhen, Result} = require('./values.cjs');
 const MAX_SENT_LENGTH = 2000;
 // Most of the text of these lists is citations and forms, which are fetched when one is first read.
 const SHALLOW_LISTS = ['due', 'next_steps', 'checklist'];
+const SHALLOW = ',"shallow":true';
 const NOT_IN_PAYLOAD = ['id', 'type', 'at', 'by', 'recorded'];
 
 /**
@@ -144,6 +145,17 @@ class Revision {
   }
 }
 
+/** @param {any[][]} table the first row has the names */
+function readRows([names, ...rows]) {
+  const blank = Object.fromEntries(names.map(name => [name, null]));
+  return rows.map(row => {
+    const item = {...blank};
+    for (let i = 0; i < names.length; i++)
+      item[names[i]] = row[i];
+    return item;
+  });
+}
+
 /**
  * Returns a function that gets the details of one result. The library keeps its latest results, and evaluates an older one again.
  * @param {Revision} revision
@@ -167,13 +179,17 @@ function fetchResult(revision, times, erased) {
   return (/** @type {string} */ path, /** @type {unknown} */ earlier = undefined) => {
     if (earlier !== undefined)
       return ask(path, textKey('earlier', earlier)).changes;
+    if (path === 'summary')
+      return ask(path, SHALLOW).value;
+    if (SHALLOW_LISTS.includes(path))
+      return readRows(ask(path, SHALLOW).value);
     const [name, ...rest] = path.split('.');
     if (SHALLOW_LISTS.includes(name) && rest.length === 2) {
       const item = (lists[name] ??= ask(name).value)[Number(rest[0])];
       if (rest[1] in item)
         return item[rest[1]];
     }
-    return ask(path, SHALLOW_LISTS.includes(path) ? ',"shallow":true' : '').value;
+    return ask(path).value;
   };
 }
 
@@ -364,7 +380,7 @@ class AreaRecord {
    * @param {unknown} [known]
    */
   evaluate(at, known) {
-    if (['Object', 'Map'].includes(typeOf(at)) && !at.toJSON)
+    if (at !== undefined && ['Object', 'Map'].includes(typeOf(at)) && !at.toJSON)
       ({at, known} = checkOptions(at, ['at', 'known']));
     const revision = this.#revision;
     const keys = revision.client.now() + optionalKey('at', at) + optionalKey('known', known);

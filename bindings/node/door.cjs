@@ -125,6 +125,8 @@ function membersOf(object) {
  * @returns {string}
  */
 function write(value, depth = 0) {
+  if (typeof value === 'string' || typeof value === 'boolean')
+    return JSON.stringify(value);
   if (depth > TOO_DEEP)
     refuse('too-deep', 'the request is nested too deeply or has a circular reference');
   if (typeof value === 'object' && typeOf(value) === 'Date' && Number.isNaN(value.getTime()))

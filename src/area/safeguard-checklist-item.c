@@ -281,7 +281,7 @@ safeguard_checklist_item_set_parts (SafeguardChecklistItem *self, const Safeguar
 
   if (copy.clock != NULL)
     g_object_ref (copy.clock);
-  if (copy.citations != NULL && g_list_model_get_n_items (copy.citations) > 0)
+  if (copy.citations != NULL && safeguard_list_peek (copy.citations, 0) != NULL)
     g_object_ref (copy.citations);
   else
     copy.citations = copy.clock != NULL ? safeguard_clock_get_citations (copy.clock)

@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "safeguard-fields-private.h"
+#include "safeguard-ids-private.h"
 
 #include <string.h>
 
@@ -25,7 +26,7 @@ safeguard_fields_new (const char *type, const char *title)
   self->type = g_strdup (type);
   self->title = g_strdup (title);
   self->fields = g_ptr_array_new_with_free_func (free_field);
-  self->names = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, NULL);
+  self->names = g_hash_table_new_full (safeguard_id_hash, g_str_equal, g_free, NULL);
   self->unknown_field = SAFEGUARD_ERROR_UNKNOWN_KEY;
   safeguard_fields_add (self, "at", "When?", SAFEGUARD_FIELD_DATE)->is_required = TRUE;
 
@@ -126,11 +127,7 @@ safeguard_field_add_choice (SafeguardField *self, const char *id, const char *ti
 
 G_LOCK_DEFINE_STATIC (kept);
 
-static GQuark
-kept_fields_quark (void)
-{
-  return g_quark_from_static_string ("safeguard-kept-fields");
-}
+SAFEGUARD_DEFINE_QUARK (kept_fields_quark, "safeguard-kept-fields")
 
 SafeguardFields *
 safeguard_fields_find_kept (SafeguardPolicy *policy, const char *key)
@@ -154,7 +151,7 @@ safeguard_fields_keep (SafeguardPolicy *policy, const char *key, SafeguardFields
 
   if (kept == NULL)
     {
-      kept = g_hash_table_new_full (g_str_hash, g_str_equal, g_free,
+      kept = g_hash_table_new_full (safeguard_id_hash, g_str_equal, g_free,
                                     (GDestroyNotify)safeguard_fields_unref);
       g_object_set_qdata_full (G_OBJECT (policy), kept_fields_quark (), kept,
                                (GDestroyNotify)g_hash_table_unref);

@@ -7,6 +7,7 @@
 #include "safeguard-actions-private.h"
 #include "safeguard-clock-private.h"
 #include "safeguard-fields-schema-private.h"
+#include "safeguard-ids-private.h"
 #include "safeguard-list-private.h"
 #include "safeguard-next-step-private.h"
 #include "safeguard-stage-event-private.h"
@@ -81,10 +82,14 @@ meets (SafeguardClock *clock, const char *type, const char *to)
 {
   for (char **event = clock->rule->met_by; *event != NULL; event++)
     {
+      if (safeguard_id_equal (*event, type))
+        return TRUE;
+      if (to == NULL)
+        continue;
+
       SafeguardStageEvent move = safeguard_stage_event_parse (*event);
 
-      if (strcmp (*event, type) == 0
-          || (to != NULL && move.stage != NULL && (!move.is_entry || strcmp (move.stage, to) == 0)))
+      if (move.stage != NULL && (!move.is_entry || strcmp (move.stage, to) == 0))
         return TRUE;
     }
 

@@ -260,7 +260,8 @@ append_number (GString *text, const char *unit, const char *number)
 {
   gboolean is_plural = strstr (number, " to ") != NULL || strstr (number, " and ") != NULL;
 
-  g_string_append_printf (text, ", %s%s %s", unit, is_plural ? "s" : "", number);
+  g_string_append (g_string_append (text, ", "), unit);
+  g_string_append (g_string_append (text, is_plural ? "s " : " "), number);
 }
 
 char *
@@ -269,7 +270,7 @@ safeguard_citation_to_label (SafeguardCitation *self, gboolean brief)
   GString *text = g_string_new (self->document);
 
   if (self->section != NULL)
-    g_string_append_printf (text, ", %s", self->section);
+    g_string_append (g_string_append (text, ", "), self->section);
   if (self->section != NULL && brief)
     return g_string_free (text, FALSE);
   /* Some documents have headings instead of paragraph numbers. */
@@ -363,9 +364,9 @@ safeguard_citation_get_basis (SafeguardCitation *self)
 SafeguardBasis
 safeguard_citations_get_basis (GListModel *citations, SafeguardBasis otherwise)
 {
-  return citations != NULL && g_list_model_get_n_items (citations) > 0
-             ? SAFEGUARD_CITATION (safeguard_list_peek (citations, 0))->basis
-             : otherwise;
+  const SafeguardCitation *first = citations != NULL ? safeguard_list_peek (citations, 0) : NULL;
+
+  return first != NULL ? first->basis : otherwise;
 }
 
 void

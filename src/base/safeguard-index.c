@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "safeguard-index-private.h"
+#include "safeguard-ids-private.h"
 
 struct _SafeguardIndex
 {
@@ -11,7 +12,7 @@ safeguard_index_new (void)
 {
   SafeguardIndex *self = g_new0 (SafeguardIndex, 1);
 
-  self->positions = g_hash_table_new (g_str_hash, g_str_equal);
+  self->positions = g_hash_table_new (safeguard_id_hash, g_str_equal);
 
   return self;
 }

@@ -384,27 +384,6 @@ needs_escape (const char *at)
   return safeguard_shown_letter (letter) != letter;
 }
 
-static void
-append_escaped (SafeguardJson *self, const char *text)
-{
-  /* A caller in C may have given what is no UTF-8. */
-  g_autofree char *mended = self->neutralises                  ? safeguard_shown_lines (text)
-                            : g_utf8_validate (text, -1, NULL) ? NULL
-                                                               : g_utf8_make_valid (text, -1);
-
-  for (const char *from = mended != NULL ? mended : text;; from = g_utf8_next_char (from))
-    {
-      const char *plain = from;
-
-      while (!needs_escape (from))
-        from = g_utf8_next_char (from);
-      append (self, plain, (gsize)(from - plain));
-      if (*from == '\0')
-        return;
-      append_escape (self, g_utf8_get_char (from));
-    }
-}
-
 #define EACH(byte) ((byte)*G_GUINT64_CONSTANT (0x0101010101010101))
 
 /* Has the top bit of some byte set if, and only if, one of these eight characters is not ASCII or
@@ -462,6 +441,32 @@ copy_plain (char *to, const char *text, gsize length)
     }
 
   return (marks & EACH (0x80)) == 0;
+}
+
+static void
+append_escaped (SafeguardJson *self, const char *text)
+{
+  /* A caller in C may have given what is no UTF-8. */
+  g_autofree char *mended = self->neutralises                  ? safeguard_shown_lines (text)
+                            : g_utf8_validate (text, -1, NULL) ? NULL
+                                                               : g_utf8_make_valid (text, -1);
+  const char *from = mended != NULL ? mended : text, *end = from + strlen (from);
+
+  for (;; from = g_utf8_next_char (from))
+    {
+      const char *plain = from;
+      char word[WORD];
+
+      while ((gsize)(end - from) >= WORD
+             && (mark_special (copy_piece (word, from, WORD)) & EACH (0x80)) == 0)
+        from += WORD;
+      while (!needs_escape (from))
+        from = g_utf8_next_char (from);
+      append (self, plain, (gsize)(from - plain));
+      if (*from == '\0')
+        return;
+      append_escape (self, g_utf8_get_char (from));
+    }
 }
 
 /* A text takes so much more room: its quotation marks, and the " : " after a name. */

@@ -221,6 +221,22 @@ safeguard_day_number_parse (const char *text,
   return good;
 }
 
+/* Copies an ISO 8601 @pattern, with two digits for each part. printf() takes ten times as long. */
+static char *
+fill_digits (const char *pattern, const int *parts, guint n_parts)
+{
+  char *text = g_strdup (pattern), *at = text;
+
+  for (guint i = 0; i < n_parts; i++)
+    {
+      at += *at != '0';
+      *at++ = (char)('0' + parts[i] / 10);
+      *at++ = (char)('0' + parts[i] % 10);
+    }
+
+  return text;
+}
+
 char *
 safeguard_day_number_to_iso (SafeguardDayNumber number)
 {
@@ -231,17 +247,9 @@ safeguard_day_number_to_iso (SafeguardDayNumber number)
   if (year > 9999)
     return g_strdup_printf ("%u-%02u-%02u", year, month, day);
 
-  char *text = g_strdup ("0000-00-00");
-  const guint parts[] = {year / 100, year % 100, month, day}, places[] = {0, 2, 5, 8};
+  const int parts[] = {(int)year / 100, (int)year % 100, (int)month, (int)day};
 
-  /* Every record and every answer is full of days: printf() takes ten times as long. */
-  for (guint i = 0; i < G_N_ELEMENTS (parts); i++)
-    {
-      text[places[i]] = (char)('0' + parts[i] / 10);
-      text[places[i] + 1] = (char)('0' + parts[i] % 10);
-    }
-
-  return text;
+  return fill_digits ("0000-00-00", parts, G_N_ELEMENTS (parts));
 }
 
 /* Returns the end of the digits. */
@@ -509,9 +517,27 @@ char *
 safeguard_moment_to_iso (const SafeguardMoment *moment)
 {
   g_autoptr (GDateTime) time = safeguard_moment_to_clock (moment);
+  int year, month, day;
 
-  return time != NULL ? g_date_time_format (time, "%Y-%m-%dT%H:%M:%S%:z")
-                      : safeguard_day_number_to_iso (moment->day);
+  if (time == NULL)
+    return safeguard_day_number_to_iso (moment->day);
+
+  GTimeSpan offset = g_date_time_get_utc_offset (time);
+
+  g_date_time_get_ymd (time, &year, &month, &day);
+  if (year < 1000 || offset < 0 || offset % G_TIME_SPAN_HOUR != 0)
+    return g_date_time_format (time, "%Y-%m-%dT%H:%M:%S%:z");
+
+  const int parts[] = {year / 100,
+                       year % 100,
+                       month,
+                       day,
+                       g_date_time_get_hour (time),
+                       g_date_time_get_minute (time),
+                       g_date_time_get_second (time),
+                       (int)(offset / G_TIME_SPAN_HOUR)};
+
+  return fill_digits ("0000-00-00T00:00:00+00:00", parts, G_N_ELEMENTS (parts));
 }
 
 const char *

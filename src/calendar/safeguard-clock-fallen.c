@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "safeguard-clock-private.h"
+#include "safeguard-ids-private.h"
 
 /* A duty that falls away, and one that stands again: an incident that is found not to meet the
  * criteria need not be notified, and has to be once it is found to meet them after all. */
@@ -7,7 +8,7 @@
 static gboolean
 is_one_of (const SafeguardCircumstances *self, char **types, SafeguardEvent *event)
 {
-  return g_strv_contains ((const char *const *)types, safeguard_event_get_event_type (event))
+  return safeguard_ids_contain ((const char *const *)types, safeguard_event_get_event_type (event))
          && safeguard_circumstances_had_happened (self, safeguard_event_peek_moment (event));
 }
 

@@ -25,18 +25,20 @@ clock_object_new (SafeguardCircumstances *circumstances,
 static gboolean
 work_out (SafeguardClock *self, GError **error)
 {
-  g_autoptr (GPtrArray) assumed = g_ptr_array_new ();
+  g_autoptr (GPtrArray) assumed = self->rule != self->source ? g_ptr_array_new () : NULL;
   SafeguardMoment second;
 
-  if (!safeguard_circumstances_find_start (self->circumstances, self->rule,
-                                           self->rule != self->source ? assumed : NULL,
-                                           &self->started, &self->began, NULL)
+  if (!safeguard_circumstances_find_start (self->circumstances, self->rule, assumed, &self->started,
+                                           &self->began, NULL)
       && !safeguard_circumstances_find_second_start (self->circumstances, self->rule, &second))
     return TRUE;
 
-  g_ptr_array_add (assumed, NULL);
-  g_strfreev (self->assumed);
-  self->assumed = g_strdupv ((char **)assumed->pdata);
+  if (assumed != NULL)
+    {
+      g_ptr_array_add (assumed, NULL);
+      g_strfreev (self->assumed);
+      self->assumed = g_strdupv ((char **)assumed->pdata);
+    }
 
   if (!safeguard_circumstances_find_dates (self->circumstances, self->rule, &self->started,
                                            &self->began, &self->dates, error))

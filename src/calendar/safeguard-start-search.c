@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "safeguard-clock-private.h"
+#include "safeguard-ids-private.h"
 
 #include <string.h>
 
@@ -36,7 +37,7 @@ static Standing stand (Search *search, guint position);
 static gboolean
 contains (char **ids, const char *id)
 {
-  return g_strv_contains ((const char *const *)ids, id);
+  return safeguard_ids_contain ((const char *const *)ids, id);
 }
 
 /* The place of the clock whose due day @rule counts from; the number of clocks if there is none. */
@@ -144,6 +145,15 @@ settle (Search *search, guint position, gboolean found)
 static Standing
 stand (Search *search, guint position)
 {
+  /* Most timescales start from an event, and never need these. */
+  if (search->standings == NULL)
+    {
+      guint n = safeguard_timescales_get_n (search->circumstances->set);
+
+      search->standings = g_new0 (guint8, n);
+      search->due = g_new0 (SafeguardMoment, 2 * n);
+      search->began = search->due + n;
+    }
   if (search->standings[position] == UNSEEN && search->depth < MAX_DEPTH)
     {
       const SafeguardTimescaleRule *rule
@@ -296,12 +306,8 @@ safeguard_circumstances_find_start (const SafeguardCircumstances *self,
                                     SafeguardMoment *began,
                                     guint *n_steps)
 {
-  guint n = safeguard_timescales_get_n (self->set);
-  g_autofree guint8 *standings = g_new0 (guint8, n);
-  g_autofree SafeguardMoment *due = g_new0 (SafeguardMoment, n);
-  g_autofree SafeguardMoment *beginnings = g_new0 (SafeguardMoment, n);
-  g_autoptr (GPtrArray) scratch = g_ptr_array_new ();
-  Search search = {self, standings, due, beginnings, assumed != NULL ? scratch : NULL, 0, 0};
+  g_autoptr (GPtrArray) scratch = assumed != NULL ? g_ptr_array_new () : NULL;
+  Search search = {.circumstances = self, .scratch = scratch};
   gboolean found = self->given != NULL && same_start (self->given, rule);
 
   *out = found ? self->start : SAFEGUARD_MOMENT_NONE;
@@ -320,6 +326,8 @@ safeguard_circumstances_find_start (const SafeguardCircumstances *self,
   *began = found ? find_beginning (&search, rule, out) : SAFEGUARD_MOMENT_NONE;
   if (n_steps != NULL)
     *n_steps = search.n_steps;
+  g_free (search.standings);
+  g_free (search.due);
 
   return found;
 }

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "safeguard-clock-private.h"
 #include "safeguard-holder-names-private.h"
+#include "safeguard-index-private.h"
 #include "safeguard-list-private.h"
 #include "safeguard-milestones-private.h"
 #include "safeguard-names-private.h"
@@ -21,6 +22,7 @@ struct _SafeguardTimescales
   GPtrArray *off;   /* SafeguardOffTimescale; likewise shared */
   SafeguardPlanner *planner;
   GHashTable *holder_names; /* shared in the same way */
+  SafeguardIndex *events;   /* NULL until it is needed */
 };
 
 static void
@@ -133,6 +135,7 @@ safeguard_timescales_unref (SafeguardTimescales *self)
   g_ptr_array_unref (self->off);
   g_hash_table_unref (self->holder_names);
   safeguard_planner_free (self->planner);
+  safeguard_index_free (self->events);
   g_free (self);
 }
 
@@ -321,17 +324,13 @@ safeguard_timescales_check_event (SafeguardTimescales *self,
                                   const SafeguardPlace *place,
                                   GError **error)
 {
-  g_autoptr (GPtrArray) of_rule = g_ptr_array_new ();
-
-  /* Listing every event is slow, because the list has no duplicates. */
-  for (guint i = 0; i < self->rules->len; i++)
+  if (g_once_init_enter (&self->events))
     {
-      g_ptr_array_set_size (of_rule, 0);
-      add_events (of_rule, g_ptr_array_index (self->rules, i));
-      if (g_ptr_array_find_with_equal_func (of_rule, event, g_str_equal, NULL))
-        return TRUE;
+      g_autofree const char **all = safeguard_timescales_list_events (self);
+
+      g_once_init_leave (&self->events, safeguard_index_new_of ((char **)all));
     }
-  if (g_str_equal (event, SAFEGUARD_EVENT_PAUSED) || g_str_equal (event, SAFEGUARD_EVENT_RESUMED))
+  if (safeguard_index_find (self->events, event) != SAFEGUARD_NOWHERE)
     return TRUE;
   /* Finding the nearest name is slow, and is only for the message. */
   if (error == NULL)

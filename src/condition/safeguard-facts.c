@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "safeguard-facts-private.h"
 
+#include "safeguard-ids-private.h"
 #include "safeguard-nearest-private.h"
 #include "safeguard-note-age-private.h"
 
@@ -96,7 +97,7 @@ safeguard_vocabulary_new (const SafeguardFactDeclaration *facts, guint n_facts)
   self->ranges = g_new0 (SafeguardFactRange, n_facts + 1);
   self->ids = g_new0 (char *, n_facts + 1);
   self->texts = g_string_chunk_new (2048);
-  self->by_id = g_hash_table_new (g_str_hash, g_str_equal);
+  self->by_id = g_hash_table_new (safeguard_id_hash, g_str_equal);
   for (guint i = 0; i < n_facts; i++)
     declare (self, &facts[i]);
   for (guint i = 0; i < n_facts; i++)

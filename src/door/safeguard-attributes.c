@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 /* Writes the attributes that safeguard-attributes.def lists. */
 #include "safeguard-attributes-private.h"
+#include "safeguard-list-private.h"
 
 #include <string.h>
 
@@ -15,6 +16,14 @@ typedef enum
   NESTED = 1 << 5,
 } Flags;
 
+/* A shallow list names its attributes once, in its first row. */
+typedef enum
+{
+  WRITE_MEMBERS,
+  WRITE_NAMES,
+  WRITE_VALUES,
+} Layout;
+
 typedef struct
 {
   SafeguardJson *json;
@@ -22,6 +31,7 @@ typedef struct
   SafeguardDetail detail;
   gboolean is_nested; /* inside a RECURSIVE attribute */
   gboolean is_found;
+  Layout layout;
 } Walk;
 
 typedef void (*WriteAttributes) (Walk *walk, gpointer self, gboolean is_seeking);
@@ -38,9 +48,10 @@ enter (Walk *walk, gboolean is_seeking, const char *name, Flags flags)
 {
   if (is_seeking)
     {
-      gsize length = strcspn (walk->path, ".");
+      gsize length = *name == *walk->path ? strcspn (walk->path, ".") : 0;
 
-      if (walk->is_found || strlen (name) != length || strncmp (name, walk->path, length) != 0)
+      if (length == 0 || walk->is_found || strlen (name) != length
+          || strncmp (name, walk->path, length) != 0)
         return FALSE;
       follow (walk, length);
       return TRUE;
@@ -50,9 +61,12 @@ enter (Walk *walk, gboolean is_seeking, const char *name, Flags flags)
     return FALSE;
   if ((flags & NESTED) != 0 && walk->detail == SAFEGUARD_DETAIL_SHALLOW)
     return FALSE;
-  safeguard_json_set_name (walk->json, name);
+  if (walk->layout == WRITE_MEMBERS)
+    safeguard_json_set_name (walk->json, name);
+  else if (walk->layout == WRITE_NAMES)
+    safeguard_json_put_text (walk->json, name);
 
-  return TRUE;
+  return walk->layout != WRITE_NAMES;
 }
 
 static void
@@ -151,11 +165,28 @@ put_object (Walk *walk, gpointer object, Flags flags, WriteAttributes write)
 }
 
 static void
+put_row (Walk *walk, gpointer object, Layout layout, WriteAttributes write)
+{
+  walk->layout = layout;
+  safeguard_json_begin_array (walk->json);
+  write (walk, object, FALSE);
+  safeguard_json_end_array (walk->json);
+}
+
+static void
 put_list (Walk *walk, GListModel *list, Flags flags, WriteAttributes write)
 {
   guint n = g_list_model_get_n_items (list);
 
-  if (*walk->path == '\0')
+  if (*walk->path == '\0' && walk->detail == SAFEGUARD_DETAIL_SHALLOW)
+    {
+      safeguard_json_begin_array (walk->json);
+      put_row (walk, NULL, WRITE_NAMES, write);
+      for (guint i = 0; i < n; i++)
+        put_row (walk, safeguard_list_peek (list, i), WRITE_VALUES, write);
+      safeguard_json_end_array (walk->json);
+    }
+  else if (*walk->path == '\0')
     {
       safeguard_json_begin_array (walk->json);
       for (guint i = 0; i < n; i++)

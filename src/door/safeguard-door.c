@@ -540,7 +540,14 @@ safeguard_door_answer (SafeguardDoor *self, const char *request)
   g_return_val_if_fail (request != NULL, NULL);
 
   static const SafeguardAnswerFormat text = {make_text, g_free};
-  const SafeguardAside nothing = {0};
+  /* A malformed request is read again, for its error. */
+  g_autoptr (SafeguardDocument) document = safeguard_document_read_request (request, NULL);
+  const SafeguardAside aside = {.request = document};
 
-  return safeguard_door_answer_as (self, request, &nothing, &text, NULL);
+  if (document != NULL
+      && g_strcmp0 (safeguard_node_say (safeguard_document_get_root (document), "compact"), "true")
+             == 0)
+    return safeguard_door_answer_in_a_line (self, request, &aside);
+
+  return safeguard_door_answer_as (self, request, &aside, &text, NULL);
 }

@@ -1,8 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "safeguard-request-types-private.h"
 
-#include <string.h>
-
+#include "safeguard-index-private.h"
 #include "safeguard-request-keys-private.h"
 
 static const SafeguardRequestType types[] = {
@@ -24,11 +23,11 @@ safeguard_request_types_get (void)
 const SafeguardRequestType *
 safeguard_request_type_find (const char *name)
 {
-  for (const SafeguardRequestType *type = types; type->name != NULL; type++)
-    if (strcmp (type->name, name) == 0)
-      return type;
+  static gsize index;
+  int position
+      = safeguard_index_find_in (&index, types, sizeof *types, G_N_ELEMENTS (types) - 1, name);
 
-  return NULL;
+  return position != SAFEGUARD_NOWHERE ? &types[position] : NULL;
 }
 
 const SafeguardRecordKind *

@@ -3,6 +3,7 @@
 
 #include <string.h>
 
+#include "safeguard-ids-private.h"
 #include "safeguard-nearest-private.h"
 #include "safeguard-request-keys-private.h"
 
@@ -64,21 +65,21 @@ decides (const SafeguardRequest *request, const SafeguardVerbKeys *own, const Sa
 
   if (own->day == NULL || is_empty || strcmp (node->key, "input-name") == 0)
     return FALSE;
-  if (g_strv_contains (day_keys, node->key))
+  if (safeguard_ids_contain (day_keys, node->key))
     return !is_of_that_day (request, node);
   if (g_str_has_prefix (node->key, "input"))
     return own->alone == NULL && !is_repeated (request, node);
 
-  return g_strv_contains (happened_keys, node->key)
-         || (own->record != NULL && g_strv_contains (own->record, node->key));
+  return safeguard_ids_contain (happened_keys, node->key)
+         || (own->record != NULL && safeguard_ids_contain (own->record, node->key));
 }
 
 static const char *
 find_meant (const SafeguardVerbKeys *own, const char *const *keys, const char *key)
 {
-  if (own->day != NULL && g_strv_contains (day_keys, key))
+  if (own->day != NULL && safeguard_ids_contain (day_keys, key))
     return own->day;
-  if (own->record != NULL && g_strv_contains (own->record, key))
+  if (own->record != NULL && safeguard_ids_contain (own->record, key))
     return "input";
 
   return safeguard_nearest (key, keys);
@@ -94,8 +95,8 @@ safeguard_request_check_unread (SafeguardRequest *request,
   SAFEGUARD_NODE_FOREACH (node, request->root)
     {
       const char *instead = find_instead (request, own, node->key);
-      gboolean is_read = g_strv_contains (safeguard_request_any_verb_keys, node->key)
-                         || g_strv_contains (keys, node->key);
+      gboolean is_read = safeguard_ids_contain (safeguard_request_any_verb_keys, node->key)
+                         || safeguard_ids_contain (keys, node->key);
 
       if (is_read && instead == NULL)
         continue;

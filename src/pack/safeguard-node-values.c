@@ -351,7 +351,7 @@ safeguard_node_as_texts (const SafeguardNode *node, SafeguardIssueLog *log)
   if (node == NULL)
     return NULL;
 
-  g_autoptr (GPtrArray) texts = g_ptr_array_new ();
+  g_autoptr (GPtrArray) texts = g_ptr_array_sized_new (node->n_children + 2);
   gboolean good = TRUE;
 
   if (node->kind == SAFEGUARD_NODE_SCALAR)

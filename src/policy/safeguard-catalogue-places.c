@@ -22,6 +22,15 @@ safeguard_catalogue_find_council (SafeguardCatalogue *self, const char *name)
 {
   const SafeguardEditions *editions = safeguard_catalogue_peek_editions (self);
   const char *area = safeguard_editions_find_area (editions, name);
+  const SafeguardAuthority *exact = area == NULL ? safeguard_authorities_find (name) : NULL;
+
+  /* Stored records give the id, which needs no other spelling. */
+  if (exact != NULL && g_str_equal (exact->id, name))
+    {
+      area = find_held (editions, exact);
+      return area != NULL ? area : exact->id;
+    }
+
   g_auto (GStrv) spellings = area == NULL ? safeguard_area_spellings (name) : NULL;
 
   for (guint i = 0; area == NULL && spellings[i] != NULL; i++)

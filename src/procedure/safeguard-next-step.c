@@ -8,6 +8,17 @@
 #include "safeguard-list-private.h"
 #include "safeguard-next-step-private.h"
 
+/* Who takes a step, and where it leads. */
+typedef struct
+{
+  char *to;
+  char *to_label;
+  char **by;
+  char **holders;
+  char *holder_name;
+  char *by_name;
+} Route;
+
 /**
  * SafeguardNextStep:
  *
@@ -23,12 +34,7 @@ struct _SafeguardNextStep
 
   char *act;
   char *name;
-  char *to;
-  char *to_label;
-  char **by;
-  char **holders;
-  char *holder_name;
-  char *by_name;
+  Route *route; /* shared with the step's forms; NULL if it is not part of a procedure */
   SafeguardStepAnswer answer;
   GListModel *citations;
   SafeguardStepForm form;
@@ -47,18 +53,36 @@ G_DEFINE_ENUM_TYPE (SafeguardStepAnswer,
                     G_DEFINE_ENUM_VALUE (SAFEGUARD_STEP_ANSWER_NO_HOLDER, "no-holder"))
 
 static void
+clear_route (gpointer data)
+{
+  Route *route = data;
+
+  g_free (route->to);
+  g_free (route->to_label);
+  g_strfreev (route->by);
+  g_strfreev (route->holders);
+  g_free (route->holder_name);
+  g_free (route->by_name);
+}
+
+static const Route *
+get_route (const SafeguardNextStep *self)
+{
+  static char *nobody[] = {NULL}, no_name[] = "";
+  static const Route none = {NULL, NULL, nobody, nobody, no_name, no_name};
+
+  return self->route != NULL ? self->route : &none;
+}
+
+static void
 safeguard_next_step_finalize (GObject *object)
 {
   SafeguardNextStep *self = SAFEGUARD_NEXT_STEP (object);
 
   g_free (self->act);
   g_free (self->name);
-  g_free (self->to);
-  g_strfreev (self->by);
-  g_strfreev (self->holders);
-  g_free (self->to_label);
-  g_free (self->holder_name);
-  g_free (self->by_name);
+  if (self->route != NULL)
+    g_atomic_rc_box_release_full (self->route, clear_route);
   g_clear_object (&self->citations);
   if (self->form.data != NULL)
     self->form.free_data (self->form.data);
@@ -152,8 +176,6 @@ safeguard_next_step_class_init (SafeguardNextStepClass *klass)
 static void
 safeguard_next_step_init (SafeguardNextStep *self)
 {
-  self->by = g_new0 (char *, 1);
-  self->holders = g_new0 (char *, 1);
   self->citations = safeguard_list_new_empty (SAFEGUARD_TYPE_CITATION);
 }
 
@@ -171,18 +193,15 @@ safeguard_next_step_new (const SafeguardProcedure *procedure,
 
   self->act = g_strdup (act->id);
   self->name = g_strdup (act->name);
-  self->to = to != NULL ? g_strdup (to->id) : NULL;
-  self->to_label = to != NULL ? g_strdup (safeguard_procedure_label_stage (procedure, to)) : NULL;
-  g_strfreev (self->by);
-  self->by = g_strdupv (act->by);
-  if (holders != NULL)
-    {
-      g_strfreev (self->holders);
-      self->holders = g_strdupv ((char **)holders);
-    }
-  self->holder_name
-      = to != NULL ? safeguard_stage_rule_name_holders (to, actors, day) : g_strdup ("");
-  self->by_name = safeguard_actors_list (actors, (const char *const *)act->by);
+  self->route = g_atomic_rc_box_new (Route);
+  *self->route = (Route){
+      .to = to != NULL ? g_strdup (to->id) : NULL,
+      .to_label = to != NULL ? g_strdup (safeguard_procedure_label_stage (procedure, to)) : NULL,
+      .by = g_strdupv (act->by),
+      .holders = holders != NULL ? g_strdupv ((char **)holders) : g_new0 (char *, 1),
+      .holder_name
+      = to != NULL ? safeguard_stage_rule_name_holders (to, actors, day) : g_strdup (""),
+      .by_name = safeguard_actors_list (actors, (const char *const *)act->by)};
   self->answer = answer;
   if (citations != NULL)
     g_set_object (&self->citations, citations);
@@ -203,8 +222,6 @@ safeguard_next_step_new_form (SafeguardNextStep *step,
   self->name = g_strdup (name);
   self->form = form;
   g_set_object (&self->clock, clock);
-  self->holder_name = g_strdup (step != NULL ? step->holder_name : "");
-  self->by_name = g_strdup (step != NULL ? step->by_name : "");
   self->answer = step != NULL ? step->answer : SAFEGUARD_STEP_ANSWER_OPEN;
   if (step == NULL)
     {
@@ -215,12 +232,7 @@ safeguard_next_step_new_form (SafeguardNextStep *step,
         }
       return self;
     }
-  self->to = g_strdup (step->to);
-  self->to_label = g_strdup (step->to_label);
-  g_strfreev (self->by);
-  self->by = g_strdupv (step->by);
-  g_strfreev (self->holders);
-  self->holders = g_strdupv (step->holders);
+  self->route = step->route != NULL ? g_atomic_rc_box_acquire (step->route) : NULL;
   g_set_object (&self->citations, step->citations);
 
   return self;
@@ -320,7 +332,7 @@ safeguard_next_step_get_to (SafeguardNextStep *self)
 {
   g_return_val_if_fail (SAFEGUARD_IS_NEXT_STEP (self), NULL);
 
-  return self->to;
+  return get_route (self)->to;
 }
 
 /**
@@ -339,7 +351,7 @@ safeguard_next_step_get_by (SafeguardNextStep *self)
 {
   g_return_val_if_fail (SAFEGUARD_IS_NEXT_STEP (self), NULL);
 
-  return (const char *const *)self->by;
+  return (const char *const *)get_route (self)->by;
 }
 
 /**
@@ -358,7 +370,7 @@ safeguard_next_step_get_holders (SafeguardNextStep *self)
 {
   g_return_val_if_fail (SAFEGUARD_IS_NEXT_STEP (self), NULL);
 
-  return (const char *const *)self->holders;
+  return (const char *const *)get_route (self)->holders;
 }
 
 /**
@@ -377,7 +389,7 @@ safeguard_next_step_get_holder_name (SafeguardNextStep *self)
 {
   g_return_val_if_fail (SAFEGUARD_IS_NEXT_STEP (self), NULL);
 
-  return self->holder_name;
+  return get_route (self)->holder_name;
 }
 
 /**
@@ -425,12 +437,12 @@ safeguard_next_step_write (gpointer step, SafeguardJson *builder)
   safeguard_json_begin_object (builder);
   safeguard_json_add_text (builder, "act", self->act);
   safeguard_json_add_text (builder, "name", self->name);
-  safeguard_json_add_text (builder, "to", self->to);
-  safeguard_json_add_text (builder, "to_label", self->to_label);
-  safeguard_json_add_texts (builder, "by", (const char *const *)self->by);
-  safeguard_json_add_text (builder, "by_name", self->by_name);
-  safeguard_json_add_texts (builder, "holders", (const char *const *)self->holders);
-  safeguard_json_add_text (builder, "holder_name", self->holder_name);
+  safeguard_json_add_text (builder, "to", get_route (self)->to);
+  safeguard_json_add_text (builder, "to_label", get_route (self)->to_label);
+  safeguard_json_add_texts (builder, "by", (const char *const *)get_route (self)->by);
+  safeguard_json_add_text (builder, "by_name", get_route (self)->by_name);
+  safeguard_json_add_texts (builder, "holders", (const char *const *)get_route (self)->holders);
+  safeguard_json_add_text (builder, "holder_name", get_route (self)->holder_name);
   safeguard_json_add_nick (builder, "answer", SAFEGUARD_TYPE_STEP_ANSWER, (int)self->answer);
   safeguard_json_add_list (builder, "citations", self->citations, safeguard_citation_write);
   if (safeguard_next_step_get_schema (self) != NULL)

@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "safeguard-procedure-inside-private.h"
+#include "safeguard-ids-private.h"
 #include "safeguard-progress-private.h"
 
 /* What nobody recorded, and what was recorded says: who notifies the Panel tells the partners too,
@@ -18,12 +19,12 @@ only_starts_clocks (const SafeguardProcedure *self, const char *act)
       if (rule->national != NULL)
         rule = rule->national;
       /* A step must not stop the stage's own timescale from starting. */
-      if (g_strv_contains ((const char *const *)rule->met_by, act)
+      if (safeguard_ids_contain ((const char *const *)rule->met_by, act)
           && safeguard_timescale_rule_find_told (rule, "stage") == NULL)
         return FALSE;
       starts = starts
                || (rule->start.kind != SAFEGUARD_START_DUE_OF && rule->start.events != NULL
-                   && g_strv_contains ((const char *const *)rule->start.events, act));
+                   && safeguard_ids_contain ((const char *const *)rule->start.events, act));
     }
 
   return starts;

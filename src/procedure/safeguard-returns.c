@@ -78,8 +78,10 @@ skip_article (const char *name)
 static char *
 make_id (const char *name)
 {
-  g_autofree char *composed = g_utf8_normalize (name, -1, G_NORMALIZE_ALL_COMPOSE);
-  g_autofree char *folded = g_utf8_casefold (composed, -1);
+  g_autofree char *composed
+      = g_str_is_ascii (name) ? NULL : g_utf8_normalize (name, -1, G_NORMALIZE_ALL_COMPOSE);
+  g_autofree char *folded
+      = composed != NULL ? g_utf8_casefold (composed, -1) : g_ascii_strdown (name, -1);
   g_autoptr (GString) key = g_string_new (NULL);
 
   for (const char *at = folded; *at != '\0'; at = g_utf8_next_char (at))

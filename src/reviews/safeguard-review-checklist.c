@@ -3,6 +3,7 @@
 
 #include <string.h>
 
+#include "safeguard-ids-private.h"
 #include "safeguard-keys-private.h"
 #include "safeguard-step-wording-private.h"
 
@@ -17,7 +18,7 @@ get_index (void)
 
   if (g_once_init_enter (&defaults))
     {
-      GHashTable *index = g_hash_table_new (g_str_hash, g_str_equal);
+      GHashTable *index = g_hash_table_new (safeguard_id_hash, g_str_equal);
 
       SAFEGUARD_NODE_FOREACH (step, safeguard_step_defaults_load (DEFAULTS, &read))
         g_hash_table_insert (index, (gpointer)step->key, (gpointer)step);

@@ -2,6 +2,7 @@
 /* Reads a step of the advice about a child, and turns it into a step of a summary. */
 #include "safeguard-duty-step-private.h"
 
+#include "safeguard-ids-private.h"
 #include "safeguard-keys-private.h"
 #include "safeguard-whom-to-ring-private.h"
 
@@ -161,15 +162,12 @@ free_source (gpointer data)
   g_free (source);
 }
 
+SAFEGUARD_DEFINE_QUARK (source_quark, "safeguard-step-source")
+
 SafeguardStepSource *
 safeguard_summary_step_get_source (SafeguardSummaryStep *step)
 {
-  static gsize key;
-
-  if (g_once_init_enter (&key))
-    g_once_init_leave (&key, g_quark_from_static_string ("safeguard-step-source"));
-
-  GQuark quark = (GQuark)key;
+  GQuark quark = source_quark ();
   SafeguardStepSource *source = g_object_get_qdata (G_OBJECT (step), quark);
 
   if (source == NULL)

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "safeguard-started-clocks-private.h"
 
+#include "safeguard-clock-private.h"
 #include "safeguard-finding-private.h"
 
 void
@@ -38,6 +39,27 @@ make_failure (const char *id, const GError *error)
 }
 
 /* @only_begun: one that nothing has started is left out. */
+/* The circumstances of the latest clock if they still apply, and otherwise NULL. */
+static SafeguardCircumstances *
+find_circumstances (const SafeguardStartedClocks *self,
+                    SafeguardTimescales *timescales,
+                    SafeguardRecord *record,
+                    gint64 at)
+{
+  const SafeguardClock *latest
+      = self->clocks->len > 0 ? self->clocks->pdata[self->clocks->len - 1] : NULL;
+  SafeguardCircumstances *found = latest != NULL ? latest->circumstances : NULL;
+
+  if (found == NULL || record == NULL || found->set != timescales || found->at != at
+      || found->given != NULL || found->events->len != safeguard_record_get_n_events (record))
+    return NULL;
+  for (guint i = 0; i < found->events->len; i++)
+    if (found->events->pdata[i] != safeguard_record_peek_event (record, i))
+      return NULL;
+
+  return found;
+}
+
 static void
 start (SafeguardStartedClocks *self,
        SafeguardTimescales *timescales,
@@ -47,8 +69,12 @@ start (SafeguardStartedClocks *self,
        gboolean only_begun)
 {
   g_autoptr (GError) error = NULL;
+  SafeguardCircumstances *shared = find_circumstances (self, timescales, record, at);
+  SafeguardTimescaleRule *rule
+      = shared != NULL ? safeguard_timescales_find (timescales, id, NULL) : NULL;
   g_autoptr (SafeguardClock) clock
-      = safeguard_timescales_start (timescales, id, record, at, &error);
+      = rule != NULL ? safeguard_clock_new (shared, rule, rule, &error)
+                     : safeguard_timescales_start (timescales, id, record, at, &error);
 
   if (clock == NULL)
     clock = safeguard_timescales_start_unreckoned (timescales, id, record, at);

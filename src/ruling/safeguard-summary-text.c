@@ -12,8 +12,16 @@
 static void
 add_row (GString *text, const char *name, const char *said)
 {
-  if (said != NULL)
-    g_string_append_printf (text, "  %-*s%s\n", WIDTH, name, said);
+  if (said == NULL)
+    return;
+
+  gsize end = g_string_append (text, "  ")->len + WIDTH;
+
+  g_string_append (text, name);
+  while (text->len < end)
+    g_string_append_c (text, ' ');
+  g_string_append (text, said);
+  g_string_append_c (text, '\n');
 }
 
 /* "Hold the review. (the council; by Tue 26 Jan 2027)"; whom to contact is said once, as @told.

@@ -132,6 +132,8 @@ class AreaTest(unittest.TestCase):
         usual, shallow = (ask('record-evaluate', kept=record, attribute='next_steps.0', shallow=flag)['value']
                           for flag in (False, True))
         self.assertEqual(set(usual) - set(shallow), {'citations', 'clock', 'schema'})
+        names, first, *_ = ask('record-evaluate', kept=record, attribute='next_steps', shallow=True)['value']
+        self.assertEqual(dict(zip(names, first)), shallow)
 
     def test_long_records(self):
         """There are more than the library keeps, so some are sent again."""

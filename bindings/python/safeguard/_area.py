@@ -29,6 +29,7 @@ Fields = Mapping[str, Any]
 _MAX_SENT_LENGTH = 2000
 # Most of the text of these lists is citations and forms, which are fetched when one is first read.
 _SHALLOW_LISTS = frozenset(('due', 'next_steps', 'checklist'))
+_SHALLOW = ',"shallow":true'
 _PLAIN_TYPES = frozenset((str, bool, int))
 _write_plain = json.JSONEncoder(separators=(',', ':'), check_circular=False).encode
 
@@ -279,6 +280,11 @@ class _Evaluation:
             return self._ask(path, _text('earlier', earlier), 'changes')
         if is_whole:
             return self._ask(path, ',"whole":true')
+        if path == 'summary':
+            return self._ask(path, _SHALLOW)
+        if path in _SHALLOW_LISTS:
+            names, *rows = self._ask(path, _SHALLOW)
+            return [dict(zip(names, row)) for row in rows]
         name, *rest = path.split('.')
         if name in _SHALLOW_LISTS and len(rest) == 2:
             if name not in self._lists:
@@ -286,7 +292,7 @@ class _Evaluation:
             item = self._lists[name][int(rest[0])]
             if rest[1] in item:
                 return item[rest[1]]
-        return self._ask(path, ',"shallow":true' if path in _SHALLOW_LISTS else '')
+        return self._ask(path, '')
 
     def _ask(self, path: str, detail: str, member: str = 'value') -> Any:
         keys = f'{self._keys},"attribute":"{path}"{detail}'

@@ -208,6 +208,6 @@ def objects(type_name: str) -> Convert:
         if name not in owner._children:
             make, fetch, path = _TYPES[type_name], owner._fetch, f'{owner._path}{name}.'
             owner._children[name] = (make(value, fetch, path) if isinstance(value, dict) else
-                                     tuple(make(item, fetch, f'{path}{i}.') for i, item in enumerate(value)))
+                                     tuple([make(item, fetch, f'{path}{i}.') for i, item in enumerate(value)]))
         return owner._children[name]
     return convert

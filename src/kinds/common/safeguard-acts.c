@@ -14,9 +14,10 @@
 const SafeguardActRule *
 safeguard_acts_find (const SafeguardProcedure *procedure, const char *type)
 {
-  int act = safeguard_procedure_lists_act (procedure, type)
-                ? safeguard_procedure_understand_act (procedure, type, NULL)
-                : SAFEGUARD_NO_ACT;
+  int act = safeguard_procedure_find_act (procedure, type, NULL);
+
+  if (act == SAFEGUARD_NO_ACT && safeguard_procedure_lists_act (procedure, type))
+    act = safeguard_procedure_understand_act (procedure, type, NULL);
 
   return act != SAFEGUARD_NO_ACT ? safeguard_procedure_get_act (procedure, (guint)act) : NULL;
 }

@@ -15,6 +15,8 @@ typedef struct
   gboolean is_required;    /* another act or a timescale needs it */
   gboolean is_choice;      /* it leads to a stage that not every record reaches */
   gboolean is_passed;      /* an act that should follow it has been recorded */
+  int section;             /* see find_section() */
+  SafeguardClock *clock;   /* the timescale that the act mainly meets, or NULL */
 } Step;
 
 typedef struct
@@ -181,26 +183,24 @@ rank_clock (SafeguardClock *clock)
   return clock->dates.due.day == 0 ? 3 : clock->rule->proposed ? 2 : 1;
 }
 
-/* The timescale that is mainly met by @act, or NULL. */
-static SafeguardClock *
-find_clock (const Walk *walk, const SafeguardActRule *act)
+static void
+mark_clocks (Walk *walk)
 {
-  SafeguardClock *best = NULL;
-
   for (guint i = 0; i < walk->clocks->len; i++)
     {
       SafeguardClock *clock = walk->clocks->pdata[i];
+      int act = safeguard_procedure_find_act (walk->procedure, clock->rule->met_by[0], NULL);
 
-      if (!is_duty (clock) || g_strcmp0 (clock->rule->met_by[0], act->id) != 0
-          || find_act (walk, clock) == NULL)
+      if (act == SAFEGUARD_NO_ACT || !is_duty (clock) || find_act (walk, clock) == NULL)
         continue;
+
+      SafeguardClock *best = walk->steps[act].clock;
+
       if (best == NULL || rank_clock (clock) < rank_clock (best)
           || (rank_clock (clock) == rank_clock (best)
               && clock->dates.due.day < best->dates.due.day))
-        best = clock;
+        walk->steps[act].clock = clock;
     }
-
-  return best;
 }
 
 static gboolean
@@ -365,16 +365,18 @@ mark_steps (Walk *walk)
   mark_done (walk, safeguard_history_get_events (walk->result->context.history));
   mark_done (walk, walk->result->context.action_events);
   mark_choices (walk);
+  mark_clocks (walk);
   for (guint i = 0; i < walk->progress->n_acts; i++)
     {
       const SafeguardActRule *act = safeguard_procedure_get_act (walk->procedure, i);
       Step *step = &walk->steps[i];
 
+      step->section = find_section (walk, act);
       step->is_required |= act->role == SAFEGUARD_ACT_BEGINS || is_milestone (walk, i);
       step->is_passed |= walk->progress->counts[i] > 0;
       if (step->done == 0
           && !(is_reached (walk, act)
-               && (act->enters != SAFEGUARD_NO_STAGE || find_clock (walk, act) != NULL)))
+               && (act->enters != SAFEGUARD_NO_STAGE || step->clock != NULL)))
         continue;
       mark_required (walk, act->expects, step->done != 0);
       if (!act->any)
@@ -491,7 +493,7 @@ add_act (const Walk *walk, guint position, const SafeguardStageRule *stage)
 {
   const SafeguardActRule *act = safeguard_procedure_get_act (walk->procedure, position);
   const Step *step = &walk->steps[position];
-  SafeguardClock *clock = find_clock (walk, act);
+  SafeguardClock *clock = step->clock;
 
   if (!is_listed (walk, act, step, clock))
     return;
@@ -526,19 +528,15 @@ add_section (const Walk *walk, int position)
   /* The acts that end the stage come last. */
   for (int ends = FALSE; ends <= TRUE; ends++)
     for (guint i = 0; i < walk->progress->n_acts; i++)
-      {
-        const SafeguardActRule *act = safeguard_procedure_get_act (walk->procedure, i);
-
-        if (find_section (walk, act) == position && (act->enters > position) == ends)
-          add_act (walk, i, stage);
-      }
+      if (walk->steps[i].section == position
+          && (safeguard_procedure_get_act (walk->procedure, i)->enters > position) == ends)
+        add_act (walk, i, stage);
   for (guint i = 0; i < walk->clocks->len; i++)
     {
       SafeguardClock *clock = walk->clocks->pdata[i];
 
-      if (is_duty (clock) && is_running (clock) && find_act (walk, clock) == NULL
-          && (stage == NULL || has_clock (stage, clock))
-          && g_hash_table_add (walk->listed, clock->rule->id))
+      if (is_running (clock) && is_duty (clock) && (stage == NULL || has_clock (stage, clock))
+          && find_act (walk, clock) == NULL && g_hash_table_add (walk->listed, clock->rule->id))
         safeguard_checklist_add_clock (walk->result, clock, stage != NULL ? stage->name : NULL,
                                        walk->filter, walk->data, walk->out);
     }

@@ -5,6 +5,7 @@
 #include "safeguard-acts-private.h"
 #include "safeguard-case-events-private.h"
 #include "safeguard-concern-private.h"
+#include "safeguard-ids-private.h"
 #include "safeguard-phrase-private.h"
 #include "safeguard-plan-private.h"
 #include "safeguard-safety-notice-private.h"
@@ -35,11 +36,13 @@ find_field (SafeguardEvent *event, SafeguardEvent *earlier)
   return NULL;
 }
 
+SAFEGUARD_DEFINE_QUARK (field_quark, "safeguard-danger-field")
+
 /* Reading text is slow and an event never changes, so the event keeps the answer. */
 static const char *
 get_field (SafeguardEvent *event)
 {
-  GQuark quark = g_quark_from_static_string ("safeguard-danger-field");
+  GQuark quark = field_quark ();
   const char *field = g_object_get_qdata (G_OBJECT (event), quark);
 
   if (field != NULL)

@@ -4,6 +4,7 @@
 
 #include "safeguard-case-events-private.h"
 #include "safeguard-clock-private.h"
+#include "safeguard-ids-private.h"
 #include "safeguard-incident-children-private.h"
 #include "safeguard-incident-reports-private.h"
 #include "safeguard-thresholds-private.h"
@@ -39,11 +40,7 @@ typedef struct
   SafeguardIncidentRuling *first_answer;
 } History;
 
-static GQuark
-history_quark (void)
-{
-  return g_quark_from_static_string ("safeguard-incident-history");
-}
+SAFEGUARD_DEFINE_QUARK (history_quark, "safeguard-incident-history")
 
 static const History *
 get_history (SafeguardResult *result)

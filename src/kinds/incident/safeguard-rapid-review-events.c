@@ -6,6 +6,7 @@
 
 #include "safeguard-acts-private.h"
 #include "safeguard-checklist-item-private.h"
+#include "safeguard-ids-private.h"
 #include "safeguard-kind-meeting-private.h"
 #include "safeguard-review-changes-private.h"
 
@@ -26,7 +27,7 @@ const SafeguardRecommendation safeguard_recommendations[] = {
 gboolean
 safeguard_rapid_review_has_type (const char *type)
 {
-  return g_strv_contains (safeguard_rapid_review_types, type);
+  return safeguard_ids_contain (safeguard_rapid_review_types, type);
 }
 
 const char **
@@ -148,7 +149,7 @@ safeguard_rapid_review_add_fields (SafeguardFields *fields)
       safeguard_field_add_choice (outcome, "national-review",
                                   "It is considering a national review");
     }
-  else if (g_strv_contains (findings, fields->type))
+  else if (safeguard_ids_contain (findings, fields->type))
     add_field (fields, "what", "Details", SAFEGUARD_FIELD_TEXT,
                "This goes into the rapid review's report.");
   else
