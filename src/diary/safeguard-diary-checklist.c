@@ -2,6 +2,7 @@
 /* A record's diary entries. They come from its checklist, or from the clocks of an older result. */
 #include "safeguard-diary-checklist-private.h"
 
+#include "safeguard-area-transfer-private.h"
 #include "safeguard-agreed-date-private.h"
 #include "safeguard-list-private.h"
 #include "safeguard-plan-private.h"
@@ -251,6 +252,14 @@ const char *
 safeguard_diary_name_area (SafeguardRuling *ruling)
 {
   const char *asked = safeguard_layers_get_asked (ruling->layers);
+  const GPtrArray *stored = SAFEGUARD_IS_RESULT (ruling) ? SAFEGUARD_RESULT (ruling)->stored : NULL;
+  guint first;
+
+  /* A transferred record keeps its calendar events. */
+  if (stored != NULL
+      && g_ptr_array_find_with_equal_func ((GPtrArray *)stored, SAFEGUARD_EVENT_TRANSFERRED,
+                                           (GEqualFunc)safeguard_event_is_of_type, &first))
+    asked = safeguard_event_peek_particular (stored->pdata[first], "from");
 
   return g_intern_string (asked != NULL ? asked : safeguard_ruling_get_area (ruling));
 }

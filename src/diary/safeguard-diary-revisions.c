@@ -2,6 +2,7 @@
 /* Finds due dates that a record used to have, so that a calendar file can cancel them. */
 #include "safeguard-diary-checklist-private.h"
 
+#include "safeguard-area-transfer-private.h"
 #include "safeguard-area-record-private.h"
 #include "safeguard-layers-region-private.h"
 #include "safeguard-plan-private.h"
@@ -20,7 +21,8 @@ struct _SafeguardRevisions
   GPtrArray *stored;
   GArray *lengths; /* of guint: how many stored events each revision has, the most important last */
   GPtrArray *open, *ended;
-  const char *moved_area; /* interned; NULL unless a region's process has replaced the model's */
+  const char *uid_area; /* interned */
+  gboolean has_left_model;
 };
 
 /* The ids of the events that ended an item without completing it. (transfer container) */
@@ -59,7 +61,8 @@ find_lengths (SafeguardResult *result)
 
       if (safeguard_event_peek_particular (event, SAFEGUARD_FIELD_CORRECTS) != NULL)
         g_array_append_val (corrected, i);
-      else if (is_late || safeguard_event_peek_particular (event, "due") != NULL
+      else if (is_late || safeguard_event_is_of_type (event, SAFEGUARD_EVENT_TRANSFERRED)
+               || safeguard_event_peek_particular (event, "due") != NULL
                || g_hash_table_contains (endings, safeguard_event_get_id (event)))
         g_array_append_val (lengths, i);
       if (!is_late && at->day <= result->context.at.day)
@@ -95,16 +98,16 @@ safeguard_revisions_new (char *record, SafeguardRuling *ruling, GPtrArray *open,
   if (lengths == NULL || (lengths->len == 0 && !has_left_model (result)))
     return NULL;
 
-  SafeguardRevisions self
-      = {.record = g_ref_string_acquire (record),
-         .area = g_object_ref (result->context.area),
-         .kind = result->kind,
-         .at = result->context.at,
-         .stored = g_ptr_array_ref (result->stored),
-         .lengths = g_steal_pointer (&lengths),
-         .open = g_ptr_array_ref (open),
-         .ended = g_ptr_array_ref (ended),
-         .moved_area = has_left_model (result) ? safeguard_diary_name_area (ruling) : NULL};
+  SafeguardRevisions self = {.record = g_ref_string_acquire (record),
+                             .area = g_object_ref (result->context.area),
+                             .kind = result->kind,
+                             .at = result->context.at,
+                             .stored = g_ptr_array_ref (result->stored),
+                             .lengths = g_steal_pointer (&lengths),
+                             .open = g_ptr_array_ref (open),
+                             .ended = g_ptr_array_ref (ended),
+                             .uid_area = safeguard_diary_name_area (ruling),
+                             .has_left_model = has_left_model (result)};
 
   return g_atomic_rc_box_dup (sizeof self, &self);
 }
@@ -157,14 +160,13 @@ add_revision (const SafeguardRevisions *self,
     {
       SafeguardDiaryEntry *entry = entries->pdata[i];
 
+      entry->area = self->uid_area;
       if (area == self->area)
         {
           entry->done = SAFEGUARD_MOMENT_NONE;
           entry->is_replaced = FALSE;
         }
-      else if (entry->key == NULL)
-        entry->area = self->moved_area;
-      else
+      else if (entry->key != NULL)
         continue;
       safeguard_diary_entry_add_once (entry, events, out);
     }
@@ -190,9 +192,9 @@ safeguard_revisions_list_entries (const SafeguardRevisions *self, GPtrArray *out
     }
 
   g_autoptr (SafeguardArea) model
-      = self->moved_area != NULL ? safeguard_area_new (
+      = self->has_left_model ? safeguard_area_new (
             "england", safeguard_area_peek_catalogue (self->area), self->at, NULL)
-                                 : NULL;
+                             : NULL;
 
   if (model != NULL)
     add_revision (self, model, self->stored->len, events, out);

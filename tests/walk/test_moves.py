@@ -56,6 +56,11 @@ class Transfer(Case):
         self.assertNotIn('transfer-in-conference', due(moved))
         self.assertEqual(states(moved)['take-over'], 'due')
 
+    def test_a_plan_made_on_arrival_keeps_the_handover(self):
+        moved = KENT.transfer(make('strategy-discussion 12-18'), at='2026-12-21')
+        moved.add('initial-conference-held', at='2026-12-21')
+        self.assertEqual(states(moved)['take-over'], 'due')
+
     def test_timescales_are_those_of_the_council_where_they_began(self):
         moved = KENT.transfer(make('referral-received 12-01', RUTLAND))
         for record in (moved, LEEDS.transfer(moved), RUTLAND.transfer(moved)):

@@ -268,6 +268,21 @@ follow (SafeguardPolicy *policy, const GPtrArray *steps, SafeguardMoment at)
   return safeguard_journey_ruling_new (journey, at);
 }
 
+/* Leaves out the new council's own steps on the day of the move. (transfer full) (nullable) */
+static SafeguardJourneyRuling *
+follow_to_move (SafeguardPolicy *policy, const GPtrArray *steps, guint place, SafeguardEvent *moved)
+{
+  const SafeguardMoment *at = safeguard_event_peek_moment (moved);
+  g_autoptr (GPtrArray) before = g_ptr_array_new ();
+
+  for (guint i = 0; i < steps->len; i++)
+    if (i < place
+        || safeguard_moment_compare (safeguard_event_peek_moment (steps->pdata[i]), at) < 0)
+      g_ptr_array_add (before, steps->pdata[i]);
+
+  return follow (policy, before, safeguard_moment_from_instant (safeguard_moment_end (at)));
+}
+
 /* The previous council may have recorded the same move as a departure, which would end the work.
  * Removes that from the @steps before @place. Returns the event that dates the move. */
 static SafeguardEvent *
@@ -344,10 +359,7 @@ safeguard_moves_follow (SafeguardResult *result, SafeguardJourney *journey, gboo
       {
         g_autoptr (SafeguardEvent) moved = remove_departure (steps, &place);
         g_autoptr (SafeguardJourneyRuling) then
-            = is_whole ? follow (context->policy, steps,
-                                 safeguard_moment_from_instant (
-                                     safeguard_moment_end (safeguard_event_peek_moment (moved))))
-                       : NULL;
+            = is_whole ? follow_to_move (context->policy, steps, place, moved) : NULL;
 
         if ((has_plan
              && (then == NULL
