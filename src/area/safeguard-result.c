@@ -157,6 +157,10 @@ summarise (SafeguardRuling *ruling, SafeguardSummaryParts *parts)
 {
   SafeguardResult *self = SAFEGUARD_RESULT (ruling);
   guint n = self->warnings != NULL ? self->warnings->len : 0;
+  /* Where no child depends on them, one example and a count are easier to read. */
+  guint max = self->kind->is_about_child || self->n_safety_warnings > 0 || n <= 2
+                  ? MAX_WARNINGS_SHOWN
+                  : 1;
   g_autofree char *repeats = describe_repeats (self);
 
   safeguard_summary_add_notice (parts, self->shown_notice);
@@ -168,12 +172,12 @@ summarise (SafeguardRuling *ruling, SafeguardSummaryParts *parts)
       parts->basis = SAFEGUARD_BASIS_GUIDANCE;
       parts->rule = g_strdup ("No rule applies until more is recorded.");
     }
-  for (guint i = 0; i < MIN (n, MAX_WARNINGS_SHOWN); i++)
+  for (guint i = 0; i < MIN (n, max); i++)
     if (i < self->n_safety_warnings)
       safeguard_summary_add_safety_notice (parts, self->warnings->pdata[i]);
     else
       safeguard_summary_add_notice (parts, self->warnings->pdata[i]);
-  if (n > MAX_WARNINGS_SHOWN)
+  if (n > max)
     g_ptr_array_add (
         parts->notices,
         g_strdup_printf (

@@ -327,6 +327,21 @@ add_gap_of_stage (SafeguardProceedingRuling *self, SafeguardSummaryParts *out)
       safeguard_summary_add_open (out, safeguard_gap_get_says (safeguard_list_peek (gaps, i)));
 }
 
+/* Only a doubt about this stage or the next changes what anyone does. */
+static gboolean
+is_holder_in_doubt (SafeguardProceedingRuling *self)
+{
+  guint first = (guint)MAX (self->progress->stage, 0);
+  const char *gap = NULL;
+
+  for (guint i = first;
+       gap == NULL && i < MIN (first + 2, safeguard_procedure_get_n_stages (self->procedure)); i++)
+    g_free (safeguard_stage_rule_list_holders (safeguard_procedure_get_stage (self->procedure, i),
+                                               safeguard_proceeding_ruling_get_day (self), &gap));
+
+  return gap != NULL;
+}
+
 const SafeguardLadder *
 safeguard_dispute_ruling_find_elsewhere (SafeguardDisputeRuling *self)
 {
@@ -734,7 +749,8 @@ tell_dispute (SafeguardRuling *ruling, SafeguardSummaryParts *out)
     }
   /* Whoever is on the wrong ladder has to know first, and whose move it is may be left open. */
   tell_findings (ruling, "ladder-not-for-it", out);
-  tell_findings (ruling, "stage-holder-undecided", out);
+  if (is_holder_in_doubt (proceeding))
+    tell_findings (ruling, "stage-holder-undecided", out);
   add_gap_of_stage (proceeding, out);
   add_doubts (self, out);
 

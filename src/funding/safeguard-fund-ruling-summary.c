@@ -3,6 +3,7 @@
 #include "safeguard-fund-ruling-private.h"
 
 #include "safeguard-phrase-private.h"
+#include "safeguard-summary-notices-private.h"
 #include "safeguard-summary-private.h"
 
 #include <string.h>
@@ -358,6 +359,6 @@ safeguard_fund_ruling_summarise (SafeguardRuling *ruling, SafeguardSummaryParts 
   check_headings (self, out);
   safeguard_fund_ruling_add_warnings (self, warnings);
   for (guint i = 0; i < MIN (warnings->len, MAX_WARNINGS); i++)
-    safeguard_summary_add_notice (out, safeguard_finding_get_message (warnings->pdata[i]));
+    safeguard_summary_add_finding_notice (out, warnings->pdata[i]);
   set_rule (self, add_unpaid (self, out), out);
 }

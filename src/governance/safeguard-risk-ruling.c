@@ -325,7 +325,11 @@ safeguard_risk_ruling_summarise (SafeguardRuling *ruling, SafeguardSummaryParts 
   const SafeguardAssuranceRules *rules = rules_of (SAFEGUARD_RISK_RULING (ruling));
 
   if (rules->risks.table == NULL)
-    return;
+    {
+      out->basis = safeguard_pack_get_basis (safeguard_layers_get_own (rules->layers));
+      out->rule = g_strdup ("libsafeguard does not include risk rules for this area and date.");
+      return;
+    }
 
   const SafeguardRiskRow *row = row_of (SAFEGUARD_RISK_RULING (ruling));
   g_autofree char *says

@@ -249,8 +249,8 @@ tell_rule (SafeguardProceedingRuling *self,
 
   g_autofree char *whose = safeguard_summary_say_whose (layers);
   g_autofree char *sentence
-      = n_suggested == steps->len ? g_strdup ("The earlier dates are suggestions.")
-        : n_suggested == 0 ? g_strdup_printf ("The earlier dates are from %s arrangements.", whose)
+      = n_suggested == steps->len ? g_strdup ("Any earlier dates are suggestions.")
+        : n_suggested == 0 ? g_strdup_printf ("Any earlier dates are from %s arrangements.", whose)
                            : NULL;
 
   if (sentence != NULL)

@@ -14,5 +14,9 @@ typedef struct
 /* Adds @notice and removes any others with @id, a static string. Does nothing if @notice is NULL.
  */
 void safeguard_summary_set_notice (SafeguardSummaryParts *self, const char *id, const char *notice);
+/* The notice's id is the finding's code. */
+void safeguard_summary_add_finding_notice (SafeguardSummaryParts *self, SafeguardFinding *finding);
+/* Removes every notice that has this id. */
+void safeguard_summary_remove_notice (SafeguardSummaryParts *self, const char *id);
 const SafeguardNoticeKind *safeguard_summary_peek_notice_kind (const SafeguardSummaryParts *self,
                                                                guint position);

@@ -37,14 +37,29 @@ add_with_kind (SafeguardSummaryParts *self, const char *notice, SafeguardNoticeK
 }
 
 void
-safeguard_summary_set_notice (SafeguardSummaryParts *self, const char *id, const char *notice)
+safeguard_summary_add_finding_notice (SafeguardSummaryParts *self, SafeguardFinding *finding)
 {
-  for (guint i = self->notices->len; notice != NULL && i-- > 0;)
+  add_with_kind (
+      self, safeguard_finding_get_message (finding),
+      (SafeguardNoticeKind){.id = g_intern_string (safeguard_finding_get_code (finding))});
+}
+
+void
+safeguard_summary_remove_notice (SafeguardSummaryParts *self, const char *id)
+{
+  for (guint i = self->notices->len; i-- > 0;)
     if (g_strcmp0 (safeguard_summary_peek_notice_kind (self, i)->id, id) == 0)
       {
         g_hash_table_remove (self->notice_kinds, self->notices->pdata[i]);
         g_free (g_ptr_array_steal_index (self->notices, i));
       }
+}
+
+void
+safeguard_summary_set_notice (SafeguardSummaryParts *self, const char *id, const char *notice)
+{
+  if (notice != NULL)
+    safeguard_summary_remove_notice (self, id);
   add_with_kind (self, notice, (SafeguardNoticeKind){.id = id});
 }
 

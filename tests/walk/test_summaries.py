@@ -402,11 +402,45 @@ class Summaries(unittest.TestCase):
         history = make('incident', 'authority-aware', 'notification-sent', 'rapid-review-sent',
                        ('facts', {'child': 'B', **HARMED[1]}), ('immediate-action-done', {'action': 'other-children'}),
                        ('immediate-action-done', {'action': DISCUSSION})).later(1)
-        for text in ('Mum would like help with bedtime routines.', 'Dad punched her.'):
+        self.assertEqual(to_do(history.add('note', {'text': 'Mum would like help with bedtime routines.'})),
+                         to_do(history) | {'note-reviewed'})
+        for text in ('Mum would like help with bedtime routines. The baby has a bruise.', 'Dad punched her.'):
             noted = history.add('note', {'text': text})
             self.assertIn(noted.result.summary.urgency, ('now', 'today'))
             self.assertIn('note', noted.result.summary.why)
             self.assertNotIn('further-child/B', to_do(noted))
+
+    def test_a_grant_has_a_step_or_a_notice_but_not_both(self):
+        history = make('fund', ('received', {'from': 'police', 'pence': 500, 'spend-by': '2026-11-04'})).later(5)
+        for case in (history, history.add('spent', {'pence': 400, 'heading': 'training'})):
+            self.assertEqual(case.text.count('w1'), 1)
+
+    def test_two_holds_share_a_notice_and_an_explanation(self):
+        summary = make('incident', 'authority-aware', 'notification-sent', 'rapid-review-sent', 'local-review-decided',
+                       *(('put-on-hold', {'waiting-for': x}) for x in ('inquest', 'other'))).result.summary
+        notice, = (notice for notice in summary.notices if 'on hold' in notice)
+        self.assertIn('an inquest and another reason', notice)
+        self.assertEqual(sum('hold-explained' in step.checklist_id for step in summary.steps), 1)
+
+    def test_an_older_incident_asks_when_the_council_knew(self):
+        steps = make('incident', HARMED).later(3).result.summary.steps
+        self.assertIn('authority-aware', [step.checklist_id for step in steps])
+
+    def test_a_shared_limit_gives_one_step_after_mediation(self):
+        history = make('dispute', 'raised', 'escalated', 'escalated', ('escalated', {'to': 'mediation'}),
+                       overlay='limits.yaml')
+        for case in (history, history.later(20).add('escalated', {})):
+            by, = (step.by for step in case.result.summary.steps if step.by)
+            self.assertIn('12 Nov 2026', by)
+            self.assertIn('5 working days', case.result.summary.rule)
+        self.assertIn('outcome', case.result.summary.steps[0].checklist_id)
+
+    def test_a_process_with_a_missing_step_can_still_end(self):
+        history = History(Setting('stockport', date(2019, 10, 1)), 'process', date(2020, 2, 7))
+        history = history.add('opened', {'process': 'audit'}).add('audit-planned', {'topic': 'Neglect'})
+        history = history.add('actions-signed-off', {})
+        self.assertEqual(to_do(history), {'re-audited'})
+        self.assertEqual(history.add('re-audited', {}).result.status, 'closed')
 
     def test_an_action_comes_before_next_years_audit(self):
         history = make('process', ('opened', {'process': 'audit'}), 'audit-conducted', 'findings-reported', ACTION)

@@ -357,7 +357,7 @@ find_other_stage (const Advice *self, SafeguardClock *clock)
           continue;
         else if ((int)i == self->ruling->progress->stage)
           return 0;
-        else
+        else if (number == 0)
           number = i + 1;
     }
 
@@ -390,8 +390,18 @@ word_other_stage (const Advice *self, SafeguardChecklistItem *item)
   parts.brief = parts.state == SAFEGUARD_ITEM_STATE_OVERDUE
                     ? safeguard_dispute_say (self->log, "outcome", "short-other-stage-overdue")
                     : safeguard_dispute_say (self->log, "outcome", "short-other-stage");
-  parts.who = peek (self->outcome)->who;
   parts.is_minor = parts.suggested;
+  if (parts.advice_place == 1 && !parts.suggested)
+    {
+      SafeguardItemParts outcome = *peek (self->outcome);
+
+      /* The stage's own later date would contradict this one. */
+      outcome.is_minor |= outcome.due > parts.due;
+      safeguard_checklist_item_set_parts (self->outcome, &outcome);
+      safeguard_summary_set_rule (&self->plan->answer, SAFEGUARD_RULING (self->ruling)->layers,
+                                  parts.citations, safeguard_clock_get_limit (parts.clock), NULL);
+    }
+  parts.who = peek (self->outcome)->who;
   reword (self, item, parts);
 }
 

@@ -251,8 +251,18 @@ name_body (const Reader *self, const SafeguardStageRule *rule, SafeguardDayNumbe
 
 /* --- stages */
 
+static gboolean
+is_shared (const Reader *self, const SafeguardClock *clock)
+{
+  for (guint i = 0; i < self->log->stages->len; i++)
+    if (g_array_index (self->log->stages, SafeguardDisputeStage, i).clock == clock)
+      return TRUE;
+
+  return FALSE;
+}
+
 /* A timescale of the stage that started during this stay, and that only its end can meet. A binding
- * one comes before a suggestion. One that it shares with the last stage may already be overdue. */
+ * one comes before a suggestion. One that it shares with an earlier stay may be overdue. */
 static SafeguardClock *
 find_clock (const Reader *self, const SafeguardStageRule *rule, const SafeguardVisit *visit)
 {
@@ -270,6 +280,8 @@ find_clock (const Reader *self, const SafeguardStageRule *rule, const SafeguardV
                 != 0
             || (clock->state != SAFEGUARD_CLOCK_STATE_PAUSED
                 && (last == NULL || last->clock != clock)
+                && (clock->rule->holder != NULL || clock->state != SAFEGUARD_CLOCK_STATE_OVERDUE
+                    || !is_shared (self, clock))
                 && clock->dates.due.day < visit->entered.day)
             || (visit->left.day != 0 && clock->started.day > visit->left.day)
             || (visit->left.day == 0 && clock->dates.met.day != 0)

@@ -4,6 +4,7 @@
 
 #include "safeguard-clock-private.h"
 #include "safeguard-grants-private.h"
+#include "safeguard-summary-notices-private.h"
 #include "safeguard-worded-item-private.h"
 
 typedef struct
@@ -338,6 +339,9 @@ safeguard_fund_propose (const SafeguardContext *context,
 
   plan->is_statement = TRUE;
   safeguard_ruling_fill_summary (SAFEGUARD_RULING (statement), &plan->answer);
+  /* Each grant's step says these. */
+  safeguard_summary_remove_notice (&plan->answer, "grant-exceeds-balance");
+  safeguard_summary_remove_notice (&plan->answer, "grant-unspent");
   if (safeguard_history_get_events (context->history)->len > 0)
     safeguard_outlook_summarise (outlook, FALSE, &plan->answer);
   for (gint year = SAFEGUARD_LEDGER_FIRST_YEAR;

@@ -182,10 +182,10 @@ safeguard_incident_propose_holds (const SafeguardIncidentPlan *self)
           |= explained != NULL && hold->ended != NULL && publication != NULL
              && safeguard_event_peek_moment (hold->ended)->day >= publication->dates.due.day;
       add_step (self, hold,
-                (SafeguardItemParts){EXPLAINED, .state = SAFEGUARD_ITEM_STATE_DUE,
-                                     .act = SAFEGUARD_EVENT_STEP_DONE, .started_by = start,
-                                     .rank_day
-                                     = safeguard_event_peek_moment (hold->events->pdata[0])->day},
+                (SafeguardItemParts){
+                    EXPLAINED, .state = SAFEGUARD_ITEM_STATE_DUE, .act = SAFEGUARD_EVENT_STEP_DONE,
+                    .started_by = start, .group = EXPLAINED,
+                    .rank_day = safeguard_event_peek_moment (hold->events->pdata[0])->day},
                 explained);
       add_reviews (self, hold);
       add_step (self, hold,
@@ -204,14 +204,27 @@ safeguard_incident_describe_holds (const SafeguardIncidentPlan *self)
   const GPtrArray *holds = self->process->progress->holds.open;
   SafeguardSummaryParts *answer = &self->plan->answer;
   gboolean has_warning = answer->tell_family == SAFEGUARD_TELL_FAMILY_NOT_FIRST;
+  g_autoptr (GString) causes = g_string_new (NULL);
 
-  for (guint i = 0; !self->is_closed && i < holds->len; i++)
+  if (self->is_closed || holds->len == 0)
+    return;
+  for (guint i = 0; i < holds->len; i++)
     {
       const SafeguardProcessHold *hold = holds->pdata[i];
 
-      safeguard_summary_add_notice (answer, describe_cause (self, hold, "why"));
+      g_string_append_printf (causes, "%s%s",
+                              i == 0               ? ""
+                              : i + 1 < holds->len ? ", "
+                                                   : " and ",
+                              describe_cause (self, hold, "short"));
       if (!has_warning && (i == 0 || g_strcmp0 (hold->waiting_for, "criminal-proceedings") == 0))
         safeguard_summary_set_family (answer, describe_cause (self, hold, "do"),
                                       SAFEGUARD_TELL_FAMILY_NOT_FIRST);
     }
+
+  g_autofree char *several = safeguard_review_step_fill (
+      self->changes, "several-holds", "why", (const char *[]){"{causes}", causes->str, NULL});
+
+  safeguard_summary_add_notice (
+      answer, holds->len > 1 ? several : describe_cause (self, holds->pdata[0], "why"));
 }

@@ -439,6 +439,26 @@ word_undecided (const SafeguardIncidentPlan *self, const Advice *advice)
   safeguard_checklist_item_set_parts (item, &parts);
 }
 
+/* The forecast dates assume that the council learned of it today. For an older record they may be
+ * too late, so the summary asks for the real date. */
+static void
+ask_for_start (const SafeguardIncidentPlan *self)
+{
+  SafeguardChecklistItem *start = safeguard_incident_find_item (self, "authority-aware");
+  SafeguardChecklistItem *notify = safeguard_incident_find_item (self, "notification-sent");
+  const GPtrArray *events = safeguard_history_get_events (self->result->context.history);
+
+  if (start == NULL || notify == NULL || events->len == 0 || PARTS (notify)->advice_place == 0
+      || !safeguard_item_parts_is_open (PARTS (start))
+      || safeguard_event_peek_moment (events->pdata[0])->day >= self->result->context.at.day)
+    return;
+
+  SafeguardItemParts parts = *PARTS (start);
+
+  parts.is_minor = FALSE;
+  safeguard_checklist_item_set_parts (start, &parts);
+}
+
 /* The full stop that @text lacks, if any. */
 static const char *
 get_stop (const char *text)
@@ -461,8 +481,7 @@ explain (const SafeguardIncidentPlan *self, const Advice *advice, gboolean is_of
   const char *after = safeguard_review_step_say (self->changes,
                                                  is_action ? item->subject : item->id, "why-after");
 
-  if (is_action && self->is_past_first_steps && item->subject != NULL
-      && g_hash_table_contains (self->rapid->done, item->subject)
+  if (is_action && item->subject != NULL && g_hash_table_contains (self->rapid->done, item->subject)
       && safeguard_case_events_need_review (self->result))
     why = safeguard_review_step_say (self->changes, "note-after-action", "why");
   else if (is_action && self->is_past_first_steps)
@@ -755,4 +774,5 @@ safeguard_incident_propose_advice (const SafeguardIncidentPlan *self)
   word_undecided (self, lead);
   set_headline (self, lead);
   rank_companions (self);
+  ask_for_start (self);
 }

@@ -402,7 +402,7 @@ find_first_date (const SafeguardContext *context, const char *type)
 
 /* A step that is dated before its timescale started does not meet it, which looks like an error. */
 static void
-warn_of_impossible_dates (const SafeguardContext *context, SafeguardSummaryParts *parts)
+warn_of_impossible_dates (SafeguardResult *result, SafeguardSummaryParts *parts)
 {
   static const struct
   {
@@ -413,13 +413,19 @@ warn_of_impossible_dates (const SafeguardContext *context, SafeguardSummaryParts
       {"notification-sent", "rapid-review-sent",
        "The rapid review is dated as sent before the notification. Check both dates."},
   };
+  const SafeguardContext *context = &result->context;
+  SafeguardEvent *import = safeguard_imported_find (result, NULL);
 
   for (guint i = 0; i < G_N_ELEMENTS (pairs); i++)
     {
       SafeguardDayNumber second = find_first_date (context, pairs[i].second);
 
       if (second != 0 && second < find_first_date (context, pairs[i].first))
-        safeguard_summary_add_notice (parts, pairs[i].notice);
+        safeguard_summary_add_notice (
+            parts,
+            import != NULL && is_type (import, pairs[i].second)
+                ? "The imported stage is dated before a step that leads to it. Check both dates."
+                : pairs[i].notice);
     }
 }
 
@@ -508,7 +514,7 @@ propose (const SafeguardContext *context, SafeguardResult *result, SafeguardPlan
   SafeguardSummaryParts *parts = &plan->answer;
 
   safeguard_incident_fill_plan (plan);
-  warn_of_impossible_dates (context, parts);
+  warn_of_impossible_dates (result, parts);
   warn_of_unused_events (result, plan);
   explain_danger (result, parts);
   explain_questions (result, parts);

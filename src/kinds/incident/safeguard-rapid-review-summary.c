@@ -187,7 +187,8 @@ add_sign_offs (const SafeguardRapidReview *self, SafeguardSummaryParts *parts)
   else if (safeguard_rapid_review_find (self, "rapid-review-signed-off") != NULL)
     g_string_append (text, "The rapid review is signed off.");
   else
-    g_string_append_printf (text, "No sign-off is recorded from %s.", names);
+    g_string_append_printf (text, "No sign-off%s is recorded from %s.",
+                            self->recommendation != NULL ? " of this recommendation" : "", names);
   safeguard_summary_add_row (parts, "review", text->str);
 }
 

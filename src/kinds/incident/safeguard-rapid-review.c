@@ -219,7 +219,8 @@ find_done (const SafeguardRapidReview *self, const SafeguardIncidentAct *act)
     return done;
   for (guint i = events->len; i-- > 0 && events->pdata[i] != done;)
     if (g_str_equal (safeguard_event_get_event_type (events->pdata[i]), SAFEGUARD_EVENT_NOTE)
-        && get_day (events->pdata[i]) >= get_day (done))
+        && get_day (events->pdata[i]) >= get_day (done)
+        && safeguard_case_events_may_report_harm (self->result, events->pdata[i]))
       return NULL;
 
   return done;

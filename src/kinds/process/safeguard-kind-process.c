@@ -426,14 +426,10 @@ filter_item (SafeguardItemParts *parts, GPtrArray *out, gpointer data)
   return FALSE;
 }
 
-/* An open process always has a step, even if its pack requires none of the possible ones. */
-static void
-ensure_open_item (SafeguardPlan *plan, SafeguardProceedingRuling *ruling)
+static const SafeguardActRule *
+find_next_act (SafeguardProceedingRuling *ruling)
 {
-  for (guint i = 0; i < plan->items->len; i++)
-    if (safeguard_item_parts_is_open (safeguard_checklist_item_peek_parts (plan->items->pdata[i])))
-      return;
-
+  const SafeguardActRule *waiting = NULL;
   g_autoptr (GListModel) next = safeguard_proceeding_ruling_get_next (ruling);
 
   for (guint i = 0; i < g_list_model_get_n_items (next); i++)
@@ -444,18 +440,45 @@ ensure_open_item (SafeguardPlan *plan, SafeguardProceedingRuling *ruling)
 
       if (ruling->progress->counts[position] > 0 || act->role != SAFEGUARD_ACT_PLAIN)
         continue;
-      for (guint j = plan->items->len; j-- > 0;)
-        if (g_str_equal (safeguard_checklist_item_get_id (plan->items->pdata[j]), id))
-          g_ptr_array_remove_index (plan->items, j);
-      add_step_item (plan,
-                     (SafeguardItemParts){.id = id,
-                                          .name = act->name,
-                                          .act = id,
-                                          .state = SAFEGUARD_ITEM_STATE_DUE,
-                                          .citations = act->citations},
-                     act);
-      return;
+      if (!is_waiting (ruling, act))
+        return act;
+      waiting = waiting != NULL ? waiting : act;
     }
+  /* A step that nobody recorded in an earlier stage must not stop the process from ending. */
+  for (guint i = 0; i < ruling->progress->n_acts; i++)
+    {
+      const SafeguardActRule *act = safeguard_procedure_get_act (ruling->procedure, i);
+
+      if (act->closes != NULL && act->after->len > 0 && ruling->progress->counts[i] == 0
+          && !is_waiting (ruling, act))
+        return act;
+    }
+
+  return waiting;
+}
+
+/* An open process always has a step, even if its pack requires none of the possible ones. */
+static void
+ensure_open_item (SafeguardPlan *plan, SafeguardProceedingRuling *ruling)
+{
+  for (guint i = 0; i < plan->items->len; i++)
+    if (safeguard_item_parts_is_open (safeguard_checklist_item_peek_parts (plan->items->pdata[i])))
+      return;
+
+  const SafeguardActRule *act = find_next_act (ruling);
+
+  if (act == NULL)
+    return;
+  for (guint i = plan->items->len; i-- > 0;)
+    if (g_str_equal (safeguard_checklist_item_get_id (plan->items->pdata[i]), act->id))
+      g_ptr_array_remove_index (plan->items, i);
+  add_step_item (plan,
+                 (SafeguardItemParts){.id = act->id,
+                                      .name = act->name,
+                                      .act = act->id,
+                                      .state = SAFEGUARD_ITEM_STATE_DUE,
+                                      .citations = act->citations},
+                 act);
 }
 
 static void

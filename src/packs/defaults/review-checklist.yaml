@@ -252,10 +252,10 @@ publication-withheld: {order: 180}
 hold-explained:
   {name: The reasons for the hold are explained, done: Delay explained, who: the safeguarding partners,
    do: Tell the national panel and the Secretary of State why the review is delayed., short: Explain the delay,
-   why: &on-hold The review is on hold., in-summary: true}
+   why: They need to know the reasons for any delay., in-summary: true}
 hold-reviewed:
   {name: The hold is reviewed, do: "Ask {who} whether the hold is still needed.", done: Hold reviewed,
-   who: the safeguarding partners, short: Review the hold, why: *on-hold, in-summary: true}
+   who: the safeguarding partners, short: Review the hold, why: &on-hold A hold should last no longer than it must., in-summary: true}
 hold-ended:
   {name: The hold ends, do: "End the hold once you have agreed this with {who}.", done: Hold ended,
    who: the safeguarding partners, short: The review is on hold, why: *on-hold}
@@ -266,15 +266,19 @@ step-on-hold:
   short: On hold, and overdue
   why: A hold does not move any due date.
 # For each cause, `why` is the summary's notice and `do` is its advice about the family.
+several-holds: {why: "The review is on hold for {causes}. Its due dates still apply."}
 hold-for-criminal-proceedings:
+  short: criminal proceedings
   who: the police
   why: The review is on hold for criminal proceedings. Its due dates still apply.
   do: Ask the police before you discuss the review with the family, who may be witnesses or defendants.
 hold-for-inquest:
+  short: an inquest
   who: the coroner
   why: The review is on hold for an inquest. Its due dates still apply.
   do: Ask the coroner before you discuss the review's findings with the family.
 hold-for-other:
+  short: another reason
   who: the agencies involved
   why: The review is on hold. Its due dates still apply.
   do: Agree with the agencies involved what the family can be told during the hold.
