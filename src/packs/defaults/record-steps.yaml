@@ -358,7 +358,7 @@ fund:
        partnership-contribution partnership-contributions agency-contribution agency-contributions}
   spend-grant:
     {who: "{host}",
-     do-late: "Agree with the funder whether to spend or repay the unspent {amount} of grant {grant}.",
+     do-late: "Agree with the funder whether to spend or repay the remaining {amount} of grant {grant}, which expired unspent.",
      do-unknown: "Check which payments used grant {grant}, and correct those entries to name it. The fund holds less than the {amount} not yet accounted for.",
      do-unknown-late: "Check which payments used grant {grant} before it expired, and correct those entries to name it. Ask the funder about the rest of the {amount}.",
      name: "Spend grant {grant}", do: "Spend the remaining {amount} of grant {grant}.", done: "Grant {grant} spent"}
