@@ -11,9 +11,11 @@ endif
 if host_machine.system() == 'emscripten'
   subdir('javascript/web')
 endif
+has_http = false
 # A program that brings the library along calls it from C.
 if not meson.is_subproject()
   subdir('dotnet')
+  subdir('http')
   subdir('java')
   subdir('node')
   subdir('sql')

@@ -1,0 +1,236 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* The replies that are not simply the library's answer: rows, CSV, files and the GET routes. */
+#include "http-answer.h"
+
+#include <string.h>
+
+#define CSV "text/csv; charset=utf-8"
+#define BYTE_ORDER_MARK "\xef\xbb\xbf"
+
+static void
+end_object (HttpReply *reply, GString *json)
+{
+  reply->body = g_string_free_to_bytes (g_string_append (json, "}\n"));
+}
+
+void
+http_write_health (const HttpCall *call, HttpReply *reply)
+{
+  /* Every answer has the versions, and an error is the quickest to get. */
+  char *answer = safeguard_plain_answer (call->door, "{}");
+  HttpJson error = http_json_get ((HttpJson){answer, strlen (answer)}, "error");
+  GString *json = g_string_new ("{\"status\":\"ok\"");
+
+  http_json_add (json, "library_version", http_json_get (error, "library_version"));
+  http_json_add (json, "packs_version", http_json_get (error, "packs_version"));
+  end_object (reply, json);
+  safeguard_plain_free (answer);
+}
+
+void
+http_write_openapi (const HttpCall *call, HttpReply *reply)
+{
+  reply->body = g_bytes_new_static (http_openapi, strlen (http_openapi));
+}
+
+void
+http_write_swagger (const HttpCall *call, HttpReply *reply)
+{
+  reply->body = g_bytes_new_static (http_swagger, strlen (http_swagger));
+}
+
+/* Takes @body, which has no place for the summary. */
+static void
+set_file (const HttpCall *call, const char *type, GBytes *body, HttpReply *reply)
+{
+  HttpJson danger = http_json_get (http_json_get (call->answer, "summary"), "danger");
+
+  reply->type = type;
+  reply->body = body;
+  reply->danger = danger.start != NULL && *danger.start == 't' ? "true" : "false";
+}
+
+void
+http_write_file (const HttpCall *call, HttpReply *reply)
+{
+  g_autofree char *content = http_json_dup_string (http_json_get (call->answer, "content"));
+  gsize size;
+  guchar *data = g_base64_decode (content, &size);
+  gboolean is_zip = size > 2 && memcmp (data, "PK", 2) == 0;
+
+  set_file (call,
+            is_zip ? "application/vnd.openxmlformats-officedocument.wordprocessingml.document"
+                   : "text/html; charset=utf-8",
+            g_bytes_new_take (data, size), reply);
+}
+
+/* --- lists as flat rows */
+
+static void
+add_cell (GString *csv, HttpJson value)
+{
+  g_autofree char *text = http_json_dup_string (value);
+
+  if (text == NULL)
+    {
+      g_string_append_len (csv, value.start, (gssize)value.length);
+      return;
+    }
+  /* A spreadsheet would run this text as a formula. */
+  g_string_append (csv, *text != '\0' && strchr ("=+-@\t\r", *text) != NULL ? "\"'" : "\"");
+  for (const char *c = text; *c != '\0'; c++)
+    {
+      if (*c == '"')
+        g_string_append_c (csv, '"');
+      g_string_append_c (csv, *c);
+    }
+  g_string_append_c (csv, '"');
+}
+
+/* Adds a row for each item of the answer's @list. The column "list" has that name. */
+static void
+add_rows (GString *out,
+          const HttpCall *call,
+          const char *list,
+          const char *const *columns,
+          gboolean is_csv)
+{
+  g_autofree char *name = g_strconcat ("\"", list, "\"", NULL);
+  HttpJson items = http_json_get (call->answer, list);
+
+  for (HttpJson item = {0}; http_json_next (items, NULL, &item);)
+    {
+      if (!is_csv)
+        g_string_append (out, out->str[out->len - 1] == '[' ? "{" : ",{");
+      for (const char *const *column = columns; *column != NULL; column++)
+        {
+          HttpJson value = g_str_equal (*column, "list") ? (HttpJson){name, strlen (name)}
+                                                         : http_json_get (item, *column);
+
+          /* An alarm has a message instead of a name. */
+          if (value.start == NULL && g_str_equal (*column, "name"))
+            value = http_json_get (item, "message");
+          if (is_csv)
+            add_cell (g_string_append (out, column > columns ? "," : ""), value);
+          else
+            http_json_add (out, *column, value);
+        }
+      g_string_append (out, is_csv ? "\r\n" : "}");
+    }
+}
+
+static GString *
+begin_with_summary (const HttpCall *call)
+{
+  GString *json = g_string_new ("{");
+
+  http_json_add (json, "summary", http_json_get (call->answer, "summary"));
+
+  return json;
+}
+
+static void
+write_lists (const HttpCall *call,
+             const char *const *lists,
+             const char *const *columns,
+             gboolean is_csv,
+             HttpReply *reply)
+{
+  g_autofree char *headings = g_strjoinv (",", (char **)columns);
+  /* Excel needs the mark to recognise UTF-8. */
+  GString *out = is_csv ? g_string_new (BYTE_ORDER_MARK) : begin_with_summary (call);
+
+  if (is_csv)
+    g_string_append_printf (out, "%s\r\n", headings);
+  else
+    g_string_append (out, ",\"rows\":[");
+  for (; *lists != NULL; lists++)
+    add_rows (out, call, *lists, columns, is_csv);
+  if (is_csv)
+    set_file (call, CSV, g_string_free_to_bytes (out), reply);
+  else
+    end_object (reply, g_string_append (out, "]"));
+}
+
+static const char *const due_lists[] = {"alarms", "undated", "entries", NULL};
+
+void
+http_write_due_rows (const HttpCall *call, HttpReply *reply)
+{
+  write_lists (call, due_lists, http_due_columns, FALSE, reply);
+}
+
+void
+http_write_due_csv (const HttpCall *call, HttpReply *reply)
+{
+  write_lists (call, due_lists, http_due_columns, TRUE, reply);
+}
+
+/* --- a record's tables */
+
+static void
+write_table_rows (const HttpCall *call, HttpJson table, HttpReply *reply)
+{
+  GString *json = begin_with_summary (call);
+
+  http_json_add (json, "columns", http_json_get (table, "columns"));
+  http_json_add (json, "rows", http_json_get (table, "rows"));
+  end_object (reply, json);
+}
+
+/* The library writes this, so that headings and money are the same as in the command's files. */
+static void
+write_table_csv (const HttpCall *call, guint index, HttpReply *reply)
+{
+  g_autofree char *request
+      = g_strdup_printf ("{\"attribute\":\"tables.%u.to_csv\",%s", index, call->request + 1);
+  g_autoptr (GBytes) answer = http_ask (call->door, request, reply);
+
+  if (answer == NULL)
+    return;
+
+  g_autofree char *text
+      = http_json_dup_string (http_json_get (http_json_from_answer (answer), "value"));
+  GString *csv = g_string_new (g_str_has_prefix (text, BYTE_ORDER_MARK) ? "" : BYTE_ORDER_MARK);
+
+  set_file (call, CSV, g_string_free_to_bytes (g_string_append (csv, text)), reply);
+}
+
+static void
+write_table (const HttpCall *call, gboolean is_csv, HttpReply *reply)
+{
+  HttpJson wanted = http_json_get (call->body, "table"),
+           tables = http_json_get (call->answer, "tables");
+  g_autoptr (GString) problem = g_string_new ("The record has no such table. It has: checklist");
+  guint index = 0;
+
+  if (wanted.start == NULL || http_json_is (wanted, "checklist"))
+    write_lists (call, (const char *const[]){"checklist", NULL}, http_checklist_columns, is_csv,
+                 reply);
+  for (HttpJson table = {0}; reply->body == NULL && http_json_next (tables, NULL, &table); index++)
+    {
+      g_autofree char *id = http_json_dup_string (http_json_get (table, "id"));
+
+      if (!http_json_is (wanted, id))
+        g_string_append_printf (problem, ", %s", id);
+      else if (is_csv)
+        write_table_csv (call, index, reply);
+      else
+        write_table_rows (call, table, reply);
+    }
+  if (reply->body == NULL)
+    http_reject_body (reply, call->door, call->body, "wrong-value", "table",
+                      g_string_append (problem, ".")->str);
+}
+
+void
+http_write_rows (const HttpCall *call, HttpReply *reply)
+{
+  write_table (call, FALSE, reply);
+}
+
+void
+http_write_csv (const HttpCall *call, HttpReply *reply)
+{
+  write_table (call, TRUE, reply);
+}

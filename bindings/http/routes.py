@@ -1,0 +1,119 @@
+# SPDX-License-Identifier: LGPL-2.1-or-later
+"""The routes of safeguard-http. generate.py makes the server's table and both descriptions from them."""
+from typing import Any, NamedTuple
+
+Json = dict[str, Any]
+
+
+class Route(NamedTuple):
+    path: str
+    operation: str
+    summary: str
+    answer: str  # the name of a schema, or the media types of a file
+    request: Json = {}  # the fixed part of the library's request. A GET route has none
+    members: str = ''  # all that a body may have, apart from `now`. A star means required
+    example: Json = {}
+    output: str = ''  # the function http_write_OUTPUT, unless the library's answer is sent unchanged
+
+    def list_members(self) -> dict[str, bool]:
+        """Says whether each member is required."""
+        return {name.rstrip('*'): name.endswith('*') for name in [*self.members.split(), 'now']}
+
+    def get_key(self, member: str) -> str:
+        """The member's name in the library's request, or '' if it is not passed on."""
+        now = 'today' if self.request['verb'] == 'diary' else 'now'
+        return {'area': 'policy', 'record': 'input', 'records': 'inputs', 'table': '', 'now': now}.get(member, member)
+
+
+CHECKLIST_COLUMNS = 'id name section state urgency who due due_at suggested done act subject'.split()
+DUE_COLUMNS = 'list record checklist_id name kind holder_name due overdue urgency assumed proposed basis'.split()
+
+# A record has no listed properties, so that no generated client drops the fields of its events.
+RECORD = {'type': 'object', 'description': 'The whole record. Store it, and send it back unchanged.'}
+
+# These replace or add to the members of safeguard-request.schema.json.
+MEMBERS: dict[str, Json] = {
+    'area': {'description': 'The council, by its name or id.'},
+    'record': RECORD,
+    'records': {'items': RECORD, 'description': 'The records, from any areas.'},
+    'now': {'description': "The current date and time. The default is the server's clock."},
+    'at': {'description': 'The date and time of the result. The default is now.'},
+    'on': {'description': 'The date of the arrangements. The default is today.'},
+    'from': {'description': 'The first date of a period.'},
+    'kind': {'description': 'concern, incident, dispute, meeting, fund, audit, risk, partnership or process.'},
+    'type': {'description': 'The type of event, such as `authority-aware`. The route `describe` lists them.'},
+    'fields': {'description': "The event's fields. For `load`, your own `x-` members of the record."},
+    'corrects': {'description': 'The id of the event.'},
+    'earlier': {'description': 'The text of an earlier result or calendar file, to find what has changed.'},
+    'attribute': {'description': 'Return only this part, such as `levels` or `bodies`.'},
+    'query': {'description': 'List the rules that match these words.'},
+    'document': {'description': 'The document to make.'},
+    'table': {'type': 'string', 'description': 'The id of a table, such as `chronology`. The default is `checklist`.'},
+}
+
+INCIDENT = {'safeguard-record': 1, 'kind': 'incident', 'id': 'r-1', 'area': 'leeds', 'events': [
+    {'id': 'e1', 'type': 'authority-aware', 'at': '2026-12-21'},
+    {'id': 'e2', 'type': 'facts', 'at': '2026-12-21', 'child-seriously-harmed': 'yes', 'in-area': 'yes',
+     'abuse-or-neglect-known-or-suspected': 'yes'}]}
+REFERRAL = [{'id': 'e1', 'type': 'referral-received', 'at': '2026-12-01'}]
+CONCERN = {'safeguard-record': 1, 'kind': 'concern', 'id': 'c-1', 'area': 'leeds', 'events': REFERRAL}
+ONE, MANY = {'record': INCIDENT}, {'records': [INCIDENT, CONCERN]}
+MISTAKE = {'record': CONCERN, 'corrects': 'e1', 'reason': 'Entered by mistake'}
+CHRONOLOGY = {'record': CONCERN, 'table': 'chronology'}
+REVIEW = {**ONE, 'document': {'name': 'rapid-review'}}
+
+OPEN, ADD, DOCUMENT = {'verb': 'record-open'}, {'verb': 'record-add'}, {'verb': 'record-document'}
+DIARY = {'verb': 'diary'}
+BRIEF = {'verb': 'record-evaluate', 'brief': True}
+TABLES = {**BRIEF, 'with-tables': True}
+
+ROUTES = [
+    Route('/health', 'getHealth', 'Get the versions of the library and the packs', 'health', output='health'),
+    Route('/openapi.json', 'getOpenApi', 'Describe the routes in OpenAPI 3.0', 'description', output='openapi'),
+    Route('/swagger.json', 'getSwagger', 'Describe the routes in OpenAPI 2.0', 'description', output='swagger'),
+    Route('/v1/records/create', 'createRecord', 'Create a record', 'record-open', OPEN, 'area* kind* id',
+          {'area': 'leeds', 'kind': 'incident', 'id': 'r-1'}),
+    Route('/v1/records/load', 'loadRecord', 'Check a stored record, or convert a simple file', 'record-open', OPEN,
+          'record* area kind current fields', {**ONE, 'current': True}),
+    Route('/v1/records/import', 'importRecord', "Import another system's events", 'record-open',
+          {'verb': 'record-import'}, 'area* kind* record* id',
+          {'area': 'leeds', 'kind': 'concern', 'record': {'events': REFERRAL}}),
+    Route('/v1/records/add', 'addEvent', 'Add an event', 'record-add', ADD, 'record* type* fields',
+          {**ONE, 'type': 'notification-sent', 'fields': {'at': '2026-12-22'}}),
+    Route('/v1/records/correct', 'correctEvent', 'Correct an event', 'record-add', ADD,
+          'record* corrects* reason* fields', {**MISTAKE, 'fields': {'at': '2026-12-02'}}),
+    Route('/v1/records/retract', 'retractEvent', 'Retract an event', 'record-add', {**ADD, 'type': 'retracted'},
+          'record* corrects* reason*', MISTAKE),
+    Route('/v1/records/erase', 'eraseEvent', 'Erase an event permanently', 'record-add', {**ADD, 'type': 'erased'},
+          'record* corrects* reason* fields', MISTAKE),
+    Route('/v1/records/transfer', 'transferRecord', 'Transfer a concern to another council', 'record-open',
+          {'verb': 'record-transfer'}, 'record* area* fields',
+          {'record': CONCERN, 'area': 'kent', 'fields': {'at': '2026-12-10'}}),
+    Route('/v1/records/describe', 'describeEvents', 'List the events that a record accepts, with their fields',
+          'record-describe', {'verb': 'record-describe'}, 'record* type', {**ONE, 'type': 'notification-sent'}),
+    Route('/v1/records/evaluate', 'evaluateRecord', 'Get the summary and checklist', 'brief', BRIEF,
+          'record* at known earlier with-tables', ONE),
+    Route('/v1/records/evaluate-full', 'evaluateRecordInFull', 'Get the whole result, with its sources', 'full',
+          {'verb': 'record-evaluate'},
+          'record* at known explain with-checklist with-tables with-form with-statement with-workbook', ONE),
+    Route('/v1/records/rows', 'getRows', "Get a record's table as flat rows", 'rows', TABLES,
+          'record* table at known', CHRONOLOGY, 'rows'),
+    Route('/v1/records/csv', 'getCsv', "Get a record's table as CSV", 'text/csv', TABLES,
+          'record* table at known', CHRONOLOGY, 'csv'),
+    Route('/v1/records/documents', 'listDocuments', "List a record's documents", 'record-document', DOCUMENT,
+          'record* at', ONE),
+    Route('/v1/records/document', 'makeDocument', 'Make a document, in base64', 'record-document', DOCUMENT,
+          'record* document* at', REVIEW),
+    Route('/v1/records/file', 'downloadDocument', 'Make a document, as a file',
+          'application/vnd.openxmlformats-officedocument.wordprocessingml.document text/html', DOCUMENT,
+          'record* document* at', REVIEW, 'file'),
+    Route('/v1/due', 'listDue', 'List the due dates in many records', 'diary', DIARY,
+          'records* at from to icalendar earlier stamp', MANY),
+    Route('/v1/due/rows', 'getDueRows', 'List due dates as flat rows', 'due-rows', DIARY, 'records* at from to',
+          MANY, 'due_rows'),
+    Route('/v1/due/csv', 'getDueCsv', 'List due dates as CSV', 'text/csv', DIARY, 'records* at from to',
+          MANY, 'due_csv'),
+    Route('/v1/arrangements', 'getArrangements', "Read an area's arrangements", 'arrangements',
+          {'verb': 'arrangements'}, 'area* on attribute whole body act matter query',
+          {'area': 'leeds', 'attribute': 'levels'}),
+]
