@@ -124,7 +124,7 @@ class Description:
         answer = self.describe_response(
             'The answer.', types, {**TEXT, 'format': 'binary'} if is_file else self.convert(ref(route.answer)))
         if is_file:
-            flag = {'type': 'boolean'}
+            flag: Json = {'type': 'boolean'}
             answer['headers'] = {'Safeguard-Danger': {'description': 'Whether the advice is to call 999.',
                                                       **(flag if self.is_2 else {'schema': flag})}}
         problem = self.describe_response('The request was rejected.', [PROBLEM], self.convert(ref('problem')))

@@ -56,10 +56,10 @@ http_reject_body (HttpReply *reply,
                   const char *field,
                   const char *detail)
 {
+  const int64_t size = (int64_t)body.length;
   /* This request has no area, so the library rejects it and searches its attachment for danger. */
-  char *answer
-      = safeguard_plain_answer_files (door, "{\"safeguard-request\":1,\"verb\":\"record-open\"}",
-                                      body.start, &(int64_t){(int64_t)body.length}, 1, NULL, NULL);
+  char *answer = safeguard_plain_answer_files (
+      door, "{\"safeguard-request\":1,\"verb\":\"record-open\"}", body.start, &size, 1, NULL, NULL);
   HttpJson danger
       = http_json_get ((HttpJson){answer, answer != NULL ? strlen (answer) : 0}, "danger");
 

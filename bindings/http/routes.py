@@ -51,7 +51,7 @@ MEMBERS: dict[str, Json] = {
     'table': {'type': 'string', 'description': 'The id of a table, such as `chronology`. The default is `checklist`.'},
 }
 
-INCIDENT = {'safeguard-record': 1, 'kind': 'incident', 'id': 'r-1', 'area': 'leeds', 'events': [
+INCIDENT: Json = {'safeguard-record': 1, 'kind': 'incident', 'id': 'r-1', 'area': 'leeds', 'events': [
     {'id': 'e1', 'type': 'authority-aware', 'at': '2026-12-21'},
     {'id': 'e2', 'type': 'facts', 'at': '2026-12-21', 'child-seriously-harmed': 'yes', 'in-area': 'yes',
      'abuse-or-neglect-known-or-suspected': 'yes'}]}
@@ -60,12 +60,12 @@ CONCERN = {'safeguard-record': 1, 'kind': 'concern', 'id': 'c-1', 'area': 'leeds
 ONE, MANY = {'record': INCIDENT}, {'records': [INCIDENT, CONCERN]}
 MISTAKE = {'record': CONCERN, 'corrects': 'e1', 'reason': 'Entered by mistake'}
 CHRONOLOGY = {'record': CONCERN, 'table': 'chronology'}
-REVIEW = {**ONE, 'document': {'name': 'rapid-review'}}
+REVIEW: Json = {**ONE, 'document': {'name': 'rapid-review'}}
 
 OPEN, ADD, DOCUMENT = {'verb': 'record-open'}, {'verb': 'record-add'}, {'verb': 'record-document'}
 DIARY = {'verb': 'diary'}
-BRIEF = {'verb': 'record-evaluate', 'brief': True}
-TABLES = {**BRIEF, 'with-tables': True}
+BRIEF: Json = {'verb': 'record-evaluate', 'brief': True}
+TABLES: Json = {**BRIEF, 'with-tables': True}
 
 ROUTES = [
     Route('/health', 'getHealth', 'Get the versions of the library and the packs', 'health', output='health'),

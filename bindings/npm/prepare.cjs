@@ -11,7 +11,7 @@ const BUILD = path.join(SOURCE, 'build-npm');
 const PACKAGE = path.join(BUILD, 'package');
 const OPTIONS = [
   '--prefix=/usr', '--libdir=lib', '-Doptimization=2', '-Ddebug=false', '-Dnode=enabled', '-Dworkbooks=enabled',
-  '-Dcli=false', '-Dintrospection=false', '-Dsqlite=disabled', '-Dtests=false', '-Dxls=disabled',
+  '-Dcli=false', '-Dintrospection=false', '-Dsqlite=disabled', '-Dtests=false', '-Dxls=disabled', '-Dhttp=disabled',
 ];
 const COMPILER = process.env.CC || 'cc';
 const PKG_CONFIG = process.env.PKG_CONFIG || 'pkg-config';

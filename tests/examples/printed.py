@@ -13,7 +13,7 @@ COMMAND = pathlib.Path(os.environ['SAFEGUARD'])
 FILES = ROOT / 'examples' / 'files'
 PAGES = ['README.md', *(f'doc/{path.name}' for path in sorted((ROOT / 'doc').glob('*.md')))]
 # Followed step by step, in tests of their own.
-for followed in ('writing-a-pack', 'c', 'dotnet', 'gjs', 'javascript', 'java', 'sql'):
+for followed in ('writing-a-pack', 'c', 'dotnet', 'gjs', 'http', 'javascript', 'java', 'sql'):
     PAGES.remove(f'doc/{followed}.md')
 
 BLOCK = re.compile(r'^```(\w*)\n(.*?)^```$', re.M | re.S)

@@ -23,6 +23,9 @@ assert(not import('fs').exists('broken'), 'broken on purpose')
 if get_option('cli')
   subdir('src/cli')
 endif
+if get_option('http').enabled()
+  subdir('bindings/http')
+endif
 if get_option('tests')
   test('always', find_program('true'), suite: 'tiny')
   if run_command('dpkg-query', '-W', '-f=', 'chromium', check: false).returncode() == 0
@@ -31,7 +34,10 @@ if get_option('tests')
 endif
 """,
     'meson_options.txt': ''.join(f"option('{name}', type: 'boolean', value: {value})\n"
-                                 for name, value in OPTIONS.items()),
+                                 for name, value in OPTIONS.items()) + "option('http', type: 'feature')\n",
+    'bindings/http/meson.build': """custom_target(input: 'server.sh', output: 'safeguard-http',
+  command: ['cp', '@INPUT@', '@OUTPUT@'])
+""",
     'src/cli/meson.build': """custom_target(input: 'safeguard.sh', output: 'safeguard',
   command: ['cp', '@INPUT@', '@OUTPUT@'], build_by_default: true)
 """,
@@ -40,6 +46,7 @@ endif
     'tests/web/test_web.py': '',
 }
 SCRIPTS = {
+    'bindings/http/server.sh': 'echo "serving $*"',
     'src/cli/safeguard.sh': 'echo answer',
     'src/packs/make-package.sh': 'mkdir -p "$2" && touch "$2/safeguard-packs_1_all.deb"',
     'src/packs/releases/keep.py': '',
@@ -128,6 +135,11 @@ class RunTest(unittest.TestCase):
         write(self.clone, {'build/packages/safeguard_0.9_all.deb': ''})
         self.check_results_stay('packs key.pem', 'deb')
         self.assertFalse(self.built('packages/safeguard_0.9_all.deb').exists())
+
+    def test_http_after_a_build_without_it(self):
+        self.call('./run demo')
+        self.assertIn('serving --port 0', self.call('./run http --port 0'))
+        self.assertTrue(self.built(RESULTS['demo']).exists())
 
     def test_shell_in_a_fresh_clone(self):
         self.assertNotIn('No such file', self.call('./run shell test -x build/src/cli/safeguard'))
