@@ -23,6 +23,14 @@ mkdir node_modules
 ln -s "$(pkg-config --variable=nodedir safeguard-1)" node_modules/libsafeguard
 node incident.mjs
 '''
+HTTP = r'''
+coproc server { exec safeguard-http --port 0 2>log; }
+trap "kill $server_PID" EXIT
+read -r line <&"${server[0]}"
+exec 3<>"/dev/tcp/127.0.0.1/${line##*:}"
+printf 'GET /health HTTP/1.0\r\nHost: %s\r\n\r\n' "${line##*/}" >&3
+cat <&3
+'''
 
 
 def deb(name):
@@ -152,6 +160,13 @@ class DebsTest(unittest.TestCase):
                 self.said(root, 'safeguard caseload census.xml --output caseload.xlsx')
             self.assertEqual((root.folder / 'tmp' / 'caseload.xlsx').read_bytes()[:2], b'PK')
             self.assertRegex(clean_root.output('dpkg-deb', '--field', deb('safeguard'), 'Depends'), r'\blibssl3')
+
+    def test_http(self):
+        with self.installed('safeguard-http') as root:
+            self.assertTrue((root.folder / 'lib/systemd/system/safeguard-http.service').is_file())
+            self.assertEqual(list(root.folder.glob('etc/systemd/**/safeguard-http*')), [])
+            (root.folder / 'tmp' / 'health.sh').write_text(HTTP, encoding='utf-8')
+            self.assertRegex(self.said(root, 'bash -e health.sh'), r'(?s)^HTTP/1.1 200 .*"packs_version"')
 
     def test_sqlite(self):
         with self.installed('safeguard-sqlite', brought=['sqlite3']) as root:

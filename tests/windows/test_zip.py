@@ -1,12 +1,16 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
 """The zip for Windows, as somebody who unzips it uses it. ./run windows runs this under Wine, after the tests
 of the command line that it names."""
+import http.client
+import io
 import json
 import os
 import pathlib
 import shutil
+import signal
 import subprocess
 import unittest
+import zipfile
 
 import openpyxl
 from command import CommandTest
@@ -75,6 +79,44 @@ class ZipTest(CommandTest):
         self.assertEqual(calendar.count('\n'), calendar.count('\r\n'))
         self.assertNotIn('\r\r', calendar)
         self.assertNotIn('\r', self.text(*asked, 'diary/*.json'))
+
+    def test_a_record(self):
+        name = 'Tŷ Môn.json'
+        self.text('new', 'incident', name, '--area', 'leeds')
+        self.text('add', name, 'authority-aware', 'at=2024-06-03')
+        self.assertNotEqual(self.run_command('new', 'incident', name, '--area', 'leeds')[0], 0)
+        self.assertEqual([event['at'] for event in json.loads((self.folder / name).read_bytes())['events']],
+                         ['2024-06-03'])
+
+    def test_http(self):
+        token = 'k3' * 16
+        server = self.enterContext(subprocess.Popen(
+            ['wine', FOLDER / 'safeguard-http.exe', '--port', '0', '--token-file', self.file('Tŷ.txt', f'{token}\r\n')],
+            cwd=self.folder, stdout=subprocess.PIPE, stderr=subprocess.DEVNULL))
+        self.addCleanup(server.kill)
+        connection = http.client.HTTPConnection('127.0.0.1', int(server.stdout.readline().split(b':')[-1]), timeout=120)
+        self.addCleanup(connection.close)
+
+        def post(route, status=200, bearer=token, **body):
+            connection.request('POST', f'/v1/records/{route}', json.dumps({'now': '2026-12-23T10:00', **body}),
+                               {'Content-Type': 'application/json', 'Authorization': f'Bearer {bearer}'})
+            reply = connection.getresponse()
+            self.assertEqual(reply.status, status)
+            return reply.read()
+
+        record = json.loads(post('create', area='leeds', kind='incident'))['record']
+        facts = dict.fromkeys(['child-died', 'abuse-or-neglect-known-or-suspected', 'in-area'], True)
+        for event, fields in (('facts', facts), ('authority-aware', {'at': '2026-12-22'})):
+            record = json.loads(post('add', record=record, type=event, fields=fields))['record']
+        due = {item['act']: item['due'] for item in json.loads(post('evaluate', record=record))['checklist']}
+        # 5 working days, across the bank holidays on 25 and 28 December.
+        self.assertEqual(due['notification-sent'], '2026-12-31')
+        word = post('file', record=record, document={'name': 'rapid-review'})
+        self.assertIn(b'Leeds', zipfile.ZipFile(io.BytesIO(word)).read('word/document.xml'))
+        post('evaluate', 401, 'wrong', record=record)
+        # Wine turns this signal into Ctrl+C.
+        server.send_signal(signal.SIGINT)
+        self.assertEqual(server.wait(120), 0)
 
     def test_program(self):
         self.file('program.c', PROGRAM)
