@@ -1,0 +1,225 @@
+# SPDX-License-Identifier: LGPL-2.1-or-later
+"""Writes the pages on events, requests and pack keys in doc/reference, and counts the words in the other pages.
+
+Usage: reference.py [--check]
+
+With --check it writes nothing, and fails if a page is out of date.
+"""
+import collections
+import functools
+import json
+import operator
+import pathlib
+import re
+import sys
+from typing import Any, Iterable, Iterator
+
+import safeguard
+
+ROOT = pathlib.Path(__file__).resolve().parents[1]
+NOTICE = '<!-- Written by ./run reference. Do not edit. -->'
+EVENTS = '''# Event reference
+
+These are the events under the national rules and the model arrangements. An area's packs can add events, fields and
+choices, so use `describe()` to build a form. Every event also has [the common fields](../record-format.md#the-format),
+such as `at`. A form requires the fields in bold.
+'''
+REQUESTS = '''# Request reference
+
+[Requests](../requests.md) explains how to send a request. Keys in bold are always required. Each example shows part of
+its answer, and the [answer reference](../../src/door/safeguard-ruling.schema.json) describes the other members.
+'''
+PACK_KEYS = '''# Pack key reference
+
+[The pack format](../pack-format.md) explains how these keys work together. Where a type ends in *by id*, give a map
+keyed by id, or a list in which each rule has an `id`. The common keys are left out of the other tables.
+'''
+KEYS = 'Key | Type | Description'
+BY_ID = (' Give a map keyed by id, or a list in which each rule has an `id`.'
+         ' A rule replaces one with the same id in a lower layer.')
+MIN_USES_OF_COMMON_KEY = 20
+MAX_CHOICES = 12
+# In these kinds, one field of "opened" decides which other events there are.
+OPENED_WITH = {'audit': 'under', 'process': 'process'}
+
+Row = tuple[str, ...]
+
+
+def read(path: str | pathlib.Path) -> Any:
+    return json.loads((ROOT / path).read_text(encoding='utf-8'))
+
+
+def table(head: str, rows: Iterable[Row]) -> str:
+    lines = ''.join(f'| {" | ".join(row)} |\n' for row in dict.fromkeys(rows))
+    return lines and f'\n| {head} |\n|{" --- |" * (head.count("|") + 1)}\n{lines}'
+
+
+def codes(names: Iterable[Any], required: Iterable[str] = ()) -> str:
+    words = (name if isinstance(name, str) else json.dumps(name) for name in names if name is not None)
+    return ', '.join(f'**`{word}`**' if word in required else f'`{word}`' for word in words)
+
+
+class Schema:
+    """A JSON Schema in words. A definition that has keys is a part, and gets its own heading."""
+
+    def __init__(self, path: str, suffix: str = '') -> None:
+        self.root = read(path)
+        self.suffix = suffix
+        self.parts = {name: node for name, node in self.root['$defs'].items() if 'properties' in node}
+
+    def follow(self, node: Any) -> Any:
+        return functools.reduce(operator.getitem, node['$ref'].split('/')[1:], self.root)
+
+    def type_of(self, node: Any) -> str:
+        if '$ref' in node:
+            name = node['$ref'].removeprefix('#/$defs/')
+            if name in self.parts:
+                return f'[{name}](#{name}{self.suffix})'
+            is_listed = '/' not in name and 'description' in self.follow(node)
+            return f'[{name}](#values)' if is_listed else self.type_of(self.follow(node))
+        if 'enum' in node or 'const' in node:
+            return codes(node.get('enum') or [node['const']])
+        if 'items' in node:
+            return 'list of ' + self.type_of(node['items'])
+        if isinstance(node.get('additionalProperties'), dict):
+            return 'map of ' + self.type_of(node['additionalProperties'])
+        if 'anyOf' in node:
+            if node['anyOf'][-1].get('items', {}).get('required') == ['id']:
+                return self.type_of(node['anyOf'][0]['additionalProperties']) + ', by id'
+            names = [self.type_of(one) for one in node['anyOf'] if one != {'$ref': '#/$defs/switched-off'}]
+        else:
+            types = node.get('type', 'object' if 'required' in node else 'any')
+            names = [{'object': 'map', 'array': 'list', 'null': ''}.get(one, one)
+                     for one in ([types] if isinstance(types, str) else types)]
+        return ' or '.join(dict.fromkeys(filter(None, names)))
+
+    def describe(self, node: Any) -> str:
+        if 'description' not in node and '$ref' in node:
+            return self.describe(self.follow(node))
+        return str(node.get('description', '')).replace(BY_ID, '')
+
+    def rows(self, part: Any, prefix: str = '') -> Iterator[Row]:
+        for key, node in part.get('properties', {}).items():
+            yield f'`{prefix}{key}`', self.type_of(node), self.describe(node)
+            yield from self.rows(node, f'{prefix}{key}.')
+            yield from self.rows(node.get('items', {}), f'{prefix}{key}[].')
+
+    def words(self, node: Any) -> list[str]:
+        """The strings that the node allows."""
+        if '$ref' in node:
+            return self.words(self.follow(node))
+        return node.get('enum') or [word for one in node.get('anyOf', []) for word in self.words(one)]
+
+    def values(self, page: str) -> str:
+        """A section for the definitions that the page links to, apart from the parts."""
+        rows = [(name, self.describe(node)) for name, node in self.root['$defs'].items()
+                if f'[{name}](#values)' in page]
+        return '\n## Values\n' + table('Type | Description', rows)
+
+
+def write_pack_keys() -> str:
+    schema = Schema('src/packs/safeguard-pack.schema.json')
+    parts = {'pack': schema.root} | schema.parts
+    uses = collections.Counter(row for part in parts.values() for row in schema.rows(part))
+    common = [row for row, count in uses.items() if count >= MIN_USES_OF_COMMON_KEY]
+    page = PACK_KEYS + '\n## Common keys\n' + table(KEYS, common)
+    for name, part in parts.items():
+        own = [row for row in schema.rows(part) if row not in common]
+        page += f'\n## {name}\n\n{schema.describe(part)}\n' + table(KEYS, own)
+    return page + schema.values(page)
+
+
+def json_block(value: Any) -> str:
+    """Wraps only before a key or an object, so that no string is split."""
+    lines = ['']
+    for piece in re.split(r'(?<=,) (?=\{"|"[\w-]+": )', json.dumps(value, ensure_ascii=False)):
+        if lines[-1] and len(lines[-1] + piece) >= 120:
+            lines.append('')
+        lines[-1] += ' ' + piece
+    return '\n```json\n' + '\n'.join(lines).lstrip() + '\n```\n'
+
+
+def read_examples() -> dict[tuple[str, str], Any]:
+    """The conformance vectors by request type and name. A partial list is shown as a plain one."""
+    return {(vector['request'].get('verb'), vector['name']): vector
+            for path in sorted((ROOT / 'tests/conformance/vectors').glob('*.json'))
+            for vector in json.loads(path.read_text(encoding='utf-8'), object_hook=lambda one: one.get('$some', one))}
+
+
+def write_requests() -> str:
+    schema, examples = Schema('src/door/safeguard-request.schema.json', '-input'), read_examples()
+    common = schema.words(schema.root['$defs']['any-verb'])
+    rules = {rule['if']['properties']['verb']['const']: rule for rule in reversed(schema.root['allOf'])}
+    rules |= {name: part for name, part in schema.parts.items() if 'verb' in part['properties']}
+    page = REQUESTS + '\n' + ', '.join(f'[{verb}](#{verb})' for verb in sorted(rules)) + '\n\n## Request types\n'
+    for verb, rule in sorted(rules.items()):
+        page += f'\n### {verb}\n\n{rule["description"]}\n'
+        answer = table('In the answer | Contents', rule.get('x-answer', {}).items())
+        if 'then' not in rule:
+            page += table(KEYS, schema.rows(rule)) + answer
+            continue
+        then, example = rule['then'], examples[verb, rule['x-example']]
+        keys = [key for key in schema.words(then['propertyNames']) if key not in common]
+        page += f'\n[Keys](#keys): {codes(keys, then.get("required", ()))}.\n'
+        if 'input' in then.get('properties', {}):
+            page += f'Input: {schema.type_of(then["properties"]["input"])}.\n'
+        page += answer + json_block(example['request']) + json_block(example['expect'])
+    page += f'\n## Keys\n\nEvery type that reads no files accepts {codes(common)}.\n'
+    page += table(KEYS, schema.rows(schema.root)) + '\n## Inputs\n'
+    for name, part in schema.parts.items():
+        if 'verb' not in part['properties']:
+            page += f'\n### {name} input\n\n{part["description"]}\n' + table(KEYS, schema.rows(part))
+    return page + schema.values(page)
+
+
+def list_choices(field: Any) -> list[str]:
+    return [choice['enum'][0] for choice in field.get('items', field).get('oneOf', [])]
+
+
+def describe_field(name: str, field: Any) -> Row:
+    choices = list_choices(field)
+    values = codes(choices) if len(choices) <= MAX_CHOICES else codes(choices[:3]) + ' and others'
+    values = values or field.get('format') or field.get('items', field)['type']
+    return (f'`{name}`', 'list: ' * ('items' in field) + values,
+            '<br>'.join(field[key] for key in ('title', 'description') if key in field))
+
+
+def event_tables(record: safeguard.AreaRecord, listed: dict[str, Any]) -> str:
+    """The record's events and their fields, apart from those that are already listed."""
+    events: list[Row] = []
+    fields: list[Row] = []
+    for event in record.list_event_types():
+        form = record.describe(event)
+        if listed.get(event) != form:
+            listed.setdefault(event, form)
+            own = {name: field for name, field in form['properties'].items() if name != 'at'}
+            events.append((f'`{event}`', form['title'], codes(own, form['required'])))
+            fields += map(describe_field, own, own.values())
+    return table('Event | Meaning | Fields', events) + table('Field | Values | Question', sorted(fields))
+
+
+def write_events() -> str:
+    area, page = safeguard.Area.open('england', now='2026-12-01T12:00'), EVENTS
+    for kind in read('src/door/safeguard-request.schema.json')['properties']['kind']['examples']:
+        listed: dict[str, Any] = {}
+        page += f'\n## {kind}\n' + event_tables(area.create(kind), listed)
+        for choice in list_choices(listed['opened']['properties'][OPENED_WITH[kind]]) if kind in OPENED_WITH else []:
+            record = area.create(kind)
+            record.add('opened', {OPENED_WITH[kind]: choice})
+            page += f'\n### {kind}: {choice}\n' + event_tables(record, dict(listed))
+    return page
+
+
+def main() -> None:
+    for name, write in ('events', write_events), ('requests', write_requests), ('pack-keys', write_pack_keys):
+        path, text = ROOT / 'doc' / 'reference' / f'{name}.md', f'{write()}\n{NOTICE}\n'
+        if '--check' not in sys.argv:
+            path.write_text(text, encoding='utf-8')
+        elif path.read_text(encoding='utf-8') != text:
+            sys.exit(f'{path} is out of date. Run: ./run reference')
+    words = sum(len(path.read_text(encoding='utf-8').split()) for path in (ROOT / 'doc').glob('*.md'))
+    print(f'The hand-written pages have {words:,} words, including their examples.')
+
+
+if __name__ == '__main__':
+    main()
