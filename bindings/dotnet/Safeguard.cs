@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: LGPL-2.1-or-later
-// libsafeguard for .NET: add this one file to your project. It needs only the C library and either
+// The JSON interface for .NET, which Area.cs uses. It needs only the C library and either
 // .NET Framework 4, .NET 6 or later, or Mono. See doc/dotnet.md to get started.
 using System;
 using System.Collections.Generic;
@@ -21,7 +21,10 @@ namespace Safeguard
 
         /// <summary>The location of the error in the request, such as "input.present[0]", or null if it has
         /// none.</summary>
-        public string Path { get; private set; }
+        public string Path { get; internal set; }
+
+        /// <summary>Urgent advice if the request reported immediate danger, and otherwise null. Show it first.</summary>
+        public string Danger { get; internal set; }
 
         /// <summary>The full error as JSON, including any suggested fix as "remedy".</summary>
         public string Json { get; private set; }
@@ -61,6 +64,13 @@ namespace Safeguard
         internal sealed class Refused
         {
             [DataMember(Name = "error")] internal Refusal Error = null;
+            [DataMember(Name = "danger")] internal Advice Danger = null;
+        }
+
+        [DataContract]
+        internal sealed class Advice
+        {
+            [DataMember(Name = "says")] internal string Says = null;
         }
     }
 
@@ -187,6 +197,9 @@ namespace Safeguard
         /// <summary>"now", "today", "by", "next" or "unknown".</summary>
         [DataMember(Name = "urgency")] public string Urgency { get; private set; }
 
+        /// <summary>Whether the answer depends on facts that nobody has confirmed.</summary>
+        [DataMember(Name = "provisional")] public bool Provisional { get; private set; }
+
         /// <summary>A short form of the headline, for use in lists.</summary>
         [DataMember(Name = "short")] public string Short { get; private set; }
         [DataMember(Name = "headline")] public string Headline { get; private set; }
@@ -309,6 +322,15 @@ namespace Safeguard
         public string Answer(string request)
         {
             return Take(Native.Answer(handle.Number, Utf8.Bytes(request)));
+        }
+
+        // The record is sent as a file, so it can be of any length.
+        internal string AnswerWithRecord(string request, string record)
+        {
+            byte[] data = Utf8.Bytes(record);
+
+            Array.Resize(ref data, data.Length - 1);
+            return AskOfFiles(request, new List<CaseFile> { new CaseFile("record", data) }, CancellationToken.None);
         }
 
         private static string Take(IntPtr answered)
@@ -456,7 +478,7 @@ namespace Safeguard
         }
 
         // A time without a zone is one of England, wherever the server stands.
-        private static string Moment(DateTime time)
+        internal static string Moment(DateTime time)
         {
             if (time.TimeOfDay == TimeSpan.Zero)
                 return Day(time);
@@ -473,22 +495,24 @@ namespace Safeguard
 
         private static SafeguardException Failed(string json)
         {
-            return new SafeguardException(Read<SafeguardException.Refused>(json).Error, json);
+            var answer = Read<SafeguardException.Refused>(json);
+
+            return new SafeguardException(answer.Error, json) { Danger = answer.Danger == null ? null : answer.Danger.Says };
         }
 
-        private static SafeguardException Refuse(string code, string message)
+        internal static SafeguardException Refuse(string code, string message)
         {
             return Failed("{\"error\": {\"code\": \"" + code + "\", \"severity\": \"error\", \"message\": \""
                           + message + "\"}}");
         }
 
-        private static T Read<T>(string json)
+        internal static T Read<T>(string json)
         {
             using (var stream = new MemoryStream(Encoding.UTF8.GetBytes(json)))
                 return (T)new DataContractJsonSerializer(typeof(T)).ReadObject(stream);
         }
 
-        private static string Write<T>(T value)
+        internal static string Write<T>(T value)
         {
             using (var stream = new MemoryStream())
             {

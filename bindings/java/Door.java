@@ -28,11 +28,27 @@ public final class Door implements AutoCloseable {
         private static final long serialVersionUID = 1;
         private final String code;
         private final String json;
+        String path;
+        String danger;
 
         private SafeguardException(String code, String message, String json) {
             super(message);
             this.code = code;
             this.json = json;
+            String[] parts = json.split("\"danger\"\\s*:\\s*\\{", 2);
+
+            path = findText(parts[0], "path");
+            danger = parts.length > 1 ? findText(parts[1], "says") : null;
+        }
+
+        /** Returns urgent advice if the request reported immediate danger, and otherwise null. Show it first. */
+        public String danger() {
+            return danger;
+        }
+
+        /** Returns the field or other place in the request that has the error, or null. */
+        public String path() {
+            return path;
         }
 
         /** Returns the error code, such as "unknown-fact". The manual's error index lists the codes. */
@@ -71,6 +87,9 @@ public final class Door implements AutoCloseable {
         Pointer safeguard_plain_caseload(long door, byte[] request, Pointer data, long[] sizes, int files, Watch watch,
             Pointer user);
 
+        Pointer safeguard_plain_answer_files(long door, byte[] request, byte[] data, long[] sizes, int files, Watch watch,
+            Pointer user);
+
         void safeguard_plain_free(Pointer answer);
 
         Pointer safeguard_plain_last_error();
@@ -84,7 +103,6 @@ public final class Door implements AutoCloseable {
     // An error begins with these members, and no other answer does.
     private static final Pattern ERROR = Pattern.compile("\\{\\s*\"error\"\\s*:\\s*\\{\\s*\"code\"\\s*:\\s*\"([a-z0-9-]+)\""
         + ".*?\"message\"\\s*:\\s*\"((?:[^\"\\\\]++|\\\\.)*+)\"", Pattern.DOTALL);
-    private static final Pattern REMEDY = Pattern.compile("\"remedy\"\\s*:\\s*\"((?:[^\"\\\\]++|\\\\.)*+)\"");
 
     private final long number;
 
@@ -138,6 +156,13 @@ public final class Door implements AutoCloseable {
         }
     }
 
+    // The record is sent as a file, so it can be of any length.
+    String answerWithRecord(String request, String record) {
+        byte[] data = bytes(record);
+
+        return take(PLAIN.safeguard_plain_answer_files(number, bytes(request), data, new long[] {data.length - 1}, 1, null, null));
+    }
+
     private static String take(Pointer answer) {
         if (answer == null)
             return check(text(PLAIN.safeguard_plain_last_error()));
@@ -167,10 +192,16 @@ public final class Door implements AutoCloseable {
 
         if (!error.lookingAt())
             return answer;
-        Matcher remedy = REMEDY.matcher(answer);
-        String fix = remedy.find() ? ". " + unescape(remedy.group(1)) : "";
+        String remedy = findText(answer, "remedy");
+        String fix = remedy != null ? ". " + remedy : "";
 
         throw new SafeguardException(error.group(1), unescape(error.group(2)) + fix, answer);
+    }
+
+    private static String findText(String json, String name) {
+        Matcher member = Pattern.compile("\"" + name + "\"\\s*:\\s*\"((?:[^\"\\\\]++|\\\\.)*+)\"").matcher(json);
+
+        return member.find() ? unescape(member.group(1)) : null;
     }
 
     // Java's properties escape as JSON does.
@@ -204,7 +235,7 @@ public final class Door implements AutoCloseable {
         }
     }
 
-    private static SafeguardException refusal(String code, String message) {
+    static SafeguardException refusal(String code, String message) {
         return new SafeguardException(code, message, "{\"error\": {\"code\": \"" + code + "\", \"severity\": \"error\", "
             + "\"message\": \"" + message + "\"}}");
     }

@@ -40,6 +40,57 @@ static class Misuse
                + ", \"proportions\": {\"health\": 1}}}";
     }
 
+    static void CheckArea()
+    {
+        var area = Safeguard.Area.Open("Rutland", now: new DateTimeOffset(2026, 9, 7, 12, 0, 0, TimeSpan.Zero));
+        var record = area.Create("concern");
+        var cycle = new object[1];
+
+        cycle[0] = cycle;
+        Refused("wrong-type", () => Safeguard.Area.Open(null));
+        Refused("unknown-kind", () => area.Create("party"));
+        Refused("wrong-type", () => area.Load(null));
+        Refused("malformed-text", () => area.Load("{"));
+        Refused("wrong-type", () => record.Add("note", "text"));
+        Refused("wrong-type", () => record.Correct(null, "Typo", null));
+        Refused("wrong-type", () => record.Evaluate(new object()));
+        foreach (object age in new object[] { double.NaN, cycle, new object(), "old" })
+            try
+            {
+                record.Add("facts", new { age, immediate_danger = true });
+            }
+            catch (Safeguard.SafeguardException error)
+            {
+                Expect("the field", error.Path, "age");
+                Expect("the danger", error.Danger.Contains("999"), true);
+            }
+        Expect("rejected events", record.Revision, 0);
+
+        string id = record.Add("referral-received", new { at = new DateTime(2026, 9, 4), x_n = 9007199254740993, x_text = "é/😀" });
+        var before = record.Evaluate();
+
+        Expect("exact values", record.ToJson().Contains("9007199254740993") && record.ToJson().Contains("é/😀"), true);
+        // The library keeps fewer records than this.
+        for (int i = 0; i < 100; i++)
+            area.Create("concern").Add("contact-received");
+        record.Correct(id, "Typo", new { at = new DateTime(2026, 9, 7) });
+        var after = area.Load(record.ToJson()).Evaluate();
+
+        Expect("the step", after.Summary.Steps[0].ChecklistId, "referral-decision");
+        Expect("one working day", after.Checklist.First(item => item.Id == "referral-decision").Due, new DateTime(2026, 9, 8));
+        Expect("the status", after.Status, "open");
+        Expect("an earlier result", after.ToBriefJson(before.ToBriefJson()).Contains("\"moved\""), true);
+        Expect("a Word file", Encoding.ASCII.GetString(record.Document("referral"), 0, 2), "PK");
+        System.Threading.Tasks.Parallel.For(0, 40, i => record.Add("contact-received"));
+        Expect("events from threads", area.Load(record.ToJson()).Revision, 42);
+        record.Add("note", new { text = "Line one\r\n\u0001<two>" });
+        Expect("the chronology", record.Evaluate().GetTables()[0].Rows[0]["type"], "referral-received");
+        var step = after.Checklist.First(item => item.Act == "step-done");
+
+        id = record.Add(step.Act, step.Fields);
+        Expect("a completed step", record.Evaluate().Checklist.First(item => item.Id == step.Id).EndedBy, id);
+    }
+
     static int Main()
     {
         var door = new Safeguard.Door();
@@ -122,6 +173,7 @@ static class Misuse
         threads.ForEach(thread => thread.Start());
         threads.ForEach(thread => thread.Join());
 
+        CheckArea();
         door.Dispose();
         door.Dispose();
         Refused("wrong-value", () => door.Answer("{}"));

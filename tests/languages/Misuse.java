@@ -3,6 +3,17 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Paths;
+import java.time.Clock;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.ZoneId;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.stream.IntStream;
+import safeguard.Area;
+import safeguard.AreaRecord;
+import safeguard.AreaResult;
 import safeguard.Door;
 
 /** What is given wrongly is an exception with its code. */
@@ -29,6 +40,50 @@ final class Misuse {
     private static String shares(Object pence) {
         return "{\"safeguard-request\": 1, \"verb\": \"fund-shares\", \"input\": {\"pence\": " + pence
             + ", \"proportions\": {\"health\": 1}}}";
+    }
+
+    private static void checkArea(Door door) {
+        ZoneId london = ZoneId.of("Europe/London");
+        Area area = Area.open("Rutland", door, Clock.fixed(Instant.parse("2026-09-07T12:00:00.123456789Z"), london));
+        AreaRecord record = area.create("concern");
+        Map<String, Object> fields = new HashMap<>();
+
+        refused("wrong-type", () -> Area.open(null));
+        refused("unknown-kind", () -> area.create("party"));
+        refused("wrong-type", () -> area.load(null));
+        refused("malformed-text", () -> area.load("{"));
+        refused("wrong-type", () -> record.correct(null, "Typo", null));
+        fields.put("immediate-danger", true);
+        for (Object age : new Object[] {Double.NaN, fields, new Object(), "old"})
+            try {
+                fields.put("age", age);
+                record.add("facts", fields);
+            } catch (Door.SafeguardException error) {
+                expect("the field", error.path(), "age");
+                expect("the danger", error.danger().contains("999"), true);
+            }
+        expect("rejected events", record.revision(), 0);
+
+        fields.clear();
+        fields.put("at", LocalDate.of(2026, 9, 4).atTime(10, 0).atZone(london));
+        fields.put("x-values", new Object[] {9007199254740993L, "é/😀"});
+        String id = record.add("referral-received", fields);
+        AreaResult before = record.evaluate();
+
+        expect("exact values", record.toJson().contains("[9007199254740993,\"é/😀\"]"), true);
+        // The library keeps fewer records than this.
+        for (int i = 0; i < 100; i++)
+            area.create("concern").add("contact-received");
+        record.correct(id, "Typo", Collections.singletonMap("at", LocalDate.of(2026, 9, 7)));
+        AreaResult after = area.load(record.toJson()).evaluate();
+
+        expect("the step", after.summary().steps().get(0).checklistId(), "referral-decision");
+        expect("one working day", after.summary().steps().get(0).due(), LocalDate.of(2026, 9, 8));
+        expect("the status", after.status(), "open");
+        expect("an earlier result", after.toBriefJson(before.toBriefJson(null)).contains("\"moved\""), true);
+        expect("a Word file", new String(record.document("referral", "docx", null), 0, 2, StandardCharsets.UTF_8), "PK");
+        IntStream.range(0, 40).parallel().forEach(i -> record.add("contact-received"));
+        expect("events from threads", area.load(record.toJson()).revision(), 42);
     }
 
     public static void main(String[] arguments) throws IOException {
@@ -63,6 +118,7 @@ final class Misuse {
         refused("unknown-verb", () -> door.caseload(shares(1), list));
         refused("stopped", () -> door.caseload(asked, () -> true, census));
 
+        checkArea(door);
         door.close();
         door.close();
         refused("wrong-value", () -> door.answer("{}"));

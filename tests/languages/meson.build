@@ -17,6 +17,7 @@ language_pages = []
 # What only ./run test-all installs the tools for.
 extended_doors = []
 extended_pages = []
+extended_records = []
 
 test('python', python, args: files('test_python.py'), depends: libsafeguard, env: language_env, suite: 'languages',
   timeout: 120)
@@ -39,10 +40,9 @@ mono = find_program('mono', required: false)
 has_dotnet = mcs.found() and mono.found()
 languages_tested += {'.NET': has_dotnet}
 if has_dotnet
-  dotnet_door = files('..' / '..' / 'bindings' / 'dotnet' / 'Safeguard.cs')
-  foreach name : ['Serve', 'Misuse']
+  foreach name : ['Serve', 'Misuse', 'Records']
     program = custom_target('dotnet-' + name,
-      input: [dotnet_door, name + '.cs'],
+      input: [dotnet_sources, name + '.cs'],
       output: name + '.exe',
       command: [mcs, '-langversion:7', '-warnaserror', '-warn:4', '-out:@OUTPUT@',
         '-r:System.Runtime.Serialization', '@INPUT@'],
@@ -52,28 +52,30 @@ if has_dotnet
   endforeach
   test('dotnet', mono, args: dotnet_misuse, env: language_env, suite: ['languages', 'extended'], timeout: 120)
   extended_pages += 'dotnet.md'
+  extended_records += '".NET": ["@0@", "@1@"]'.format(mono.full_path(), dotnet_records.full_path())
   extended_doors += '"dotnet": ["' + mono.full_path() + '", "' + dotnet_serve.full_path() + '"]'
 endif
 
 javac = find_program('javac', required: false)
 java = find_program('java', required: false)
 jna = '/usr/share/java/jna.jar'
-has_java = javac.found() and java.found() and fs.exists(jna)
+gson = '/usr/share/java/gson.jar'
+jars = jna + ':' + gson
+has_java = javac.found() and java.found() and fs.exists(jna) and fs.exists(gson)
 languages_tested += {'Java': has_java}
 if has_java
   java_classes = custom_target('java',
-    input: [files('..' / '..' / 'bindings' / 'java' / 'Door.java'), 'Serve.java', 'Misuse.java'],
-    output: ['Serve.class', 'Misuse.class'],
-    command: [javac, '-encoding', 'UTF-8', '--release', '8', '-Xlint:all,-options', '-Werror', '-cp', jna, '-d', '@OUTDIR@', '@INPUT@'],
+    input: [java_sources, 'Serve.java', 'Misuse.java', 'Records.java'],
+    output: ['Serve.class', 'Misuse.class', 'Records.class'],
+    command: [javac, '-encoding', 'UTF-8', '--release', '8', '-Xlint:all,-options', '-Werror', '-cp', jars, '-d', '@OUTDIR@', '@INPUT@'],
     build_by_default: true)
   language_programs += java_classes
-  class_path = meson.current_build_dir() + ':' + jna
+  class_path = meson.current_build_dir() + ':' + jars
   test('java', java, args: ['-cp', class_path, 'Misuse'], depends: java_classes, env: language_env,
     suite: ['languages', 'extended'], timeout: 120)
   extended_doors += '"java": ["@0@", "-cp", "@1@", "Serve"]'.format(java.full_path(), class_path)
-  if fs.exists('/usr/share/java/gson.jar')
-    extended_pages += 'java.md'
-  endif
+  extended_records += '"Java": ["@0@", "-cp", "@1@", "Records"]'.format(java.full_path(), class_path)
+  extended_pages += 'java.md'
 endif
 
 languages_tested += {'Node.js': has_node}
@@ -135,6 +137,12 @@ records_env.set('SAFEGUARD_PLAIN', language_plain.full_path())
 records_env.set('SAFEGUARD_DOORS', '{}')
 test('languages-records', python, args: files('test_records.py'), depends: language_programs + records_needs,
   env: records_env, suite: ['languages', 'conformance'], timeout: 120)
+if extended_records.length() > 0
+  extended_env = records_env
+  extended_env.set('SAFEGUARD_RECORDS', '{' + ', '.join(extended_records) + '}')
+  test('languages-records-extended', python, args: files('test_records_extended.py'), depends: language_programs,
+    env: extended_env, suite: ['languages', 'conformance', 'extended'], timeout: 120)
+endif
 
 test('languages-processes', python, args: files('test_processes.py'), depends: libsafeguard, env: language_env,
   suite: 'languages', timeout: 120)
