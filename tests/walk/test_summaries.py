@@ -131,6 +131,12 @@ class Summaries(unittest.TestCase):
         summary = make('concern', yes('additional-need'), REFERRAL, 'case-closed', 'contact-received').result.summary
         self.assertEqual((summary.row_names, summary.family), ([], None))
 
+    def test_a_pack_words_a_handover_but_cannot_switch_it_off(self):
+        rules = 'record-steps: {concern: {moved-in-with-a-plan: {headline: "Call them {when}"}}}'
+        self.assertEqual(summarise_with(rules, 'concern', 'transferred-in').headline, 'Call them today')
+        rules = 'record-steps: {concern: {handover-in: {rule: {starts: []}}}}'
+        self.assertEqual(summarise_with(rules, 'concern', 'transferred-in').steps[0].checklist_id, 'handover-in@w1')
+
     def test_a_pack_words_the_headline_for_a_referral(self):
         rules = 'record-steps: {concern: {referral-received: {headline: Refer, headline-now: Refer}}}'
         done = ('step-done', {'step': 'get-medical-help@w1'})
