@@ -55,10 +55,18 @@ namespace Safeguard
             return new AreaRecord(this, Ask("open", Now(), Required("json", json)));
         }
 
-        internal static string Required(string name, string value)
+        /// <summary>Returns a copy of another council's concern, transferred to this one.</summary>
+        public AreaRecord Transfer(AreaRecord record, object fields = null)
+        {
+            string input = ",\"input\":" + Required("record", record).ToJson();
+
+            return new AreaRecord(this, Ask("transfer", Now() + Members.Write("fields", fields) + input, null));
+        }
+
+        internal static T Required<T>(string name, T value)
         {
             if (value == null)
-                throw Door.Refuse("wrong-type", name + " must be a string, not null");
+                throw Door.Refuse("wrong-type", name + " must not be null");
             return value;
         }
 

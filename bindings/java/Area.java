@@ -67,6 +67,13 @@ public final class Area {
         return new AreaRecord(this, ask("open", required("json", json), members("now", now())));
     }
 
+    /** Returns a copy of another council's concern, transferred to this one. {@code fields} may be null. */
+    public AreaRecord transfer(AreaRecord record, Map<String, ?> fields) {
+        JsonElement input = JsonParser.parseString(required("record", record).toJson());
+
+        return new AreaRecord(this, ask("transfer", null, members("now", now(), "fields", fields, "input", input)));
+    }
+
     private static synchronized Door defaultDoor() {
         if (defaultDoor == null)
             defaultDoor = new Door();

@@ -18,6 +18,7 @@ static class Records
         switch (step["do"].InnerText)
         {
         case "reload":
+        case "transfer":
             return record.ToJson();
         case "evaluate":
             return record.Evaluate(Read(step["at"]), Read(step["known"])).Json;
@@ -57,7 +58,11 @@ static class Records
                 try
                 {
                     if (step["now"] != null)
-                        record = Area.Open(area, door, Read(step["now"])).Load(record.ToJson());
+                    {
+                        var later = Area.Open(step["area"]?.InnerText ?? area, door, Read(step["now"]));
+
+                        record = step["do"].InnerText == "transfer" ? later.Transfer(record) : later.Load(record.ToJson());
+                    }
                     Console.WriteLine(Run(record, step));
                 }
                 catch (SafeguardException error)

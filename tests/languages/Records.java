@@ -40,7 +40,8 @@ final class Records {
     }
 
     private static Area open(JsonObject script, Door door, JsonObject step) {
-        return Area.open(text(script, "area"), door, Clock.fixed(Instant.from(time(step, "now")), ZoneOffset.UTC));
+        return Area.open(text(step.has("area") ? step : script, "area"), door,
+            Clock.fixed(Instant.from(time(step, "now")), ZoneOffset.UTC));
     }
 
     private static String run(AreaRecord record, JsonObject step) {
@@ -50,6 +51,7 @@ final class Records {
             step.getAsJsonObject("fields").entrySet().forEach(field -> fields.put(field.getKey(), field.getValue()));
         switch (text(step, "do")) {
         case "reload":
+        case "transfer":
             return record.toJson();
         case "evaluate":
             return record.evaluate(time(step, "at"), time(step, "known")).toJson();
@@ -83,7 +85,9 @@ final class Records {
 
             for (JsonElement step : script.getAsJsonArray("steps"))
                 try {
-                    if (step.getAsJsonObject().has("now"))
+                    if (text(step.getAsJsonObject(), "do").equals("transfer"))
+                        record = open(script, door, step.getAsJsonObject()).transfer(record, null);
+                    else if (step.getAsJsonObject().has("now"))
                         record = open(script, door, step.getAsJsonObject()).load(record.toJson());
                     out.println(run(record, step.getAsJsonObject()));
                 } catch (Door.SafeguardException error) {
