@@ -146,6 +146,8 @@ endif
 
 test('languages-processes', python, args: files('test_processes.py'), depends: libsafeguard, env: language_env,
   suite: 'languages', timeout: 120)
+test('reference-pages', python, args: [files('../../doc/reference.py'), '--check'], depends: libsafeguard,
+  env: language_env, suite: 'languages', timeout: 120)
 test('event-types', python, args: files('test_event_types.py'), depends: libsafeguard, env: language_env,
   suite: 'languages', timeout: 120)
 input_env = records_env
