@@ -17,9 +17,11 @@ FLOORS = {
     'base': 1, 'pack': 2, 'sheet': 2, 'output': 2, 'disclosure': 2, 'record': 2, 'words': 2,
     'calendar': 3, 'condition': 3, 'wording': 3, 'ruling': 4, 'procedure': 4,
     'thresholds': 5, 'governance': 5, 'reviews': 5, 'escalation': 5, 'funding': 5, 'journey': 5,
-    'policy': 6, 'authoring': 6, 'search': 6, 'notes': 6, 'diary': 6, 'caseload': 6, 'office': 6, 'year': 6,
-    'arrangements': 6,
-    'area': 6, 'kinds': 6, 'documents': 6, 'report': 6, 'picture': 6, 'door': 6, 'cli': 7,
+    'policy': 6, 'search': 6, 'notes': 6, 'diary': 6, 'arrangements': 6, 'area': 6, 'kinds': 6, 'documents': 6,
+    'picture': 6,
+    # These are in src/tools. Everything below them is the core.
+    'authoring': 7, 'caseload': 7, 'office': 7, 'year': 7, 'report': 7,
+    'door': 8, 'cli': 9,
 }
 MISSION = {'thresholds', 'governance', 'reviews', 'escalation', 'funding', 'journey'}
 # The command reaches these through a request, as every other program does.
@@ -29,7 +31,7 @@ OPEN_TO_THE_COMMAND = 'safeguard-relative-date-private.h'
 # The kinds of record depend on area, which may reach them only through their table.
 TABLE_OF_KINDS = 'safeguard_kind_find'
 _INCLUDE = re.compile(r'^\s*#\s*include\s+["<]([^">]+)[">]', re.M)
-_MEMBER = re.compile(r'^(?:.*/)?(?P<room>[a-z]+)(?:_[a-z]+)?_safeguard-[\w-]+\.c\.o:')
+_MEMBER = re.compile(r'^(?:.*/)?(?:tools_)?(?P<room>[a-z]+)(?:_[a-z]+)?_safeguard-[\w-]+\.c\.o:')
 
 
 def forbidden(user, used):
@@ -83,6 +85,8 @@ def judge(edges):
 
 def room_of(path, source):
     parts = path.relative_to(source).parts
+    if parts[0] == 'tools':
+        parts = parts[1:]
     return parts[0] if len(parts) > 1 else None
 
 

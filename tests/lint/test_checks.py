@@ -66,6 +66,14 @@ class Floors(unittest.TestCase):
                             'base/safeguard-b.c': '#include <safeguard/safeguard-r.h>\n'})
         self.assertIn('higher floor', list(check_floors.judge(edges))[0])
 
+    def test_the_core_cannot_use_a_tool(self):
+        for user, wrong in (('kinds/fund', True), ('picture', True), ('tools/report', False), ('door', False)):
+            includes = self.edges({'tools/year/safeguard-a-private.h': '',
+                                   f'{user}/safeguard-b.c': '#include "safeguard-a-private.h"\n'})
+            calls = check_floors.call_edges('tools_year_safeguard-a.c.o:\n0 T safeguard_a\n'
+                                            f'{user.replace("/", "_")}_safeguard-b.c.o:\n U safeguard_a\n')
+            self.assertEqual(len(list(check_floors.judge([*includes, *calls]))), 2 * wrong, user)
+
     def test_a_circle_on_one_floor(self):
         edges = [('pack', 'record', 'a'), ('record', 'pack', 'b')]
         self.assertEqual(list(check_floors.judge(edges)),

@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
-# What somebody is asked who has a document and wants its pack; src/authoring/safeguard-interview.c reads it.
+# What somebody is asked who has a document and wants its pack; safeguard-interview.c reads it.
 #   repeats  a screen comes as often as that answer says; N in its id, its keys and its words is the number
 #   only     the question is for the first, a later or the last of them
 #   when     it is asked if each of those answers has that value or is of that sort; `given`: has any

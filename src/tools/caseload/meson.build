@@ -63,4 +63,5 @@ safeguard_sources += files(
   'safeguard-deadline.c',
   'safeguard-measure.c',
   'safeguard-published.c',
+  'safeguard-picture-caseload.c',
 )
