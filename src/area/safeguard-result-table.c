@@ -8,9 +8,6 @@
 #include "safeguard-list-private.h"
 #include "safeguard-summary-private.h"
 
-/* In this file the name means a table of results, and not a decision table. */
-#undef SafeguardTable
-
 /**
  * safeguard_result_find_table:
  * @self: a result

@@ -16,4 +16,4 @@ guint *safeguard_terms_list_alike (const SafeguardPartition *partition,
                                    gint64 *budget);
 /* For each fact the first that could change places with it in the whole table, as long as both may
  * still be what @domains says; itself if none before it could. (transfer full) */
-guint *safeguard_table_list_alike (const SafeguardTable *table, const guint64 *domains);
+guint *safeguard_table_list_alike (const SafeguardDecisionTable *table, const guint64 *domains);

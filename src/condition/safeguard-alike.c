@@ -99,7 +99,7 @@ safeguard_terms_list_alike (const SafeguardPartition *partition,
 
 /* For each fact a number, which it shares with those at the same places of all rows. */
 static guint *
-list_classes (const SafeguardTable *table)
+list_classes (const SafeguardDecisionTable *table)
 {
   g_autoptr (GPtrArray) terms = g_ptr_array_new ();
   gint64 budget = 0; /* as much as it takes, which is once the size of the table */
@@ -142,7 +142,7 @@ compare_places_and_facts (gconstpointer a, gconstpointer b)
 
 /* For each fact the first with the same places and values. */
 static guint *
-list_first_alike (const SafeguardTable *table)
+list_first_alike (const SafeguardDecisionTable *table)
 {
   const SafeguardPartition *partition = table->partition;
   g_autofree guint *classes = list_classes (table);
@@ -163,14 +163,14 @@ list_first_alike (const SafeguardTable *table)
 }
 
 guint *
-safeguard_table_list_alike (const SafeguardTable *table, const guint64 *domains)
+safeguard_table_list_alike (const SafeguardDecisionTable *table, const guint64 *domains)
 {
   guint n_facts = table->partition->n_facts;
   guint *alike = g_new (guint, 2 * (gsize)n_facts + 1);
   /* Of facts that stand alike, the next that may be something else than all before it; or none: 0,
    * since it is a later one. */
   guint *next = alike + n_facts;
-  gsize *kept = &((SafeguardTable *)table)->alike;
+  gsize *kept = &((SafeguardDecisionTable *)table)->alike;
 
   if (g_once_init_enter (kept))
     g_once_init_leave (kept, (gsize)list_first_alike (table));

@@ -57,16 +57,16 @@ void safeguard_regions_free (SafeguardRegions *self);
 G_DEFINE_AUTOPTR_CLEANUP_FUNC (SafeguardRegions, safeguard_regions_free)
 
 /* The cases for which no row can fire. Empty and complete: the table is never silent. */
-SafeguardRegions *safeguard_table_find_silent (const SafeguardTable *self);
+SafeguardRegions *safeguard_table_find_silent (const SafeguardDecisionTable *self);
 /* Positions of rows whose condition no case meets. (transfer full): GArray of guint. */
-GArray *safeguard_table_find_impossible (const SafeguardTable *self);
+GArray *safeguard_table_find_impossible (const SafeguardDecisionTable *self);
 
 /* How much work the checks of one table may take together. What is asked after it is spent is
  * answered as if nothing was to be complained of, and @budget, no longer above 0, says so. */
 #define SAFEGUARD_CHECK_BUDGET 200000000
 
 /* Positions of rows that never prevail, since rows that outrank them fire whenever they do. */
-GArray *safeguard_table_find_shadowed (const SafeguardTable *self, gint64 *budget);
+GArray *safeguard_table_find_shadowed (const SafeguardDecisionTable *self, gint64 *budget);
 
 typedef struct
 {
@@ -76,22 +76,26 @@ typedef struct
 } SafeguardOverlap;
 
 /* Where only one row may fire: the pairs that can fire together. (element-type SafeguardOverlap) */
-GPtrArray *safeguard_table_find_overlaps (const SafeguardTable *self, gint64 *budget);
+GPtrArray *safeguard_table_find_overlaps (const SafeguardDecisionTable *self, gint64 *budget);
 void safeguard_overlap_free (SafeguardOverlap *self);
 
 /* The cases that two tables over the same vocabulary decide differently: another outcome or another
  * rank. NULL with an error if a condition is too large in the cells of both. */
-SafeguardRegions *
-safeguard_table_find_difference (const SafeguardTable *a, const SafeguardTable *b, GError **error);
+SafeguardRegions *safeguard_table_find_difference (const SafeguardDecisionTable *a,
+                                                   const SafeguardDecisionTable *b,
+                                                   GError **error);
 
 /* Whether some of the rows at @among, a flag a row, fire wherever the row may. */
-gboolean safeguard_table_is_covered (const SafeguardTable *self,
+gboolean safeguard_table_is_covered (const SafeguardDecisionTable *self,
                                      guint row,
                                      const gboolean *among,
                                      gint64 *budget);
 /* The same of wherever both @row and @other may, which may be nowhere. */
-gboolean safeguard_table_are_both_covered (
-    const SafeguardTable *self, guint row, guint other, const gboolean *among, gint64 *budget);
+gboolean safeguard_table_are_both_covered (const SafeguardDecisionTable *self,
+                                           guint row,
+                                           guint other,
+                                           const gboolean *among,
+                                           gint64 *budget);
 
 /* Where a table stands in the packs. */
 typedef struct
@@ -106,6 +110,6 @@ typedef struct
 /* Rows that no facts meet, that contradict another, or that never make a difference; combinations
  * about which neither a row nor a declared gap says anything. The index of each row is that of its
  * rule in the section. */
-void safeguard_table_check (const SafeguardTable *self,
+void safeguard_table_check (const SafeguardDecisionTable *self,
                             const SafeguardTableCheck *about,
                             SafeguardIssueLog *log);

@@ -4,6 +4,7 @@
 #include "safeguard-counted-private.h"
 #include "safeguard-regions-private.h"
 #include "safeguard-table-inside-private.h"
+#include "safeguard-table-names-private.h"
 
 void
 safeguard_region_free (SafeguardRegion *self)

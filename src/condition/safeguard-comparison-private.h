@@ -13,7 +13,7 @@ typedef const char *(*SafeguardFactNameFunc) (gconstpointer rules, const char *i
 
 typedef struct
 {
-  const SafeguardTable *table; /* NULL: a policy without rows, which decides nothing */
+  const SafeguardDecisionTable *table; /* NULL: a policy without rows, which decides nothing */
   SafeguardRowAnswerFunc answer;
   gconstpointer rules;
 } SafeguardComparedTable;

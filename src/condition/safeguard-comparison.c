@@ -4,6 +4,7 @@
 #include "safeguard-table-inside-private.h"
 
 #include <string.h>
+#include "safeguard-table-names-private.h"
 
 /* The two tables over one vocabulary, with answers for ranks, so that equal ranks are equal
  * answers. */

@@ -7,6 +7,7 @@
 #include "safeguard-table-inside-private.h"
 
 #include <string.h>
+#include "safeguard-table-names-private.h"
 
 /* Two tables over one vocabulary, their conditions brought to common cells. */
 typedef struct

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "safeguard-counted-private.h"
 #include "safeguard-table-inside-private.h"
+#include "safeguard-table-names-private.h"
 
 /* Which terms each state of each fact kills, and which wait while it is unknown, as sets of bits;
  * for flags four at a time. Evaluation is then a handful of ORs. */

@@ -37,15 +37,17 @@ typedef struct
 } SafeguardTableReadingState;
 
 /* (transfer full) (element-type SafeguardTableTrace): every row in order of precedence. */
-GPtrArray *safeguard_table_trace (const SafeguardTable *self, const SafeguardFacts *facts);
+GPtrArray *safeguard_table_trace (const SafeguardDecisionTable *self, const SafeguardFacts *facts);
 /* The rows of @rank that do not fire; @needs holds only what is not met. Empty if one fires. */
-GPtrArray *
-safeguard_table_why_not (const SafeguardTable *self, const SafeguardFacts *facts, gint32 rank);
-SafeguardTableTrace *
-safeguard_table_trace_row (const SafeguardTable *self, const SafeguardFacts *facts, guint position);
+GPtrArray *safeguard_table_why_not (const SafeguardDecisionTable *self,
+                                    const SafeguardFacts *facts,
+                                    gint32 rank);
+SafeguardTableTrace *safeguard_table_trace_row (const SafeguardDecisionTable *self,
+                                                const SafeguardFacts *facts,
+                                                guint position);
 void safeguard_table_trace_free (SafeguardTableTrace *self);
 /* Whether a row that the document leaves open is met under one of its readings. */
-gboolean safeguard_table_is_read_as_met (const SafeguardTable *self,
+gboolean safeguard_table_is_read_as_met (const SafeguardDecisionTable *self,
                                          const SafeguardFacts *facts,
                                          guint position);
 G_DEFINE_AUTOPTR_CLEANUP_FUNC (SafeguardTableTrace, safeguard_table_trace_free)
@@ -62,7 +64,8 @@ typedef struct
 /* (transfer full) (element-type SafeguardTableQuestion): those that lead highest first, then those
  * that need fewest other answers. Where every completion leads to the same rank and yet no single
  * row is yes, the facts of the rows that are open are listed: one of them settles it. */
-GPtrArray *safeguard_table_questions (const SafeguardTable *self, const SafeguardFacts *facts);
+GPtrArray *safeguard_table_questions (const SafeguardDecisionTable *self,
+                                      const SafeguardFacts *facts);
 void safeguard_table_question_free (SafeguardTableQuestion *self);
 
 typedef struct
@@ -89,7 +92,7 @@ GArray *safeguard_table_steps_new (void);
 /* The ways to make the winning rank exactly @rank, the outcome decided, with the fewest facts
  * changed to a definite value. Each way is a GArray of SafeguardTableChange in the order of the
  * facts. A way of no change at all means that the rank wins already. */
-SafeguardSmallestChanges *safeguard_table_smallest_changes (const SafeguardTable *self,
+SafeguardSmallestChanges *safeguard_table_smallest_changes (const SafeguardDecisionTable *self,
                                                             const SafeguardFacts *facts,
                                                             gint32 rank);
 void safeguard_smallest_changes_free (SafeguardSmallestChanges *self);

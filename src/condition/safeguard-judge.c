@@ -2,6 +2,7 @@
 #include "safeguard-table-inside-private.h"
 
 #include <string.h>
+#include "safeguard-table-names-private.h"
 
 /* The same evaluation as safeguard-match.c, of sets of cells: for the searches, which narrow facts
  * down step by step. */

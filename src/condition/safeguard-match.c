@@ -2,6 +2,7 @@
 #include "safeguard-table-inside-private.h"
 
 #include <string.h>
+#include "safeguard-table-names-private.h"
 
 /* The hot path. Nothing here allocates, and nothing but the match is written. */
 

@@ -7,6 +7,7 @@
 #include "safeguard-table-inside-private.h"
 
 #include <string.h>
+#include "safeguard-table-names-private.h"
 
 /* A question is a fact on which the outcome hinges in some completion of everything else: there are
  * a completion and two cells of the fact which are decided differently. */

@@ -6,6 +6,7 @@
 #include "safeguard-ways-private.h"
 
 #include <string.h>
+#include "safeguard-table-names-private.h"
 
 /* The fewest facts to change so that a rank prevails: iterative deepening over the number of
  * changes. At each step something stands in the way, and every way to remove it is tried: no row of

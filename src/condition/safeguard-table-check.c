@@ -4,6 +4,7 @@
 #include "safeguard-table-inside-private.h"
 
 #include <string.h>
+#include "safeguard-table-names-private.h"
 
 /* A table of facts has thousands of combinations; the shortest few show an author where it is
  * silent. */

@@ -109,11 +109,11 @@ struct _SafeguardDecisionTable
 };
 
 /* Counts the terms. */
-void safeguard_engine_build (SafeguardTable *table);
+void safeguard_engine_build (SafeguardDecisionTable *table);
 /* Fills in the sets of bits, unless that has been done. A table is filled when it is made, so that
  * matching allocates nothing. Only the tables of a trial, which are rarely matched, wait until
  * then. */
-void safeguard_engine_fill (const SafeguardTable *table);
+void safeguard_engine_fill (const SafeguardDecisionTable *table);
 void safeguard_engine_clear (SafeguardEngine *engine);
 
 /* The terms of every row, cut by @partition, which may be finer than the table's own. NULL with
@@ -127,27 +127,28 @@ SafeguardRowTerms *safeguard_row_terms_new (const SafeguardTableRow *rows,
 /* safeguard_table_new() with other limits than the usual. The alternatives of a condition are
  * spread out if that takes no more work than @spread, else counted; those that cannot be counted
  * are spread out as far as @work goes, of which all rows take. */
-SafeguardTable *safeguard_table_new_within (SafeguardVocabulary *vocabulary,
-                                            SafeguardPick pick,
-                                            const SafeguardTableRow *rows,
-                                            guint n_rows,
-                                            gint64 spread,
-                                            gint64 *work,
-                                            GError **error);
+SafeguardDecisionTable *safeguard_table_new_within (SafeguardVocabulary *vocabulary,
+                                                    SafeguardPick pick,
+                                                    const SafeguardTableRow *rows,
+                                                    guint n_rows,
+                                                    gint64 spread,
+                                                    gint64 *work,
+                                                    GError **error);
 void safeguard_row_terms_free (SafeguardRowTerms *terms, guint n_rows);
 gboolean safeguard_row_cut (const SafeguardTableRow *row, SafeguardPartition *partition);
 
 /* Fills in the outcome, the winner and the first rows from the three sets of rows. */
-void safeguard_table_conclude (const SafeguardTable *self, SafeguardMatch *match);
+void safeguard_table_conclude (const SafeguardDecisionTable *self, SafeguardMatch *match);
 /* As safeguard_table_match(), of the cells that each fact may be in, by @terms. */
-void safeguard_table_judge (const SafeguardTable *self,
+void safeguard_table_judge (const SafeguardDecisionTable *self,
                             const SafeguardRowTerms *terms,
                             const guint64 *domains,
                             SafeguardMatch *match);
 SafeguardRowState safeguard_row_terms_get_state (const SafeguardRowTerms *terms,
                                                  const guint64 *domains);
 /* Whether no completion of what is unknown could make the verdict another. */
-gboolean safeguard_table_is_settled (const SafeguardTable *self, const SafeguardMatch *match);
+gboolean safeguard_table_is_settled (const SafeguardDecisionTable *self,
+                                     const SafeguardMatch *match);
 
 /* What two cases must share to be decided alike. */
 typedef struct
@@ -158,12 +159,12 @@ typedef struct
   gint32 top;  /* of the first disputed row, where the outcome is disputed */
 } SafeguardVerdict;
 
-SafeguardVerdict safeguard_table_get_verdict (const SafeguardTable *self,
+SafeguardVerdict safeguard_table_get_verdict (const SafeguardDecisionTable *self,
                                               const SafeguardMatch *match);
 gboolean safeguard_verdict_equal (const SafeguardVerdict *a, const SafeguardVerdict *b);
 
 static inline SafeguardMatch *
-safeguard_table_new_match (const SafeguardTable *self)
+safeguard_table_new_match (const SafeguardDecisionTable *self)
 {
   return g_malloc0 (safeguard_table_get_match_size (self));
 }

@@ -6,17 +6,12 @@
 
 #include <safeguard/safeguard.h>
 
-/* The public SafeguardTable is a table of results. In every file that includes this header, these
- * names mean a decision table instead. Such a file uses SafeguardListing for results. */
-#define SafeguardTable SafeguardDecisionTable
-#define safeguard_table_get_n_rows safeguard_decision_table_get_n_rows
-
 /* A decision table, compiled: rows, each with a condition, and how to pick among those that fire.
  * Immutable and shared between threads; nothing is allocated while it is matched.
  *
  * Evaluation is exact and three-valued. A row is *yes* if it fires however the unknown facts turn
  * out, *no* if it cannot fire, and otherwise open. */
-typedef struct _SafeguardDecisionTable SafeguardTable;
+typedef struct _SafeguardDecisionTable SafeguardDecisionTable;
 
 typedef enum
 {
@@ -59,27 +54,27 @@ typedef struct
 
 /* Rows and their texts are copied, conditions referenced; nodes must outlive this call only. NULL
  * with SAFEGUARD_ERROR_CONDITION_TOO_LARGE at the row that is. */
-SafeguardTable *safeguard_table_new (SafeguardVocabulary *vocabulary,
-                                     SafeguardPick pick,
-                                     const SafeguardTableRow *rows,
-                                     guint n_rows,
-                                     GError **error);
+SafeguardDecisionTable *safeguard_table_new (SafeguardVocabulary *vocabulary,
+                                             SafeguardPick pick,
+                                             const SafeguardTableRow *rows,
+                                             guint n_rows,
+                                             GError **error);
 /* The same of rows in a pack: errors go to @log, and all tables that are read with it take of one
  * budget of work. */
-SafeguardTable *safeguard_table_compile (SafeguardVocabulary *vocabulary,
-                                         SafeguardPick pick,
-                                         const SafeguardTableRow *rows,
-                                         guint n_rows,
-                                         SafeguardIssueLog *log);
+SafeguardDecisionTable *safeguard_table_compile (SafeguardVocabulary *vocabulary,
+                                                 SafeguardPick pick,
+                                                 const SafeguardTableRow *rows,
+                                                 guint n_rows,
+                                                 SafeguardIssueLog *log);
 /* The table of one row whose condition is the `when` of @rule; NULL, with the complaint in @log, if
  * there is none that can be read. */
-SafeguardTable *safeguard_table_compile_when (SafeguardVocabulary *vocabulary,
-                                              const SafeguardNode *rule,
-                                              SafeguardIssueLog *log);
+SafeguardDecisionTable *safeguard_table_compile_when (SafeguardVocabulary *vocabulary,
+                                                      const SafeguardNode *rule,
+                                                      SafeguardIssueLog *log);
 /* Whether the facts meet any row for certain. */
-gboolean safeguard_table_is_met (const SafeguardTable *self, const SafeguardFacts *facts);
-void safeguard_table_free (SafeguardTable *self);
-G_DEFINE_AUTOPTR_CLEANUP_FUNC (SafeguardTable, safeguard_table_free)
+gboolean safeguard_table_is_met (const SafeguardDecisionTable *self, const SafeguardFacts *facts);
+void safeguard_table_free (SafeguardDecisionTable *self);
+G_DEFINE_AUTOPTR_CLEANUP_FUNC (SafeguardDecisionTable, safeguard_table_free)
 
 /* Reads `when`, `readings: [{id, when, cite?}]`, `gap` and `plain` of a row in a pack into @row,
  * whose id, rank and index are the caller's to fill in. FALSE, with the complaint in @log, if they
@@ -90,18 +85,19 @@ gboolean safeguard_table_row_read (SafeguardTableRow *row,
                                    SafeguardIssueLog *log);
 void safeguard_table_row_clear (SafeguardTableRow *row);
 
-SafeguardVocabulary *safeguard_table_get_vocabulary (const SafeguardTable *self);
-SafeguardPick safeguard_table_get_pick (const SafeguardTable *self);
-guint safeguard_table_get_n_rows (const SafeguardTable *self);
+SafeguardVocabulary *safeguard_table_get_vocabulary (const SafeguardDecisionTable *self);
+SafeguardPick safeguard_table_get_pick (const SafeguardDecisionTable *self);
+guint safeguard_decision_table_get_n_rows (const SafeguardDecisionTable *self);
 /* @position counts in the order of precedence: by rank, highest first, where the highest is picked,
  * else as declared. Every position below is that one. Borrowed; @node is NULL. */
-const SafeguardTableRow *safeguard_table_get_row (const SafeguardTable *self, guint position);
+const SafeguardTableRow *safeguard_table_get_row (const SafeguardDecisionTable *self,
+                                                  guint position);
 /* The position of the row with that id, or SAFEGUARD_NO_ROW. */
-int safeguard_table_find (const SafeguardTable *self, const char *id);
+int safeguard_table_find (const SafeguardDecisionTable *self, const char *id);
 /* The different ranks, highest first. Borrowed. */
-const gint32 *safeguard_table_get_ranks (const SafeguardTable *self, guint *n_ranks);
+const gint32 *safeguard_table_get_ranks (const SafeguardDecisionTable *self, guint *n_ranks);
 /* Whether any row's condition (or reading) mentions the fact. */
-gboolean safeguard_table_uses (const SafeguardTable *self, guint fact);
+gboolean safeguard_table_uses (const SafeguardDecisionTable *self, guint fact);
 
 /* The result of one evaluation, in storage of the caller's:
  *   SafeguardMatch *match = g_alloca (safeguard_table_get_match_size (table));
@@ -119,13 +115,13 @@ typedef struct
   guint64 bits[];  /* three sets of rows: yes, not no, disputed; then scratch */
 } SafeguardMatch;
 
-gsize safeguard_table_get_match_size (const SafeguardTable *self);
+gsize safeguard_table_get_match_size (const SafeguardDecisionTable *self);
 /* @facts must be over the vocabulary of the table. */
-void safeguard_table_match (const SafeguardTable *self,
+void safeguard_table_match (const SafeguardDecisionTable *self,
                             const SafeguardFacts *facts,
                             SafeguardMatch *match);
 /* As match, of a packed image; see safeguard_facts_peek_words(). */
-void safeguard_table_match_words (const SafeguardTable *self,
+void safeguard_table_match_words (const SafeguardDecisionTable *self,
                                   const guint64 *words,
                                   SafeguardMatch *match);
 
@@ -150,7 +146,7 @@ safeguard_match_get_disputed (const SafeguardMatch *match)
 SafeguardRowState safeguard_match_get_state (const SafeguardMatch *match, guint position);
 /* Writes the caller's own index of each row that is yes, in order of precedence; returns how many.
  * @indexes has room for every row. */
-guint safeguard_table_list_yes (const SafeguardTable *self,
+guint safeguard_table_list_yes (const SafeguardDecisionTable *self,
                                 const SafeguardMatch *match,
                                 guint16 *indexes);
 
@@ -164,7 +160,7 @@ typedef struct
   guint32 outcome;
 } SafeguardBatchResult;
 
-void safeguard_table_match_batch (const SafeguardTable *self,
+void safeguard_table_match_batch (const SafeguardDecisionTable *self,
                                   const guint64 *images,
                                   gsize n_cases,
                                   SafeguardBatchResult *results,

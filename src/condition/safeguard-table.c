@@ -5,6 +5,7 @@
 #include "safeguard-issue-trial-private.h"
 
 #include <string.h>
+#include "safeguard-table-names-private.h"
 
 static int
 compare_rank (gconstpointer a, gconstpointer b, gpointer data)

@@ -2,6 +2,7 @@
 #include "safeguard-counted-private.h"
 #include "safeguard-explain-private.h"
 #include "safeguard-table-inside-private.h"
+#include "safeguard-table-names-private.h"
 
 static void
 clear_need (gpointer data)

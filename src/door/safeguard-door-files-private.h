@@ -1,12 +1,10 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #pragma once
 
-/* First, because the others give the name SafeguardTable another meaning. */
-#include "safeguard-response-private.h"
-
 #include "safeguard-caseload-private.h"
 #include "safeguard-monitor-private.h"
 #include "safeguard-request-private.h"
+#include "safeguard-response-private.h"
 
 /* A request of a type that reads files. Its type, format and keys have been checked. The response
  * keeps the catalogue, the nodes and the inputs alive, so its content may borrow from them. */

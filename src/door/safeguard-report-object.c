@@ -5,9 +5,6 @@
 #include "safeguard-area-private.h"
 #include "safeguard-office-stored-private.h"
 
-/* This file needs the public type, not the decision table. */
-#undef SafeguardTable
-
 /**
  * SafeguardReport:
  *

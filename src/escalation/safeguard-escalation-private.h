@@ -19,11 +19,11 @@ typedef struct
   char *goes_to;       /* NULL: the ladder is for it */
   gboolean to_officer; /* that is the designated officer, whose number is told */
   GListModel *citations;
-  char **covers;             /* the matters that it is for; NULL: no document says */
-  gboolean otherwise;        /* it is for every matter that nothing else is for */
-  SafeguardTable *when;      /* for whom it is; NULL: for all */
-  const SafeguardNode *node; /* what says so; NULL: nothing does */
-  gboolean faulty;           /* compiling it found an error */
+  char **covers;                /* the matters that it is for; NULL: no document says */
+  gboolean otherwise;           /* it is for every matter that nothing else is for */
+  SafeguardDecisionTable *when; /* for whom it is; NULL: for all */
+  const SafeguardNode *node;    /* what says so; NULL: nothing does */
+  gboolean faulty;              /* compiling it found an error */
 } SafeguardLadder;
 
 void safeguard_ladder_free (SafeguardLadder *self);

@@ -31,7 +31,7 @@ typedef struct
 typedef struct
 {
   SafeguardVocabulary *vocabulary; /* of the one number, the score */
-  SafeguardTable *table;           /* NULL: the documents have no rule */
+  SafeguardDecisionTable *table;   /* NULL: the documents have no rule */
   SafeguardSilences *silences;
   GPtrArray *rows;       /* of SafeguardRiskRow */
   GPtrArray *finders;    /* of SafeguardRiskFinder */

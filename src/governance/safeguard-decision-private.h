@@ -12,11 +12,11 @@
 typedef struct
 {
   SafeguardVocabulary *vocabulary;
-  char *section;         /* "governance.votes.notify-serious-incident" */
-  char *where;           /* what gaps call it */
-  SafeguardTable *table; /* NULL: no document held here has rows */
-  GPtrArray *citations;  /* of each row, by its index: GListModel of SafeguardCitation */
-  char *gap;             /* what the documents leave open of the whole; may be NULL */
+  char *section;                 /* "governance.votes.notify-serious-incident" */
+  char *where;                   /* what gaps call it */
+  SafeguardDecisionTable *table; /* NULL: no document held here has rows */
+  GPtrArray *citations;          /* of each row, by its index: GListModel of SafeguardCitation */
+  char *gap;                     /* what the documents leave open of the whole; may be NULL */
   SafeguardSilences *silences;
   const char *const *answers;
 } SafeguardDecision;

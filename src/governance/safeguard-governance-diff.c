@@ -5,6 +5,7 @@
 
 #include "safeguard-phrase-private.h"
 #include "safeguard-provisions-diff-private.h"
+#include "safeguard-table-names-private.h"
 /* --- names: an agency that the other policy calls by another of its ids is the same */
 
 typedef struct

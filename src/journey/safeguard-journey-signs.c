@@ -135,7 +135,7 @@ struct _SafeguardSignRules
 {
   SafeguardVocabulary *vocabulary;
   SafeguardSignAdvice *advice;
-  GHashTable *conditions; /* SafeguardTable, by the node of a case of a duty */
+  GHashTable *conditions; /* SafeguardDecisionTable, by the node of a case of a duty */
 };
 
 void
@@ -167,7 +167,8 @@ compile_sign_rules (const SafeguardJourneys *journeys)
         continue;
       SAFEGUARD_NODE_FOREACH (told, cases)
         {
-          SafeguardTable *when = safeguard_table_compile_when (self->vocabulary, told, of_duty);
+          SafeguardDecisionTable *when
+              = safeguard_table_compile_when (self->vocabulary, told, of_duty);
 
           if (when != NULL)
             g_hash_table_insert (self->conditions, (gpointer)told, when);
@@ -281,7 +282,7 @@ safeguard_journey_ruling_find_case (const SafeguardJourneyRuling *self, const Sa
 
   SAFEGUARD_NODE_FOREACH (told, cases)
     {
-      const SafeguardTable *when
+      const SafeguardDecisionTable *when
           = g_hash_table_lookup (peek_sign_rules (self->journeys)->conditions, told);
 
       if (when != NULL && (found == NULL || urgency_of (told) > urgency_of (found))

@@ -4,8 +4,7 @@
 #include "safeguard-listing-private.h"
 #include "safeguard-workbook-writer-private.h"
 
-/* Takes @listing. Include this header before safeguard-table-private.h, if you need both.
- * (transfer full) */
+/* Takes @listing. (transfer full) */
 SafeguardTable *safeguard_listing_into_table (SafeguardListing *listing);
 /* (transfer full) */
 SafeguardListing *safeguard_listing_copy (const SafeguardListing *self);

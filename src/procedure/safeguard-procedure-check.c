@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "safeguard-stage-event-private.h"
+#include "safeguard-table-names-private.h"
 
 static const SafeguardStageRule *
 stage_at (const SafeguardProcedure *self, guint n)

@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "safeguard-procedure-inside-private.h"
+#include "safeguard-table-names-private.h"
 
 /* What conditions know beside the acts: after them in this order, and then each actor, who is a
  * party or is none: {party: police}. */

@@ -7,6 +7,7 @@
 #include "safeguard-procedure-inside-private.h"
 #include "safeguard-phrase-private.h"
 #include "safeguard-stage-responder-private.h"
+#include "safeguard-table-names-private.h"
 
 /* Two procedures, and which stage of the second each stage of the first is. */
 typedef struct

@@ -28,14 +28,14 @@ typedef struct
 {
   char *id;
   char *name;
-  GArray *holders;            /* of SafeguardHolderTerm */
-  GArray *leads_to;           /* of guint: positions of stages, the preferred first */
-  GArray *clocks;             /* of const char *: borrowed ids of timescales */
-  SafeguardTable *when;       /* NULL: it may always be entered */
-  SafeguardTable *first_when; /* a matter of which this holds begins there; or NULL */
-  gboolean optional;          /* entered only by naming it */
-  gboolean final;             /* what is decided here ends the matter */
-  char *gap;                  /* what the document leaves open about it, or NULL */
+  GArray *holders;                    /* of SafeguardHolderTerm */
+  GArray *leads_to;                   /* of guint: positions of stages, the preferred first */
+  GArray *clocks;                     /* of const char *: borrowed ids of timescales */
+  SafeguardDecisionTable *when;       /* NULL: it may always be entered */
+  SafeguardDecisionTable *first_when; /* a matter of which this holds begins there; or NULL */
+  gboolean optional;                  /* entered only by naming it */
+  gboolean final;                     /* what is decided here ends the matter */
+  char *gap;                          /* what the document leaves open about it, or NULL */
   GListModel *citations;
   const SafeguardNode *node; /* it says under "do" what is to be done there */
 } SafeguardStageRule;
@@ -70,7 +70,7 @@ typedef struct
   GArray *replaces_until; /* of guint: acts after which it is too late for that */
   char **particulars;     /* what its event has to carry */
   int enters;             /* the stage that it moves the matter into, or NO_STAGE */
-  SafeguardTable *when;
+  SafeguardDecisionTable *when;
   char *closes; /* the outcome with which the matter is closed, or NULL */
   gboolean reopens;
   gboolean repeats;
@@ -223,7 +223,7 @@ typedef struct
 /* Whether a condition holds once the acts of which @counts is not 0 have happened; NULL holds.
  * Without @counts nothing has happened yet. */
 SafeguardRowState safeguard_procedure_judge (const SafeguardProcedure *self,
-                                             const SafeguardTable *when,
+                                             const SafeguardDecisionTable *when,
                                              const guint *counts,
                                              const SafeguardParties *parties);
 /* What conditions know of @ids, which end in NULL; with @known nobody else is one. */
@@ -232,10 +232,10 @@ void safeguard_parties_count (SafeguardParties *self,
                               const char *const *ids,
                               gboolean known);
 /* A condition over the acts and the parties; NULL if @node is, or has an error. */
-SafeguardTable *safeguard_procedure_read_when (const SafeguardProcedure *self,
-                                               const char *id,
-                                               const SafeguardNode *node,
-                                               SafeguardIssueLog *log);
+SafeguardDecisionTable *safeguard_procedure_read_when (const SafeguardProcedure *self,
+                                                       const char *id,
+                                                       const SafeguardNode *node,
+                                                       SafeguardIssueLog *log);
 /* The facts that conditions of a procedure with these acts may name. */
 SafeguardVocabulary *safeguard_procedure_make_vocabulary (const GPtrArray *acts,
                                                           const SafeguardActors *actors);

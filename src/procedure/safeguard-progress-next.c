@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "safeguard-stage-private.h"
+#include "safeguard-table-names-private.h"
 
 /* What may come next, worked out when it is asked for. */
 

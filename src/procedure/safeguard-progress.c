@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "safeguard-timescale-rule-private.h"
+#include "safeguard-table-names-private.h"
 
 #define IMMEDIATE_RISK_ENDED "immediate-risk-ended"
 

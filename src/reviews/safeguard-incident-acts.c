@@ -30,7 +30,7 @@ safeguard_incident_act_free (SafeguardIncidentAct *self)
 }
 
 /* NULL, with the complaint in @log, if it cannot be read. */
-static SafeguardTable *
+static SafeguardDecisionTable *
 compile_condition (SafeguardVocabulary *vocabulary,
                    const SafeguardNode *node,
                    SafeguardIssueLog *log)
@@ -41,7 +41,8 @@ compile_condition (SafeguardVocabulary *vocabulary,
   if (row.condition == NULL)
     return NULL;
 
-  SafeguardTable *table = safeguard_table_compile (vocabulary, SAFEGUARD_PICK_FIRST, &row, 1, log);
+  SafeguardDecisionTable *table
+      = safeguard_table_compile (vocabulary, SAFEGUARD_PICK_FIRST, &row, 1, log);
   safeguard_condition_unref (row.condition);
 
   return table;
@@ -138,7 +139,7 @@ safeguard_incident_acts_compile (SafeguardLayers *layers,
 }
 
 static gboolean
-is_certain (const SafeguardTable *table, const SafeguardFacts *facts)
+is_certain (const SafeguardDecisionTable *table, const SafeguardFacts *facts)
 {
   return table != NULL && safeguard_table_is_met (table, facts);
 }

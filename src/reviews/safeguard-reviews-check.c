@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "safeguard-analysis-private.h"
 #include "safeguard-reviews-private.h"
+#include "safeguard-table-names-private.h"
 
 /* The criteria side by side, though each is a table of its own: what none of them meets has no
  * answer unless a document says that there is nothing to do. NULL if a table of all is too large.

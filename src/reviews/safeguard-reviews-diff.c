@@ -6,6 +6,7 @@
 #include "safeguard-reviews-private.h"
 
 #include <string.h>
+#include "safeguard-table-names-private.h"
 
 /* Criteria are compared by what follows from them together, so that it does not matter how a pack
  * names or divides them: whether an incident is notified, by whom, to whom, with which clocks. */

@@ -16,7 +16,7 @@
 typedef struct
 {
   char *id;
-  SafeguardTable *table;
+  SafeguardDecisionTable *table;
   char *by;
   char **to;
   char **clocks;
@@ -48,8 +48,8 @@ typedef struct
 {
   char *id;
   char *done_event;                 /* the type of the event that says it has been done */
-  SafeguardTable *when;             /* one row */
-  SafeguardTable *unless;           /* one row, which has to be known; or NULL */
+  SafeguardDecisionTable *when;     /* one row */
+  SafeguardDecisionTable *unless;   /* one row, which has to be known; or NULL */
   const char **even_if;             /* facts that override @unless; or NULL */
   const SafeguardAdultRule *adults; /* or NULL */
   const char **asks;                /* facts to ask about if a "yes" would call for it; or NULL */

@@ -9,6 +9,7 @@
 #include "safeguard-phrase-private.h"
 #include "safeguard-question-private.h"
 #include "safeguard-stance-private.h"
+#include "safeguard-table-names-private.h"
 
 /**
  * SafeguardCheckRuling:

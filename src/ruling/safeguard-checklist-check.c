@@ -2,6 +2,7 @@
 #include "safeguard-checklist-private.h"
 
 #include "safeguard-analysis-private.h"
+#include "safeguard-table-names-private.h"
 
 /* A checklist is passed by passing every test, so that each answer follows and none is silent. What
  * can be wrong with one is a test that nobody passes, tests that nobody passes together, and a test

@@ -10,7 +10,7 @@ typedef struct
 {
   char *id;
   char *ask;
-  SafeguardTable *table;
+  SafeguardDecisionTable *table;
   gboolean is_advised; /* a "should", which does not decide the answer */
   GListModel *citations;
 } SafeguardChecklistTest;
@@ -29,7 +29,7 @@ struct _SafeguardChecklist
   GPtrArray *tests; /* of SafeguardChecklistTest */
   /* All the tests in one row: two of them may rest on the same fact, so that together they say more
    * than each by itself. NULL if one of them is disputed among readings, or is a "should". */
-  SafeguardTable *together;
+  SafeguardDecisionTable *together;
   SafeguardChecklist *whole; /* whose tests these are, on another day; or NULL */
 };
 

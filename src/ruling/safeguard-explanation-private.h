@@ -13,7 +13,7 @@ typedef char *(*SafeguardAnswerFunc) (gint32 rank, gconstpointer rules);
 /* A table together with what its ranks mean. */
 typedef struct
 {
-  const SafeguardTable *table;
+  const SafeguardDecisionTable *table;
   const SafeguardFacts *facts;
   SafeguardAnswerFunc answer;
   gconstpointer rules;

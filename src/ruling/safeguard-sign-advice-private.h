@@ -40,7 +40,7 @@ void safeguard_sign_advice_add_clocks (const SafeguardSignAdvice *self,
                                        const SafeguardFacts *facts,
                                        GPtrArray *out);
 /* Raises @tell to the advice about the family that fits @facts. Then adds to @out the condition (a
- * borrowed SafeguardTable) of each piece of advice that is more cautious still. */
+ * borrowed SafeguardDecisionTable) of each piece of advice that is more cautious still. */
 void safeguard_sign_advice_list_more_cautious (const SafeguardSignAdvice *self,
                                                const SafeguardFacts *facts,
                                                SafeguardTellFamily *tell,

@@ -9,7 +9,7 @@
 
 typedef struct
 {
-  SafeguardTable *when;
+  SafeguardDecisionTable *when;
   char *family; /* or NULL */
   SafeguardTellFamily tell_family;
   gboolean always;  /* that is told while the child is in danger too */
@@ -40,7 +40,7 @@ read_advice (SafeguardSignAdvice *self,
   const char *said = safeguard_node_as_text (safeguard_node_get (node, "family"), log);
   const char *shared = said != NULL ? g_hash_table_lookup (families, said) : NULL;
   const SafeguardNode *steps = safeguard_node_get (node, "steps");
-  SafeguardTable *when = safeguard_table_compile_when (vocabulary, node, log);
+  SafeguardDecisionTable *when = safeguard_table_compile_when (vocabulary, node, log);
 
   safeguard_node_check_keys (node, safeguard_pack_sign_advice_keys, log);
   if (when == NULL)

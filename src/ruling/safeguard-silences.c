@@ -2,6 +2,7 @@
 #include "safeguard-silences-private.h"
 
 #include "safeguard-analysis-private.h"
+#include "safeguard-table-names-private.h"
 
 typedef struct
 {

@@ -142,7 +142,8 @@ void safeguard_duty_take_told (SafeguardDuty *self, SafeguardTold how, Safeguard
 SafeguardDuty *safeguard_duty_peek_told (SafeguardDuty *self, SafeguardTold how);
 /* How it is told where @when, of one row, is met; takes both. Of those that are the most urgent
  * counts, and then the first. */
-void safeguard_duty_take_case (SafeguardDuty *self, SafeguardTable *when, SafeguardDuty *told);
+void
+safeguard_duty_take_case (SafeguardDuty *self, SafeguardDecisionTable *when, SafeguardDuty *told);
 /* The duty in the words that fit what is @known, as the law means it. Borrowed. */
 SafeguardDuty *
 safeguard_duty_tell (SafeguardDuty *self, const SafeguardFacts *known, SafeguardTold how);

@@ -6,8 +6,9 @@
 /* The SafeguardDuty objects, with the most serious first. Borrowed. */
 const GPtrArray *safeguard_duties_peek_all (const SafeguardDuties *self);
 /* The table with a row for each duty that has a condition. Borrowed, or NULL. */
-const SafeguardTable *safeguard_duties_peek_table (const SafeguardDuties *self);
+const SafeguardDecisionTable *safeguard_duties_peek_table (const SafeguardDuties *self);
 /* The rules under `beside-any-duty`. Borrowed; NULL if no layer has facts. */
 const SafeguardSignAdvice *safeguard_duties_peek_advice (const SafeguardDuties *self);
 /* The wording at @index under `in-case`, and its condition. Borrowed; NULL after the last. */
-SafeguardDuty *safeguard_duty_peek_case (SafeguardDuty *self, guint index, SafeguardTable **when);
+SafeguardDuty *
+safeguard_duty_peek_case (SafeguardDuty *self, guint index, SafeguardDecisionTable **when);

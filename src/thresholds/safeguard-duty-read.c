@@ -196,7 +196,8 @@ read_cases (const SafeguardDutyReader *self, const SafeguardRule *rule, Safeguar
     return;
   SAFEGUARD_NODE_FOREACH (child, list)
     {
-      SafeguardTable *table = safeguard_table_compile_when (self->vocabulary, child, self->log);
+      SafeguardDecisionTable *table
+          = safeguard_table_compile_when (self->vocabulary, child, self->log);
 
       if (table != NULL)
         safeguard_duty_take_case (duty, table, read_case (self, rule, child, duty));

@@ -31,7 +31,7 @@ struct _SafeguardDuty
 /* How it is told where something is known. */
 typedef struct
 {
-  SafeguardTable *when;
+  SafeguardDecisionTable *when;
   SafeguardDuty *told;
 } Case;
 
@@ -180,7 +180,7 @@ safeguard_duty_take_told (SafeguardDuty *self, SafeguardTold how, SafeguardDuty 
 }
 
 void
-safeguard_duty_take_case (SafeguardDuty *self, SafeguardTable *when, SafeguardDuty *told)
+safeguard_duty_take_case (SafeguardDuty *self, SafeguardDecisionTable *when, SafeguardDuty *told)
 {
   Case *one = g_new (Case, 1);
 
@@ -197,7 +197,7 @@ safeguard_duty_peek_told (SafeguardDuty *self, SafeguardTold how)
 }
 
 SafeguardDuty *
-safeguard_duty_peek_case (SafeguardDuty *self, guint index, SafeguardTable **when)
+safeguard_duty_peek_case (SafeguardDuty *self, guint index, SafeguardDecisionTable **when)
 {
   if (self->cases == NULL || index >= self->cases->len)
     return NULL;

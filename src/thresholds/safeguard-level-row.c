@@ -83,7 +83,7 @@ find_least (SafeguardLevelRuling *self)
   if (self->cautious != NULL || self->duty != NULL || self->nothing_fits || self->harm.sign
       || safeguard_level_ruling_is_open (self) || safeguard_level_ruling_is_unclear (self))
     return NULL;
-  for (guint i = 0; i < safeguard_table_get_n_rows (thresholds->table); i++)
+  for (guint i = 0; i < safeguard_decision_table_get_n_rows (thresholds->table); i++)
     {
       const SafeguardLevelRow *row = g_ptr_array_index (
           thresholds->rows, safeguard_table_get_row (thresholds->table, i)->index);

@@ -3,6 +3,7 @@
 
 #include "safeguard-list-private.h"
 #include "safeguard-phrase-private.h"
+#include "safeguard-table-names-private.h"
 
 static void
 add (GPtrArray *out, SafeguardFinding *finding)

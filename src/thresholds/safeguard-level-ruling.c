@@ -3,6 +3,7 @@
 
 #include "safeguard-counts-as-private.h"
 #include "safeguard-list-private.h"
+#include "safeguard-table-names-private.h"
 
 /**
  * SafeguardLevelRuling:

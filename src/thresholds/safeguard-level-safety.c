@@ -122,7 +122,7 @@ find_read_higher (SafeguardLevelRuling *self)
   SafeguardThresholds *thresholds = self->thresholds;
   gint32 end = self->match->winner != SAFEGUARD_NO_ROW
                    ? self->match->winner
-                   : (gint32)safeguard_table_get_n_rows (thresholds->table);
+                   : (gint32)safeguard_decision_table_get_n_rows (thresholds->table);
 
   for (gint32 i = 0; i < end; i++)
     if (safeguard_table_get_row (thresholds->table, (guint)i)->gap != NULL

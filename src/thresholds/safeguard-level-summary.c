@@ -315,7 +315,7 @@ safeguard_level_ruling_name_known (SafeguardLevelRuling *self)
   for (guint i = 0; signs[i] != NULL; i++)
     if (!g_strv_contains ((const char *const *)reasons, signs[i]))
       g_ptr_array_add (known, signs[i]);
-  for (guint i = 0; i < safeguard_table_get_n_rows (self->thresholds->table); i++)
+  for (guint i = 0; i < safeguard_decision_table_get_n_rows (self->thresholds->table); i++)
     {
       const SafeguardLevelRow *row = safeguard_level_ruling_peek_met (self, i);
 

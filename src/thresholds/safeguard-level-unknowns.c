@@ -72,7 +72,7 @@ set_flag (SafeguardFacts *facts, guint fact, gboolean present)
 /* The first row of @table that an answer about the unknown @fact could meet, or SAFEGUARD_NO_ROW.
  */
 static gint32
-try_answer (const Trial *trial, const SafeguardTable *table, guint fact)
+try_answer (const Trial *trial, const SafeguardDecisionTable *table, guint fact)
 {
   if (table == NULL || !safeguard_table_uses (table, fact))
     return SAFEGUARD_NO_ROW;
@@ -168,7 +168,7 @@ add_cases (SafeguardLevelRuling *self, Trial *trial)
       SafeguardDuty *duty = all->pdata[i], *told;
       SafeguardAction action = MAX (self->action, safeguard_duties_get_action (duties, duty));
       SafeguardTellFamily tell = MAX (trial->tell, safeguard_duty_peek_texts (duty)->tell_family);
-      SafeguardTable *when;
+      SafeguardDecisionTable *when;
 
       for (guint j = 0; (told = safeguard_duty_peek_case (duty, j, &when)) != NULL; j++)
         if (safeguard_duty_peek_texts (told)->tell_family > tell
@@ -182,7 +182,7 @@ static gboolean
 could_raise_duty (SafeguardLevelRuling *self, const Trial *trial, int fact)
 {
   const SafeguardDuties *duties = self->thresholds->duties;
-  const SafeguardTable *table = safeguard_duties_peek_table (duties);
+  const SafeguardDecisionTable *table = safeguard_duties_peek_table (duties);
   gint32 row
       = fact != SAFEGUARD_NO_FACT ? try_answer (trial, table, (guint)fact) : SAFEGUARD_NO_ROW;
 

@@ -23,7 +23,7 @@ typedef struct
   SafeguardGrade from, grade;
   gboolean needs_review;
   gboolean is_model;
-  SafeguardTable *when; /* or NULL */
+  SafeguardDecisionTable *when; /* or NULL */
   GListModel *citations;
 } SafeguardHistoryPattern;
 

@@ -3,6 +3,7 @@
 #include "safeguard-gap-private.h"
 #include "safeguard-list-private.h"
 #include "safeguard-thresholds-private.h"
+#include "safeguard-table-names-private.h"
 
 static gboolean
 is_led_to (const SafeguardThresholds *self, const SafeguardLevel *level)

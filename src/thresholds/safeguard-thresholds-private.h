@@ -79,12 +79,12 @@ struct _SafeguardThresholds
   SafeguardLayers *layers;
   SafeguardTimescales *timescales;
   SafeguardVocabulary *vocabulary;
-  SafeguardTable *table;
-  SafeguardTable *danger;  /* one row: the emergency route's condition */
-  SafeguardDuties *duties; /* what is owed to a child in any area */
-  gboolean in_part;        /* the levels are of a document that was read in part */
-  gboolean suggested;      /* the levels are the model's, and nobody has adopted them */
-  gint32 protection;       /* the first row that leads to section 47, or SAFEGUARD_NO_ROW */
+  SafeguardDecisionTable *table;
+  SafeguardDecisionTable *danger; /* one row: the emergency route's condition */
+  SafeguardDuties *duties;        /* what is owed to a child in any area */
+  gboolean in_part;               /* the levels are of a document that was read in part */
+  gboolean suggested;             /* the levels are the model's, and nobody has adopted them */
+  gint32 protection;              /* the first row that leads to section 47, or SAFEGUARD_NO_ROW */
   const SafeguardGaps *gaps;
   SafeguardSilences *silences;
   GListModel *levels;   /* of SafeguardLevel, by number */

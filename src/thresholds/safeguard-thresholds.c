@@ -4,6 +4,7 @@
 #include "safeguard-counts-as-private.h"
 #include "safeguard-list-private.h"
 #include "safeguard-same-private.h"
+#include "safeguard-table-names-private.h"
 
 /* The rows of assess_bytes() are these structs: their layout is part of the interface. */
 G_STATIC_ASSERT (sizeof (SafeguardAssessedCase) == 8);

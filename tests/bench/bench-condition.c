@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "workload.h"
+#include "safeguard-table-names-private.h"
 
 /* 100,000 cases against 120 rules over 128 flags, an age band and a count: the engine beside an
  * evaluator written by hand for exactly these rules, in one run and in turn, so that what else the

@@ -35,12 +35,12 @@ flag_of (guint rule, guint nth)
   return (rule * 37 + nth * (2 * (rule % 7) + 1)) % N_FLAGS;
 }
 
-static SafeguardTable *
+static SafeguardDecisionTable *
 make_table (SafeguardVocabulary *vocabulary, guint n_rules)
 {
   g_autofree SafeguardTableRow *rows = g_new0 (SafeguardTableRow, n_rules);
   g_autoptr (GError) error = NULL;
-  SafeguardTable *table;
+  SafeguardDecisionTable *table;
 
   for (guint i = 0; i < n_rules; i++)
     {
@@ -113,7 +113,7 @@ make_cases (void)
 static void
 compare_judging (SafeguardVocabulary *vocabulary, guint n_rules)
 {
-  g_autoptr (SafeguardTable) table = make_table (vocabulary, n_rules);
+  g_autoptr (SafeguardDecisionTable) table = make_table (vocabulary, n_rules);
   g_autofree SafeguardMatch *match = g_malloc0 (safeguard_table_get_match_size (table));
   g_autofree guint64 (*masks)[2] = g_malloc0_n (n_rules, sizeof *masks);
   g_autofree guint64 *cases = make_cases ();

@@ -20,7 +20,7 @@ typedef struct
 {
   SafeguardVocabulary *vocabulary;
   guint n_facts;
-  SafeguardTable *table;
+  SafeguardDecisionTable *table;
   SafeguardPick pick;
   SafeguardTableRow rows[MAX_ROWS]; /* as declared; the index of each is its place */
   guint n_rows;

@@ -4,6 +4,7 @@
 
 #include <stdlib.h>
 #include <string.h>
+#include "safeguard-table-names-private.h"
 
 /* Two tables over two vocabularies, of which each knows facts that the other does not: a case of
  * all facts together is decided differently exactly if the comparison lists it. The second

@@ -3,6 +3,7 @@
 #include "safeguard-table-inside-private.h"
 
 #include <string.h>
+#include "safeguard-table-names-private.h"
 
 /* Conditions as authors write them, and what the reader says of those it refuses. The facts are
  * Stockport's levels and Cheshire West and Chester's votes in miniature. */

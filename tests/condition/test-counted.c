@@ -45,12 +45,12 @@ make_count (const Rule *rule)
   return safeguard_condition_new_at_least (rule->count, parts, rule->n);
 }
 
-static SafeguardTable *
+static SafeguardDecisionTable *
 make_table (SafeguardVocabulary *vocabulary, SafeguardPick pick, const Rule *rules, guint n)
 {
   g_autofree SafeguardTableRow *rows = g_new0 (SafeguardTableRow, n);
   g_autoptr (GError) error = NULL;
-  SafeguardTable *table;
+  SafeguardDecisionTable *table;
 
   for (guint i = 0; i < n; i++)
     {
@@ -75,7 +75,7 @@ set_facts (SafeguardFacts *facts, guint first, guint n, gboolean present)
 }
 
 static SafeguardRowState
-judge (const SafeguardTable *table, const SafeguardFacts *facts)
+judge (const SafeguardDecisionTable *table, const SafeguardFacts *facts)
 {
   g_autofree SafeguardMatch *match = safeguard_table_new_match (table);
 
@@ -89,7 +89,7 @@ test_match (void)
 {
   const Rule two_of_eighty = {3, 2, 0, 80};
   g_autoptr (SafeguardVocabulary) vocabulary = make_vocabulary ();
-  g_autoptr (SafeguardTable) table
+  g_autoptr (SafeguardDecisionTable) table
       = make_table (vocabulary, SAFEGUARD_PICK_HIGHEST, &two_of_eighty, 1);
   g_autoptr (SafeguardFacts) facts = safeguard_facts_new (vocabulary);
 
@@ -110,7 +110,7 @@ test_explain (void)
 {
   const Rule two_of_eighty = {3, 2, 0, 80};
   g_autoptr (SafeguardVocabulary) vocabulary = make_vocabulary ();
-  g_autoptr (SafeguardTable) table
+  g_autoptr (SafeguardDecisionTable) table
       = make_table (vocabulary, SAFEGUARD_PICK_HIGHEST, &two_of_eighty, 1);
   g_autoptr (SafeguardFacts) facts = safeguard_facts_new (vocabulary);
 
@@ -148,7 +148,7 @@ test_lower (void)
 {
   const Rule rules[] = {{3, 4, 0, 40}, {1, 0, 0, 1}};
   g_autoptr (SafeguardVocabulary) vocabulary = make_vocabulary ();
-  g_autoptr (SafeguardTable) table
+  g_autoptr (SafeguardDecisionTable) table
       = make_table (vocabulary, SAFEGUARD_PICK_HIGHEST, rules, G_N_ELEMENTS (rules));
   g_autoptr (SafeguardFacts) facts = safeguard_facts_new (vocabulary);
 
@@ -169,7 +169,7 @@ test_half (void)
 {
   const Rule rules[] = {{4, 1, 119, 1}, {3, 60, 0, 119}};
   g_autoptr (SafeguardVocabulary) vocabulary = make_vocabulary ();
-  g_autoptr (SafeguardTable) table
+  g_autoptr (SafeguardDecisionTable) table
       = make_table (vocabulary, SAFEGUARD_PICK_HIGHEST, rules, G_N_ELEMENTS (rules));
   g_autoptr (SafeguardFacts) facts = safeguard_facts_new (vocabulary);
 
@@ -215,7 +215,8 @@ test_shadow (gconstpointer data)
   const Shadow *shadow = data;
   const Rule rules[] = {shadow->higher, shadow->lower};
   g_autoptr (SafeguardVocabulary) vocabulary = make_vocabulary ();
-  g_autoptr (SafeguardTable) table = make_table (vocabulary, SAFEGUARD_PICK_HIGHEST, rules, 2);
+  g_autoptr (SafeguardDecisionTable) table
+      = make_table (vocabulary, SAFEGUARD_PICK_HIGHEST, rules, 2);
   gint64 budget = SAFEGUARD_CHECK_BUDGET;
   g_autoptr (GArray) shadowed = safeguard_table_find_shadowed (table, &budget);
 
@@ -229,7 +230,7 @@ test_overlap (void)
 {
   const Rule rules[] = {{1, 30, 0, 60}, {2, 30, 30, 60}};
   g_autoptr (SafeguardVocabulary) vocabulary = make_vocabulary ();
-  g_autoptr (SafeguardTable) table = make_table (vocabulary, SAFEGUARD_PICK_ONLY, rules, 2);
+  g_autoptr (SafeguardDecisionTable) table = make_table (vocabulary, SAFEGUARD_PICK_ONLY, rules, 2);
   gint64 budget = SAFEGUARD_CHECK_BUDGET;
   g_autoptr (GPtrArray) overlaps = safeguard_table_find_overlaps (table, &budget);
 
@@ -243,9 +244,12 @@ test_difference (void)
   const Rule rules[] = {{3, 2, 0, 80}, {2, 3, 20, 90}};
   const Rule others[] = {{3, 3, 0, 80}, {2, 3, 20, 90}};
   g_autoptr (SafeguardVocabulary) vocabulary = make_vocabulary ();
-  g_autoptr (SafeguardTable) table = make_table (vocabulary, SAFEGUARD_PICK_HIGHEST, rules, 2);
-  g_autoptr (SafeguardTable) same = make_table (vocabulary, SAFEGUARD_PICK_HIGHEST, rules, 2);
-  g_autoptr (SafeguardTable) other = make_table (vocabulary, SAFEGUARD_PICK_HIGHEST, others, 2);
+  g_autoptr (SafeguardDecisionTable) table
+      = make_table (vocabulary, SAFEGUARD_PICK_HIGHEST, rules, 2);
+  g_autoptr (SafeguardDecisionTable) same
+      = make_table (vocabulary, SAFEGUARD_PICK_HIGHEST, rules, 2);
+  g_autoptr (SafeguardDecisionTable) other
+      = make_table (vocabulary, SAFEGUARD_PICK_HIGHEST, others, 2);
   g_autoptr (GError) error = NULL;
   g_autoptr (SafeguardRegions) none = safeguard_table_find_difference (table, same, &error);
 
@@ -283,7 +287,7 @@ test_many (void)
       rules[i] = rule;
     }
 
-  g_autoptr (SafeguardTable) table
+  g_autoptr (SafeguardDecisionTable) table
       = make_table (vocabulary, SAFEGUARD_PICK_HIGHEST, rules, G_N_ELEMENTS (rules));
   g_autoptr (SafeguardFacts) facts = safeguard_facts_new (vocabulary);
   g_autoptr (GPtrArray) questions = safeguard_table_questions (table, facts);

@@ -3,6 +3,7 @@
 #include "safeguard-explain-private.h"
 
 #include <string.h>
+#include "safeguard-table-names-private.h"
 
 /* A table of the size of a real continuum of need, 128 facts and 120 rows and one that always
  * holds: every explanation and every check comes to an end, and soon. What they say of small tables

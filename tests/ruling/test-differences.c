@@ -2,6 +2,7 @@
 #include "safeguard-policy-difference-private.h"
 
 #include <string.h>
+#include "safeguard-table-names-private.h"
 
 /* What is said of tables that differ everywhere, in several ways, or are too large. */
 

@@ -69,7 +69,7 @@ safeguard_checklist_add_clock (SafeguardResult *result,
 }
 
 static gboolean
-is_ruled_out (const Walk *walk, const SafeguardTable *when)
+is_ruled_out (const Walk *walk, const SafeguardDecisionTable *when)
 {
   return safeguard_procedure_judge (walk->procedure, when, walk->progress->counts,
                                     &walk->ruling->parties)
@@ -281,7 +281,7 @@ mark_choices (Walk *walk)
 {
   for (guint i = 0; i < safeguard_procedure_get_n_stages (walk->procedure); i++)
     {
-      const SafeguardTable *when = safeguard_procedure_get_stage (walk->procedure, i)->when;
+      const SafeguardDecisionTable *when = safeguard_procedure_get_stage (walk->procedure, i)->when;
 
       for (guint act = 0; when != NULL && act < walk->progress->n_acts; act++)
         walk->steps[act].is_choice |= safeguard_table_uses (when, act);

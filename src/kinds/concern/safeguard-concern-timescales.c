@@ -396,8 +396,8 @@ safeguard_timescale_event_add_steps (SafeguardResult *result,
     g_hash_table_add (seen, (gpointer)safeguard_next_step_get_act (out->pdata[i]));
   if (advice->duty != NULL)
     add_starts (result, thresholds, safeguard_duty_peek_clocks (advice->duty), seen, out);
-  for (guint i = 0; !thresholds->suggested && i < safeguard_table_get_n_rows (thresholds->table);
-       i++)
+  for (guint i = 0;
+       !thresholds->suggested && i < safeguard_decision_table_get_n_rows (thresholds->table); i++)
     {
       const SafeguardLevelRow *row = safeguard_level_ruling_peek_met (advice, i);
 

@@ -140,7 +140,7 @@ is_reported (const History *self, guint fact)
 
 /* Whether @fact is a sign of a fact that @table uses. */
 static gboolean
-is_sign_for (const History *self, const SafeguardTable *table, guint fact)
+is_sign_for (const History *self, const SafeguardDecisionTable *table, guint fact)
 {
   for (guint i = 0; i < self->reviews->shown->len; i++)
     {

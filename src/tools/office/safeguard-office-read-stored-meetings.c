@@ -185,7 +185,7 @@ add_attendees (SafeguardOffice *self, const Stored *stored, GArray *seats)
 static void
 add_apologies (SafeguardOffice *self, const Stored *stored, GArray *seats)
 {
-  SafeguardStoredTable *table = safeguard_result_find_table (stored->result, "attendance");
+  SafeguardTable *table = safeguard_result_find_table (stored->result, "attendance");
 
   for (guint row = 0; row < safeguard_stored_count_rows (table); row++)
     {

@@ -14,20 +14,18 @@ typedef struct
   GHashTable *sheet_rows; /* from make_key() to a position in its list, from 1 */
   const SafeguardYearStored *stored;
   const char *id, *kind; /* of that record */
-  SafeguardStoredTable *table;
+  SafeguardTable *table;
   guint row;
 } Reader;
 
-#undef safeguard_table_get_n_rows
-
 guint
-safeguard_stored_count_rows (SafeguardStoredTable *table)
+safeguard_stored_count_rows (SafeguardTable *table)
 {
   return table != NULL ? safeguard_table_get_n_rows (table) : 0;
 }
 
 const char *
-safeguard_stored_get_text (SafeguardStoredTable *table, guint row, const char *id)
+safeguard_stored_get_text (SafeguardTable *table, guint row, const char *id)
 {
   int column = safeguard_table_find_column (table, id);
 
@@ -35,7 +33,7 @@ safeguard_stored_get_text (SafeguardStoredTable *table, guint row, const char *i
 }
 
 SafeguardDayNumber
-safeguard_stored_get_day (SafeguardStoredTable *table, guint row, const char *id)
+safeguard_stored_get_day (SafeguardTable *table, guint row, const char *id)
 {
   int column = safeguard_table_find_column (table, id);
   g_autoptr (GDate) date
@@ -45,7 +43,7 @@ safeguard_stored_get_day (SafeguardStoredTable *table, guint row, const char *id
 }
 
 static int
-get_count (SafeguardStoredTable *table, guint row, const char *id)
+get_count (SafeguardTable *table, guint row, const char *id)
 {
   int column = safeguard_table_find_column (table, id);
 
@@ -181,7 +179,7 @@ add_risk (const Reader *self)
 {
   const char *what = get_text (self, "what");
   SafeguardYearRisk *risk = take_row (self, self->records->risks, self->id, 0, what);
-  SafeguardStoredTable *scores = safeguard_result_find_table (self->stored->result, "scores");
+  SafeguardTable *scores = safeguard_result_find_table (self->stored->result, "scores");
   guint n_scores = safeguard_stored_count_rows (scores);
 
   *risk = (SafeguardYearRisk){

@@ -50,11 +50,8 @@ SafeguardYearAgency *safeguard_year_records_ensure_agency (SafeguardYearRecords 
 /* NULL if the result's policy has no such rules. */
 SafeguardGovernance *safeguard_stored_get_governance (SafeguardResult *result);
 
-/* The public SafeguardTable, whose name safeguard-table-private.h hides. */
-typedef struct _SafeguardTable SafeguardStoredTable;
 /* 0 if @table is NULL. */
-guint safeguard_stored_count_rows (SafeguardStoredTable *table);
+guint safeguard_stored_count_rows (SafeguardTable *table);
 /* A cell of a result's table, by the id of its column. NULL or 0 if it is empty. */
-const char *safeguard_stored_get_text (SafeguardStoredTable *table, guint row, const char *id);
-SafeguardDayNumber
-safeguard_stored_get_day (SafeguardStoredTable *table, guint row, const char *id);
+const char *safeguard_stored_get_text (SafeguardTable *table, guint row, const char *id);
+SafeguardDayNumber safeguard_stored_get_day (SafeguardTable *table, guint row, const char *id);

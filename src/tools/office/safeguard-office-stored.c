@@ -241,7 +241,7 @@ safeguard_office_count_stored (SafeguardOffice *self,
   SafeguardGovernance *governance = safeguard_stored_get_governance (result);
   const SafeguardActors *actors = governance != NULL ? governance->actors : NULL;
   const GPtrArray *items = safeguard_list_peek_all (safeguard_result_get_checklist (result));
-  SafeguardStoredTable *risk = safeguard_result_find_table (result, "risk");
+  SafeguardTable *risk = safeguard_result_find_table (result, "risk");
   const char *body
       = safeguard_stored_count_rows (risk) > 0 ? safeguard_stored_get_text (risk, 0, "body") : NULL;
   SafeguardYearStored stored = {{loaded->file}, loaded->record, group, G_MAXINT};

@@ -38,7 +38,7 @@ is_asked_for (const SafeguardYearAsked *asked, SafeguardGovernance *governance, 
                  && safeguard_year_is_statutory (asked->records, asked->owner)));
 }
 
-static SafeguardStoredTable *
+static SafeguardTable *
 get_duties (const SafeguardYearAsked *asked, const SafeguardYearStored *stored)
 {
   return stored->result != NULL && stored->first <= asked->on
@@ -73,7 +73,7 @@ put_recorded (const SafeguardYearAsked *asked,
               const SafeguardYearStored *stored,
               SafeguardListing *listing)
 {
-  SafeguardStoredTable *table
+  SafeguardTable *table
       = safeguard_year_asks_for_partnership (asked) ? get_duties (asked, stored) : NULL;
 
   for (guint row = 0; row < safeguard_stored_count_rows (table); row++)
