@@ -5,6 +5,7 @@
 #include "safeguard-authorities-private.h"
 #include "safeguard-partner-ids-private.h"
 #include "safeguard-policy-private.h"
+#include "safeguard-join-private.h"
 
 static const char *
 find_name (const SafeguardPack *pack)
@@ -30,9 +31,7 @@ join_names (const char *const *councils)
     {
       g_autofree char *name = safeguard_area_to_name (councils[i]);
 
-      if (i > 0)
-        g_string_append (text, councils[i + 1] != NULL ? ", " : " and ");
-      g_string_append (text, name);
+      safeguard_join_append (text, i, councils[i + 1] == NULL, name);
     }
 
   return g_string_free (text, FALSE);

@@ -9,6 +9,7 @@
 #include "safeguard-event-time-private.h"
 #include "safeguard-names-private.h"
 #include "safeguard-whole-number-private.h"
+#include "safeguard-join-private.h"
 
 /* An error lists the choices if there are no more than this. */
 #define MAX_CHOICES_LISTED 12
@@ -24,20 +25,14 @@ safeguard_value_is_empty (const SafeguardNode *value)
 static gboolean
 reject_choice (const SafeguardField *self, const char *nearest, GError **error)
 {
-  g_autoptr (GString) list = g_string_new (NULL);
-
   if (self->choices->len > MAX_CHOICES_LISTED)
     return safeguard_field_error (error, self->unknown_choice, self->name, nearest,
                                   "the value is not one of the choices in the event's schema");
-  for (guint i = 0; i < self->choices->len; i++)
-    g_string_append_printf (list, "%s%s",
-                            i == 0                       ? ""
-                            : i + 1 < self->choices->len ? ", "
-                                                         : " or ",
-                            (const char *)self->choices->pdata[i]);
+
+  g_autofree char *list = safeguard_join (self->choices, " or ");
 
   return safeguard_field_error (error, self->unknown_choice, self->name, nearest,
-                                "the value must be %s", list->str);
+                                "the value must be %s", list);
 }
 
 /* A choice may be given by its id or its title. Anything less exact would be a guess. */

@@ -10,6 +10,7 @@ safeguard_sources += files(
   'safeguard-issue-log.c',
   'safeguard-issue.c',
   'safeguard-job.c',
+  'safeguard-join.c',
   'safeguard-json.c',
   'safeguard-list.c',
   'safeguard-london.c',

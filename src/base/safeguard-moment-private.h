@@ -71,3 +71,6 @@ int safeguard_moment_compare (const SafeguardMoment *a, const SafeguardMoment *b
 /* The last instant at which something recorded at @moment is known: itself, or the end of its day.
  */
 gint64 safeguard_moment_end (const SafeguardMoment *moment);
+
+/* "January" to "December", and then NULL. */
+extern const char *const safeguard_months[];

@@ -268,8 +268,6 @@ char *
 safeguard_day_number_to_text (SafeguardDayNumber number)
 {
   static const char *const weekdays[] = {"Mon", "Tue", "Wed", "Thu", "Fri", "Sat", "Sun"};
-  static const char *const months[]
-      = {"Jan", "Feb", "Mar", "Apr", "May", "Jun", "Jul", "Aug", "Sep", "Oct", "Nov", "Dec"};
   guint year, month, day;
 
   safeguard_day_number_to_ymd (number, &year, &month, &day);
@@ -280,7 +278,8 @@ safeguard_day_number_to_text (SafeguardDayNumber number)
   *at++ = ' ';
   at = put_digits (at, day);
   *at++ = ' ';
-  at = g_stpcpy (at, months[month - 1]);
+  memcpy (at, safeguard_months[month - 1], 3);
+  at += 3;
   *at++ = ' ';
   *put_digits (at, year) = '\0';
 

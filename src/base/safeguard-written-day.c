@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "safeguard-written-day-private.h"
+#include "safeguard-moment-private.h"
 
 #include <string.h>
 
@@ -81,14 +82,14 @@ take_weekday (const char **at)
                                              : take_name (at, weekdays, G_N_ELEMENTS (weekdays));
 }
 
+const char *const safeguard_months[]
+    = {"January", "February",  "March",   "April",    "May",      "June", "July",
+       "August",  "September", "October", "November", "December", NULL};
+
 static guint
 take_month_name (const char **at)
 {
-  static const char *const months[]
-      = {"January", "February", "March",     "April",   "May",      "June",
-         "July",    "August",   "September", "October", "November", "December"};
-
-  return take_name (at, months, G_N_ELEMENTS (months));
+  return take_name (at, safeguard_months, 12);
 }
 
 /* A number of so many digits; FALSE if there are fewer or more. */

@@ -3,6 +3,7 @@
 #include "safeguard-holder-names-private.h"
 
 #include "safeguard-clock-private.h"
+#include "safeguard-join-private.h"
 
 GHashTable *
 safeguard_holder_names_read (SafeguardLayers *layers)
@@ -39,9 +40,8 @@ name_holder (GHashTable *names, const char *holder)
     {
       const char *name = g_hash_table_lookup (names, ids[i]);
 
-      if (i > 0)
-        g_string_append (text, ids[i + 1] == NULL ? " and " : ", ");
-      g_string_append (text, name != NULL ? name : g_strdelimit (ids[i], "-", ' '));
+      safeguard_join_append (text, i, ids[i + 1] == NULL,
+                             name != NULL ? name : g_strdelimit (ids[i], "-", ' '));
     }
 
   return g_string_free (text, FALSE);

@@ -117,16 +117,14 @@ safeguard_composer_capitalise (SafeguardComposer *self, const char *text)
 const char *
 safeguard_composer_date (SafeguardComposer *self, SafeguardDayNumber day)
 {
-  static const char *const months[]
-      = {"January", "February", "March",     "April",   "May",      "June",
-         "July",    "August",   "September", "October", "November", "December"};
   guint year, month, day_of_month;
 
   if (day == 0)
     return NULL;
   safeguard_day_number_to_ymd (day, &year, &month, &day_of_month);
 
-  return safeguard_texts_print (self->texts, "%u %s %u", day_of_month, months[month - 1], year);
+  return safeguard_texts_print (self->texts, "%u %s %u", day_of_month, safeguard_months[month - 1],
+                                year);
 }
 
 const char *

@@ -11,6 +11,7 @@
 #include "safeguard-paper-writers-private.h"
 #include "safeguard-policy-private.h"
 #include "safeguard-wording-private.h"
+#include "safeguard-join-private.h"
 
 static const SafeguardDocumentType *const types[] = {
 #define DOCUMENT(id) &safeguard_document_type_##id,
@@ -95,10 +96,7 @@ join (const GPtrArray *names)
   GString *text = g_string_new (NULL);
 
   for (guint i = 0; i < MIN (names->len, MAX_LISTED); i++)
-    g_string_append_printf (text, "%s'%s'",
-                            i == 0                ? ""
-                            : i + 1 == names->len ? " or "
-                                                  : ", ",
+    g_string_append_printf (safeguard_join_separate (text, i, i + 1 == names->len, " or "), "'%s'",
                             (const char *)names->pdata[i]);
   if (names->len > MAX_LISTED)
     g_string_append_printf (text, " or one of %u others", names->len - MAX_LISTED);

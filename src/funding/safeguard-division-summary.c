@@ -6,18 +6,12 @@
 #include "safeguard-division-private.h"
 #include "safeguard-list-private.h"
 #include "safeguard-summary-private.h"
+#include "safeguard-join-private.h"
 
 #define MAX_NAMED 6
 #define LAW                                                                                        \
   "Law: the partners may pay into a fund, but the law does not set their shares (Children Act "    \
   "2004, section 16I)."
-
-static void
-append_separator (GString *text, guint position, guint n)
-{
-  if (position > 0)
-    g_string_append (text, position + 1 == n ? " and " : ", ");
-}
 
 /* "£240,000 is divided among 2 contributors: £20,000 from the police and £220,000 from the
  * council." */
@@ -37,7 +31,7 @@ describe_shares (const SafeguardDivided *divided)
       SafeguardShare *share = safeguard_list_peek (divided->shares, i);
       g_autofree char *amount = safeguard_pence_to_text (safeguard_share_get_pence (share));
 
-      append_separator (text, i, n);
+      safeguard_join_separate (text, i, i + 1 == n, " and ");
       g_string_append_printf (
           text, "%s%s from %s", i == 0 ? ": " : "", amount,
           safeguard_division_name_contributor (divided->funding, safeguard_share_get_who (share)));
@@ -75,7 +69,7 @@ describe_missing (const SafeguardDivided *divided)
     g_string_append (text, "the council, health, the police and any other contributor");
   for (guint i = 0; n <= MAX_NAMED && i < n; i++)
     {
-      append_separator (text, i, n);
+      safeguard_join_separate (text, i, i + 1 == n, " and ");
       g_string_append (text, safeguard_funding_get_contributor (funding, i)->name);
     }
 

@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "safeguard-nearest-private.h"
+#include "safeguard-join-private.h"
 
 static void
 named_free (SafeguardNamed *named)
@@ -183,11 +184,8 @@ safeguard_assurance_rules_list_bodies (const SafeguardAssuranceRules *self, cons
   GString *text = g_string_new (NULL);
 
   for (guint i = 0; ids[i] != NULL; i++)
-    {
-      if (i > 0)
-        g_string_append (text, ids[i + 1] != NULL ? ", " : " and ");
-      g_string_append (text, safeguard_assurance_rules_body_name (self, ids[i]));
-    }
+    safeguard_join_append (text, i, ids[i + 1] == NULL,
+                           safeguard_assurance_rules_body_name (self, ids[i]));
 
   return g_string_free (text, FALSE);
 }

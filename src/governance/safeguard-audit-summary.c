@@ -3,6 +3,7 @@
 #include "safeguard-audit-private.h"
 
 #include "safeguard-headline-private.h"
+#include "safeguard-join-private.h"
 
 /* The checklist and the tables name every agency. */
 #define MAX_NAMES 4
@@ -23,7 +24,7 @@ safeguard_audit_name_agencies (const GPtrArray *requests)
         names[n - 1] = agency->name;
     }
   for (guint i = 0; i < (n > MAX_NAMES ? MAX_NAMES - 1 : n); i++)
-    g_string_append_printf (text, "%s%s", i == 0 ? "" : i + 1 == n ? " and " : ", ", names[i]);
+    safeguard_join_append (text, i, i + 1 == n, names[i]);
   if (n > MAX_NAMES)
     g_string_append_printf (text, " and %u more", n - (MAX_NAMES - 1));
 

@@ -3,6 +3,7 @@
 #include "safeguard-governance-private.h"
 
 #include "safeguard-actors-partners-private.h"
+#include "safeguard-join-private.h"
 
 #include <string.h>
 
@@ -29,21 +30,6 @@ name_briefly (SafeguardGovernance *self, const char *id)
                                         : safeguard_actors_name (self->actors, own ? own : id);
 }
 
-static char *
-join (const GPtrArray *parts, const char *last)
-{
-  GString *text = g_string_new (NULL);
-
-  for (guint i = 0; i < parts->len; i++)
-    {
-      if (i > 0)
-        g_string_append (text, i + 1 == parts->len ? last : ", ");
-      g_string_append (text, parts->pdata[i]);
-    }
-
-  return g_string_free (text, FALSE);
-}
-
 char *
 safeguard_governance_list_briefly (SafeguardGovernance *self, const char *const *ids)
 {
@@ -52,7 +38,7 @@ safeguard_governance_list_briefly (SafeguardGovernance *self, const char *const 
   for (; *ids != NULL; ids++)
     g_ptr_array_add (names, (char *)name_briefly (self, *ids));
 
-  return join (names, " and ");
+  return safeguard_join (names, " and ");
 }
 
 static guint
@@ -112,7 +98,7 @@ say_each (const Wording *wording, const SafeguardNode *node, gboolean any)
   if (!any && parts->len > 1)
     (*wording->n_ands)++;
 
-  g_autofree char *text = join (parts, any ? " or " : " and ");
+  g_autofree char *text = safeguard_join (parts, any ? " or " : " and ");
 
   return parts->len > 0 ? g_strconcat (any && parts->len > 1 ? "either " : "", text, NULL) : NULL;
 }

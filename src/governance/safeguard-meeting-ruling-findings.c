@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "safeguard-meeting-private.h"
+#include "safeguard-join-private.h"
 
 /* Findings name bodies, seats and agencies, never a person. */
 
@@ -144,11 +145,8 @@ add_absent (SafeguardMeetingRuling *self, const SafeguardRoll *roll, GPtrArray *
   g_autoptr (GString) seats = g_string_new (NULL);
 
   for (guint i = 0; i < absent->len; i++)
-    g_string_append_printf (seats, "%s%s",
-                            i == 0                 ? ""
-                            : i == absent->len - 1 ? " and "
-                                                   : ", ",
-                            ((SafeguardSeat *)g_ptr_array_index (absent, i))->name);
+    safeguard_join_append (seats, i, i + 1 == absent->len,
+                           ((SafeguardSeat *)g_ptr_array_index (absent, i))->name);
   if (absent->len > 0)
     g_ptr_array_add (out,
                      safeguard_finding_new ("seats-absent", NULL, NULL, "body",

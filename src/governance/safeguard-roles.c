@@ -5,6 +5,7 @@
 
 #include "safeguard-assurance-private.h"
 #include "safeguard-rights-private.h"
+#include "safeguard-join-private.h"
 
 /* What the rules themselves say of somebody, told beside the responsibilities that a document
  * lists: what it chairs, where it sits, and what it may and may not do. */
@@ -153,11 +154,7 @@ add_agencies (const SafeguardGovernance *self, GPtrArray *out)
         {
           g_autofree char *words = part_in_words (self, parts[j]);
 
-          g_string_append_printf (text, "%s%s",
-                                  j == 0                 ? ""
-                                  : parts[j + 1] == NULL ? " and "
-                                                         : ", ",
-                                  words);
+          safeguard_join_append (text, j, parts[j + 1] == NULL, words);
         }
       if (parts != NULL && parts[0] != NULL)
         add_role (out, g_strconcat ("takes-part-", agency->id, NULL), g_strdup (text->str), of,

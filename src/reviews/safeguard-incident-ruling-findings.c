@@ -7,6 +7,7 @@
 #include "safeguard-incident-subjects-private.h"
 #include "safeguard-json-private.h"
 #include "safeguard-list-private.h"
+#include "safeguard-join-private.h"
 
 /* "the Panel, the Department for Education and Ofsted"; (transfer full). */
 static char *
@@ -15,11 +16,7 @@ list_names (SafeguardReviews *reviews, char **ids)
   GString *text = g_string_new (NULL);
 
   for (guint i = 0; ids != NULL && ids[i] != NULL; i++)
-    {
-      if (i > 0)
-        g_string_append (text, ids[i + 1] == NULL ? " and " : ", ");
-      g_string_append (text, safeguard_reviews_name (reviews, ids[i]));
-    }
+    safeguard_join_append (text, i, ids[i + 1] == NULL, safeguard_reviews_name (reviews, ids[i]));
 
   return g_string_free (text, FALSE);
 }

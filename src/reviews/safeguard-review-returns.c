@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "safeguard-clock-private.h"
+#include "safeguard-join-private.h"
 
 /* The checklist and the table have the rest. */
 #define MAX_NAMES_SHOWN 12
@@ -147,7 +148,7 @@ list_names (const Missing *missing, guint n)
     {
       const SafeguardAgency *agency = missing[i].agency;
 
-      g_string_append_printf (text, "%s%s", i == 0 ? "" : i + 1 < n ? ", " : " and ", agency->name);
+      safeguard_join_append (text, i, i + 1 == n, agency->name);
       if (agency->n_asked > agency->n_received + 1)
         g_string_append_printf (text, " (%u returns)", agency->n_asked - agency->n_received);
     }

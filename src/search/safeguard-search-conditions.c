@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 /* Puts a pack's conditions into words. */
 #include "safeguard-search-index-private.h"
+#include "safeguard-join-private.h"
 
 #include <string.h>
 
@@ -25,7 +26,7 @@ append_parts (Context context, const char *opening, const SafeguardNode *parts, 
   context.is_nested = TRUE;
   for (guint i = 0; i < n; i++)
     {
-      g_string_append (context.out, i == 0 ? "" : i + 1 == n ? last : ", ");
+      safeguard_join_separate (context.out, i, i + 1 == n, last);
       append (context, safeguard_node_get_nth_or (parts, i));
     }
   g_string_append (context.out, has_brackets ? ")" : "");

@@ -9,6 +9,7 @@
 #include "safeguard-escalation-private.h"
 #include "safeguard-event-fields-private.h"
 #include "safeguard-stage-responder-private.h"
+#include "safeguard-join-private.h"
 
 #define UNNAMED_CHALLENGER "the agency that raised it"
 #define UNNAMED_RESPONDENT "the other agency"
@@ -46,16 +47,7 @@ get_last (const SafeguardDisputeLog *self)
 char *
 safeguard_dispute_join_names (const GPtrArray *names)
 {
-  GString *text = g_string_new (NULL);
-
-  for (guint i = 0; i < names->len; i++)
-    {
-      if (i > 0)
-        g_string_append (text, i + 1 == names->len ? " and " : ", ");
-      g_string_append (text, names->pdata[i]);
-    }
-
-  return g_string_free (text, names->len == 0);
+  return names->len > 0 ? safeguard_join (names, " and ") : NULL;
 }
 
 static const char *

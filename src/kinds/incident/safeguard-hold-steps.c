@@ -6,6 +6,7 @@
 #include "safeguard-local-review-private.h"
 #include "safeguard-review-checklist-private.h"
 #include "safeguard-step-done-private.h"
+#include "safeguard-join-private.h"
 
 #define EXPLAINED "hold-explained"
 #define REVIEW_ON "review-on"
@@ -212,11 +213,7 @@ safeguard_incident_describe_holds (const SafeguardIncidentPlan *self)
     {
       const SafeguardProcessHold *hold = holds->pdata[i];
 
-      g_string_append_printf (causes, "%s%s",
-                              i == 0               ? ""
-                              : i + 1 < holds->len ? ", "
-                                                   : " and ",
-                              describe_cause (self, hold, "short"));
+      safeguard_join_append (causes, i, i + 1 == holds->len, describe_cause (self, hold, "short"));
       if (!has_warning && (i == 0 || g_strcmp0 (hold->waiting_for, "criminal-proceedings") == 0))
         safeguard_summary_set_family (answer, describe_cause (self, hold, "do"),
                                       SAFEGUARD_TELL_FAMILY_NOT_FIRST);

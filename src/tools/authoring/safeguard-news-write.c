@@ -5,6 +5,7 @@
 
 #include "safeguard-authorities-private.h"
 #include "safeguard-json-strings-private.h"
+#include "safeguard-join-private.h"
 
 /* The changes in their order, each with whom it concerns. */
 
@@ -88,11 +89,7 @@ append_areas (GString *text, const GPtrArray *areas)
     {
       g_autofree char *name = safeguard_area_to_name (g_ptr_array_index (areas, i));
 
-      g_string_append_printf (text, "%s%s",
-                              i == 0               ? ""
-                              : i + 1 < areas->len ? ", "
-                                                   : " and ",
-                              name);
+      safeguard_join_append (text, i, i + 1 == areas->len, name);
     }
   if (n < areas->len)
     g_string_append_printf (text, " and %u more areas", areas->len - n);

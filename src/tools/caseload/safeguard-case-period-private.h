@@ -13,7 +13,5 @@ SafeguardDayNumber safeguard_case_year_find_april (const SafeguardCaseYear *peri
 SafeguardCaseYear safeguard_case_year_find_before (const SafeguardCaseYear *period);
 /* The same date @months earlier, or the 1st of the next month if there is no such date. */
 SafeguardDayNumber safeguard_case_find_months_before (SafeguardDayNumber day, guint months);
-/* "January" for 1. */
-const char *safeguard_case_get_month_name (guint month);
 /* The same day a year before; of 29 February, 1 March. */
 SafeguardDayNumber safeguard_case_find_year_before (SafeguardDayNumber day);

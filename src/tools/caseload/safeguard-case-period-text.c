@@ -54,7 +54,7 @@ find_month (const char *word)
   if (g_ascii_isdigit (*word))
     return atoi (word);
   for (guint month = 1; month <= 12; month++)
-    if (g_ascii_strncasecmp (safeguard_case_get_month_name (month), word, strlen (word)) == 0)
+    if (g_ascii_strncasecmp (safeguard_months[month - 1], word, strlen (word)) == 0)
       return (int)month;
 
   return 0;

@@ -73,16 +73,6 @@ safeguard_case_find_year_before (SafeguardDayNumber day)
   return safeguard_case_find_months_before (day, 12);
 }
 
-const char *
-safeguard_case_get_month_name (guint month)
-{
-  static const char *const names[]
-      = {"January", "February", "March",     "April",   "May",      "June",
-         "July",    "August",   "September", "October", "November", "December"};
-
-  return names[month - 1];
-}
-
 SafeguardCaseYear
 safeguard_case_year_find_before (const SafeguardCaseYear *period)
 {

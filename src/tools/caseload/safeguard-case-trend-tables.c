@@ -27,8 +27,8 @@ safeguard_trend_name_month (const SafeguardTrend *self, guint month, gboolean wi
 
   safeguard_day_number_to_ymd (get_month (self, month)->to, &year, &number, &day);
 
-  return with_year ? g_strdup_printf ("%.3s %u", safeguard_case_get_month_name (number), year)
-                   : g_strndup (safeguard_case_get_month_name (number), 3);
+  return with_year ? g_strdup_printf ("%.3s %u", safeguard_months[number - 1], year)
+                   : g_strndup (safeguard_months[number - 1], 3);
 }
 
 char *

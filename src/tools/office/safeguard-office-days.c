@@ -45,13 +45,11 @@ is_glued (const SafeguardToken *token)
 static guint
 read_month (const SafeguardToken *token)
 {
-  static const char *const months[]
-      = {"january", "february", "march",     "april",   "may",      "june",
-         "july",    "august",   "september", "october", "november", "december"};
   const char *word = token->word;
 
-  for (guint i = 0; token->digits == 0 && word[1] != '\0' && i < G_N_ELEMENTS (months); i++)
-    if (months[i][0] == word[0] && months[i][2] == word[2] && g_str_has_prefix (months[i], word))
+  for (guint i = 0; token->digits == 0 && word[1] != '\0' && i < 12; i++)
+    if (safeguard_months[i][2] == word[2] && g_ascii_tolower (safeguard_months[i][0]) == word[0]
+        && g_str_has_prefix (safeguard_months[i] + 1, word + 1))
       return i + 1;
 
   return 0;

@@ -205,10 +205,8 @@ date_table (SafeguardOffice *self, SafeguardOfficeTable *table)
 
   safeguard_day_number_to_ymd (minutes->day, &year, &month, &day);
 
-  static const char months[] = "JanFebMarAprMayJunJulAugSepOctNovDec";
-
   g_ptr_array_add (table->titles, (gpointer)safeguard_office_print (
-                                      self, "%u %.3s %u", day, months + 3 * (month - 1), year));
+                                      self, "%u %.3s %u", day, safeguard_months[month - 1], year));
 }
 
 void

@@ -13,6 +13,7 @@
 #include "safeguard-report-public-private.h"
 #include "safeguard-report-sentences-private.h"
 #include "safeguard-year-subjects-private.h"
+#include "safeguard-join-private.h"
 
 #define OTHER_AGENCY "another agency"
 
@@ -71,16 +72,9 @@ name_agency (const Builder *self, const char *agency)
 static const char *
 join_names (Builder *self, const GPtrArray *names)
 {
-  g_autoptr (GString) text = g_string_new (NULL);
+  g_autofree char *text = safeguard_join (names, " and ");
 
-  for (guint i = 0; i < names->len; i++)
-    g_string_append_printf (text, "%s%s",
-                            i == 0                ? ""
-                            : i + 1 == names->len ? " and "
-                                                  : ", ",
-                            (const char *)names->pdata[i]);
-
-  return g_string_chunk_insert (self->texts, text->str);
+  return g_string_chunk_insert (self->texts, text);
 }
 
 static gboolean

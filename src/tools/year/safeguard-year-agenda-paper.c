@@ -13,13 +13,10 @@ format_date (SafeguardDayNumber date)
 {
   static const char *const weekdays[]
       = {"Monday", "Tuesday", "Wednesday", "Thursday", "Friday", "Saturday", "Sunday"};
-  static const char *const months[]
-      = {"January", "February", "March",     "April",   "May",      "June",
-         "July",    "August",   "September", "October", "November", "December"};
   g_autoptr (GDate) parts = safeguard_day_number_to_date (date);
 
   return g_strdup_printf ("%s %u %s %u", weekdays[g_date_get_weekday (parts) - 1],
-                          g_date_get_day (parts), months[g_date_get_month (parts) - 1],
+                          g_date_get_day (parts), safeguard_months[g_date_get_month (parts) - 1],
                           g_date_get_year (parts));
 }
 
