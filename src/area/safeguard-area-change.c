@@ -138,7 +138,7 @@ check_id_and_reason (SafeguardAreaRecord *self, const SafeguardEventChange *chan
                            "the record has no event with this id");
   else if (change->reason == NULL || change->reason[strspn (change->reason, " \t\r\n")] == '\0')
     safeguard_field_error (error, SAFEGUARD_ERROR_MISSING_KEY, "reason", NULL,
-                           "a correction needs a reason");
+                           "this change needs a reason");
   else if (!g_utf8_validate (change->reason, -1, NULL))
     safeguard_field_error (error, SAFEGUARD_ERROR_NOT_UTF8, "reason", NULL,
                            "the reason is not valid UTF-8");
