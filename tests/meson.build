@@ -63,6 +63,9 @@ subdir('picture')
 subdir('examples')
 subdir('conformance')
 subdir('languages')
+if has_http
+  subdir('http')
+endif
 subdir('walk')
 subdir('page')
 if get_option('benchmarks')

@@ -19,6 +19,9 @@ fuzz_targets = {
   'indicators': {'runs': 2000, 'dictionary': 'draft.dict'},
   'draft': {'runs': 20000, 'dictionary': 'draft.dict'},
 }
+if has_http
+  fuzz_targets += {'http': {'runs': 3000, 'dictionary': 'json.dict', 'needs': http_answer_dep}}
+endif
 
 fuzz_args = freexl_dep.found() ? ['-DREADS_XLS'] : []
 smoke = find_program('smoke.sh')
@@ -41,8 +44,9 @@ if get_option('fuzzing')
 endif
 foreach name, bounds : fuzz_targets
   corpus = meson.current_source_dir() / 'corpus' / name
+  needs = [internal_dep, json_dep, bounds.get('needs', [])]
   test('fuzz-seeds-' + name,
-    executable('feed-' + name, 'feed.c', 'fuzz-' + name + '.c', c_args: fuzz_args, dependencies: [internal_dep, json_dep]),
+    executable('feed-' + name, 'feed.c', 'fuzz-' + name + '.c', c_args: fuzz_args, dependencies: needs),
     args: [corpus],
     env: fatal_env,
     protocol: 'tap',
@@ -50,7 +54,7 @@ foreach name, bounds : fuzz_targets
   )
   if get_option('fuzzing')
     target = executable('fuzz-' + name, 'fuzz-' + name + '.c',
-      dependencies: [internal_dep, json_dep],
+      dependencies: needs,
       c_args: fuzz_args,
       link_args: '-fsanitize=fuzzer',
     )
