@@ -3,7 +3,10 @@
 import csv
 import io
 import json
+import os
 import pathlib
+import re
+import subprocess
 import sys
 import unittest
 
@@ -86,6 +89,12 @@ class RoutesTest(unittest.TestCase):
                 else:
                     reply = self.server.ask(path)
                 self.assertEqual(reply.status, 200, reply.data[:500])
+
+    def test_the_command_in_the_manual(self):
+        page = (CONFORMANCE.parents[1] / 'doc' / 'http.md').read_text(encoding='utf-8')
+        before, after = re.search(r'^```sh\n(curl .*?)http://localhost:8080(.*?)^```', page, re.M | re.S).groups()
+        output = subprocess.check_output(before + self.server.url + after, shell=True, env={'PATH': os.environ['PATH']})
+        self.assertEqual(json.loads(output)['record']['events'], [])
 
     def test_rows_and_csv_agree_and_text_stays_text(self):
         name = '=1+1,"é"'

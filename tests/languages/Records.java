@@ -35,7 +35,7 @@ final class Records {
     }
 
     private static Temporal time(JsonObject object, String name) {
-        return !object.has(name) ? null : (Temporal) DateTimeFormatter.ofPattern("uuuu-MM-dd['T'HH:mm[:ss][XXX]]")
+        return !object.has(name) ? null : (Temporal) DateTimeFormatter.ofPattern("uuuu-MM-dd['T'HH:mm[:ss][XXXXX]]")
             .parseBest(text(object, name), OffsetDateTime::from, LocalDateTime::from, LocalDate::from);
     }
 
