@@ -13,7 +13,8 @@ foreach room : rooms
   if room == 'pack'
     reader_sources = safeguard_sources
     reader_generated = safeguard_generated
-    safeguard_sources = []
+    # The reader makes the images, so it cannot include them.
+    safeguard_sources = files('pack/safeguard-bundled-images.c')
     # The texts of the packs: only the library has them, so that a word in one compiles no reader.
     safeguard_generated += [pack_resources, request_keys]
     subdir('packs/releases')
@@ -68,7 +69,7 @@ elif meson.can_run_host_binaries()
     c_args: ['-DSAFEGUARD_COMPILATION'],
   )
   pack_images = custom_target('pack-images',
-    input: [pack_files + model_files, authorities_file],
+    input: [pack_files + model_files, authorities_file, default_files],
     output: 'packs.images',
     command: [compile_packs, '@OUTPUT@', '@INPUT@'],
   )

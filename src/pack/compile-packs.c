@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include <stdio.h>
 
+#include "safeguard-bundled-images-private.h"
 #include "safeguard-digest-private.h"
-#include "safeguard-document-image-private.h"
 
 /* Usage: compile-packs IMAGES FILE...
  *
@@ -12,7 +12,9 @@
 static GVariant *
 compile (const char *path, GError **error)
 {
-  g_autofree char *name = g_path_get_basename (path);
+  g_autofree char *folder = g_path_get_dirname (path), *file = g_path_get_basename (path);
+  g_autofree char *name = g_strconcat (
+      g_str_has_suffix (folder, "defaults") ? SAFEGUARD_DEFAULTS_PREFIX : "", file, NULL);
   g_autofree char *text = NULL;
   gsize length;
 

@@ -2,7 +2,6 @@
 safeguard_sources += files(
   'safeguard-assess-contact.c',
   'safeguard-authorities.c',
-  'safeguard-bundled-images.c',
   'safeguard-bundled-model.c',
   'safeguard-catalogue-check.c',
   'safeguard-catalogue-dangers.c',

@@ -155,7 +155,8 @@ list_bundled (GHashTable *images)
 
   g_hash_table_iter_init (&iter, images);
   while (g_hash_table_iter_next (&iter, &name, NULL))
-    if (!g_str_equal (name, SAFEGUARD_AUTHORITIES_FILE))
+    if (!g_str_equal (name, SAFEGUARD_AUTHORITIES_FILE)
+        && !g_str_has_prefix (name, SAFEGUARD_DEFAULTS_PREFIX))
       g_ptr_array_add (names, g_strdup (name));
   g_ptr_array_sort (names, safeguard_catalogue_compare_names);
   g_ptr_array_add (names, NULL);

@@ -1,20 +1,33 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "safeguard-step-wording-private.h"
 
+#include "safeguard-bundled-images-private.h"
 #include "safeguard-packs.h"
 
 #define DEFAULTS "/org/safeguard/defaults/record-steps.yaml"
 #define MAX_ORDER 1000
+
+static SafeguardDocument *
+read_defaults (const char *path)
+{
+  GVariant *image = g_hash_table_lookup (safeguard_bundled_images_get (), path);
+
+  if (image != NULL)
+    return safeguard_document_from_image (path, image, safeguard_document_image_get_digest (image));
+
+  g_autoptr (GBytes) bytes = g_resource_lookup_data (safeguard_packs_get_resource (), path,
+                                                     G_RESOURCE_LOOKUP_FLAGS_NONE, NULL);
+
+  return safeguard_document_read (path, g_bytes_get_data (bytes, NULL), g_bytes_get_size (bytes),
+                                  NULL);
+}
 
 const SafeguardNode *
 safeguard_step_defaults_load (const char *path, SafeguardDocument **cache)
 {
   if (g_once_init_enter (cache))
     {
-      g_autoptr (GBytes) bytes = g_resource_lookup_data (safeguard_packs_get_resource (), path,
-                                                         G_RESOURCE_LOOKUP_FLAGS_NONE, NULL);
-      SafeguardDocument *read = safeguard_document_read (path, g_bytes_get_data (bytes, NULL),
-                                                         g_bytes_get_size (bytes), NULL);
+      SafeguardDocument *read = read_defaults (path);
 
       g_assert (read != NULL);
       g_once_init_leave (cache, read);

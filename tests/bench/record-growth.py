@@ -116,7 +116,7 @@ def enter(kind: str, shape: str, size: int) -> tuple[str, float]:
     for entry in itertools.islice(make_entries(kind, shape, size), size * 10):
         start = time.process_time()
         try:
-            entry.apply(record)
+            entry.apply(record, SETTINGS[0])
         except safeguard.Error:
             if shape == 'long':
                 raise

@@ -137,7 +137,8 @@ check_bundled (GVariant *images, const char *folder, const char *name)
   g_autofree char *path = g_strconcat ("/org/safeguard/", folder, "/", name, NULL);
   g_autoptr (GBytes) text = g_resource_lookup_data (safeguard_packs_get_resource (), path,
                                                     G_RESOURCE_LOOKUP_FLAGS_NONE, NULL);
-  g_autoptr (GVariant) image = g_variant_lookup_value (images, name, NULL);
+  g_autoptr (GVariant) image
+      = g_variant_lookup_value (images, g_str_equal (folder, "defaults") ? path : name, NULL);
   gsize length;
   const char *data = g_bytes_get_data (text, &length);
   g_autofree char *digest = safeguard_digest_of (data, length);
@@ -188,12 +189,14 @@ test_bundled (void)
       safeguard_packs_get_resource (), "/org/safeguard/packs", G_RESOURCE_LOOKUP_FLAGS_NONE, NULL);
 
   g_assert_cmpuint (g_strv_length (names), >, 10);
-  /* And the list of authorities, and the model. */
-  g_assert_cmpuint (g_strv_length (names) + 2, ==, g_variant_n_children (images));
+  /* And the list of authorities, the model and two files of defaults. */
+  g_assert_cmpuint (g_strv_length (names) + 4, ==, g_variant_n_children (images));
   for (guint i = 0; names[i] != NULL; i++)
     check_bundled (images, "packs", names[i]);
   check_bundled (images, "authorities", "england.yaml");
   check_bundled (images, "models", "model-2026.yaml");
+  check_bundled (images, "defaults", "record-steps.yaml");
+  check_bundled (images, "defaults", "review-checklist.yaml");
 }
 
 int

@@ -7,6 +7,7 @@
 #include "safeguard-case-notes-private.h"
 #include "safeguard-case-parts-private.h"
 #include "safeguard-concern-private.h"
+#include "safeguard-ids-private.h"
 #include "safeguard-note-review-private.h"
 #include "safeguard-policy-private.h"
 #include "safeguard-result-private.h"
@@ -14,17 +15,9 @@
 #include "safeguard-unused-events-private.h"
 
 /* A result keeps the fields of the reviews that its notes need. */
-static GQuark
-reviews_quark (void)
-{
-  return g_quark_from_static_string ("safeguard-note-reviews");
-}
+SAFEGUARD_DEFINE_QUARK (reviews_quark, "safeguard-note-reviews")
 
-static GQuark
-episodes_quark (void)
-{
-  return g_quark_from_static_string ("safeguard-episodes");
-}
+SAFEGUARD_DEFINE_QUARK (episodes_quark, "safeguard-episodes")
 
 gboolean
 safeguard_is_case_event (const char *type)

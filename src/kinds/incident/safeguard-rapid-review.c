@@ -4,6 +4,7 @@
 
 #include <string.h>
 
+#include "safeguard-ids-private.h"
 #include "safeguard-incident-history-private.h"
 #include "safeguard-acts-private.h"
 #include "safeguard-clock-private.h"
@@ -159,7 +160,7 @@ safeguard_rapid_review_new (SafeguardResult *result)
   self->result = result;
   self->reviews = safeguard_policy_get_reviews (result->context.policy, NULL);
   self->events = safeguard_history_sort_events (result->context.history);
-  self->first = g_hash_table_new (g_str_hash, g_str_equal);
+  self->first = g_hash_table_new (safeguard_id_hash, g_str_equal);
   self->replaced = g_hash_table_new (g_str_hash, g_str_equal);
   self->attendance = g_ptr_array_new ();
   self->sign_offs = g_hash_table_new (g_str_hash, g_str_equal);

@@ -3,8 +3,9 @@
 
 #include "safeguard-document-image-private.h"
 
-/* The one image that is of no pack. */
+/* The names of the images that are not packs. A file of defaults has its resource path. */
 #define SAFEGUARD_AUTHORITIES_FILE "england.yaml"
+#define SAFEGUARD_DEFAULTS_PREFIX "/org/safeguard/defaults/"
 
 /* What the packs and the list of authorities that come with the library were read as when it was
  * built: the name of each file -> its image. Empty where the build could not read them, or another
