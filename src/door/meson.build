@@ -47,6 +47,7 @@ safeguard_sources += files(
   'safeguard-door.c',
   'safeguard-fund-read.c',
   'safeguard-expectation.c',
+  'safeguard-form-groups.c',
   'safeguard-held-records.c',
   'safeguard-kept-records.c',
   'safeguard-record-kinds.c',

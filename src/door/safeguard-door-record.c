@@ -16,6 +16,7 @@
 #include "safeguard-event-fields-private.h"
 #include "safeguard-event-types-private.h"
 #include "safeguard-fields-schema-private.h"
+#include "safeguard-form-groups-private.h"
 #include "safeguard-held-records-private.h"
 #include "safeguard-json-strings-private.h"
 #include "safeguard-newest-private.h"
@@ -515,6 +516,7 @@ describe_all (Opened *self, SafeguardJson *json, GError **error)
       safeguard_area_record_write_schema (self->held->record, fields, json);
     }
   safeguard_json_end_object (json);
+  safeguard_form_groups_write (self->held->record->kind->name, all, json);
   write_starts (all, json);
   safeguard_answer_summary_printf (self->request, json, "This record accepts %u types of event.",
                                    all->len);

@@ -87,6 +87,7 @@
     <file alias="population.csv" compressed="true">published/population.csv</file>
   </gresource>
   <gresource prefix="/org/safeguard/defaults">
+    <file alias="form-groups.yaml">defaults/form-groups.yaml</file>
     <file alias="import-stages.yaml">defaults/import-stages.yaml</file>
     <file alias="record-steps.yaml">defaults/record-steps.yaml</file>
     <file alias="report-contents.yaml">defaults/report-contents.yaml</file>

@@ -59,8 +59,10 @@ function typed(question, value, changed) {
  */
 function list(question, value, changed) {
   const id = idOf(question.id);
+  /** @param {import('./types').Option[]} options */
+  const nodes = options => options.map(option => element('option', {value: option.value}, option.label));
   const field = element('select', {class: 'govuk-select', id, 'aria-describedby': question.hint ? `${id}-hint` : null},
-    ...(question.options ?? []).map(option => element('option', {value: option.value}, option.label)));
+    ...nodes(question.options ?? []), ...(question.groups ?? []).map(({name, options}) => element('optgroup', {label: name}, ...nodes(options))));
   field.addEventListener('change', () => changed(question.id, field.value));
   field.value = String(value ?? '');
   if (field.selectedIndex < 0)
@@ -91,14 +93,15 @@ const tickedIn = place => [...place.querySelectorAll('input')].filter(box => box
  * @param {string | string[] | undefined} value
  * @param {Changed} changed
  */
-function checkboxes({id: name, ask, hint, options = [], firstOptions = options.length}, value, changed) {
+function checkboxes({id: name, ask, hint, options = [], firstOptions = options.length, groups}, value, changed) {
   const id = idOf(name);
   const ticked = Array.isArray(value) ? value : [];
   /** @param {import('./types').Option[]} some */
   const group = some => element('div', {class: 'govuk-checkboxes govuk-checkboxes--small'},
     ...some.map(option => checkbox(id, option, ticked.includes(option.value), () => changed(name, tickedIn(all)))));
   const others = options.slice(firstOptions);
-  const rest = others.length > 0 ? details('Show more choices', group(others)) : null;
+  const rest = others.length > 0 ? details('Show more choices', ...groups?.map(some => element('fieldset', {class: 'govuk-fieldset govuk-!-margin-bottom-4'},
+    element('legend', {class: 'govuk-fieldset__legend govuk-fieldset__legend--s'}, some.name), group(some.options))) ?? [group(others)]) : null;
   rest?.toggleAttribute('open', others.some(option => ticked.includes(option.value)));
   /** @type {HTMLElement} */
   const all = element('fieldset', {class: 'govuk-fieldset', 'aria-describedby': hint ? `${id}-hint` : null},

@@ -3,6 +3,7 @@
 import {guided} from './guide.js';
 import {withRecord} from './records/record-screen.js';
 import {about} from './screens/about.js';
+import {business} from './screens/business.js';
 import {caseload} from './screens/caseload.js';
 import {concern} from './screens/concern.js';
 import {disagreement} from './screens/disagreement.js';
@@ -31,6 +32,10 @@ export const screens = {
   disagreement: withRecord(disagreement),
 
   meeting: withRecord(meeting),
+  audit: withRecord(business.audit),
+  risk: withRecord(business.risk),
+  process: withRecord(business.process),
+  partnership: withRecord(business.partnership),
   who: {isSaved: true, make: (tools, answers) => guided(who, tools, answers)},
 
   fund: withRecord(fund),

@@ -3,7 +3,7 @@
 // A fund's single entries. The library refers to an earlier entry by its id, and people choose it by its date and amount.
 import {dayInWords} from '../days.js';
 import {button, element} from '../elements.js';
-import {otherSteps} from '../records/history.js';
+import {otherSteps} from '../records/steps.js';
 import {capitalised, pounds} from '../records/step-fields.js';
 import {pastYearEnd} from './statement.js';
 import {contributionsForm, spendingForm} from './totals-forms.js';

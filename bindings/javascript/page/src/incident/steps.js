@@ -3,7 +3,7 @@
 // Opens the right form for each step of an incident, and offers the steps that are not on the checklist.
 import {button, details, element} from '../elements.js';
 import {canRecord, openItem} from '../records/checklist.js';
-import {otherSteps} from '../records/history.js';
+import {otherSteps} from '../records/steps.js';
 import {openRequest, REQUEST} from './agencies.js';
 import {AWARE, openFacts} from './facts.js';
 

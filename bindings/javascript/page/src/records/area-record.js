@@ -9,7 +9,7 @@ import {describeError} from '../files.js';
 
 const END = ']}';
 // The library always writes these members first.
-const HEADER = /^\{"safeguard-record":\d+,"kind":"\w+","id":"(?:[^"\\]|\\.)*","area":"[^"]*"/;
+const HEADER = /^(\{"safeguard-record":\d+,)("kind":"\w+","id":"(?:[^"\\]|\\.)*","area":"[^"]*")/;
 
 /** A request that the library rejected. The rejected fields can still report danger. */
 export class Rejected extends Error {
@@ -66,7 +66,7 @@ async function ask(library, verb, request) {
 
 // The linter takes all private methods for one.
 /* eslint-disable no-dupe-class-members */
-/** A concern, incident, dispute, meeting, fund or audit. It never changes: adding an event returns a new record. */
+/** A record of any kind. It never changes: adding an event returns a new record. */
 export class AreaRecord {
   #library;
   #opened;
@@ -114,7 +114,7 @@ export class AreaRecord {
    */
   async movedTo(area, id = this.id) {
     const empty = await AreaRecord.create(this.#library, area, this.kind, id);
-    return AreaRecord.load(this.#library, area, this.text.replace(HEADER, () => HEADER.exec(empty.text)?.[0] ?? ''));
+    return AreaRecord.load(this.#library, area, this.text.replace(HEADER, (_, format) => format + HEADER.exec(empty.text)?.[2]));
   }
 
   /**
@@ -155,6 +155,11 @@ export class AreaRecord {
     return (await this.#ask('describe', {})).schemas;
   }
 
+  /** @returns {Promise<import('./types').Forms>} */
+  describeForms() {
+    return this.#ask('describe', {});
+  }
+
   /**
    * The events that start a concern's timescales, with the usual ones first.
    * @returns {Promise<import('./types').Start[]>}
@@ -176,6 +181,11 @@ export class AreaRecord {
   /** @param {string} id @param {string} reason @param {Fields} [fields] */
   retract(id, reason, fields = {}) {
     return this.#change({type: 'retracted', corrects: id, reason, fields});
+  }
+
+  /** @param {string} id @param {string} reason @param {Fields} [fields] `only` lists the fields to erase, and keeps the event */
+  erase(id, reason, fields = {}) {
+    return this.#change({type: 'erased', corrects: id, reason, fields});
   }
 
   /**

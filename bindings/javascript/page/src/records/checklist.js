@@ -31,9 +31,10 @@ export const canRecord = item => item.act !== null && item.state !== 'done' && i
  * @param {ChecklistItem} item
  * @param {import('./types').StepOptions} [options]
  */
-export function openItem(view, {act, name, subject, fields}, options = {}) {
+export function openItem(view, {act, name, subject, fields, done_label: done}, options = {}) {
   const step = view.evaluation.result.next_steps.find(one => one.act === act);
-  view.openStep(String(act), {...subject || act === STEP_DONE ? {title: name} : {}, schema: step?.schema, fixed: fields, ...options});
+  view.openStep(String(act), {...subject || act === STEP_DONE ? {title: name, confirmation: `Recorded: ${done}`} : {},
+    schema: step?.schema, fixed: fields, ...options});
 }
 
 /** @param {ChecklistItem} item */

@@ -2,8 +2,9 @@
 /* eslint-env browser */
 // What has been recorded, and the form that corrects it.
 import {dayInWords} from '../days.js';
-import {button, details, element} from '../elements.js';
-import {STEP_DONE} from './progress.js';
+import {button, details, element, paragraph} from '../elements.js';
+import {itemButton} from './checklist.js';
+import {doneLabel} from './progress.js';
 import {valueInWords} from './step-fields.js';
 
 /** @typedef {import('./types').RecordView} RecordView */
@@ -22,6 +23,12 @@ const WHY = 'correction-reason';
  */
 const schemaOf = (view, type) => view.schemas[type] ?? {title: type.replaceAll('-', ' '), properties: {}, required: []};
 
+/** @param {import('./types').Property} property */
+const labelOf = ({title}) => title.replace(/[^?]$/, '$&:');
+
+/** @param {string} text */
+const small = text => element('span', {class: 'sg-small sg-typed'}, text);
+
 /**
  * Returns each field of an event with its label.
  * @param {RecordView} view
@@ -31,12 +38,35 @@ export function describeEvent(view, event) {
   // A review names its note by an id, which means nothing to a reader.
   const hidden = event.type === 'note-reviewed' ? ['at', 'note'] : ['at'];
   const lines = Object.entries(schemaOf(view, event.type).properties).filter(([name]) => !hidden.includes(name) && name in event)
-    .map(([name, property]) => `${property.title.replace(/[^?]$/, '$&:')} ${valueInWords(name, property, event[name])}`);
+    .map(([name, property]) => `${labelOf(property)} ${valueInWords(name, property, event[name])}`);
   return [...lines, ...event['recorded-by'] ? [`Entered by: ${event['recorded-by']}`] : []];
 }
 
 /** @param {RecordView} view @param {StoredEvent} event */
-export const eventTitle = (view, event) => `${dayInWords(event.at, 'short')}: ${schemaOf(view, event.type).title}`;
+export const eventTitle = (view, event) => `${dayInWords(event.at, 'short')}: ${doneLabel(view, event.type)}`;
+
+/**
+ * @param {RecordView} view
+ * @param {StoredEvent} event
+ * @returns {import('./types').Form}
+ */
+function erasureForm(view, event) {
+  const title = `Erase: ${doneLabel(view, event.type)}`;
+  const versions = [event, ...view.record.events.filter(one => one.id === event.id || one.corrects === event.id)];
+  const only = Object.entries(schemaOf(view, event.type).properties).filter(([name, {type, format, oneOf}]) =>
+    type === 'string' && !format && !oneOf && versions.some(one => name in one)).map(([name]) => name);
+  const confirmation = 'Erased. Save the record, and delete your earlier copies';
+  return {
+    title, confirmation, button: 'Erase this entry',
+    intro: [element('p', {class: 'govuk-body sg-corrections'}, element('strong', {}, eventTitle(view, event)), ...describeEvent(view, event).map(small)),
+      paragraph('You cannot undo this. If the entry is about another child, add it to their record first.', 'sg-note')],
+    schema: {title, required: [WHY], properties: {
+      [WHY]: {type: 'string', title: 'Why are you erasing this?', description: 'The record keeps your reason, so do not name anyone.'}}},
+    apply: (record, fields) => record.erase(event.id, String(fields[WHY] ?? '-'), view.author),
+    others: only.length === 0 ? [] : [{button: 'Erase only its text', needs: [WHY], confirmation,
+      apply: (record, fields) => record.erase(event.id, String(fields[WHY]), {only, ...view.author})}],
+  };
+}
 
 /**
  * Opens the form that corrects or removes an event.
@@ -44,12 +74,14 @@ export const eventTitle = (view, event) => `${dayInWords(event.at, 'short')}: ${
  * @param {StoredEvent} event
  */
 function openCorrection(view, event) {
-  const {title, properties, required} = schemaOf(view, event.type);
+  const {properties, required} = schemaOf(view, event.type);
+  const title = doneLabel(view, event.type);
   const names = Object.keys(properties);
   /** @param {string} name @param {import('./types').Value | undefined} value */
   const isSame = (name, value) => JSON.stringify(value) === JSON.stringify(
     properties[name].format === 'date' ? event[name]?.slice(0, 16) : event[name]);
-  view.openForm(view.correctionFor(event) ?? {
+  /** @type {import('./types').Form} */
+  const form = view.correctionFor(event) ?? {
     title: `Correct: ${title}`,
     schema: {title, required: [...required, WHY], properties: {...properties,
       [WHY]: {type: 'string', title: 'Why are you changing this?', description: 'The record keeps the earlier entry and your reason.'}}},
@@ -62,7 +94,10 @@ function openCorrection(view, event) {
       ...Object.fromEntries(names.filter(name => !isSame(name, fields[name])).map(name => [name, fields[name] ?? '']))}),
     others: [{button: 'Remove this entry', needs: [WHY], confirmation: `Removed: ${title}`,
       apply: (record, fields) => record.retract(event.id, String(fields[WHY]), view.author)}],
-  });
+  };
+  view.openForm({...form, footer: details('If this entry must not be kept',
+    paragraph('A corrected or removed entry can still be read in the record. Erasing deletes what it says.'),
+    button('Erase', () => view.openForm(erasureForm(view, event))))});
 }
 
 /**
@@ -75,22 +110,42 @@ function entry(view, event, seen) {
   const count = (seen.get(title) ?? 0) + 1;
   seen.set(title, count);
   return element('li', {}, element('div', {}, element('strong', {}, title),
-    ...describeEvent(view, event).map(line => element('span', {class: 'sg-small sg-typed'}, line))),
+    ...describeEvent(view, event).map(small)),
   element('button', {type: 'button', class: 'sg-link sg-screen', click: () => openCorrection(view, event)},
     'Change', element('span', {class: 'govuk-visually-hidden'}, ` ${title}${count > 1 ? ` (${count})` : ''}`)));
 }
 
+/**
+ * Returns each field that a correction changed, with its old and new values.
+ * @param {RecordView} view
+ * @param {StoredEvent} before
+ * @param {StoredEvent} after
+ */
+const changes = (view, before, after) => Object.entries(schemaOf(view, before.type).properties).flatMap(([name, property]) => {
+  const [was, now] = [before, after].map(event => name in event ? `“${valueInWords(name, property, event[name])}”` : 'empty');
+  return was === now ? [] : `${labelOf(property)} Was ${was}, now ${now}`;
+});
+
 /** @param {RecordView} view */
 function corrections(view) {
-  const stored = view.record.events;
-  const byId = new Map(stored.map(event => [event.id, event]));
-  const lines = stored.filter(event => event.corrects || event.erases).map(event => {
-    const earlier = byId.get(event.corrects) ?? event;
-    const who = [event.recorded && ` on ${dayInWords(event.recorded, 'short')}`, event['recorded-by'] && ` by ${event['recorded-by']}`];
+  /** @type {Map<string, {event: StoredEvent}>} the latest version so far, by the id of any version */
+  const versions = new Map();
+  const lines = view.record.events.flatMap(event => {
+    const version = versions.get(event.corrects) ?? {event};
+    const earlier = version.event;
+    versions.set(event.id, version);
+    version.event = event;
+    if (!event.erases && earlier === event || earlier.type === 'erased' && !event.erases)
+      return [];
+    const who = [event.recorded && ` on ${dayInWords(event.recorded, 'short')}`, event['recorded-by'] && ` by ${event['recorded-by']}`].filter(Boolean).join('');
+    const reason = event[WHY] ? small(`Reason: ${event[WHY]}`) : null;
     if (event.erases)
-      return element('li', {class: 'sg-typed'}, `Erased${who.filter(Boolean).join('')}. Reason: ${event[WHY]}`);
-    return element('li', {class: 'sg-typed'}, `${event.type === 'retracted' ? 'Removed' : 'Corrected'}${who.filter(Boolean).join('')}. `
-      + `First entered as ${eventTitle(view, earlier)}. Reason: ${event[WHY]}`);
+      return element('li', {}, `Erased${who}`, reason);
+    const title = eventTitle(view, earlier);
+    const isRemoved = event.type === 'retracted';
+    return element('li', {}, element('strong', {}, title), small(`${isRemoved ? 'Removed' : 'Corrected'}${who}`),
+      ...(isRemoved ? describeEvent(view, earlier) : changes(view, earlier, event)).map(small), reason,
+      isRemoved ? itemButton('Erase', title, () => view.openForm(erasureForm(view, {...earlier, id: event.corrects}))) : null);
   });
   return lines.length === 0 ? null : element('div', {}, element('h3', {class: 'govuk-heading-s'}, 'Corrections'),
     element('ul', {class: 'govuk-list govuk-list--spaced sg-corrections'}, ...lines));
@@ -115,16 +170,3 @@ export function historyOf(view) {
 
 /** A printed record must have every entry. */
 export const showAllEntries = () => document.getElementById(SHOW_ALL)?.click();
-
-/**
- * Every other type of event that the record accepts.
- * @param {RecordView} view
- * @param {string[]} offered the types that are offered elsewhere
- */
-export function otherSteps(view, offered) {
-  const others = Object.entries(view.schemas).filter(([type]) => type !== STEP_DONE && !offered.includes(type))
-    .sort(([, a], [, b]) => a.title.localeCompare(b.title));
-  return others.length === 0 ? null : details('Record something else', element('ul', {class: 'govuk-list govuk-list--spaced'},
-    ...others.map(([type, {title}]) => element('li', {},
-      element('button', {type: 'button', class: 'sg-link', click: () => view.openStep(type)}, title)))));
-}

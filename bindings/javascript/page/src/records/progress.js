@@ -24,6 +24,14 @@ export function statusLine(evaluation) {
 }
 
 /**
+ * Returns what an event is called once it is recorded.
+ * @param {import('./types').RecordView} view
+ * @param {string} type
+ */
+export const doneLabel = ({stages = [], schemas}, type) => stages.flatMap(stage => stage.events).find(event => event.type === type)?.done_label
+  ?? schemas[type]?.title ?? type.replaceAll('-', ' ');
+
+/**
  * Returns the schemas with words for the ids that `step-done` stores.
  * @param {Schemas} schemas
  * @param {Evaluation} evaluation
@@ -34,7 +42,7 @@ export function withStepNames(schemas, {checklist = []}) {
   if (!schema)
     return schemas;
   /** @type {import('./types').Choice[]} */
-  const oneOf = checklist.filter(item => item.act === STEP_DONE).map(item => ({enum: [item.id], title: item.to_do_label}));
+  const oneOf = checklist.filter(item => item.act === STEP_DONE).map(item => ({enum: [item.id], title: item.state === 'done' ? item.done_label : item.to_do_label}));
   const step = {...schema.properties.step, description: undefined, oneOf};
   return {...schemas, [STEP_DONE]: {...schema, properties: {...schema.properties, step}}};
 }

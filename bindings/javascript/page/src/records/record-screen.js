@@ -17,10 +17,12 @@ import {changeArea} from './change-area.js';
 import {describeEvent, eventTitle, historyOf} from './history.js';
 import {authorField, newRecordForm} from './new-record.js';
 import {calendarButton, saveRecord} from './parts.js';
-import {MARK_DONE, STEP_DONE, statusLine, withStepNames} from './progress.js';
+import {MARK_DONE, STEP_DONE, doneLabel, statusLine, withStepNames} from './progress.js';
 import {forgetReference} from './reference.js';
+import {usualSections} from './sections.js';
 import {capitalised} from './step-fields.js';
 import {initialAnswers, stepForm} from './step-form.js';
+import {firstStepButton} from './steps.js';
 
 /** @typedef {import('../types').Answers} Answers */
 /** @typedef {import('../types').Tools} Tools */
@@ -64,11 +66,18 @@ function formFor(view, type, {schema = view.schemas[type], fixed = {}, values, .
   const hidden = [...Object.keys(fixed), ...UNDATED.includes(type) ? ['at'] : []];
   return {
     title: schema.title,
+    confirmation: `Recorded: ${doneLabel(view, type)}`,
     schema: {...schema, properties: Object.fromEntries(Object.entries(schema.properties).filter(([name]) => !hidden.includes(name)))},
     values: {at: view.tools.now().slice(0, 10), ...values},
     apply: (record, fields) => record.add(type, {...fields, ...fixed, ...view.author}),
     ...others,
   };
+}
+
+/** @param {RecordView} view */
+function firstForm(view) {
+  const {screen, evaluation: {result: {next_steps: [step]}}} = view;
+  return screen.first?.(view) ?? (step && !screen.firstPage ? view.formFor(step.act, {schema: step.schema}) : null);
 }
 
 /**
@@ -94,10 +103,11 @@ function keepingPlace(id, replace) {
  */
 function show(screen, tools, answers, earlier) {
   const heading = element('h1', {class: 'govuk-heading-l', tabindex: -1}, screen.title);
-  const again = element('div', {class: 'sg-buttons'}, button('Start again', () => {
+  const startAgain = () => button('Start again', () => {
     if (mayDelete(answers))
       tools.startAgain();
-  }));
+  });
+  const again = element('div', {class: 'sg-buttons'}, startAgain());
   const page = element('div', {});
   const node = element('div', {class: 'sg-record'}, element('div', {class: 'sg-title'}, heading, again), page);
   /** @type {{close(): void} | null} */
@@ -179,9 +189,9 @@ function show(screen, tools, answers, earlier) {
     isFormSent = false;
     openedForm?.close();
     const opened = openedForm = stepForm(form, {
-      record: view.record, tools, typed: current.typed,
+      record: view.record, tools, typed: current.typed, agencyGroups: view.agencyGroups,
       edited: () => drafts.get(answers) === current && unsaved.add(answers),
-      dangerFound: screen.isAboutChild ? found => tools.showDanger(mostCertain([danger, found])) : undefined,
+      dangerFound: screen.isAboutChild || screen.checksDanger ? found => tools.showDanger(mostCertain([danger, found])) : undefined,
       remedyFor: rejected => screen.remedyFor?.(rejected, view),
       open: next => drafts.get(answers) === current && showForm(view, next, true),
       done(record, text) {
@@ -219,11 +229,11 @@ function show(screen, tools, answers, earlier) {
 
   /** @param {AreaRecord} record @returns {Promise<RecordView>} */
   async function viewOf(record) {
-    const [evaluation, events, schemas, documents] = await Promise.all(
-      [screen.evaluate?.(record, answers) ?? record.evaluate(), record.currentEvents(), record.describeAll(), record.documents()]);
+    const [evaluation, events, {schemas, stages, agency_groups: agencyGroups}, documents] = await Promise.all(
+      [screen.evaluate?.(record, answers) ?? record.evaluate(), record.currentEvents(), record.describeForms(), record.documents()]);
     /** @type {RecordView} */
     const view = {
-      tools, answers, record, evaluation, events, schemas, documents, run, edit,
+      tools, answers, record, evaluation, events, schemas, stages, agencyGroups, screen, documents, run, edit,
       correctionFor: event => screen.correction?.(view, event) ?? null,
       /** @returns {import('./types').Fields} */
       get author() {
@@ -265,7 +275,7 @@ function show(screen, tools, answers, earlier) {
       advice ? button(MARK_DONE, () => view.openStep(STEP_DONE, {schema: advice.schema})) : null,
       calendarButton(view),
       screen.isAboutChild ? button('Copy for the case record', () => run(() => copy(text(), copied))) : null,
-      button('Print', () => window.print())), state, copied, authorField(answers), changeArea(view, screen.areaLabel));
+      button('Print', () => window.print()), startAgain()), state, copied, authorField(answers), changeArea(view, screen.areaLabel));
   }
 
   /** @param {RecordView} view @param {import('./types').Sections} sections */
@@ -274,12 +284,15 @@ function show(screen, tools, answers, earlier) {
     const {summary} = evaluation;
     const changed = earlier !== null && earlier !== summary.headline
       ? paragraph(`The answer has changed since you saved this file. The previous answer was: ${earlier}`, 'sg-note') : null;
-    turnTo(screen.title, true,
+    const card = element('div', {}, summary.danger ? null : answer ?? answerCard(summary, evaluation, tools.old()));
+    if (screen.open || !screen.sections)
+      card.querySelector('.sg-steps > li')?.append(firstStepButton(view) ?? '');
+    turnTo(screen.title, false,
       paragraph(`${screen.name} ${record.id}, ${record.areaName}`, 'sg-of'), statusLine(evaluation),
       // Removing the last confirmation would move the control that is being used.
       confirmation ? paragraph(confirmation, 'sg-done') : editedId ? page.querySelector('.sg-done') : null, changed, missingRulesNote(record),
       element('div', {class: beside.some(Boolean) ? 'sg-two' : 'sg-narrow'},
-        element('div', {}, summary.danger ? null : answer ?? answerCard(summary, evaluation, tools.old()), actions(view)),
+        element('div', {}, card, actions(view)),
         element('div', {}, ...beside)),
       ...below, element('div', {class: 'sg-narrow'}, isHistoryFolded ? details('Show every entry and correction', historyOf(view)) : historyOf(view),
         restsOn(evaluation), paragraph(basedOn(evaluation, tools), 'sg-onlyprint')));
@@ -343,8 +356,8 @@ function show(screen, tools, answers, earlier) {
     markOutOfDate(page, true);
     try {
       const view = await viewOf(await loadRecord(tools, answers));
-      const form = drafts.get(answers)?.form ?? (view.record.revision === 0 ? await screen.first?.(view) : null);
-      const sections = form ? {} : await screen.sections(view);
+      const form = drafts.get(answers)?.form ?? (view.record.revision === 0 ? await firstForm(view) : null);
+      const sections = form ? {} : await (screen.sections ?? usualSections)(view);
       if (editedId)
         await clicked();
       if (mine !== latest)

@@ -69,6 +69,23 @@ export function questionFor(name, property, isRequired, value) {
 }
 
 /**
+ * Divides a long list of agencies into groups. Any other question is returned as it is.
+ * @param {import('../types').Question} question
+ * @param {import('./types').Forms['agency_groups']} agencyGroups
+ * @returns {import('../types').Question}
+ */
+export function withAgencyGroups(question, agencyGroups) {
+  const {kind, options = [], firstOptions = 1} = question;
+  const rest = options.slice(firstOptions);
+  const others = rest.filter(({value}) => !agencyGroups.some(({ids}) => ids.includes(value)));
+  if (rest.length - others.length <= 2 * FIRST_CHECKBOXES)
+    return question;
+  const groups = [...agencyGroups.map(({name, ids}) => ({name, options: rest.filter(({value}) => ids.includes(value))})),
+    {name: 'Others', options: others}].filter(group => group.options.length > 0);
+  return {...question, groups, options: kind === 'list' ? options.slice(0, 1) : options};
+}
+
+/**
  * Returns a value as it would be typed.
  * @param {string} name
  * @param {Property} property
@@ -94,6 +111,8 @@ export function valueInWords(name, property, value) {
     return dayInWords(String(value), 'short');
   if (unitOf(name))
     return unitOf(name).write(Number(value));
+  if (typeof value === 'boolean')
+    return value ? 'Yes' : 'No';
   const options = optionsOf(property);
   return [value].flat().map(one => options?.find(option => option.value === one)?.label ?? one).join('; ');
 }

@@ -11,7 +11,7 @@ import {makeField} from '../fields.js';
 import {describeError} from '../files.js';
 import {Rejected} from './area-record.js';
 import {newDateWarning} from './date-warnings.js';
-import {capitalised, questionFor, readField, typedValue} from './step-fields.js';
+import {capitalised, questionFor, readField, typedValue, withAgencyGroups} from './step-fields.js';
 
 /** @typedef {import('./area-record.js').AreaRecord} AreaRecord */
 /** @typedef {import('./types').Form} Form */
@@ -76,12 +76,13 @@ const fieldsOf = readings => Object.fromEntries(Object.entries(readings).flatMap
  * @param {() => void} [use.cancel]
  * @param {(form: Form) => void} [use.open] shows the form that follows this one
  * @param {(rejected: Rejected) => string | undefined} [use.remedyFor]
+ * @param {import('./types').Forms['agency_groups']} [use.agencyGroups]
  */
-export function stepForm(form, {record, tools, typed, edited, dangerFound, done, cancel, open, remedyFor}) {
+export function stepForm(form, {record, tools, typed, edited, dangerFound, done, cancel, open, remedyFor, agencyGroups = []}) {
   const {schema} = form;
   const {shown, more} = arrange(form);
   const questions = new Map([...shown, ...more].map(name =>
-    [name, questionFor(name, schema.properties[name], schema.required.includes(name), form.values?.[name])]));
+    [name, withAgencyGroups(questionFor(name, schema.properties[name], schema.required.includes(name), form.values?.[name]), agencyGroups)]));
   for (const [name, ask] of (form.groups ?? []).flatMap(group => Object.entries(group.labels)))
     Object.assign(questions.get(name) ?? {}, {ask, hint: null});
   const fields = new Map([...questions].map(([name, question]) => [name, makeField(question, typed, changed)]));
@@ -96,7 +97,7 @@ export function stepForm(form, {record, tools, typed, edited, dangerFound, done,
   const node = element('form', {class: 'sg-step', novalidate: true, submit(/** @type {Event} */ event) {
     event.preventDefault();
     submit(form).catch(tools.fail);
-  }}, ...form.intro ?? [], ...nodes(shown), rest, buttons, progress);
+  }}, ...form.intro ?? [], ...nodes(shown), rest, buttons, form.footer, progress);
   const clicked = clicksIn(node);
   /** @type {Record<string, string | null | undefined>} */
   let errors = {};
@@ -189,7 +190,7 @@ export function stepForm(form, {record, tools, typed, edited, dangerFound, done,
         shownWarning = warning;
         return refuse(readings, {at: `${warning} If they are right, select “${label}” again.`});
       }
-      return done(changedRecord, confirmation ?? `Recorded: ${form.title}`);
+      return done(changedRecord, confirmation ?? 'Added to the record');
     } catch (error) {
       if (!(error instanceof Rejected))
         throw error;

@@ -43,6 +43,13 @@ export interface Schema {
   properties: Record<string, Property>;
 }
 
+/** The answer to `record-describe` for every type of event. */
+export interface Forms {
+  schemas: Record<string, Schema>;
+  stages: {name: string; events: {type: string; done_label: string}[]}[];
+  agency_groups: {name: string; ids: string[]}[];
+}
+
 /** An event that starts timescales. */
 export interface Start {
   type: string;
@@ -125,6 +132,7 @@ export interface Evaluation {
 export interface Form {
   title: string;
   intro?: Node[];
+  footer?: Node;
   /** A step's schema, or one that a screen has put together from the fields of several steps. */
   schema: Schema;
   values?: Fields;
@@ -163,6 +171,9 @@ export interface RecordView {
   /** With corrections applied. */
   events: StoredEvent[];
   schemas: Record<string, Schema>;
+  stages: Forms['stages'];
+  agencyGroups: Forms['agency_groups'];
+  screen: RecordScreen;
   documents: DocumentInfo[];
   /** The fields that say who made an entry. Add them to every event. */
   author: Fields;
@@ -209,6 +220,8 @@ export interface RecordScreen extends Pick<ScreenType, 'subject' | 'accepts' | '
   typed?(answers: Answers): string[];
   /** Forms are checked for danger as they are filled in, and the record can be copied for a case file. */
   isAboutChild?: boolean;
+  /** Forms are checked for danger, although the record is not about a child. */
+  checksDanger?: boolean;
   /** Schemas that replace the library's in every form and in the history. */
   schemas?(view: RecordView): Record<string, Schema>;
   /** Replaces the usual evaluation, which is for the present time. */
@@ -217,7 +230,10 @@ export interface RecordScreen extends Pick<ScreenType, 'subject' | 'accepts' | '
   remedyFor?(rejected: Rejected, view: RecordView): string | undefined;
   /** Replaces the usual form for correcting an event, unless it returns null. */
   correction?(view: RecordView, event: StoredEvent): Form | null;
-  /** The form for a record that has no events yet. */
+  /** The form for a record that has no events yet. The default is the library's first next step. */
   first?(view: RecordView): Form | Promise<Form>;
-  sections(view: RecordView): Sections | Promise<Sections>;
+  /** Opens the screen's own form for an event, or returns false. A screen with `sections` needs this to get "Record this step". */
+  open?(view: RecordView, act: string, item?: ChecklistItem): boolean;
+  /** The default is `usualSections`. */
+  sections?(view: RecordView): Sections | Promise<Sections>;
 }

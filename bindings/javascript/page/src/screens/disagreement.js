@@ -8,7 +8,7 @@ import {upgrade} from '../disagreement/upgrade.js';
 import {button, element, paragraph} from '../elements.js';
 import {copyDetails} from '../rules/copy.js';
 import {rulesInUse} from '../rules/in-use.js';
-import {otherSteps} from '../records/history.js';
+import {otherSteps} from '../records/steps.js';
 
 /** @typedef {import('../records/types').RecordView} RecordView */
 /** @typedef {import('../records/types').NextStep} NextStep */
@@ -68,6 +68,12 @@ export const disagreement = {
   upgrade,
   schemas,
   first: firstForm,
+  open(view, act) {
+    const step = view.evaluation.result.next_steps.find(one => one.act === act && act in BUTTONS);
+    if (step)
+      openStep(view, step, labelOf(step));
+    return Boolean(step);
+  },
   sections: view => ({
     answer: answerOf(view),
     beside: [paragraph(CHILD_FIRST, 'sg-note'), stagesOf(view),

@@ -46,6 +46,11 @@ export const incident = {
   upgrade,
   schemas,
   first: firstForm,
+  open(view, _, item) {
+    if (item)
+      openChecklistItem(view, item);
+    return Boolean(item);
+  },
   sections(view) {
     const {evaluation, tools} = view;
     const lists = [

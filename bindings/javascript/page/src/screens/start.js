@@ -29,7 +29,11 @@ const SUBJECTS = [
 ];
 
 /** @type {Link[]} */
-const WITH_FILES = [
+const FOR_PARTNERSHIPS = [
+  {address: 'audit', title: 'Run an audit', says: 'Section 11 and section 175 returns, from request to sign-off'},
+  {address: 'risk', title: 'Manage a risk', says: 'Its score, and when to escalate or review it'},
+  {address: 'process', title: 'Follow a process', says: 'A multi-agency audit, a task and finish group or other work'},
+  {address: 'partnership', title: 'Track posts and duties', says: 'Who holds each post, and which duties are due'},
   {address: 'year', title: 'Track your partnership’s year', says: 'What is overdue in your business unit’s spreadsheets'},
   {address: 'report', title: 'Prepare your yearly report', says: 'A draft in Word, and what is still missing'},
   {address: 'caseload', title: 'Check your caseload', says: 'Overdue work and trends in your council’s data'},
@@ -56,6 +60,6 @@ export function start(tools) {
     element('div', {class: 'sg-subjects'}, ...SUBJECTS.map(({name, links}) => group(name, list(links))),
       group('Saved records', savedFilesField(tools, 'Continue from files you saved earlier',
         'Choose several to see everything that is due'))),
-    element('div', {class: 'sg-other-tasks'}, group('For a partnership or council', list(WITH_FILES))));
+    element('div', {class: 'sg-other-tasks'}, group('For a partnership or council', list(FOR_PARTNERSHIPS))));
   return {node, title: TITLE, isStartPage: true, ready: Promise.resolve(), close() {}};
 }

@@ -1,0 +1,46 @@
+// SPDX-License-Identifier: LGPL-2.1-or-later
+/* eslint-env browser */
+// What the record screen shows for any kind of record. It all comes from the library.
+import {dayInWords} from '../days.js';
+import {element} from '../elements.js';
+import {longTable} from '../long-table.js';
+import {checklistOf} from './checklist.js';
+import {documentsOf} from './parts.js';
+import {pounds} from './step-fields.js';
+import {nextSteps, openEvent} from './steps.js';
+
+/** @typedef {import('./types').Table} Table */
+
+/** @param {Table['rows'][number][string] | undefined} value @param {string} type */
+function cellText(value, type) {
+  if (value === null || value === undefined)
+    return '';
+  if (typeof value === 'boolean')
+    return value ? 'Yes' : 'No';
+  if (typeof value === 'string')
+    return type === 'day' ? dayInWords(value, 'short') : value;
+  return type === 'pence' ? pounds(value) : `${value}${type === 'percent' ? '%' : ''}`;
+}
+
+/**
+ * Returns one of the library's tables without its empty columns, or null if it has no rows.
+ * @param {Table} table
+ */
+export function resultTable({id, title, columns, rows}) {
+  const shown = columns.filter(column => column.id !== 'id' && rows.some(row => cellText(row[column.id], column.type) !== ''));
+  if (shown.length === 0)
+    return null;
+  const table = longTable({labelledby: `title-${id}`, columns: shown.map(({heading, type}) => ({name: heading, day: type === 'day'})),
+    cells: (/** @type {Table['rows'][number]} */ row) => shown.map(column => cellText(row[column.id], column.type))});
+  table.show(rows);
+  return element('div', {id: `table-${id}`, class: 'sg-result-table'}, element('h2', {class: 'govuk-heading-m', id: `title-${id}`}, title), table.node);
+}
+
+/**
+ * @param {import('./types').RecordView} view
+ * @returns {Required<Pick<import('./types').Sections, 'beside' | 'below'>>}
+ */
+export const usualSections = view => ({
+  beside: [checklistOf(view, {open: item => openEvent(view, String(item.act), item)}), nextSteps(view), documentsOf(view)],
+  below: view.evaluation.tables.map(resultTable),
+});

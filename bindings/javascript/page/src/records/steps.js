@@ -1,0 +1,68 @@
+// SPDX-License-Identifier: LGPL-2.1-or-later
+/* eslint-env browser */
+// The events that can be added to a record: the likely ones first, and the rest by stage.
+import {button, details, element} from '../elements.js';
+import {canRecord, isOpen, openItem} from './checklist.js';
+import {STEP_DONE} from './progress.js';
+
+/** @typedef {import('./types').RecordView} RecordView */
+
+const MAX_BUTTONS = 6;
+const MAX_UNFOLDED = 30;
+
+/**
+ * Every other type of event that the record accepts.
+ * @param {RecordView} view
+ * @param {string[]} offered the types that are offered elsewhere
+ * @param {(type: string) => void} [open]
+ */
+export function otherSteps(view, offered, open = type => view.openStep(type)) {
+  const stages = view.stages.map(({name, events}) => ({name, types: events.map(event => event.type)
+    .filter(type => type !== STEP_DONE && !offered.includes(type))})).filter(({types}) => types.length > 0);
+  const isLong = stages.flatMap(({types}) => types).length > MAX_UNFOLDED;
+  return stages.length === 0 ? null : details('Record something else', ...stages.map(({name, types}) => {
+    const links = element('ul', {class: 'govuk-list govuk-list--spaced'}, ...types.map(type => element('li', {},
+      element('button', {type: 'button', class: 'sg-link', click: () => open(type)}, view.schemas[type].title))));
+    return isLong ? details(name, links) : element('div', {}, element('h3', {class: 'govuk-heading-s'}, name), links);
+  }));
+}
+
+/**
+ * Opens the screen's own form for an event, or otherwise the one that its schema describes.
+ * @param {RecordView} view
+ * @param {string} act
+ * @param {import('./types').ChecklistItem} [item] what the event completes
+ */
+export function openEvent(view, act, item) {
+  if (view.screen.open?.(view, act, item))
+    return;
+  if (item)
+    openItem(view, item);
+  else
+    view.openStep(act, {schema: view.evaluation.result.next_steps.find(step => step.act === act)?.schema});
+}
+
+/**
+ * The library's next steps that the checklist does not already offer, and then the other events.
+ * @param {RecordView} view
+ */
+export function nextSteps(view) {
+  const {checklist, result} = view.evaluation;
+  const listed = checklist.filter(isOpen).map(item => item.act);
+  const likely = [...new Set(result.next_steps.map(step => step.act))]
+    .filter(act => act !== STEP_DONE && act in view.schemas && !listed.includes(act)).slice(0, MAX_BUTTONS);
+  return element('div', {class: 'sg-screen'}, element('h2', {class: 'govuk-heading-m'}, 'Add to the record'),
+    element('div', {class: 'sg-buttons'}, ...likely.map(act => button(view.schemas[act].title, () => openEvent(view, act)))),
+    otherSteps(view, likely, act => openEvent(view, act)));
+}
+
+/**
+ * Returns the button that records the summary's first step, or null.
+ * @param {RecordView} view
+ */
+export function firstStepButton(view) {
+  const {checklist, summary} = view.evaluation;
+  const item = checklist.find(({id}) => id === summary.steps[0]?.checklist_id);
+  return item && isOpen(item) && canRecord(item)
+    ? element('div', {class: 'sg-screen sg-first-step'}, button('Record this step', () => openEvent(view, String(item.act), item), true)) : null;
+}

@@ -1,0 +1,94 @@
+# SPDX-License-Identifier: LGPL-2.1-or-later
+# How a form divides its long lists. These defaults apply to every edition, including pinned ones.
+
+# An event belongs to the first stage that lists it. `*` matches any letters. The stages under `any` follow those of each kind.
+stages:
+  concern:
+    Danger: [immediate-danger*, overdose]
+    What is known about the child: [facts, note, note-reviewed, observed, judgement, signs-of-harm-decided, seen-*]
+    Signs of abuse or neglect:
+      [abuse*, neglect, child-told, child-seriously-harmed, "*domestic-abuse", "*-injury", non-mobile-baby-with-bruise, sexual-abuse,
+       harm-of-long-ago, sibling-harmed, signs-of-harm]
+    Exploitation and harmful practices:
+      ["*exploitation", modern-slavery, online-*, radicalisation, fgm-*, forced-marriage, harmful-practice, honour-based-abuse]
+    Other risks:
+      [self-harm, suicidal, harms-others, sexual-activity, substance-misuse-*, person-posing-a-risk, suspect-released, allegation-*,
+       designated-officer-informed, complex-safeguarding-concern]
+    Missing from home or school: ["*missing*", child-found-or-returned, return-home-*, absence-reported, first-day-absent]
+    Contact, early help and referral: [contact-received, early-help-*, referral-received, referral-*, no-further-action]
+    Assessment and child in need:
+      [assessment-started, assessment-*, child-in-need-*, risk-to-unborn-*, pre-birth-*, young-carer-*, private-fostering-*]
+    Child protection enquiries:
+      [significant-harm-suspected, strategy-discussion, section-47-enquiry-started, section-47-*, taken-into-police-protection,
+       police-protection-*, emergency-protection-order-made, emergency-protection-*]
+    Conferences and protection plans:
+      [initial-conference-held, conference-not-required, "*child-protection-plan*", core-group-held, "*review-conference-held"]
+    In care: [became-looked-after, first-day-in-care, care-order-made, "*placement*", looked-after-*, "*health-assessment*", ceased-*]
+    Moving area or closing the case: [transferred*, other-area-told, "*-elsewhere", case-closed]
+    Death or serious incident:
+      [child-death-*, joint-response-*, authority-aware, criteria-*, notification-sent, secretary-of-state-*]
+    Rapid and local reviews:
+      [information-*, returns-complete, facts-gathered, rapid-review-*, review-*, panel-answered, local-review-*, report-*, publication-*]
+  incident:
+    What happened: [immediate-*, facts, note, note-reviewed, "*-aware", council-involved]
+    Notification: [criteria-*, partners-*, vote, notification-sent, secretary-of-state-*]
+    Rapid review:
+      [information-requested, reminder-sent, information-*, returns-complete, facts-gathered, rapid-review-convened, attended,
+       review-undertaken, good-practice-*, improvements-*, review-written, partner-signed-off, rapid-review-*]
+    Deciding on a further review: [referred-*, "*-decided", national-review-*, decision-*, panel-answered]
+    Local review: ["*-commissioned", reviewer-*, family-engaged, recommendation-made, learning-review-*, local-review-signed-off]
+    Delays: [put-on-hold, hold-*, paused, resumed, redated]
+    Publication: [publication-*, report-*, local-review-published, recommendations-sent-*]
+    Learning and closure: [learning-shared, brief-*, progress-*, review-closed, reopened]
+  dispute:
+    Risk to a child: [immediate-risk*, at-risk*]
+    Challenge and response: [raised, acknowledged, responded]
+    Escalation: [escalated, partners-split, mediated, adviser-*]
+    Outcome: [decided, resolved, withdrawn, reopened]
+  meeting:
+    Attendance: [opened, attended, apologies, arrived, left]
+    Business: [item, decision, vote, signed-off]
+  fund:
+    Setting the budget: [budget*, contributions-*, uplift-agreed, price-index, cut-notified]
+    Income: [undertaken, pledged, due, contribution-requested, received, in-kind, lapsed, waived]
+    Business cases: [case-submitted, tested, decided, signed, case-refused]
+    Spending: [spent, committed, paid, released, reserved, reservation-*, review-started, review-ended]
+    Reserves and the end of the year: [reserve-*, entry, corrected, period-locked, carried-forward]
+  audit:
+    Returns: [opened, return-requested, reminder-sent, return-received, excused]
+    Moderation and sign-off: [evidence-requested, evidence-received, moderated, signed-off]
+  risk:
+    The risk: [raised, scored, escalated, reviewed, closed, reopened]
+  partnership:
+    Members and posts: [appointed, delegat*, substitute-named, stood-down, organisation-joined]
+    Duties and scrutiny: [duty-done, requested, submitted, evidenced, scrutinised]
+  any:
+    Danger to a child: [immediate-risk*]
+    Actions: [action-agreed, action-*, actions-*]
+    Pauses and changed dates: [paused, resumed, redated]
+    Other events: ["*"]
+
+# What an event is called once it is recorded, where the title of its form is an instruction.
+done:
+  risk:
+    {raised: Risk raised, scored: Risk scored, escalated: Risk escalated, reviewed: Risk reviewed, closed: Risk closed,
+     reopened: Risk reopened}
+  process: {opened: Process opened}
+  any:
+    {facts: What is known, note: Note, note-reviewed: Note checked, observed: What was seen, judgement: Professional judgement,
+     referral-details: Consent and strengths}
+
+agencies:
+  Councils: [local-authority, other-local-authority, designated-officer, chief-executive-of-the-authority]
+  Education: [school, early-years, college]
+  Health: [health, general-practice, nhs-trust, ambulance-service, nhs-england, chief-executive-of-the-board]
+  Police and justice:
+    [police, british-transport-police, chief-constable, probation, community-rehabilitation-company, youth-offending-team, cafcass]
+  Other services:
+    [housing-provider, childrens-home, fire-and-rescue, voluntary-organisation, religious-organisation, sports-organisation]
+  Families and staff: [family, practitioner, employer, line-managers, senior-managers]
+  The partnership:
+    [safeguarding-partners, lead-safeguarding-partners, delegated-safeguarding-partners, partnership-chair, independent-scrutineer,
+     independent-reviewer, business-manager, relevant-agencies, executive, lead-partners-group, rapid-review-panel,
+     quality-assurance, practice-improvement]
+  National bodies: [panel, department-for-education, secretary-of-state, ofsted, nspcc]
