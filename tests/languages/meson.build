@@ -92,7 +92,7 @@ if has_node
   endforeach
 endif
 
-language_pages += ['api.md', 'c.md', 'caseload.md']
+language_pages += ['c.md', 'caseload.md']
 if has_node and find_program('npm', required: false).found()
   extended_pages += 'javascript.md'
 endif

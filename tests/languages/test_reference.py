@@ -1,11 +1,11 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
-"""The C examples in doc blocks compile, and the API page lists as many functions as it says."""
+"""The C examples in doc blocks compile, and the README's example runs."""
 import pathlib
 import re
 import tempfile
 import unittest
 
-from test_pages import ROOT, run
+from test_pages import BLOCK, ROOT, run
 
 EXAMPLE = re.compile(r'^ \* ```c\n(.*?)^ \* ```$', re.M | re.S)
 # An example can use these without declaring them.
@@ -29,10 +29,13 @@ class ReferenceTest(unittest.TestCase):
             done = run('cc -fsyntax-only -Werror examples.c $(pkg-config --cflags safeguard-1)', folder)
         self.assertEqual(done.returncode, 0, done.stderr)
 
-    def test_main_functions_are_counted(self):
-        page = (ROOT / 'doc' / 'api.md').read_text(encoding='utf-8')
-        count, section = re.search(r'^## The (\d+) functions(.*?)^## ', page, re.M | re.S).groups()
-        self.assertEqual(len(set(re.findall(r'^\| `(\w+)\(\)`', section, re.M))), int(count))
+    def test_readme(self):
+        example = dict(BLOCK.findall((ROOT / 'README.md').read_text(encoding='utf-8')))['c']
+        with tempfile.TemporaryDirectory() as folder:
+            pathlib.Path(folder, 'readme.c').write_text(
+                f'#include <safeguard/safeguard.h>\nint main (void) {{\n{example}}}\n', encoding='utf-8')
+            done = run('cc -Werror readme.c -o readme $(pkg-config --cflags --libs safeguard-1) && ./readme', folder)
+        self.assertRegex(done.stdout, "^Tell children's social care today", done.stderr)
 
 
 if __name__ == '__main__':
