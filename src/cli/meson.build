@@ -65,6 +65,11 @@ cli_system = static_library('safeguard-cli-system', cli_system_sources,
   pic: true,
 )
 
+if host_machine.system() != 'windows'
+  install_data('safeguard.bash', rename: 'safeguard', install_tag: 'runtime',
+    install_dir: get_option('datadir') / 'bash-completion' / 'completions')
+endif
+
 # The inside of the library is linked in: safeguard-cli-ask.c says why.
 safeguard_cli = executable('safeguard',
   'safeguard-cli-ask.c',
@@ -75,6 +80,7 @@ safeguard_cli = executable('safeguard',
   'safeguard-cli-caseload-print.c',
   'safeguard-cli-caseload.c',
   'safeguard-cli-cases.c',
+  'safeguard-cli-change.c',
   'safeguard-cli-clocks.c',
   'safeguard-cli-command.c',
   'safeguard-cli-day.c',
@@ -90,6 +96,7 @@ safeguard_cli = executable('safeguard',
   'safeguard-cli-fund-import.c',
   'safeguard-cli-fund-shares.c',
   'safeguard-cli-folders.c',
+  'safeguard-cli-form.c',
   'safeguard-cli-fund.c',
   'safeguard-cli-held.c',
   'safeguard-cli-hints.c',
@@ -127,6 +134,7 @@ safeguard_cli = executable('safeguard',
   'safeguard-cli-questions-answers.c',
   'safeguard-cli-questions.c',
   'safeguard-cli-record-tables.c',
+  'safeguard-cli-record.c',
   'safeguard-cli-report-check.c',
   'safeguard-cli-ruling.c',
   'safeguard-cli-save.c',

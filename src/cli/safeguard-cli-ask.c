@@ -318,8 +318,8 @@ print_danger (JsonObject *danger, SafeguardPage *page)
 }
 
 /* It is an answer, and stands where answers do, unless that is a file. */
-static void
-print_danger_first (SafeguardCommand *self, JsonObject *danger)
+void
+safeguard_command_print_danger (SafeguardCommand *self, JsonObject *danger)
 {
   FILE *stream = self->prints_file ? stderr : stdout;
   SafeguardPage page;
@@ -350,7 +350,7 @@ print_error (SafeguardCommand *self, JsonObject *answer, const char *notice)
   JsonObject *part = safeguard_json_object (answer, "in_part");
   SafeguardPage page;
 
-  print_danger_first (self, safeguard_json_object (answer, "danger"));
+  safeguard_command_print_danger (self, safeguard_json_object (answer, "danger"));
 
   /* Where the area stands by itself, no option was typed for it. */
   if (strstr (self->verb->arguments, "AREA") != NULL
@@ -361,6 +361,7 @@ print_error (SafeguardCommand *self, JsonObject *answer, const char *notice)
         self->on != NULL && g_strcmp0 (safeguard_json_text (error, "code"), "no-edition") == 0
             ? "on"
             : "AREA");
+  safeguard_command_name_value (self, error);
   name_argument (self, safeguard_json_object (error, "at"));
   safeguard_page_open (&page, stderr);
   if (self->national && is_of_the_area (error))
@@ -581,7 +582,7 @@ safeguard_command_print (SafeguardCommand *self, JsonNode *answer, SafeguardCliP
       JsonObject *danger = safeguard_json_object (object, "danger");
       /* Danger comes before everything, even what is wrong with the record or the rules. */
       if (self->prints_file)
-        print_danger_first (self, danger);
+        safeguard_command_print_danger (self, danger);
       else
         {
           if (shows_summary (self, object)
@@ -592,10 +593,17 @@ safeguard_command_print (SafeguardCommand *self, JsonNode *answer, SafeguardCliP
         }
       if (page.alarmed && (notice != NULL || safeguard_json_length (object, "left_out") > 0))
         safeguard_page_break (&page);
-      print_notice (self, notice, &page);
+
+      /* A diary prints its own alarms. */
+      gboolean alarm_follows
+          = !page.alarmed
+            && safeguard_json_boolean (safeguard_json_object (object, "summary"), "danger");
+
+      print_notice (self, alarm_follows ? NULL : notice, &page);
       print_left_out (object, &page);
       print_cut (object);
       print (self, object, &page);
+      print_notice (self, alarm_follows ? notice : NULL, &page);
     }
   if (error == NULL)
     print_guesses (self, &page);

@@ -42,6 +42,23 @@ safeguard_command_has_option (const SafeguardCommand *self, const char *name)
   return has_option (self->verb, name);
 }
 
+void
+safeguard_command_name_value (SafeguardCommand *self, JsonObject *issue)
+{
+  static const char *const impersonal[]
+      = {"PERCENT", "POUNDS", "YEAR", "N", "FORMAT", "KIND", NULL};
+  const char *path = safeguard_json_text (safeguard_json_object (issue, "at"), "path");
+  g_autoptr (GArray) entries = list_options (self->verb);
+
+  if (g_strcmp0 (safeguard_json_text (issue, "source"), "request") != 0)
+    return;
+  for (const GOptionEntry *entry = (gpointer)entries->data; entry->long_name != NULL; entry++)
+    if (g_strcmp0 (entry->long_name, path) == 0 && entry->arg == G_OPTION_ARG_STRING
+        && g_strv_contains (impersonal, entry->arg_description)
+        && *(char **)entry->arg_data != NULL)
+      safeguard_cli_name_value (issue, *(char **)entry->arg_data);
+}
+
 /* The option of the verb that @name was most likely meant to be, or NULL; (transfer full) */
 static char *
 nearest_option (GArray *entries, const char *name)
@@ -205,6 +222,8 @@ safeguard_command_parse (SafeguardCommand *self,
   g_option_context_set_summary (context, self->verb->summary);
   g_option_context_set_description (context, self->verb->details);
   g_option_context_set_main_group (context, group);
+  for (char **word = *words; *word != NULL; word++)
+    self->is_area_typed |= find_value (&safeguard_cli_policy_options[0], word) != NULL;
   take_bullets (*words);
   spell_threshold (*words);
   if (self->verb->before_parsing != NULL)

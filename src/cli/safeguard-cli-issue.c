@@ -19,6 +19,8 @@ static const struct
 static char *
 place_in_request (const char *path)
 {
+  if (safeguard_cli_command.is_area_typed && strcmp (path, "policy") == 0)
+    return g_strdup ("--area: ");
   for (guint i = 0; i < G_N_ELEMENTS (typed_as); i++)
     if (strcmp (path, typed_as[i].path) == 0)
       return g_strconcat (typed_as[i].typed, ": ", NULL);
@@ -51,8 +53,9 @@ safeguard_cli_place_of (JsonObject *issue)
     g_string_append_printf (place, ":%" G_GINT64_FORMAT, column);
   if (source != NULL)
     g_string_append (place, ": ");
-  /* A hidden key says nothing that the position does not. */
-  if (path != NULL && *path != '\0' && strcmp (path, "…") != 0)
+  /* A hidden key says nothing that the position does not. An event's error names its field. */
+  if ((source != NULL || safeguard_json_text (issue, "brief") == NULL) && path != NULL
+      && *path != '\0' && strcmp (path, "…") != 0)
     g_string_append_printf (place, "%s: ", path);
 
   return g_string_free (place, FALSE);
@@ -107,6 +110,17 @@ safeguard_cli_print_error (const GError *error)
   safeguard_page_open (&page, stderr);
   safeguard_cli_print_issue (safeguard_json_object (json_node_get_object (answer), "error"), &page);
   safeguard_page_close (&page, stderr);
+}
+
+void
+safeguard_cli_name_value (JsonObject *issue, const char *value)
+{
+  const char *message = safeguard_json_text (issue, "message");
+  g_autofree char *quoted = g_strconcat ("'", value, "'", NULL);
+  g_autofree char *longer = g_strdup_printf ("%s (you gave %s)", message, quoted);
+
+  if (strstr (message, quoted) == NULL)
+    json_object_set_string_member (issue, "message", longer);
 }
 
 void

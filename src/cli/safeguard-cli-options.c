@@ -6,8 +6,10 @@
 SafeguardCommand safeguard_cli_command;
 
 const GOptionEntry safeguard_cli_policy_options[] = {
-    {"policy", 'p', 0, G_OPTION_ARG_STRING, &safeguard_cli_command.policy,
+    {"area", 0, 0, G_OPTION_ARG_STRING, &safeguard_cli_command.policy,
      "the area whose arrangements apply", "AREA"},
+    {"policy", 'p', 0, G_OPTION_ARG_STRING, &safeguard_cli_command.policy, "the same as --area",
+     "AREA"},
     {NULL},
 };
 
@@ -26,7 +28,7 @@ const GOptionEntry safeguard_cli_on_options[] = {
 
 const GOptionEntry safeguard_cli_at_options[] = {
     {"at", 0, 0, G_OPTION_ARG_STRING, &safeguard_cli_command.at,
-     "give the position as at this time; without it, due dates have no status", "TIME"},
+     "give the position as at this date or time", "TIME"},
     {NULL},
 };
 

@@ -54,6 +54,7 @@ struct _SafeguardCommand
 
   /* The values of the shared options. */
   char *policy;
+  gboolean is_area_typed; /* the policy was given as --area */
   char *on;
   gboolean lapsed, model, no_model;
   char *at;
@@ -142,6 +143,8 @@ SafeguardDoor *safeguard_command_open (SafeguardCommand *self, GError **error);
 /* When all else is printed, for people: with --explain which library and packs answered, and that
  * older packs are pinned, unless the answer has said so. */
 void safeguard_command_print_packs (SafeguardCommand *self);
+/* Prints the "danger" of an answer, which may be NULL. */
+void safeguard_command_print_danger (SafeguardCommand *self, JsonObject *danger);
 /* Ends the request, asks, and prints the answer with @print. @file is the FILE that it is about, or
  * NULL. Returns the exit status. */
 int safeguard_command_ask (SafeguardCommand *self,
@@ -239,7 +242,11 @@ void safeguard_cli_print_rows (JsonObject *result,
                                SafeguardPage *page);
 /* An error or an issue: place, message, nearest name, remedy, code. */
 void safeguard_cli_print_issue (JsonObject *issue, SafeguardPage *page);
-/* The same for @error, on standard error. */
+/* Adds the wrong @value to the message of @issue, unless it is there. It must not be personal. */
+void safeguard_cli_name_value (JsonObject *issue, const char *value);
+/* The same, if @issue is about an option that takes an amount, a year or a keyword. */
+void safeguard_command_name_value (SafeguardCommand *self, JsonObject *issue);
+/* Prints @error as an issue, on standard error. */
 void safeguard_cli_print_error (const GError *error);
 /* Removes the remedy of @issue if it is in @shown, a set that owns its strings. Otherwise adds it.
  */

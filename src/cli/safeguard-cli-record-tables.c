@@ -252,8 +252,8 @@ find_misuse (SafeguardCommand *command)
     return "--year cannot be used with the checklist or the tables\nGive a date in that year with "
            "--at instead.";
   if (!safeguard_command_take_stored (command))
-    return "only a stored record has a checklist and tables\nGive one file that was saved by the "
-           "Area API, and check that it can be read.";
+    return "only a stored record has a checklist and tables\nGive one file that was made by "
+           "'safeguard new' or the Area API, and check that it can be read.";
 
   return NULL;
 }

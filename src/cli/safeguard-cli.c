@@ -30,30 +30,52 @@ print_verb (FILE *stream, const SafeguardCliVerb *verb)
   fprintf (stream, "  %-30s  %s\n", line, verb->summary);
 }
 
+static void
+print_main_verbs (FILE *stream)
+{
+  static const SafeguardCliVerb *const main_verbs[]
+      = {&safeguard_cli_new,     &safeguard_cli_add,      &safeguard_cli_correct,
+         &safeguard_cli_show,    &safeguard_cli_document, &safeguard_cli_assess,
+         &safeguard_cli_due,     &safeguard_cli_search,   &safeguard_cli_year,
+         &safeguard_cli_caseload};
+
+  fputc ('\n', stream);
+  for (guint i = 0; i < G_N_ELEMENTS (main_verbs); i++)
+    print_verb (stream, main_verbs[i]);
+  fputs ("\nRun safeguard help --all for the other commands.\n", stream);
+}
+
+static void
+print_all_verbs (FILE *stream)
+{
+#define HEADING(text) fprintf (stream, "\n%s:\n", text);
+#define COMMAND(name) print_verb (stream, &safeguard_cli_##name);
+#include "safeguard-cli-commands.def"
+#undef COMMAND
+#undef HEADING
+  fputs ("\nFILE is usually JSON or YAML. Use - for standard input.\n\n"
+         "Exit status:\n"
+         "  0  The command gave an answer, whatever the answer says.\n"
+         "  1  The input was rejected, or the answer could not be written.\n"
+         "  2  The command line was not understood.\n\n",
+         stream);
+}
+
 static int
-usage (FILE *stream)
+usage (FILE *stream, void (*print_verbs) (FILE *stream))
 {
   fputs ("Usage: safeguard COMMAND [OPTIONS] [FILE]\n\n"
          "Applies published child safeguarding arrangements to a case. Each answer gives its "
          "reasons,\n"
          "its sources and what is not known. It does not replace a professional's judgement.\n",
          stream);
-#define HEADING(text) fprintf (stream, "\n%s:\n", text);
-#define COMMAND(name) print_verb (stream, &safeguard_cli_##name);
-#include "safeguard-cli-commands.def"
-#undef COMMAND
-#undef HEADING
-  fputs ("\nFILE is usually JSON or YAML. Use - for standard input.\n"
-         "Run safeguard help COMMAND for options and examples, or safeguard --version for the "
+  print_verbs (stream);
+  fputs ("Run safeguard help COMMAND for options and examples, or safeguard --version for the "
          "version.\n\n"
-         "Exit status:\n"
-         "  0  The command gave an answer, whatever the answer says.\n"
-         "  1  The input was rejected, or the answer could not be written.\n"
-         "  2  The command line was not understood.\n\n"
          "Examples:\n"
-         "  echo '{\"present\": [\"neglect\"]}' | safeguard assess --policy leeds -\n"
-         "  safeguard due 'rapid review' today\n"
-         "  safeguard working-days 2027-01-04 5\n",
+         "  safeguard new incident r1.json --area leeds\n"
+         "  safeguard add r1.json authority-aware at=yesterday\n"
+         "  safeguard due 'rapid review' today\n",
          stream);
 
   return stream == stdout ? SAFEGUARD_EXIT_ANSWERED : SAFEGUARD_EXIT_MISUSED;
@@ -171,7 +193,9 @@ help (char **words, int n_words)
   g_autofree char **asked = g_new0 (char *, (gsize)n_words + 2);
 
   if (n_words == 0)
-    return usage (stdout);
+    return usage (stdout, print_main_verbs);
+  if (strcmp (words[0], "--all") == 0)
+    return usage (stdout, print_all_verbs);
   memcpy (asked, words, sizeof (char *) * (gsize)n_words);
   asked[n_words] = (char *)"--help";
 
@@ -199,9 +223,9 @@ main (int argc, char **argv)
   safeguard_cli_track_inputs ();
 
   if (argc < 2)
-    return usage (stderr);
+    return usage (stderr, print_main_verbs);
   if (asks_for_help (argv[1]))
-    return usage (stdout);
+    return usage (stdout, g_strcmp0 (argv[2], "--all") == 0 ? print_all_verbs : print_main_verbs);
   if (strcmp (argv[1], "help") == 0)
     return help (argv + 2, argc - 2);
   if (strcmp (argv[1], "--version") == 0)

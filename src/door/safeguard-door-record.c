@@ -83,10 +83,9 @@ get_instant (SafeguardRequest *request, const char *key, gint64 otherwise)
 }
 
 static gboolean
-open_area (Opened *self, GError **error)
+open_named_area (Opened *self, const char *name, GError **error)
 {
   SafeguardRequest *request = self->request;
-  const char *name = safeguard_node_require_text (request->root, "policy", request->log);
   gint64 now = safeguard_node_require (request->root, "now", request->log) != NULL
                    ? get_instant (request, "now", 0)
                    : 0;
@@ -99,6 +98,13 @@ open_area (Opened *self, GError **error)
     safeguard_request_place (request, "policy", error);
 
   return self->area != NULL;
+}
+
+static gboolean
+open_area (Opened *self, GError **error)
+{
+  return open_named_area (
+      self, safeguard_node_require_text (self->request->root, "policy", self->request->log), error);
 }
 
 static gboolean
@@ -166,6 +172,39 @@ load_input (SafeguardArea *area, const SafeguardNode *input, const char *kind, G
   return safeguard_area_load_text (area, text, kind, error);
 }
 
+/* Loads the request's only file in the area that it names. */
+static gboolean
+load_stored_file (Opened *self, SafeguardStoredInput *input, GError **error)
+{
+  if (safeguard_stored_input_from_request (input, self->request))
+    return set_record (self, safeguard_stored_input_load (input, self->request, NULL, error));
+  safeguard_field_error_with_remedy (error, SAFEGUARD_ERROR_WRONG_VALUE, NULL,
+                                     "Give a file that was saved as a record.",
+                                     "this is not a stored record");
+
+  return safeguard_stored_input_place (input, error);
+}
+
+static gboolean
+has_file_without (SafeguardRequest *request, const char *key)
+{
+  return request->n_beside == 1 && safeguard_node_get (request->root, key) == NULL;
+}
+
+static gboolean
+open_in_own_area (Opened *self, GError **error)
+{
+  g_auto (SafeguardStoredInput) input = {NULL};
+
+  if (!load_stored_file (self, &input, error)
+      || !open_named_area (self, safeguard_area_get_id (self->held->record->area), error))
+    return FALSE;
+  /* The area has this request's time. */
+  g_set_object (&self->held->record->area, self->area);
+
+  return TRUE;
+}
+
 /* Opens the area, and the record if the request has one. */
 static gboolean
 open_given (Opened *self, const char *kind, GError **error)
@@ -176,6 +215,9 @@ open_given (Opened *self, const char *kind, GError **error)
   const char *token = get_text (request, "kept");
 
   safeguard_node_is_map (input, request->log);
+  if (has_file_without (request, "policy") && kind == NULL && input == NULL && text == NULL
+      && token == NULL)
+    return open_in_own_area (self, error);
   if (!open_area (self, error))
     return FALSE;
   if ((input != NULL || text != NULL) + (token != NULL) + request->n_beside > 1)
@@ -374,7 +416,7 @@ safeguard_door_record_add (SafeguardRequest *request, SafeguardJson *builder, GE
   safeguard_door_begin_answer (builder);
   safeguard_json_add_text (builder, "event_id", safeguard_event_get_id (event));
   write_record (&self, builder);
-  if (changes_stored_text (self.held->record, event)
+  if ((request->n_beside > 0 || changes_stored_text (self.held->record, event))
       && (self.is_compact || safeguard_node_get (request->root, "kept") != NULL))
     {
       g_autofree char *text = safeguard_area_record_to_json (self.held->record);
@@ -667,6 +709,22 @@ write_changes (SafeguardResult *result,
   return changes != NULL;
 }
 
+/* Without "now", a file is evaluated as for the request "review". @self owns the result. */
+static SafeguardResult *
+open_and_evaluate (Opened *self, GError **error)
+{
+  g_auto (SafeguardStoredInput) input = {NULL};
+
+  if (!has_file_without (self->request, "now"))
+    return open_required (self, NULL, error) ? evaluate (self, error) : NULL;
+  if (!load_stored_file (self, &input, error))
+    return NULL;
+  self->held->result
+      = safeguard_stored_input_evaluate (&input, self->request, self->held->record, error);
+
+  return self->held->result;
+}
+
 gboolean
 safeguard_door_record_evaluate (SafeguardRequest *request, SafeguardJson *builder, GError **error)
 {
@@ -683,7 +741,7 @@ safeguard_door_record_evaluate (SafeguardRequest *request, SafeguardJson *builde
   gboolean with_form = get_flag (request, "with-form");
   gboolean is_brief = get_flag (request, "brief") && attribute == NULL;
   const SafeguardNode *earlier = safeguard_node_get (request->root, "earlier");
-  SafeguardResult *result = open_required (&self, NULL, error) ? evaluate (&self, error) : NULL;
+  SafeguardResult *result = open_and_evaluate (&self, error);
 
   if (result == NULL)
     return FALSE;

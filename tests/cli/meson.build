@@ -10,7 +10,7 @@ cli_env = environment({
 } + no_installed_packs)
 # These start hundreds of processes or read very large files, which is too slow under the sanitizers.
 many_questions = ['as_printed', 'overlays', 'documents', 'conformance', 'large', 'news', 'policies', 'screens', 'search', 'who']
-foreach name : ['adoption', 'answers', 'areas_held', 'as_printed', 'assurance', 'authors', 'beside', 'check', 'circumstances', 'confirming_notes', 'conformance', 'contact', 'danger', 'dates', 'delayed', 'diary', 'dispute_notes', 'documents', 'extracts', 'first_days', 'fund', 'fund_budget', 'fund_files', 'model_fund', 'gaps', 'governance', 'indicator_table', 'installed', 'journey', 'journey_notes',
+foreach name : ['adoption', 'answers', 'areas_held', 'as_printed', 'assurance', 'authors', 'beside', 'check', 'circumstances', 'confirming_notes', 'conformance', 'contact', 'danger', 'dates', 'delayed', 'diary', 'dispute_notes', 'documents', 'extracts', 'first_days', 'fund', 'fund_budget', 'fund_files', 'model_fund', 'gaps', 'governance', 'indicator_table', 'installed', 'journey', 'journey_notes', 'keeping_records',
   'lapsed', 'large', 'law', 'levels', 'model', 'model_governance', 'model_questions', 'near_names', 'news', 'note_requests', 'overlays', 'owed', 'own_rules', 'partnerships', 'pinned', 'place_search', 'places', 'planner', 'policies', 'proceedings', 'progress', 'questions', 'reading', 'refusals', 'replacing', 'routes', 'safe_advice', 'said_in_packs', 'screens', 'search', 'serve', 'short_packs', 'shown', 'signed', 'spellings', 'stored_records', 'suggested_dates', 'summaries', 'to_check', 'tonight', 'usage', 'what_was_done', 'who', 'written']
   test('cli-' + name, python,
     args: [files('test_' + name + '.py')],

@@ -77,13 +77,19 @@ class UsageTest(CommandTest):
     def test_help(self):
         for arguments in (('--help',), ('-h',), ('help',)):
             shown = self.text(*arguments)
-            for verb in VERBS:
-                self.assertIn(f'  {verb} ', shown)
-            self.assertIn('Exit status', shown)
+            self.assertLessEqual(len(shown.splitlines()), 24)
+            for words in ('  new ', '  add ', '  correct ', '  show ', 'help --all'):
+                self.assertIn(words, shown)
+        shown = self.text('help', '--all')
+        for verb in VERBS:
+            self.assertIn(f'  {verb} ', shown)
+        self.assertIn('Exit status', shown)
 
     def test_help_groups_the_commands(self):
-        groups = dict(re.findall(r'^(\w[\w ]*):\n((?:  .*\n)+)', self.text('help').split('Exit status')[0], re.M))
-        members = {'Thresholds': 'assess', 'Governance': 'vote', 'Rapid reviews': 'incident', 'Escalation': 'dispute',
+        shown = self.text('help', '--all')
+        groups = dict(re.findall(r'^(\w[\w ]*):\n((?:  .*\n)+)', shown.split('Exit status')[0], re.M))
+        members = {'Records': 'new',
+                   'Thresholds': 'assess', 'Governance': 'vote', 'Rapid reviews': 'incident', 'Escalation': 'dispute',
                    'The pooled fund': 'fund shares', 'Tools for analysts': 'caseload',
                    'Tools for business units': 'report check', 'Tools for pack authors': 'policy new'}
         self.assertEqual(list(groups), list(members))
@@ -107,7 +113,8 @@ class UsageTest(CommandTest):
                 packs = set() if verb in KEYS else {'--packs', '--packs-version', '--require-signed'}
                 writes = verb == 'policy sign' or takes & {'--output', '--svg', '--append'}
                 force = {'--force'} if writes else set()
-                self.assertEqual(set(options), takes | packs | force | {'--key', '--json', '--help'})
+                area = {'--area'} if '--policy' in takes else set()
+                self.assertEqual(set(options), takes | area | packs | force | {'--key', '--json', '--help'})
                 examples = shown.split('Examples:')[1]
                 self.assertRegex(examples, re.escape(f'safeguard {verb}'))
 

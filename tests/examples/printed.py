@@ -70,7 +70,7 @@ def commands(text):
 
 
 def verbs():
-    found = (VERB.match(line) for line in said('help').splitlines())
+    found = (VERB.match(line) for line in said('help', '--all').splitlines())
     return [match[1] for match in found if match]
 
 

@@ -43,6 +43,8 @@ class UnwrittenTest(unittest.TestCase):
                 command = re.sub(r' >+ ?\S+$', '', command)
                 if '--output' in command or printed.REFUSED.search(command):
                     continue
+                if command.startswith('safeguard new '):  # It never replaces a file.
+                    command = f'rm -f {command.split()[3]}; {command}'
                 if printed.run(['sh', '-c', command], copy).stdout:
                     status, said = lost(command, copy)
                     found += [] if status == 1 and TOLD in said else [f'{command}: {status} {said}']

@@ -18,7 +18,8 @@ SAFEGUARD_DEBS=$packages /usr/bin/python3 "$source/tests/packages/test_debs.py"
 for package in "$packages"/*safeguard*.deb; do
   dpkg-deb --extract "$package" "$root"
 done
-for file in man/man1/safeguard.1.gz doc/safeguard/examples/files/concern.json doc/safeguard-1/safeguard-1/index.html; do
+for file in man/man1/safeguard.1.gz bash-completion/completions/safeguard \
+  doc/safeguard/examples/files/concern.json doc/safeguard-1/safeguard-1/index.html; do
   test -s "$root/usr/share/$file" || {
     echo "nothing is at /usr/share/$file"
     exit 1

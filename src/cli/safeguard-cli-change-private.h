@@ -1,0 +1,41 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#pragma once
+
+#include "safeguard-cli-private.h"
+
+/* Changes to the record whose file is the command's first argument. A change is an object with the
+ * keys of the request `record-add`. Answers may be errors, and are (transfer full). */
+
+/* Sends the request @verb with @keys. @keys and the file @record may be NULL. */
+JsonObject *
+safeguard_cli_send (SafeguardCommand *command, const char *verb, JsonObject *keys, GBytes *record);
+/* The same for the command's file. */
+JsonObject *safeguard_cli_send_file (SafeguardCommand *command, const char *verb, JsonObject *keys);
+/* Describes the events of @type, or every type if it is NULL. */
+JsonObject *safeguard_cli_describe (SafeguardCommand *command, const char *type);
+/* Returns the exit status. */
+int
+safeguard_cli_print_answer (SafeguardCommand *command, JsonObject *answer, SafeguardCliPrint print);
+
+/* @type may be NULL. (transfer full) */
+JsonObject *safeguard_cli_change_new (const char *type);
+/* Gives a field the value that was typed. A second value makes a list. @schema may be NULL. */
+void safeguard_cli_change_set (JsonObject *self,
+                               SafeguardCommand *command,
+                               JsonObject *schema,
+                               const char *name,
+                               const char *typed);
+/* Prints what to do if the change reports immediate danger, and returns whether it does. */
+gboolean safeguard_cli_change_print_danger (JsonObject *self, SafeguardCommand *command);
+/* Locks the file, makes the change and saves it. */
+JsonObject *
+safeguard_cli_change_save (JsonObject *self, SafeguardCommand *command, JsonObject *schema);
+
+/* --- forms */
+
+/* Prints the answer of safeguard_cli_describe(). */
+void
+safeguard_cli_print_schemas (SafeguardCommand *command, JsonObject *answer, SafeguardPage *page);
+/* Offers the next steps in @result, asks for the fields of one and saves it. Returns NULL if the
+ * user stops. */
+JsonObject *safeguard_cli_ask_for_event (SafeguardCommand *command, JsonObject *result);

@@ -1,0 +1,275 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Turns typed fields into a change to a record's file. */
+#include "safeguard-cli-change-private.h"
+
+#include <string.h>
+
+#include "safeguard-cli-append-private.h"
+#include "safeguard-cli-day-private.h"
+#include "safeguard-cli-json-private.h"
+#include "safeguard-file-private.h"
+#include "safeguard-fund-text-private.h"
+
+/* A date has 8 digits. Anything longer could be an NHS number or a telephone number. */
+#define MAX_DIGITS_SHOWN 8
+
+/* --- requests */
+
+static JsonObject *
+take_object (JsonNode *answer)
+{
+  g_autoptr (JsonNode) node = answer;
+
+  return json_node_dup_object (node);
+}
+
+JsonObject *
+safeguard_cli_send (SafeguardCommand *command, const char *verb, JsonObject *keys, GBytes *record)
+{
+  g_autoptr (GError) error = NULL;
+  g_autoptr (SafeguardDoor) door = safeguard_command_open (command, &error);
+  g_autoptr (JsonObject) request = keys != NULL ? json_object_ref (keys) : json_object_new ();
+  g_autoptr (JsonNode) root = json_node_init_object (json_node_alloc (), request);
+  g_autoptr (GDateTime) clock = g_date_time_new_now_utc ();
+  g_autofree char *now = g_date_time_format_iso8601 (clock);
+  g_autofree char *name = g_filename_display_name (command->rest[0]);
+  const SafeguardBeside file = {.name = name, .bytes = record};
+  const SafeguardAside aside
+      = {.beside = record != NULL ? &file : NULL, .n_beside = record != NULL};
+
+  json_object_set_int_member (request, "safeguard-request", 1);
+  json_object_set_string_member (request, "verb", verb);
+  json_object_set_string_member (request, "now", now);
+  if (command->policy != NULL)
+    json_object_set_string_member (request, "policy", command->policy);
+
+  g_autofree char *text = safeguard_json_node_to_line (root);
+
+  return take_object (door != NULL ? safeguard_json_ask (door, error, text, &aside)
+                                   : safeguard_json_read_error (error));
+}
+
+/* The file is read more than once, so it cannot be a pipe. */
+static GBytes *
+read_record (const char *path, GError **error)
+{
+  if (!g_file_test (path, G_FILE_TEST_EXISTS) || g_file_test (path, G_FILE_TEST_IS_REGULAR))
+    return safeguard_file_read (path, SAFEGUARD_FUND_MAX_BYTES + 1, error);
+  safeguard_output_fail (path, "it is not a file", "Give the file of one record.", error);
+
+  return NULL;
+}
+
+JsonObject *
+safeguard_cli_send_file (SafeguardCommand *command, const char *verb, JsonObject *keys)
+{
+  g_autoptr (GError) error = NULL;
+  g_autoptr (GBytes) record = read_record (command->rest[0], &error);
+
+  return record != NULL ? safeguard_cli_send (command, verb, keys, record)
+                        : take_object (safeguard_json_read_error (error));
+}
+
+JsonObject *
+safeguard_cli_describe (SafeguardCommand *command, const char *type)
+{
+  g_autoptr (JsonObject) keys = json_object_new ();
+
+  if (type != NULL)
+    json_object_set_string_member (keys, "type", type);
+
+  return safeguard_cli_send_file (command, "record-describe", keys);
+}
+
+int
+safeguard_cli_print_answer (SafeguardCommand *command, JsonObject *answer, SafeguardCliPrint print)
+{
+  g_autoptr (JsonNode) node = json_node_init_object (json_node_alloc (), answer);
+
+  return safeguard_command_print (command, node, print);
+}
+
+/* --- fields */
+
+JsonObject *
+safeguard_cli_change_new (const char *type)
+{
+  JsonObject *self = json_object_new ();
+
+  if (type != NULL)
+    json_object_set_string_member (self, "type", type);
+  json_object_set_object_member (self, "fields", json_object_new ());
+  json_object_set_boolean_member (self, "compact", TRUE);
+
+  return self;
+}
+
+static gboolean
+is_date (JsonObject *field)
+{
+  return field != NULL
+         && (json_object_has_member (field, "format")
+             || json_object_has_member (field, "x-format"));
+}
+
+/* Which "Friday" is meant. A meeting can be opened before or after it is held. */
+static SafeguardDateFlags
+choose_direction (const char *type, const char *name)
+{
+  static const char *const deadlines[] = {"due", "until", "review-on", "spend-by", NULL};
+
+  if (g_str_equal (name, "at") && g_strcmp0 (type, "opened") != 0)
+    return SAFEGUARD_DATE_PAST;
+
+  return g_strv_contains (deadlines, name) ? SAFEGUARD_DATE_FUTURE : SAFEGUARD_DATE_NEAREST;
+}
+
+static void
+add_value (JsonObject *fields, const char *name, const char *value)
+{
+  JsonNode *old = json_object_get_member (fields, name);
+
+  if (old == NULL)
+    {
+      json_object_set_string_member (fields, name, value);
+      return;
+    }
+  if (!JSON_NODE_HOLDS_ARRAY (old))
+    {
+      JsonArray *list = json_array_new ();
+
+      json_array_add_element (list, json_node_copy (old));
+      json_object_set_array_member (fields, name, list);
+    }
+  json_array_add_string_element (json_object_get_array_member (fields, name), value);
+}
+
+void
+safeguard_cli_change_set (JsonObject *self,
+                          SafeguardCommand *command,
+                          JsonObject *schema,
+                          const char *name,
+                          const char *typed)
+{
+  JsonObject *fields = safeguard_json_object (self, "fields");
+  JsonObject *field = safeguard_json_object (safeguard_json_object (schema, "properties"), name);
+  gboolean is_list = safeguard_json_object (field, "items") != NULL || g_str_equal (name, "only");
+  g_auto (GStrv) values = g_strsplit (typed, ",", is_list ? -1 : 1);
+
+  if (values[0] == NULL)
+    add_value (fields, name, "");
+  for (char **value = values; *value != NULL; value++)
+    {
+      if (is_date (field))
+        safeguard_command_take_day (
+            command, value, choose_direction (safeguard_json_text (self, "type"), name), NULL);
+      add_value (fields, name, is_list ? g_strstrip (*value) : *value);
+    }
+}
+
+/* --- errors */
+
+static gboolean
+is_short_number (const char *value)
+{
+  guint n_digits = 0;
+
+  for (const char *c = value; *c != '\0'; c++)
+    if (g_ascii_isdigit (*c))
+      n_digits++;
+    else if (strchr ("-/.,:£% ", *c) == NULL)
+      return FALSE;
+
+  return n_digits > 0 && n_digits <= MAX_DIGITS_SHOWN;
+}
+
+/* Errors reach logs, so this repeats only a number, a date or a near miss of one of the choices. */
+static void
+name_value (JsonObject *self, JsonObject *schema, JsonObject *error)
+{
+  const char *name = safeguard_json_text (safeguard_json_object (error, "at"), "path");
+
+  if (name == NULL || strstr (name, "birth") != NULL)
+    return;
+
+  JsonNode *given = json_object_get_member (safeguard_json_object (self, "fields"), name);
+  const char *value
+      = given != NULL && JSON_NODE_HOLDS_VALUE (given) ? json_node_get_string (given) : NULL;
+
+  if (value == NULL
+      || safeguard_json_object (safeguard_json_object (schema, "properties"), name) == NULL)
+    return;
+
+  const char *nearest = safeguard_json_text (error, "nearest");
+  gboolean is_typo
+      = nearest != NULL && strchr (value, ' ') == NULL && strlen (value) <= strlen (nearest) + 2;
+
+  if (is_typo || is_short_number (value))
+    safeguard_cli_name_value (error, value);
+}
+
+/* The library rejects a change that has no record, but still reports any danger in it. */
+static JsonObject *
+ask_about_danger (JsonObject *self, SafeguardCommand *command)
+{
+  return safeguard_cli_send (command, "record-add", self, NULL);
+}
+
+gboolean
+safeguard_cli_change_print_danger (JsonObject *self, SafeguardCommand *command)
+{
+  g_autoptr (JsonObject) answer = ask_about_danger (self, command);
+  JsonObject *danger = safeguard_json_object (answer, "danger");
+
+  safeguard_command_print_danger (command, danger);
+
+  return danger != NULL;
+}
+
+/* --- saving */
+
+/* Returns NULL if the file could not be read or written. */
+static JsonObject *
+change_file (JsonObject *self, SafeguardCommand *command, GError **error)
+{
+  const char *path = command->rest[0];
+  /* Locking a missing file would create it. */
+  gboolean exists = g_file_test (path, G_FILE_TEST_IS_REGULAR);
+  g_autoptr (GBytes) found = exists ? NULL : read_record (path, error);
+  g_autoptr (SafeguardHeldFile) file
+      = exists || found != NULL ? safeguard_held_file_new (path, error) : NULL;
+  g_autoptr (GBytes) before = file != NULL ? read_record (path, error) : NULL;
+
+  if (before == NULL)
+    return NULL;
+
+  g_autoptr (JsonObject) answer = safeguard_cli_send (command, "record-add", self, before);
+
+  if (json_object_has_member (answer, "error"))
+    return g_steal_pointer (&answer);
+
+  char *text = g_strconcat (safeguard_json_text (answer, "record_text"), "\n", NULL);
+  g_autoptr (GBytes) after = g_bytes_new_take (text, strlen (text));
+
+  return safeguard_held_file_replace (file, after, error) ? g_steal_pointer (&answer) : NULL;
+}
+
+JsonObject *
+safeguard_cli_change_save (JsonObject *self, SafeguardCommand *command, JsonObject *schema)
+{
+  g_autoptr (GError) error = NULL;
+  JsonObject *answer = change_file (self, command, &error);
+
+  if (answer != NULL)
+    {
+      name_value (self, schema, safeguard_json_object (answer, "error"));
+      return answer;
+    }
+
+  g_autoptr (JsonObject) failure = take_object (safeguard_json_read_error (error));
+
+  answer = ask_about_danger (self, command);
+  json_object_set_member (answer, "error", json_object_dup_member (failure, "error"));
+
+  return answer;
+}

@@ -1,0 +1,237 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Lists an event's fields, or asks for them at a terminal. */
+#include "safeguard-cli-change-private.h"
+
+/* A longer list is shown only on request. */
+#define MAX_CHOICES_SHOWN 15
+
+/* Returns the part of @field that has the choices, under "oneOf". */
+static JsonObject *
+get_choices (JsonObject *field)
+{
+  JsonObject *items = safeguard_json_object (field, "items");
+
+  return items != NULL ? items : field;
+}
+
+static const char *
+get_choice_id (JsonObject *choice)
+{
+  return json_array_get_string_element (json_object_get_array_member (choice, "enum"), 0);
+}
+
+/* "at" defaults to the current time. */
+static gboolean
+is_required (JsonObject *schema, const char *name)
+{
+  JsonArray *names = json_object_get_array_member (schema, "required");
+
+  for (guint i = 0; i < json_array_get_length (names); i++)
+    if (g_str_equal (json_array_get_string_element (names, i), name))
+      return !g_str_equal (name, "at");
+
+  return FALSE;
+}
+
+void
+safeguard_cli_print_schemas (SafeguardCommand *command, JsonObject *answer, SafeguardPage *page)
+{
+  JsonObject *schema = safeguard_json_object (answer, "schema");
+  JsonObject *all = schema != NULL ? safeguard_json_object (schema, "properties")
+                                   : safeguard_json_object (answer, "schemas");
+  g_autoptr (GList) names = json_object_get_members (all);
+
+  for (const GList *name = names; name != NULL; name = name->next)
+    {
+      JsonObject *one = safeguard_json_object (all, name->data), *choices = get_choices (one);
+      g_autofree char *label = g_strdup_printf ("%-32s ", (char *)name->data);
+      g_autoptr (GString) text = g_string_new (safeguard_json_text (one, "title"));
+
+      if (schema != NULL && is_required (schema, name->data))
+        g_string_append (text, " (required)");
+      if (choices != one)
+        g_string_append (text, " (a list)");
+      for (guint i = 0; i < safeguard_json_length (choices, "oneOf"); i++)
+        g_string_append_printf (text, "%s%s", i == 0 ? " Choices: " : ", ",
+                                get_choice_id (safeguard_json_element (choices, "oneOf", i)));
+      safeguard_page_paragraph (page, SAFEGUARD_TONE_PLAIN, label, text->str);
+    }
+}
+
+/* --- asking */
+
+static void
+print_menu (JsonObject *owner, const char *list, const char *label)
+{
+  for (guint i = 0; i < safeguard_json_length (owner, list); i++)
+    safeguard_cli_print_line (stdout, "%3u  %s", i + 1,
+                              safeguard_json_text (safeguard_json_element (owner, list, i), label));
+}
+
+/* Returns NULL unless @typed is one of that menu's numbers. */
+static JsonObject *
+pick (JsonObject *owner, const char *list, const char *typed)
+{
+  guint n = safeguard_json_length (owner, list);
+  guint64 number;
+
+  return n > 0 && g_ascii_string_to_unsigned (typed, 10, 1, n, &number, NULL)
+             ? safeguard_json_element (owner, list, (guint)number - 1)
+             : NULL;
+}
+
+typedef struct
+{
+  SafeguardCommand *command;
+  JsonObject *change, *schema;
+  gboolean skips_optional, has_shown_danger;
+} Form;
+
+/* Returns FALSE if the user stops. */
+static gboolean
+choose_step (Form *self, JsonObject *result)
+{
+  while (self->schema == NULL)
+    {
+      puts ("\nWhat do you want to record?");
+      print_menu (result, "next_steps", "name");
+
+      g_autofree char *typed = safeguard_cli_prompt (
+          "Step", "a number, an event type, ? for all types, or Enter to stop");
+
+      if (typed == NULL || *typed == '\0')
+        return FALSE;
+
+      JsonObject *step = pick (result, "next_steps", typed);
+      g_autoptr (JsonObject) chosen
+          = step != NULL
+                ? json_object_ref (step)
+                : safeguard_cli_describe (self->command, g_str_equal (typed, "?") ? NULL : typed);
+
+      if (safeguard_json_object (chosen, "schema") == NULL)
+        {
+          g_autoptr (JsonObject) note = safeguard_cli_change_new ("note");
+
+          safeguard_cli_change_set (note, self->command, NULL, "text", typed);
+          safeguard_cli_change_print_danger (note, self->command);
+          safeguard_cli_print_answer (self->command, chosen, safeguard_cli_print_schemas);
+          continue;
+        }
+      self->schema = json_object_ref (safeguard_json_object (chosen, "schema"));
+      self->change
+          = safeguard_cli_change_new (step != NULL ? safeguard_json_text (step, "act") : typed);
+    }
+
+  return TRUE;
+}
+
+/* Returns NULL at the end of the input. (transfer full) */
+static char *
+prompt (const char *name, JsonObject *field, gboolean is_needed)
+{
+  JsonObject *choices = get_choices (field);
+  const char *preset = g_str_equal (name, "at") ? "now" : safeguard_json_text (field, "default");
+  gboolean is_long = safeguard_json_length (choices, "oneOf") > MAX_CHOICES_SHOWN;
+  g_autofree char *hint = g_strconcat (preset != NULL ? "Enter for the default"
+                                       : is_needed    ? "required"
+                                                      : "optional",
+                                       choices != field ? "; separate several with commas" : "",
+                                       is_long ? "; ? for the choices" : "", NULL);
+  char *typed;
+
+  putchar ('\n');
+  safeguard_cli_print_line (stdout, "%s", safeguard_json_text (field, "title"));
+  if (json_object_has_member (field, "description"))
+    safeguard_cli_print_line (stdout, "%s", safeguard_json_text (field, "description"));
+  if (!is_long)
+    print_menu (choices, "oneOf", "title");
+  if (preset != NULL)
+    safeguard_cli_print_line (stdout, "Default: %s", preset);
+  while (
+      (typed = safeguard_cli_prompt (name, hint)) != NULL
+      && (g_str_equal (typed, "?") || (is_needed && (*typed == '\0' || g_str_equal (typed, ".")))))
+    {
+      print_menu (choices, "oneOf", "title");
+      g_free (typed);
+    }
+
+  return typed;
+}
+
+/* Returns FALSE if the user stops. */
+static gboolean
+ask_field (Form *self, const char *name, JsonObject *field)
+{
+  const char *preset = safeguard_json_text (field, "default");
+  gboolean is_needed = is_required (self->schema, name) && preset == NULL;
+  g_autofree char *typed
+      = self->skips_optional && !is_needed ? g_strdup ("") : prompt (name, field, is_needed);
+
+  if (typed == NULL)
+    return FALSE;
+  if (g_str_equal (typed, "."))
+    {
+      self->skips_optional = TRUE;
+      *typed = '\0';
+    }
+
+  g_auto (GStrv) values = g_strsplit (typed, ",", get_choices (field) != field ? -1 : 1);
+
+  json_object_remove_member (safeguard_json_object (self->change, "fields"), name);
+  if (*typed == '\0' && preset != NULL)
+    safeguard_cli_change_set (self->change, self->command, NULL, name, preset);
+  for (char **value = values; *value != NULL; value++)
+    {
+      JsonObject *choice = pick (get_choices (field), "oneOf", g_strstrip (*value));
+
+      if (choice != NULL)
+        safeguard_cli_print_line (stdout, "  = %s", safeguard_json_text (choice, "title"));
+      safeguard_cli_change_set (self->change, self->command, choice != NULL ? NULL : self->schema,
+                                name, choice != NULL ? get_choice_id (choice) : *value);
+    }
+  /* A call to 999 must not wait for the rest of the form. */
+  if (*typed != '\0' && !self->has_shown_danger)
+    self->has_shown_danger = safeguard_cli_change_print_danger (self->change, self->command);
+
+  return TRUE;
+}
+
+static JsonObject *
+fill_in (Form *self)
+{
+  JsonObject *fields = safeguard_json_object (self->schema, "properties");
+  g_autoptr (GList) names = json_object_get_members (fields);
+
+  self->has_shown_danger = safeguard_cli_change_print_danger (self->change, self->command);
+  puts ("Type a full stop to skip the remaining optional questions.");
+  for (const GList *name = names; name != NULL; name = name->next)
+    if (!ask_field (self, name->data, safeguard_json_object (fields, name->data)))
+      return NULL;
+  for (;;)
+    {
+      g_autoptr (JsonObject) answer
+          = safeguard_cli_change_save (self->change, self->command, self->schema);
+      const char *wrong = safeguard_json_text (
+          safeguard_json_object (safeguard_json_object (answer, "error"), "at"), "path");
+
+      putchar ('\n');
+      if (wrong == NULL || !json_object_has_member (fields, wrong))
+        return g_steal_pointer (&answer);
+      safeguard_cli_print_answer (self->command, answer, NULL);
+      self->skips_optional = FALSE;
+      if (!ask_field (self, wrong, safeguard_json_object (fields, wrong)))
+        return NULL;
+    }
+}
+
+JsonObject *
+safeguard_cli_ask_for_event (SafeguardCommand *command, JsonObject *result)
+{
+  Form form = {.command = command};
+  JsonObject *answer = choose_step (&form, result) ? fill_in (&form) : NULL;
+
+  g_clear_pointer (&form.change, json_object_unref);
+  g_clear_pointer (&form.schema, json_object_unref);
+
+  return answer;
+}

@@ -1,0 +1,511 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* safeguard new, add, correct and show */
+#include "safeguard-cli-change-private.h"
+
+#include <string.h>
+
+#include "safeguard-cli-day-private.h"
+#include "safeguard-cli-output-private.h"
+#include "safeguard-cli-record-tables-private.h"
+#include "safeguard-output-private.h"
+
+/* Older versions of json-glib crash on deep nesting. */
+#define MAX_BRACKETS 1000
+
+extern const SafeguardCliVerb safeguard_cli_diary;
+
+static struct
+{
+  char *id, *reason;
+  gboolean list, retract, erase, events;
+} options;
+
+/* --- show */
+
+static void
+print_result (SafeguardCommand *command, JsonObject *answer, SafeguardPage *page)
+{
+  safeguard_cli_print_summary (answer, page);
+  if (safeguard_json_boolean (safeguard_json_object (answer, "result"), "provisional"))
+    safeguard_page_field (page, "to confirm", "Add the event note-reviewed.");
+  safeguard_cli_print_rest (command, answer, page);
+}
+
+static void
+default_to_now (SafeguardCommand *command)
+{
+  if (command->at != NULL)
+    return;
+  command->at = safeguard_cli_now ();
+  command->at_is_default = TRUE;
+}
+
+/* @event_id is that of the event that has just been saved, or NULL. */
+static int
+show_file (SafeguardCommand *command, const char *path, const char *event_id)
+{
+  default_to_now (command);
+
+  g_autoptr (SafeguardJson) request = safeguard_command_begin (command);
+  g_autoptr (JsonNode) answer = safeguard_command_answer (command, request, path);
+
+  if (event_id != NULL)
+    json_object_set_string_member (json_node_get_object (answer), "event_id", event_id);
+
+  return safeguard_command_print (command, answer, print_result);
+}
+
+/* (transfer full) */
+static JsonObject *
+list_events (SafeguardCommand *command)
+{
+  g_autoptr (JsonObject) keys = json_object_new ();
+
+  json_object_set_boolean_member (keys, "current", TRUE);
+
+  return safeguard_cli_send_file (command, "record-open", keys);
+}
+
+/* Describes the fields of @event that @chosen also has. (transfer full) */
+static char *
+describe_fields (JsonObject *event, JsonObject *chosen)
+{
+  static const char *const hidden[]
+      = {"id", "type", "recorded", "corrects", "suggested", "reading", "reader", NULL};
+  g_autoptr (GList) names = json_object_get_members (event);
+  GString *text = g_string_new (NULL);
+
+  for (const GList *name = names; name != NULL; name = name->next)
+    if (json_object_has_member (chosen, name->data) && !g_strv_contains (hidden, name->data))
+      {
+        g_autofree char *value
+            = safeguard_json_node_to_line (json_object_get_member (event, name->data));
+
+        g_string_append_printf (text, " %s=%s", (char *)name->data, value);
+      }
+
+  return g_string_free (text, FALSE);
+}
+
+static void
+print_events (SafeguardCommand *command, JsonObject *answer, SafeguardPage *page)
+{
+  guint n = safeguard_json_length (answer, "current_events");
+
+  safeguard_page_heading (page, n > 0 ? "Events" : "This record has no events.");
+  for (guint i = 0; i < n; i++)
+    {
+      JsonObject *event = safeguard_json_element (answer, "current_events", i);
+      g_autofree char *fields = describe_fields (event, event);
+      g_autofree char *line = g_strdup_printf ("%-4s %s%s", safeguard_json_text (event, "id"),
+                                               safeguard_json_text (event, "type"), fields);
+
+      safeguard_page_line (page, SAFEGUARD_TONE_PLAIN, line);
+    }
+}
+
+static int
+show_diary (SafeguardCommand *command)
+{
+  const SafeguardCliVerb *own = command->verb;
+  SafeguardCliVerb diary = *own;
+
+  diary.ask = safeguard_cli_diary.ask;
+  command->verb = &diary;
+  default_to_now (command);
+
+  int status = safeguard_cli_diary.run (command);
+
+  command->verb = own;
+
+  return status;
+}
+
+static int
+run_show (SafeguardCommand *command)
+{
+  if (!safeguard_command_check_arguments (command, 1, G_MAXUINT))
+    return SAFEGUARD_EXIT_MISUSED;
+  if (command->rest[1] != NULL || g_file_test (command->rest[0], G_FILE_TEST_IS_DIR))
+    return options.events
+               ? safeguard_command_misuse (command, "--events is for one record\nGive one file.")
+               : show_diary (command);
+
+  int status = options.events && command->json ? SAFEGUARD_EXIT_ANSWERED
+                                               : show_file (command, command->rest[0], NULL);
+  g_autoptr (JsonObject) events
+      = options.events && status == SAFEGUARD_EXIT_ANSWERED ? list_events (command) : NULL;
+
+  return events != NULL ? safeguard_cli_print_answer (command, events, print_events) : status;
+}
+
+/* --- new */
+
+static gboolean
+create_file (const char *path, const char *record, GError **error)
+{
+  static const char remedy[] = "Choose another name, or use 'safeguard add' to add to that record.";
+  char *text = g_strconcat (record, "\n", NULL);
+  g_autoptr (GBytes) content = g_bytes_new_take (text, strlen (text));
+  const SafeguardOutput output
+      = {.path = path, .content = content, .is_private = TRUE, .remedy = remedy};
+
+  if (g_file_test (path, G_FILE_TEST_EXISTS) || g_file_test (path, G_FILE_TEST_IS_SYMLINK))
+    return safeguard_output_fail (path, "it already exists", remedy, error);
+
+  return safeguard_output_write (&output, error);
+}
+
+static int
+run_new (SafeguardCommand *command)
+{
+  if (!safeguard_command_check_arguments (command, 2, 2))
+    return SAFEGUARD_EXIT_MISUSED;
+  if (command->policy == NULL)
+    return safeguard_command_misuse (command,
+                                     "--area is missing\nGive the council, such as --area leeds.");
+
+  const char *path = command->rest[1];
+  g_autofree char *id = g_filename_display_basename (path);
+  char *ending = strrchr (id, '.');
+
+  /* A folder's other files are left out of its due dates. */
+  if (ending == NULL || *id == '.' || g_ascii_strcasecmp (ending, ".json") != 0)
+    return safeguard_command_misuse (
+        command, "FILE must end in .json, and cannot be hidden\nGive a name such as r1.json.");
+  *ending = '\0';
+
+  g_autoptr (JsonObject) keys = json_object_new ();
+
+  json_object_set_string_member (keys, "kind", command->rest[0]);
+  json_object_set_string_member (keys, "id", options.id != NULL ? options.id : id);
+  json_object_set_boolean_member (keys, "compact", TRUE);
+
+  g_autoptr (JsonObject) answer = safeguard_cli_send (command, "record-open", keys, NULL);
+  g_autoptr (GError) error = NULL;
+  JsonObject *issue = safeguard_json_object (answer, "error");
+
+  if (g_strcmp0 (safeguard_json_text (issue, "code"), "unknown-kind") == 0
+      && safeguard_json_text (issue, "nearest") != NULL)
+    safeguard_cli_name_value (issue, command->rest[0]);
+  if (issue != NULL)
+    return safeguard_cli_print_answer (command, answer, NULL);
+  if (!create_file (path, safeguard_json_text (answer, "record_text"), &error))
+    return safeguard_command_refuse (command, error);
+  g_clear_pointer (&command->policy, g_free);
+
+  int status = show_file (command, path, NULL);
+
+  if (!command->json)
+    safeguard_cli_print_line (stdout, "Created a record for %s. To continue, use 'safeguard add'.",
+                              safeguard_json_text (answer, "name"));
+
+  return status;
+}
+
+/* --- add and correct */
+
+static gboolean
+set_json (JsonObject *change, const char *name, const char *text)
+{
+  guint n_brackets = 0;
+
+  for (const char *c = text; *c != '\0'; c++)
+    n_brackets += *c == '[' || *c == '{';
+
+  JsonNode *value = n_brackets <= MAX_BRACKETS ? json_from_string (text, NULL) : NULL;
+
+  if (value != NULL)
+    json_object_set_member (safeguard_json_object (change, "fields"), name, value);
+
+  return value != NULL;
+}
+
+/* Reads the arguments after the second. Text in the wrong place can still report danger. */
+static gboolean
+read_fields (SafeguardCommand *command, JsonObject *schema, JsonObject *change)
+{
+  g_autoptr (GString) words = g_string_new (NULL);
+  guint wrong = 0;
+
+  for (guint i = 1; command->rest[i] != NULL; i++)
+    {
+      g_autofree char *name = g_utf8_make_valid (command->rest[i], -1);
+      gboolean is_valid = g_str_equal (name, command->rest[i]);
+      char *equals = strchr (name, '=');
+
+      if (i == 1 && is_valid && equals == NULL && (schema != NULL || strchr (name, ' ') == NULL))
+        continue;
+      g_string_append_printf (words, "%s%s", equals != NULL ? ". " : " ",
+                              equals != NULL ? equals + 1 : name);
+      if (equals == NULL || equals == name)
+        is_valid = FALSE;
+      else if (equals[-1] == ':')
+        {
+          equals[-1] = '\0';
+          is_valid &= set_json (change, name, equals + 1);
+        }
+      else
+        {
+          *equals = '\0';
+          safeguard_cli_change_set (change, command, schema, name, equals + 1);
+        }
+      if (wrong == 0 && (!is_valid || i == 1))
+        wrong = i;
+    }
+  if (wrong == 0)
+    return TRUE;
+
+  g_autoptr (JsonObject) note = safeguard_cli_change_new ("note");
+
+  safeguard_cli_change_set (note, command, NULL, "text", words->str);
+  if (!safeguard_cli_change_print_danger (change, command))
+    safeguard_cli_change_print_danger (note, command);
+  if (wrong == 1)
+    safeguard_command_misuse (
+        command, "the event is missing\nName it after FILE, and then give its fields.");
+  else
+    safeguard_command_misuse (
+        command,
+        "field %u is not NAME=VALUE or NAME:=JSON, in UTF-8\n"
+        "Put quotes around a value that has spaces, as in text='He is often hungry'.",
+        wrong - 1);
+
+  return FALSE;
+}
+
+/* Takes @answer. @done is what to say instead of "Added", or NULL. */
+static int
+report_change (SafeguardCommand *command, JsonObject *answer, const char *done)
+{
+  g_autoptr (JsonObject) saved = answer;
+  const char *id = safeguard_json_text (saved, "event_id");
+
+  if (id == NULL)
+    return safeguard_cli_print_answer (command, saved, NULL);
+
+  int status = show_file (command, command->rest[0], id);
+
+  if (!command->json && done != NULL)
+    safeguard_cli_print_line (stdout, "%s", done);
+  else if (!command->json)
+    safeguard_cli_print_line (stdout, "Added %s.", id);
+
+  return status;
+}
+
+static int
+add_at_terminal (SafeguardCommand *command)
+{
+  if (command->json || !safeguard_cli_can_interview ())
+    return safeguard_command_misuse (
+        command, "TYPE is missing\nGive a type of event. To see the types, add --list.");
+
+  g_autoptr (JsonObject) before = safeguard_cli_send_file (command, "record-evaluate", NULL);
+  int status = safeguard_cli_print_answer (command, before, print_result);
+
+  if (status != SAFEGUARD_EXIT_ANSWERED)
+    return status;
+
+  JsonObject *answer
+      = safeguard_cli_ask_for_event (command, safeguard_json_object (before, "result"));
+
+  if (answer != NULL)
+    return report_change (command, answer, NULL);
+  puts ("Nothing was added.");
+
+  return SAFEGUARD_EXIT_REFUSED;
+}
+
+static int
+run_add (SafeguardCommand *command)
+{
+  if (!safeguard_command_check_arguments (command, 1, G_MAXUINT))
+    return SAFEGUARD_EXIT_MISUSED;
+
+  const char *type = command->rest[1];
+
+  if (type == NULL && !options.list)
+    return add_at_terminal (command);
+  if (options.list && type != NULL && command->rest[2] != NULL)
+    return safeguard_command_misuse (
+        command, "--list does not add an event\nRemove either --list or the fields.");
+
+  g_autoptr (JsonObject) described = safeguard_cli_describe (command, type);
+
+  if (options.list)
+    return safeguard_cli_print_answer (command, described, safeguard_cli_print_schemas);
+
+  /* If there is no schema, saving gives the reason, along with any danger in the fields. */
+  JsonObject *schema = safeguard_json_object (described, "schema");
+  g_autoptr (JsonObject) change = safeguard_cli_change_new (type);
+
+  if (!read_fields (command, schema, change))
+    return SAFEGUARD_EXIT_MISUSED;
+
+  return report_change (command, safeguard_cli_change_save (change, command, schema), NULL);
+}
+
+/* (transfer full) (nullable) */
+static JsonObject *
+find_event (SafeguardCommand *command, const char *id)
+{
+  g_autoptr (JsonObject) answer = list_events (command);
+
+  for (guint i = 0; i < safeguard_json_length (answer, "current_events"); i++)
+    {
+      JsonObject *event = safeguard_json_element (answer, "current_events", i);
+
+      if (g_strcmp0 (safeguard_json_text (event, "id"), id) == 0)
+        return json_object_ref (event);
+    }
+
+  return NULL;
+}
+
+/* The problem and the fix, or NULL. */
+static const char *
+find_misuse (SafeguardCommand *command)
+{
+  if (options.retract && options.erase)
+    return "--retract and --erase cannot be used together\nRemove one of them.";
+  if (!options.retract && !options.erase && command->rest[2] == NULL)
+    return "there is nothing to correct\nGive the new values, or use --retract or --erase.";
+
+  return options.reason == NULL ? "--reason is missing\nSay why, such as --reason 'Wrong date'."
+                                : NULL;
+}
+
+static int
+run_correct (SafeguardCommand *command)
+{
+  if (!safeguard_command_check_arguments (command, 2, G_MAXUINT))
+    return SAFEGUARD_EXIT_MISUSED;
+
+  const char *id = command->rest[1], *misuse = find_misuse (command);
+  const char *type = options.erase ? "erased" : options.retract ? "retracted" : NULL;
+  g_autoptr (JsonObject) event = find_event (command, id);
+  g_autoptr (JsonObject) described
+      = event != NULL ? safeguard_cli_describe (command, safeguard_json_text (event, "type"))
+                      : NULL;
+  JsonObject *schema = safeguard_json_object (described, "schema");
+  g_autoptr (JsonObject) change = safeguard_cli_change_new (type);
+
+  json_object_set_string_member (change, "corrects", id);
+  if (!read_fields (command, schema, change))
+    return SAFEGUARD_EXIT_MISUSED;
+  if (misuse != NULL)
+    {
+      safeguard_cli_change_print_danger (change, command);
+      return safeguard_command_misuse (command, "%s", misuse);
+    }
+  json_object_set_string_member (change, "reason", options.reason);
+
+  JsonObject *fields = safeguard_json_object (change, "fields");
+  g_autofree char *old
+      = event != NULL && type == NULL ? describe_fields (event, fields) : g_strdup ("");
+  const char *erased
+      = json_object_has_member (fields, "only") ? "Erased those fields of" : "Erased";
+  g_autofree char *done = g_strdup_printf ("%s %s%s%s.",
+                                           options.erase     ? erased
+                                           : options.retract ? "Retracted"
+                                                             : "Corrected",
+                                           id, *old != '\0' ? ", which had" : "", old);
+
+  return report_change (command, safeguard_cli_change_save (change, command, schema), done);
+}
+
+/* --- the commands */
+
+#define OPTIONS                                                                                    \
+  safeguard_cli_policy_options, safeguard_cli_packs_options, safeguard_cli_json_options,           \
+      safeguard_cli_explain_options
+
+static const GOptionEntry new_entries[] = {
+    {"id", 0, 0, G_OPTION_ARG_STRING, &options.id,
+     "the record's id (default: the file's name without .json)", "ID"},
+    {NULL},
+};
+
+const SafeguardCliVerb safeguard_cli_new = {
+    .name = "new",
+    .ask = "record-evaluate",
+    .arguments = "KIND FILE",
+    .summary = "start a record, such as a concern, an incident or a meeting",
+    .details = "KIND is concern, incident, dispute, meeting, fund, audit, risk, partnership or\n"
+               "process. Only you can read the new file, and an existing file is never replaced.\n"
+               "The id appears in lists and calendars, so do not use a child's name.\n\n"
+               "Examples:\n"
+               "  safeguard new incident r1.json --area leeds",
+    .options = {OPTIONS, new_entries},
+    .run = run_new,
+};
+
+static const GOptionEntry add_entries[] = {
+    {"list", 0, 0, G_OPTION_ARG_NONE, &options.list,
+     "list the record's types of event, or the fields of TYPE", NULL},
+    {NULL},
+};
+
+const SafeguardCliVerb safeguard_cli_add = {
+    .name = "add",
+    .ask = "record-evaluate",
+    .arguments = "FILE [TYPE [FIELD...]]",
+    .summary = "add an event to a record, and see what to do next",
+    .details = "Without TYPE, the command offers the next steps and asks for their fields.\n"
+               "A FIELD is NAME=VALUE. For a list, use commas or repeat the field. For a nested\n"
+               "value, use NAME:=JSON. The field 'at' says when it happened (default: now).\n\n"
+               "Examples:\n"
+               "  safeguard new concern c1.json --area leeds\n"
+               "  safeguard add c1.json facts at=yesterday neglect=yes\n"
+               "  safeguard add c1.json referral-received --list",
+    .options = {OPTIONS, add_entries},
+    .run = run_add,
+};
+
+static const GOptionEntry correct_entries[] = {
+    {"reason", 0, 0, G_OPTION_ARG_STRING, &options.reason, "why it is changing (required)", "TEXT"},
+    {"retract", 0, 0, G_OPTION_ARG_NONE, &options.retract, "the event did not happen", NULL},
+    {"erase", 0, 0, G_OPTION_ARG_NONE, &options.erase,
+     "remove the event's content from the file. This cannot be undone", NULL},
+    {NULL},
+};
+
+const SafeguardCliVerb safeguard_cli_correct = {
+    .name = "correct",
+    .ask = "record-evaluate",
+    .arguments = "FILE ID [FIELD...]",
+    .summary = "correct, retract or erase an event",
+    .details = "To find the event's ID, use 'safeguard show --events FILE'. Give only the fields\n"
+               "that change, as for 'safeguard add'. An empty value removes a field. The earlier\n"
+               "version stays in the file, unless you use --erase. To erase some text and keep\n"
+               "the event, add only=NAME,NAME.\n\n"
+               "Examples:\n"
+               "  safeguard new concern c1.json --area leeds\n"
+               "  safeguard add c1.json referral-received\n"
+               "  safeguard correct c1.json e1 at=yesterday --reason 'Wrong date'\n"
+               "  safeguard correct c1.json e1 --erase --reason 'Wrong child'",
+    .options = {OPTIONS, correct_entries},
+    .run = run_correct,
+};
+
+static const GOptionEntry show_entries[] = {
+    {"events", 0, 0, G_OPTION_ARG_NONE, &options.events,
+     "list the record's current events, with their ids", NULL},
+    {NULL},
+};
+
+const SafeguardCliVerb safeguard_cli_show = {
+    .name = "show",
+    .ask = "record-evaluate",
+    .arguments = "FILE-OR-FOLDER...",
+    .summary = "what to do next in a record, or everything that is due in a folder",
+    .details = "For a folder or several files, it lists the open work by due date. To choose a\n"
+               "period or write a calendar file, use 'safeguard diary'.\n\n"
+               "Examples:\n"
+               "  safeguard show records/r-1.json\n"
+               "  safeguard show records",
+    .options = {OPTIONS, safeguard_cli_at_options, safeguard_cli_known_on_options, show_entries,
+                safeguard_cli_record_tables_options},
+    .run = run_show,
+};

@@ -1,0 +1,194 @@
+# SPDX-License-Identifier: LGPL-2.1-or-later
+"""new, add, correct and show."""
+import concurrent.futures
+import datetime
+import json
+import os
+import pathlib
+import shlex
+import subprocess
+import sys
+import unittest
+
+import typist
+from command import PROGRAM, CommandTest
+
+ROOT = pathlib.Path(os.environ['SAFEGUARD_SOURCE_ROOT'])
+KINDS = ('concern', 'incident', 'dispute', 'meeting', 'fund', 'audit', 'risk', 'partnership', 'process')
+typist.PROMPT = '] '
+
+
+class RecordTest(CommandTest):
+    def new(self, kind, *lines):
+        self.text('new', kind, 'r.json', '--area', 'rutland')
+        self.add(*lines)
+
+    def add(self, *lines):
+        for line in lines:
+            self.text('add', 'r.json', *shlex.split(line))
+
+    def events(self):
+        return self.answer('show', 'r.json', '--events')['current_events']
+
+    def result(self, at):
+        return self.answer('show', 'r.json', '--at', at)['result']
+
+    def states(self, at):
+        return {item['act']: item['state']
+                for item in self.answer('show', 'r.json', '--checklist', '--at', at)['checklist']}
+
+
+class Tasks(RecordTest):
+    def test_a_referral_is_taken_to_closure(self):
+        self.new('concern', 'referral-received at=2026-09-07')
+        self.assertEqual({clock['id']: clock['due'] for clock in self.result('2026-09-07')['due']},
+                         {'referral-decision': '2026-09-08', 'assessment': '2026-11-09'})
+        self.add('referral-decided at=8/9/2026')
+        self.assertEqual([(one['record'], one['due']) for one in self.answer('show', '.')['entries'] if one['due']],
+                         [('r', '2026-11-09')])
+        self.add('assessment-completed at=2026-10-20', 'case-closed at=2026-10-21')
+        self.assertEqual(self.result('2026-10-22')['status'], 'closed')
+        self.assertEqual(self.answer('show', '.')['entries'], [])
+
+    def test_a_risk_of_16_is_escalated(self):
+        self.new('risk', 'raised at=2026-10-01 what="Too few chairs" likelihood=4 impact=4 owner=health')
+        self.assertEqual(self.states('2026-10-01')['escalated'], 'due')
+        self.add('escalated at=2026-10-02')
+        self.assertEqual(self.states('2026-10-02')['escalated'], 'done')
+
+    def test_a_fund_moves_into_its_second_year(self):
+        self.new('fund', 'received at=2025-05-01 from=health pence=6000000',
+                 'spent at=2025-11-03 heading=partnership-work pence=4500000',
+                 'received at=2026-05-01 from=police pence=2000000')
+        first, second = (self.result(at)['fund']['result'] for at in ('2026-03-31', '2026-06-01'))
+        self.assertEqual((first['year'], first['surplus']), ('2025-26', 1500000))
+        self.assertEqual((second['year'], second['income_total']), ('2026-27', 2000000))
+        self.assertIn('£35,000', self.text('show', 'r.json', '--at', '2026-06-01'))
+
+
+class Changes(RecordTest):
+    def test_every_kind(self):
+        for kind in KINDS:
+            name = f'{kind}.json'
+            self.assertEqual(self.answer('new', kind, name, '--area', 'leeds')['result']['kind'], kind)
+            added = self.answer('add', name, 'action-agreed', 'action=A1', 'what=Book a room', 'due=tomorrow')
+            self.assertEqual((added['event_id'], added['result']['revision']), ('e1', 1))
+            self.assertIn('Book a room', self.text('correct', name, 'e1', 'what=Book a hall', '--reason', 'Typo'))
+            self.assertEqual((self.folder / name).stat().st_mode & 0o777, 0o600)
+        self.text('show', '.')
+
+    def test_values(self):
+        self.new('dispute', 'raised at=yesterday parties=police,health x-a=1 x-a=2 x-b=c=d,£ \'x-c:={"d": [1]}\'')
+        event, = self.events()
+        self.assertEqual([event[name] for name in ('parties', 'x-a', 'x-b', 'x-c')],
+                         [['police', 'health'], ['1', '2'], 'c=d,£', {'d': [1]}])
+        recorded, at = (datetime.date.fromisoformat(event[name][:10]) for name in ('recorded', 'at'))
+        self.assertEqual((recorded - at).days, 1)
+
+    def test_retracting_and_erasing(self):
+        self.new('concern', 'note text=Marker')
+        for option, is_kept in (('--retract', True), ('--erase', False)):
+            self.assert_misused(('correct', 'r.json', 'e1', option), '--reason')
+            self.text('correct', 'r.json', 'e1', option, '--reason', 'Wrong child')
+            self.assertEqual(self.events(), [])
+            self.assertEqual(b'Marker' in (self.folder / 'r.json').read_bytes(), is_kept)
+
+    def test_commands_at_once_lose_nothing(self):
+        with concurrent.futures.ThreadPoolExecutor(8) as pool:
+            made = pool.map(lambda _: self.run_command('new', 'concern', 'r.json', '--area', 'leeds')[0], range(4))
+            self.assertEqual(sorted(made), [0, 1, 1, 1])
+            list(pool.map(self.add, (f'contact-received x-n={n}' for n in range(8))))
+        self.assertEqual(sorted(int(event['x-n']) for event in self.events()), list(range(8)))
+
+    def test_other_files_are_left_alone(self):
+        for content in ('', '{"present": ["neglect"]}'):
+            self.assert_refused(('new', 'concern', self.file('f.json', content), '--area', 'leeds'), 'file-unwritable')
+            self.assert_refused(('add', 'f.json', 'contact-received'), 'wrong-value', 'f.json')
+            self.assertEqual((self.folder / 'f.json').read_text(), content)
+        self.assert_refused(('add', 'none.json', 'contact-received'), 'file-unreadable')
+        self.assert_refused(('new', 'concern', 'g.json', '--area', 'leedz'), 'unknown-area', '--area:')
+        self.assertEqual(os.listdir(self.folder), ['f.json'])
+
+    def test_a_file_that_an_editor_saved(self):
+        self.new('concern')
+        for encoding in ('utf-16', 'utf-8-sig'):
+            stored = json.loads((self.folder / 'r.json').read_bytes())
+            self.file('r.json', json.dumps(stored, indent=1).encode(encoding))
+            self.add('contact-received')
+        self.assertEqual(len(self.events()), 2)
+
+    def test_an_error_repeats_only_a_safe_value(self):
+        self.new('concern')
+        for field, is_named in (('at=2026-02-30', True), ('neglect=unknwn', True), ('at=Child Name', False),
+                                ('neglect=zebedee', False), ('age=999 000 0000', False)):
+            status, _, err = self.run_command('add', 'r.json', 'facts', field)
+            self.assertEqual((status, field.partition('=')[2] in err), (1, is_named), err)
+        self.assertEqual(self.events(), [])
+
+    def test_an_error_repeats_a_wrong_option(self):
+        self.new('fund')
+        self.assert_refused(('fund', 'budget', '--uplift', 'lots', 'r.json'), 'wrong-value', "'lots'")
+
+    def test_danger_comes_first_whatever_is_wrong(self):
+        self.new('concern')
+        for line in ('add r.json facts immediate-danger=yes at=never', 'add none.json facts immediate-danger=yes',
+                     'add none.json immediate-risk', 'add r.json note text=the baby is not breathing',
+                     'add r.json "the baby is not breathing"', 'add r.json immediate-danger=yes',
+                     'correct r.json e1 immediate-danger=yes', 'add r.json facts immediate-danger=yes',
+                     'show r.json --events', 'show .'):
+            self.assertRegex(self.run_command(*shlex.split(line))[1], '^!!! .*(DANGER|999)', line)
+
+
+class Terminal(RecordTest):
+    def start(self):
+        return typist.Typist(self, [PROGRAM, 'add', 'r.json'], self.folder)
+
+    def test_a_wrong_answer_is_asked_again(self):
+        self.new('fund')
+        user = self.start()
+        user.type(user.number_of('Money is spent'))
+        user.answer('at [', '1/10/2026')
+        user.answer('heading [', '1')
+        user.answer('pence [', '')
+        user.answer('pence [', '12.50')
+        self.add('received at=2026-09-01 from=health pence=5000')  # The form must not lock the file.
+        self.assertIn('[wrong-type]', user.type('.'))
+        user.answer('pence [', '1250')
+        self.assertEqual(user.status(), 0)
+        self.assertEqual([(event['at'], event['pence']) for event in self.events()],
+                         [('2026-09-01', 5000), ('2026-10-01', 1250)])
+
+    def test_danger_does_not_wait_and_stopping_saves_nothing(self):
+        self.new('concern')
+        user = self.start()
+        self.assertIn('referral-received', user.type('?'))
+        user.type('facts')
+        while 'immediate-danger [' not in user.said:
+            user.type('')
+        self.assertIn('999', user.type('y'))
+        user.press(b'\x04')
+        self.assertEqual((user.status(), self.events()), (1, []))
+
+    def test_a_script_is_not_asked(self):
+        self.new('risk')
+        self.assert_misused(('add', 'r.json'), '--list')
+
+
+class Help(RecordTest):
+    def test_completion(self):
+        self.new('risk')
+        script = ('. "$0"; COMP_WORDS=("$@"); COMP_CWORD=$(($# - 1)); _safeguard "$1" "${@: -1}" "${@: -2:1}"; '
+                  'echo "${COMPREPLY[@]}"')
+        for line, expected in (('cor', ['correct']), ('fund st', ['statement']), ('fund check --ar', ['--area']),
+                               ('new ', KINDS), ('add r.json esc', ['escalated']), ('show r', []),
+                               ('add r.json scored lik', ['likelihood='])):
+            words = subprocess.check_output(['bash', '-c', script, ROOT / 'src/cli/safeguard.bash', PROGRAM,
+                                             *line.split(' ')], cwd=self.folder, text=True)
+            self.assertCountEqual(words.split(), expected, line)
+
+    def test_the_lists_of_commands_are_current(self):
+        self.assertEqual(subprocess.call([sys.executable, ROOT / 'doc/command_index.py', PROGRAM, '--check']), 0)
+
+
+if __name__ == '__main__':
+    unittest.main()
