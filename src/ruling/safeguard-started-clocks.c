@@ -38,7 +38,6 @@ make_failure (const char *id, const GError *error)
       issue != NULL ? safeguard_issue_get_message (issue) : error->message, NULL);
 }
 
-/* @only_begun: one that nothing has started is left out. */
 /* The circumstances of the latest clock if they still apply, and otherwise NULL. */
 static SafeguardCircumstances *
 find_circumstances (const SafeguardStartedClocks *self,
@@ -60,6 +59,7 @@ find_circumstances (const SafeguardStartedClocks *self,
   return found;
 }
 
+/* @only_begun: one that nothing has started is left out. */
 static void
 start (SafeguardStartedClocks *self,
        SafeguardTimescales *timescales,

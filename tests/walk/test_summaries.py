@@ -408,9 +408,8 @@ class Summaries(unittest.TestCase):
         history = make('incident', 'authority-aware', 'notification-sent', 'rapid-review-sent',
                        ('facts', {'child': 'B', **HARMED[1]}), ('immediate-action-done', {'action': 'other-children'}),
                        ('immediate-action-done', {'action': DISCUSSION})).later(1)
-        self.assertEqual(to_do(history.add('note', {'text': 'Mum would like help with bedtime routines.'})),
-                         to_do(history) | {'note-reviewed'})
-        for text in ('Mum would like help with bedtime routines. The baby has a bruise.', 'Dad punched her.'):
+        for text in ('Mum would like help with bedtime routines.', 'Dad punched her.',
+                     'stepdad has started seeing the twins again. Needs help with speech.'):
             noted = history.add('note', {'text': text})
             self.assertIn(noted.result.summary.urgency, ('now', 'today'))
             self.assertIn('note', noted.result.summary.why)
@@ -429,8 +428,9 @@ class Summaries(unittest.TestCase):
         self.assertEqual(sum('hold-explained' in step.checklist_id for step in summary.steps), 1)
 
     def test_an_older_incident_asks_when_the_council_knew(self):
-        steps = make('incident', HARMED).later(3).result.summary.steps
-        self.assertIn('authority-aware', [step.checklist_id for step in steps])
+        backdated = make('incident').add('facts', {'in-area': True}).add('facts', {**HARMED[1], 'at': '2026-10-01'})
+        for history in (make('incident', HARMED).later(3), backdated):
+            self.assertIn('authority-aware', [step.checklist_id for step in history.result.summary.steps])
 
     def test_a_shared_limit_gives_one_step_after_mediation(self):
         history = make('dispute', 'raised', 'escalated', 'escalated', ('escalated', {'to': 'mediation'}),

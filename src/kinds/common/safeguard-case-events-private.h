@@ -34,8 +34,6 @@ char *safeguard_case_events_describe_repeats (SafeguardResult *result);
 void safeguard_case_events_warn_of_empty (SafeguardResult *result, SafeguardEvent *event);
 /* Whether a note of the result needs a review. */
 gboolean safeguard_case_events_need_review (SafeguardResult *result);
-/* Whether @note needs one, and suggests more than a need for extra support. */
-gboolean safeguard_case_events_may_report_harm (SafeguardResult *result, SafeguardEvent *note);
 /* Adds `note-reviewed` for each such note, `facts` with the result's questions, and `note`. */
 void safeguard_case_events_add_steps (SafeguardResult *result, GPtrArray *out);
 /* Imports `present`, `absent`, `facts`, `reporter` and `rejected` from @file, one of the command's

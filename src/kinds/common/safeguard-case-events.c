@@ -254,33 +254,6 @@ safeguard_case_events_need_review (SafeguardResult *result)
   return reviews != NULL && reviews->len > 0;
 }
 
-gboolean
-safeguard_case_events_may_report_harm (SafeguardResult *result, SafeguardEvent *note)
-{
-  const GPtrArray *reviews = g_object_get_qdata (G_OBJECT (result), reviews_quark ());
-  const char *harmless[]
-      = {"at", SAFEGUARD_FIELD_NOTE, safeguard_hint_get_fact (SAFEGUARD_LEADS_TO_HELP), NULL};
-
-  for (guint i = 0; reviews != NULL && i < reviews->len; i++)
-    {
-      const SafeguardFields *review = reviews->pdata[i];
-
-      if (g_strcmp0 (safeguard_fields_find (review, SAFEGUARD_FIELD_NOTE)->preset,
-                     safeguard_event_get_id (note))
-          != 0)
-        continue;
-      for (guint j = 0; j < review->fields->len; j++)
-        {
-          const SafeguardField *field = review->fields->pdata[j];
-
-          if (!field->is_hidden && !field->is_derived && !g_strv_contains (harmless, field->name))
-            return TRUE;
-        }
-    }
-
-  return FALSE;
-}
-
 static void
 add_steps (SafeguardResult *result, gboolean has_children, const char *asked, GPtrArray *out)
 {

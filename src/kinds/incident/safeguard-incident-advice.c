@@ -3,6 +3,7 @@
  * of the checklist, and chooses which of them is the plan's answer. */
 #include "safeguard-incident-plan-private.h"
 
+#include "safeguard-acts-private.h"
 #include "safeguard-case-events-private.h"
 #include "safeguard-clock-private.h"
 #include "safeguard-layers-place-private.h"
@@ -448,9 +449,10 @@ ask_for_start (const SafeguardIncidentPlan *self)
   SafeguardChecklistItem *notify = safeguard_incident_find_item (self, "notification-sent");
   const GPtrArray *events = safeguard_history_get_events (self->result->context.history);
 
-  if (start == NULL || notify == NULL || events->len == 0 || PARTS (notify)->advice_place == 0
+  if (start == NULL || notify == NULL || PARTS (notify)->advice_place == 0
       || !safeguard_item_parts_is_open (PARTS (start))
-      || safeguard_event_peek_moment (events->pdata[0])->day >= self->result->context.at.day)
+      || safeguard_events_find_first_day (events, self->result->context.at.day)
+             >= self->result->context.at.day)
     return;
 
   SafeguardItemParts parts = *PARTS (start);

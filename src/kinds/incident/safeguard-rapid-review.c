@@ -218,10 +218,10 @@ find_done (const SafeguardRapidReview *self, const SafeguardIncidentAct *act)
     return NULL;
   if (!safeguard_case_events_need_review (self->result))
     return done;
+  /* Even a note that suggests only a small need counts, because the reader misses many facts. */
   for (guint i = events->len; i-- > 0 && events->pdata[i] != done;)
     if (g_str_equal (safeguard_event_get_event_type (events->pdata[i]), SAFEGUARD_EVENT_NOTE)
-        && get_day (events->pdata[i]) >= get_day (done)
-        && safeguard_case_events_may_report_harm (self->result, events->pdata[i]))
+        && get_day (events->pdata[i]) >= get_day (done))
       return NULL;
 
   return done;
