@@ -328,8 +328,9 @@ add_sign_offs (SafeguardComposer *self, const SafeguardRapidReview *review)
 {
   const SafeguardProcedure *procedure = review->reviews->procedure;
   g_autofree const char **partners
-      = procedure != NULL ? safeguard_list_partners (safeguard_procedure_peek_actors (procedure))
-                          : g_new0 (const char *, 1);
+      = procedure != NULL
+            ? safeguard_actors_list_partners (safeguard_procedure_peek_actors (procedure))
+            : g_new0 (const char *, 1);
 
   safeguard_composer_add_heading (self, 1, "sign-off");
   if (partners[0] == NULL)

@@ -317,7 +317,7 @@ add_sign_offs (const SafeguardIncidentPlan *self)
 {
   const SafeguardRapidReview *review = self->rapid;
   const SafeguardActors *actors = safeguard_procedure_peek_actors (self->process->procedure);
-  g_autofree const char **partners = safeguard_list_partners (actors);
+  g_autofree const char **partners = safeguard_actors_list_partners (actors);
 
   for (const char **partner = partners; *partner != NULL; partner++)
     add_step (self,

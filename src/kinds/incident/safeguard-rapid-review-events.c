@@ -30,20 +30,6 @@ safeguard_rapid_review_has_type (const char *type)
   return safeguard_ids_contain (safeguard_rapid_review_types, type);
 }
 
-const char **
-safeguard_list_partners (const SafeguardActors *actors)
-{
-  const char **ids = safeguard_actors_list_ids (actors);
-  guint n = 0;
-
-  for (guint i = 0; ids[i] != NULL; i++)
-    if (safeguard_actors_is_partner (actors, ids[i]))
-      ids[n++] = ids[i];
-  ids[n] = NULL;
-
-  return ids;
-}
-
 const char *
 safeguard_find_partner (const SafeguardActors *actors, const char *said)
 {
@@ -53,7 +39,7 @@ safeguard_find_partner (const SafeguardActors *actors, const char *said)
     return id;
 
   /* A post, such as the director of children's services, signs for its agency. */
-  g_autofree const char **partners = safeguard_list_partners (actors);
+  g_autofree const char **partners = safeguard_actors_list_partners (actors);
   const char *found = NULL;
   guint n = 0;
 
@@ -253,7 +239,7 @@ describe_sign_off (const SafeguardProcedure *procedure)
   SafeguardField *by
       = safeguard_fields_add (fields, "by", "Which partner?", SAFEGUARD_FIELD_CHOICE);
   g_autofree const char **partners
-      = safeguard_list_partners (safeguard_procedure_peek_actors (procedure));
+      = safeguard_actors_list_partners (safeguard_procedure_peek_actors (procedure));
 
   by->is_required = TRUE;
   safeguard_field_add_actors (by, procedure, partners);

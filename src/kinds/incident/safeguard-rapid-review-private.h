@@ -56,8 +56,6 @@ gboolean safeguard_rapid_review_check (const SafeguardContext *context,
                                        GError **error);
 /* The id of the safeguarding partner that @said means, or NULL. Borrowed. */
 const char *safeguard_find_partner (const SafeguardActors *actors, const char *said);
-/* The ids of the safeguarding partners. Ends in NULL. (transfer container) */
-const char **safeguard_list_partners (const SafeguardActors *actors);
 /* The recommendation that @event makes, or NULL. */
 const SafeguardRecommendation *safeguard_event_get_recommendation (SafeguardEvent *event);
 /* The date in the field `due` of @event, or 0. */

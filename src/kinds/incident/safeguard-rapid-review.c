@@ -94,7 +94,7 @@ read_sign_off (SafeguardRapidReview *self, SafeguardEvent *event, gboolean may_b
 {
   const SafeguardActors *actors = safeguard_procedure_peek_actors (self->reviews->procedure);
   const char *partner = safeguard_find_partner (actors, safeguard_event_get_by (event));
-  g_autofree const char **partners = safeguard_list_partners (actors);
+  g_autofree const char **partners = safeguard_actors_list_partners (actors);
   gboolean is_complete = TRUE;
 
   for (const char **id = partners; *id != NULL; id++)
@@ -475,7 +475,7 @@ safeguard_rapid_review_list_unsigned (const SafeguardRapidReview *self)
     return g_new0 (const char *, 1);
 
   const char **ids
-      = safeguard_list_partners (safeguard_procedure_peek_actors (self->reviews->procedure));
+      = safeguard_actors_list_partners (safeguard_procedure_peek_actors (self->reviews->procedure));
   guint n = 0;
 
   for (guint i = 0; ids[i] != NULL; i++)
