@@ -87,7 +87,7 @@ ROUTES = [
     Route('/v1/records/erase', 'eraseEvent', 'Erase an event permanently', 'record-add', {**ADD, 'type': 'erased'},
           'record* corrects* reason* fields', MISTAKE),
     Route('/v1/records/transfer', 'transferRecord', 'Transfer a concern to another council', 'record-open',
-          {'verb': 'record-transfer'}, 'record* area* fields',
+          {'verb': 'record-transfer'}, 'record* area* fields overlays',
           {'record': CONCERN, 'area': 'kent', 'fields': {'at': '2026-12-10'}}),
     Route('/v1/records/describe', 'describeEvents', 'List the events that a record accepts, with their fields',
           'record-describe', {'verb': 'record-describe'}, 'record* type', {**ONE, 'type': 'notification-sent'}),
