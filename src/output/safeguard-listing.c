@@ -237,6 +237,18 @@ get_class (const SafeguardListingColumn *column)
   return column->type == SAFEGUARD_COLUMN_DAY ? " class=\"day\"" : " class=\"number\"";
 }
 
+#define LARGE_PAGE_STEP ((gsize)32 << 20)
+
+/* A GString doubles when it is full, which the largest pages have no memory for. */
+static void
+grow_large_page (GString *html)
+{
+  if (html->len < LARGE_PAGE_STEP || html->allocated_len - html->len >= LARGE_PAGE_STEP)
+    return;
+  html->allocated_len += LARGE_PAGE_STEP;
+  html->str = g_realloc (html->str, html->allocated_len);
+}
+
 void
 safeguard_listing_append_html (const SafeguardListing *self, GString *html)
 {
@@ -252,6 +264,7 @@ safeguard_listing_append_html (const SafeguardListing *self, GString *html)
   g_string_append (html, "</tr></thead>\n<tbody>\n");
   for (guint row = 0; row < safeguard_listing_get_n_rows (self); row++)
     {
+      grow_large_page (html);
       g_string_append (html, "<tr>");
       for (guint i = 0; i < self->columns->len; i++)
         {
