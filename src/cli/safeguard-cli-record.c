@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "safeguard-cli-day-private.h"
+#include "safeguard-cli-first-private.h"
 #include "safeguard-cli-output-private.h"
 #include "safeguard-cli-record-tables-private.h"
 #include "safeguard-output-private.h"
@@ -29,6 +30,9 @@ print_result (SafeguardCommand *command, JsonObject *answer, SafeguardPage *page
   if (safeguard_json_boolean (safeguard_json_object (answer, "result"), "provisional"))
     safeguard_page_field (page, "to confirm", "Add the event note-reviewed.");
   safeguard_cli_print_rest (command, answer, page);
+  /* A change is confirmed on the last line. */
+  if (!command->explain)
+    safeguard_page_cut (page, json_object_has_member (answer, "event_id") ? 1 : 0);
 }
 
 static void
