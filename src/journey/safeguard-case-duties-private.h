@@ -4,13 +4,13 @@
 #include "safeguard-case-row-private.h"
 #include "safeguard-timescales-private.h"
 
-/* What was owed to a child, by when, and whether it was done: by the limits of the policy. A
- * journey and a whole caseload are judged here alike. */
+/* Works out the duties towards a child, their due dates and whether they were met. Journeys and
+ * caseloads both use this. */
 
 typedef enum
 {
   SAFEGUARD_CASE_DUTY_ASSESSMENT,
-  SAFEGUARD_CASE_DUTY_REASSESSMENT, /* one that began long after the referral: from its own start */
+  SAFEGUARD_CASE_DUTY_REASSESSMENT, /* began long after the referral, so has its own start */
   SAFEGUARD_CASE_DUTY_CONFERENCE,
   SAFEGUARD_CASE_DUTY_TRANSFER_CONFERENCE,
   SAFEGUARD_CASE_DUTY_PLAN_REVIEW,
@@ -19,8 +19,8 @@ typedef enum
   SAFEGUARD_CASE_DUTY_N,
 } SafeguardCaseDutyKind;
 
-/* At the end of the year. ENDED and MISSED: it fell away before it was done, by its day or after.
- */
+/* The state at the end of the year. ENDED and MISSED mean that the duty stopped applying before it
+ * was done. ENDED is by its due date, and MISSED is after it. */
 typedef enum
 {
   SAFEGUARD_CASE_STATE_MET,
@@ -30,19 +30,19 @@ typedef enum
   SAFEGUARD_CASE_STATE_ENDED,
   SAFEGUARD_CASE_STATE_MISSED,
   SAFEGUARD_CASE_STATE_NOT_REQUIRED,
-  SAFEGUARD_CASE_STATE_NO_START, /* from no day in the file can it be counted */
+  SAFEGUARD_CASE_STATE_NO_START, /* the file has no date to count from */
   SAFEGUARD_CASE_STATE_N,
 } SafeguardCaseState;
 
 typedef struct
 {
   guint32 child;
-  guint16 episode; /* which referral of the child's, from 1; 0: it belongs to none */
+  guint16 episode; /* the referral's number, from 1, or 0 for none */
   guint8 kind;
   guint8 state;
-  SafeguardDayNumber from, due, done; /* 0: there is none */
-  SafeguardDayNumber begun;           /* where the work began later than the count */
-  gint32 working_days; /* from the start until it was done; -1 where they are not counted */
+  SafeguardDayNumber from, due, done; /* 0 for none */
+  SafeguardDayNumber begun;           /* set if the work began after @from */
+  gint32 working_days;                /* from the start to completion, or -1 if not counted */
   /* The state if a start at the weekend or on a holiday counts from the next working day. */
   guint8 otherwise;
   guint8 limit; /* a SafeguardCaseLimit */
@@ -66,12 +66,12 @@ typedef enum
   SAFEGUARD_CASE_LIMIT_N,
 } SafeguardCaseLimit;
 
-/* The timescale of the packs that has it. */
+/* The timescale's id in the packs. */
 const char *safeguard_case_limit_get_timescale (SafeguardCaseLimit limit);
 
-/* The limits of a policy, ready to be counted with. */
+/* A policy's timescales, prepared for counting. */
 typedef struct _SafeguardCaseRules SafeguardCaseRules;
-/* NULL if the policy lacks one of them. */
+/* Returns NULL if the policy lacks one of the timescales. */
 SafeguardCaseRules *safeguard_case_rules_new (SafeguardTimescales *timescales, GError **error);
 void safeguard_case_rules_free (SafeguardCaseRules *self);
 G_DEFINE_AUTOPTR_CLEANUP_FUNC (SafeguardCaseRules, safeguard_case_rules_free)
@@ -79,11 +79,11 @@ G_DEFINE_AUTOPTR_CLEANUP_FUNC (SafeguardCaseRules, safeguard_case_rules_free)
 SafeguardDayNumber safeguard_case_rules_add_working_days (const SafeguardCaseRules *self,
                                                           SafeguardDayNumber day,
                                                           int n);
-/* Working days after @from, up to and with @to; -1 where the calendar does not reach. */
+/* Counts working days after @from, up to and including @to. Returns -1 outside the calendar. */
 gint32 safeguard_case_rules_count_working_days (const SafeguardCaseRules *self,
                                                 SafeguardDayNumber from,
                                                 SafeguardDayNumber to);
-/* The last day in time of what is counted from @day; 0 where the calendar does not reach. */
+/* The due date, counted from @day. Returns 0 outside the calendar. */
 SafeguardDayNumber safeguard_case_rules_find_due (const SafeguardCaseRules *self,
                                                   SafeguardCaseLimit limit,
                                                   SafeguardDayNumber day);
@@ -91,13 +91,13 @@ SafeguardDayNumber safeguard_case_rules_find_due (const SafeguardCaseRules *self
 SafeguardDayNumber safeguard_case_rules_find_national_due (const SafeguardCaseRules *self,
                                                            SafeguardCaseLimit limit,
                                                            SafeguardDayNumber day);
-/* How many days or months it has. */
+/* The number of days or months in the limit. */
 gint32 safeguard_case_rules_get_count (const SafeguardCaseRules *self, SafeguardCaseLimit limit);
 
-/* The same day so many months later, or the last of its month. */
+/* Uses the last day of the month if that month is too short. */
 SafeguardDayNumber safeguard_case_add_months (SafeguardDayNumber day, guint n);
 
-/* What is looked at: every deadline is judged at the end of the last day. */
+/* The reporting period. Every duty is evaluated at the end of its last day. */
 typedef struct
 {
   SafeguardDayNumber from, to;
@@ -109,7 +109,7 @@ safeguard_case_year_has (const SafeguardCaseYear *self, SafeguardDayNumber day)
   return day >= self->from && day <= self->to;
 }
 
-/* What follows from one of the rows is among @duties, from the place @first on. */
+/* Called for each row. Its duties are in @duties, starting at index @first. */
 typedef void (*SafeguardCaseJudged) (const SafeguardCaseRow *row, guint first, gpointer data);
 
 typedef struct
@@ -117,20 +117,20 @@ typedef struct
   const SafeguardCaseRules *rules;
   const SafeguardCaseYear *year;
   guint32 knows;                    /* a bit for each SafeguardCaseKnows */
-  SafeguardDayNumber reviews_since; /* from which on all reviews of looked-after children are */
-  guint32 child;                    /* its place among the children */
-  GArray *rows;                     /* of this child, as safeguard_case_gather() leaves them */
-  GArray *duties;                   /* of SafeguardCaseDuty; they are added */
+  SafeguardDayNumber reviews_since; /* care reviews are complete from this date */
+  guint32 child;                    /* the child's index */
+  GArray *rows;                     /* from safeguard_case_gather() */
+  GArray *duties;                   /* the output, of SafeguardCaseDuty */
   SafeguardCaseJudged judged;
   gpointer data;
-  SafeguardDayNumber since; /* from which on assessments are recorded; 0: from that of the year */
+  SafeguardDayNumber since; /* assessments are recorded from this date. 0 means the year's start */
   gboolean has_reviews_of_years; /* a child with none since @reviews_since had none */
   gboolean lists_lapsed; /* a review is listed as not required if its episode ended that day */
   gboolean is_complete;  /* no assessment is missing, so the first counts from its referral */
 } SafeguardCaseJudge;
 
 void safeguard_case_judge (SafeguardCaseJudge *self);
-/* Of one kind of row. An array that never held one has no place in memory to count from. */
+/* Loops over the rows of one kind. An empty array's data can be NULL. */
 #define SAFEGUARD_FOREACH_CASE_ROW(row, rows, wanted)                                              \
   for (const SafeguardCaseRow *row = (const SafeguardCaseRow *)(rows)->data,                       \
                               *end_##row = row != NULL ? row + (rows)->len : NULL;                 \

@@ -61,10 +61,10 @@ safeguard_case_limit_get_timescale (SafeguardCaseLimit limit)
 
 struct _SafeguardCaseRules
 {
-  SafeguardTimescales *timescales; /* which keeps the calendar */
+  SafeguardTimescales *timescales; /* owns the calendar */
   const SafeguardWorkingDays *days;
   SafeguardLimit limits[SAFEGUARD_CASE_LIMIT_N];
-  SafeguardLimit overlays[SAFEGUARD_CASE_LIMIT_N]; /* which run as well; NONE where there is none */
+  SafeguardLimit overlays[SAFEGUARD_CASE_LIMIT_N]; /* these also apply, unless NONE */
 };
 
 /* A caseload has only dates, so it can use only a limit that counts forwards in days. */
@@ -198,7 +198,7 @@ knows (const SafeguardCaseJudge *judge, SafeguardCaseKnows what)
   return (judge->knows & (1u << what)) != 0;
 }
 
-/* Nobody is late by a day that the calendar does not reach. */
+/* A duty cannot be late if its due date is outside the calendar. */
 static SafeguardCaseState
 find_state (const SafeguardCaseJudge *judge,
             SafeguardDayNumber due,
@@ -235,7 +235,7 @@ add_duty (SafeguardCaseJudge *judge,
   return &g_array_index (judge->duties, SafeguardCaseDuty, judge->duties->len - 1);
 }
 
-/* One whose limit counts working days. */
+/* Adds a duty whose limit is in working days. */
 static SafeguardCaseDuty *
 add_counted (SafeguardCaseJudge *judge,
              SafeguardCaseDutyKind kind,
@@ -261,7 +261,7 @@ add_counted (SafeguardCaseJudge *judge,
 }
 
 static void
-tell (const SafeguardCaseJudge *judge, const SafeguardCaseRow *row, guint first)
+report_row (const SafeguardCaseJudge *judge, const SafeguardCaseRow *row, guint first)
 {
   if (judge->judged != NULL)
     judge->judged (row, first, judge->data);
@@ -270,10 +270,10 @@ tell (const SafeguardCaseJudge *judge, const SafeguardCaseRow *row, guint first)
 /* --- assessments and conferences */
 
 static void
-judge_assessment (SafeguardCaseJudge *judge,
-                  const SafeguardCaseRow *referral,
-                  const SafeguardCaseRow *assessment,
-                  gboolean first)
+evaluate_assessment (SafeguardCaseJudge *judge,
+                     const SafeguardCaseRow *referral,
+                     const SafeguardCaseRow *assessment,
+                     gboolean first)
 {
   if (assessment->to == 0
       && (!knows (judge, SAFEGUARD_CASE_KNOWS_COMPLETIONS)
@@ -297,9 +297,9 @@ judge_assessment (SafeguardCaseJudge *judge,
 }
 
 static void
-judge_enquiry (SafeguardCaseJudge *judge,
-               const SafeguardCaseRow *referral,
-               const SafeguardCaseRow *enquiry)
+evaluate_enquiry (SafeguardCaseJudge *judge,
+                  const SafeguardCaseRow *referral,
+                  const SafeguardCaseRow *enquiry)
 {
   SafeguardCaseDuty *duty;
 
@@ -318,7 +318,7 @@ judge_enquiry (SafeguardCaseJudge *judge,
 }
 
 static void
-judge_moved_in (SafeguardCaseJudge *judge, const SafeguardCaseRow *conference)
+evaluate_moved_in (SafeguardCaseJudge *judge, const SafeguardCaseRow *conference)
 {
   add_duty (judge, SAFEGUARD_CASE_DUTY_TRANSFER_CONFERENCE, SAFEGUARD_CASE_LIMIT_CONFERENCE,
             conference->episode, 0, conference->from, 0);
@@ -346,11 +346,11 @@ has_assessment (const SafeguardCaseJudge *judge, guint16 episode)
   return FALSE;
 }
 
-/* A referral is written down some days after the work on it began. */
+/* A referral may be recorded a few days after work on it began. */
 #define DAYS_BEFORE_REFERRAL 7
 
-/* Whether an assessment that is not under it was made for it all the same: one that began in its
- * time, after another referral came, or just before it without any referral. */
+/* Whether an assessment that is not linked to @referral still answers it. It must have begun within
+ * the referral's timescale, or just before it if it has no referral of its own. */
 static gboolean
 is_answered (const SafeguardCaseJudge *judge, const SafeguardCaseRow *referral)
 {
@@ -365,9 +365,9 @@ is_answered (const SafeguardCaseJudge *judge, const SafeguardCaseRow *referral)
   return FALSE;
 }
 
-/* The assessment that should follow, where none has begun. */
+/* Adds the duty to assess, if no assessment has begun. */
 static void
-judge_referral (SafeguardCaseJudge *judge, const SafeguardCaseRow *referral)
+evaluate_referral (SafeguardCaseJudge *judge, const SafeguardCaseRow *referral)
 {
   SafeguardDayNumber since = judge->since != 0 ? judge->since : judge->year->from;
   const guint8 unknown = SAFEGUARD_CASE_LOST | SAFEGUARD_CASE_NOT_A_REFERRAL;
@@ -382,7 +382,7 @@ judge_referral (SafeguardCaseJudge *judge, const SafeguardCaseRow *referral)
                  referral->episode, referral->from, 0, 0);
 }
 
-/* --- reviews, which come back */
+/* --- recurring reviews */
 
 typedef struct
 {
@@ -390,15 +390,15 @@ typedef struct
   SafeguardCaseKind review;
   guint16 episode;
   guint16 strand;
-  SafeguardDayNumber from, to;      /* within which the reviews belong; to is 0 while it lasts */
-  const SafeguardCaseLimit *limits; /* for each review in turn; the last for all that follow */
+  SafeguardDayNumber from, to;      /* the period under review. @to is 0 while it is open */
+  const SafeguardCaseLimit *limits; /* one for each review. The last one repeats */
   guint n_limits;
-  gboolean from_first_day; /* one on the day of the start counts too */
-  gboolean start_unknown;  /* it began by @from */
+  gboolean from_first_day; /* a review on the start date counts */
+  gboolean start_unknown;  /* the period began on or before @from */
 } Reviewed;
 
 static gboolean
-is_of (const SafeguardCaseRow *row, guint16 strand)
+belongs_to_period (const SafeguardCaseRow *row, guint16 strand)
 {
   return row->strand == 0 || strand == 0 || row->strand == strand;
 }
@@ -406,11 +406,11 @@ is_of (const SafeguardCaseRow *row, guint16 strand)
 static gboolean
 has_review (const Reviewed *self, const SafeguardCaseRow *review)
 {
-  return is_of (review, self->strand) && (self->to == 0 || review->from <= self->to)
+  return belongs_to_period (review, self->strand) && (self->to == 0 || review->from <= self->to)
          && (review->from > self->from || (self->from_first_day && review->from == self->from));
 }
 
-/* One that is held by the day on which the first is due is the first. */
+/* A review counts as the first if it was held by the first review's due date. */
 static gboolean
 is_first_review (const SafeguardCaseJudge *judge, const Reviewed *self, SafeguardDayNumber day)
 {
@@ -419,10 +419,10 @@ is_first_review (const SafeguardCaseJudge *judge, const Reviewed *self, Safeguar
                                                            self->from);
 }
 
-/* Adds a duty for each review that was held, and for the one that comes next. What came before the
- * first that the files have is not known where they begin later. */
+/* Adds a duty for each review that was held, and for the next one. If the files start later than
+ * the period, any earlier reviews are unknown. */
 static void
-judge_reviews (SafeguardCaseJudge *judge, const Reviewed *self, gboolean whole)
+evaluate_reviews (SafeguardCaseJudge *judge, const Reviewed *self, gboolean whole)
 {
   SafeguardDayNumber last = whole ? self->from : 0;
   guint n = 0;
@@ -442,7 +442,7 @@ judge_reviews (SafeguardCaseJudge *judge, const Reviewed *self, gboolean whole)
       add_duty (judge, self->duty, self->limits[MIN (n, self->n_limits - 1)], self->episode, last,
                 review->from, 0);
     else
-      n = self->n_limits; /* which one it was is not known */
+      n = self->n_limits; /* its number is unknown */
     last = review->from;
     n++;
   }
@@ -456,7 +456,7 @@ judge_reviews (SafeguardCaseJudge *judge, const Reviewed *self, gboolean whole)
         = SAFEGUARD_CASE_STATE_NOT_REQUIRED;
 }
 
-/* 0: there is none. */
+/* Returns 0 if there is none. */
 static SafeguardDayNumber
 find_first_review (const SafeguardCaseJudge *judge, const Reviewed *self)
 {
@@ -467,8 +467,8 @@ find_first_review (const SafeguardCaseJudge *judge, const Reviewed *self)
   return 0;
 }
 
-/* A census may have the reviews of its year alone. So it is where the first was due before the
- * year, and the second long before the first that it has. */
+/* A census may list only its own year's reviews. Assume so if the first review was due before that
+ * year, and the second was due before the earliest one listed. */
 static gboolean
 lacks_earlier_reviews (const SafeguardCaseJudge *judge, const Reviewed *self)
 {
@@ -481,7 +481,7 @@ lacks_earlier_reviews (const SafeguardCaseJudge *judge, const Reviewed *self)
 }
 
 static void
-judge_plan (SafeguardCaseJudge *judge, const SafeguardCaseRow *plan)
+evaluate_plan (SafeguardCaseJudge *judge, const SafeguardCaseRow *plan)
 {
   static const SafeguardCaseLimit limits[]
       = {SAFEGUARD_CASE_LIMIT_FIRST_PLAN_REVIEW, SAFEGUARD_CASE_LIMIT_LATER_PLAN_REVIEW};
@@ -499,7 +499,7 @@ judge_plan (SafeguardCaseJudge *judge, const SafeguardCaseRow *plan)
   };
 
   if (knows (judge, SAFEGUARD_CASE_KNOWS_PLAN_REVIEWS))
-    judge_reviews (judge, &reviewed, !lacks_earlier_reviews (judge, &reviewed));
+    evaluate_reviews (judge, &reviewed, !lacks_earlier_reviews (judge, &reviewed));
 }
 
 /* --- looked-after children */
@@ -513,15 +513,15 @@ find_latest (const SafeguardCaseJudge *judge,
   SafeguardDayNumber latest = 0;
 
   FOREACH_ROW (row, judge, kind)
-  if (row->from >= from && is_of (row, care->strand))
+  if (row->from >= from && belongs_to_period (row, care->strand))
     latest = MAX (latest, row->from);
 
   return latest;
 }
 
-/* Of one of whom the latest visit alone is known. */
+/* For a child whose files give only the latest visit. */
 static void
-judge_latest_visit (SafeguardCaseJudge *judge, const SafeguardCaseRow *care)
+evaluate_latest_visit (SafeguardCaseJudge *judge, const SafeguardCaseRow *care)
 {
   SafeguardDayNumber placed
       = MAX (find_latest (judge, SAFEGUARD_CASE_PLACEMENT, care, care->from), care->from);
@@ -536,7 +536,9 @@ judge_latest_visit (SafeguardCaseJudge *judge, const SafeguardCaseRow *care)
 
 /* From @placed until the next placement, or the end of care. */
 static void
-judge_placement (SafeguardCaseJudge *judge, const SafeguardCaseRow *care, SafeguardDayNumber placed)
+evaluate_placement (SafeguardCaseJudge *judge,
+                    const SafeguardCaseRow *care,
+                    SafeguardDayNumber placed)
 {
   static const SafeguardCaseLimit limits[]
       = {SAFEGUARD_CASE_LIMIT_FIRST_VISIT, SAFEGUARD_CASE_LIMIT_LATER_VISIT};
@@ -554,29 +556,29 @@ judge_placement (SafeguardCaseJudge *judge, const SafeguardCaseRow *care, Safegu
   };
 
   FOREACH_ROW (placement, judge, SAFEGUARD_CASE_PLACEMENT)
-  if (placement->from > placed && is_of (placement, care->strand)
+  if (placement->from > placed && belongs_to_period (placement, care->strand)
       && (visited.to == 0 || placement->from <= visited.to))
     visited.to = placement->from - 1;
-  judge_reviews (judge, &visited, TRUE);
+  evaluate_reviews (judge, &visited, TRUE);
 }
 
 static void
-judge_every_visit (SafeguardCaseJudge *judge, const SafeguardCaseRow *care)
+evaluate_every_visit (SafeguardCaseJudge *judge, const SafeguardCaseRow *care)
 {
   gboolean placed_at_once = FALSE;
 
   FOREACH_ROW (placement, judge, SAFEGUARD_CASE_PLACEMENT)
-  placed_at_once |= placement->from == care->from && is_of (placement, care->strand);
+  placed_at_once |= placement->from == care->from && belongs_to_period (placement, care->strand);
   if (!placed_at_once)
-    judge_placement (judge, care, care->from);
+    evaluate_placement (judge, care, care->from);
   FOREACH_ROW (placement, judge, SAFEGUARD_CASE_PLACEMENT)
   if (placement->from >= care->from && (care->to == 0 || placement->from <= care->to)
-      && is_of (placement, care->strand))
-    judge_placement (judge, care, placement->from);
+      && belongs_to_period (placement, care->strand))
+    evaluate_placement (judge, care, placement->from);
 }
 
-/* The looked-after return has no reviews of children in short breaks: of one without any it is not
- * known whether there were some. A list with a place for the latest would have it. */
+/* The looked-after return omits reviews for children in short breaks, so having none proves
+ * nothing. A list with a column for the latest review would show it. */
 static gboolean
 knows_reviews (const SafeguardCaseJudge *judge, const SafeguardCaseRow *care)
 {
@@ -588,15 +590,17 @@ knows_reviews (const SafeguardCaseJudge *judge, const SafeguardCaseRow *care)
          || find_latest (judge, SAFEGUARD_CASE_CARE_REVIEW, care, care->from) != 0;
 }
 
-/* Of a child who was looked after before the reviews of the files begin, and has none in them. */
+/* For a child who has no reviews in the files, and was looked after before their reviews start. */
 static void
-judge_unreviewed (SafeguardCaseJudge *judge, const SafeguardCaseRow *care, const Reviewed *reviewed)
+evaluate_unreviewed (SafeguardCaseJudge *judge,
+                     const SafeguardCaseRow *care,
+                     const Reviewed *reviewed)
 {
   SafeguardDayNumber latest = MAX (judge->reviews_since - 1, care->from);
 
   if (!reviewed->start_unknown && (care->says & SAFEGUARD_CASE_NOT_REVIEWED) != 0)
-    judge_reviews (judge, reviewed, TRUE);
-  /* However late the one before was held, the next was due by then. */
+    evaluate_reviews (judge, reviewed, TRUE);
+  /* However late the previous review was, the next was due by this date. */
   else if (judge->has_reviews_of_years
            && safeguard_case_rules_find_due (judge->rules, SAFEGUARD_CASE_LIMIT_LATER_CARE_REVIEW,
                                              latest)
@@ -606,7 +610,7 @@ judge_unreviewed (SafeguardCaseJudge *judge, const SafeguardCaseRow *care, const
 }
 
 static void
-judge_care (SafeguardCaseJudge *judge, const SafeguardCaseRow *care)
+evaluate_care (SafeguardCaseJudge *judge, const SafeguardCaseRow *care)
 {
   static const SafeguardCaseLimit limits[]
       = {SAFEGUARD_CASE_LIMIT_FIRST_CARE_REVIEW, SAFEGUARD_CASE_LIMIT_SECOND_CARE_REVIEW,
@@ -631,24 +635,24 @@ judge_care (SafeguardCaseJudge *judge, const SafeguardCaseRow *care)
   if (knows_reviews (judge, care))
     {
       if (!whole && care->to == 0 && find_first_review (judge, &reviewed) == 0)
-        judge_unreviewed (judge, care, &reviewed);
+        evaluate_unreviewed (judge, care, &reviewed);
       else
-        judge_reviews (judge, &reviewed, whole);
+        evaluate_reviews (judge, &reviewed, whole);
     }
   if (knows (judge, SAFEGUARD_CASE_KNOWS_EVERY_VISIT))
-    judge_every_visit (judge, care);
+    evaluate_every_visit (judge, care);
   else if (care->to == 0 && (care->says & SAFEGUARD_CASE_VISITS_KNOWN) != 0)
-    judge_latest_visit (judge, care);
+    evaluate_latest_visit (judge, care);
 }
 
-/* --- all of it */
+/* --- all duties */
 
 #define JUDGE_EACH(judge, kind, function)                                                          \
   FOREACH_ROW (row, judge, kind)                                                                   \
   {                                                                                                \
     guint first = (judge)->duties->len;                                                            \
     function;                                                                                      \
-    tell (judge, row, first);                                                                      \
+    report_row (judge, row, first);                                                                \
   }
 
 void
@@ -656,14 +660,14 @@ safeguard_case_judge (SafeguardCaseJudge *self)
 {
   guint16 last = G_MAXUINT16;
 
-  JUDGE_EACH (self, SAFEGUARD_CASE_REFERRAL, judge_referral (self, row))
+  JUDGE_EACH (self, SAFEGUARD_CASE_REFERRAL, evaluate_referral (self, row))
   JUDGE_EACH (
       self, SAFEGUARD_CASE_ASSESSMENT,
-      judge_assessment (self, find_referral (self, row->episode), row, row->episode != last);
+      evaluate_assessment (self, find_referral (self, row->episode), row, row->episode != last);
       last = row->episode)
   JUDGE_EACH (self, SAFEGUARD_CASE_ENQUIRY,
-              judge_enquiry (self, find_referral (self, row->episode), row))
-  JUDGE_EACH (self, SAFEGUARD_CASE_MOVED_IN, judge_moved_in (self, row))
-  JUDGE_EACH (self, SAFEGUARD_CASE_PLAN, judge_plan (self, row))
-  JUDGE_EACH (self, SAFEGUARD_CASE_CARE, judge_care (self, row))
+              evaluate_enquiry (self, find_referral (self, row->episode), row))
+  JUDGE_EACH (self, SAFEGUARD_CASE_MOVED_IN, evaluate_moved_in (self, row))
+  JUDGE_EACH (self, SAFEGUARD_CASE_PLAN, evaluate_plan (self, row))
+  JUDGE_EACH (self, SAFEGUARD_CASE_CARE, evaluate_care (self, row))
 }

@@ -3,6 +3,6 @@
 
 #include "safeguard-case-row-private.h"
 
-/* Makes of the rows of one child, out of any number of files, one of each thing that happened up to
- * @until, under the referral that it belongs to, in the order of kinds, referrals and days. */
+/* Merges one child's rows from any number of files, leaving one row for each thing that happened up
+ * to @until. Links each to its referral, and sorts by kind, referral and date. */
 void safeguard_case_gather (GArray *rows, SafeguardDayNumber until);

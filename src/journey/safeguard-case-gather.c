@@ -10,7 +10,7 @@ row_at (GArray *rows, guint i)
   return &g_array_index (rows, SafeguardCaseRow, i);
 }
 
-/* Most steps leave the rows of most children in order. */
+/* The rows are usually in order already. */
 static void
 sort (GArray *rows, GCompareFunc compare)
 {
@@ -22,7 +22,7 @@ sort (GArray *rows, GCompareFunc compare)
       }
 }
 
-/* What comes later is not known yet. */
+/* Later dates are treated as not yet known. */
 static void
 leave_out_later (GArray *rows, SafeguardDayNumber until)
 {
@@ -40,7 +40,7 @@ leave_out_later (GArray *rows, SafeguardDayNumber until)
   g_array_set_size (rows, n);
 }
 
-/* --- the looked-after return has care in episodes */
+/* --- joining the looked-after return's episodes into periods of care */
 
 static void
 append (GArray *rows, const SafeguardCaseRow *episode, SafeguardCaseKind kind, guint8 says)
@@ -51,7 +51,7 @@ append (GArray *rows, const SafeguardCaseRow *episode, SafeguardCaseKind kind, g
   g_array_append_val (rows, row);
 }
 
-/* Short breaks are not the same care as what comes before or after them. */
+/* Short breaks are a separate period from any care before or after them. */
 static gboolean
 begins_care (GArray *rows, int open, const SafeguardCaseRow *episode)
 {
@@ -59,7 +59,7 @@ begins_care (GArray *rows, int open, const SafeguardCaseRow *episode)
          || ((row_at (rows, (guint)open)->says ^ episode->says) & SAFEGUARD_CASE_SHORT_BREAKS) != 0;
 }
 
-/* Rows are in the order of their days. */
+/* The rows must be sorted by date. */
 static void
 join_episodes (GArray *rows)
 {
@@ -77,7 +77,7 @@ join_episodes (GArray *rows)
 
           if (open >= 0)
             row_at (rows, (guint)open)->to = episode.from;
-          /* Where the file begins in the middle, the first day of care is not known. */
+          /* If the file starts partway through care, the start date is unknown. */
           append (rows, &episode, SAFEGUARD_CASE_CARE, is_start ? 0 : SAFEGUARD_CASE_LATEST);
           open = (int)rows->len - 1;
         }
@@ -91,10 +91,10 @@ join_episodes (GArray *rows)
     }
 }
 
-/* --- what several files have is one thing */
+/* --- merging duplicates from several files */
 
 static int
-compare_things (gconstpointer a, gconstpointer b)
+compare_rows (gconstpointer a, gconstpointer b)
 {
   const SafeguardCaseRow *one = a, *two = b;
 
@@ -102,16 +102,16 @@ compare_things (gconstpointer a, gconstpointer b)
     return one->kind < two->kind ? -1 : 1;
   if (one->from != two->from)
     return one->from < two->from ? -1 : 1;
-  /* Those under a referral of the census first. */
+  /* Rows that the census links to a referral come first. */
   if ((one->episode == 0) != (two->episode == 0))
     return one->episode == 0 ? 1 : -1;
 
   return one->episode < two->episode ? -1 : one->episode > two->episode;
 }
 
-/* One without a referral is the one that has it, of the same kind and day. */
+/* Merges a row that has no referral into another of the same kind and date. */
 static void
-merge_alike (GArray *rows)
+merge_duplicates (GArray *rows)
 {
   guint n = 0;
 
@@ -129,7 +129,7 @@ merge_alike (GArray *rows)
   g_array_set_size (rows, n);
 }
 
-/* --- which referral each belongs to */
+/* --- linking rows to referrals */
 
 static void
 number_referrals (GArray *rows)
@@ -156,7 +156,7 @@ closed_before (const SafeguardCaseRow *referral, SafeguardDayNumber day)
   return (referral->says & SAFEGUARD_CASE_NO_FURTHER_ACTION) != 0 && referral->from < day;
 }
 
-/* The latest that was open on @day. */
+/* The latest referral that was open on @day. */
 static guint16
 find_referral (GArray *rows, SafeguardDayNumber day)
 {
@@ -182,7 +182,8 @@ follows_referral (SafeguardCaseKind kind)
          || kind == SAFEGUARD_CASE_PLAN;
 }
 
-/* Work that is recorded under such a referral contradicts it, and must still be checked. */
+/* Work recorded under a referral with no further action contradicts that outcome, and must still be
+ * checked. */
 static void
 close_without_action (GArray *rows)
 {
@@ -207,7 +208,7 @@ compare_episodes (gconstpointer a, gconstpointer b)
   if (one->kind == two->kind && follows_referral (one->kind) && one->episode != two->episode)
     return one->episode < two->episode ? -1 : 1;
 
-  return compare_things (a, b);
+  return compare_rows (a, b);
 }
 
 void
@@ -215,17 +216,17 @@ safeguard_case_gather (GArray *rows, SafeguardDayNumber until)
 {
   leave_out_later (rows, until);
   safeguard_case_join_returns (rows);
-  sort (rows, compare_things);
+  sort (rows, compare_rows);
   safeguard_case_find_copies (rows);
   safeguard_case_find_starts (rows);
-  sort (rows, compare_things);
+  sort (rows, compare_rows);
   safeguard_case_mark_earlier_cases (rows);
-  merge_alike (rows);
+  merge_duplicates (rows);
   join_episodes (rows);
-  sort (rows, compare_things);
-  merge_alike (rows);
+  sort (rows, compare_rows);
+  merge_duplicates (rows);
   safeguard_case_join_overlaps (rows);
-  sort (rows, compare_things);
+  sort (rows, compare_rows);
   number_referrals (rows);
   for (guint i = 0; i < rows->len; i++)
     {

@@ -3,25 +3,26 @@
 
 #include "safeguard-case-row-private.h"
 
-/* A child is looked after once at a time, and has one child protection plan and one open case.
- * Where the files have two, they are made one here. Rows of a journey that says which strand they
- * are of stay as they are. */
+/* A child has at most one period of care, one child protection plan and one open case at a time.
+ * These functions merge any overlaps in the files. They skip a journey's rows that name a
+ * strand. */
 
-/* Gives an assessment of which only the completion is recorded the start that it can have: that of
- * one that has no end, else the referral. Without either it is left out. Rows are in the order of
- * kinds and days. */
+/* Finds a start for each assessment that has only a completion date. It comes from an unfinished
+ * assessment, or otherwise the referral. If there is neither, the row is removed. The rows must be
+ * sorted by kind and date. */
 void safeguard_case_find_starts (GArray *rows);
-/* Takes the number of its referral from all that stands under one which the same return has twice:
- * it is then put together as if another file had it. Rows are in the order of kinds and days. */
+/* Unlinks the rows under a referral that appears twice in one return, so that they are merged as if
+ * they came from another file. The rows must be sorted by kind and date. */
 void safeguard_case_find_copies (GArray *rows);
-/* Rows are in the order of kinds and days. */
+/* The rows must be sorted by kind and date. */
 void safeguard_case_join_overlaps (GArray *rows);
-/* A conference that is recorded beside its enquiry and not under it. Rows know their referral. */
+/* Joins each separately recorded conference to its enquiry. The rows must already be linked to
+ * referrals. */
 void safeguard_case_join_conferences (GArray *rows);
-/* Whether it shows that not everything ended on @day. */
+/* Whether the row shows that work continued after @day. */
 gboolean safeguard_case_row_outlasts (const SafeguardCaseRow *row, SafeguardDayNumber day);
-/* Ends on @day what is still open then, of all kinds or of care alone. FALSE if something
- * outlasts it: then the day is wrong, and everything goes on. */
+/* Ends everything that is open on @day, or only care. Returns FALSE and ends nothing if work
+ * continued, because the date must then be wrong. */
 gboolean safeguard_case_end (GArray *rows, SafeguardDayNumber day, gboolean care);
 /* Marks the open referrals that a later case has replaced. Call it on sorted rows, before those
  * with the same date are merged. */

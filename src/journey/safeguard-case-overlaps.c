@@ -4,7 +4,7 @@
 #include "safeguard-case-duties-private.h"
 #include "safeguard-case-returns-private.h"
 
-/* An assessment leads to a plan within this many days, if it does. */
+/* The longest time from an assessment to the plan that it leads to. */
 #define DAYS_TO_A_PLAN 183
 
 static SafeguardCaseRow *
@@ -13,11 +13,11 @@ row_at (GArray *rows, guint i)
   return &g_array_index (rows, SafeguardCaseRow, i);
 }
 
-/* The kind of a row that is left out. */
+/* Marks a row for removal. */
 #define GONE G_MAXUINT8
 
 static void
-leave_out_gone (GArray *rows)
+remove_marked (GArray *rows)
 {
   guint n = 0;
 
@@ -35,7 +35,7 @@ is_under (const SafeguardCaseRow *row, const SafeguardCaseRow *other)
   return row->episode == 0 || other->episode == 0 || row->episode == other->episode;
 }
 
-/* The latest before @done: an assessment that ended then or has no end; else a referral. */
+/* The latest row of @kind that was still open when @done was completed. */
 static SafeguardCaseRow *
 find_start (GArray *rows, const SafeguardCaseRow *done, SafeguardCaseKind kind)
 {
@@ -80,7 +80,7 @@ safeguard_case_find_starts (GArray *rows)
         row->kind = GONE;
     }
   if (changed)
-    leave_out_gone (rows);
+    remove_marked (rows);
 }
 
 /* --- a case that was exported twice */
@@ -107,10 +107,11 @@ safeguard_case_find_copies (GArray *rows)
     }
 }
 
-/* --- one at a time */
+/* --- overlapping periods */
 
-/* A list of children in need has a day on which a case, or a plan, began: that is no referral where
- * the case was open by then. Else the case began with the assessment before, or on that day. */
+/* A list of children in need gives the date when a case or plan began. That is not a new referral
+ * if the case was already open. Otherwise the case starts with the previous assessment, or on that
+ * date. */
 static void
 join_case (GArray *rows, SafeguardCaseRow *row)
 {
@@ -152,8 +153,8 @@ safeguard_case_mark_earlier_cases (GArray *rows)
       row_at (rows, i)->says |= SAFEGUARD_CASE_CLOSED_LATER;
 }
 
-/* One period of care ends where the next begins; one whose start no file has is the one that is
- * open. */
+/* A period of care ends when the next begins. A period with no known start is merged into the open
+ * one. */
 static void
 join_care (SafeguardCaseRow *open, SafeguardCaseRow *row)
 {
@@ -176,7 +177,7 @@ join_care (SafeguardCaseRow *open, SafeguardCaseRow *row)
   row->says |= open->says & SAFEGUARD_CASE_VISITS_KNOWN;
 }
 
-/* Two open plans are one, with a category more. */
+/* Two open plans are really one plan with an extra category. */
 static void
 join_plan (SafeguardCaseRow *open, SafeguardCaseRow *row)
 {
@@ -215,13 +216,13 @@ safeguard_case_join_overlaps (GArray *rows)
       join_case (rows, row_at (rows, i));
   join_kind (rows, SAFEGUARD_CASE_CARE, join_care);
   join_kind (rows, SAFEGUARD_CASE_PLAN, join_plan);
-  leave_out_gone (rows);
+  remove_marked (rows);
 }
 
 /* --- conferences */
 
-/* The enquiry that led to the conference: the one that has its day, else the latest that waits for
- * one. */
+/* The enquiry that led to the conference. Prefers one with the conference's date, then the latest
+ * that is waiting for a conference. */
 static SafeguardCaseRow *
 find_enquiry (GArray *rows, const SafeguardCaseRow *conference)
 {
@@ -262,10 +263,10 @@ safeguard_case_join_conferences (GArray *rows)
       changed = TRUE;
     }
   if (changed)
-    leave_out_gone (rows);
+    remove_marked (rows);
 }
 
-/* --- what a child's death or coming of age ends */
+/* --- ending work when a child dies or turns 18 */
 
 static gboolean
 is_ended (const SafeguardCaseRow *row, gboolean care)
@@ -276,15 +277,15 @@ is_ended (const SafeguardCaseRow *row, gboolean care)
                  || row->kind == SAFEGUARD_CASE_PLAN));
 }
 
-/* An assessment or an enquiry without a referral has nothing that ends it. */
+/* An assessment or enquiry with no referral has no closure to end it. */
 static gboolean
-is_given_up (const SafeguardCaseRow *row, gboolean care)
+is_open_without_referral (const SafeguardCaseRow *row, gboolean care)
 {
   return !care && row->episode == 0 && row->to == 0
          && (row->kind == SAFEGUARD_CASE_ASSESSMENT || row->kind == SAFEGUARD_CASE_ENQUIRY);
 }
 
-/* The meeting that ends a plan, or a last visit, may come so long after the day. */
+/* The meeting that ends a plan, or a last visit, may be this many days later. */
 #define DAYS_TO_WIND_UP 92
 
 gboolean
@@ -310,10 +311,10 @@ safeguard_case_end (GArray *rows, SafeguardDayNumber day, gboolean care)
 
       if (is_ended (row, care) && row->to == 0)
         row->to = day;
-      else if (is_given_up (row, care))
+      else if (is_open_without_referral (row, care))
         row->kind = GONE;
     }
-  leave_out_gone (rows);
+  remove_marked (rows);
 
   return TRUE;
 }

@@ -25,7 +25,7 @@ compare (guint a, guint b)
   return a < b ? -1 : a > b;
 }
 
-/* Referrals first, by their days. */
+/* Referrals come first, by date. */
 static int
 compare_returns (gconstpointer a, gconstpointer b)
 {
@@ -58,18 +58,18 @@ safeguard_case_row_merge (SafeguardCaseRow *row, const SafeguardCaseRow *other)
   row->earlier = MAX (row->earlier, other->earlier);
 }
 
-/* Goes through rows of which those alike stand together. The second of two in one return is not the
- * first of another. */
+/* State for merging rows that are sorted with their matches. The second match in one return merges
+ * only with the second in another. */
 typedef struct
 {
   GArray *rows;
-  guint n;     /* that are left */
-  guint first; /* of those alike */
-  guint place; /* within its return */
-  guint of;    /* which return */
+  guint n;     /* rows kept */
+  guint first; /* index of the first matching row */
+  guint place; /* index among the matches in its return */
+  guint of;    /* the current return */
 } Joining;
 
-/* Puts @row where it belongs; the one that it is now, or was put into. */
+/* Keeps or merges @row, and returns the resulting row. */
 static SafeguardCaseRow *
 join (Joining *self, const SafeguardCaseRow *row, gboolean is_alike)
 {
@@ -91,7 +91,7 @@ join (Joining *self, const SafeguardCaseRow *row, gboolean is_alike)
   return found;
 }
 
-/* From the number that a return gives to a referral to the one that it has from now on. */
+/* Maps a referral's number in a return to its new number. */
 typedef struct
 {
   GHashTable *found;

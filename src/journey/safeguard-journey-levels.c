@@ -1,8 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "safeguard-journey-private.h"
 
-/* The levels of a child's way, the lowest first. A numbered level is an area's own, and no part of
- * this. */
+/* The levels in a child's journey, lowest first. These are not an area's numbered levels. */
 typedef enum
 {
   LEVEL_NONE,
@@ -64,7 +63,7 @@ typedef struct
   SafeguardDayNumber from, to;
 } Part;
 
-/* A referral that was assessed, and stays open, is of a child in need. */
+/* If a referral stays open after its assessment, the child is in need. */
 static guint
 split (const SafeguardStrand *strand, Part parts[2])
 {
@@ -87,7 +86,7 @@ free_clocks (gpointer clocks)
     g_ptr_array_unref (clocks);
 }
 
-/* Of each strand, which the first of its parts has; NULL where there are none. */
+/* Lists each strand's clocks, or NULL if it has none. They go to the strand's first part. */
 static GPtrArray *
 find_clocks (const SafeguardWay *way, const GArray *owed)
 {
@@ -132,9 +131,9 @@ safeguard_journey_make_episodes (const SafeguardWay *way,
   return episodes;
 }
 
-/* --- the highest of them */
+/* --- the highest level on each date */
 
-/* On this day one more part of a level begins, or one ends. */
+/* A date on which a period at some level begins or ends. */
 typedef struct
 {
   SafeguardDayNumber day;
@@ -143,14 +142,15 @@ typedef struct
 } Turn;
 
 static int
-compare_turns (gconstpointer a, gconstpointer b)
+compare_changes (gconstpointer a, gconstpointer b)
 {
   const Turn *one = a, *other = b;
 
   return one->day < other->day ? -1 : one->day > other->day;
 }
 
-/* What no strand holds, and yet is open: then nobody is told that there is no open case. */
+/* Adds open work that belongs to no strand, so that the result does not say that no case is
+ * open. */
 static void
 add_open_since (GArray *turns, Level level, SafeguardDayNumber day)
 {
@@ -161,7 +161,7 @@ add_open_since (GArray *turns, Level level, SafeguardDayNumber day)
 }
 
 static GArray *
-list_turns (const SafeguardWay *way, SafeguardDayNumber unanswered)
+list_changes (const SafeguardWay *way, SafeguardDayNumber unanswered)
 {
   GArray *turns = g_array_new (FALSE, FALSE, sizeof (Turn));
 
@@ -186,7 +186,7 @@ list_turns (const SafeguardWay *way, SafeguardDayNumber unanswered)
             g_array_append_val (turns, ends);
         }
     }
-  g_array_sort (turns, compare_turns);
+  g_array_sort (turns, compare_changes);
 
   return turns;
 }
@@ -215,7 +215,7 @@ safeguard_journey_make_levels (const SafeguardWay *way,
                                SafeguardDayNumber unanswered,
                                SafeguardDayNumber today)
 {
-  g_autoptr (GArray) turns = list_turns (way, unanswered);
+  g_autoptr (GArray) turns = list_changes (way, unanswered);
   GPtrArray *out = g_ptr_array_new_with_free_func (g_object_unref);
   int numbers[N_LEVELS] = {0};
   Part here = {LEVEL_NONE, 0, 0};

@@ -9,9 +9,8 @@
 #include "safeguard-progress-private.h"
 #include "safeguard-way-turns-private.h"
 
-/* What is owed on a child's way, as clocks. The duties that the files of councils tell of too are
- * found as they are in a caseload; every other time limit of the policy runs from whatever starts
- * it. */
+/* Makes a clock for each duty in a child's journey. Duties that councils' returns also cover use
+ * the caseload's rules. Every other timescale runs from the event that starts it. */
 
 typedef struct
 {
@@ -22,20 +21,20 @@ typedef struct
   GArray *duties;
   GArray *owed;
   guint n_unknown_visits;
-  SafeguardDayNumber latest_unknown_visit; /* until when it was owed */
+  SafeguardDayNumber latest_unknown_visit; /* its due date */
   GArray *lapsed;                          /* or NULL */
 } Finder;
 
-/* Once from its start until it was done, or fell away. */
+/* One run of a timescale, from its start until it is met or stops applying. */
 typedef struct
 {
   SafeguardMoment from, done, ended;
   const char *ended_by;
   guint strand;
-  gboolean again;                /* not the first time of one that comes back */
-  gboolean doubtful;             /* whether its day is over is not known, though it is past */
-  SafeguardDayNumber written;    /* the last day as the order itself has it; 0: nobody said */
-  guint first_event, last_event; /* places, or SAFEGUARD_NO_EVENT */
+  gboolean again;                /* a repeat of a recurring duty */
+  gboolean doubtful;             /* past its due date, but not known to be overdue */
+  SafeguardDayNumber written;    /* the end date stated in the court order, or 0 */
+  guint first_event, last_event; /* indexes, or SAFEGUARD_NO_EVENT */
 } Round;
 
 static void
@@ -86,7 +85,7 @@ append (SafeguardRecord *record, const char *type, const SafeguardMoment *moment
     safeguard_record_append_at (record, type, moment, NULL);
 }
 
-/* The rule for one round: what comes back is a clock each time. */
+/* The rule for one round. A recurring duty gets a separate clock each time. */
 static SafeguardTimescaleRule *
 make_rule (const SafeguardTimescaleRule *rule, const Round *round)
 {
@@ -100,7 +99,7 @@ make_rule (const SafeguardTimescaleRule *rule, const Round *round)
       once->limit = once->stated = rule->repeats.every;
       once->at_latest.unit = SAFEGUARD_UNIT_NONE;
     }
-  /* A day of the year, or so many times in one, is the limit itself. */
+  /* A fixed date or a number of times per year is itself the limit, so it stays. */
   if (once->repeats.kind == SAFEGUARD_REPEATS_EVERY)
     once->repeats.kind = SAFEGUARD_REPEATS_NEVER;
   if (round->written != 0)
@@ -118,7 +117,7 @@ make_rule (const SafeguardTimescaleRule *rule, const Round *round)
 }
 
 static void
-tell_failure (const Finder *self, const SafeguardTimescaleRule *rule, const GError *error)
+report_failure (const Finder *self, const SafeguardTimescaleRule *rule, const GError *error)
 {
   SafeguardIssue *issue = safeguard_error_peek_issue (error);
 
@@ -129,8 +128,8 @@ tell_failure (const Finder *self, const SafeguardTimescaleRule *rule, const GErr
                              (char *)NULL));
 }
 
-/* What starts the second of two limits, under the same referral: the last before the round began,
- * or else the first since. */
+/* Adds the event that starts a rule's second limit. It is the last one under the same referral
+ * before the round began, or otherwise the first after that. */
 static void
 append_second_start (const Finder *self,
                      const SafeguardTimescaleRule *rule,
@@ -176,7 +175,7 @@ add_clock (Finder *self, const SafeguardTimescaleRule *rule, const Round *round)
   owed.clock = safeguard_clock_new (circumstances, once, once, &error);
   if (owed.clock == NULL)
     {
-      tell_failure (self, rule, error);
+      report_failure (self, rule, error);
       owed.clock = safeguard_clock_new_unreckoned (circumstances, once, once);
     }
   g_array_append_val (self->owed, owed);
@@ -204,7 +203,7 @@ add_lapsed (Finder *self,
   g_array_set_size (self->owed, self->owed->len - 1);
 }
 
-/* --- the duties of every caseload */
+/* --- duties shared with caseloads */
 
 /* A caseload has only dates. These steps lead back from them to the events. */
 static const struct
@@ -301,7 +300,7 @@ closed_before_move (const SafeguardWay *way, const SafeguardStrand *enquiry)
                 != SAFEGUARD_NO_EVENT;
 }
 
-/* With what a duty fell away: the end of its strand, or of what that is under, or a move to another
+/* Finds why a duty stopped applying: its strand or the parent strand ended, or the child changed
  * placement. */
 static void
 find_end (const Finder *self, const SafeguardCaseDuty *duty, Round *round)
@@ -334,26 +333,26 @@ find_end (const Finder *self, const SafeguardCaseDuty *duty, Round *round)
     }
 }
 
-/* Of what many records leave to others, one that never speaks of it and goes on is no sign that it
- * was not done. */
+/* Some steps are often recorded in another system. If a record never mentions @step and continues
+ * past @due, that does not show that it was missed. */
 static gboolean
-is_kept_elsewhere (const Finder *self, SafeguardStep step, SafeguardDayNumber due)
+may_be_recorded_elsewhere (const Finder *self, SafeguardStep step, SafeguardDayNumber due)
 {
   return self->journey->held == 0 && self->way->last > due
          && !safeguard_way_turns_have (self->turns, step);
 }
 
 static gboolean
-is_not_told_of (const Finder *self, const SafeguardCaseDuty *duty)
+is_unrecorded (const Finder *self, const SafeguardCaseDuty *duty)
 {
   if (duty->limit == SAFEGUARD_CASE_LIMIT_FIRST_CARE_REVIEW)
-    return is_kept_elsewhere (self, SAFEGUARD_STEP_CARE_REVIEW, duty->due);
+    return may_be_recorded_elsewhere (self, SAFEGUARD_STEP_CARE_REVIEW, duty->due);
 
   return duty->limit == SAFEGUARD_CASE_LIMIT_FIRST_VISIT
-         && is_kept_elsewhere (self, SAFEGUARD_STEP_VISIT, duty->due);
+         && may_be_recorded_elsewhere (self, SAFEGUARD_STEP_VISIT, duty->due);
 }
 
-/* Whether a completed enquiry asks for a conference the record does not say. */
+/* The record does not say whether a completed enquiry needs a conference. */
 static gboolean
 may_need_no_conference (const Finder *self, const SafeguardCaseDuty *duty, guint strand)
 {
@@ -361,8 +360,8 @@ may_need_no_conference (const Finder *self, const SafeguardCaseDuty *duty, guint
          && safeguard_way_get_strand (self->way, strand)->enquired;
 }
 
-/* FALSE for a visit that another time limit has, or that may have been in time. One that is still
- * to come keeps the earlier day, and is not called late. */
+/* Returns FALSE for a visit that another timescale covers, or that may have been on time. An
+ * outstanding visit keeps the earlier due date, but is not called late. */
 static gboolean
 counts (Finder *self, const SafeguardCaseRow *row, const SafeguardCaseDuty *duty, Round *round)
 {
@@ -396,7 +395,7 @@ add_duty (Finder *self, const SafeguardCaseRow *row, const SafeguardCaseDuty *du
   gboolean undone
       = duty->state == SAFEGUARD_CASE_STATE_OVERDUE || duty->state == SAFEGUARD_CASE_STATE_MISSED;
   gboolean asked = undone && may_need_no_conference (self, duty, strand);
-  gboolean unknown = asked || (undone && is_not_told_of (self, duty));
+  gboolean unknown = asked || (undone && is_unrecorded (self, duty));
 
   if (duty->from == 0 || rule == NULL)
     return;
@@ -407,8 +406,8 @@ add_duty (Finder *self, const SafeguardCaseRow *row, const SafeguardCaseDuty *du
   if (duty->state == SAFEGUARD_CASE_STATE_ENDED || duty->state == SAFEGUARD_CASE_STATE_MISSED
       || duty->state == SAFEGUARD_CASE_STATE_NOT_REQUIRED)
     find_end (self, duty, &round);
-  /* What is not known, and not owed any more, is nobody's question. A child who moves to another
-   * placement still needs the visit. */
+  /* Do not ask about an unknown duty that no longer applies. A child who moves to another placement
+   * still needs the visit. */
   if (duty->state == SAFEGUARD_CASE_STATE_NOT_REQUIRED
       || (unknown && !asked && duty->state == SAFEGUARD_CASE_STATE_MISSED && row->to != 0))
     {
@@ -452,8 +451,8 @@ take_duties (const SafeguardCaseRow *row, guint first, gpointer data)
     }
 }
 
-/* A referral from before the first day that the record tells of may have been assessed then, or
- * not. Where nothing came of it that is asked: to say nothing would say that nothing is owed. */
+/* A referral from before the record starts may already have been assessed. If nothing followed it,
+ * ask, because silence would imply that nothing is due. */
 static void
 ask_for_earlier_assessments (Finder *self)
 {
@@ -528,10 +527,10 @@ add_duties (Finder *self)
   add_lapsed_of_strands (self);
 }
 
-/* --- every other time limit */
+/* --- other timescales */
 
 static gboolean
-is_duty_of_caseloads (const char *timescale)
+is_caseload_duty (const char *timescale)
 {
   for (guint i = 0; i < SAFEGUARD_CASE_LIMIT_N; i++)
     if (strcmp (safeguard_case_limit_get_timescale ((SafeguardCaseLimit)i), timescale) == 0)
@@ -540,9 +539,9 @@ is_duty_of_caseloads (const char *timescale)
   return FALSE;
 }
 
-/* What the record would have to tell of. */
+/* Whether the record covers the events that @timescale needs. */
 static gboolean
-is_held (const Finder *self, const char *timescale)
+is_covered_by_record (const Finder *self, const char *timescale)
 {
   static const struct
   {
@@ -565,8 +564,8 @@ is_held (const Finder *self, const char *timescale)
   return TRUE;
 }
 
-/* That it was done follows from what came after, though nobody recorded when: a referral that was
- * assessed was decided on. */
+/* Whether later events show that it was done. For example, an assessed referral must have been
+ * decided. */
 static gboolean
 was_done_by_now (const Finder *self, const char *timescale, guint strand)
 {
@@ -582,9 +581,9 @@ was_done_by_now (const Finder *self, const char *timescale, guint strand)
          && safeguard_way_turns_went_on (self->turns, strand);
 }
 
-/* An order ends on the day written in it. A day that no court can have meant is a slip, and the
- * days of the law count; the last of them may be a holiday, after which the order can still end. */
-#define LATER_THAN_THE_LAW 7
+/* An order ends on the date stated in it. An impossible date is treated as a typo, and the
+ * statutory limit applies. This margin allows for an order that runs on past a holiday. */
+#define ORDER_MARGIN_DAYS 7
 
 static SafeguardDayNumber
 find_written_end (const Finder *self, const SafeguardTimescaleRule *rule, guint event)
@@ -594,7 +593,7 @@ find_written_end (const Finder *self, const SafeguardTimescaleRule *rule, guint 
   SafeguardDayNumber from = event_at (self, event)->at.day;
   gboolean extended = strcmp (rule->id, SAFEGUARD_TIMESCALE_ORDER_EXTENDED) == 0;
   /* An extension may be made on any day of the order. */
-  guint most = rule->limit.count * (extended ? 2 : 1) + LATER_THAN_THE_LAW;
+  guint most = rule->limit.count * (extended ? 2 : 1) + ORDER_MARGIN_DAYS;
 
   if (!extended && strcmp (rule->id, SAFEGUARD_TIMESCALE_ORDER) != 0)
     return 0;
@@ -606,7 +605,7 @@ find_written_end (const Finder *self, const SafeguardTimescaleRule *rule, guint 
   return moment.day;
 }
 
-/* From which an extension counts: the last day of the order, or its own where that is not known. */
+/* An extension counts from the order's last day, or from its own date if that is unknown. */
 static SafeguardMoment
 find_end_of_order (const Finder *self, const SafeguardWayEvent *extension)
 {
@@ -623,7 +622,7 @@ find_end_of_order (const Finder *self, const SafeguardWayEvent *extension)
   return extension->at;
 }
 
-/* What has to be looked into is not answered by the end of what it was known in. */
+/* The duty to investigate continues after the strand in which it arose has ended. */
 static gboolean
 outlasts_strand (const SafeguardWayEvent *start)
 {
@@ -695,7 +694,7 @@ make_round (const Finder *self, const SafeguardTimescaleRule *rule, guint from, 
     fallen = find_closure (self, rule, from, done);
   if (fallen != NULL)
     end_round (self, &round, fallen);
-  /* What protects a child for some days ends by itself, or by what says so. */
+  /* Emergency protection is not a duty. It ends only by expiring, or by an event that ends it. */
   else if (strand != NULL && strand->to != 0 && strand->to >= start->at.day
            && rule->kind == SAFEGUARD_TIMESCALE_KIND_DUTY && !outlasts_strand (start))
     end_with_strand (&round, strand);
@@ -739,7 +738,7 @@ add_round (Finder *self, const SafeguardTimescaleRule *rule, const Round *round)
   if (safeguard_clock_get_state (owed->clock) == SAFEGUARD_CLOCK_STATE_OVERDUE
       && strcmp (rule->id, "core-group") == 0)
     owed->unknown = owed->unrecorded
-        = is_kept_elsewhere (self, SAFEGUARD_STEP_CORE_GROUP, owed->clock->dates.due.day);
+        = may_be_recorded_elsewhere (self, SAFEGUARD_STEP_CORE_GROUP, owed->clock->dates.due.day);
   if (strcmp (rule->id, SAFEGUARD_TIMESCALE_MOVED_IN) == 0 && round->done.day == 0
       && round->ended.day == 0)
     owed->unknown = !safeguard_way_has_plan_elsewhere (self->way);
@@ -779,10 +778,10 @@ is_dropped (const Finder *self, guint strand)
   return strand != SAFEGUARD_NO_STRAND && safeguard_way_get_strand (self->way, strand)->dropped;
 }
 
-/* Police protection, and then an order: one time to look into it. What was begun on that day, or
- * was under way when the order was made, is the enquiry that is owed. */
+/* Police protection followed by an order needs only one enquiry. An enquiry counts if it began on
+ * that day, or was under way when the order was made. */
 static gboolean
-is_looked_into (const Finder *self, guint protection)
+has_enquiry (const Finder *self, guint protection)
 {
   const SafeguardWayEvent *start = event_at (self, protection);
 
@@ -808,8 +807,8 @@ is_looked_into (const Finder *self, guint protection)
   return FALSE;
 }
 
-/* The files of councils have the day of the conference alone, which then stands for that of the
- * move: nothing can be counted from it. */
+/* Councils' files give only the conference's date, which is then used for the move too. No
+ * timescale can be counted from that. */
 static gboolean
 is_held_on_day_of_move (const Finder *self, guint move)
 {
@@ -819,20 +818,20 @@ is_held_on_day_of_move (const Finder *self, guint move)
          && event_at (self, held)->at.day == event_at (self, move)->at.day;
 }
 
-/* Not every event from which a limit counts asks for the thing: no conference is owed to a child
- * who moved away without a plan. */
+/* A starting event does not always bring the duty. For example, a child who moved away without a
+ * plan needs no conference. */
 static gboolean
-asks_for_it (const Finder *self, const SafeguardTimescaleRule *rule, guint event)
+brings_duty (const Finder *self, const SafeguardTimescaleRule *rule, guint event)
 {
   if (strcmp (rule->id, SAFEGUARD_TIMESCALE_MOVED_OUT) == 0)
     return event_at (self, event)->strand != SAFEGUARD_NO_STRAND;
   if (strcmp (rule->id, SAFEGUARD_TIMESCALE_MOVED_IN) == 0)
     return !is_held_on_day_of_move (self, event);
 
-  return strcmp (rule->id, SAFEGUARD_TIMESCALE_PROTECTED) != 0 || !is_looked_into (self, event);
+  return strcmp (rule->id, SAFEGUARD_TIMESCALE_PROTECTED) != 0 || !has_enquiry (self, event);
 }
 
-/* What counts from the later or the earlier of two events runs once, from both. */
+/* A timescale that counts from the earlier or later of two events runs once, using both. */
 static void
 add_joint (Finder *self, SafeguardRecord *everything, SafeguardTimescaleRule *rule)
 {
@@ -887,7 +886,7 @@ add_timescale (Finder *self, SafeguardRecord *everything, SafeguardTimescaleRule
       if (!safeguard_way_turns_starts (self->turns, j)
           || safeguard_way_turns_is_further (self->turns, j))
         continue;
-      if (!is_dropped (self, strand) && asks_for_it (self, rule, j))
+      if (!is_dropped (self, strand) && brings_duty (self, rule, j))
         start_clocks (self, rule, j);
       else if (strand != SAFEGUARD_NO_STRAND
                && safeguard_way_get_strand (self->way, strand)->last_event != SAFEGUARD_NO_EVENT)
@@ -957,7 +956,7 @@ add_others (Finder *self)
     {
       const SafeguardTimescaleRule *rule = safeguard_timescales_peek_nth (timescales, i);
 
-      if (is_duty_of_caseloads (rule->id) || !is_held (self, rule->id))
+      if (is_caseload_duty (rule->id) || !is_covered_by_record (self, rule->id))
         continue;
       if (rule->national != NULL)
         add_with_national (self, everything, rule);
@@ -966,7 +965,7 @@ add_others (Finder *self)
     }
 }
 
-/* --- all of it */
+/* --- all duties */
 
 static int
 compare_begun (gconstpointer a, gconstpointer b)
@@ -978,7 +977,7 @@ compare_begun (gconstpointer a, gconstpointer b)
   return order != 0 ? order : strcmp (one->rule->id, other->rule->id);
 }
 
-/* Where there are several plans, say, a clock says whose it is. */
+/* If there are several plans, for example, each clock's name says which it belongs to. */
 static void
 name_clocks (const Finder *self)
 {

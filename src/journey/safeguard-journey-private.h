@@ -10,19 +10,18 @@
 #include "safeguard-timescales-private.h"
 #include "safeguard-way-private.h"
 
-/* What a record tells of beside what the files of councils do; from the bits of SafeguardCaseKnows
- * on. */
+/* Kinds of work that a record can cover but councils' files cannot. These bits follow those of
+ * SafeguardCaseKnows. */
 enum
 {
-  SAFEGUARD_HELD_EARLIER_REVIEWS = 1
-                                   << 16, /* of looked-after children, from before the first day */
+  SAFEGUARD_HELD_EARLIER_REVIEWS = 1 << 16, /* care reviews before the record starts */
   SAFEGUARD_HELD_LATEST_VISIT = 1 << 17,
   SAFEGUARD_HELD_DECISIONS = 1 << 18,
   SAFEGUARD_HELD_ENQUIRIES = 1 << 19,
   SAFEGUARD_HELD_CORE_GROUPS = 1 << 20,
 };
 
-/* What the packs say of signs of harm, compiled. */
+/* The packs' compiled rules about signs of harm. */
 typedef struct _SafeguardSignRules SafeguardSignRules;
 
 void safeguard_sign_rules_free (SafeguardSignRules *self);
@@ -34,12 +33,12 @@ struct _SafeguardJourneys
   SafeguardLayers *layers;
   SafeguardTimescales *timescales;
   SafeguardCaseRules *rules;
-  GHashTable *standing;      /* ids of signs of harm that are reason by themselves to suspect it */
-  GArray *duties;            /* of SafeguardRule: what is owed to a child in any area */
+  GHashTable *standing;      /* ids of signs that are enough alone to suspect harm */
+  GArray *duties;            /* of SafeguardRule: the national duties */
   SafeguardSignRules *signs; /* NULL until a ruling first needs them */
 };
 
-/* NULL if the policy lacks a time limit that every child's way has. */
+/* Returns NULL if the policy lacks a timescale that every journey needs. */
 SafeguardJourneys *
 safeguard_journeys_new (SafeguardLayers *layers, SafeguardTimescales *timescales, GError **error);
 
@@ -49,9 +48,9 @@ struct _SafeguardJourney
 
   SafeguardJourneys *journeys;
   char *id;
-  guint32 held;                 /* 0: nobody said, and the record is taken to tell of everything */
+  guint32 held;                 /* the kinds of work that the record covers. 0 means all */
   SafeguardDayNumber since;     /* 0: from the beginning */
-  GPtrArray *unread;            /* of SafeguardFinding: what could not be taken */
+  GPtrArray *unread;            /* of SafeguardFinding, about unreadable events */
   gboolean has_undated;         /* a sign of harm without a date has been reported */
   gboolean is_for_checklist;    /* its result keeps every duty that ever started */
   SafeguardJourneyNotes *notes; /* NULL until it is needed */
@@ -62,7 +61,7 @@ struct _SafeguardJourneyClass
   SafeguardRecordClass parent_class;
 };
 
-/* Something that cannot be, and costs no other event: @place is where it stands. */
+/* Reports an invalid event at @place. The other events are still used. */
 void safeguard_journey_add_unread (SafeguardJourney *self, const char *place, const char *message);
 /* Reports that a sign of harm counts from @day. @place and @message say what is wrong with its own
  * date, and are NULL if it has none. */
@@ -76,9 +75,9 @@ guint safeguard_journey_count_notes (const SafeguardJourney *self);
 /* The policy's facts; borrowed. */
 SafeguardVocabulary *safeguard_journeys_peek_vocabulary (SafeguardJourneys *self);
 
-/* --- what is owed */
+/* --- duties */
 
-/* Timescales of which the law says more than from when they count. */
+/* Timescales that need special handling, because the law sets more than their start. */
 #define SAFEGUARD_TIMESCALE_PROTECTED "enquiries-in-protection"
 #define SAFEGUARD_TIMESCALE_ORDER "emergency-protection-order"
 #define SAFEGUARD_TIMESCALE_ORDER_EXTENDED "emergency-protection-order-extension"
@@ -88,19 +87,18 @@ SafeguardVocabulary *safeguard_journeys_peek_vocabulary (SafeguardJourneys *self
 typedef struct
 {
   SafeguardClock *clock;
-  guint strand;        /* its place in the way; SAFEGUARD_NO_STRAND: none */
-  guint place;         /* among those that are known */
-  gboolean missed;     /* never done by its day, and not owed any more */
-  gboolean unknown;    /* the record does not speak of it, and goes on past its day */
+  guint strand;        /* an index, or SAFEGUARD_NO_STRAND */
+  guint place;         /* its index among the known duties */
+  gboolean missed;     /* it was not done in time, and no longer applies */
+  gboolean unknown;    /* the record passes its due date without mentioning it */
   gboolean unrecorded; /* it is unknown, and overdue unless another record shows it done */
-  guint first_event;   /* the place of the event that started it, or SAFEGUARD_NO_EVENT */
-  guint last_event;    /* of the one that met or ended it */
+  guint first_event;   /* index of the starting event, or SAFEGUARD_NO_EVENT */
+  guint last_event;    /* index of the event that met or ended it */
   gboolean implied;    /* a later step shows that it was done */
 } SafeguardOwed;
 
-/* (transfer full): of SafeguardOwed, in the order in which they began. What cannot be worked out is
- * told among the findings of the way. Duties that a later event made unnecessary go in @lapsed,
- * unless that is NULL. */
+/* Lists SafeguardOwed in order of their start. Problems are added to the way's findings. Duties
+ * that a later event made unnecessary go in @lapsed, unless that is NULL. (transfer full) */
 GArray *safeguard_journey_find_owed (const SafeguardJourney *self,
                                      const SafeguardWay *way,
                                      const SafeguardMoment *at,
@@ -110,37 +108,39 @@ GArray *safeguard_journey_find_owed (const SafeguardJourney *self,
 typedef enum
 {
   SAFEGUARD_VISIT_INTERVAL_SHORT,
-  SAFEGUARD_VISIT_INTERVAL_LONG,    /* which another time limit has */
-  SAFEGUARD_VISIT_INTERVAL_UNKNOWN, /* late by the one, and in time by the other */
+  SAFEGUARD_VISIT_INTERVAL_LONG,    /* covered by another timescale */
+  SAFEGUARD_VISIT_INTERVAL_UNKNOWN, /* late only if the short interval applies */
 } SafeguardVisitInterval;
 
-/* @until: when the visit was made or fell away, or else the day that is asked about. */
+/* @until is when the visit was made or stopped being needed, or otherwise the date of the
+ * result. */
 SafeguardVisitInterval safeguard_journey_find_interval (const SafeguardJourney *self,
                                                         const SafeguardWay *way,
                                                         const SafeguardCaseRow *care,
                                                         const SafeguardCaseDuty *duty,
                                                         SafeguardDayNumber until);
-/* Of how many it is not known, and until when the latest of them was owed by the shorter one. */
+/* Reports how many visits have an unknown interval, and when the latest was due under the short
+ * one. */
 void safeguard_journey_tell_intervals (const SafeguardJourney *self,
                                        const SafeguardWay *way,
                                        guint n,
                                        SafeguardDayNumber latest);
 
-/* --- what protects a child for some days */
+/* --- emergency protection */
 
-/* The latest police protection or emergency protection order. It is a state that ends by itself,
- * and nothing that somebody has until then to do. */
+/* The latest police protection or emergency protection order. Its date is an expiry, not a deadline
+ * for anyone. */
 typedef struct
 {
-  guint strand;          /* its place in the way; SAFEGUARD_NO_STRAND: there was none */
-  SafeguardClock *clock; /* by which it ends; borrowed, NULL if no source has one */
-  SafeguardMoment ended; /* no day: it lasts */
+  guint strand;          /* an index, or SAFEGUARD_NO_STRAND if there was none */
+  SafeguardClock *clock; /* its expiry. Borrowed, or NULL if no source gives one */
+  SafeguardMoment ended; /* has no day while the protection lasts */
   gboolean lost;         /* it is over, and nothing on record says where the child has been since */
 } SafeguardProtection;
 
-/* Protection of which nobody recorded the end ends in @way by its clock. */
+/* Also ends any protection in @way that has expired with no recorded end. */
 SafeguardProtection safeguard_journey_find_protection (SafeguardWay *way, const GArray *owed);
-/* @unasked: no enquiries about it are on record. */
+/* @unasked means that no enquiry is recorded. */
 void safeguard_protection_add_findings (const SafeguardProtection *self,
                                         const SafeguardWay *way,
                                         gboolean unasked,
@@ -149,7 +149,7 @@ void safeguard_protection_write (const SafeguardProtection *self,
                                  const SafeguardWay *way,
                                  SafeguardJson *builder);
 
-/* --- how long what lasted */
+/* --- episodes and levels */
 
 SafeguardJourneyEpisode *safeguard_journey_episode_new (const char *id,
                                                         const char *name,
@@ -163,8 +163,8 @@ void safeguard_journey_episode_write (gpointer episode, SafeguardJson *builder);
 GPtrArray *safeguard_journey_make_episodes (const SafeguardWay *way,
                                             const GArray *owed,
                                             SafeguardDayNumber today);
-/* The highest of what went on, one after the other. Since @unanswered nobody has looked into harm;
- * 0: there is none to look into. (transfer full) */
+/* The periods at each highest level, in order. @unanswered is the date of the first harm that
+ * nobody has investigated, or 0. (transfer full) */
 GPtrArray *safeguard_journey_make_levels (const SafeguardWay *way,
                                           SafeguardDayNumber unanswered,
                                           SafeguardDayNumber today);
@@ -190,12 +190,12 @@ struct _SafeguardJourneyRulingClass
   SafeguardRulingClass parent_class;
 };
 
-/* The journey is held by the caller. */
+/* The caller must hold the journey's lock. */
 SafeguardJourneyRuling *safeguard_journey_ruling_new (SafeguardJourney *journey,
                                                       SafeguardMoment at);
-/* What is to be done, as SafeguardOwed, the first first; borrowed. (transfer container) */
+/* The outstanding SafeguardOwed, most urgent first. (transfer container) */
 GPtrArray *safeguard_journey_ruling_pick_next (const SafeguardJourneyRuling *self);
-/* What is to be looked into as soon as it is known. */
+/* Whether the duty is to investigate immediately. */
 gboolean safeguard_owed_is_at_once (const SafeguardOwed *self);
 void safeguard_journey_ruling_summarise (SafeguardRuling *ruling, SafeguardSummaryParts *out);
 
@@ -209,17 +209,17 @@ void safeguard_journey_ruling_summarise_notes (const SafeguardJourneyRuling *sel
 
 /* --- signs of harm that nobody has answered */
 
-/* (transfer container): a set of ids. */
+/* The ids of the signs that are enough alone to suspect harm. (transfer container) */
 GHashTable *safeguard_journeys_find_standing (const SafeguardLayers *layers);
-/* NULL if there is none of that id. */
+/* Returns NULL if no duty has that id. */
 const SafeguardRule *safeguard_journeys_find_duty (const SafeguardJourneys *self, const char *id);
-/* What a sign brings with it, whatever is answered of harm; NULL: nothing. */
+/* The duty that a sign brings whatever is decided about harm, or NULL. */
 const SafeguardRule *safeguard_journeys_find_duty_of_sign (const SafeguardJourneys *self,
                                                            const char *sign);
-/* What a layer does not say of a duty, the layers below it do; NULL if none does. */
+/* Finds a duty's key in the highest layer that has it, or returns NULL. */
 const SafeguardNode *safeguard_duty_rule_say (const SafeguardRule *duty, const char *key);
 gboolean safeguard_duty_rule_is_urgent (const SafeguardRule *duty);
-/* Adds what signs ask for beside whatever comes first; see safeguard_sign_advice_give(). */
+/* Adds the signs' own advice to the main advice. See safeguard_sign_advice_give(). */
 void safeguard_journey_ruling_advise (const SafeguardJourneyRuling *self,
                                       const char *contact,
                                       const char *told,
@@ -227,22 +227,21 @@ void safeguard_journey_ruling_advise (const SafeguardJourneyRuling *self,
 /* (transfer full) */
 GListModel *safeguard_journeys_cite (const SafeguardRule *duty);
 
-/* What cannot wait for a discussion, such as medical help; NULL: nothing. */
+/* A duty that cannot wait for a discussion, such as medical help, or NULL. */
 const SafeguardRule *safeguard_journey_ruling_find_urgent (const SafeguardJourneyRuling *self);
-/* The first sign that asks for a strategy discussion by itself; NULL: there is none. */
+/* The first sign that is enough alone for a strategy discussion, or NULL. */
 const SafeguardHarmSign *
 safeguard_journey_ruling_find_standing (const SafeguardJourneyRuling *self);
 /* Whether children's social care has the child's case already. */
 gboolean safeguard_journey_ruling_is_open (const SafeguardJourneyRuling *self);
-/* What signs bring with them, the urgent duties or all others: SafeguardRule, borrowed. (transfer
- * container) */
+/* Lists either the urgent duties that the signs bring, or the others, as SafeguardRule.
+ * (transfer container) */
 GPtrArray *safeguard_journey_ruling_list_duties (const SafeguardJourneyRuling *self,
                                                  gboolean urgent);
-/* The words that a duty has for what is known of danger and harm: the first of its cases that fits.
- * NULL: it is told as it stands. */
+/* The duty's wording that fits the known danger and harm, or NULL for its usual wording. */
 const SafeguardNode *safeguard_journey_ruling_find_case (const SafeguardJourneyRuling *self,
                                                          const SafeguardRule *duty);
-/* Adds findings of those duties. */
+/* Adds findings for those duties. */
 void safeguard_journey_ruling_add_duties (const SafeguardJourneyRuling *self,
                                           gboolean urgent,
                                           GPtrArray *out);

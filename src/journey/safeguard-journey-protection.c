@@ -27,7 +27,7 @@ find_latest (const SafeguardWay *way)
   return SAFEGUARD_NO_STRAND;
 }
 
-/* Of an order that was extended there are two: the later one counts. */
+/* An extended order has two clocks, and the later one counts. */
 static SafeguardClock *
 find_clock (const GArray *owed, guint strand)
 {
@@ -56,8 +56,8 @@ find_latest_end (const SafeguardClock *clock)
              : safeguard_due_to_latest (&clock->dates.due);
 }
 
-/* No day while it lasts. What is recorded as its end after the latest one that the law allows came
- * too late to be that. */
+/* The result has no day while the protection lasts. A recorded end after the legal limit is
+ * ignored. */
 static SafeguardMoment
 find_end (const SafeguardStrand *strand, const SafeguardClock *clock)
 {
@@ -86,9 +86,9 @@ end_by_clocks (SafeguardWay *way, const GArray *owed)
 
 /* --- where the child is */
 
-/* What nobody records of a child who has not been seen. */
+/* These steps would not be recorded unless someone knew where the child was. */
 static gboolean
-tells_where (SafeguardStep step)
+shows_whereabouts (SafeguardStep step)
 {
   switch (step)
     {
@@ -135,7 +135,7 @@ is_lost (const SafeguardWay *way, const SafeguardMoment *ended)
 
       if (event->at.day < ended->day)
         break;
-      if (tells_where (event->step) && is_after (&event->at, ended))
+      if (shows_whereabouts (event->step) && is_after (&event->at, ended))
         return FALSE;
     }
 
@@ -157,9 +157,9 @@ safeguard_journey_find_protection (SafeguardWay *way, const GArray *owed)
   return self;
 }
 
-/* --- what is said of it */
+/* --- findings */
 
-/* Counted in hours from a day without a time. */
+/* Whether hours are counted from a date that has no time. */
 static gboolean
 ends_at_unknown_hour (const SafeguardProtection *self)
 {

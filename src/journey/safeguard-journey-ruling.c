@@ -52,7 +52,7 @@ owed_at (const SafeguardJourneyRuling *self, guint i)
   return &g_array_index (self->owed, SafeguardOwed, i);
 }
 
-/* Of what is not known no clock runs. */
+/* Leaves out duties whose state is unknown. */
 static void
 safeguard_journey_ruling_add_clocks (SafeguardRuling *ruling, GPtrArray *out)
 {
@@ -77,7 +77,7 @@ find_latest_harm (const SafeguardJourneyRuling *self)
   return MAX (MAX (self->way->danger.day, self->way->harm.day), protected);
 }
 
-/* What comes before everything else. */
+/* Danger and harm come before all other findings. */
 static void
 add_harm (const SafeguardJourneyRuling *self, GPtrArray *out)
 {
@@ -99,13 +99,13 @@ add_harm (const SafeguardJourneyRuling *self, GPtrArray *out)
                                               self->way->harm_name, "when", when, (char *)NULL));
     }
   safeguard_journey_ruling_add_duties (self, FALSE, out);
-  /* The duty is that of the area in which a child lives, or is found. */
+  /* The duty falls on the area where the child lives or is found. */
   if (self->way->away != 0 && find_latest_harm (self) >= self->way->away)
     g_ptr_array_add (out, safeguard_finding_new ("harm-in-another-area", NULL, NULL, (char *)NULL));
 }
 
 static void
-add_of_clock (const char *code, const SafeguardOwed *owed, GPtrArray *out)
+add_clock_findings (const char *code, const SafeguardOwed *owed, GPtrArray *out)
 {
   g_autoptr (GListModel) citations = safeguard_clock_get_citations (owed->clock);
   g_autofree char *due = safeguard_day_number_to_text (owed->clock->dates.due.day);
@@ -115,7 +115,7 @@ add_of_clock (const char *code, const SafeguardOwed *owed, GPtrArray *out)
                                                (char *)NULL));
 }
 
-/* A plan, care or an enquiry that nobody ended stays open: to close the case ends none of them. */
+/* Closing the case does not end a plan, care or an enquiry. */
 static void
 add_open_after_closure (const SafeguardJourneyRuling *self, GPtrArray *out)
 {
@@ -148,7 +148,7 @@ add_move (const char *code, const char *strand, SafeguardDayNumber day, GPtrArra
                                           strand != NULL ? "strand" : NULL, strand, (char *)NULL));
 }
 
-/* What was going on when the child moved is no less owed: by whom, the two areas have to agree. */
+/* Open work is still required after a move. The two areas must agree who does it. */
 static void
 add_moves (const SafeguardJourneyRuling *self, GPtrArray *out)
 {
@@ -180,19 +180,19 @@ add_moves (const SafeguardJourneyRuling *self, GPtrArray *out)
 }
 
 static gboolean
-is_of (const SafeguardOwed *owed, const char *timescale)
+has_timescale (const SafeguardOwed *owed, const char *timescale)
 {
   return strcmp (owed->clock->rule->id, timescale) == 0;
 }
 
-/* What the record does not say of it. */
+/* The code of the finding that says what the record lacks. */
 static const char *
 find_question (const SafeguardOwed *owed)
 {
-  if (is_of (owed, SAFEGUARD_TIMESCALE_MOVED_IN))
+  if (has_timescale (owed, SAFEGUARD_TIMESCALE_MOVED_IN))
     return "transfer-conference-not-known";
 
-  return is_of (owed, safeguard_case_limit_get_timescale (SAFEGUARD_CASE_LIMIT_CONFERENCE))
+  return has_timescale (owed, safeguard_case_limit_get_timescale (SAFEGUARD_CASE_LIMIT_CONFERENCE))
              ? "conference-not-known"
              : "step-not-recorded";
 }
@@ -216,7 +216,7 @@ static gboolean
 has_enquiries_to_make (const SafeguardJourneyRuling *self)
 {
   for (guint i = 0; i < self->owed->len; i++)
-    if (is_of (owed_at (self, i), SAFEGUARD_TIMESCALE_PROTECTED)
+    if (has_timescale (owed_at (self, i), SAFEGUARD_TIMESCALE_PROTECTED)
         && owed_at (self, i)->clock->dates.met.day == 0)
       return TRUE;
 
@@ -252,9 +252,9 @@ safeguard_journey_ruling_add_findings (SafeguardRuling *ruling, GPtrArray *out)
     }
   for (guint i = 0; i < self->owed->len; i++)
     if (owed_at (self, i)->missed)
-      add_of_clock ("step-missed", owed_at (self, i), out);
+      add_clock_findings ("step-missed", owed_at (self, i), out);
     else if (owed_at (self, i)->unknown)
-      add_of_clock (find_question (owed_at (self, i)), owed_at (self, i), out);
+      add_clock_findings (find_question (owed_at (self, i)), owed_at (self, i), out);
   add_open_after_closure (self, out);
   add_moves (self, out);
   for (guint i = 0; i < self->unread->len; i++)
@@ -263,18 +263,18 @@ safeguard_journey_ruling_add_findings (SafeguardRuling *ruling, GPtrArray *out)
     g_ptr_array_add (out, g_object_ref (g_ptr_array_index (self->way->told, i)));
 }
 
-/* --- what is next, and what was late */
+/* --- outstanding and late duties */
 
-/* What is to be looked into as soon as it is known. */
 gboolean
 safeguard_owed_is_at_once (const SafeguardOwed *owed)
 {
-  return is_of (owed, "strategy-discussion") || is_of (owed, SAFEGUARD_TIMESCALE_PROTECTED);
+  return has_timescale (owed, "strategy-discussion")
+         || has_timescale (owed, SAFEGUARD_TIMESCALE_PROTECTED);
 }
 
-/* The lower, the sooner: where harm is suspected nothing comes before talking about it, and while a
- * child is protected nothing before the enquiries. Then comes what a child's safety asks for with
- * no number of days, then the nearest day, and last what no day is set for. */
+/* Lower ranks come first. A strategy discussion leads if harm is suspected, and enquiries lead
+ * during emergency protection. Then come safety duties with no fixed limit, then dated duties in
+ * order, and lastly undated ones. */
 static int
 rank (const SafeguardJourneyRuling *self, const SafeguardOwed *owed)
 {
@@ -283,7 +283,7 @@ rank (const SafeguardJourneyRuling *self, const SafeguardOwed *owed)
 
   if (safeguard_owed_is_at_once (owed))
     return 0;
-  if (lasts && is_of (owed, "section-47-enquiry"))
+  if (lasts && has_timescale (owed, "section-47-enquiry"))
     return 1;
 
   if (safeguard_limit_is_now (owed->clock))
@@ -292,7 +292,7 @@ rank (const SafeguardJourneyRuling *self, const SafeguardOwed *owed)
   return owed->clock->dates.due.day != 0 ? 3 : 4;
 }
 
-/* What is due on one day comes in the order of the policy. */
+/* Duties with the same due date keep the policy's order. */
 static int
 compare_places (SafeguardTimescales *timescales, const char *one, const char *other)
 {
@@ -328,7 +328,7 @@ compare_next (gconstpointer a, gconstpointer b, gpointer data)
                                             other->clock->rule->id);
 }
 
-/* A power that ends by itself is nothing to be done by then. */
+/* The expiry of a power is not a task. */
 static gboolean
 is_next (const SafeguardOwed *owed)
 {
@@ -341,7 +341,7 @@ is_next (const SafeguardOwed *owed)
     case SAFEGUARD_CLOCK_STATE_OVERDUE:
     case SAFEGUARD_CLOCK_STATE_PAUSED:
       return !owed->unknown;
-    /* Whether it was in time, nobody can say without the hour; that it was done is known. */
+    /* It was done, but without a time we cannot say whether it was late. */
     case SAFEGUARD_CLOCK_STATE_UNDECIDED:
     case SAFEGUARD_CLOCK_STATE_NOT_ASKED:
       return !owed->unknown && owed->clock->dates.met.day == 0;
@@ -439,8 +439,7 @@ is_unknown (const SafeguardOwed *owed)
   return owed->unknown;
 }
 
-/* Of what comes first: whether the child is safe until then is asked at the moment that the answer
- * speaks for. */
+/* Writes the immediate advice for the first duty, which depends on the time of the result. */
 static void
 write_at_once (const SafeguardJourneyRuling *self, SafeguardJson *builder)
 {
@@ -481,7 +480,7 @@ safeguard_journey_ruling_write_result (SafeguardRuling *ruling, SafeguardJson *b
   safeguard_json_end_object (builder);
 }
 
-/* Set beside what another policy makes of the same: by when things are due. */
+/* Policies are compared by their due dates. */
 static void
 safeguard_journey_ruling_take_stance (SafeguardRuling *ruling, SafeguardStance *out)
 {
@@ -522,7 +521,7 @@ find_earlier (SafeguardDayNumber a, SafeguardDayNumber b)
   return a == 0 || (b != 0 && b < a) ? b : a;
 }
 
-/* Since when there is harm that nobody has looked into; 0: there is none. */
+/* The date of the first harm that nobody has investigated, or 0. */
 static SafeguardDayNumber
 find_unanswered (const SafeguardJourneyRuling *self, SafeguardDayNumber today)
 {
@@ -574,7 +573,7 @@ safeguard_journey_ruling_new (SafeguardJourney *journey, SafeguardMoment at)
   return self;
 }
 
-/* --- what it says */
+/* --- getters */
 
 static GListModel *
 list_episodes (GPtrArray *episodes)

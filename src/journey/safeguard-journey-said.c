@@ -3,12 +3,12 @@
 
 #include <string.h>
 
-/* How people tell of a step where it goes by no name that it has: "strat held today". */
+/* Recognises informal names for a step, such as "strat held today". */
 
 static const struct
 {
   const char *said;
-  const char *meant; /* NULL: it tells no two steps apart */
+  const char *meant; /* NULL if the word can be ignored */
 } words[] = {
     {"strat", "strategy"},
     {"conf", "conference"},
@@ -42,7 +42,7 @@ static const struct
     {"agency", NULL},
 };
 
-/* The census says with a number why a case was closed: "RC8". */
+/* The census gives the reason for closure as a code, such as "RC8". */
 static gboolean
 is_closure (const char *word)
 {

@@ -7,8 +7,8 @@
 #include "safeguard-finding-private.h"
 #include "safeguard-table-private.h"
 
-/* What signs of harm ask for on a child's way. Which of them are reason by themselves, and what
- * some of them bring with them, the packs say under `thresholds`. */
+/* The response to signs of harm in a journey. The packs' `thresholds` section says which signs are
+ * enough alone, and which bring their own duties. */
 
 static void
 add_ids (GHashTable *set, const SafeguardNode *node)
@@ -25,7 +25,7 @@ safeguard_journeys_find_standing (const SafeguardLayers *layers)
   GHashTable *standing = g_hash_table_new (g_str_hash, g_str_equal);
 
   g_hash_table_add (standing, (gpointer) "immediate-danger");
-  /* Every layer may add to the list; none takes anything away. */
+  /* A layer can add to the list, but cannot remove anything. */
   for (guint i = 0; i < safeguard_layers_get_n_packs (layers); i++)
     {
       const SafeguardNode *harm
@@ -33,7 +33,8 @@ safeguard_journeys_find_standing (const SafeguardLayers *layers)
       const SafeguardNode *kinds = safeguard_node_get (harm, "kinds");
 
       add_ids (standing, safeguard_node_get (harm, "stand"));
-      /* A wide sign stands until its grave kinds are ruled out, which no event of a way does. */
+      /* A broad sign is enough until its serious kinds are ruled out, and no journey event can do
+       * that. */
       if (kinds != NULL)
         SAFEGUARD_NODE_FOREACH (wide, kinds)
           g_hash_table_add (standing, (gpointer)wide->key);
@@ -129,13 +130,13 @@ safeguard_journey_ruling_is_open (const SafeguardJourneyRuling *self)
   return FALSE;
 }
 
-/* --- what is known, as the packs ask for it */
+/* --- turning events into facts */
 
 struct _SafeguardSignRules
 {
   SafeguardVocabulary *vocabulary;
   SafeguardSignAdvice *advice;
-  GHashTable *conditions; /* SafeguardDecisionTable, by the node of a case of a duty */
+  GHashTable *conditions; /* from a duty's case node to its SafeguardDecisionTable */
 };
 
 void
@@ -150,7 +151,7 @@ safeguard_sign_rules_free (SafeguardSignRules *self)
 static SafeguardSignRules *
 compile_sign_rules (const SafeguardJourneys *journeys)
 {
-  /* What is wrong with them was told when the policy was compiled. */
+  /* Any errors were reported when the policy was compiled. */
   g_autoptr (SafeguardIssueLog) log = safeguard_issue_log_new (FALSE);
   SafeguardSignRules *self = g_new0 (SafeguardSignRules, 1);
 
@@ -178,7 +179,7 @@ compile_sign_rules (const SafeguardJourneys *journeys)
   return self;
 }
 
-/* Most ways have no sign of harm, and never wait for them. */
+/* Compiled on first use, because most journeys have no sign of harm. */
 static const SafeguardSignRules *
 peek_sign_rules (SafeguardJourneys *journeys)
 {
@@ -202,13 +203,13 @@ set_known (SafeguardFacts *facts, const GArray *signs)
       int fact = safeguard_vocabulary_find (safeguard_facts_get_vocabulary (facts),
                                             g_array_index (signs, SafeguardHarmSign, i).id);
 
-      /* What an area has made a number or a choice of is no flag: then it stays unknown. */
+      /* The fact stays unknown if an area has redefined it as a number or a choice. */
       if (fact != SAFEGUARD_NO_FACT)
         safeguard_facts_set_flag (facts, (guint)fact, TRUE, NULL);
     }
 }
 
-/* What happened after the last sign, such as that a missing child is back, is known too. */
+/* Also sets facts for events after the last sign, such as a missing child's return. */
 static void
 set_events (SafeguardFacts *facts, const SafeguardWay *way)
 {
@@ -268,7 +269,7 @@ urgency_of (const SafeguardNode *told)
   return urgency != NULL ? safeguard_node_as_choice (urgency, names, NULL) : -1;
 }
 
-/* Of those that fit the most urgent, and then the first. */
+/* Picks the most urgent case that fits. The first wins a tie. */
 const SafeguardNode *
 safeguard_journey_ruling_find_case (const SafeguardJourneyRuling *self, const SafeguardRule *duty)
 {
@@ -308,7 +309,7 @@ safeguard_journey_ruling_advise (const SafeguardJourneyRuling *self,
                               told, TRUE, out);
 }
 
-/* --- what is said of it */
+/* --- duties and advice */
 
 GPtrArray *
 safeguard_journey_ruling_list_duties (const SafeguardJourneyRuling *self, gboolean urgent)
@@ -353,7 +354,7 @@ safeguard_journey_ruling_add_duties (const SafeguardJourneyRuling *self,
 GListModel *
 safeguard_journeys_cite (const SafeguardRule *duty)
 {
-  /* What is wrong with it was told when the policy was compiled. */
+  /* Any errors were reported when the policy was compiled. */
   g_autoptr (SafeguardIssueLog) log = safeguard_issue_log_new (FALSE);
 
   while (duty->below != NULL && safeguard_node_get (duty->node, "cite") == NULL)

@@ -5,13 +5,13 @@
 
 #include "safeguard-names-private.h"
 
-/* What can happen on a child's way, as far as it moves the case on. Whatever else starts or meets a
- * time limit of the policy can be recorded too, and is SAFEGUARD_STEP_OTHER. */
+/* The events that move a child's case on. Any other event that starts or meets a timescale is
+ * SAFEGUARD_STEP_OTHER. */
 typedef enum
 {
   SAFEGUARD_STEP_OTHER,
   SAFEGUARD_STEP_DANGER,
-  SAFEGUARD_STEP_OVERDOSE, /* danger until a hospital has seen it; a sign of harm */
+  SAFEGUARD_STEP_OVERDOSE, /* a sign of harm, and danger until seen at hospital */
   SAFEGUARD_STEP_DANGER_ENDED,
   SAFEGUARD_STEP_SIGN_OF_HARM,
   SAFEGUARD_STEP_CONTACT,
@@ -28,7 +28,7 @@ typedef enum
   SAFEGUARD_STEP_ENQUIRY,
   SAFEGUARD_STEP_ENQUIRY_COMPLETED,
   SAFEGUARD_STEP_CONFERENCE_NOT_REQUIRED,
-  SAFEGUARD_STEP_SOME_CONFERENCE, /* the initial one, or a review where there is a plan */
+  SAFEGUARD_STEP_SOME_CONFERENCE, /* a review if there is a plan, otherwise initial */
   SAFEGUARD_STEP_CONFERENCE,
   SAFEGUARD_STEP_NO_PLAN,
   SAFEGUARD_STEP_PLAN,
@@ -41,12 +41,12 @@ typedef enum
   SAFEGUARD_STEP_VISIT,
   SAFEGUARD_STEP_CARE_REVIEW,
   SAFEGUARD_STEP_CARE_ENDED,
-  SAFEGUARD_STEP_SOME_MOVE, /* away if anything is open here, or else in */
+  SAFEGUARD_STEP_SOME_MOVE, /* out if anything is open here, otherwise in */
   SAFEGUARD_STEP_MOVED_IN,
   SAFEGUARD_STEP_MOVED_OUT,
   SAFEGUARD_STEP_CONFERENCE_ELSEWHERE, /* in the area that the child moved to */
   SAFEGUARD_STEP_TOLD_ELSEWHERE,       /* that area was told */
-  SAFEGUARD_STEP_TAKEN_OVER_ELSEWHERE, /* and says in writing that it goes on with what is open */
+  SAFEGUARD_STEP_TAKEN_OVER_ELSEWHERE, /* that area has accepted the open work in writing */
   SAFEGUARD_STEP_SIGNS_DECIDED,
   SAFEGUARD_STEP_POLICE_PROTECTION,
   SAFEGUARD_STEP_POLICE_PROTECTION_ENDED,
@@ -60,7 +60,7 @@ typedef enum
 #define SAFEGUARD_EVENT_MOVED_IN "transferred-in"
 #define SAFEGUARD_EVENT_MOVED_OUT "transferred-out"
 
-/* One thing that can happen. The id is what the time limits of the packs start from. */
+/* A type of event. The packs' timescales refer to its id. */
 typedef struct
 {
   const char *id;
@@ -69,18 +69,18 @@ typedef struct
   const char *also[12];
 } SafeguardStepEntry;
 
-/* By an id or by what people call it; NULL if none is meant. */
+/* Finds a step by its id or everyday name, or returns NULL. */
 const SafeguardStepEntry *safeguard_step_find (const char *word);
-/* What people say of a step in the words of its names: "strat held today" as "strategy". (transfer
- * full) */
+/* Turns informal words into a step's name, such as "strat held today" into "strategy".
+ * (transfer full) */
 char *safeguard_step_reword (const char *said);
-/* By its id alone. */
+/* Finds a step by its exact id. */
 const SafeguardStepEntry *safeguard_step_find_id (const char *id);
 /* Whether the step is danger, and whether it is danger or a sign of harm. @entry may be NULL. */
 gboolean safeguard_step_is_danger (const SafeguardStepEntry *entry);
 gboolean safeguard_step_is_harm (const SafeguardStepEntry *entry);
-/* What people call it, "Referral"; NULL if it is none. */
+/* The display name, such as "Referral", or NULL if @id is not a step. */
 const char *safeguard_step_name_event (const char *id);
 const char *const *safeguard_step_get_ids (void);
-/* Everything that a step goes by; borrowed. */
+/* All the names of all the steps. Borrowed. */
 SafeguardNames *safeguard_step_peek_names (void);

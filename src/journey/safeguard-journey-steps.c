@@ -5,8 +5,8 @@
 
 #include <string.h>
 
-/* Nobody says more of a step. */
-#define MOST_LENGTH 80
+/* Longer text is not reworded to find a step. */
+#define MAX_LENGTH 80
 
 static const SafeguardStepEntry entries[] = {
     {"immediate-danger", SAFEGUARD_STEP_DANGER, "Immediate danger", {"immediate-risk"}},
@@ -318,9 +318,9 @@ safeguard_step_name_event (const char *id)
   return entry != NULL ? entry->name : NULL;
 }
 
-/* But for capitals, and spaces instead of hyphens. */
+/* Ignores case, and treats spaces as hyphens. */
 static gboolean
-is_written_alike (const char *word, const char *name)
+is_same_name (const char *word, const char *name)
 {
   for (; *word != '\0' && *name != '\0'; word++, name++)
     if (g_ascii_tolower (*word == ' ' ? '-' : *word)
@@ -331,25 +331,24 @@ is_written_alike (const char *word, const char *name)
 }
 
 static gboolean
-goes_by (const SafeguardStepEntry *entry, const char *word)
+has_name (const SafeguardStepEntry *entry, const char *word)
 {
   for (guint i = 0; i < G_N_ELEMENTS (entry->also) && entry->also[i] != NULL; i++)
-    if (is_written_alike (word, entry->also[i]))
+    if (is_same_name (word, entry->also[i]))
       return TRUE;
 
-  return is_written_alike (word, entry->id) || is_written_alike (word, entry->name);
+  return is_same_name (word, entry->id) || is_same_name (word, entry->name);
 }
 
-/* The one that goes by a name as it stands here: what else somebody may mean takes far longer to
- * find. */
+/* Looks only at the listed names, which is much quicker than approximate matching. */
 static const SafeguardStepEntry *
-find_written (const char *word)
+find_listed (const char *word)
 {
   const SafeguardStepEntry *found = safeguard_step_find_id (word);
 
   for (guint i = 0; i < G_N_ELEMENTS (entries) && (found == NULL || strcmp (found->id, word) != 0);
        i++)
-    if (goes_by (&entries[i], word))
+    if (has_name (&entries[i], word))
       {
         if (found != NULL)
           return NULL;
@@ -362,11 +361,11 @@ find_written (const char *word)
 const SafeguardStepEntry *
 safeguard_step_find (const char *word)
 {
-  const SafeguardStepEntry *entry = find_written (word);
+  const SafeguardStepEntry *entry = find_listed (word);
   const char *id
       = entry == NULL ? safeguard_names_understand (safeguard_step_peek_names (), word) : NULL;
 
-  if (entry != NULL || id != NULL || strlen (word) > MOST_LENGTH)
+  if (entry != NULL || id != NULL || strlen (word) > MAX_LENGTH)
     return id != NULL ? safeguard_step_find_id (id) : entry;
 
   g_autofree char *reworded = safeguard_step_reword (word);

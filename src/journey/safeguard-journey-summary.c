@@ -10,12 +10,12 @@
 #include "safeguard-phrase-private.h"
 #include "safeguard-ruling-findings-private.h"
 
-/* The first screen of a child's way: what comes first, and then what else is owed. The words are
- * those of the packs: of each time limit, and of the duties towards a child in any area. */
+/* A journey's summary: the most urgent duty, then the others. The wording comes from the packs'
+ * timescales and national duties. */
 
 #define STRATEGY_DISCUSSION "strategy-discussion"
-/* What else is owed has as much room as is left of it. */
-#define MOST_STEPS 4
+/* Other duties are added until the summary has this many steps. */
+#define MAX_STEPS 4
 
 typedef struct
 {
@@ -23,12 +23,12 @@ typedef struct
   SafeguardSummaryParts *out;
   SafeguardLimitScreen limits;
   const char *when;      /* "tonight" or "today" */
-  GPtrArray *next;       /* of SafeguardOwed: what is owed, and not told yet */
+  GPtrArray *next;       /* of SafeguardOwed: outstanding, and not shown yet */
   GPtrArray *unrecorded; /* of SafeguardClock: may be overdue, and not shown yet */
-  gboolean *discussed;   /* the strategy discussion was told */
+  gboolean *discussed;   /* the strategy discussion has been shown */
 } Screen;
 
-/* --- what is owed */
+/* --- outstanding duties */
 
 static const SafeguardOwed *
 owed_at (const Screen *screen, guint i)
@@ -36,7 +36,7 @@ owed_at (const Screen *screen, guint i)
   return g_ptr_array_index (screen->next, i);
 }
 
-/* NULL if it is not owed, or was told. */
+/* Returns NULL if it is not outstanding, or has been shown. */
 static const SafeguardOwed *
 find_owed (const Screen *screen, const char *timescale)
 {
@@ -59,7 +59,7 @@ add_first_part (const Screen *screen, const SafeguardTimescaleRule *rule)
   g_ptr_array_remove (screen->next, (gpointer)part);
 }
 
-/* Of what begins with @rule, the whole of it is told. */
+/* Adds all the steps of the duty that follows @rule. */
 static void
 add_rest (const Screen *screen, const SafeguardTimescaleRule *rule)
 {
@@ -153,7 +153,7 @@ is_unrecorded_next (const Screen *screen)
 }
 
 static void
-tell_unrecorded (const Screen *screen)
+summarise_unrecorded (const Screen *screen)
 {
   SafeguardClock *clock = g_ptr_array_index (screen->unrecorded, 0);
   g_autofree char *by = say_unrecorded_by (clock);
@@ -169,7 +169,7 @@ tell_unrecorded (const Screen *screen)
 static void
 add_others (const Screen *screen)
 {
-  while (screen->out->steps->len < MOST_STEPS && screen->next->len + screen->unrecorded->len > 0)
+  while (screen->out->steps->len < MAX_STEPS && screen->next->len + screen->unrecorded->len > 0)
     if (is_unrecorded_next (screen))
       add_unrecorded (screen);
     else
@@ -177,11 +177,11 @@ add_others (const Screen *screen)
           &screen->limits, ((SafeguardOwed *)g_ptr_array_steal_index (screen->next, 0))->clock);
 }
 
-/* --- what can come first */
+/* --- the leading advice */
 
-/* @told holds other words for some of it, and may be NULL. */
+/* @told overrides some of the duty's wording, and may be NULL. */
 static const SafeguardNode *
-find_said (const SafeguardRule *duty, const SafeguardNode *told, const char *key)
+find_wording (const SafeguardRule *duty, const SafeguardNode *told, const char *key)
 {
   const SafeguardNode *said = safeguard_node_get (told, key);
 
@@ -191,7 +191,7 @@ find_said (const SafeguardRule *duty, const SafeguardNode *told, const char *key
 static const char *
 say_duty (const SafeguardRule *duty, const SafeguardNode *told, const char *key)
 {
-  return safeguard_node_as_text (find_said (duty, told, key), NULL);
+  return safeguard_node_as_text (find_wording (duty, told, key), NULL);
 }
 
 /* Every duty that a journey names is about harm, so it calls for a referral at least. */
@@ -204,7 +204,7 @@ raise_action (const Screen *screen, const SafeguardRule *duty, const SafeguardNo
                              is_now ? SAFEGUARD_ACTION_REFER_NOW : SAFEGUARD_ACTION_REFER_TODAY);
 }
 
-/* What stands after a colon elsewhere is a sentence here. (transfer full), NULL for NULL */
+/* Turns a phrase into a sentence. Returns NULL if @text is NULL. (transfer full) */
 static char *
 make_sentence (const char *text)
 {
@@ -216,9 +216,9 @@ make_sentence (const char *text)
              : NULL;
 }
 
-/* A duty in the words that it has in any area. */
+/* Uses the duty's national wording. */
 static void
-tell_duty (const Screen *screen, const SafeguardRule *duty, const SafeguardNode *told)
+summarise_duty (const Screen *screen, const SafeguardRule *duty, const SafeguardNode *told)
 {
   SafeguardSummaryParts *out = screen->out;
   g_autoptr (GHashTable) families = safeguard_layers_collect_texts (screen->self->journeys->layers,
@@ -230,12 +230,12 @@ tell_duty (const Screen *screen, const SafeguardRule *duty, const SafeguardNode 
   out->headline = g_strdup (say_duty (duty, told, "headline"));
   out->brief = g_strdup (say_duty (duty, told, "short"));
   out->family = make_sentence (common != NULL ? common : said);
-  out->tell_family = safeguard_tell_family_read (find_said (duty, told, "tell-family"), NULL);
+  out->tell_family = safeguard_tell_family_read (find_wording (duty, told, "tell-family"), NULL);
   out->service
-      = safeguard_emergency_service_read (find_said (duty, told, "emergency-service"), NULL);
+      = safeguard_emergency_service_read (find_wording (duty, told, "emergency-service"), NULL);
 }
 
-/* Where it has no steps it is one itself. */
+/* A duty with no steps is a step itself. */
 static void
 add_duty (const Screen *screen, const SafeguardRule *duty, const SafeguardNode *told)
 {
@@ -273,14 +273,14 @@ add_steps_of_duty (const Screen *screen, const SafeguardRule *duty, const Safegu
     }
 }
 
-/* Tells a duty as it is told of what is known. */
+/* Uses the duty's wording that fits the known facts. */
 static void
-tell_duty_in_case (const Screen *screen, const SafeguardRule *duty)
+summarise_duty_for_facts (const Screen *screen, const SafeguardRule *duty)
 {
   const SafeguardNode *told = safeguard_journey_ruling_find_case (screen->self, duty);
 
   if (screen->out->headline == NULL)
-    tell_duty (screen, duty, told);
+    summarise_duty (screen, duty, told);
   add_steps_of_duty (screen, duty, told);
 }
 
@@ -298,18 +298,18 @@ say_sign (const Screen *screen, const char *name, const SafeguardRule *duty)
 }
 
 static void
-tell_danger (const Screen *screen)
+summarise_danger (const Screen *screen)
 {
   const SafeguardRule *duty
       = safeguard_journeys_find_duty (screen->self->journeys, "immediate-protection");
 
   screen->out->danger = TRUE;
   if (duty != NULL)
-    tell_duty_in_case (screen, duty);
+    summarise_duty_for_facts (screen, duty);
 }
 
-/* The time limit of a strategy discussion runs only from the day on which harm was suspected; a
- * sign asks for one all the same. */
+/* The strategy discussion's timescale starts only when harm is suspected, but a sign still calls
+ * for a discussion. */
 static void
 add_discussion (const Screen *screen, gboolean leads)
 {
@@ -332,9 +332,10 @@ add_discussion (const Screen *screen, gboolean leads)
   *screen->discussed = TRUE;
 }
 
-/* What nobody has weighed yet is weighed today; then either there is a discussion, or a reason. */
+/* A new sign must be considered today. That leads to a discussion, or to a reason for not holding
+ * one. */
 static void
-tell_weighing (const Screen *screen)
+summarise_possible_harm (const Screen *screen)
 {
   const SafeguardRule *duty
       = safeguard_journeys_find_duty (screen->self->journeys, "possible-harm");
@@ -347,19 +348,20 @@ tell_weighing (const Screen *screen)
   screen->out->why = say_sign (screen, screen->self->way->harm_name, duty);
   if (!safeguard_journey_ruling_is_open (screen->self) || referred == NULL)
     {
-      tell_duty_in_case (screen, duty);
+      summarise_duty_for_facts (screen, duty);
       return;
     }
-  tell_duty (screen, duty, referred);
+  summarise_duty (screen, duty, referred);
   g_autofree char *act = make_sentence (say_duty (duty, referred, "do"));
   safeguard_summary_add_step (screen->out, act, say_duty (duty, referred, "who"), screen->when, 0);
   safeguard_summary_add_step (screen->out, safeguard_phrase ("summary-weighed"),
                               say_duty (duty, referred, "who"), screen->when, 0);
 }
 
-/* What a sign asks for by itself: first what cannot wait for a discussion, such as medical help. */
+/* Advice for a sign that is enough alone. Anything that cannot wait for a discussion, such as
+ * medical help, comes first. */
 static void
-tell_standing (const Screen *screen, const SafeguardHarmSign *sign)
+summarise_suspected_harm (const Screen *screen, const SafeguardHarmSign *sign)
 {
   const SafeguardJourneyRuling *self = screen->self;
   const SafeguardRule *urgent = safeguard_journey_ruling_find_urgent (self);
@@ -371,26 +373,26 @@ tell_standing (const Screen *screen, const SafeguardHarmSign *sign)
   if (urgent != NULL)
     {
       raise_action (screen, urgent, NULL);
-      tell_duty_in_case (screen, urgent);
+      summarise_duty_for_facts (screen, urgent);
     }
   if (safeguard_journey_ruling_is_open (self))
     add_discussion (screen, urgent == NULL);
   else if (suspected != NULL)
-    tell_duty_in_case (screen, suspected);
+    summarise_duty_for_facts (screen, suspected);
   g_free (screen->out->why);
   screen->out->why = say_sign (screen, sign->name, suspected);
 }
 
 static void
-tell_sign (const Screen *screen)
+summarise_sign (const Screen *screen)
 {
   const SafeguardHarmSign *sign = safeguard_journey_ruling_find_standing (screen->self);
   g_autoptr (GPtrArray) duties = safeguard_journey_ruling_list_duties (screen->self, FALSE);
 
   if (sign != NULL)
-    tell_standing (screen, sign);
+    summarise_suspected_harm (screen, sign);
   else
-    tell_weighing (screen);
+    summarise_possible_harm (screen);
   screen->out->urgency = sign != NULL || screen->out->action == SAFEGUARD_ACTION_REFER_NOW
                              ? SAFEGUARD_URGENCY_NOW
                              : SAFEGUARD_URGENCY_TODAY;
@@ -399,7 +401,7 @@ tell_sign (const Screen *screen)
 }
 
 static void
-tell_protection (const Screen *screen)
+summarise_protection (const Screen *screen)
 {
   SafeguardClock *clock = screen->self->protection.clock;
   g_autoptr (GPtrArray) urgent = safeguard_journey_ruling_list_duties (screen->self, TRUE);
@@ -407,17 +409,17 @@ tell_protection (const Screen *screen)
   safeguard_limit_screen_tell_end (&screen->limits, clock,
                                    find_owed (screen, SAFEGUARD_TIMESCALE_PROTECTED) != NULL);
   screen->out->tell_family = SAFEGUARD_TELL_FAMILY_NOT_FIRST;
-  /* Medical help does not wait for what a court says. */
+  /* Medical help does not wait for a court's decision. */
   for (guint i = 0; i < urgent->len; i++)
-    tell_duty_in_case (screen, g_ptr_array_index (urgent, i));
+    summarise_duty_for_facts (screen, g_ptr_array_index (urgent, i));
   add_first_part (screen, clock->rule);
   safeguard_limit_screen_add_steps (&screen->limits, clock->rule, clock);
   if (safeguard_journey_ruling_find_standing (screen->self) != NULL)
     add_discussion (screen, FALSE);
 }
 
-/* What no source has a number of days for, and is to be done today. The first two come before any
- * sign of harm. */
+/* Findings that need action today, although no source gives a timescale. The first two come before
+ * any sign of harm. */
 static const char *const acts[]
     = {"whereabouts-not-known", "harm-in-another-area", "enquiry-between-areas",
        "plan-from-elsewhere",   "moved-in-with-a-plan", "moved-out-with-a-plan"};
@@ -436,7 +438,7 @@ find_finding (const Screen *screen, const char *code)
 }
 
 static void
-tell_acts (const Screen *screen, guint from, guint to)
+summarise_findings (const Screen *screen, guint from, guint to)
 {
   for (guint i = from; i < to; i++)
     {
@@ -457,9 +459,9 @@ tell_acts (const Screen *screen, guint from, guint to)
     }
 }
 
-/* What comes first. Returns its clock. */
+/* Leads with the first outstanding duty, and returns its clock. */
 static SafeguardClock *
-tell_owed (const Screen *screen)
+summarise_next_duty (const Screen *screen)
 {
   const SafeguardOwed *first = owed_at (screen, 0);
   SafeguardClock *clock = first->clock;
@@ -497,7 +499,7 @@ add_notices (const Screen *screen, SafeguardClock *clock, SafeguardClock *soones
     }
 }
 
-/* Whether a contact is the last thing that is known of the child. */
+/* Whether the child's latest event is a contact. */
 static gboolean
 is_contact_open (const SafeguardWay *way)
 {
@@ -508,7 +510,7 @@ is_contact_open (const SafeguardWay *way)
 }
 
 static void
-tell_contact (const Screen *screen)
+summarise_contact (const Screen *screen)
 {
   screen->out->urgency = SAFEGUARD_URGENCY_TODAY;
   screen->out->headline = g_strdup (
@@ -531,7 +533,7 @@ fill_screen (const Screen *screen)
 
   if (self->way->danger.day != 0)
     {
-      tell_danger (screen);
+      summarise_danger (screen);
       safeguard_journey_ruling_advise (self, NULL, NULL, screen->out);
       return;
     }
@@ -540,23 +542,23 @@ fill_screen (const Screen *screen)
   else if (self->way->harm.day != 0)
     screen->out->action = SAFEGUARD_ACTION_REFER_TODAY;
   if (protects)
-    tell_protection (screen);
+    summarise_protection (screen);
   else
     {
-      tell_acts (screen, 0, FIRST_ACTS);
+      summarise_findings (screen, 0, FIRST_ACTS);
       if (screen->out->headline == NULL && self->way->harm.day != 0)
-        tell_sign (screen);
+        summarise_sign (screen);
       else if (screen->out->headline == NULL && screen->next->len > 0
                && (safeguard_owed_is_at_once (owed_at (screen, 0))
                    || safeguard_limit_is_late (soonest)))
-        told = tell_owed (screen);
-      tell_acts (screen, FIRST_ACTS, G_N_ELEMENTS (acts));
+        told = summarise_next_duty (screen);
+      summarise_findings (screen, FIRST_ACTS, G_N_ELEMENTS (acts));
       if (screen->out->headline == NULL && is_unrecorded_next (screen))
-        tell_unrecorded (screen);
+        summarise_unrecorded (screen);
       if (screen->out->headline == NULL && screen->next->len > 0)
-        told = tell_owed (screen);
+        told = summarise_next_duty (screen);
       if (screen->out->headline == NULL && is_contact_open (self->way))
-        tell_contact (screen);
+        summarise_contact (screen);
       add_notices (screen, told, soonest);
     }
   safeguard_journey_ruling_advise (self, screen->limits.ring->says,

@@ -4,12 +4,12 @@
 #include "safeguard-finding-private.h"
 #include "safeguard-reckoning-private.h"
 
-/* After the first year of a placement that is to last until the child is 18, visits may lie further
- * apart. Whether it is to last a record seldom says. */
+/* Visits can be less frequent after the first year of a placement that will last until the child is
+ * 18. Records seldom say whether it will. */
 #define LASTING "looked-after-visit-in-a-lasting-placement"
 #define FIRST_YEAR 12
 
-/* The day on which the child came to where the visit was owed. Rows are in the order of days. */
+/* The start date of the placement that needed the visit. The rows must be sorted by date. */
 static SafeguardDayNumber
 find_placed (const GArray *rows, const SafeguardCaseRow *care, SafeguardDayNumber day)
 {
@@ -39,15 +39,15 @@ find_placed (const GArray *rows, const SafeguardCaseRow *care, SafeguardDayNumbe
   return care->from;
 }
 
-/* The record says that the placement is to last: the shorter interval fell away with that. */
+/* Whether the record says that the placement is long-term, which ends the shorter interval. */
 static gboolean
-is_said_to_last (const SafeguardWay *way, SafeguardDayNumber placed, const SafeguardCaseDuty *duty)
+is_long_term (const SafeguardWay *way, SafeguardDayNumber placed, const SafeguardCaseDuty *duty)
 {
   SafeguardDayNumber until = duty->done != 0 ? MIN (duty->done, duty->due) : duty->due;
 
   guint from = 0, to = way->lasting->len;
 
-  /* The first since then; the days are in order. */
+  /* Find the first date on or after @placed. The dates are sorted. */
   while (from < to)
     {
       guint middle = from + (to - from) / 2;
@@ -75,7 +75,7 @@ safeguard_journey_find_interval (const SafeguardJourney *self,
 
   if (lasting == NULL || duty->limit != SAFEGUARD_CASE_LIMIT_LATER_VISIT)
     return SAFEGUARD_VISIT_INTERVAL_SHORT;
-  if (is_said_to_last (way, placed, duty))
+  if (is_long_term (way, placed, duty))
     return SAFEGUARD_VISIT_INTERVAL_LONG;
   if (until <= duty->due || duty->due <= safeguard_case_add_months (placed, FIRST_YEAR)
       || until > safeguard_reckon_add_calendar (

@@ -22,7 +22,7 @@
  */
 G_DEFINE_FINAL_TYPE (SafeguardJourney, safeguard_journey, SAFEGUARD_TYPE_RECORD)
 
-/* No child has so many; more is another kind of file. */
+/* No child has this many events, so a longer file must be something else. */
 #define MOST_EVENTS 10000
 
 static void
@@ -73,7 +73,7 @@ safeguard_journey_accepts_event (SafeguardRecord *record, SafeguardEvent *event,
   SafeguardJourney *self = SAFEGUARD_JOURNEY (record);
   const char *type = safeguard_event_get_event_type (event);
 
-  /* A binding can make an object of the type that no constructor of ours has seen. */
+  /* A binding can create the object without calling our constructor. */
   g_return_val_if_fail (self->journeys != NULL, FALSE);
 
   if (!safeguard_journey_check_size (self, error))
@@ -159,7 +159,7 @@ safeguard_journey_get_id (SafeguardJourney *self)
   return self->id;
 }
 
-/* --- what the record tells of */
+/* --- the work that the record covers */
 
 static const struct
 {
@@ -180,7 +180,7 @@ static const struct
 };
 
 static guint32
-find_thing (const char *name, GError **error)
+find_kind_of_work (const char *name, GError **error)
 {
   g_autoptr (SafeguardNames) names = safeguard_names_new ();
 
@@ -239,12 +239,12 @@ safeguard_journey_set_held (SafeguardJourney *self,
   g_return_val_if_fail (since == NULL || g_date_valid (since), FALSE);
   g_return_val_if_fail (error == NULL || *error == NULL, FALSE);
 
-  /* A bit that stands for nothing: to tell of nothing is something else than to say nothing. */
+  /* This spare bit distinguishes an empty list from no list. */
   guint32 all = 1u << 31;
 
   for (guint i = 0; held[i] != NULL; i++)
     {
-      guint32 one = find_thing (held[i], error);
+      guint32 one = find_kind_of_work (held[i], error);
 
       if (one == 0)
         return FALSE;

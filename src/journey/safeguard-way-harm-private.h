@@ -4,30 +4,30 @@
 #include "safeguard-journey-steps-private.h"
 #include "safeguard-moment-private.h"
 
-/* Danger and signs of harm that nobody has answered yet. Events come in the order of their days;
- * within one day the order of a file says nothing, so what was answered is what came earlier by its
- * day, or by its time where both have one. */
+/* Tracks danger and signs of harm that have had no response. Give the events in date order. The
+ * order within one day means nothing, so a response covers only signs with an earlier date, or an
+ * earlier time if both have one. */
 typedef struct _SafeguardHarmWatch SafeguardHarmWatch;
 
 typedef struct
 {
   SafeguardMoment at;
-  const char *id, *name; /* what it was */
+  const char *id, *name; /* of the sign */
 } SafeguardHarmSign;
 
 SafeguardHarmWatch *safeguard_harm_watch_new (void);
 void safeguard_harm_watch_free (SafeguardHarmWatch *self);
 G_DEFINE_AUTOPTR_CLEANUP_FUNC (SafeguardHarmWatch, safeguard_harm_watch_free)
-/* @begun: the first day of what is decided or finished with it, 0 if nothing is; @about: the sign
- * that a decision names, NULL if it names none. */
+/* @begun is the start date of the work that the event decides or finishes, or 0. @about is the sign
+ * that a decision names, or NULL. */
 void safeguard_harm_watch_take (SafeguardHarmWatch *self,
                                 const SafeguardStepEntry *entry,
                                 const SafeguardMoment *at,
                                 SafeguardDayNumber begun,
                                 const char *about);
-/* The first that stands; NULL if none does. */
+/* The earliest that has had no response, or NULL. */
 const SafeguardHarmSign *safeguard_harm_watch_get_danger (const SafeguardHarmWatch *self);
 const SafeguardHarmSign *safeguard_harm_watch_get_sign (const SafeguardHarmWatch *self);
-/* Adds all signs that stand, or all dangers, the first first. */
+/* Adds all unanswered signs, or all dangers, earliest first. */
 void safeguard_harm_watch_list_signs (const SafeguardHarmWatch *self, GArray *out);
 void safeguard_harm_watch_list_dangers (const SafeguardHarmWatch *self, GArray *out);

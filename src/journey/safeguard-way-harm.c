@@ -38,7 +38,8 @@ came_before (const SafeguardMoment *sign, const SafeguardMoment *answer)
              && sign->instant < answer->instant);
 }
 
-/* What was known by @begun, and before @at; of @about alone if that is not NULL. */
+/* Removes the signs that were known by @begun and before @at. If @about is not NULL, it removes
+ * only that sign. */
 static void
 answer (GArray *signs, const SafeguardMoment *at, SafeguardDayNumber begun, const char *about)
 {
@@ -55,7 +56,7 @@ answer (GArray *signs, const SafeguardMoment *at, SafeguardDayNumber begun, cons
   g_array_set_size (signs, n);
 }
 
-/* A name that is not understood names no sign, and answers none. */
+/* A decision about an unrecognised sign answers none. */
 static void
 decide (SafeguardHarmWatch *self, const SafeguardMoment *at, const char *about)
 {
@@ -65,7 +66,7 @@ decide (SafeguardHarmWatch *self, const SafeguardMoment *at, const char *about)
     answer (self->signs, at, at->day, sign != NULL ? sign->id : NULL);
 }
 
-/* What ended was there: where one danger alone is recorded it is that one, on the same day too. */
+/* If only one danger is recorded, that must be the one that ended, even on the same day. */
 static void
 end_danger (SafeguardHarmWatch *self, const SafeguardMoment *at)
 {
@@ -75,9 +76,9 @@ end_danger (SafeguardHarmWatch *self, const SafeguardMoment *at)
     answer (self->dangers, at, at->day, NULL);
 }
 
-/* A sign of harm is answered by a strategy discussion, or by deciding on it. To finish what began
- * before it was known answers nothing: an older assessment, enquiry or referral, a conference or
- * review of an older plan. */
+/* A strategy discussion or a decision answers a sign of harm. Finishing work that began before the
+ * sign does not. That includes an older assessment, enquiry or referral, and a conference or review
+ * of an older plan. */
 void
 safeguard_harm_watch_take (SafeguardHarmWatch *self,
                            const SafeguardStepEntry *entry,
@@ -127,9 +128,9 @@ safeguard_harm_watch_get_danger (const SafeguardHarmWatch *self)
   return get_first (self->dangers);
 }
 
-/* That danger has ended does not say why there was any: then it is a sign, and not before. */
+/* Danger becomes a sign of harm once it has ended, because its cause is still unexplained. */
 static gboolean
-is_told_as_danger (const SafeguardHarmWatch *self, const SafeguardHarmSign *sign)
+is_current_danger (const SafeguardHarmWatch *self, const SafeguardHarmSign *sign)
 {
   return self->dangers->len > 0 && strcmp (sign->id, "immediate-danger") == 0;
 }
@@ -138,7 +139,7 @@ const SafeguardHarmSign *
 safeguard_harm_watch_get_sign (const SafeguardHarmWatch *self)
 {
   for (guint i = 0; i < self->signs->len; i++)
-    if (!is_told_as_danger (self, &g_array_index (self->signs, SafeguardHarmSign, i)))
+    if (!is_current_danger (self, &g_array_index (self->signs, SafeguardHarmSign, i)))
       return &g_array_index (self->signs, SafeguardHarmSign, i);
 
   return NULL;
@@ -155,7 +156,7 @@ void
 safeguard_harm_watch_list_signs (const SafeguardHarmWatch *self, GArray *out)
 {
   for (guint i = 0; i < self->signs->len; i++)
-    if (!is_told_as_danger (self, &g_array_index (self->signs, SafeguardHarmSign, i)))
+    if (!is_current_danger (self, &g_array_index (self->signs, SafeguardHarmSign, i)))
       g_array_append_val (out, g_array_index (self->signs, SafeguardHarmSign, i));
 }
 

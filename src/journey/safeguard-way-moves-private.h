@@ -3,17 +3,18 @@
 
 #include "safeguard-way-strands-private.h"
 
-/* A child who moves from one area to another, seen from either of them. */
+/* A child's move between areas, as either area records it. */
 
 gboolean safeguard_happening_move_out (SafeguardHappening *self);
 gboolean safeguard_happening_move_in (SafeguardHappening *self);
-/* The area that the child moved to has held its conference, or says in writing that it goes on with
- * what was open; FALSE if nothing went there. */
+/* The new area has held its conference, or has accepted the open work in writing. Returns FALSE if
+ * no work moved there. */
 gboolean safeguard_happening_take_over (SafeguardHappening *self, gboolean at_conference);
-/* Of an enquiry, or of a child who moved in without a plan, or moved away during an enquiry. */
+/* Applies to an enquiry, a child who moved in without a plan, or one who moved away during an
+ * enquiry. */
 gboolean safeguard_happening_require_no_conference (SafeguardHappening *self);
-/* At a conference of this area: the plan from elsewhere is its own from now on, and its reviews are
- * counted anew. FALSE if there is none. */
+/* At its conference, this area adopts the other area's plan, and the review dates start again.
+ * Returns FALSE if there is no such plan. */
 gboolean safeguard_happening_adopt_plan (SafeguardHappening *self, guint referral);
-/* A plan that begins before this area has held its conference is that of the other area still. */
+/* A plan that begins before this area's conference still belongs to the other area. */
 void safeguard_happening_mark_elsewhere (SafeguardHappening *self, guint plan);

@@ -5,7 +5,8 @@
 
 /* --- moving away */
 
-/* How much has begun here; a contact begins nothing, and may be the other area's. */
+/* Counts the strands that have begun here. Contacts are left out, because they may be the other
+ * area's. */
 static guint
 count_begun (const SafeguardWay *way)
 {
@@ -17,10 +18,10 @@ count_begun (const SafeguardWay *way)
   return n;
 }
 
-/* A plan lasts here until the other area has held its conference, an enquiry until it is finished
- * or taken over; care, and what protects a child for some days, know no border. */
+/* A plan stays here until the other area's conference, and an enquiry until it is finished or taken
+ * over. Care and emergency protection continue wherever the child is. */
 static gboolean
-stays_by_itself (SafeguardStrandKind kind)
+continues_after_move (SafeguardStrandKind kind)
 {
   switch (kind)
     {
@@ -36,16 +37,16 @@ stays_by_itself (SafeguardStrandKind kind)
     }
 }
 
-/* A referral is open as long as something under it is. */
+/* A referral stays open while any work under it does. */
 static gboolean
-holds_what_stays (const SafeguardWay *way, guint referral)
+has_continuing_work (const SafeguardWay *way, guint referral)
 {
   for (guint i = referral + 1; i < way->strands->len; i++)
     {
       const SafeguardStrand *strand = safeguard_way_get_strand (way, i);
 
       if (strand->parent == referral && strand->to == 0 && !strand->dropped
-          && stays_by_itself (strand->kind))
+          && continues_after_move (strand->kind))
         return TRUE;
     }
 
@@ -68,8 +69,9 @@ leave (SafeguardHappening *happening, guint place)
 {
   SafeguardWay *way = happening->way;
   SafeguardStrand *strand = safeguard_way_strand_at (way, place);
-  gboolean stays = stays_by_itself (strand->kind)
-                   || (strand->kind == SAFEGUARD_STRAND_REFERRAL && holds_what_stays (way, place));
+  gboolean stays
+      = continues_after_move (strand->kind)
+        || (strand->kind == SAFEGUARD_STRAND_REFERRAL && has_continuing_work (way, place));
 
   if (strand->to != 0 || strand->dropped)
     return;
@@ -80,7 +82,7 @@ leave (SafeguardHappening *happening, guint place)
       way->left = happening->at.day;
       return;
     }
-  /* The first of two moves is the one of which the other area had to be told. */
+  /* If there are two moves, the duty to inform the other area runs from the first. */
   if (strand->moved != 0)
     return;
   strand->moved = happening->at.day;
@@ -99,14 +101,14 @@ safeguard_happening_move_out (SafeguardHappening *happening)
   for (guint kind = 0; kind < SAFEGUARD_STRAND_N; kind++)
     SAFEGUARD_FOREACH_OPEN (i, way, kind)
   leave (happening, i);
-  /* A move that is recorded twice takes nothing more along. */
+  /* Recording a move twice transfers nothing more. */
   if (way->gone->len > n_before)
     g_array_remove_range (way->gone, 0, n_before);
 
   return TRUE;
 }
 
-/* --- what the other area says */
+/* --- the other area's response */
 
 static void
 hand_over (SafeguardHappening *happening, guint place)
@@ -120,7 +122,7 @@ hand_over (SafeguardHappening *happening, guint place)
   end_with_row (happening, place);
 }
 
-/* Of one of the kinds in @kinds, a bit for each. */
+/* @kinds has a bit for each kind of strand to hand over. */
 static gboolean
 hand_over_each (SafeguardHappening *happening, guint kinds)
 {
@@ -136,13 +138,13 @@ hand_over_each (SafeguardHappening *happening, guint kinds)
       hand_over (happening, place);
       any = TRUE;
     }
-  /* With the last of what was under it a referral ends here. */
+  /* A referral ends once all the work under it has been handed over. */
   for (guint i = 0; i < way->gone->len; i++)
     {
       guint place = g_array_index (way->gone, guint, i);
 
       if (any && safeguard_way_get_strand (way, place)->kind == SAFEGUARD_STRAND_REFERRAL
-          && !holds_what_stays (way, place))
+          && !has_continuing_work (way, place))
         hand_over (happening, place);
     }
 
@@ -161,7 +163,7 @@ safeguard_happening_take_over (SafeguardHappening *happening, gboolean at_confer
     kinds |= 1u << SAFEGUARD_STRAND_PLAN;
   happening->way->left = 0;
 
-  /* In writing a plan is promised, and not yet taken over. */
+  /* A written handover only promises to take over a plan. */
   return hand_over_each (happening, kinds) || left || (moved && !at_conference);
 }
 
@@ -173,7 +175,7 @@ safeguard_happening_require_no_conference (SafeguardHappening *happening)
 
   if (enquiry == SAFEGUARD_NO_STRAND)
     return safeguard_happening_end_open (happening, SAFEGUARD_STRAND_MOVED_IN);
-  /* Of a child of whom more has begun here since, it may be said of that. */
+  /* If more work has begun here since the move, the event may be about that work. */
   if (safeguard_way_get_strand (way, enquiry)->moved != 0)
     return count_begun (way) == way->begun_by_move
            && hand_over_each (happening, 1u << SAFEGUARD_STRAND_ENQUIRY);
@@ -191,15 +193,15 @@ safeguard_happening_mark_elsewhere (SafeguardHappening *happening, guint plan)
   SafeguardStrand *strand = safeguard_way_strand_at (happening->way, plan);
 
   strand->elsewhere = TRUE;
-  /* The day of the move is not that of the conference from which its reviews are counted. A
-   * transferred record, whose move has "to", does have that date. */
+  /* Reviews count from the conference, whose date is not that of the move. A transferred record,
+   * whose move has "to", does have that date. */
   if (strand->from == happening->at.day
       && safeguard_event_peek_particular (happening->way->kept->pdata[happening->event], "to")
              == NULL)
     safeguard_way_own_row (happening->way, plan)->from = 0;
 }
 
-/* What stayed here while the child was away is this area's alone again. */
+/* Work that stayed open while the child was away belongs only to this area again. */
 static void
 come_back (SafeguardWay *way)
 {

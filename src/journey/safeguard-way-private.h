@@ -6,8 +6,9 @@
 #include "safeguard-record-private.h"
 #include "safeguard-way-harm-private.h"
 
-/* A child's way as it follows from the events of a record: several strands, each from its first day
- * to its last, and the rows by which the duties of a caseload are judged too. */
+/* A "way" is a child's chronology, worked out from a record's events. Each "strand" is one episode,
+ * such as a referral or a plan. The way also has rows, so that the caseload's rules can find its
+ * duties. */
 
 typedef enum
 {
@@ -28,23 +29,22 @@ typedef enum
 typedef struct
 {
   SafeguardStrandKind kind;
-  char *label;                 /* by which events name it */
-  guint16 number;              /* of its rows */
-  guint row;                   /* the place of its own row and one more; 0: it has none */
-  guint parent;                /* the place of the referral that it is under, or of the care that a
-                                * placement is in; SAFEGUARD_NO_STRAND: none */
-  SafeguardDayNumber from, to; /* to is 0 while it lasts */
+  char *label;    /* the name that events use for it */
+  guint16 number; /* identifies it in its rows */
+  guint row;      /* its own row's index plus 1, or 0 for none */
+  guint parent;   /* index of its referral, or of a placement's care, or SAFEGUARD_NO_STRAND */
+  SafeguardDayNumber from, to; /* @to is 0 while it is open */
   const char *ended_by;        /* the event, or NULL */
-  SafeguardDayNumber assessed; /* of a referral: when its first assessment was completed */
-  gboolean in_need;   /* of a referral: it is the start of a case in a list of children in need */
-  gboolean enquired;  /* of an enquiry: it was completed, and its conference is to come */
-  gboolean implied;   /* of a plan: a conference was held, and nothing says that it made none */
-  gboolean dropped;   /* it turned out that there was none */
-  gboolean elsewhere; /* it began in the area that the child came from */
-  SafeguardDayNumber moved; /* when the child moved away with it, and it stayed here; 0: no */
-  gboolean decided;         /* of a referral: its decision is recorded */
-  guint first_event;        /* the place of the event that began it */
-  guint last_event;         /* of the one that ended or dropped it, or SAFEGUARD_NO_EVENT */
+  SafeguardDayNumber assessed; /* referral: when its first assessment was completed */
+  gboolean in_need;         /* referral: only the start of a case in a list of children in need */
+  gboolean enquired;        /* enquiry: completed, and waiting for its conference */
+  gboolean implied;         /* plan: assumed because a conference was held */
+  gboolean dropped;         /* a later event showed that it never existed */
+  gboolean elsewhere;       /* it began in the area that the child came from */
+  SafeguardDayNumber moved; /* when the child moved away while it stayed open, or 0 */
+  gboolean decided;         /* referral: its decision is recorded */
+  guint first_event;        /* index of the event that began it */
+  guint last_event;         /* index of the event that ended or dropped it, or SAFEGUARD_NO_EVENT */
 } SafeguardStrand;
 
 #define SAFEGUARD_NO_STRAND G_MAXUINT
@@ -52,61 +52,60 @@ typedef struct
 /* One member of a set of steps. */
 #define SAFEGUARD_STEP_BIT(name) (G_GUINT64_CONSTANT (1) << SAFEGUARD_STEP_##name)
 
-/* One event, as the time limits of the packs know it. */
+/* An event, in the form that timescales use. */
 typedef struct
 {
-  const char *type; /* of the steps, or as it is said */
-  const char *said; /* as the record has it, which a time limit of an area may know */
+  const char *type; /* the step's id, or otherwise the same as @said */
+  const char *said; /* the recorded type, which a local timescale may use */
   SafeguardStep step;
   SafeguardMoment at;
-  guint strand;    /* its place; SAFEGUARD_NO_STRAND: it belongs to none */
+  guint strand;    /* an index, or SAFEGUARD_NO_STRAND */
   gboolean closes; /* it closed the case, and left no statutory work open */
 } SafeguardWayEvent;
 
 typedef struct
 {
-  GPtrArray *strands; /* of SafeguardStrand, in the order of their beginning */
-  GArray
-      *open[SAFEGUARD_STRAND_N]; /* of their places, by kind: all that last, and some that ended */
+  GPtrArray *strands;                /* of SafeguardStrand, in order of their start */
+  GArray *open[SAFEGUARD_STRAND_N];  /* strand indexes by kind. Some may have ended */
   guint numbers[SAFEGUARD_STRAND_N]; /* how many of each kind began */
-  GHashTable *referrals;             /* the first of each label, its place and one more */
+  GHashTable *referrals;             /* from a label to its first referral's index plus 1 */
   guint latest_referral;             /* SAFEGUARD_NO_STRAND: none */
-  GArray *assessing;                 /* of the places of rows: assessments that may be open */
+  GArray *assessing;                 /* row indexes of assessments that may be open */
   GArray *rows;                      /* of SafeguardCaseRow */
   GArray *events;                    /* of SafeguardWayEvent, in the order in which they happened */
-  GPtrArray *kept;                   /* of SafeguardEvent: what the events borrow from */
-  GArray *lasting;         /* of SafeguardDayNumber: a placement that is to last is a year old */
-  GArray *gone;            /* of the places of what was open when the child last moved away */
-  guint begun_by_move;     /* how much had begun here by then */
-  SafeguardDayNumber away; /* since when the child lives in another area; 0: not, or came back */
-  SafeguardDayNumber left; /* since when nobody has said that what was open went on there */
-  SafeguardMoment told_elsewhere; /* when that area was told; no day: it is not on record */
-  GPtrArray *told;                /* of SafeguardFinding: what could not be placed */
-  SafeguardMoment danger;         /* since when it is recorded; no day: it is not */
+  GPtrArray *kept;                   /* of SafeguardEvent, which @events borrow from */
+  GArray *lasting;         /* of SafeguardDayNumber: first anniversaries of long-term placements */
+  GArray *gone;            /* indexes of the strands that were open at the last move away */
+  guint begun_by_move;     /* how many strands had begun by then */
+  SafeguardDayNumber away; /* when the child moved away, or 0 if they live here */
+  SafeguardDayNumber left; /* since when open work has waited for the new area to accept it */
+  SafeguardMoment told_elsewhere; /* when that area was informed, if recorded */
+  GPtrArray *told;                /* of SafeguardFinding, about events that do not fit */
+  SafeguardMoment danger;         /* when the current danger was reported, if any */
   SafeguardMoment harm;           /* the first sign of harm that nobody has answered yet */
-  const char *harm_name;          /* what it was */
+  const char *harm_name;          /* that sign's name */
   GArray *signs;                  /* of SafeguardHarmSign: all that nobody has answered yet */
-  GArray *dangers;                /* the same of danger */
-  SafeguardDayNumber last;        /* of the last event */
+  GArray *dangers;                /* the same for dangers */
+  SafeguardDayNumber last;        /* the last event's date */
 } SafeguardWay;
 
-/* What had happened by @at, in microseconds since 1970; G_MAXINT64: all of it. */
+/* Uses the events up to @at, in microseconds since 1970. G_MAXINT64 means all events. */
 SafeguardWay *safeguard_way_new (SafeguardRecord *record, gint64 at);
 void safeguard_way_free (SafeguardWay *self);
 G_DEFINE_AUTOPTR_CLEANUP_FUNC (SafeguardWay, safeguard_way_free)
 const SafeguardStrand *safeguard_way_get_strand (const SafeguardWay *self, guint place);
-/* The place of the first event on or after @day, or the number of events. */
+/* The index of the first event on or after @day, or the number of events. */
 guint safeguard_way_find_day (const SafeguardWay *self, SafeguardDayNumber day);
-/* The place of the first event from @from on that is one of @steps, or SAFEGUARD_NO_EVENT. */
+/* The index of the first event at or after @from that is in @steps, or SAFEGUARD_NO_EVENT. */
 guint safeguard_way_find_step (const SafeguardWay *self, guint from, guint64 steps);
 /* The latest strand of @kind that has not ended, or NULL. */
 const SafeguardStrand *safeguard_way_find_lasting (const SafeguardWay *self,
                                                    SafeguardStrandKind kind);
 /* The strand whose rows have that number; SAFEGUARD_NO_STRAND if none does. */
 guint safeguard_way_find_strand (const SafeguardWay *self, guint16 number);
-/* The referral that a strand is under, itself if it is one. */
+/* The referral that a strand belongs to. For a referral, that is the strand itself. */
 guint safeguard_way_find_referral (const SafeguardWay *self, guint place);
-/* Whether a child who moved in has a plan of the area that it came from. */
+/* Whether a child who moved in has a plan from their previous area. */
 gboolean safeguard_way_has_plan_elsewhere (const SafeguardWay *self);
 /* "Child protection plan" */
 const char *safeguard_strand_kind_get_name (SafeguardStrandKind kind);

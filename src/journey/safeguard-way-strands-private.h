@@ -3,25 +3,24 @@
 
 #include "safeguard-way-private.h"
 
-/* The strands of a way while it is made: how one begins and ends, and which of them an event
- * belongs to. */
+/* Starts and ends strands while a way is being built, and finds the strand for each event. */
 
-/* What is going on: the event, and the strand that it names. */
+/* The event that is being applied, and the strand that it names. */
 typedef struct
 {
   SafeguardWay *way;
   const SafeguardStepEntry *entry;
   SafeguardMoment at;
-  const char *label;        /* NULL: it names none */
-  const char *under;        /* what begins names the referral that it comes under; or NULL */
-  gboolean no_plan;         /* of a conference: it made none */
+  const char *label;        /* or NULL */
+  const char *under;        /* the referral that a new strand belongs to, or NULL */
+  gboolean no_plan;         /* the conference made no plan */
   gboolean latest;          /* there may have been others of its kind before */
-  guint strand;             /* where it was put */
-  SafeguardDayNumber begun; /* of what it decides or finishes: the first day; 0: it does neither */
-  guint event;              /* its place among the events */
+  guint strand;             /* the strand that it was assigned to */
+  SafeguardDayNumber begun; /* the start of the work that it decides or finishes, or 0 */
+  guint event;              /* the event's index */
 } SafeguardHappening;
 
-/* Goes back through the places of one kind. */
+/* Loops backwards over the strand indexes of one kind. */
 #define SAFEGUARD_FOREACH_OPEN(place, way, kind)                                                   \
   for (guint n_##place = (way)->open[kind]->len, place;                                            \
        n_##place > 0 && (place = g_array_index ((way)->open[kind], guint, n_##place - 1), TRUE);   \
@@ -29,26 +28,26 @@ typedef struct
 
 void safeguard_strand_free (gpointer strand);
 SafeguardStrand *safeguard_way_strand_at (const SafeguardWay *self, guint place);
-/* The row of the referral, enquiry, plan or care itself, which began with it. */
+/* The row that was added when the referral, enquiry, plan or care began. */
 SafeguardCaseRow *safeguard_way_own_row (const SafeguardWay *self, guint strand);
-/* The first assessment of a strand that is not completed, which it then is; NULL if there is none.
- */
+/* Takes a strand's first unfinished assessment, for the caller to complete. Returns NULL if there
+ * is none. */
 SafeguardCaseRow *safeguard_way_take_assessment (const SafeguardWay *self, guint strand);
 
 guint safeguard_happening_begin (SafeguardHappening *self, SafeguardStrandKind kind, guint parent);
 void safeguard_happening_end (SafeguardHappening *self, guint strand);
 SafeguardCaseRow *
 safeguard_happening_add_row (SafeguardHappening *self, SafeguardCaseKind kind, guint strand);
-/* What ends on a day still takes what happens on it. */
+/* A strand still accepts events on the day that it ends. */
 gboolean safeguard_happening_is_open (const SafeguardHappening *self,
                                       const SafeguardStrand *strand);
-/* The one that is open, of those that the event names; of several the one that began last, which is
- * told. SAFEGUARD_NO_STRAND if there is none. */
+/* Finds the open strand that the event names, or SAFEGUARD_NO_STRAND. If there are several, it
+ * picks the latest and reports the guess. */
 guint safeguard_happening_find_open (SafeguardHappening *self, SafeguardStrandKind kind);
-/* The same if it has not ended, not even today. */
+/* The same, but excludes a strand that ended on the event's date. */
 guint safeguard_happening_find_lasting (SafeguardHappening *self, SafeguardStrandKind kind);
-/* The referral that something new comes under: one that is named, or open, or the latest. What
- * begins may have a name of its own. */
+/* The referral for a new strand: the named one, an open one, or otherwise the latest. The event's
+ * label may name the new strand itself. */
 guint safeguard_happening_find_referral (SafeguardHappening *self);
-/* FALSE if none of the kind is open. */
+/* Returns FALSE if no strand of that kind is open. */
 gboolean safeguard_happening_end_open (SafeguardHappening *self, SafeguardStrandKind kind);

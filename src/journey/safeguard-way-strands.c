@@ -222,7 +222,7 @@ safeguard_happening_is_open (const SafeguardHappening *happening, const Safeguar
 }
 
 static void
-tell_guess (const SafeguardHappening *happening, guint place)
+report_guess (const SafeguardHappening *happening, guint place)
 {
   g_autofree char *when = safeguard_moment_to_text (&happening->at);
 
@@ -243,7 +243,7 @@ safeguard_happening_find_open (SafeguardHappening *happening, SafeguardStrandKin
   {
     const SafeguardStrand *strand = safeguard_way_strand_at (way, i);
 
-    /* Days only go on: what is over stays so. */
+    /* Events come in date order, so an ended strand cannot be open for a later one. */
     if (!safeguard_happening_is_open (happening, strand))
       g_array_remove_index (way->open[kind], n_i - 1);
     else if (happening->label == NULL || has_label (way, i, happening->label))
@@ -256,7 +256,7 @@ safeguard_happening_find_open (SafeguardHappening *happening, SafeguardStrandKin
       }
   }
   if (n_lasting > 1)
-    tell_guess (happening, found);
+    report_guess (happening, found);
   if (found != SAFEGUARD_NO_STRAND)
     happening->strand = found;
 

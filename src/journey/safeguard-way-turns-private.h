@@ -3,18 +3,17 @@
 
 #include "safeguard-way-private.h"
 
-/* Which events of a way start a time limit, meet it or make it fall away: looked up once for each
- * limit, not for each event. Events of different referrals do not belong together; one of no
- * referral belongs to every other. */
+/* An index of the events that start, meet or cancel a timescale, built once for each timescale.
+ * Events under different referrals never match. An event with no referral matches any. */
 typedef struct _SafeguardWayTurns SafeguardWayTurns;
 
 SafeguardWayTurns *safeguard_way_turns_new (const SafeguardWay *way);
 void safeguard_way_turns_free (SafeguardWayTurns *self);
 G_DEFINE_AUTOPTR_CLEANUP_FUNC (SafeguardWayTurns, safeguard_way_turns_free)
 
-/* Whether such a thing ever happened. */
+/* Whether the step ever happened. */
 gboolean safeguard_way_turns_have (const SafeguardWayTurns *self, SafeguardStep step);
-/* Whether anything on record came of a referral after it was decided on. */
+/* Whether any work is recorded under a referral after its decision. */
 gboolean safeguard_way_turns_went_on (const SafeguardWayTurns *self, guint strand);
 /* Whether the event repeats a strategy discussion or police protection, and so begins nothing. */
 gboolean safeguard_way_turns_is_further (const SafeguardWayTurns *self, guint event);
@@ -23,14 +22,14 @@ const SafeguardWayEvent *safeguard_way_turns_find_placement (const SafeguardWayT
                                                              guint care,
                                                              SafeguardDayNumber day);
 
-/* From now on it is asked about @rule; FALSE if no event starts it. */
+/* Selects @rule for the functions below. Returns FALSE if no event starts it. */
 gboolean safeguard_way_turns_take_rule (SafeguardWayTurns *self,
                                         const SafeguardTimescaleRule *rule);
 gboolean safeguard_way_turns_starts (const SafeguardWayTurns *self, guint event);
 gboolean safeguard_way_turns_meets (const SafeguardWayTurns *self, guint event);
-/* The next event after @from that meets it, until it starts anew; the number of events if there is
- * none. */
+/* The next event after @from that meets the rule, or the number of events if there is none. Unless
+ * the rule is a duty, the search stops when it starts again. */
 guint safeguard_way_turns_find_met (const SafeguardWayTurns *self, guint from);
-/* The next after @from with which it falls away; NULL if there is none. */
+/* The next event after @from that cancels the rule, or NULL. */
 const SafeguardWayEvent *safeguard_way_turns_find_fallen (const SafeguardWayTurns *self,
                                                           guint from);

@@ -14,16 +14,16 @@ struct _SafeguardWayTurns
 {
   const SafeguardWay *way;
   guint n;
-  guint *referrals;   /* of each event; SAFEGUARD_NO_STRAND: none */
-  guint *alike;       /* of each event: the place among @kinds of what it is */
+  guint *referrals;   /* for each event, or SAFEGUARD_NO_STRAND */
+  guint *alike;       /* for each event, its index in @kinds */
   GArray *kinds;      /* of guint: one event of each kind */
-  guint8 *marks;      /* of each kind: what it does to the time limit */
-  guint *met, *ends;  /* of each event: the next that starts or meets the limit, or ends it */
-  guint *latest;      /* of each strand, while they are looked for */
-  guint8 *further;    /* of each event */
-  guint8 *went_on;    /* of each strand */
+  guint8 *marks;      /* for each kind, its effect on the timescale */
+  guint *met, *ends;  /* for each event, the next that meets or ends the timescale */
+  guint *latest;      /* for each strand, used during a search */
+  guint8 *further;    /* for each event */
+  guint8 *went_on;    /* for each strand */
   GArray *placements; /* of guint: events */
-  guint64 steps;      /* a bit for each that happened */
+  guint64 steps;      /* a bit for each step that happened */
 };
 
 G_STATIC_ASSERT (SAFEGUARD_STEP_CLOSED < 64);
@@ -34,7 +34,7 @@ event_at (const SafeguardWayTurns *self, guint i)
   return &g_array_index (self->way->events, SafeguardWayEvent, i);
 }
 
-/* --- what holds for every limit */
+/* --- data shared by all timescales */
 
 static void
 number_kinds (SafeguardWayTurns *self)
@@ -61,7 +61,7 @@ number_kinds (SafeguardWayTurns *self)
 static void
 look_at_steps (SafeguardWayTurns *self)
 {
-  /* The last is for discussions of no enquiry. */
+  /* The last entry is for discussions that have no enquiry. */
   g_autofree guint8 *discussed = g_new0 (guint8, self->way->strands->len + 1);
 
   for (guint i = 0; i < self->n; i++)
@@ -175,7 +175,7 @@ safeguard_way_turns_find_placement (const SafeguardWayTurns *self,
 
 /* --- one limit */
 
-/* An event under another of its names, and what says a decision with its outcome. */
+/* Also matches an event's other names, and an outcome that implies a decision. */
 static gboolean
 means (const SafeguardWayEvent *event, char **types)
 {
@@ -201,7 +201,7 @@ does (const SafeguardWayTurns *self, guint event, guint8 what)
   return (self->marks[self->alike[event]] & what) != 0;
 }
 
-/* Goes back from the last event, and keeps the nearest of each referral. */
+/* Works backwards from the last event, remembering the nearest match for each referral. */
 static void
 find_next (SafeguardWayTurns *self, guint8 what, guint *next)
 {

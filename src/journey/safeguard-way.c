@@ -8,7 +8,7 @@
 #include "safeguard-way-harm-private.h"
 #include "safeguard-way-moves-private.h"
 
-/* --- what each step does; FALSE if what it belongs to has not begun */
+/* --- applying each step. These return FALSE if the step's strand has not begun */
 
 static gboolean
 open_referral (SafeguardHappening *happening)
@@ -21,7 +21,7 @@ open_referral (SafeguardHappening *happening)
   return TRUE;
 }
 
-/* With a referral its plan for a child in need ends, and an enquiry that was completed. */
+/* Closing a referral also ends its child in need plan and any completed enquiry. */
 static void
 end_with_referral (SafeguardHappening *happening, guint referral)
 {
@@ -36,10 +36,9 @@ end_with_referral (SafeguardHappening *happening, guint referral)
     safeguard_happening_end (happening, enquiry);
 }
 
-/* What a child who moved away had open here ended with the move; that it is closed says that nobody
- * has to ask after it. */
+/* The move already ended the work here. A closure means that nobody needs to follow it up. */
 static gboolean
-end_what_was_left (SafeguardWay *way)
+close_after_move (SafeguardWay *way)
 {
   gboolean left = way->left != 0;
 
@@ -80,7 +79,7 @@ close_referral (SafeguardHappening *happening, guint8 says)
   guint referral = safeguard_happening_find_open (happening, SAFEGUARD_STRAND_REFERRAL);
 
   if (referral == SAFEGUARD_NO_STRAND)
-    return end_what_was_left (happening->way);
+    return close_after_move (happening->way);
   end_referral (happening, referral, says);
 
   return TRUE;
@@ -192,8 +191,8 @@ start_assessment (SafeguardHappening *happening)
   return TRUE;
 }
 
-/* The first assessment of a referral began with it, unless something else is said; when a later one
- * did has to be. */
+/* By default, a referral's first assessment starts with the referral. A later one needs a recorded
+ * start. */
 static gboolean
 complete_assessment (SafeguardHappening *happening)
 {
@@ -292,8 +291,8 @@ find_plan_under (const SafeguardWay *way, guint referral)
   return SAFEGUARD_NO_STRAND;
 }
 
-/* A conference makes a plan unless it is said that it made none: a child is not left without one
- * because nobody recorded its first day. */
+/* Assume that a conference made a plan unless the record says otherwise. A child must not lose
+ * their plan because nobody recorded its start. */
 static void
 imply_plan (SafeguardHappening *happening, guint referral)
 {
@@ -305,7 +304,7 @@ imply_plan (SafeguardHappening *happening, guint referral)
     return;
   plan = safeguard_happening_begin (happening, SAFEGUARD_STRAND_PLAN, referral);
   safeguard_way_strand_at (happening->way, plan)->implied = TRUE;
-  /* What it would have asked for goes with it. */
+  /* Dropping the plan also drops its duties. */
   safeguard_way_strand_at (happening->way, plan)->dropped = happening->no_plan;
   if (!happening->no_plan)
     safeguard_happening_add_row (happening, SAFEGUARD_CASE_PLAN, plan);
@@ -381,16 +380,16 @@ make_no_plan (SafeguardHappening *happening)
     return FALSE;
   strand->dropped = TRUE;
   strand->last_event = happening->event;
-  /* Without a first day it is left out. */
+  /* A row with no start date is ignored. */
   safeguard_way_own_row (happening->way, plan)->from = 0;
   happening->strand = strand->parent;
 
   return TRUE;
 }
 
-/* Something that happens within a strand, and has a row. */
+/* Adds a row for an event within a strand. */
 static gboolean
-happen_within (SafeguardHappening *happening, SafeguardStrandKind kind, SafeguardCaseKind row)
+add_within_strand (SafeguardHappening *happening, SafeguardStrandKind kind, SafeguardCaseKind row)
 {
   guint strand = safeguard_happening_find_open (happening, kind);
 
@@ -476,8 +475,8 @@ end_protections (SafeguardHappening *happening)
   safeguard_happening_end (happening, i);
 }
 
-/* A child is under one protection at a time: an order takes the place of what the police did. What
- * is recorded twice on a day happened once. */
+/* A child has one emergency protection at a time, so an order replaces police protection. A repeat
+ * on the same day is ignored. */
 static gboolean
 protect (SafeguardHappening *happening, SafeguardStrandKind kind)
 {
@@ -492,8 +491,8 @@ protect (SafeguardHappening *happening, SafeguardStrandKind kind)
   return TRUE;
 }
 
-/* It is made of a child who is looked after already, or who is from then on, and takes the place of
- * what protected the child for some days. */
+/* A care order starts care, unless the child is already looked after. It replaces any emergency
+ * protection. */
 static gboolean
 make_care_order (SafeguardHappening *happening)
 {
@@ -503,7 +502,7 @@ make_care_order (SafeguardHappening *happening)
          || begin_care (happening);
 }
 
-/* A visit to a child who is not looked after is none of the looked-after visits. */
+/* A visit counts as a statutory visit only if the child is looked after. */
 static gboolean
 visit (SafeguardHappening *happening)
 {
@@ -511,7 +510,7 @@ visit (SafeguardHappening *happening)
       = {SAFEGUARD_STRAND_PLAN, SAFEGUARD_STRAND_ENQUIRY, SAFEGUARD_STRAND_PROTECTION_ORDER,
          SAFEGUARD_STRAND_POLICE_PROTECTION};
 
-  if (happen_within (happening, SAFEGUARD_STRAND_CARE, SAFEGUARD_CASE_VISIT))
+  if (add_within_strand (happening, SAFEGUARD_STRAND_CARE, SAFEGUARD_CASE_VISIT))
     return TRUE;
   for (guint i = 0; i < G_N_ELEMENTS (others); i++)
     if (safeguard_happening_find_open (happening, others[i]) != SAFEGUARD_NO_STRAND)
@@ -574,7 +573,7 @@ take_step (SafeguardHappening *happening)
       return safeguard_happening_find_open (happening, SAFEGUARD_STRAND_PLAN)
              != SAFEGUARD_NO_STRAND;
     case SAFEGUARD_STEP_PLAN_REVIEW:
-      return happen_within (happening, SAFEGUARD_STRAND_PLAN, SAFEGUARD_CASE_PLAN_REVIEW);
+      return add_within_strand (happening, SAFEGUARD_STRAND_PLAN, SAFEGUARD_CASE_PLAN_REVIEW);
     case SAFEGUARD_STEP_PLAN_ENDED:
       if (safeguard_way_find_lasting (happening->way, SAFEGUARD_STRAND_PLAN) != NULL
           && !safeguard_way_has_plan_elsewhere (happening->way))
@@ -592,7 +591,7 @@ take_step (SafeguardHappening *happening)
       g_array_append_val (happening->way->lasting, happening->at.day);
       return TRUE;
     case SAFEGUARD_STEP_CARE_REVIEW:
-      return happen_within (happening, SAFEGUARD_STRAND_CARE, SAFEGUARD_CASE_CARE_REVIEW);
+      return add_within_strand (happening, SAFEGUARD_STRAND_CARE, SAFEGUARD_CASE_CARE_REVIEW);
     case SAFEGUARD_STEP_CARE_ENDED:
       return end_care (happening);
     case SAFEGUARD_STEP_CARE_ORDER:
@@ -637,20 +636,20 @@ take_step (SafeguardHappening *happening)
   g_return_val_if_reached (TRUE);
 }
 
-/* --- what is dated after the moment */
+/* --- future events */
 
-#define MOST_NAMED 3
+#define MAX_NAMED 3
 
-/* It is not counted, and is told of, since a year may be mistyped. */
+/* Future events are not counted. They are reported, because the year may be a typo. */
 typedef struct
 {
   SafeguardHarmWatch *harm;
-  GString *named; /* the first of them */
+  GString *named; /* the first few */
   guint n;
 } Later;
 
 static void
-add_later (Later *self, SafeguardEvent *event)
+add_future_event (Later *self, SafeguardEvent *event)
 {
   const char *type = safeguard_event_get_event_type (event);
   const SafeguardStepEntry *entry = safeguard_step_find (type);
@@ -659,24 +658,24 @@ add_later (Later *self, SafeguardEvent *event)
 
   if (entry != NULL)
     safeguard_harm_watch_take (self->harm, entry, at, 0, NULL);
-  if (self->n < MOST_NAMED)
+  if (self->n < MAX_NAMED)
     g_string_append_printf (self->named, "%s%s, %s", self->n > 0 ? "; " : "",
                             entry != NULL ? entry->name : type, when);
   self->n++;
 }
 
 static void
-tell_later (SafeguardWay *way, const Later *self)
+report_future_events (SafeguardWay *way, const Later *self)
 {
   if (self->n == 0)
     return;
-  if (self->n > MOST_NAMED)
-    g_string_append_printf (self->named, "; and %u more", self->n - MOST_NAMED);
+  if (self->n > MAX_NAMED)
+    g_string_append_printf (self->named, "; and %u more", self->n - MAX_NAMED);
   g_ptr_array_add (way->told, safeguard_finding_new ("events-dated-later", NULL, NULL, "events",
                                                      self->named->str, (char *)NULL));
 }
 
-/* Nobody plans danger or harm: whatever day it has, it is asked about. */
+/* Danger and harm are never planned, so ask about them whatever their date. */
 static void
 find_harm (SafeguardWay *way, const SafeguardHarmWatch *harm, const Later *later)
 {
@@ -695,13 +694,13 @@ find_harm (SafeguardWay *way, const SafeguardHarmWatch *harm, const Later *later
   safeguard_harm_watch_list_signs (later->harm, way->signs);
 }
 
-/* --- one event after the other */
+/* --- applying the events in order */
 
 typedef struct
 {
   SafeguardEvent *event; /* borrowed */
   const SafeguardStepEntry *entry;
-  guint place; /* among the events of the way */
+  guint place; /* its index in the way's events */
 } Waiting;
 
 static gboolean
@@ -715,7 +714,7 @@ has_statutory_work (const SafeguardWay *way)
 }
 
 static gboolean
-happen (SafeguardWay *way, const Waiting *waiting, SafeguardHarmWatch *harm)
+apply_event (SafeguardWay *way, const Waiting *waiting, SafeguardHarmWatch *harm)
 {
   const char *label = safeguard_event_peek_particular (waiting->event, "strand");
   const char *under = safeguard_event_peek_particular (waiting->event, "under");
@@ -754,7 +753,7 @@ happen (SafeguardWay *way, const Waiting *waiting, SafeguardHarmWatch *harm)
   return taken;
 }
 
-/* What a day's events belong to may be recorded after them. */
+/* An event's strand may be started by a later entry on the same day. */
 static void
 try_again (SafeguardWay *way, GArray *waiting, SafeguardHarmWatch *harm)
 {
@@ -763,7 +762,7 @@ try_again (SafeguardWay *way, GArray *waiting, SafeguardHarmWatch *harm)
       const Waiting *one = &g_array_index (waiting, Waiting, i);
       g_autofree char *when = NULL;
 
-      if (happen (way, one, harm))
+      if (apply_event (way, one, harm))
         continue;
       when = safeguard_moment_to_text (safeguard_event_peek_moment (one->event));
       g_ptr_array_add (way->told,
@@ -784,7 +783,7 @@ has_anything_open (const SafeguardWay *way)
   return FALSE;
 }
 
-/* Where from, and where to, nobody said. */
+/* The event does not say whether the child moved in or out. */
 static const SafeguardStepEntry *
 guess_move (SafeguardWay *way, const SafeguardMoment *at)
 {
@@ -854,7 +853,7 @@ add_event (SafeguardWay *way, SafeguardEvent *event, SafeguardHarmWatch *harm, G
   way->last = at->day;
   g_array_append_val (way->events, here);
   g_ptr_array_add (way->kept, g_object_ref (event));
-  if (!happen (way, &one, harm))
+  if (!apply_event (way, &one, harm))
     g_array_append_val (waiting, one);
 }
 
@@ -896,10 +895,10 @@ safeguard_way_new (SafeguardRecord *record, gint64 at)
       if (had_happened (safeguard_event_peek_moment (event), at))
         add_event (self, event, harm, waiting);
       else
-        add_later (&later, event);
+        add_future_event (&later, event);
     }
   try_again (self, waiting, harm);
-  tell_later (self, &later);
+  report_future_events (self, &later);
   find_harm (self, harm, &later);
 
   return self;

@@ -10,8 +10,8 @@
 #include "safeguard-question-private.h"
 #include "safeguard-whom-to-ring-private.h"
 
-/* What is done at once where a child died or was hurt, before anybody knows whether it is notified:
- * the section `reviews.at-once` of the packs. */
+/* Immediate actions after a child dies or is harmed, before the decision on notifying. They come
+ * from `reviews.at-once` in the packs. */
 
 void
 safeguard_incident_act_free (SafeguardIncidentAct *self)
@@ -29,7 +29,7 @@ safeguard_incident_act_free (SafeguardIncidentAct *self)
   g_free (self);
 }
 
-/* NULL, with the complaint in @log, if it cannot be read. */
+/* Returns NULL, with an error in @log, if the condition cannot be read. */
 static SafeguardDecisionTable *
 compile_condition (SafeguardVocabulary *vocabulary,
                    const SafeguardNode *node,
@@ -204,7 +204,7 @@ safeguard_adult_rule_excludes (const SafeguardAdultRule *self,
              && !has_any (facts, self->risks));
 }
 
-/* What would make it needless has to be known; what is unknown leaves it standing. */
+/* The action applies unless its exception is known to be true. */
 gboolean
 safeguard_incident_act_holds (const SafeguardIncidentAct *self, const SafeguardFacts *facts)
 {

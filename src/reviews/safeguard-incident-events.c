@@ -6,8 +6,8 @@
 #include "safeguard-nearest-private.h"
 #include "safeguard-timescale-rule-private.h"
 
-/* Who knew when, the notification and that the rapid review was held belong to any incident,
- * whether or not this policy counts from them. */
+/* Any incident can record awareness, the notification and the rapid review, even if no timescale in
+ * this policy counts from them. */
 static const char *const common_events[]
     = {"authority-aware", "partners-aware", "notification-sent", "review-undertaken", NULL};
 

@@ -11,8 +11,8 @@
 
 #include <string.h>
 
-/* The first screen of an answer on an incident: the children who are still there, then who is told
- * and by when. The words stand in the packs. */
+/* An incident's summary: first the children who may still be at risk, then who to notify and by
+ * when. The wording is in the packs. */
 
 #define OTHER_CHILDREN "other-children"
 
@@ -49,7 +49,8 @@ has_happened (SafeguardIncidentRuling *self, const char *type)
   return FALSE;
 }
 
-/* A criterion that is met, an act that is done at once, or an event that has happened. */
+/* Whether the id names a criterion that is met, an immediate action that applies, or an event that
+ * has happened. */
 static gboolean
 holds (gpointer ruling, const char *rule)
 {
@@ -90,7 +91,7 @@ is_urgent (SafeguardIncidentRuling *self, guint index)
 }
 
 static gboolean
-is_anything_done_at_once (SafeguardIncidentRuling *self)
+has_immediate_action (SafeguardIncidentRuling *self)
 {
   for (guint i = 0; i < self->reviews->acts->len; i++)
     if (is_urgent (self, i)
@@ -111,7 +112,7 @@ is_anything_left_to_do (SafeguardIncidentRuling *self)
   return FALSE;
 }
 
-/* An edition without words for it: the acts as they stand. */
+/* Lists the actions as they are, for an edition that has no summary wording. */
 static void
 add_all_acts (SafeguardIncidentRuling *self, SafeguardSummaryParts *out)
 {
@@ -134,7 +135,7 @@ truth_of (const SafeguardIncidentRuling *self, const char *id)
                                    : SAFEGUARD_TRUTH_UNKNOWN;
 }
 
-/* The days may be passing while nobody knows. */
+/* The timescale may be running while the facts are still unknown. */
 static void
 ask_what_happened (const SafeguardIncidentRuling *self, SafeguardSummaryParts *out)
 {
@@ -232,7 +233,7 @@ summarise_facts (SafeguardRuling *ruling, SafeguardSummaryParts *out)
     }
   if (is_anything_left_to_do (self))
     out->action = SAFEGUARD_ACTION_REFER_NOW;
-  if (danger != SAFEGUARD_TRUTH_ABSENT && is_anything_done_at_once (self))
+  if (danger != SAFEGUARD_TRUTH_ABSENT && has_immediate_action (self))
     safeguard_summary_add_safety_notice (out, safeguard_phrase ("summary-danger"));
 
   const SafeguardScreen *screen = safeguard_screens_show (self->reviews->screens, &subject, out);

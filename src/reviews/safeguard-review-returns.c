@@ -260,7 +260,7 @@ take_notice (SafeguardSummaryParts *out, char *notice)
 }
 
 static void
-tell_uncounted (const SafeguardReturns *returns, SafeguardSummaryParts *out)
+warn_uncounted (const SafeguardReturns *returns, SafeguardSummaryParts *out)
 {
   g_autoptr (GArray) unasked = g_array_new (FALSE, FALSE, sizeof (Missing));
 
@@ -297,7 +297,7 @@ tell_uncounted (const SafeguardReturns *returns, SafeguardSummaryParts *out)
 
 /* Warns about the returns in @missing that are due on or after @first, and removes them. */
 static void
-tell_too_late (GArray *missing,
+warn_too_late (GArray *missing,
                SafeguardDayNumber first,
                const char *step,
                SafeguardClock *clock,
@@ -333,7 +333,7 @@ safeguard_review_tell_returns (SafeguardProceedingRuling *self, SafeguardSummary
   g_autoptr (GArray) dated = g_array_new (FALSE, FALSE, sizeof (Missing));
   gboolean has_own = FALSE;
 
-  tell_uncounted (self->returns, out);
+  warn_uncounted (self->returns, out);
   for (guint i = 0; i < missing->len; i++)
     {
       const Missing *one = &g_array_index (missing, Missing, i);
@@ -346,9 +346,9 @@ safeguard_review_tell_returns (SafeguardProceedingRuling *self, SafeguardSummary
     }
   g_array_sort (dated, compare_missing);
   if (is_ahead (review, today))
-    tell_too_late (dated, review->dates.due.day, "the rapid review", review, out);
+    warn_too_late (dated, review->dates.due.day, "the rapid review", review, out);
   if (is_ahead (meeting, today))
-    tell_too_late (dated, meeting->dates.due.day + 1, "the panel meeting", meeting, out);
+    warn_too_late (dated, meeting->dates.due.day + 1, "the panel meeting", meeting, out);
   if (has_own)
     safeguard_summary_add_to_rule (out, "A date that you gave an agency is a due date.");
 }

@@ -9,11 +9,11 @@
 
 #include <string.h>
 
-/* The first screen of an answer on a review: what its stage asks for, by whom and by when. */
+/* A review's summary: what its stage requires, who must do it and by when. */
 
 #define RAPID_REVIEW "rapid-review"
 
-/* It has been held, and the matter is not with the Panel yet. */
+/* Whether the rapid review has been held, but not sent to the national panel. */
 static gboolean
 is_left_to_send (SafeguardProceedingRuling *self)
 {
@@ -24,9 +24,10 @@ is_left_to_send (SafeguardProceedingRuling *self)
                 == safeguard_procedure_find_stage (self->procedure, RAPID_REVIEW, NULL);
 }
 
-/* Nobody is told to hold what has been held. What is due sooner keeps the headline. */
+/* Replaces the advice to hold a review that has been held. An earlier due date keeps the
+ * headline. */
 static void
-tell_of_sending (SafeguardProceedingRuling *self, SafeguardSummaryParts *out)
+advise_sending (SafeguardProceedingRuling *self, SafeguardSummaryParts *out)
 {
   SafeguardClock *clock = safeguard_proceeding_ruling_find_soonest (self);
   const char *act = safeguard_phrase ("summary-send-review");
@@ -65,7 +66,7 @@ identify_stage_step (SafeguardProceedingRuling *self, SafeguardSummaryParts *out
 
 /* Replaces the stage's advice, which is to share and publish the report. Other duties stay. */
 static void
-tell_of_hold (SafeguardProceedingRuling *self, SafeguardSummaryParts *out)
+advise_hold (SafeguardProceedingRuling *self, SafeguardSummaryParts *out)
 {
   g_autoptr (GPtrArray) changes
       = safeguard_review_steps_list_changes (SAFEGUARD_RULING (self)->layers);
@@ -120,11 +121,11 @@ summarise_stage (SafeguardRuling *ruling, SafeguardSummaryParts *out)
              > safeguard_procedure_find_stage (self->procedure, RAPID_REVIEW, NULL)
       && safeguard_review_ruling_is_under_way (SAFEGUARD_REVIEW_RULING (self)))
     {
-      tell_of_hold (self, out);
+      advise_hold (self, out);
       return;
     }
   if (is_left_to_send (self))
-    tell_of_sending (self, out);
+    advise_sending (self, out);
 
   g_autoptr (SafeguardClock) earlier = safeguard_review_tell_counted_back (self, out);
   SafeguardClock *asked

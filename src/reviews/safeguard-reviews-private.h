@@ -11,8 +11,8 @@
 #include "safeguard-started-clocks-private.h"
 #include "safeguard-timescales-private.h"
 
-/* One reason for a notification. Several can hold at once, and each brings its own recipients, so
- * each is a table of its own: no reason hides another. */
+/* One reason to notify. Several can apply at once, each with its own recipients. Each has a
+ * separate table, so that none hides another. */
 typedef struct
 {
   char *id;
@@ -25,8 +25,8 @@ typedef struct
   GListModel *citations;
 } SafeguardCriterion;
 
-/* A fact of the criteria, and another that shows it: signs of neglect, and that neglect is
- * suspected. */
+/* A fact in the criteria, and another that implies it. For example, signs of neglect imply that
+ * neglect is suspected. */
 typedef struct
 {
   guint fact;
@@ -43,27 +43,27 @@ typedef struct
   GListModel *citations;
 } SafeguardAdultRule;
 
-/* What is done at once after such an incident, whether or not it is notified. */
+/* An immediate action, which applies whether or not the incident is notified. */
 typedef struct
 {
   char *id;
   char *done_event;                 /* the type of the event that says it has been done */
   SafeguardDecisionTable *when;     /* one row */
-  SafeguardDecisionTable *unless;   /* one row, which has to be known; or NULL */
+  SafeguardDecisionTable *unless;   /* one row, which must be known to apply; or NULL */
   const char **even_if;             /* facts that override @unless; or NULL */
   const SafeguardAdultRule *adults; /* or NULL */
   const char **asks;                /* facts to ask about if a "yes" would call for it; or NULL */
   gboolean is_routine;              /* it does not make the answer urgent */
   char *act;
   char *by;          /* in words */
-  char *notifies;    /* who notifies in the place of this authority, or NULL */
+  char *notifies;    /* who notifies instead of this authority, or NULL */
   gboolean anywhere; /* it applies outside England too */
   GListModel *citations;
 } SafeguardIncidentAct;
 
-/* What stands under `reviews`; ends in NULL. */
+/* The keys under `reviews`, ending in NULL. */
 extern const char *const *const safeguard_reviews_sections;
-/* What gaps call the criteria; ends in NULL. */
+/* The paths by which gaps refer to the criteria, ending in NULL. */
 extern const char *const safeguard_reviews_places[];
 
 struct _SafeguardReviews
@@ -80,13 +80,13 @@ struct _SafeguardReviews
   SafeguardAdultRule *adults;      /* or NULL */
   GPtrArray *screens;              /* of SafeguardScreen */
   GArray *shown;                   /* of SafeguardShownFact */
-  GHashTable *names;               /* id -> what people call it */
-  GListModel *otherwise_citations; /* NULL: the documents do not say that there is nothing to do */
+  GHashTable *names;               /* from an id to its display name */
+  GListModel *otherwise_citations; /* NULL unless a document says that nothing is needed */
   GListModel *after_citations;     /* of the rule that a rapid review follows a notification */
-  char *together;                  /* how the partners confer before it, or NULL */
+  char *together;                  /* how the partners consult beforehand, or NULL */
   GListModel *together_citations;
-  SafeguardProcedure *procedure; /* the life of a review; NULL: no layer has it */
-  SafeguardReviews *whole;       /* whose rules these are, on another day; or NULL */
+  SafeguardProcedure *procedure; /* the review process, or NULL if no layer has one */
+  SafeguardReviews *whole;       /* the owner of the shared rules, for another date; or NULL */
 };
 
 struct _SafeguardIncident
@@ -109,10 +109,10 @@ struct _SafeguardIncidentRuling
   SafeguardReviews *reviews;
   SafeguardFacts *facts;
   GPtrArray *children;       /* of SafeguardIncidentRuling, one for each child; or NULL */
-  SafeguardRowState *states; /* one a criterion */
+  SafeguardRowState *states; /* one per criterion */
   SafeguardStartedClocks clocks;
-  SafeguardStartedClocks conditional; /* of criteria that may still turn out to be met */
-  SafeguardRecord *chronology;        /* what they were started from */
+  SafeguardStartedClocks conditional; /* for criteria that may yet be met */
+  SafeguardRecord *chronology;        /* the events that started the clocks */
 };
 
 struct _SafeguardIncidentRulingClass
@@ -136,7 +136,7 @@ struct _SafeguardReviewRuling
 {
   SafeguardProceedingRuling parent_instance;
 
-  SafeguardRuling *view; /* of the partners, whether it is notified; NULL: none was given */
+  SafeguardRuling *view; /* the partners' decision on notifying, or NULL */
 
   /* NULL if the record has none of its events. */
   SafeguardLocalReview *local;
@@ -149,17 +149,17 @@ struct _SafeguardReviewRulingClass
   SafeguardProceedingRulingClass parent_class;
 };
 
-/* NULL with SAFEGUARD_ERROR_SECTION_ABSENT, or with a complaint in @log. */
+/* Returns NULL with SAFEGUARD_ERROR_SECTION_ABSENT, or with an error in @log. */
 SafeguardReviews *safeguard_reviews_compile (SafeguardLayers *layers,
                                              SafeguardVocabulary *vocabulary,
                                              SafeguardTimescales *timescales,
                                              SafeguardActors *actors,
                                              SafeguardIssueLog *log);
-/* The same on the day of @layers; (transfer full). */
+/* The same rules for the date of @layers. (transfer full) */
 SafeguardReviews *safeguard_reviews_on (SafeguardReviews *self, SafeguardLayers *layers);
-/* What the criteria's analysis finds wrong: those that can never hold. */
+/* Reports criteria that can never be met. */
 void safeguard_reviews_check (SafeguardReviews *self, SafeguardIssueLog *log);
-/* The incidents from which something else follows, and what differs in the life of a review. */
+/* Compares two policies' outcomes for incidents, and their review processes. */
 void safeguard_reviews_diff (const SafeguardReviews *first,
                              const SafeguardReviews *second,
                              SafeguardDifferences *out);
@@ -196,26 +196,25 @@ GPtrArray *safeguard_incident_acts_compile (SafeguardLayers *layers,
                                             SafeguardIssueLog *log);
 gboolean safeguard_incident_act_holds (const SafeguardIncidentAct *self,
                                        const SafeguardFacts *facts);
-/* The act that leaves the notification to somebody else; NULL if it is this authority's own, or
- * nobody's. */
+/* The action that makes someone else responsible for notifying, or NULL. */
 const SafeguardIncidentAct *safeguard_incident_ruling_find_notifier (SafeguardIncidentRuling *self);
 void safeguard_incident_ruling_add_acts (SafeguardIncidentRuling *self,
                                          gboolean routine,
                                          GPtrArray *out);
-/* Whether another child is in danger comes before what the notification hangs on. */
+/* The question about another child's danger comes before those about notifying. */
 void safeguard_incident_ruling_ask_of_danger (SafeguardIncidentRuling *self, GPtrArray *out);
 /* Whether a child is in danger right now. */
 SafeguardTruth safeguard_incident_ruling_get_danger (SafeguardIncidentRuling *self);
-/* Its first screen, in the words of the packs. */
+/* Fills in the summary with the packs' wording. */
 void safeguard_incident_ruling_summarise (SafeguardRuling *ruling, SafeguardSummaryParts *out);
 void safeguard_incident_ruling_write_acts (SafeguardIncidentRuling *self, SafeguardJson *builder);
-/* Whether it is known that there is no abuse or neglect: what is unanswered, or contradicted by a
- * sign, is not ruled out. */
+/* Whether abuse and neglect are known to be absent. They are not ruled out if the question is
+ * unanswered, or a sign contradicts the answer. */
 gboolean safeguard_incident_ruling_is_harm_ruled_out (SafeguardIncidentRuling *self);
 void safeguard_review_ruling_summarise (SafeguardRuling *ruling, SafeguardSummaryParts *out);
-/* What may happen in any review without a pack saying so. */
+/* The acts that every review accepts, even if no pack lists them. */
 const SafeguardCommonAct *safeguard_review_common_acts (guint *n_acts);
-/* Adds to @facts those that other facts show. */
+/* Adds any implied facts to @facts. */
 void safeguard_reviews_add_shown (const SafeguardReviews *self, SafeguardFacts *facts);
 /* Adds the missing returns, the steps that come before the due date of @binding, and whose rule
  * each is. @binding may be NULL. */

@@ -26,7 +26,7 @@ struct _SafeguardConcern
 
   SafeguardThresholds *thresholds;
   GPtrArray *judgements;
-  GPtrArray *not_understood; /* what the record also said, as people are told of it */
+  GPtrArray *not_understood; /* unrecognised input, as it is shown to users */
   const char *reporter;      /* a static role that the policy has no value for, or NULL */
   const SafeguardConcernHistory *history; /* borrowed, or NULL */
 };
@@ -36,16 +36,15 @@ struct _SafeguardConcernClass
   SafeguardCaseClass parent_class;
 };
 
-/* A concern that records the facts of another vocabulary, for rulings that take over what their own
- * knows. */
+/* A concern with another vocabulary. A result copies only the facts that its own vocabulary has. */
 SafeguardConcern *safeguard_concern_new_over (SafeguardThresholds *thresholds,
                                               SafeguardVocabulary *vocabulary);
-/* Records that something was said which no rule knows. Nothing low is told before somebody says
- * what it means. */
+/* Records input that no rule recognises. No low response is given until someone explains it. */
 void safeguard_concern_add_not_understood (SafeguardConcern *self, const char *told);
-/* Whether @name is one of a sign of harm; a "no" to any sign is none then. NULL is no name. */
+/* Whether @name, which may be NULL, is a sign of harm. If so, it overrides a "no" to any sign of
+ * harm. */
 gboolean safeguard_concern_hear_sign (SafeguardConcern *self, const char *name);
-/* Of a level, or of a duty with the signs that were weighed; @signs may be NULL. */
+/* A judgement of a level, or of a duty after considering @signs, which may be NULL. */
 SafeguardJudgement *safeguard_judgement_new (int level,
                                              const char *duty,
                                              const char *const *signs,

@@ -8,23 +8,21 @@
 #include "safeguard-signs-private.h"
 #include "safeguard-table-private.h"
 
-/* What is owed to a child in any area, whatever its own levels are: sections `duties` and `harm` of
- * the layers, which England's layer brings. Immutable. */
+/* The duties towards a child in every area, whatever its levels. They come from the sections
+ * `duties` and `harm`, starting with England's layer. Immutable. */
 typedef struct _SafeguardDuties SafeguardDuties;
 
-/* The duties that the code knows by name: those that no condition alone brings, and the ends of the
- * scale. */
+/* The duties that the code refers to: the highest, the lowest, and those that no condition alone
+ * brings. */
 #define SAFEGUARD_DUTY_PROTECTION "immediate-protection"
 #define SAFEGUARD_DUTY_ENQUIRIES "section-47"
-#define SAFEGUARD_DUTY_SUSPECTED_HARM "suspected-harm" /* a sign that is reason by itself */
-#define SAFEGUARD_DUTY_POSSIBLE_HARM "possible-harm"   /* a sign that nobody has weighed */
+#define SAFEGUARD_DUTY_SUSPECTED_HARM "suspected-harm" /* a sign that is enough alone */
+#define SAFEGUARD_DUTY_POSSIBLE_HARM "possible-harm"   /* a sign that nobody has considered */
 #define SAFEGUARD_DUTY_CHILD_IN_NEED "section-17"
 #define SAFEGUARD_DUTY_EARLY_HELP "early-help"
 #define SAFEGUARD_DUTY_UNIVERSAL "universal"
 
-/* Never NULL; without a section `duties` it holds none. Duties that cannot be read are told in
- * @log.
- */
+/* Never returns NULL. It is empty if there is no `duties` section. Errors go in @log. */
 SafeguardDuties *safeguard_duties_compile (SafeguardLayers *layers,
                                            SafeguardVocabulary *vocabulary,
                                            SafeguardTimescales *timescales,
@@ -32,12 +30,11 @@ SafeguardDuties *safeguard_duties_compile (SafeguardLayers *layers,
 void safeguard_duties_free (SafeguardDuties *self);
 G_DEFINE_AUTOPTR_CLEANUP_FUNC (SafeguardDuties, safeguard_duties_free)
 
-/* The policy's @facts as the law means them, without what is over: what is called @in_law below.
- * (transfer full); NULL where no layer has facts. */
+/* Converts @facts to the national vocabulary, leaving out those that have ended. The result is
+ * called @in_law below. Returns NULL if no layer has facts. (transfer full) */
 SafeguardFacts *safeguard_duties_project (const SafeguardDuties *self, const SafeguardFacts *facts);
-/* The most serious duty that the known facts bring for certain; borrowed, or NULL. @staying, unless
- * NULL, gets those of all that they bring which stay owed beside a more serious one; borrowed too.
- */
+/* The most serious duty that the known facts definitely bring, or NULL. @staying, unless NULL, gets
+ * the duties that still apply alongside a more serious one. All are borrowed. */
 SafeguardDuty *safeguard_duties_match (const SafeguardDuties *self,
                                        const SafeguardFacts *in_law,
                                        GSList **staying);
@@ -45,23 +42,22 @@ SafeguardDuty *safeguard_duties_match (const SafeguardDuties *self,
 GListModel *safeguard_duties_peek_none (const SafeguardDuties *self);
 /* Borrowed, or NULL. */
 SafeguardDuty *safeguard_duties_find (const SafeguardDuties *self, const char *id);
-/* Where the duty stands, from 0, the most serious first; behind them all for NULL. */
+/* The duty's rank, where 0 is the most serious. NULL ranks last. */
 guint safeguard_duties_find_place (const SafeguardDuties *self, SafeguardDuty *duty);
-/* By its id, or as people call it; borrowed, or NULL with SAFEGUARD_ERROR_WRONG_VALUE. */
+/* Finds a duty by its id or everyday name. Borrowed, or NULL with SAFEGUARD_ERROR_WRONG_VALUE. */
 SafeguardDuty *
 safeguard_duties_understand (const SafeguardDuties *self, const char *said, GError **error);
-/* The one that comes first, being the more serious; either may be NULL. */
+/* The more serious duty. Either may be NULL. */
 SafeguardDuty *
 safeguard_duties_pick (const SafeguardDuties *self, SafeguardDuty *one, SafeguardDuty *other);
 /* The response that @duty calls for, by its rank and its urgency. */
 SafeguardAction safeguard_duties_get_action (const SafeguardDuties *self, SafeguardDuty *duty);
-/* Whether the law itself lays it on the authority or the police: protection, section 47,
- * section 17.
- */
+/* Whether the law places the duty on the council or the police: protection, section 47 or section
+ * 17. */
 gboolean safeguard_duties_is_statutory (const char *id);
 /* Which facts ask about harm, and which are signs of it. Borrowed. */
 const SafeguardSigns *safeguard_duties_peek_signs (const SafeguardDuties *self);
-/* Of a packed case over the vocabulary that the duties were compiled with; @decided as for
+/* The packed case must use the vocabulary that the duties were compiled with. For @decided, see
  * safeguard_signs_judge(). */
 SafeguardHarm safeguard_duties_get_harm (const SafeguardDuties *self,
                                          const guint64 *words,
@@ -70,10 +66,10 @@ SafeguardHarm safeguard_duties_get_harm (const SafeguardDuties *self,
 gboolean safeguard_duties_is_grave (const SafeguardDuties *self, guint fact);
 /* Whether the fact is a sign of harm, or is enough by itself for protection or enquiries. */
 gboolean safeguard_duties_is_about_harm (const SafeguardDuties *self, guint fact);
-/* Whether the fact is told by whoever knows of it, and asked about only after what leads to it. */
+/* Whether people volunteer this fact, so that it is asked only as a follow-up. */
 gboolean safeguard_duties_is_told (const SafeguardDuties *self, const char *id);
-/* (transfer full): the ids of the known facts that bring the duty, ending in NULL; none if it rests
- * on something else, such as an area's level. */
+/* The ids of the known facts that bring the duty, ending in NULL. It is empty if the duty has
+ * another cause, such as an area's level. (transfer full) */
 char **safeguard_duties_list_reasons (const SafeguardDuties *self,
                                       const SafeguardFacts *in_law,
                                       const SafeguardDuty *duty);
@@ -82,14 +78,14 @@ void safeguard_duties_add_questions (const SafeguardDuties *self,
                                      const SafeguardFacts *in_law,
                                      GPtrArray *out);
 
-/* How a duty is told. */
+/* Who a duty's wording is for. */
 typedef enum
 {
-  SAFEGUARD_TOLD_TO_ALL,        /* to whoever knows of the child */
-  SAFEGUARD_TOLD_ONCE_REFERRED, /* to children's social care, which has the contact */
+  SAFEGUARD_TOLD_TO_ALL,        /* anyone who knows about the child */
+  SAFEGUARD_TOLD_ONCE_REFERRED, /* children's social care, after a contact */
 } SafeguardTold;
 
-/* Adds what signs ask for beside whatever duty comes first; see safeguard_sign_advice_give(). */
+/* Adds the signs' own advice to that of the main duty. See safeguard_sign_advice_give(). */
 void safeguard_duties_advise (const SafeguardDuties *self,
                               const SafeguardFacts *in_law,
                               SafeguardFindClock find,
@@ -98,15 +94,15 @@ void safeguard_duties_advise (const SafeguardDuties *self,
                               gboolean acts,
                               SafeguardSummaryParts *out);
 
-/* The ids of the time limits of what is asked for there; borrowed. (transfer container) */
+/* The ids of the timescales in that advice. (transfer container) */
 GPtrArray *safeguard_duties_list_clocks_beside (const SafeguardDuties *self,
                                                 const SafeguardFacts *in_law);
 
-/* What a duty says; NULL stays unsaid. */
+/* A duty's wording. Any member may be NULL. */
 typedef struct
 {
   const char *headline; /* "Tell children's social care today" */
-  const char *brief;    /* the same for a line of a list */
+  const char *brief;    /* a short form, for lists */
   const char *act;
   const char *who;
   const char *by;
@@ -123,8 +119,8 @@ SafeguardDuty *safeguard_duty_new (const char *id,
                                    SafeguardUrgency urgency,
                                    const SafeguardDutyTexts *texts,
                                    GPtrArray *steps);
-/* The same duty in other words, where @texts has them; @urgency unknown and @steps NULL stay as
- * they are. (transfer full) */
+/* Copies the duty with the wording in @texts. NULL texts, an unknown @urgency and NULL @steps keep
+ * the originals. (transfer full) */
 SafeguardDuty *safeguard_duty_new_reworded (SafeguardDuty *self,
                                             SafeguardUrgency urgency,
                                             const SafeguardDutyTexts *texts,
@@ -133,18 +129,18 @@ void safeguard_duty_take_citations (SafeguardDuty *self, GListModel *citations);
 void safeguard_duty_take_clocks (SafeguardDuty *self, char **clocks);
 /* Borrowed; ends in NULL, or is NULL. */
 const char *const *safeguard_duty_peek_clocks (SafeguardDuty *self);
-/* Whether it stays owed beside a more serious one. */
+/* Whether it still applies alongside a more serious duty. */
 gboolean safeguard_duty_stays (SafeguardDuty *self);
 void safeguard_duty_set_stays (SafeguardDuty *self, gboolean stays);
-/* How it is told in one way; takes @told, which may be NULL: as ever. */
+/* Sets the wording for one audience. Takes @told, which is NULL for the usual wording. */
 void safeguard_duty_take_told (SafeguardDuty *self, SafeguardTold how, SafeguardDuty *told);
-/* As told in one way; borrowed, or NULL. */
+/* The wording for one audience. Borrowed, or NULL. */
 SafeguardDuty *safeguard_duty_peek_told (SafeguardDuty *self, SafeguardTold how);
-/* How it is told where @when, of one row, is met; takes both. Of those that are the most urgent
- * counts, and then the first. */
+/* Adds a wording to use if the one-row table @when is met, and takes both. The most urgent match is
+ * used, and the first wins a tie. */
 void
 safeguard_duty_take_case (SafeguardDuty *self, SafeguardDecisionTable *when, SafeguardDuty *told);
-/* The duty in the words that fit what is @known, as the law means it. Borrowed. */
+/* The duty with the wording that fits @known, which uses the national vocabulary. Borrowed. */
 SafeguardDuty *
 safeguard_duty_tell (SafeguardDuty *self, const SafeguardFacts *known, SafeguardTold how);
 /* Only one wording is used, but several may fit. Replaces *@told, which the caller owns, with a
@@ -155,5 +151,5 @@ void safeguard_duty_keep_urgent_steps (SafeguardDuty **told,
                                        SafeguardTold how);
 const SafeguardDutyTexts *safeguard_duty_peek_texts (SafeguardDuty *self);
 SafeguardUrgency safeguard_duty_peek_urgency (SafeguardDuty *self);
-/* Of SafeguardDutyStep; NULL: it has none but what it says itself. */
+/* The SafeguardDutyStep list, or NULL if the duty is its own only step. */
 const GPtrArray *safeguard_duty_peek_steps (SafeguardDuty *self);

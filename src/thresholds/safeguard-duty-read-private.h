@@ -6,13 +6,12 @@
 /* Reads the section `thresholds.duties` of the packs. */
 typedef struct _SafeguardDutyReader SafeguardDutyReader;
 
-/* All arguments are borrowed for as long as it reads. @vocabulary are the facts as the law means
- * them. */
+/* All arguments must outlive the reader. @vocabulary has the national facts. */
 SafeguardDutyReader *safeguard_duty_reader_new (SafeguardLayers *layers,
                                                 SafeguardVocabulary *vocabulary,
                                                 SafeguardTimescales *timescales,
                                                 SafeguardIssueLog *log);
 void safeguard_duty_reader_free (SafeguardDutyReader *self);
 G_DEFINE_AUTOPTR_CLEANUP_FUNC (SafeguardDutyReader, safeguard_duty_reader_free)
-/* Never NULL; what cannot be read is told in the log. */
+/* Never returns NULL. Errors go in the log. */
 SafeguardDuty *safeguard_duty_read (SafeguardDutyReader *self, const SafeguardRule *rule);

@@ -9,7 +9,7 @@ struct _SafeguardDutyReader
   SafeguardVocabulary *vocabulary;
   SafeguardTimescales *timescales;
   SafeguardIssueLog *log;
-  GArray *steps;       /* of SafeguardRule: what several duties have in common */
+  GArray *steps;       /* of SafeguardRule: steps that duties share */
   GHashTable *sayings; /* id -> what the family is told */
 };
 
@@ -38,10 +38,9 @@ safeguard_duty_reader_free (SafeguardDutyReader *self)
   g_free (self);
 }
 
-/* What a layer does not say, the layers below it do: an area changes the words of a duty, and need
- * not repeat the rest. */
+/* Falls back to lower layers, so an area can reword part of a duty without repeating the rest. */
 static const SafeguardNode *
-find_said (const SafeguardRule *rule, const char *key, SafeguardPack **pack)
+find_in_layers (const SafeguardRule *rule, const char *key, SafeguardPack **pack)
 {
   for (; rule != NULL; rule = rule->below)
     {
@@ -60,7 +59,7 @@ find_said (const SafeguardRule *rule, const char *key, SafeguardPack **pack)
 static const char *
 text_of (const SafeguardDutyReader *self, const SafeguardRule *rule, const char *key)
 {
-  return safeguard_node_as_text (find_said (rule, key, NULL), self->log);
+  return safeguard_node_as_text (find_in_layers (rule, key, NULL), self->log);
 }
 
 /* A sentence, or the id of one that several duties have in common. */
@@ -85,8 +84,9 @@ read_texts (const SafeguardDutyReader *self, const SafeguardRule *rule)
       text_of (self, rule, "agreement"),
       family_of (self, rule),
       text_of (self, rule, "why"),
-      safeguard_tell_family_read (find_said (rule, "tell-family", NULL), self->log),
-      safeguard_emergency_service_read (find_said (rule, "emergency-service", NULL), self->log),
+      safeguard_tell_family_read (find_in_layers (rule, "tell-family", NULL), self->log),
+      safeguard_emergency_service_read (find_in_layers (rule, "emergency-service", NULL),
+                                        self->log),
   };
 }
 
@@ -94,14 +94,14 @@ static SafeguardUrgency
 read_urgency (const SafeguardDutyReader *self, const SafeguardRule *rule)
 {
   static const char *const names[] = {"next", "by", "today", "now", NULL};
-  const SafeguardNode *node = find_said (rule, "urgency", NULL);
+  const SafeguardNode *node = find_in_layers (rule, "urgency", NULL);
   int choice = node != NULL ? safeguard_node_as_choice (node, names, self->log) : -1;
 
   return (SafeguardUrgency)(choice + 1);
 }
 
-/* The clocks of every layer. They belong to the edition of the guidance that is in force; where
- * none is, none runs. */
+/* Lists the timescales that any layer names. They run only if an edition of the guidance is in
+ * force. */
 static char **
 read_clocks (const SafeguardDutyReader *self, const SafeguardRule *rule)
 {
@@ -126,7 +126,7 @@ read_clocks (const SafeguardDutyReader *self, const SafeguardRule *rule)
 static GPtrArray *
 read_steps (const SafeguardDutyReader *self, const SafeguardRule *rule)
 {
-  const SafeguardNode *list = find_said (rule, "steps", NULL);
+  const SafeguardNode *list = find_in_layers (rule, "steps", NULL);
 
   if (list == NULL || !safeguard_node_is_list (list, self->log))
     return NULL;
@@ -150,10 +150,10 @@ read_steps (const SafeguardDutyReader *self, const SafeguardRule *rule)
 
 /* The same duty in the words of @node. */
 static SafeguardDuty *
-read_told (const SafeguardDutyReader *self,
-           const SafeguardRule *rule,
-           const SafeguardNode *node,
-           SafeguardDuty *duty)
+read_wording (const SafeguardDutyReader *self,
+              const SafeguardRule *rule,
+              const SafeguardNode *node,
+              SafeguardDuty *duty)
 {
   const SafeguardRule told = {rule->id, node, rule->pack, rule->layer, NULL};
   const SafeguardDutyTexts texts = read_texts (self, &told);
@@ -164,7 +164,7 @@ read_told (const SafeguardDutyReader *self,
   return safeguard_duty_new_reworded (duty, read_urgency (self, &told), &texts, steps);
 }
 
-/* Children's social care, which has the contact already, is told no later than others are. */
+/* The wording for children's social care is at least as urgent as the wording for others. */
 static SafeguardDuty *
 read_case (const SafeguardDutyReader *self,
            const SafeguardRule *rule,
@@ -172,14 +172,14 @@ read_case (const SafeguardDutyReader *self,
            SafeguardDuty *duty)
 {
   static const SafeguardDutyTexts same = {NULL};
-  SafeguardDuty *told = read_told (self, rule, node, duty);
+  SafeguardDuty *told = read_wording (self, rule, node, duty);
   const SafeguardNode *own = safeguard_node_get (node, "once-referred");
   SafeguardDuty *referred = safeguard_duty_peek_told (duty, SAFEGUARD_TOLD_ONCE_REFERRED);
   SafeguardUrgency urgency = safeguard_duty_peek_urgency (told);
 
   if (own != NULL && safeguard_node_is_map (own, self->log))
     safeguard_duty_take_told (told, SAFEGUARD_TOLD_ONCE_REFERRED,
-                              read_told (self, rule, own, referred != NULL ? referred : told));
+                              read_wording (self, rule, own, referred != NULL ? referred : told));
   else if (referred != NULL && urgency > safeguard_duty_peek_urgency (referred))
     safeguard_duty_take_told (told, SAFEGUARD_TOLD_ONCE_REFERRED,
                               safeguard_duty_new_reworded (referred, urgency, &same, NULL));
@@ -190,7 +190,7 @@ read_case (const SafeguardDutyReader *self,
 static void
 read_cases (const SafeguardDutyReader *self, const SafeguardRule *rule, SafeguardDuty *duty)
 {
-  const SafeguardNode *list = find_said (rule, "in-case", NULL);
+  const SafeguardNode *list = find_in_layers (rule, "in-case", NULL);
 
   if (list == NULL || !safeguard_node_is_list (list, self->log))
     return;
@@ -208,9 +208,9 @@ SafeguardDuty *
 safeguard_duty_read (SafeguardDutyReader *self, const SafeguardRule *rule)
 {
   SafeguardPack *pack = NULL;
-  const SafeguardNode *name = find_said (rule, "name", NULL);
-  const SafeguardNode *cited = find_said (rule, "cite", &pack);
-  const SafeguardNode *referred = find_said (rule, "once-referred", NULL);
+  const SafeguardNode *name = find_in_layers (rule, "name", NULL);
+  const SafeguardNode *cited = find_in_layers (rule, "cite", &pack);
+  const SafeguardNode *referred = find_in_layers (rule, "once-referred", NULL);
   const SafeguardDutyTexts texts = read_texts (self, rule);
   g_autoptr (GPtrArray) steps = read_steps (self, rule);
   gboolean stays = FALSE;
@@ -218,7 +218,7 @@ safeguard_duty_read (SafeguardDutyReader *self, const SafeguardRule *rule)
   safeguard_node_check_keys (rule->node, safeguard_pack_duty_keys, self->log);
   if (name == NULL)
     name = safeguard_node_require (rule->node, "name", self->log);
-  safeguard_node_as_boolean (find_said (rule, "stays", NULL), self->log, &stays);
+  safeguard_node_as_boolean (find_in_layers (rule, "stays", NULL), self->log, &stays);
 
   SafeguardDuty *duty = safeguard_duty_new (rule->id, safeguard_node_as_text (name, self->log),
                                             read_urgency (self, rule), &texts, steps);
@@ -230,7 +230,7 @@ safeguard_duty_read (SafeguardDutyReader *self, const SafeguardRule *rule)
   safeguard_duty_set_stays (duty, stays);
   if (referred != NULL && safeguard_node_is_map (referred, self->log))
     safeguard_duty_take_told (duty, SAFEGUARD_TOLD_ONCE_REFERRED,
-                              read_told (self, rule, referred, duty));
+                              read_wording (self, rule, referred, duty));
   read_cases (self, rule, duty);
 
   return duty;

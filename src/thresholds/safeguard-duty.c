@@ -24,11 +24,11 @@ struct _SafeguardDuty
   char **clocks;
   GListModel *citations;
   gboolean stays;
-  SafeguardDuty *told[SAFEGUARD_TOLD_ONCE_REFERRED + 1]; /* NULL: as ever */
+  SafeguardDuty *told[SAFEGUARD_TOLD_ONCE_REFERRED + 1]; /* NULL for the usual wording */
   GPtrArray *cases;                                      /* of Case, or NULL */
 };
 
-/* How it is told where something is known. */
+/* A wording that depends on the facts. */
 typedef struct
 {
   SafeguardDecisionTable *when;

@@ -33,12 +33,12 @@ struct _SafeguardLevelRuling
   SafeguardDayNumber reported;     /* as in SafeguardConcernHistory */
   gboolean has_unexplained_report; /* the same */
   SafeguardHarm harm;
-  SafeguardDuty *duty;   /* as it is told here; NULL: none is certain */
-  GListModel *also_owed; /* of SafeguardDuty: what stays owed beside it */
-  GSList *ended; /* of SafeguardJudgement, the last first: those that ended all their signs */
-  char **not_understood;     /* what else the record said, as people are told of it */
-  SafeguardLevel *points_to; /* borrowed; NULL: what is known points to none */
-  gboolean held_back;        /* a low level is not told before harm is asked */
+  SafeguardDuty *duty;       /* worded for this case, or NULL if none is certain */
+  GListModel *also_owed;     /* of SafeguardDuty: others that still apply */
+  GSList *ended;             /* of SafeguardJudgement that ended all their signs, latest first */
+  char **not_understood;     /* unrecognised input, as it is shown to users */
+  SafeguardLevel *points_to; /* borrowed, or NULL if the facts suggest no level */
+  gboolean held_back;        /* a low level is withheld until harm has been asked about */
   gboolean raised_by_level;  /* the area's level calls for more than the national rules do */
   const char *reporter;      /* as in SafeguardConcern */
   SafeguardAction action;    /* the response that the duty calls for */
@@ -71,22 +71,22 @@ SafeguardLevelRuling *safeguard_level_ruling_new (SafeguardThresholds *threshold
 /* The result that gives the advice: the cautious one if there is one, otherwise @self. Borrowed. */
 SafeguardLevelRuling *safeguard_level_ruling_peek_advice (SafeguardLevelRuling *self);
 SafeguardAudience safeguard_level_ruling_get_audience (SafeguardLevelRuling *self);
-/* The row that prevails, borrowed, or NULL. */
+/* The winning row. Borrowed, or NULL. */
 const SafeguardLevelRow *safeguard_level_ruling_peek_row (SafeguardLevelRuling *self);
-/* The row at that position, if it is met and of the level that prevails; borrowed, or NULL. */
+/* The row at that position, if it is met and has the winning level. Borrowed, or NULL. */
 const SafeguardLevelRow *safeguard_level_ruling_peek_met (SafeguardLevelRuling *self,
                                                           guint position);
-/* Whom the one who reports it rings at the moment of the ruling. (transfer full) */
+/* Who the reporter should call at the time of the result. (transfer full) */
 SafeguardWhomToRing *safeguard_level_ruling_find_ring (SafeguardLevelRuling *self);
 /* The route to children's social care, or to 999, whatever the level. */
 const SafeguardRoute *safeguard_level_ruling_peek_front_door (SafeguardLevelRuling *self);
 /* The level's own route once harm is ruled out, otherwise the front door. */
 const SafeguardRoute *safeguard_level_ruling_peek_route (SafeguardLevelRuling *self);
-/* Takes over the signs of which the record says since when they are known. */
+/* Turns the record's dated signs into facts. */
 void safeguard_level_ruling_add_dated_signs (SafeguardLevelRuling *self, SafeguardConcern *concern);
-/* Works out danger, harm, duty, and whether the level that the table gives may be told. */
+/* Works out the danger, harm and duty, and whether the table's level can be shown. */
 void safeguard_level_ruling_judge_safety (SafeguardLevelRuling *self, SafeguardConcern *concern);
-/* Whether a decision ended the question that each of its signs put. */
+/* Whether a decision settled every sign that it names. */
 gboolean safeguard_level_ruling_is_ended (SafeguardLevelRuling *self,
                                           SafeguardJudgement *judgement);
 /* Whether harm, or anything else that brings a statutory duty, was reported after @judgement. */
@@ -95,37 +95,36 @@ gboolean safeguard_level_ruling_has_later_report (SafeguardLevelRuling *self,
                                                   SafeguardJudgement *judgement);
 /* Whether a decision ended the sign @fact. */
 gboolean safeguard_level_ruling_is_decided (SafeguardLevelRuling *self, guint fact);
-/* Whether what is owed is low, and told only after the question of danger and harm. */
+/* Whether the duty is low, so the questions about danger and harm must come first. */
 gboolean safeguard_level_ruling_asks_before_low (SafeguardLevelRuling *self);
-/* Whether the record says something of which nobody knows yet whether it is a sign. */
+/* Whether the record has unrecognised input that could be a sign of harm. */
 gboolean safeguard_level_ruling_is_unclear (SafeguardLevelRuling *self);
 /* Whether danger and harm are both ruled out. */
 gboolean safeguard_level_ruling_is_safe (SafeguardLevelRuling *self);
-/* Whether danger or harm is not answered, so that nothing low may be told. */
+/* Whether danger or harm is unanswered, so that no low response can be given. */
 gboolean safeguard_level_ruling_is_open (SafeguardLevelRuling *self);
 /* Whether there is a sign of harm, and it is not known yet whether the child is harmed. */
 gboolean safeguard_level_ruling_asks_harm_first (SafeguardLevelRuling *self);
-/* Adds what is not known of danger, then of harm. */
+/* Adds the open questions about danger, then those about harm. */
 void
 safeguard_level_ruling_ask_of_safety (SafeguardLevelRuling *self, const char *from, GPtrArray *out);
 /* Whether one of the first @n questions is about the fact. */
 gboolean safeguard_level_ruling_is_asked (const GPtrArray *questions, guint n, const char *fact);
-/* The facts as they would have to be for that level to be told at all: a low one is told only once
- * harm has been looked into, which is part of the way. What had to change is added to @steps, of
- * SafeguardTableChange. (transfer full) */
+/* The facts with the changes that are needed before that level could be shown. A low level needs
+ * harm to be ruled out. Each change is added to @steps as a SafeguardTableChange.
+ * (transfer full) */
 SafeguardFacts *
 safeguard_level_ruling_make_safe (SafeguardLevelRuling *self, int level, GArray *steps);
 SafeguardExplained safeguard_level_ruling_explain (SafeguardLevelRuling *self);
 void safeguard_level_ruling_add_findings (SafeguardRuling *ruling, GPtrArray *out);
 void safeguard_level_ruling_summarise (SafeguardRuling *ruling, SafeguardSummaryParts *out);
-/* A summary of which only danger, urgency and the headline count: what a list shows. (transfer
- * full) */
+/* A summary for a list. Only its danger, urgency and headline are meaningful. (transfer full) */
 SafeguardSummary *safeguard_level_ruling_get_headline (SafeguardLevelRuling *self);
 void safeguard_level_ruling_take_stance (SafeguardRuling *ruling, SafeguardStance *out);
-/* The code of the finding that tells the level; NULL if none is told. */
+/* The code of the finding that gives the level, or NULL if no level is shown. */
 const char *safeguard_level_ruling_peek_level_code (SafeguardLevelRuling *self);
 void safeguard_level_ruling_write_result (SafeguardRuling *ruling, SafeguardJson *builder);
-/* Of the whole ruling what one line about it is made of, and its place among others. */
+/* Writes only the members needed to show the result in one line, and to sort it. */
 void safeguard_level_ruling_write_headline (SafeguardRuling *ruling, SafeguardJson *builder);
 /* "Reported: neglect", from the facts behind the duty; NULL if there are none. (transfer full) */
 char *safeguard_level_ruling_name_known (SafeguardLevelRuling *self);

@@ -8,8 +8,8 @@
 #include "safeguard-question-private.h"
 #include "safeguard-topics-private.h"
 
-/* No answer lowers a child: what may be told of one of whom danger, harm or a sign of it is known,
- * and what is asked first. */
+/* Stops a result from understating the risk to a child. Decides what can be shown, and what to ask
+ * first, when there is danger, harm or a sign of harm. */
 
 gboolean
 safeguard_level_ruling_is_asked (const GPtrArray *questions, guint n, const char *fact)
@@ -33,10 +33,10 @@ ask (SafeguardLevelRuling *self, guint fact, const char *from, const char *to, G
     g_ptr_array_add (out, safeguard_question_new (declared->id, declared->ask, from, levels, TRUE));
 }
 
-/* Which sign it is: "any sign of harm" asks for all of them, and others for what makes them graver.
- */
+/* After "any sign of harm", asks about each sign. After a particular sign, asks what could make it
+ * more serious. */
 static void
-ask_which (SafeguardLevelRuling *self, const char *from, const char *to, GPtrArray *out)
+ask_about_signs (SafeguardLevelRuling *self, const char *from, const char *to, GPtrArray *out)
 {
   const SafeguardSigns *signs = safeguard_duties_peek_signs (self->thresholds->duties);
   const SafeguardVocabulary *vocabulary = self->thresholds->vocabulary;
@@ -61,9 +61,9 @@ ask_which (SafeguardLevelRuling *self, const char *from, const char *to, GPtrArr
     safeguard_question_set_narrows (g_ptr_array_index (out, i), known[0]);
 }
 
-/* What was not understood is asked about by name, as a sign of harm. */
+/* Asks whether the unrecognised input is a sign of harm. */
 static void
-ask_what_it_means (SafeguardLevelRuling *self, const char *from, GPtrArray *out)
+ask_about_unrecognised (SafeguardLevelRuling *self, const char *from, GPtrArray *out)
 {
   int first = safeguard_signs_get_first (safeguard_duties_peek_signs (self->thresholds->duties));
   static const char *const to[] = {NULL};
@@ -86,7 +86,7 @@ safeguard_level_ruling_is_unclear (SafeguardLevelRuling *self)
   return self->not_understood[0] != NULL;
 }
 
-/* Danger, then signs of harm, then harm itself: whatever else is open, these come first. */
+/* Danger, signs of harm and significant harm come before all other questions, in that order. */
 void
 safeguard_level_ruling_ask_of_safety (SafeguardLevelRuling *self, const char *from, GPtrArray *out)
 {
@@ -103,7 +103,7 @@ safeguard_level_ruling_ask_of_safety (SafeguardLevelRuling *self, const char *fr
       if (safeguard_table_uses (thresholds->danger, i))
         ask (self, i, from, NULL, out);
   if (self->harm.answer != SAFEGUARD_ANSWER_YES)
-    ask_what_it_means (self, from, out);
+    ask_about_unrecognised (self, from, out);
   if (self->harm.answer == SAFEGUARD_ANSWER_YES
       && !safeguard_level_ruling_lacks_kind_of_harm (self))
     return;
@@ -112,10 +112,10 @@ safeguard_level_ruling_ask_of_safety (SafeguardLevelRuling *self, const char *fr
   for (guint i = 0; self->harm.answer == SAFEGUARD_ANSWER_UNDETERMINED && i < asks->len; i++)
     ask (self, g_array_index (asks, guint, i), from, to, out);
   if (self->harm.sign)
-    ask_which (self, from, to, out);
+    ask_about_signs (self, from, to, out);
 }
 
-/* The first row above the one that prevails which one of its readings says is met. */
+/* The level of the first row above the winner that is met under one of its readings. */
 static SafeguardLevel *
 find_read_higher (SafeguardLevelRuling *self)
 {
@@ -137,8 +137,8 @@ find_read_higher (SafeguardLevelRuling *self)
   return NULL;
 }
 
-/* What the known facts point to as practitioners read the document: one line that is met points to
- * its level, also where the document leaves open whether all lines must be. */
+/* The level that a practitioner would read from the known facts. One criterion is enough, even if
+ * the document does not say whether all are needed. */
 static SafeguardLevel *
 find_pointed_to (SafeguardLevelRuling *self)
 {
@@ -159,8 +159,7 @@ find_pointed_to (SafeguardLevelRuling *self)
   return level;
 }
 
-/* Since when the sign is known: since the last event of its name, or else since the day of the
- * record. */
+/* The date of the sign's last event, or otherwise the record's date. */
 static SafeguardMoment
 known_since (SafeguardLevelRuling *self, SafeguardConcern *concern, const char *sign)
 {
@@ -188,7 +187,7 @@ known_since (SafeguardLevelRuling *self, SafeguardConcern *concern, const char *
   return since;
 }
 
-/* On one day a decision follows the sign, unless the times say otherwise. */
+/* On the same day, a decision is taken to follow the sign unless their times say otherwise. */
 static gboolean
 was_made_after (const SafeguardMoment *decision, const SafeguardMoment *since)
 {
@@ -231,14 +230,14 @@ safeguard_level_ruling_has_later_report (SafeguardLevelRuling *self,
   return FALSE;
 }
 
-/* A sign that is reason by itself is ended by children's social care alone, a baby's bruise only
- * once a children's doctor has seen it; a parent, or whoever is suspected, ends none, and nobody
- * does on a day that is still to come. */
+/* Only children's social care can end a sign that is enough alone. A baby's bruise must first be
+ * seen by a children's doctor. A decision ends nothing if it is by a parent or suspect, or has a
+ * future date. */
 static gboolean
-ends (SafeguardLevelRuling *self,
-      SafeguardConcern *concern,
-      SafeguardJudgement *judgement,
-      const char *sign)
+ends_sign (SafeguardLevelRuling *self,
+           SafeguardConcern *concern,
+           SafeguardJudgement *judgement,
+           const char *sign)
 {
   const SafeguardSigns *signs = safeguard_duties_peek_signs (self->thresholds->duties);
   guint fact = (guint)safeguard_vocabulary_find (self->thresholds->vocabulary, sign);
@@ -268,7 +267,7 @@ take_decisions (SafeguardLevelRuling *self, SafeguardConcern *concern, guint64 *
       gboolean all = signs[0] != NULL;
 
       for (guint j = 0; signs[j] != NULL; j++)
-        if (!ends (self, concern, judgement, signs[j]))
+        if (!ends_sign (self, concern, judgement, signs[j]))
           all = FALSE;
         else
           {
@@ -290,7 +289,7 @@ safeguard_level_ruling_is_decided (SafeguardLevelRuling *self, guint fact)
   return self->decided != NULL && (self->decided[slot / 64] >> (slot % 64) & 1) != 0;
 }
 
-/* Whether the only ones who said what is to follow are the family, or whoever is suspected. */
+/* Whether every decision was made by the family or a suspect. */
 static gboolean
 only_family_decided (SafeguardLevelRuling *self, SafeguardConcern *concern)
 {
@@ -341,7 +340,7 @@ is_low (const SafeguardDuties *duties, SafeguardDuty *duty)
   return early_help != NULL && safeguard_duties_pick (duties, duty, early_help) == early_help;
 }
 
-/* What signs of harm call for, as they stand. */
+/* The duty that the current signs of harm call for. */
 static SafeguardDuty *
 find_duty_of_signs (SafeguardLevelRuling *self)
 {
@@ -350,7 +349,7 @@ find_duty_of_signs (SafeguardLevelRuling *self)
                    : harm->stands                       ? SAFEGUARD_DUTY_SUSPECTED_HARM
                    : harm->sign && harm->answer != SAFEGUARD_ANSWER_NO
                        ? SAFEGUARD_DUTY_POSSIBLE_HARM
-                   /* A sign that was looked into is a need all the same. */
+                   /* A sign that has been considered still shows a need. */
                    : harm->sign || harm->weighed ? SAFEGUARD_DUTY_EARLY_HELP
                                                  : NULL;
 
@@ -413,8 +412,8 @@ find_duty (SafeguardLevelRuling *self, SafeguardDuty *brought, SafeguardDuty *hi
   return raised;
 }
 
-/* Nothing low is told of a child of whom something is known that nobody understands. A doubt in a
- * note rules out only "universal services", and never takes early help away. */
+/* A low duty is withheld while any input is unrecognised. A doubt in a note rules out only
+ * "universal services", and never takes early help away. */
 static gboolean
 holds_duty_back (SafeguardLevelRuling *self, SafeguardDuty *duty)
 {
@@ -474,10 +473,10 @@ is_referred (SafeguardConcern *concern)
                                                                  "referral-received", &received);
 }
 
-/* The duty as it is told here and now: children's social care that has the contact decides, and
- * need not be told; what is low comes after the question of danger and harm. (transfer full) */
+/* Words the duty for this case. If children's social care has the contact, it is asked to decide
+ * instead of to refer. A low duty follows the questions about danger and harm. (transfer full) */
 static SafeguardDuty *
-tell_duty (SafeguardLevelRuling *self, SafeguardConcern *concern, SafeguardDuty *duty)
+word_duty (SafeguardLevelRuling *self, SafeguardConcern *concern, SafeguardDuty *duty)
 {
   SafeguardTold how = safeguard_level_ruling_get_audience (self) == SAFEGUARD_AUDIENCE_SOCIAL_WORKER
                               || self->judged.is_with_social_care || is_referred (concern)
@@ -506,7 +505,7 @@ tell_duty (SafeguardLevelRuling *self, SafeguardConcern *concern, SafeguardDuty 
       &(SafeguardDutyTexts){.headline = headline, .brief = headline, .act = act}, NULL);
 }
 
-/* When that was last so, by the events up to @at; NULL: never. */
+/* The time of the last event for @fact up to @at, or NULL. */
 static const SafeguardMoment *
 find_last (SafeguardLevelRuling *self, SafeguardRecord *record, int fact, const SafeguardMoment *at)
 {
@@ -528,7 +527,7 @@ find_last (SafeguardLevelRuling *self, SafeguardRecord *record, int fact, const 
   return last;
 }
 
-/* A child who went missing again after a return is not back, and a return to come is none yet. */
+/* A return does not count if it is in the future, or if the child has gone missing again. */
 static gboolean
 is_back (SafeguardLevelRuling *self, SafeguardRecord *record)
 {
@@ -544,7 +543,7 @@ is_back (SafeguardLevelRuling *self, SafeguardRecord *record)
   return returned != NULL && (went == NULL || safeguard_moment_compare (returned, went) >= 0);
 }
 
-/* Signs, and what brings enquiries by itself: "taken into police protection". */
+/* This covers signs, and events that bring enquiries by themselves, such as police protection. */
 void
 safeguard_level_ruling_add_dated_signs (SafeguardLevelRuling *self, SafeguardConcern *concern)
 {
@@ -568,8 +567,8 @@ safeguard_level_ruling_add_dated_signs (SafeguardLevelRuling *self, SafeguardCon
     }
 }
 
-/* What was said that nobody understands, unless somebody says that there is no sign of harm in it.
- * (transfer full); ends in NULL. */
+/* The unrecognised input, ending in NULL. It is empty if someone has said that there is no sign of
+ * harm. (transfer full) */
 static char **
 find_not_understood (SafeguardLevelRuling *self, const GPtrArray *texts)
 {
@@ -585,12 +584,12 @@ find_not_understood (SafeguardLevelRuling *self, const GPtrArray *texts)
   return copy;
 }
 
-/* What is owed beside @duty; (transfer full). */
+/* The duties that apply as well as @duty. (transfer full) */
 static GListModel *
 list_also_owed (SafeguardLevelRuling *self, SafeguardDuty *duty, const GSList *staying)
 {
   const SafeguardDuties *duties = self->thresholds->duties;
-  /* A doctor does not stand in for social care; enquiries do. */
+  /* Medical help does not replace a referral about the signs, but enquiries do. */
   SafeguardDuty *of_signs
       = duty != NULL && safeguard_duty_stays (duty) ? find_duty_of_signs (self) : duty;
   gboolean has_signs = of_signs != duty && !is_low (duties, of_signs);
@@ -633,7 +632,6 @@ holds_level_back (SafeguardLevelRuling *self)
          && safeguard_thresholds_holds_back (thresholds, self->cautious->harm, winner);
 }
 
-/* Before the level is told: whether it may be. */
 void
 safeguard_level_ruling_judge_safety (SafeguardLevelRuling *self, SafeguardConcern *concern)
 {
@@ -679,7 +677,7 @@ safeguard_level_ruling_judge_safety (SafeguardLevelRuling *self, SafeguardConcer
   SafeguardDuty *duty = safeguard_level_ruling_raise_duty (self, find_duty (self, brought, hinted));
 
   if (duty != NULL && !holds_duty_back (self, duty))
-    self->duty = tell_duty (self, concern, duty);
+    self->duty = word_duty (self, concern, duty);
   self->also_owed = list_also_owed (self, self->duty != NULL ? duty : NULL, staying);
   self->action = find_action (self, duty);
 }
@@ -693,7 +691,7 @@ safeguard_level_ruling_asks_harm_first (SafeguardLevelRuling *self)
                  && self->harm.danger == SAFEGUARD_ANSWER_UNDETERMINED));
 }
 
-/* Records that the fact is absent, and that this is a step of the way, unless it was known. */
+/* Makes the fact absent and adds the change to @steps, unless it was already absent. */
 static void
 rule_out (SafeguardLevelRuling *self, SafeguardFacts *safe, guint fact, GArray *steps)
 {
@@ -708,10 +706,10 @@ rule_out (SafeguardLevelRuling *self, SafeguardFacts *safe, guint fact, GArray *
   g_array_append_val (steps, step);
 }
 
-/* Whether a low level is told only once the fact is known to be absent: danger; for the level of a
- * child who does well, also each sign of harm, and what brings a statutory duty. */
+/* Whether the fact must be ruled out before a low level is shown. Danger always must. For the
+ * universal level, so must each sign of harm and each fact that brings a statutory duty. */
 static gboolean
-must_go (SafeguardLevelRuling *self, guint fact, gboolean universal)
+must_rule_out (SafeguardLevelRuling *self, guint fact, gboolean universal)
 {
   SafeguardThresholds *thresholds = self->thresholds;
 
@@ -727,9 +725,9 @@ must_go (SafeguardLevelRuling *self, guint fact, gboolean universal)
   return universal && present && safeguard_duties_is_grave (thresholds->duties, fact);
 }
 
-/* Whether likely harm lifts a child of that level to that of protection. */
+/* Whether likely harm raises a child at @level to child protection. */
 static gboolean
-is_lifted (SafeguardLevelRuling *self, int level)
+is_raised_by_harm (SafeguardLevelRuling *self, int level)
 {
   SafeguardThresholds *thresholds = self->thresholds;
   gint32 lifted = safeguard_thresholds_raise (thresholds, self->harm, SAFEGUARD_NO_ROW);
@@ -756,7 +754,7 @@ safeguard_level_ruling_make_safe (SafeguardLevelRuling *self, int level, GArray 
     return safe;
   if (caution == SAFEGUARD_CAUTION_NONE)
     {
-      gboolean lifted = is_lifted (self, level);
+      gboolean lifted = is_raised_by_harm (self, level);
 
       for (guint i = 0; lifted && i < asks->len; i++)
         if (safeguard_facts_get_flag (self->facts, g_array_index (asks, guint, i))
@@ -766,7 +764,7 @@ safeguard_level_ruling_make_safe (SafeguardLevelRuling *self, int level, GArray 
     }
 
   for (guint i = 0; i < safeguard_vocabulary_get_n_facts (thresholds->vocabulary); i++)
-    if (must_go (self, i, universal))
+    if (must_rule_out (self, i, universal))
       rule_out (self, safe, i, steps);
   if (universal || self->harm.sign || self->harm.answer == SAFEGUARD_ANSWER_YES)
     for (guint i = 0; i < asks->len; i++)

@@ -10,7 +10,7 @@
 #include "safeguard-phrase-private.h"
 #include "safeguard-whom-to-ring-private.h"
 
-/* The first screen of an answer on a concern: the duty, in the words that fit what is known. */
+/* A concern's summary: the duty, with the wording that fits the known facts. */
 
 /* A timescale that ended before the last report belongs to an earlier episode. */
 static gboolean
@@ -22,8 +22,8 @@ is_from_earlier_episode (SafeguardLevelRuling *self, const SafeguardClock *clock
   return ended != 0 && ended < self->reported;
 }
 
-/* The clock that runs, or else, unless only one that has @begun will do, the one that would if its
- * start were now. (transfer full); NULL if the edition of the day has none. */
+/* Finds the started clock. If there is none and @begun is FALSE, makes one that starts now. Returns
+ * NULL if the edition has no such timescale. (transfer full) */
 static SafeguardClock *
 find_clock (SafeguardLevelRuling *self, const char *id, gboolean begun)
 {
@@ -43,7 +43,7 @@ find_clock (SafeguardLevelRuling *self, const char *id, gboolean begun)
                                 : NULL;
 }
 
-/* Who asks for the clocks of steps, and for which screen. */
+/* The context for finding the steps' clocks. */
 typedef struct
 {
   SafeguardLevelRuling *ruling;
@@ -73,10 +73,10 @@ calls_now (SafeguardDuty *duty)
          || (first != NULL && first->contacts && first->urgency == SAFEGUARD_URGENCY_NOW);
 }
 
-/* Who answers at that hour; by day the area's own door, with a number where one is held.
- * (transfer full) */
+/* Who to contact at that time. In office hours this is the area's front door, with its number if we
+ * have one. (transfer full) */
 static char *
-whom_to_contact (SafeguardLevelRuling *self, const SafeguardWhomToRing *ring)
+find_contact (SafeguardLevelRuling *self, const SafeguardWhomToRing *ring)
 {
   const SafeguardRoute *route = safeguard_level_ruling_peek_front_door (self);
 
@@ -91,7 +91,7 @@ whom_to_contact (SafeguardLevelRuling *self, const SafeguardWhomToRing *ring)
              == SAFEGUARD_BASIS_LOCAL)
     return safeguard_phrase_fill ("ring-route-by-day", "night", ring->says, "route", route->name,
                                   (char *)NULL);
-  /* What cannot wait is told by telephone. An unconfirmed number keeps the front door's name. */
+  /* Urgent concerns go by telephone. An unconfirmed number keeps the front door's name. */
   if (ring->hours == SAFEGUARD_HOURS_OUT_OF_OFFICE || route == NULL
       || self->harm.danger == SAFEGUARD_ANSWER_YES
       || (ring->telephone != NULL && !ring->is_from_page && self->duty != NULL
@@ -127,7 +127,7 @@ find_office (SafeguardLevelRuling *self, const SafeguardRoute *own)
       audience == SAFEGUARD_AUDIENCE_PUBLIC ? "public" : "professional");
 
   return own != NULL && audience != SAFEGUARD_AUDIENCE_SOCIAL_WORKER ? g_strdup (own->name)
-                                                                     : whom_to_contact (self, ring);
+                                                                     : find_contact (self, ring);
 }
 
 /* Says that the last step is for @duty. A duty that stays responds only to its own facts. */
@@ -191,7 +191,7 @@ add_duty_as_step (SafeguardLevelRuling *self,
   set_source (self, duty, out);
 }
 
-/* What stands after a colon elsewhere is a sentence here. (transfer full) */
+/* Turns a phrase into a sentence. (transfer full) */
 static char *
 make_act (SafeguardDuty *duty)
 {
@@ -201,7 +201,7 @@ make_act (SafeguardDuty *duty)
 }
 
 static gboolean
-is_told (const SafeguardSummaryParts *out, const SafeguardDutyStep *step)
+is_shown (const SafeguardSummaryParts *out, const SafeguardDutyStep *step)
 {
   for (guint i = 0; i < out->steps->len; i++)
     {
@@ -215,7 +215,7 @@ is_told (const SafeguardSummaryParts *out, const SafeguardDutyStep *step)
   return FALSE;
 }
 
-/* What else is owed: each thing once, and first what keeps the child alive. */
+/* Adds each of the other duties once, with life-saving steps first. */
 static void
 add_also (SafeguardLevelRuling *self,
           SafeguardDuty *duty,
@@ -230,7 +230,7 @@ add_also (SafeguardLevelRuling *self,
       const SafeguardDutyStep *step = g_ptr_array_index (steps, i);
       guint last = out->steps->len;
 
-      if (is_told (out, step))
+      if (is_shown (out, step))
         continue;
       add_step (self, duty, step, contact, NULL, out);
       if (out->steps->len > last && safeguard_duty_stays (duty)
@@ -283,8 +283,8 @@ is_by_law (SafeguardLevelRuling *self)
          || g_str_equal (id, SAFEGUARD_DUTY_CHILD_IN_NEED);
 }
 
-/* A low level is only the least beside a duty that the law lays on the authority; and a sign of
- * harm that is still open comes before any. */
+/* Returns NULL for a low level if there is a statutory duty, because it is then only a minimum.
+ * Danger or an open sign of harm hides any level. */
 static SafeguardLevel *
 find_level (SafeguardLevelRuling *self)
 {
@@ -298,8 +298,8 @@ find_level (SafeguardLevelRuling *self)
              : level;
 }
 
-/* What speaks for the answer: what the duty rests on, and signs of harm. What is absent was asked,
- * and is no reason. (transfer full), or NULL */
+/* Names the facts behind the duty, and any signs of harm. Absent facts are not reasons. Returns
+ * NULL if there are none. (transfer full) */
 char *
 safeguard_level_ruling_name_known (SafeguardLevelRuling *self)
 {
@@ -360,7 +360,7 @@ add_level_to_why (SafeguardLevelRuling *self, SafeguardSummaryParts *out)
     out->level = safeguard_level_ruling_name_level (self);
 }
 
-/* What somebody decided after weighing the signs goes on; it covers nothing new. */
+/* Whether an earlier decision about the signs still applies. It does not cover anything new. */
 static gboolean
 keeps_to_decision (SafeguardLevelRuling *self)
 {
@@ -388,7 +388,7 @@ fill_text (const SafeguardSummaryParts *out, const char *text)
   return out->is_past ? safeguard_advice_word_as_past (text) : g_strdup (text);
 }
 
-/* How soon, and the answer in a line. */
+/* Sets the urgency and the headline. */
 static void
 say_headline (SafeguardLevelRuling *self, SafeguardSummaryParts *out)
 {
@@ -444,7 +444,7 @@ say_headline (SafeguardLevelRuling *self, SafeguardSummaryParts *out)
     }
 }
 
-/* A professional's judgement stands beside the ruling, whichever of the two is higher. */
+/* A professional's judgement is shown with the result, whichever is higher. */
 static void
 add_judgements (SafeguardLevelRuling *self, SafeguardSummaryParts *out)
 {
@@ -472,9 +472,11 @@ add_judgements (SafeguardLevelRuling *self, SafeguardSummaryParts *out)
     }
 }
 
-/* Until when nobody is in the office who would look at what was sent. */
+/* Asks whether the child is safe until the office opens and someone reads the referral. */
 static void
-ask_until (SafeguardLevelRuling *self, const SafeguardWhomToRing *ring, SafeguardSummaryParts *out)
+ask_if_safe_until (SafeguardLevelRuling *self,
+                   const SafeguardWhomToRing *ring,
+                   SafeguardSummaryParts *out)
 {
   const SafeguardMoment *at = &SAFEGUARD_RULING (self)->at;
   SafeguardCalendar *calendar = safeguard_timescales_peek_calendar (self->thresholds->timescales);
@@ -490,9 +492,9 @@ ask_until (SafeguardLevelRuling *self, const SafeguardWhomToRing *ring, Safeguar
   safeguard_summary_add_safety_notice (out, text);
 }
 
-/* Where the area's document was read in part, the rest of it may say more. */
+/* If the area's document is only partly included, the rest may say more. */
 static void
-tell_document (SafeguardLevelRuling *self, SafeguardSummaryParts *out)
+add_document_caveat (SafeguardLevelRuling *self, SafeguardSummaryParts *out)
 {
   const SafeguardLayers *layers = self->thresholds->layers;
   const SafeguardReadInPart *part = safeguard_pack_get_in_part (safeguard_layers_get_own (layers));
@@ -512,7 +514,7 @@ tell_document (SafeguardLevelRuling *self, SafeguardSummaryParts *out)
   safeguard_summary_add_caveat (out, text);
 }
 
-/* Whether children's social care is told, and it can wait for somebody to be in the office. */
+/* Whether the advice is to contact children's social care, and that could wait for office hours. */
 static gboolean
 may_wait (SafeguardLevelRuling *self, const SafeguardSummaryParts *out)
 {
@@ -547,7 +549,7 @@ list_undecided (SafeguardLevelRuling *self)
   return safeguard_duties_project (duties, facts);
 }
 
-/* What is known beside the duty asks for something too, also where no duty is certain yet. */
+/* Other facts can bring their own advice, even if no duty is certain yet. */
 static void
 advise (SafeguardLevelRuling *self, const char *contact, SafeguardSummaryParts *out)
 {
@@ -592,16 +594,16 @@ summarise_duty (SafeguardLevelRuling *self,
   const SafeguardDutyTexts *texts = safeguard_duty_peek_texts (self->duty);
   gboolean refers = out->audience != SAFEGUARD_AUDIENCE_SOCIAL_WORKER;
 
-  /* What is low waits for the question of harm, which a child can answer. */
+  /* Before a low response, someone must talk to the child to rule out harm. */
   if (refers && safeguard_level_ruling_asks_before_low (self))
     safeguard_own_step_insert (out, self->thresholds->layers, 0, "rule-out-harm", contact);
   else if (refers && keeps_to_decision (self))
     safeguard_own_step_insert (out, self->thresholds->layers, 0, "watch", contact);
   if (may_wait (self, out))
-    ask_until (self, ring, out);
+    ask_if_safe_until (self, ring, out);
   /* The cautious result's level is a guess. */
   if (self->assumed == NULL)
-    tell_document (self, out);
+    add_document_caveat (self, out);
   add_judgements (self, out);
   if (safeguard_level_ruling_lacks_decider (self))
     safeguard_summary_add_notice (out, safeguard_phrase ("summary-ruled-out"));
@@ -615,7 +617,7 @@ summarise (SafeguardLevelRuling *confirmed, SafeguardSummaryParts *out)
 {
   SafeguardLevelRuling *self = safeguard_level_ruling_peek_advice (confirmed);
   g_autoptr (SafeguardWhomToRing) ring = safeguard_level_ruling_find_ring (self);
-  g_autofree char *contact = whom_to_contact (self, ring);
+  g_autofree char *contact = find_contact (self, ring);
   gboolean only_records = self->assumed != NULL && self->action == SAFEGUARD_ACTION_RECORD;
 
   out->audience = safeguard_level_ruling_get_audience (self);
@@ -648,7 +650,7 @@ safeguard_level_ruling_get_headline (SafeguardLevelRuling *self)
 {
   SafeguardSummaryParts parts = {0};
 
-  /* A time limit that runs may make it more urgent. A note, a judgement or a reporter changes the
+  /* A running timescale may raise the urgency. A note, a judgement or a reporter changes the
    * wording. */
   if (self->clocks.clocks->len > 0 || self->cautious != NULL || self->judgements != NULL
       || self->suggested_level != NULL

@@ -5,24 +5,24 @@
 
 #include "safeguard-facts-private.h"
 
-/* Section `harm` of the layers: the facts that ask whether a child suffers or is likely to suffer
- * significant harm, and the signs that put that question first. Immutable. */
+/* The packs' `harm` section. It lists the facts about actual or likely significant harm, and the
+ * signs that make those questions come first. Immutable. */
 typedef struct _SafeguardSigns SafeguardSigns;
 
-/* How the question of significant harm stands, of one case. */
+/* What is known about significant harm in one case. */
 typedef struct
 {
-  SafeguardAnswer answer; /* yes, no or undetermined; undecided where no layer asks it */
-  SafeguardAnswer danger; /* whether protection is called for at once; 0: no fact says so */
-  gboolean sign;          /* one is known that nobody has decided on */
-  gboolean stands;        /* and one of those is reason by itself, whatever was answered "no" */
-  gboolean weighed;       /* every sign that is known has been decided on, and there was one */
-  gboolean owed;          /* a fact is known that brings a statutory duty */
-  gboolean enquiries;     /* a fact is known that brings enquiries under section 47 */
+  SafeguardAnswer answer; /* yes, no or undetermined. Undecided if no layer asks */
+  SafeguardAnswer danger; /* whether immediate protection is needed. 0 if no fact covers it */
+  gboolean sign;          /* there is a sign that nobody has decided on */
+  gboolean stands;        /* such a sign is enough alone, despite any "no" */
+  gboolean weighed;       /* there are signs, and all have been decided on */
+  gboolean owed;          /* a known fact brings a statutory duty */
+  gboolean enquiries;     /* a known fact brings section 47 enquiries */
 } SafeguardHarm;
 
-/* @lowest are the facts as the lowest layers mean them, @vocabulary as the policy has them; both
- * are referenced. Never NULL. */
+/* @lowest has the lowest layers' facts, and @vocabulary has the whole policy's. Both are
+ * referenced. Never returns NULL. */
 SafeguardSigns *safeguard_signs_compile (SafeguardLayers *layers,
                                          SafeguardVocabulary *lowest,
                                          SafeguardVocabulary *vocabulary,
@@ -30,18 +30,18 @@ SafeguardSigns *safeguard_signs_compile (SafeguardLayers *layers,
 void safeguard_signs_free (SafeguardSigns *self);
 G_DEFINE_AUTOPTR_CLEANUP_FUNC (SafeguardSigns, safeguard_signs_free)
 
-/* Of a packed case over the vocabulary of the policy: answer, sign and stands. @decided is a set of
- * flags, the signs on which somebody has decided; NULL: none. */
+/* Sets `answer`, `sign` and `stands` for a packed case in the policy's vocabulary. @decided has a
+ * flag for each sign that has been decided on, or is NULL. */
 SafeguardHarm
 safeguard_signs_judge (const SafeguardSigns *self, const guint64 *words, const guint64 *decided);
 /* The flags of word @i that are present and not over: an overdose is over once a hospital has seen
  * the child. */
 guint64 safeguard_signs_get_present (const SafeguardSigns *self, const guint64 *words, guint i);
-/* Forgets in @facts, which are those of the lowest layers, what is over. */
+/* Clears the facts that have ended. @facts uses the lowest layers' vocabulary. */
 void safeguard_signs_end_over (const SafeguardSigns *self, SafeguardFacts *facts);
-/* Whether the fact is a sign of harm, ... */
+/* Whether the fact is a sign of harm. */
 gboolean safeguard_signs_has (const SafeguardSigns *self, guint fact);
-/* ... and one that is reason by itself to suspect significant harm. */
+/* Whether the fact is enough alone to suspect significant harm. */
 gboolean safeguard_signs_is_standing (const SafeguardSigns *self, guint fact);
 /* The fact that has to be known before a decision ends the sign, or SAFEGUARD_NO_FACT. */
 int safeguard_signs_get_needed (const SafeguardSigns *self, guint fact);
@@ -49,14 +49,15 @@ int safeguard_signs_get_needed (const SafeguardSigns *self, guint fact);
 int safeguard_signs_get_first (const SafeguardSigns *self);
 /* The facts that ask whether there is significant harm, as indexes: guint. Borrowed. */
 const GArray *safeguard_signs_get_asks (const SafeguardSigns *self);
-/* The ids of all signs that are present or absent, the first of them asking for all. Borrowed. */
+/* The ids of all yes-or-no signs. The first means any sign. Borrowed. */
 const GPtrArray *safeguard_signs_get_ids (const SafeguardSigns *self);
-/* (transfer full): the ids of the signs that are known among the policy's @facts, those that stand
- * first; ends in NULL. */
+/* The ids of the signs in the policy's @facts, ending in NULL. Those that are enough alone come
+ * first. (transfer full) */
 char **safeguard_signs_list (const SafeguardSigns *self, const SafeguardFacts *facts);
-/* Whether the fact is asked about only once a sign is known that leads to it. */
+/* Whether the fact is asked only as a follow-up to a sign. */
 gboolean safeguard_signs_is_asked_next (const SafeguardSigns *self, guint fact);
-/* Adds what the known signs lead to ask, as indexes: guint: the grave kinds of a wide one first. */
+/* Adds the guint indexes of the known signs' follow-up facts. The serious kinds of a broad sign
+ * come first. */
 void
 safeguard_signs_add_next (const SafeguardSigns *self, const SafeguardFacts *facts, GArray *out);
 
@@ -72,9 +73,9 @@ safeguard_signs_has_value (const SafeguardSigns *self, const SafeguardFacts *fac
 /* Who may decide on a sign. */
 typedef enum
 {
-  SAFEGUARD_DECIDER_OTHER, /* a professional, as far as the words tell */
+  SAFEGUARD_DECIDER_OTHER, /* apparently a professional */
   SAFEGUARD_DECIDER_SOCIAL_CARE,
-  SAFEGUARD_DECIDER_FAMILY, /* a parent, or whoever is suspected: never */
+  SAFEGUARD_DECIDER_FAMILY, /* a parent or suspect, who cannot decide */
 } SafeguardDecider;
 
 SafeguardDecider safeguard_signs_get_decider (const SafeguardSigns *self, const char *by);

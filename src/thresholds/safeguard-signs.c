@@ -6,15 +6,15 @@
 #include "safeguard-counts-as-private.h"
 #include "safeguard-keys-private.h"
 
-/* A sign of harm that an area counts, or asks as a choice: any value but those that say "none". */
+/* A sign that an area defines as a number or a choice. Any value counts unless it means "none". */
 typedef struct
 {
   guint slot;
   gboolean is_number;
-  guint64 harmless; /* of a choice: a bit for each value that says "none" */
+  guint64 harmless; /* a bit for each choice that means "none" */
 } ValuedSign;
 
-/* One flag and another that bears on it, by their slots. */
+/* Two related flags. */
 typedef struct
 {
   guint fact, other; /* indexes */
@@ -26,25 +26,25 @@ struct _SafeguardSigns
   SafeguardVocabulary *lowest;
   SafeguardVocabulary *vocabulary;
   GArray *asks;              /* guint: facts that ask for significant harm */
-  gboolean unanswerable;     /* one of those that ask is no flag of the policy */
+  gboolean unanswerable;     /* one of those facts is not a flag in this policy */
   GArray *valued;            /* of ValuedSign */
-  GArray *kinds;             /* of Pair: a wide sign, and one of its grave kinds */
+  GArray *kinds;             /* of Pair: a broad sign, and a serious kind of it */
   GArray *over;              /* of Pair: a sign, and what ends it */
   GArray *over_in_law;       /* the same among the facts of the lowest layers */
-  GArray *needs;             /* of Pair: a sign, and what a decision on it rests on */
+  GArray *needs;             /* of Pair: a sign, and a fact needed to decide on it */
   GArray *next;              /* of Pair: a sign, and what is asked next */
   GArray *counts_as;         /* of Pair: a general fact, and one that counts as it */
   guint64 *particular_words; /* the second fact of each of those pairs */
   guint n_flag_words;
   guint n_known_words;
-  guint64 *ask_words;   /* the facts that ask, as a set of flags */
+  guint64 *ask_words;   /* @asks, as a set of flags */
   guint64 *sign_words;  /* the facts that are signs of harm */
-  guint64 *stand_words; /* those that are reason by themselves */
-  guint64 *wide_words;  /* those that stand until their grave kinds are known to be absent */
-  int first;            /* which asks for all others; SAFEGUARD_NO_FACT: there is none */
+  guint64 *stand_words; /* the signs that are enough alone */
+  guint64 *wide_words;  /* the signs that are enough until their serious kinds are ruled out */
+  int first;            /* the fact for any sign, or SAFEGUARD_NO_FACT */
   GPtrArray *ids;       /* of the signs, borrowed from the vocabulary */
-  GArray *slots;        /* guint: of the same */
-  GPtrArray *social_care, *family; /* what roles of either kind are called */
+  GArray *slots;        /* guint: the signs' slots */
+  GPtrArray *social_care, *family; /* the names of the roles in each group */
 };
 
 void
@@ -82,7 +82,7 @@ is_flag (const SafeguardVocabulary *vocabulary, int fact)
          && safeguard_vocabulary_get_fact (vocabulary, (guint)fact)->type == SAFEGUARD_FACT_FLAG;
 }
 
-/* Adds a flag to a set; what an area has made a number or a choice of is no flag any more. */
+/* Adds a flag to a set, unless an area has redefined it as a number or a choice. */
 static gboolean
 add_flag (const SafeguardSigns *self, int fact, guint64 *words)
 {
@@ -139,8 +139,7 @@ add_sign (SafeguardSigns *self, const char *id, guint64 *words)
   g_array_append_val (self->slots, slot);
 }
 
-/* A sign under another name is a sign, also where an area declares that name as a fact of its own.
- */
+/* A sign's other name is still a sign, even if an area declares it as a separate fact. */
 static void
 add_named (SafeguardSigns *self, const char *id, guint64 *words)
 {
@@ -214,12 +213,12 @@ read_asks (SafeguardSigns *self, const SafeguardNode *node, SafeguardIssueLog *l
       if (add_flag (self, fact, self->ask_words))
         g_array_append_val (self->asks, fact);
       else
-        /* What an area has made something else of, or switched off, is never answered no. */
+        /* A fact that an area has redefined or switched off can never be answered "no". */
         self->unanswerable = TRUE;
     }
 }
 
-/* What the first layer says of it is the law; to end more would take something away. */
+/* Only the first layer can say what ends a sign. Adding more would weaken the law. */
 static void
 read_over (SafeguardSigns *self, const SafeguardNode *node, SafeguardIssueLog *log)
 {
@@ -242,15 +241,15 @@ read_harm (SafeguardSigns *self, const SafeguardNode *node, SafeguardIssueLog *l
   if (self->first == SAFEGUARD_NO_FACT && ids != NULL && ids[0] != NULL)
     self->first = safeguard_vocabulary_find (self->vocabulary, ids[0]);
   read_signs (self, signs, self->sign_words, log);
-  /* What is reason by itself is a sign, whether it is listed there too or not. */
+  /* A fact that is enough alone is a sign, even if it is not also listed as one. */
   read_signs (self, stand, self->sign_words, log);
   read_signs (self, stand, self->stand_words, log);
   read_pairs (self, safeguard_node_get (node, "kinds"), self->kinds, log);
   read_over (self, safeguard_node_get (node, "over-with"), log);
   read_pairs (self, safeguard_node_get (node, "decided-with"), self->needs, log);
   read_pairs (self, safeguard_node_get (node, "ask-next"), self->next, log);
-  /* Who decides for children's social care is the law's to say: a layer that named others would let
-   * them end what the law does not. */
+  /* The law says who decides for children's social care. Another layer must not let other people
+   * end a sign. */
   if (self->social_care->len == 0)
     read_roles (self->social_care, safeguard_node_get (node, "social-care"), log);
   read_roles (self->family, safeguard_node_get (node, "family"), log);
@@ -287,7 +286,7 @@ safeguard_signs_compile (SafeguardLayers *layers,
   self->social_care = g_ptr_array_new_with_free_func (g_free);
   self->family = g_ptr_array_new_with_free_func (g_free);
 
-  /* Every layer may add to the lists; none takes anything away. */
+  /* A layer can add to the lists, but cannot remove anything. */
   for (guint i = 0; i < safeguard_layers_get_n_packs (layers); i++)
     {
       const SafeguardNode *node
@@ -320,7 +319,7 @@ is_harmful (const ValuedSign *sign, guint64 value)
   return sign->is_number ? value != 0 : (sign->harmless >> value & 1) == 0;
 }
 
-/* @words are those behind the flags: which values are known, then the values. */
+/* @words is the part of a packed case after the flags: which values are known, then the values. */
 static gboolean
 has_valued_sign (const SafeguardSigns *self, const guint64 *words)
 {
@@ -354,7 +353,7 @@ safeguard_signs_get_present (const SafeguardSigns *self, const guint64 *words, g
   return present;
 }
 
-/* Of wide signs that are present: whether one has a grave kind that nobody has ruled out. */
+/* Whether any broad sign that is present has a serious kind that has not been ruled out. */
 static gboolean
 may_be_grave (const SafeguardSigns *self, const guint64 *words, guint i, guint64 wide)
 {
@@ -386,7 +385,8 @@ safeguard_signs_judge (const SafeguardSigns *self, const guint64 *words, const g
     {
       const guint64 present = safeguard_signs_get_present (self, words, i);
       const guint64 absent = words[self->n_flag_words + i] & ~words[i];
-      /* An overdose that a hospital has seen is no emergency any more, and a sign all the same. */
+      /* Once a hospital has seen the child, an overdose is no longer an emergency, but is still a
+       * sign. */
       const guint64 signs = words[i] & ~words[self->n_flag_words + i] & self->sign_words[i];
       const guint64 open = decided != NULL ? signs & ~decided[i] : signs;
 
@@ -623,7 +623,7 @@ has_any (const char *role, const char *const *words)
   return FALSE;
 }
 
-/* "duty social worker", and not "teacher, as no social worker answered" */
+/* Matches "duty social worker", but not "teacher, as no social worker answered". */
 static gboolean
 is_social_care (const SafeguardSigns *self, const char *role)
 {
@@ -640,9 +640,8 @@ is_social_care (const SafeguardSigns *self, const char *role)
   return FALSE;
 }
 
-/* "mother's partner", "father of the child", "mum by telephone"; a parent support adviser is no
- * parent.
- */
+/* Matches "mother's partner", "father of the child" and "mum by telephone", but not "parent support
+ * adviser". */
 static gboolean
 is_family (const SafeguardSigns *self, const char *role)
 {
@@ -668,7 +667,8 @@ is_family (const SafeguardSigns *self, const char *role)
   return FALSE;
 }
 
-/* "Mum (by telephone)", "A. N. Other, social worker": who decided is one of the parts. */
+/* The role can be in any part of @by, as in "Mum (by telephone)" or "A. N. Other, social
+ * worker". */
 SafeguardDecider
 safeguard_signs_get_decider (const SafeguardSigns *self, const char *by)
 {

@@ -16,15 +16,15 @@ typedef struct
   GListModel *citations;
 } SafeguardRoute;
 
-/* What has to be known before a level is told. */
+/* What must be known before a level is shown. */
 typedef enum
 {
   SAFEGUARD_CAUTION_NONE,
-  SAFEGUARD_CAUTION_LOW,       /* that a known sign of harm was looked into */
-  SAFEGUARD_CAUTION_UNIVERSAL, /* and that harm was asked about at all */
+  SAFEGUARD_CAUTION_LOW,       /* any known sign of harm has been considered */
+  SAFEGUARD_CAUTION_UNIVERSAL, /* and the question about harm has been answered */
 } SafeguardCaution;
 
-/* What a row of the table of levels says when it is met. */
+/* The outcome of a row in the table of levels. */
 typedef struct
 {
   char *id;
@@ -81,8 +81,8 @@ struct _SafeguardThresholds
   SafeguardVocabulary *vocabulary;
   SafeguardDecisionTable *table;
   SafeguardDecisionTable *danger; /* one row: the emergency route's condition */
-  SafeguardDuties *duties;        /* what is owed to a child in any area */
-  gboolean in_part;               /* the levels are of a document that was read in part */
+  SafeguardDuties *duties;        /* the national duties */
+  gboolean in_part;               /* the levels' document is only partly included */
   gboolean suggested;             /* the levels are the model's, and nobody has adopted them */
   gint32 protection;              /* the first row that leads to section 47, or SAFEGUARD_NO_ROW */
   const SafeguardGaps *gaps;
@@ -90,19 +90,19 @@ struct _SafeguardThresholds
   GListModel *levels;   /* of SafeguardLevel, by number */
   GPtrArray *rows;      /* of SafeguardLevelRow, as declared: the table's index */
   const char **row_ids; /* in the table's order of precedence; borrowed */
-  GHashTable *names;    /* id -> what people call it */
-  int reporter;         /* the fact that tells who reports it, or none */
+  GHashTable *names;    /* from an id to its display name */
+  int reporter;         /* the fact for the reporter's role, if any */
   SafeguardRoute emergency;
   SafeguardRoute professional;
   SafeguardRoute public_route;
   char *consent;
   GListModel *consent_citations;
-  char *sharing; /* what the law says of sharing a concern */
+  char *sharing; /* what the law says about sharing a concern */
   GListModel *sharing_citations;
-  GListModel *summary_citations; /* of the longer document that the levels sum up */
+  GListModel *summary_citations; /* the longer document that the levels summarise */
   GPtrArray *topics;             /* the area's own, or NULL */
   GPtrArray *patterns;           /* the area's own, or else the model's */
-  SafeguardThresholds *whole;    /* whose rules these are, on another day; or NULL */
+  SafeguardThresholds *whole;    /* the owner of the shared rules, for another date; or NULL */
 };
 
 /* Rows of one level that lead to different duties have ranks of their own within the level. */
@@ -116,19 +116,19 @@ safeguard_rank_to_level (gint32 rank)
   return rank / SAFEGUARD_RANKS_PER_LEVEL;
 }
 
-/* NULL with SAFEGUARD_ERROR_SECTION_ABSENT if no layer has levels of need, or with the first
- * complaint in @log. @timescales is referenced. */
+/* Returns NULL with SAFEGUARD_ERROR_SECTION_ABSENT if no layer has levels of need, or with the
+ * first error in @log. @timescales is referenced. */
 SafeguardThresholds *safeguard_thresholds_compile (SafeguardLayers *layers,
                                                    SafeguardVocabulary *vocabulary,
                                                    SafeguardTimescales *timescales,
                                                    SafeguardIssueLog *log);
-/* The same on the day of @layers; (transfer full). */
+/* The same rules for the date of @layers. (transfer full) */
 SafeguardThresholds *safeguard_thresholds_on (SafeguardThresholds *self, SafeguardLayers *layers);
-/* What gaps call the table of levels; ends in NULL. */
+/* The paths by which gaps refer to the table of levels, ending in NULL. */
 extern const char *const safeguard_thresholds_places[];
-/* What the table's analysis finds wrong: silence, shadows, rows that cannot fire. */
+/* Reports cases that no row covers, rows that others hide, and rows that can never be met. */
 void safeguard_thresholds_check (SafeguardThresholds *self, SafeguardIssueLog *log);
-/* The facts that two policies put at another level, or bring other duties. */
+/* Finds the facts for which two policies give different levels or duties. */
 void safeguard_thresholds_diff (SafeguardThresholds *first,
                                 SafeguardThresholds *second,
                                 SafeguardDifferences *out);
@@ -141,14 +141,14 @@ char *safeguard_thresholds_describe_row (SafeguardThresholds *self, guint index)
 SafeguardLevel *safeguard_thresholds_find_level (SafeguardThresholds *self, gint64 number);
 /* FALSE with SAFEGUARD_ERROR_UNKNOWN_LEVEL if there is no such level. */
 gboolean safeguard_thresholds_require_level (SafeguardThresholds *self, int number, GError **error);
-/* How danger and harm stand in a packed case. Looked at apart from the level, so that nothing else,
- * known or missing, can hide them. @decided as for safeguard_signs_judge(). */
+/* The danger and harm in a packed case. They are worked out separately from the level, so that no
+ * other fact can hide them. For @decided, see safeguard_signs_judge(). */
 SafeguardHarm safeguard_thresholds_get_harm (SafeguardThresholds *self,
                                              const guint64 *words,
                                              const guint64 *decided);
-/* Whether an event of that name says since when a sign of harm is known. */
+/* Whether an event of that type gives the date of a sign of harm. */
 gboolean safeguard_thresholds_is_sign (SafeguardThresholds *self, const char *event);
-/* What people call an id, or the id itself. */
+/* The display name for an id, or the id itself. */
 const char *safeguard_thresholds_name (SafeguardThresholds *self, const char *id);
 
 SafeguardLevel *safeguard_level_new (
@@ -157,25 +157,25 @@ SafeguardLevel *safeguard_level_new (
 SafeguardLevelTexts *safeguard_level_peek_texts (SafeguardLevel *self);
 /* The lowest level that carries the duty, by itself or by one of its rows; borrowed, or NULL. */
 SafeguardLevel *safeguard_thresholds_find_level_of (SafeguardThresholds *self, const char *duty);
-/* Of a row, worked out once all levels are read, ... */
+/* A row's caution. Call this once all levels have been read. */
 SafeguardCaution safeguard_thresholds_caution_of (SafeguardThresholds *self,
                                                   const SafeguardLevelRow *row);
-/* ... and the greatest of the rows that lead to a level. */
+/* The greatest caution among the rows that lead to a level. */
 SafeguardCaution safeguard_thresholds_get_caution (SafeguardThresholds *self, int level);
-/* The row that prevails: harm that is likely leads where harm suffered does, since the Act calls
- * for the same enquiries. A position in the table, or SAFEGUARD_NO_ROW. */
+/* The winning row's position, or SAFEGUARD_NO_ROW. Likely harm gets the same row as harm suffered,
+ * because the Act requires the same enquiries. */
 gint32 safeguard_thresholds_raise (SafeguardThresholds *self, SafeguardHarm harm, gint32 winner);
-/* The first row that could still prevail, harm that nobody has ruled out included. */
+/* The first row that could still win, allowing for harm that has not been ruled out. */
 gint32 safeguard_thresholds_reach (SafeguardThresholds *self, SafeguardHarm harm, gint32 possible);
-/* What a document that was read in part says raises a level and settles none: any but the highest
- * is the least that it is. */
+/* A partly included document can raise a level, but cannot settle it. Any level but the highest is
+ * only a minimum. */
 SafeguardOutcome
 safeguard_thresholds_soften (SafeguardThresholds *self, SafeguardOutcome outcome, int level);
-/* Whether a match leads to a level that is told only with care; @winner as below. */
+/* Whether a match leads to a level that has a caution. @winner is a position in the table. */
 gboolean safeguard_thresholds_is_cautious (SafeguardThresholds *self, gint32 winner);
-/* Whether a match that leads to a low level is to be held back: nothing low is told of a child of
- * whom there is danger, harm or a sign of it that nobody has looked into, and that a child does
- * well neither beside a sign, nor before harm is ruled out. @winner is a position in the table. */
+/* Whether to withhold a low level because of danger, harm or a sign that nobody has considered. The
+ * universal level is also withheld if there is any sign, or until harm is ruled out. @winner is a
+ * position in the table. */
 gboolean
 safeguard_thresholds_holds_back (SafeguardThresholds *self, SafeguardHarm harm, gint32 winner);
 
