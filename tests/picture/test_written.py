@@ -114,6 +114,12 @@ class WrittenTest(unittest.TestCase):
         self.assertEqual(sum('OVERDUE' in row for row in rows(picture)), late)
         self.assertGreater(late, 0)
 
+    def test_duties(self):
+        asked = 'duties', '-p', 'stockport', '--from', '2020-01-01', '--to', '2020-12-31'
+        drawn = ' '.join(rows(self.draw(*asked)))
+        entries = json.loads(self.ask(*asked, '--json'))['entries']
+        self.assertIn(entries[0]['name'], drawn)
+
     def test_measures(self):
         picture = self.draw('caseload', FILES / 'census.xml', '--measures')
         self.assertEqual(picture.findtext(f'{SVG}title'), "Children's social care, year to Sun 31 Mar 2024")
