@@ -87,8 +87,10 @@ function bySection(items, open) {
 export function checklistOf(view, {items = view.evaluation.checklist, open = item => openItem(view, item), title = 'Checklist'} = {}) {
   if (items.length === 0)
     return null;
+  const places = new Map(view.evaluation.summary.steps.map((step, place) => [step.checklist_id, place]));
+  const placeOf = (/** @type {ChecklistItem} */ {id}) => places.get(id) ?? places.size;
   const now = items.filter(isOpen).sort((a, b) => URGENT.indexOf(b.urgency) - URGENT.indexOf(a.urgency)
-    || Number(b.state === 'overdue') - Number(a.state === 'overdue'));
+    || placeOf(a) - placeOf(b));
   return element('section', {class: 'sg-checklist', 'aria-labelledby': 'checklist'},
     element('h2', {class: 'govuk-heading-m', id: 'checklist'}, title),
     ...now.length > 0 ? bySection(now, open) : [paragraph('No step on this list is due now.')],

@@ -23,14 +23,15 @@ function cellText(value, type) {
 }
 
 /**
- * Returns one of the library's tables without its empty columns, or null if it has no rows.
+ * Returns one of the library's tables without its empty columns, or null if it has only names.
  * @param {Table} table
  */
 export function resultTable({id, title, columns, rows}) {
   const shown = columns.filter(column => column.id !== 'id' && rows.some(row => cellText(row[column.id], column.type) !== ''));
-  if (shown.length === 0)
+  if (shown.length < 2)
     return null;
-  const table = longTable({labelledby: `title-${id}`, columns: shown.map(({heading, type}) => ({name: heading, day: type === 'day'})),
+  const table = longTable({labelledby: `title-${id}`, list: '',
+    columns: shown.map(({heading, type}) => ({name: heading, day: type === 'day'})),
     cells: (/** @type {Table['rows'][number]} */ row) => shown.map(column => cellText(row[column.id], column.type))});
   table.show(rows);
   return element('div', {id: `table-${id}`, class: 'sg-result-table'}, element('h2', {class: 'govuk-heading-m', id: `title-${id}`}, title), table.node);

@@ -9,6 +9,7 @@ import {dayInWords, readDay, typedDay} from '../days.js';
 
 const MOST_RADIOS = 6;
 const FIRST_CHECKBOXES = 8;
+const MAX_SCALE = 10;
 const PARAGRAPHS = ['challenge', 'comment', 'evidence', 'note', 'outcome', 'reason', 'response', 'summary', 'text', 'wanted', 'what'];
 
 /**
@@ -65,7 +66,9 @@ export function questionFor(name, property, isRequired, value) {
     return {id: name, kind: 'lines', ask, hint: hint('Enter one on each line.')};
   if (property.format === 'date')
     return {id: name, kind: 'text', ask, hint: hint(name === 'at' ? 'For example, today, 24/12/2026 or yesterday 23:30' : 'For example, 24/12/2026')};
-  return {id: name, kind: PARAGRAPHS.includes(name) ? 'lines' : 'text', ask, hint: hint(unit && `For example, ${unit.example}`)};
+  const {minimum, maximum = Infinity} = property;
+  const scale = minimum !== undefined && maximum <= MAX_SCALE ? `From ${minimum} to ${maximum}` : undefined;
+  return {id: name, kind: PARAGRAPHS.includes(name) ? 'lines' : 'text', ask, hint: hint(unit ? `For example, ${unit.example}` : scale)};
 }
 
 /**

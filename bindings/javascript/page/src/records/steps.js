@@ -2,7 +2,7 @@
 /* eslint-env browser */
 // The events that can be added to a record: the likely ones first, and the rest by stage.
 import {button, details, element} from '../elements.js';
-import {canRecord, isOpen, openItem} from './checklist.js';
+import {isOpen, openItem} from './checklist.js';
 import {STEP_DONE} from './progress.js';
 
 /** @typedef {import('./types').RecordView} RecordView */
@@ -63,6 +63,7 @@ export function nextSteps(view) {
 export function firstStepButton(view) {
   const {checklist, summary} = view.evaluation;
   const item = checklist.find(({id}) => id === summary.steps[0]?.checklist_id);
-  return item && isOpen(item) && canRecord(item)
-    ? element('div', {class: 'sg-screen sg-first-step'}, button('Record this step', () => openEvent(view, String(item.act), item), true)) : null;
+  return item && isOpen(item)
+    ? element('div', {class: 'sg-screen sg-first-step'}, button('Record this step', () => openEvent(view, String(item.act), item), true),
+      item.subject ? element('span', {class: 'sg-small'}, `This records: ${item.done_label}`) : null) : null;
 }
