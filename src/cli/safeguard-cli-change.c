@@ -32,7 +32,7 @@ safeguard_cli_send (SafeguardCommand *command, const char *verb, JsonObject *key
   g_autoptr (JsonNode) root = json_node_init_object (json_node_alloc (), request);
   g_autoptr (GDateTime) clock = g_date_time_new_now_utc ();
   g_autofree char *now = g_date_time_format_iso8601 (clock);
-  g_autofree char *name = g_filename_display_name (command->rest[0]);
+  g_autofree char *name = record != NULL ? g_filename_display_name (command->rest[0]) : NULL;
   const SafeguardBeside file = {.name = name, .bytes = record};
   const SafeguardAside aside
       = {.beside = record != NULL ? &file : NULL, .n_beside = record != NULL};
@@ -189,7 +189,8 @@ name_value (JsonObject *self, JsonObject *schema, JsonObject *error)
 {
   const char *name = safeguard_json_text (safeguard_json_object (error, "at"), "path");
 
-  if (name == NULL || strstr (name, "birth") != NULL)
+  /* People often give a date of birth as the age. */
+  if (name == NULL || strstr (name, "birth") != NULL || g_str_equal (name, "age"))
     return;
 
   JsonNode *given = json_object_get_member (safeguard_json_object (self, "fields"), name);
@@ -201,8 +202,8 @@ name_value (JsonObject *self, JsonObject *schema, JsonObject *error)
     return;
 
   const char *nearest = safeguard_json_text (error, "nearest");
-  gboolean is_typo
-      = nearest != NULL && strchr (value, ' ') == NULL && strlen (value) <= strlen (nearest) + 2;
+  gboolean is_typo = nearest != NULL && g_ascii_islower (*value) && strchr (value, ' ') == NULL
+                     && strlen (value) <= strlen (nearest) + 1;
 
   if (is_typo || is_short_number (value))
     safeguard_cli_name_value (error, value);

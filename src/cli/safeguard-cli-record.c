@@ -209,6 +209,36 @@ run_new (SafeguardCommand *command)
 
 /* --- add and correct */
 
+static void
+print_danger_in (SafeguardCommand *command, const char *words)
+{
+  g_autoptr (JsonObject) note = safeguard_cli_change_new ("note");
+  g_autofree char *text = g_utf8_make_valid (words, -1);
+
+  safeguard_cli_change_set (note, command, NULL, "text", text);
+  safeguard_cli_change_print_danger (note, command);
+}
+
+/* A field is easily typed as an option, such as --text. The error must not hide any danger. */
+static void
+check_unknown_options (char **words)
+{
+  for (char **word = words; *word != NULL && !g_str_equal (*word, "--"); word++)
+    {
+      g_autofree char *name
+          = g_str_has_prefix (*word, "--") ? g_strndup (*word + 2, strcspn (*word + 2, "=")) : NULL;
+
+      if (name == NULL || g_str_equal (name, "help")
+          || safeguard_command_has_option (&safeguard_cli_command, name))
+        continue;
+
+      g_autofree char *all = g_strjoinv (". ", words);
+
+      print_danger_in (&safeguard_cli_command, g_strdelimit (all, "=", ' '));
+      return;
+    }
+}
+
 static gboolean
 set_json (JsonObject *change, const char *name, const char *text)
 {
@@ -259,12 +289,8 @@ read_fields (SafeguardCommand *command, JsonObject *schema, JsonObject *change)
     }
   if (wrong == 0)
     return TRUE;
-
-  g_autoptr (JsonObject) note = safeguard_cli_change_new ("note");
-
-  safeguard_cli_change_set (note, command, NULL, "text", words->str);
   if (!safeguard_cli_change_print_danger (change, command))
-    safeguard_cli_change_print_danger (note, command);
+    print_danger_in (command, words->str);
   if (wrong == 1)
     safeguard_command_misuse (
         command, "the event is missing\nName it after FILE, and then give its fields.");
@@ -331,13 +357,10 @@ run_add (SafeguardCommand *command)
 
   if (type == NULL && !options.list)
     return add_at_terminal (command);
-  if (options.list && type != NULL && command->rest[2] != NULL)
-    return safeguard_command_misuse (
-        command, "--list does not add an event\nRemove either --list or the fields.");
 
   g_autoptr (JsonObject) described = safeguard_cli_describe (command, type);
 
-  if (options.list)
+  if (options.list && (type == NULL || command->rest[2] == NULL))
     return safeguard_cli_print_answer (command, described, safeguard_cli_print_schemas);
 
   /* If there is no schema, saving gives the reason, along with any danger in the fields. */
@@ -346,6 +369,12 @@ run_add (SafeguardCommand *command)
 
   if (!read_fields (command, schema, change))
     return SAFEGUARD_EXIT_MISUSED;
+  if (options.list)
+    {
+      safeguard_cli_change_print_danger (change, command);
+      return safeguard_command_misuse (
+          command, "--list does not add an event\nRemove either --list or the fields.");
+    }
 
   return report_change (command, safeguard_cli_change_save (change, command, schema), NULL);
 }
@@ -400,7 +429,8 @@ run_correct (SafeguardCommand *command)
     return SAFEGUARD_EXIT_MISUSED;
   if (misuse != NULL)
     {
-      safeguard_cli_change_print_danger (change, command);
+      if (!safeguard_cli_change_print_danger (change, command) && options.reason != NULL)
+        print_danger_in (command, options.reason);
       return safeguard_command_misuse (command, "%s", misuse);
     }
   json_object_set_string_member (change, "reason", options.reason);
@@ -458,12 +488,14 @@ const SafeguardCliVerb safeguard_cli_add = {
     .summary = "add an event to a record, and see what to do next",
     .details = "Without TYPE, the command offers the next steps and asks for their fields.\n"
                "A FIELD is NAME=VALUE. For a list, use commas or repeat the field. For a nested\n"
-               "value, use NAME:=JSON. The field 'at' says when it happened (default: now).\n\n"
+               "value, or a list whose items have commas, use NAME:=JSON.\n"
+               "The field 'at' says when it happened (default: now).\n\n"
                "Examples:\n"
                "  safeguard new concern c1.json --area leeds\n"
                "  safeguard add c1.json facts at=yesterday neglect=yes\n"
                "  safeguard add c1.json referral-received --list",
     .options = {OPTIONS, add_entries},
+    .before_parsing = check_unknown_options,
     .run = run_add,
 };
 
@@ -490,6 +522,7 @@ const SafeguardCliVerb safeguard_cli_correct = {
                "  safeguard correct c1.json e1 at=yesterday --reason 'Wrong date'\n"
                "  safeguard correct c1.json e1 --erase --reason 'Wrong child'",
     .options = {OPTIONS, correct_entries},
+    .before_parsing = check_unknown_options,
     .run = run_correct,
 };
 

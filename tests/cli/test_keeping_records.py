@@ -120,6 +120,7 @@ class Changes(RecordTest):
     def test_an_error_repeats_only_a_safe_value(self):
         self.new('concern')
         for field, is_named in (('at=2026-02-30', True), ('neglect=unknwn', True), ('at=Child Name', False),
+                                ('neglect=Noah', False), ('age=03/04/2015', False),
                                 ('neglect=zebedee', False), ('age=999 000 0000', False)):
             status, _, err = self.run_command('add', 'r.json', 'facts', field)
             self.assertEqual((status, field.partition('=')[2] in err), (1, is_named), err)
@@ -134,6 +135,8 @@ class Changes(RecordTest):
         for line in ('add r.json facts immediate-danger=yes at=never', 'add none.json facts immediate-danger=yes',
                      'add none.json immediate-risk', 'add r.json note text=the baby is not breathing',
                      'add r.json "the baby is not breathing"', 'add r.json immediate-danger=yes',
+                     'add r.json note --text "he is not breathing"', 'add r.json facts --immediate-danger=yes',
+                     'add r.json facts immediate-danger=yes --list', 'correct r.json e1 --reason "he is not breathing"',
                      'correct r.json e1 immediate-danger=yes', 'add r.json facts immediate-danger=yes',
                      'show r.json --events', 'show .'):
             self.assertRegex(self.run_command(*shlex.split(line))[1], '^!!! .*(DANGER|999)', line)
