@@ -5,7 +5,7 @@
 
 /* Who was at the meetings of a body over a period. */
 
-/* What is the event's own; who was there is its payload. */
+/* The event's own keys. The attendees are its payload. */
 static const char *const event_keys[] = {"at", "held", "recorded", NULL};
 
 /* {"at", "held", "present": [..]} as an event; a day alone is a meeting that is planned. */
@@ -24,7 +24,7 @@ read_meeting (SafeguardRequest *request, const SafeguardNode *node, GError **err
 
   const SafeguardNode *present = held ? safeguard_node_require (node, "present", request->log)
                                       : safeguard_node_get (node, "present");
-  /* Whoever reads the payload hears no complaint. */
+  /* The payload's reader cannot report errors, so check it here. */
   g_free (safeguard_node_as_texts (present, request->log));
   if (safeguard_node_as_moment (safeguard_node_get (node, "recorded"), request->log, &moment))
     {

@@ -17,7 +17,7 @@ typedef struct
   const char *name; /* in the answer */
   const char *id;   /* of safeguard_caseload_get_column() */
   Kind kind;
-  gint64 least; /* below it there is none */
+  gint64 least; /* a lower value means none */
 } Column;
 
 #define ANY_DAY (G_MININT64 + 1)

@@ -4,7 +4,8 @@
 #include "safeguard-result-private.h"
 #include "safeguard-stored-input-private.h"
 
-/* What to ask of a contact or an incident, with what was answered so far. */
+/* The request type "form": the questions about a concern or an incident, with the answers so
+ * far. */
 
 static gboolean
 write_form (SafeguardPolicy *policy,
@@ -29,11 +30,11 @@ gboolean
 safeguard_door_form (SafeguardRequest *request, SafeguardJson *builder, GError **error)
 {
   static const char *const abouts[] = {"contact", "incident", NULL};
-  static const char *const records[] = {"assess", "incident"}; /* which verb judges each */
+  static const char *const records[] = {"assess", "incident"}; /* the request type for each */
   const SafeguardNode *about = safeguard_node_require (request->root, "about", request->log);
   int chosen = about != NULL ? safeguard_node_as_choice (about, abouts, request->log) : -1;
 
-  /* What is no choice was complained of. */
+  /* An invalid choice has been reported. */
   if (!safeguard_request_check (request, error) || chosen < 0)
     return FALSE;
 

@@ -12,21 +12,21 @@
 #include "safeguard-request-keys-private.h"
 #include "safeguard-summary-private.h"
 
-/* What each contributor gives: of a sum, or as the documents have it without one; and beside what
- * it gives in another financial year. */
+/* The request type "fund-shares". It divides a given total, or the one in the documents, and can
+ * compare two financial years. */
 
-/* The division of one year, or of a sum that is of none. */
+/* The shares for one year, or for a total with no year. */
 typedef struct
 {
   char *text;  /* "2027-28"; NULL: no year is asked for */
   gint year;   /* 0: none */
-  gint64 said; /* the sum that was put in; -1: none was */
+  gint64 said; /* the given total, or -1 */
   gint64 uplift;
   gint64 pence; /* what is divided */
   SafeguardPolicy *policy;
   SafeguardFunding *funding; /* may be NULL where it is proposed */
-  gboolean is_proposed;      /* the input says itself how it is divided */
-  SafeguardDivision *own;    /* what of the input, or raised, is not the policy's */
+  gboolean is_proposed;      /* the input has its own shares */
+  SafeguardDivision *own;    /* shares that differ from the policy's: given or uplifted */
   const SafeguardDivision *division;
   GListModel *shares;
 } Year;
@@ -40,7 +40,7 @@ year_clear (Year *self)
   g_clear_object (&self->shares);
 }
 
-/* FALSE with an error at @node if the text is no year. */
+/* Fails at @node if the text is not a year. */
 static gboolean
 set_year (Year *self, const char *text, const SafeguardNode *node, GError **error)
 {
@@ -64,8 +64,7 @@ read_year (SafeguardRequest *request, const char *key, Year *out, GError **error
          && (text == NULL || set_year (out, text, node, error));
 }
 
-/* {"2026-27": 9000000, "2027-28": 9500000}: the earlier of the two is what the later is held
- * against. */
+/* Reads {"2026-27": 9000000, "2027-28": 9500000}. The later year is compared with the earlier. */
 static gboolean
 read_sums (SafeguardRequest *request, const SafeguardNode *sums, Year years[2], GError **error)
 {
@@ -82,7 +81,7 @@ read_sums (SafeguardRequest *request, const SafeguardNode *sums, Year years[2], 
 
       g_clear_pointer (&year->text, g_free);
       safeguard_node_as_integer (child, 0, G_MAXINT64, request->log, &year->said);
-      /* What stands in place of a year may be a name: the path does not repeat it. */
+      /* An invalid year could be a name, so the path leaves it out. */
       if (!set_year (year, child->key, sums, error))
         return FALSE;
     }
@@ -181,7 +180,7 @@ read_proposal (SafeguardRequest *request)
   return is_long ? safeguard_division_read (request->input, NULL, NULL, request->log) : NULL;
 }
 
-/* As the input says; where it says nothing of how, as the policy does. */
+/* Uses the input's shares, or otherwise the policy's. */
 static gboolean
 find_division (SafeguardRequest *request, Year *self, GError **error)
 {
@@ -189,14 +188,14 @@ find_division (SafeguardRequest *request, Year *self, GError **error)
   self->is_proposed = self->own != NULL;
   if (self->is_proposed)
     {
-      /* It needs no policy, and is held against one that has a fund. */
+      /* It needs no policy, but is checked against one that has a fund. */
       if (safeguard_node_get (request->root, "policy") != NULL)
         find_funding (request, self, NULL);
       return safeguard_request_check (request, error);
     }
   if (!find_funding (request, self, error))
     return FALSE;
-  /* A document may name the sum of a year, and not who gives what of it. */
+  /* A document may give a year's total without the shares. */
   self->division = safeguard_funding_peek_division (self->funding, self->year);
   /* With the model, missing shares are an answer and not an error. */
   if ((self->division->pence < 0 || self->said >= 0) && !self->funding->accepts_any
@@ -206,7 +205,7 @@ find_division (SafeguardRequest *request, Year *self, GError **error)
   return self->division != NULL;
 }
 
-/* A sum rises as a whole. Where none is named, each flat sum does. */
+/* An uplift applies to the total or, if there is none, to each fixed amount. */
 static gboolean
 find_sum (Year *self, GError **error)
 {
@@ -301,7 +300,7 @@ write_share (const Year *year, const Year *against, const char *who, SafeguardJs
   safeguard_json_end_object (builder);
 }
 
-/* Who gives something in either year, those of the year that is asked for first. */
+/* Writes the contributors of both years, starting with those of the requested year. */
 static void
 write_shares (const Year years[2], SafeguardJson *builder)
 {
@@ -371,7 +370,7 @@ write_answer (const Year years[2], SafeguardJson *builder)
 gboolean
 safeguard_door_fund_shares (SafeguardRequest *request, SafeguardJson *builder, GError **error)
 {
-  /* The year that is asked for, and the one that it is held against. */
+  /* The requested year, and the one to compare it with. */
   Year years[2] = {{.said = -1}, {.said = -1}};
   gboolean good = read_question (request, years, error) && divide (request, &years[0], error)
                   && (years[1].text == NULL || divide (request, &years[1], error));

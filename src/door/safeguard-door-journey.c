@@ -8,8 +8,8 @@
 #include "safeguard-request-record-private.h"
 #include "safeguard-result-details-private.h"
 
-/* The day that picks the editions: the one that is asked for, or that of the last event. A day that
- * cannot be is told of when the events are read. */
+/* The date that selects the editions: the requested one, or that of the last event. An impossible
+ * date is reported when the events are read. */
 SafeguardDayNumber
 safeguard_journey_find_day (SafeguardRequest *request, const SafeguardNode *record)
 {
@@ -36,7 +36,7 @@ safeguard_journey_find_day (SafeguardRequest *request, const SafeguardNode *reco
 }
 
 static gboolean
-is_of_date (const GError *failure)
+is_date_error (const GError *failure)
 {
   return g_error_matches (failure, SAFEGUARD_ERROR, SAFEGUARD_ERROR_IMPOSSIBLE_DATE)
          || g_error_matches (failure, SAFEGUARD_ERROR, SAFEGUARD_ERROR_IMPOSSIBLE_TIME)
@@ -57,8 +57,8 @@ describe_place (SafeguardIssue *issue)
                           path != NULL ? path : "");
 }
 
-/* TRUE if it is a day that cannot be, or for people something that no rule knows: that costs its
- * event and no other. */
+/* Whether only this event is left out. That applies to an impossible date and, in a lenient
+ * request, to an unknown event. */
 static gboolean
 leave_out (SafeguardRequest *request, SafeguardJourney *journey, const GError *failure)
 {
@@ -66,7 +66,7 @@ leave_out (SafeguardRequest *request, SafeguardJourney *journey, const GError *f
   gboolean unknown = request->leaves_out
                      && g_error_matches (failure, SAFEGUARD_ERROR, SAFEGUARD_ERROR_UNKNOWN_EVENT);
 
-  if (issue == NULL || (!unknown && !is_of_date (failure)))
+  if (issue == NULL || (!unknown && !is_date_error (failure)))
     return FALSE;
 
   g_autofree char *place = describe_place (issue);
@@ -76,8 +76,8 @@ leave_out (SafeguardRequest *request, SafeguardJourney *journey, const GError *f
   return TRUE;
 }
 
-/* What it counts as if nobody can say of when it is; NULL: it can do without. How long a protection
- * lasts is not known then, and that the child needed one is. */
+/* The sign that an undated event counts as, or NULL if it can be left out. An undated protection
+ * has no known end, but still shows that the child needed it. */
 static const char *
 find_sign_in (const SafeguardStepEntry *entry)
 {
@@ -215,10 +215,10 @@ keep_sign (SafeguardRequest *request, SafeguardJourney *journey, const Safeguard
                                         NULL);
 }
 
-/* A day after today is a slip as well, where it is of what nobody plans. A sign of harm is asked
- * about whatever its day. */
+/* A future date is also a typo, unless the event can be planned. A sign of harm is asked about
+ * whatever its date. */
 static gboolean
-is_still_to_come (const SafeguardRequest *request, SafeguardEvent *event)
+is_in_future (const SafeguardRequest *request, SafeguardEvent *event)
 {
   const SafeguardStepEntry *entry = safeguard_step_find (safeguard_event_get_event_type (event));
 
@@ -253,14 +253,14 @@ has_no_day (const SafeguardNode *event)
          && safeguard_node_get (event, "type") != NULL;
 }
 
-/* FALSE if the record has it not. */
+/* Returns FALSE if the event was not added. */
 static gboolean
 add_event (SafeguardRequest *request,
            SafeguardJourney *journey,
            const SafeguardNode *node,
            GError **error)
 {
-  /* Among the complaints of the request it would end the answer. */
+  /* An issue in the request's log would reject the whole request. */
   if (has_no_day (node))
     {
       safeguard_error_set_with_remedy (error, SAFEGUARD_ERROR_IMPOSSIBLE_DATE, NULL,
@@ -278,7 +278,7 @@ add_event (SafeguardRequest *request,
            && take_words (request, journey, node, safeguard_event_peek_moment (event)))
           || safeguard_record_append (SAFEGUARD_RECORD (journey), event, &failure)))
     {
-      if (is_still_to_come (request, event))
+      if (is_in_future (request, event))
         keep_sign (request, journey, node);
       return TRUE;
     }
@@ -315,7 +315,7 @@ recover (SafeguardRequest *request,
   SafeguardIssue *issue = safeguard_error_peek_issue (failure);
   guint n_notes = safeguard_journey_count_notes (journey);
 
-  if (issue != NULL && is_of_date (failure) && keep_sign (request, journey, node))
+  if (issue != NULL && is_date_error (failure) && keep_sign (request, journey, node))
     {
       g_autofree char *place = has_no_day (node) ? NULL : describe_place (issue);
 
@@ -380,7 +380,7 @@ read_rejected (SafeguardRequest *request,
   return safeguard_request_check (request, error);
 }
 
-/* "holds": [...] and "since": what the record would tell of. */
+/* Reads "holds" and "since", which say what the record covers. */
 static gboolean
 read_held (SafeguardRequest *request,
            const SafeguardNode *record,

@@ -10,7 +10,7 @@
 #include "safeguard-news-private.h"
 #include "safeguard-releases-private.h"
 
-/* What changed in the packs: which two sets of them a request means. */
+/* The request type "policy-news". This file chooses the two sets of packs to compare. */
 
 typedef struct
 {
@@ -18,7 +18,7 @@ typedef struct
   const char *versions[2];
   SafeguardDayNumber since; /* 0: not asked */
   gboolean has_given;       /* the second has packs that were named, and the first has not */
-  gboolean is_pinned;       /* the first are those that answer, the second those that would */
+  gboolean is_pinned;       /* the first are the pinned packs, and the second are the newest */
   gboolean lacks_older;     /* no release is kept that is as old as was asked for */
 } Compared;
 
@@ -31,7 +31,7 @@ compared_clear (Compared *self)
 
 G_DEFINE_AUTO_CLEANUP_CLEAR_FUNC (Compared, compared_clear)
 
-/* A version is a day; 0 of one that is none. */
+/* A version's date, or 0 if it is not valid. */
 static SafeguardDayNumber
 day_of (const char *version)
 {
@@ -69,10 +69,10 @@ has_given (SafeguardCatalogue *catalogue)
   return FALSE;
 }
 
-/* The published packs of @release with those that people here installed of their own in @now: these
- * are no news. */
+/* The packs of @release, with the user's own installed packs from @now, so that those do not show
+ * as changes. */
 static SafeguardCatalogue *
-put_together (SafeguardCatalogue *release, SafeguardCatalogue *now, GError **error)
+combine_packs (SafeguardCatalogue *release, SafeguardCatalogue *now, GError **error)
 {
   g_autoptr (SafeguardEditions) editions = safeguard_editions_new ();
   g_autoptr (SafeguardIssueLog) log = safeguard_issue_log_new (FALSE);
@@ -93,7 +93,7 @@ put_together (SafeguardCatalogue *release, SafeguardCatalogue *now, GError **err
                                                 : NULL;
 }
 
-/* The release that was the newest on the day asked for, or else the one before those in hand. */
+/* The newest release on the requested date, or otherwise the one before the current packs. */
 static const char *
 choose_version (Compared *self)
 {
@@ -126,7 +126,7 @@ choose_sides (Compared *self, SafeguardCatalogue *now, GError **error)
             ? g_object_ref (now)
             : safeguard_releases_open (self->versions[0], NULL, error);
 
-  self->sides[0] = release != NULL ? put_together (release, now, error) : NULL;
+  self->sides[0] = release != NULL ? combine_packs (release, now, error) : NULL;
 
   return self->sides[0] != NULL;
 }

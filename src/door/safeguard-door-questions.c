@@ -7,7 +7,7 @@
 #include "safeguard-own-rules-private.h"
 #include "safeguard-request-private.h"
 
-/* What to ask somebody who writes a pack, and the pack of what was answered so far. */
+/* The request type "policy-questions": the questions for a pack's author, and the pack so far. */
 
 #define SAVED_FORMAT "safeguard-pack-answers"
 #define SAVED_VERSION 1

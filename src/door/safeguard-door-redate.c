@@ -7,12 +7,13 @@
 #include "safeguard-list-private.h"
 #include "safeguard-timescales-private.h"
 
-/* Clocks after a change of the bank holidays: which move, and the events that put it on record. */
+/* The request type "redate": the due dates that new bank holidays move, and the events that record
+ * that. */
 
 /* The version of the JSON that the moves are written in. */
 #define REDATE_FORMAT 1
 
-/* The first text beside the request, or its member "holidays", which may be the text of a file. */
+/* Reads the first attachment, or the member "holidays", which may be the text of a file. */
 static SafeguardHolidayList *
 read_holidays (SafeguardRequest *request, GError **error)
 {
@@ -59,8 +60,8 @@ write_holiday (const SafeguardListedHoliday *holiday, gboolean listed, Safeguard
   safeguard_json_end_object (builder);
 }
 
-/* What came of each line; and what the calendar has beside, where the list may lack it by mistake.
- */
+/* Writes the effect of each line, and any known holidays that the list may have omitted by
+ * mistake. */
 static void
 write_holidays (const SafeguardHolidayList *list, SafeguardJson *builder)
 {
@@ -112,7 +113,7 @@ write_moves (GListModel *moves, GDateTime *recorded, SafeguardJson *builder, GEr
   return TRUE;
 }
 
-/* The diary holds all that is re-dated, and the answer needs the room of the rulings. */
+/* The diary has all that is needed, so the results are freed to make space for the answer. */
 static SafeguardDiary *
 take_diary (const GPtrArray *records, GError **error)
 {

@@ -12,7 +12,7 @@
 #include "safeguard-report-proof-private.h"
 #include "safeguard-summary-lines-private.h"
 
-/* A partnership's yearly report through the door. */
+/* The request type "report". */
 
 /* What the id of a table for the public starts with. */
 #define PUBLIC "public/"
@@ -45,8 +45,8 @@ content_free (gpointer data)
 
 G_DEFINE_AUTOPTR_CLEANUP_FUNC (Content, content_free)
 
-/* Each name under @node gives @role to the last file of that name which has no other yet: two
- * exports may be called alike. */
+/* Each name under @node gives @role to the last file with that name and no role yet, because two
+ * exports may share a name. */
 static void
 read_role (const SafeguardNode *node,
            const char *const *names,

@@ -8,13 +8,13 @@
 #include "safeguard-who-page-private.h"
 #include "safeguard-who-private.h"
 
-/* Who sits somewhere, what they decide and owe; or who decides in a matter. */
+/* The request type "who": a group's members, powers and duties, or who decides a matter. */
 
 typedef struct
 {
   const char *who;
   const char *decides;
-  gboolean page; /* as a text to print, and not as members */
+  gboolean page; /* write a page to print, instead of members */
 } Question;
 
 static gboolean
@@ -75,7 +75,7 @@ typedef struct
   SafeguardPolicy *policy;
   SafeguardGovernance *governance;
   gboolean good;
-  GError *error; /* of what is no answer */
+  GError *error; /* set if there is no answer */
 } Answer;
 
 static void

@@ -9,7 +9,7 @@
 #include "safeguard-year-rules-private.h"
 #include "safeguard-year-subjects-private.h"
 
-/* A partnership's year through the door. */
+/* The request type "year". */
 
 typedef struct
 {
@@ -150,7 +150,7 @@ add_names (SafeguardJson *builder, const char *member, GPtrArray *names)
   g_ptr_array_unref (names);
 }
 
-/* What a form offers to narrow by. */
+/* Adds the values that a form can filter by. */
 static void
 add_choices (const SafeguardYearRecords *records, SafeguardJson *builder)
 {

@@ -3,14 +3,14 @@
 
 #include "safeguard-record-read-private.h"
 
-/* What happened to a fund, read before it is known whose rules are to judge it. */
+/* A fund's events, which are read before the policy is chosen. */
 typedef struct _SafeguardFundEntries SafeguardFundEntries;
 
 void safeguard_fund_entries_free (SafeguardFundEntries *self);
 G_DEFINE_AUTOPTR_CLEANUP_FUNC (SafeguardFundEntries, safeguard_fund_entries_free)
-/* Whether nothing happened before. */
+/* Whether there are no events. */
 gboolean safeguard_fund_entries_is_empty (const SafeguardFundEntries *self);
-/* On which anything happened; 0 without one. */
+/* The date of the first event, or 0. */
 SafeguardDayNumber safeguard_fund_entries_get_first_day (const SafeguardFundEntries *self,
                                                          SafeguardRequest *request);
 
@@ -21,19 +21,18 @@ SafeguardFund *safeguard_fund_read (SafeguardRequest *request,
                                     SafeguardFunding **funding,
                                     SafeguardPolicy **policy,
                                     GError **error);
-/* What is on the record beside what is asked about: the next text beside the request, or its
- * "entries", of which there may be none. NULL with an error. (transfer full) */
+/* Reads the fund's existing events from the next attachment, or from "entries", which may be
+ * missing. Returns NULL on error. (transfer full) */
 SafeguardFundEntries *safeguard_fund_read_record (SafeguardRequest *request, GError **error);
-/* As safeguard_fund_read(), of @entries, and with the rules of @day if nothing happened before. */
+/* As safeguard_fund_read(), for @entries. It uses the rules of @day if there are none. */
 SafeguardFund *safeguard_fund_read_entries (SafeguardRequest *request,
                                             const SafeguardFundEntries *entries,
                                             SafeguardDayNumber day,
                                             SafeguardPolicy **policy,
                                             GError **error);
-/* The policy by which a financial year is held: that of the arrangements which the year ends with,
- * or has come to at the moment that is asked for. Contributions are agreed for the year as a whole,
- * and a document that begins in it says what they are. NULL if the area has none of its own then,
- * or the request names a day. (transfer full) */
+/* The policy for a financial year: the one in force at its end, or at the requested time if that is
+ * earlier. Contributions are agreed for a whole year, so a document that starts during it applies.
+ * NULL if the area then has no edition, or the request gives a date. (transfer full) */
 SafeguardPolicy *safeguard_fund_get_policy_of_year (SafeguardRequest *request,
                                                     SafeguardDayNumber first_day_of_year);
 /* A fund's records can begin before the model does. If the model was asked for and @policy has no

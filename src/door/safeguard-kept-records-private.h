@@ -8,7 +8,7 @@
 typedef struct
 {
   const char *id;          /* borrowed from the request, or @own_id */
-  SafeguardPolicy *policy; /* of the day of the first thing that happened */
+  SafeguardPolicy *policy; /* for the date of its first event */
   SafeguardRuling *ruling; /* NULL once the answer has all that it needs of it */
   char *own_id;            /* of a stored record; otherwise NULL */
 } SafeguardKeptRecord;
@@ -16,8 +16,8 @@ typedef struct
 /* Takes what the answer needs from @record, and may then drop its ruling to save memory. */
 typedef gboolean (*SafeguardKeepFunc) (SafeguardKeptRecord *record, gpointer data, GError **error);
 
-/* Judges each of the records that the request gives, for its moment. Two records of one id are
- * refused. (transfer full): of SafeguardKeptRecord; NULL with an error. */
+/* Evaluates each of the request's records at its time. A repeated id is an error. Returns
+ * SafeguardKeptRecords, or NULL on error. (transfer full) */
 GPtrArray *safeguard_request_judge_records (SafeguardRequest *request, GError **error);
 /* The same, calling @keep for each record as soon as it has been evaluated. */
 GPtrArray *safeguard_request_judge_each (SafeguardRequest *request,

@@ -34,7 +34,7 @@ safeguard_request_get_moment (SafeguardRequest *request)
   return safeguard_moment_to_date_time (&moment);
 }
 
-/* What no timescale of the policy knows would be taken for nothing, and the duty for undone. */
+/* An unknown event would be ignored, and its duty would seem not to be done. */
 static gboolean
 check_duty_events (SafeguardRequest *request,
                    const SafeguardNode *node,
@@ -88,7 +88,7 @@ safeguard_judge_what_was_done (const SafeguardSubject *subject, GError **error)
       subject->policy, SAFEGUARD_RECORD (done), planner, subject->at);
 }
 
-/* Of the financial year of the moment: what was due before is still due in it. */
+/* Uses the financial year of the request's time. Earlier debts are still due in it. */
 SafeguardRuling *
 safeguard_judge_fund (const SafeguardSubject *subject, GError **error)
 {
@@ -127,8 +127,8 @@ safeguard_kept_records_make_diary (const GPtrArray *records, GError **error)
   return g_steal_pointer (&diary);
 }
 
-/* What the record says that it is: a review where it says nothing, and a dispute where it says what
- * only a policy knows. */
+/* A record with no kind is a review. One with a kind that only a policy could define is a
+ * dispute. */
 static const SafeguardRecordKind *
 find_kind (SafeguardRequest *request, const SafeguardNode *node)
 {
@@ -140,10 +140,10 @@ find_kind (SafeguardRequest *request, const SafeguardNode *node)
   return kind != NULL ? kind : safeguard_record_kind_find ("dispute", SAFEGUARD_TAKEN_BY_DIARY);
 }
 
-/* Of what no ladder is named after, the partnership may have a procedure: an action plan, an audit.
- * Where it has none either, the first answer stands. */
+/* If no escalation process has that name, it may be a procedure such as an action plan or an audit.
+ * If it is neither, the first error is kept. */
 static SafeguardRuling *
-judge_kind (SafeguardSubject *subject, const SafeguardRecordKind *kind, GError **error)
+evaluate_kind (SafeguardSubject *subject, const SafeguardRecordKind *kind, GError **error)
 {
   GError *unknown = NULL;
   SafeguardRuling *ruling = safeguard_subject_judge (subject, kind, &unknown);
@@ -179,7 +179,7 @@ kept_record_new (SafeguardRequest *request, const SafeguardNode *node, GError **
   SafeguardSubject subject = {request, node, request->root, NULL, at};
 
   record->id = safeguard_node_require_text (node, "id", request->log);
-  record->ruling = judge_kind (&subject, kind, error);
+  record->ruling = evaluate_kind (&subject, kind, error);
   record->policy = subject.policy;
 
   if (record->ruling != NULL)

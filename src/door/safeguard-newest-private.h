@@ -3,26 +3,27 @@
 
 #include "safeguard-request-private.h"
 
-/* Where older packs are pinned: what the newest ones say of the same child. */
+/* The newest packs' advice about the same child, if older packs are pinned. */
 struct _SafeguardNewest
 {
   char *headline; /* NULL: they were not asked, or gave no ruling */
   char *duty;     /* its id, or NULL */
   SafeguardUrgency urgency;
-  gboolean misses_danger; /* they see danger that no ruling by the pinned packs has told of */
-  char *differs;          /* the sentence that tells of more than the pinned packs ask; or NULL */
-  char *set_aside;        /* the sentence that tells why they answer themselves; or NULL */
+  gboolean misses_danger; /* they find danger that the pinned packs have not reported */
+  char *differs;          /* says that they require more than the pinned packs; or NULL */
+  char *set_aside;        /* says why they are used instead; or NULL */
 };
 
 void safeguard_newest_clear (SafeguardNewest *self);
 G_DEFINE_AUTO_CLEANUP_CLEAR_FUNC (SafeguardNewest, safeguard_newest_clear)
-/* Asks them, if the door has older packs pinned and the request of @aside is of one child. */
+/* Evaluates the request in @aside under the newest packs, if older ones are pinned and it is about
+ * one child. */
 void safeguard_newest_ask (SafeguardNewest *self, SafeguardDoor *door, const SafeguardAside *aside);
-/* Holds the ruling that is to be the answer against what they said, and has its summary tell. */
+/* Compares the result with their advice, and adds any warning to its summary. */
 void safeguard_newest_compare (SafeguardNewest *self, SafeguardRuling *ruling);
-/* From now on they answer in the place of @pinned. */
+/* Uses the newest packs instead of @pinned. */
 void safeguard_newest_take_over (SafeguardNewest *self, SafeguardCatalogue *pinned);
-/* "pinned", where older packs are; @self may be NULL. */
+/* Writes "pinned" if older packs are pinned. @self may be NULL. */
 void safeguard_newest_write (const SafeguardNewest *self,
                              SafeguardCatalogue *catalogue,
                              SafeguardJson *builder);

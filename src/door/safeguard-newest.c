@@ -26,9 +26,9 @@ find_duty (SafeguardRuling *result)
   return duty != NULL ? safeguard_duty_get_id (duty) : NULL;
 }
 
-/* What is wrong with a request is told by the pinned packs, which are asked next. */
+/* An invalid request is reported when the pinned packs evaluate it next. */
 static void
-judge (SafeguardNewest *self, SafeguardRequest *request)
+evaluate (SafeguardNewest *self, SafeguardRequest *request)
 {
   const SafeguardRecordKind *kind = safeguard_request_type_find_kind (request->verb);
 
@@ -71,7 +71,7 @@ safeguard_newest_ask (SafeguardNewest *self, SafeguardDoor *door, const Safeguar
       read.door = door;
       read.beside = aside->beside;
       read.n_beside = aside->n_beside;
-      judge (self, &read);
+      evaluate (self, &read);
     }
   safeguard_request_clear (&read);
 }

@@ -7,8 +7,8 @@
 
 #include <safeguard/safeguard-plain.h>
 
-/* The door for languages that only call C functions. A door is a number and no pointer, so that one
- * that was closed, or never open, is an error and no crash. */
+/* The JSON interface as plain C functions. A handle is a number rather than a pointer, so that a
+ * closed or invalid one gives an error instead of a crash. */
 
 static GMutex lock;
 static GHashTable *doors; /* number -> SafeguardDoor, under the lock */
@@ -25,7 +25,7 @@ keep_error (GError *error)
 }
 
 static void
-refuse (const char *what)
+reject (const char *what)
 {
   GError *error = NULL;
 
@@ -86,7 +86,7 @@ safeguard_plain_open_pinned (const char *packs, const char *version)
   return opened;
 }
 
-/* The door that is to answer; NULL, with the last error, if nothing can. (transfer full) */
+/* The handle's SafeguardDoor. Returns NULL, and sets the last error, on failure. (transfer full) */
 static SafeguardDoor *
 begin_answer (gint64 number, const char *request)
 {
@@ -94,7 +94,7 @@ begin_answer (gint64 number, const char *request)
 
   if (door == NULL || request == NULL)
     {
-      refuse (door == NULL ? "no door is open with this handle" : "the request is NULL");
+      reject (door == NULL ? "no door is open with this handle" : "the request is NULL");
       return NULL;
     }
   keep_error (NULL);
@@ -120,7 +120,7 @@ typedef struct
 } Watcher;
 
 static void
-call_watcher (guint64 done, guint64 total, gpointer data)
+report_progress (guint64 done, guint64 total, gpointer data)
 {
   const Watcher *self = data;
 
@@ -129,33 +129,33 @@ call_watcher (guint64 done, guint64 total, gpointer data)
 }
 
 static gboolean
-refuse_files (GError **error, const char *what)
+reject_files (GError **error, const char *what)
 {
   safeguard_error_set (error, SAFEGUARD_ERROR_WRONG_VALUE, NULL, NULL, "%s", what);
 
   return FALSE;
 }
 
-/* How many bytes all files have. */
+/* The total size of the files. */
 static gboolean
 add_up (const void *data, const int64_t *sizes, int32_t n_files, gint64 *all, GError **error)
 {
   *all = 0;
   if (n_files < 0 || (n_files > 0 && sizes == NULL))
-    return refuse_files (error, n_files < 0 ? "the number of files is negative"
+    return reject_files (error, n_files < 0 ? "the number of files is negative"
                                             : "there is no file to read");
   for (int32_t i = 0; i < n_files; i++)
     {
       if (sizes[i] < 0 || sizes[i] > (gint64)(G_MAXSSIZE - *all))
-        return refuse_files (error, "a file size is out of range");
+        return reject_files (error, "a file size is out of range");
       *all += sizes[i];
     }
 
   return *all == 0 || data != NULL
-         || refuse_files (error, "the files have sizes, but the data is NULL");
+         || reject_files (error, "the files have sizes, but the data is NULL");
 }
 
-/* Nothing of them is copied. (transfer full) */
+/* The bytes are not copied. (transfer full) */
 static GPtrArray *
 borrow_files (const char *data, const int64_t *sizes, int32_t n_files)
 {
@@ -209,7 +209,7 @@ answer_files (SafeguardDoor *door,
               GError **error)
 {
   SafeguardMonitor monitor
-      = {watcher->cancellable, watcher->watch != NULL ? call_watcher : NULL, watcher};
+      = {watcher->cancellable, watcher->watch != NULL ? report_progress : NULL, watcher};
   g_autoptr (SafeguardResponse) response
       = document != NULL ? safeguard_door_ask_files (
             door, document, (SafeguardInput *const *)inputs->pdata, &monitor, error)
@@ -284,7 +284,7 @@ safeguard_plain_find_files (const char *verb,
 
   if (misuse != NULL)
     {
-      refuse (misuse);
+      reject (misuse);
       return NULL;
     }
   keep_error (NULL);
@@ -316,7 +316,7 @@ safeguard_plain_write_file (
 
   if (misuse != NULL)
     {
-      refuse (misuse);
+      reject (misuse);
       return 0;
     }
 
@@ -355,7 +355,7 @@ safeguard_plain_close (int64_t number)
 {
   g_autoptr (SafeguardDoor) door = find_door (number);
 
-  /* The last reference is let go of without the lock. */
+  /* The last reference is released outside the lock. */
   g_mutex_lock (&lock);
   if (door != NULL)
     g_hash_table_remove (doors, &number);

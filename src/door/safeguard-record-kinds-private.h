@@ -3,12 +3,12 @@
 
 #include "safeguard-record-read-private.h"
 
-/* A record, and by whose rules it is judged. */
+/* A record, and the policy to evaluate it under. */
 typedef struct
 {
   SafeguardRequest *request;
-  const SafeguardNode *record;   /* what happened; NULL where the question needs none */
-  const SafeguardNode *question; /* what is said beside the record, such as a checklist */
+  const SafeguardNode *record;   /* NULL if the request needs none */
+  const SafeguardNode *question; /* the options, such as a checklist */
   SafeguardPolicy *policy;
   GDateTime *at; /* the moment that is asked for; NULL: none */
 } SafeguardSubject;
@@ -20,57 +20,58 @@ typedef SafeguardRuling *(*SafeguardJudge) (const SafeguardSubject *subject, GEr
 typedef enum
 {
   SAFEGUARD_TAKEN_TO_COMPARE = 1 << 0, /* under two policies */
-  SAFEGUARD_TAKEN_BY_DIARY = 1 << 1,   /* and by the statistics: the record says its "kind" */
+  SAFEGUARD_TAKEN_BY_DIARY = 1 << 1,   /* and by statistics; the record gives its "kind" */
 } SafeguardTakenBy;
 
-/* One kind of record: all that the door knows of it. */
+/* Describes one kind of record for the JSON interface. */
 typedef struct
 {
-  const char *name; /* of the verb that judges one */
+  const char *name; /* of its request type */
   SafeguardTakenBy taken;
   const char *const *keys; /* that a record has */
-  /* The day whose editions judge it; 0 if the record says none. */
+  /* The date that selects the editions, or 0 if the record has none. */
   SafeguardDayNumber (*find_day) (SafeguardRequest *request, const SafeguardNode *record);
   /* Adds the events that the record's `note` describes; NULL if it cannot have a note. */
   const SafeguardNode *(*read_note) (SafeguardRequest *request,
                                      const SafeguardNode *record,
                                      GError **error);
   SafeguardJudge judge;
-  SafeguardError no_rule; /* that of a policy which has no place for such a record */
+  SafeguardError no_rule; /* the error if a policy has no rules for it */
   gboolean has_facts;     /* as a concern has them */
-  /* It is of one child: where the policy has no rule for it, or none is held under that name, the
-   * national rules answer whoever takes what stands in. */
+  /* It is about one child. If the area is unknown or has no rule for it, a request that accepts a
+   * fallback gets the national rules. */
   gboolean is_of_child;
   gboolean is_urgent;   /* its advice may be to act today, so an answer for a past date says so */
-  gboolean spares;      /* what cannot be read of it can be left out */
+  gboolean spares;      /* unreadable parts can be left out */
   const char *signs[2]; /* keys that no other kind has */
-  const char *alone;    /* the key of a request that may be asked without a record; NULL: none */
-  /* Under which name a list of such records is answered; NULL: one is judged at a time. */
+  const char *alone;    /* a key that makes the record optional; or NULL */
+  /* The answer's member for a list of such records. NULL if a list is not accepted. */
   const char *register_name;
-  /* Writes of the answer what its headline is made of; NULL: all of it is written. */
+  /* Writes only the members that the headline needs. If it is NULL, everything is written. */
   void (*write_headline) (SafeguardRuling *ruling, SafeguardJson *builder);
 } SafeguardRecordKind;
 
 /* The kind with that name, which must exist. */
 const SafeguardRecordKind *safeguard_record_kind_get (const char *name);
-/* The kind of that name, among those that are taken there; NULL if there is none. */
+/* The kind with that name, if it is accepted there. Otherwise NULL. */
 const SafeguardRecordKind *safeguard_record_kind_find (const char *name, SafeguardTakenBy taken);
-/* Adds the names of those that are taken there. */
+/* Adds the names of the kinds that are accepted there. */
 void safeguard_record_kind_add_names (GPtrArray *names, SafeguardTakenBy taken);
-/* What a record for comparing looks like, by the keys that it has. */
+/* Recognises the kind of a record to compare, from its keys. */
 const SafeguardRecordKind *safeguard_record_kind_recognise (const SafeguardNode *record);
-/* Judges the record by the policy of its day, which is put into @subject: (transfer full). */
+/* Evaluates the record under the policy for its date, which is stored in @subject.
+ * (transfer full) */
 SafeguardRuling *safeguard_subject_judge (SafeguardSubject *subject,
                                           const SafeguardRecordKind *kind,
                                           GError **error);
-/* Answers a verb that judges one record. @day_key is the key that gives its date. */
+/* Answers a request that evaluates one record. @day_key is the key that gives its date. */
 gboolean safeguard_door_judge (SafeguardRequest *request,
                                const SafeguardRecordKind *kind,
                                const char *day_key,
                                SafeguardJson *builder,
                                GError **error);
 
-/* --- how each kind is judged */
+/* --- evaluating each kind */
 
 SafeguardRuling *safeguard_judge_assurance (const SafeguardSubject *subject, GError **error);
 SafeguardRuling *safeguard_judge_attendance (const SafeguardSubject *subject, GError **error);
@@ -79,7 +80,7 @@ SafeguardRuling *safeguard_judge_concern (const SafeguardSubject *subject, GErro
 SafeguardRuling *safeguard_judge_decisions (const SafeguardSubject *subject, GError **error);
 SafeguardRuling *safeguard_judge_dispute (const SafeguardSubject *subject, GError **error);
 SafeguardRuling *safeguard_judge_duties (const SafeguardSubject *subject, GError **error);
-/* The same, whatever else the record tells of: what meets no duty is left out. */
+/* The same, but ignores events that meet no duty. */
 SafeguardRuling *safeguard_judge_what_was_done (const SafeguardSubject *subject, GError **error);
 SafeguardRuling *safeguard_judge_fund (const SafeguardSubject *subject, GError **error);
 SafeguardRuling *safeguard_judge_incident (const SafeguardSubject *subject, GError **error);

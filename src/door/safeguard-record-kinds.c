@@ -46,7 +46,7 @@ find_asked (SafeguardRequest *request, const SafeguardNode *record)
   return request->at.day;
 }
 
-/* Of the first thing that happened; where nothing has yet, the day that is asked for. */
+/* The date of the first event, or otherwise the requested date. */
 static SafeguardDayNumber
 find_beginning (SafeguardRequest *request, const SafeguardNode *record)
 {
@@ -55,7 +55,7 @@ find_beginning (SafeguardRequest *request, const SafeguardNode *record)
   return day != 0 ? day : request->at.day;
 }
 
-/* Of the first thing that happened, or the first of the period that is looked at. */
+/* The date of the first event, or the start of the period. */
 static SafeguardDayNumber
 find_period (SafeguardRequest *request, const SafeguardNode *record)
 {
@@ -265,8 +265,8 @@ has_facts (const SafeguardNode *record)
              && (present->first == NULL || present->first->kind == SAFEGUARD_NODE_SCALAR));
 }
 
-/* A concern that was exported with further columns, a score say, is still one: a plain value beside
- * facts is no sign of a record that has none. */
+/* A concern with extra columns, such as a score, is still a concern. So a scalar next to facts does
+ * not indicate another kind. */
 static gboolean
 shows (const SafeguardNode *record, const SafeguardRecordKind *kind)
 {
@@ -302,9 +302,9 @@ safeguard_record_kind_recognise (const SafeguardNode *record)
 
 /* --- judging */
 
-/* Of a child about whom the policy has no rule, the national rules have one. */
+/* If the policy has no rule for a child's record, the national rules apply. */
 static SafeguardRuling *
-judge (SafeguardSubject *subject, const SafeguardRecordKind *kind, GError **error)
+evaluate (SafeguardSubject *subject, const SafeguardRecordKind *kind, GError **error)
 {
   g_autoptr (GError) failure = NULL;
   SafeguardRuling *ruling = kind->judge (subject, &failure);
@@ -344,14 +344,14 @@ read_note (SafeguardRequest *request,
 }
 
 static SafeguardRuling *
-judge_on_its_day (SafeguardSubject *subject, const SafeguardRecordKind *kind, GError **error)
+evaluate_on_its_date (SafeguardSubject *subject, const SafeguardRecordKind *kind, GError **error)
 {
   SafeguardRequest *request = subject->request;
   SafeguardDayNumber day = 0;
 
   if (subject->record != NULL)
     {
-      /* Those of the input were looked at when it was read. */
+      /* The input's keys were checked when it was read. */
       if (subject->record != request->input)
         safeguard_node_check_keys (subject->record, kind->keys, request->log);
       if (!read_note (request, kind, &subject->record, error))
@@ -365,13 +365,13 @@ judge_on_its_day (SafeguardSubject *subject, const SafeguardRecordKind *kind, GE
   request->is_of_child = kind->is_of_child;
   subject->policy = safeguard_request_get_policy (request, NULL, day, error);
 
-  return subject->policy != NULL ? judge (subject, kind, error) : NULL;
+  return subject->policy != NULL ? evaluate (subject, kind, error) : NULL;
 }
 
 SafeguardRuling *
 safeguard_subject_judge (SafeguardSubject *subject, const SafeguardRecordKind *kind, GError **error)
 {
-  SafeguardRuling *ruling = judge_on_its_day (subject, kind, error);
+  SafeguardRuling *ruling = evaluate_on_its_date (subject, kind, error);
 
   safeguard_request_forget_moments (subject->request);
 
@@ -433,12 +433,12 @@ write_register_summary (const SafeguardRequest *request,
   safeguard_answer_summary_write (request, &parts, builder);
 }
 
-/* A register: each record by itself, with its answer in a line. */
+/* Evaluates each record in a register, and gives it a headline. */
 static gboolean
-judge_register (SafeguardRequest *request,
-                const SafeguardRecordKind *kind,
-                SafeguardJson *builder,
-                GError **error)
+evaluate_register (SafeguardRequest *request,
+                   const SafeguardRecordKind *kind,
+                   SafeguardJson *builder,
+                   GError **error)
 {
   g_autoptr (GDateTime) at = safeguard_moment_to_clock (&request->at);
   RiskCounts counts = {0};
@@ -535,7 +535,7 @@ safeguard_door_judge (SafeguardRequest *request,
     return FALSE;
 
   if (request->input != NULL && request->input->kind == SAFEGUARD_NODE_LIST)
-    return judge_register (request, kind, builder, error)
+    return evaluate_register (request, kind, builder, error)
            && safeguard_request_check_unread (request, &own, error);
   /* The dates in a note decide whether the request is about the past. */
   if (!read_note (request, kind, &request->input, error))

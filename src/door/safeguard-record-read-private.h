@@ -4,19 +4,19 @@
 #include "safeguard-area-import-private.h"
 #include "safeguard-request-private.h"
 
-/* What stands in a FILE of one matter: {"id", "kind", "parties": [...], "events": [{"type", "at",
- * "by", "id", "recorded", ...}]}. */
+/* Reads a simple file: {"id", "kind", "parties": [...], "events": [{"type", "at", "by", "id",
+ * "recorded", ...}]}. */
 
-/* A day that has to be there; NULL, with a complaint, without one. (transfer full) */
+/* Reads a required date. Reports an issue and returns NULL if there is none. (transfer full) */
 GDate *
 safeguard_record_require_day (SafeguardRequest *request, const SafeguardNode *map, const char *key);
-/* The day of the first thing that happened, which is the day of what is judged; 0 without one. */
+/* The record's date, which is that of its first event, or 0. */
 SafeguardDayNumber safeguard_record_find_day (SafeguardRequest *request,
                                               const SafeguardNode *matter);
-/* The same of an incident: when who was aware of it, or the date that is given. */
+/* For an incident: when someone became aware of it, or its given date. */
 SafeguardDayNumber safeguard_incident_find_day (SafeguardRequest *request,
                                                 const SafeguardNode *record);
-/* The same of a child's journey: what is asked for, or the last thing that happened. */
+/* For a journey: the requested date, or that of the last event. */
 SafeguardDayNumber safeguard_journey_find_day (SafeguardRequest *request,
                                                const SafeguardNode *record);
 /* Checks @matter against the rules. An error has its position. @skipped receives the nodes of the
@@ -41,31 +41,30 @@ gboolean safeguard_record_read_events (SafeguardRequest *request,
                                        GError **error);
 /* The record as it was known, where the request asks for that. Takes @record. */
 gpointer safeguard_record_view_as_known (SafeguardRequest *request, gpointer record);
-/* Who was at a meeting, as the FILE of one has it. */
+/* Reads a meeting's attendees from its simple file. */
 SafeguardMeeting *safeguard_record_read_meeting (SafeguardRequest *request,
                                                  const SafeguardNode *node,
                                                  SafeguardGovernance *governance,
                                                  GError **error);
-/* What the vote in @node comes to by the rules of @policy. (transfer full) */
+/* Evaluates the vote in @node under @policy. (transfer full) */
 SafeguardRuling *safeguard_record_assess_vote (SafeguardRequest *request,
                                                const SafeguardNode *node,
                                                SafeguardPolicy *policy,
                                                GError **error);
-/* As the readers of records use them: fills @record, which it takes, with the events of @matter, as
- * known; NULL with the error at its place. */
+/* Takes @record, and adds the known events of @matter. Returns NULL on error, with its position. */
 gpointer safeguard_record_finish (SafeguardRequest *request,
                                   const SafeguardNode *matter,
                                   gpointer record,
                                   GError **error);
-/* One event of a FILE as an event that belongs to no record yet; NULL with the error at its place.
+/* Reads one event, without adding it to a record. Returns NULL on error, with its position.
  * (transfer full) */
 SafeguardEvent *
 safeguard_record_read_event (SafeguardRequest *request, const SafeguardNode *node, GError **error);
-/* The error at its place in the event @node. */
+/* Gives the error its position in the event @node. */
 void safeguard_record_place_error (const SafeguardNode *node, GError *failure, GError **error);
-/* Writes an event as a FILE holds it. */
+/* Writes an event as in a simple file. */
 void safeguard_record_write_event (gpointer event, SafeguardJson *builder);
-/* A fund to which the events of the list @entries happened. */
+/* Makes a fund from the list @entries. */
 SafeguardFund *safeguard_record_read_fund (SafeguardRequest *request,
                                            const SafeguardNode *entries,
                                            SafeguardFunding *funding,

@@ -5,7 +5,7 @@
 
 #include "safeguard-scraps-private.h"
 
-/* What a refusal says beside its error: of which case it is, and the danger that was read. */
+/* Adds the case's id, and any reported danger, to an error. */
 
 char *
 safeguard_refusal_find_id (GBytes *bytes)
@@ -43,7 +43,9 @@ safeguard_refusal_begin (SafeguardJson *answer, SafeguardCatalogue *catalogue, c
 }
 
 static void
-look_beside (const SafeguardVocabulary *words, const SafeguardAside *aside, SafeguardDanger *danger)
+search_attachments (const SafeguardVocabulary *words,
+                    const SafeguardAside *aside,
+                    SafeguardDanger *danger)
 {
   for (guint i = 0; !danger->is_named && i < aside->n_beside; i++)
     {
@@ -73,7 +75,7 @@ safeguard_refusal_add_danger (SafeguardDoor *door,
 
   if (aside->id != NULL && *aside->id != NULL)
     safeguard_json_add_text (answer, "id", *aside->id);
-  look_beside (words, aside, &danger);
+  search_attachments (words, aside, &danger);
   if (!danger.is_named
       && !safeguard_danger_read (words, "request", request, length, aside->request, &danger))
     return;

@@ -8,8 +8,8 @@
 #include "safeguard-list-private.h"
 #include "safeguard-nearest-private.h"
 
-/* What of a record is left out and told, where the request takes an answer without it: nobody is to
- * be refused for a word. Danger in what is left out is heard all the same. */
+/* A lenient request leaves out and reports what it cannot read, so that one word does not stop an
+ * answer. Danger in those parts still counts. */
 
 void
 safeguard_request_spare (SafeguardRequest *request)
@@ -43,16 +43,16 @@ safeguard_request_hear (SafeguardRequest *request, const SafeguardNode *node)
     safeguard_danger_keep (&request->danger, words, found);
 }
 
-/* So much is told one by one: a record with more mistakes is none of a child. */
-#define MOST_TOLD 100
+/* The most problems that are listed. A record with more is probably not about a child. */
+#define MAX_LISTED 100
 
-/* FALSE if @error is still to be told. */
+/* Returns FALSE if @error should still be listed. */
 static gboolean
 is_one_too_many (SafeguardRequest *request, GError **error)
 {
-  if (request->left_out->len < MOST_TOLD)
+  if (request->left_out->len < MAX_LISTED)
     return FALSE;
-  if (request->left_out->len == MOST_TOLD)
+  if (request->left_out->len == MAX_LISTED)
     g_ptr_array_add (
         request->left_out,
         safeguard_issue_new (safeguard_issue_get_code (safeguard_error_peek_issue (*error)),
@@ -71,7 +71,7 @@ safeguard_request_leave_out (SafeguardRequest *request, const SafeguardNode *nod
         && (request->spares
             || g_error_matches (*error, SAFEGUARD_ERROR, SAFEGUARD_ERROR_UNKNOWN_FACT));
 
-  /* What the log has is told once. */
+  /* Each issue in the log is reported once. */
   if (left_out && request->spares && safeguard_issue_log_get_n_issues (request->log) > 0)
     {
       safeguard_request_spare (request);
@@ -93,8 +93,8 @@ safeguard_request_leave_out (SafeguardRequest *request, const SafeguardNode *nod
   return TRUE;
 }
 
-/* "father hit him", and not "St Mary's Primary School": two words of some length that are no name.
- */
+/* Whether it has two longer words that are not a name: "father hit him", but not "St Mary's Primary
+ * School". */
 static gboolean
 is_prose (const char *text)
 {
@@ -108,8 +108,7 @@ is_prose (const char *text)
   return n > 1;
 }
 
-/* A ward, a team or a colour of hair says nothing of harm; "yes" does, and what somebody tells in a
- * sentence or a list may. */
+/* A ward, a team or a hair colour is harmless. A "yes", a sentence or a list may describe harm. */
 static gboolean
 is_harmless (const SafeguardNode *node)
 {
@@ -134,8 +133,8 @@ leave_out_keys (SafeguardRequest *request, const char *const *keys, gboolean har
     }
 }
 
-/* A refusal repeats no key that could be somebody's name; whoever is answered is told which it was.
- */
+/* An error never repeats a key that could be a name, but an answer does say which key was left
+ * out. */
 void
 safeguard_request_leave_out_keys (SafeguardRequest *request, const char *const *keys)
 {
@@ -146,7 +145,7 @@ safeguard_request_leave_out_keys (SafeguardRequest *request, const char *const *
   leave_out_keys (request, keys, FALSE);
 }
 
-/* Of a fact that is said to be there and not to be there, what is feared counts. */
+/* If a fact is both present and absent, the more worrying value counts. */
 static void
 settle (SafeguardCase *record, const char *fact)
 {
@@ -185,7 +184,7 @@ safeguard_request_hear_of_case (SafeguardRequest *request,
 {
   if (!request->spares || request->left_out->len == 0)
     return;
-  /* Arrangements that have no such fact keep nobody from being told. */
+  /* Danger is reported even if the arrangements have no such fact. */
   if (safeguard_vocabulary_find (safeguard_facts_get_vocabulary (record->facts), SAFEGUARD_DANGER)
       == SAFEGUARD_NO_FACT)
     {

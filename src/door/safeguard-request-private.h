@@ -7,29 +7,28 @@
 #include "safeguard-lines-private.h"
 #include "safeguard-ruling-private.h"
 
-/* A text that stands beside the request as bytes that nobody has looked at yet: JSON text can carry
- * neither half a character nor a NUL, and the reader is to be the one who refuses them, at their
- * place. */
+/* An attachment to a request, as unchecked bytes. A JSON string cannot carry half a character or a
+ * NUL, and the parser must reject those at their own position. */
 typedef struct
 {
-  const char *name; /* what errors call it */
-  const char *path; /* of its file, beside which the signature of a pack is; NULL: from none */
+  const char *name; /* its name in errors */
+  const char *path; /* for finding a pack's signature; NULL if it is not from a file */
   GBytes *bytes;
 } SafeguardBeside;
 
-/* Told of long work how much of it is done. */
+/* Reports the progress of long work. */
 typedef void (*SafeguardProgressFunc) (guint done, guint all, gpointer data);
 
 typedef struct _SafeguardNewest SafeguardNewest;
 
-/* One request, read: what every verb has in common. */
+/* The parts of a parsed request that every type shares. */
 typedef struct
 {
-  SafeguardDoor *door;           /* that is asked; borrowed */
+  SafeguardDoor *door;           /* borrowed */
   SafeguardCatalogue *catalogue; /* as known, if the request says so */
   SafeguardDocument *document;
-  SafeguardDocument *input_document; /* of "input-text", or of the bytes beside the request */
-  gboolean is_note;                  /* which was made of words that are no record */
+  SafeguardDocument *input_document; /* from "input-text" or an attachment */
+  gboolean is_note;                  /* that was made from a note, not a record */
   const SafeguardNode *root;
   const SafeguardNode *input;    /* NULL until read */
   const SafeguardBeside *beside; /* NULL if the input is in the request */
@@ -37,70 +36,71 @@ typedef struct
   GPtrArray *more;        /* of SafeguardDocument: further texts that were read */
   SafeguardIssueLog *log; /* strict */
   const char *verb;
-  SafeguardDayNumber on; /* 0: the day of what is judged, or today */
+  SafeguardDayNumber on; /* 0 for the record's date, or today */
   SafeguardDayNumber today;
   SafeguardMoment at;
   gboolean at_is_default; /* see SafeguardAside */
-  gint64 known;           /* G_MAXINT64: everything is */
+  gint64 known;           /* G_MAXINT64 if nothing is hidden */
   gboolean explain;
-  gboolean headline;        /* no more is read of the answer than what is said in one line */
-  gboolean first_screen;    /* ... or on its first screen */
+  gboolean headline;        /* the caller reads only the headline */
+  gboolean first_screen;    /* the caller reads only the summary */
   gboolean model;           /* the model fills what the area's rules lack; implies @lapsed */
-  gboolean lapsed;          /* what has run out may answer, and national rules for any area */
-  gboolean is_of_child;     /* and those for any name, as the record is of a child */
-  GPtrArray *stand_ins;     /* of SafeguardPolicy: those that did, one an area */
-  SafeguardPolicy *in_part; /* that is asked, where its own document was read in part; else NULL */
-  gboolean leaves_out;      /* a fact that nobody knows is left out and told, rather than refused */
+  gboolean lapsed;          /* fall back to expired rules, or national ones for any area */
+  gboolean is_of_child;     /* and national ones for any name, because it is about a child */
+  GPtrArray *stand_ins;     /* of SafeguardPolicy: the fallbacks used, one per area */
+  SafeguardPolicy *in_part; /* the policy, if its document is only partly included; or NULL */
+  gboolean leaves_out;      /* an unknown fact is left out and reported, not rejected */
   gboolean spares;          /* and so is whatever else of the record cannot be read */
   GPtrArray *left_out;      /* of SafeguardIssue: such facts */
-  guint n_harmless;         /* the first so many of them are keys that say nothing of a child */
+  guint n_harmless;         /* how many at the start are keys that are not about the child */
   GPtrArray *taken;         /* of arrays of SafeguardTaken: what was said in people's own words */
-  SafeguardDanger danger;   /* that was read in what the ruling is silent on */
-  gboolean draws;           /* a picture is asked for beside the answer */
+  SafeguardDanger danger;   /* found in input that the result does not cover */
+  gboolean draws;           /* the request asks for a picture */
   char *picture;            /* as SVG; NULL: none was drawn */
-  GPtrArray *cut;           /* of SafeguardIssue: lines that were not written to their end */
-  /* Keys that the verb does not read, and without which it answers alike. */
+  GPtrArray *cut;           /* of SafeguardIssue: truncated lines */
+  /* Unused keys that could not change the answer. */
   SafeguardIssueLog *unread;
-  /* When the things happened that the record under judgement tells of, see
-   * safeguard_request_keep_moment(); NULL: nothing was kept. The first @n_taken are used up. */
+  /* The cached times of the current record's events, or NULL. The first @n_taken have been used.
+   * See safeguard_request_keep_moment(). */
   GArray *moments;
   guint n_taken;
-  /* The day whose editions answered; 0: none did yet; G_MAXUINT32: those of several. */
+  /* The date whose editions were used. It is 0 if there is none yet, and G_MAXUINT32 for
+   * several. */
   SafeguardDayNumber judged_on;
-  /* A record that two policies are asked of: @everything has the facts of both, of which each
-   * policy hears its own, and what it has no place for is added to @not_covered (borrowed texts)
-   * rather than refused. NULL: one policy is asked, which refuses what it does not know. */
+  /* When comparing two policies, @everything has the facts of both. Each policy uses its own, and
+   * the borrowed ids of the rest go in @not_covered. It is NULL for a single policy, which rejects
+   * unknown facts. */
   SafeguardVocabulary *everything;
   GPtrArray *not_covered;
-  SafeguardProgressFunc progress; /* NULL: nobody watches */
+  SafeguardProgressFunc progress; /* or NULL */
   gpointer progress_data;
   const SafeguardNode *note_record; /* the last record whose events came from a note; or NULL */
   GPtrArray *note_events;           /* of SafeguardNoteEvent, for `taken`; or NULL */
   GPtrArray *copies;                /* nodes and strings that replace the request's own; or NULL */
-  SafeguardNewest *newest;          /* what its ruling is held against; borrowed; NULL: nothing */
+  SafeguardNewest *newest;          /* for comparing with its result; borrowed; or NULL */
 } SafeguardRequest;
 
-/* Answers one verb: writes one JSON value into @builder, or returns FALSE with an error, or with a
- * complaint in the request's log. */
+/* Answers one request type by writing a JSON value to @builder. On failure it returns FALSE, and
+ * sets the error or adds an issue to the request's log. */
 typedef gboolean (*SafeguardVerb) (SafeguardRequest *request,
                                    SafeguardJson *builder,
                                    GError **error);
 
-/* What the keys mean that the schema gives a verb. */
+/* The roles of a request type's keys. */
 typedef struct
 {
-  const char *day;           /* which of them says the day; NULL: the answer rests on none */
-  const char *const *record; /* what the "input" holds, ending in NULL; NULL: something else */
-  const char *alone;         /* what is asked without an "input"; NULL: nothing is */
+  const char *day;           /* the key for the date; NULL if the answer needs none */
+  const char *const *record; /* the keys of "input", ending in NULL; NULL if it is not a record */
+  const char *alone;         /* a key that makes "input" optional; or NULL */
 } SafeguardVerbKeys;
 
-/* FALSE, with an error, if the request has a key that the verb passed over, and that could have
- * changed its answer. Any other is told beside it. */
+/* Fails if the request has an unused key that could have changed the answer. Other unused keys are
+ * listed in the answer. */
 gboolean safeguard_request_check_unread (SafeguardRequest *request,
                                          const SafeguardVerbKeys *own,
                                          GError **error);
-/* FALSE, with an error, if the request cannot be read; without one if @document is NULL, as its
- * text could not. It is to be cleared either way. */
+/* Fails if the request cannot be read. If @document is NULL because parsing failed, it sets no
+ * error. Clear the request either way. */
 gboolean safeguard_request_read (SafeguardRequest *request,
                                  SafeguardCatalogue *catalogue,
                                  SafeguardDocument *document,
@@ -108,7 +108,7 @@ gboolean safeguard_request_read (SafeguardRequest *request,
 /* Reads "input" or "input-text" into the request; a map with @keys, which end in NULL. */
 gboolean
 safeguard_request_read_input (SafeguardRequest *request, const char *const *keys, GError **error);
-/* The input as one record a line; NULL if it is something else, which is then still to be read.
+/* The input as JSON Lines. Returns NULL for any other format, which must then still be read.
  * (transfer full) */
 SafeguardLines *safeguard_request_read_lines (SafeguardRequest *request);
 /* Reads "inputs", or every text beside the request: each a record, or a list of records. (transfer
@@ -118,39 +118,39 @@ GPtrArray *safeguard_request_read_inputs (SafeguardRequest *request,
                                           gsize max_values,
                                           gsize *n_values,
                                           GError **error);
-/* What the first text beside the request holds, which is then none of the inputs; or what the
- * request has under @key. NULL with an error. */
+/* Takes the first attachment, which is then not an input, or otherwise the value of @key. Returns
+ * NULL on error. */
 const SafeguardNode *
 safeguard_request_take_first (SafeguardRequest *request, const char *key, GError **error);
-/* Complains of an "id" of a record that is no plain value. It names the case for whoever keeps it,
- * as in a file of many, and decides nothing. */
+/* Reports a record's "id" that is not a scalar. The id only identifies the case, and affects no
+ * result. */
 void safeguard_request_check_id (SafeguardRequest *request, const SafeguardNode *record);
 void safeguard_request_clear (SafeguardRequest *request);
 /* Complains if the request lacks "safeguard-request", or is of a later library. */
 void safeguard_request_check_format (const SafeguardNode *root, SafeguardIssueLog *log);
-/* Has it told beside the answer that a line was left out. */
+/* Makes the answer report that a line was left out. */
 void safeguard_request_tell_cut (SafeguardRequest *request, SafeguardIssue *issue);
-/* TRUE if nothing was complained of so far; else the first complaint is set. */
+/* Returns TRUE if there are no errors so far. Otherwise it sets the first. */
 gboolean safeguard_request_check (SafeguardRequest *request, GError **error);
-/* The day that the request speaks for, where neither it nor what is judged says whose editions
- * answer: that of its moment, or today; 0 if it has neither. */
+/* The default date for choosing editions: that of the request's time, or today. 0 if it has
+ * neither. */
 SafeguardDayNumber safeguard_request_get_asked_day (const SafeguardRequest *request);
-/* That editions of @day answer: more than one day is none. */
+/* Records that the editions of @day were used. Several different dates count as none. */
 void safeguard_request_note_day (SafeguardRequest *request, SafeguardDayNumber day);
-/* The policy of the area that the request names, or of @fallback, which may be NULL, on its day, or
- * else on @day, or else on the day that is asked for; (transfer full). */
+/* The policy for the request's area, or for @fallback, which may be NULL. The date is the request's
+ * own, or otherwise @day, or otherwise the default. (transfer full) */
 SafeguardPolicy *safeguard_request_get_policy (SafeguardRequest *request,
                                                const char *fallback,
                                                SafeguardDayNumber day,
                                                GError **error);
-/* The policy of that area, as people write it, on a day; where the request takes what has lapsed,
- * that too; (transfer full). Every verb that judges gets its policies by this or the above. */
+/* The policy for an area's name on a date, with expired rules if the request allows them. Every
+ * request type gets its policies from this function or the one above. (transfer full) */
 SafeguardPolicy *safeguard_request_get_policy_of (SafeguardRequest *request,
                                                   const char *name,
                                                   SafeguardDayNumber on,
                                                   GError **error);
-/* The national rules in place of @policy, which has none for the record, where the request takes
- * that; else NULL. (transfer full) */
+/* The national rules to use if @policy has none for the record. NULL if the request does not allow
+ * that. (transfer full) */
 SafeguardPolicy *safeguard_request_get_national (SafeguardRequest *request,
                                                  SafeguardPolicy *policy);
 /* Reads "present", "absent" and "facts" of @node into @record. */
@@ -164,17 +164,17 @@ gboolean safeguard_request_fill_events (SafeguardRequest *request,
                                         SafeguardPolicy *policy,
                                         SafeguardRecord *record,
                                         GError **error);
-/* The days of a record pick the editions before there are events to take them. Keeps what @node was
- * read as for the event that is made of it ... */
+/* A record's dates are parsed to choose the editions, before its events are made. This caches the
+ * time in @node for its event. */
 void safeguard_request_keep_moment (SafeguardRequest *request,
                                     const SafeguardNode *node,
                                     const SafeguardMoment *moment);
-/* ... which takes it; FALSE if it is still to be read. Each is there once, in the order of keeping.
- */
+/* Takes that time, or returns FALSE if it must be parsed. Each can be taken once, in the same
+ * order. */
 gboolean safeguard_request_take_moment (SafeguardRequest *request,
                                         const SafeguardNode *node,
                                         SafeguardMoment *out);
-/* Before the record is freed, as its nodes are known by their addresses. */
+/* Call this before the record is freed, because the cache uses its nodes' addresses. */
 void safeguard_request_forget_moments (SafeguardRequest *request);
 /* Appends an event at the moment that @node, which may be NULL, holds. */
 gboolean safeguard_request_add_event (SafeguardRequest *request,
@@ -182,57 +182,55 @@ gboolean safeguard_request_add_event (SafeguardRequest *request,
                                       const char *type,
                                       SafeguardRecord *record,
                                       GError **error);
-/* TRUE if @failure says that the policy does not know what @what names, and what is unknown is only
- * told: then @failure, which is cleared, is no error. */
+/* Returns TRUE, and clears @failure, if it says that @what is unknown and the request only lists
+ * unknown names. */
 gboolean
 safeguard_request_overhears (SafeguardRequest *request, const char *what, GError **failure);
-/* @error again, at the place of @node in the request. */
+/* Gives @error the position of @node. */
 void safeguard_request_locate (const SafeguardNode *node, GError **error);
-/* The same, with as much of what stands there as @tells allows. */
+/* The same, quoting as much of the node as @tells allows. */
 void safeguard_request_locate_as (const SafeguardNode *node, SafeguardTells tells, GError **error);
 /* The same as locate, unless it has a place already. */
 void safeguard_request_place_at (const SafeguardNode *node, GError **error);
-/* ... at what the request says under @key. */
+/* The same, at the request's @key. */
 void safeguard_request_place (SafeguardRequest *request, const char *key, GError **error);
-/* Passes @failure on, at @node unless it has a place. FALSE. */
+/* Propagates @failure, at @node unless it has a position. Returns FALSE. */
 gboolean safeguard_request_refuse (const SafeguardNode *node, GError *failure, GError **error);
 
 /* --- what is left out */
 
-/* Has it told beside the answer what was complained of so far, where that can do without. */
+/* In a lenient request, moves the issues so far to the answer's list of what was left out. */
 void safeguard_request_spare (SafeguardRequest *request);
-/* The same; TRUE if nothing is left to refuse. */
+/* The same, and returns TRUE if no error remains. */
 gboolean safeguard_request_check_or_spare (SafeguardRequest *request, GError **error);
-/* TRUE if the answer can do without @node, which @error refused and which is told then. Else FALSE,
- * with the place in @error. */
+/* Returns TRUE if @node, which caused @error, can be left out and reported. Otherwise it gives
+ * @error its position. */
 gboolean
 safeguard_request_leave_out (SafeguardRequest *request, const SafeguardNode *node, GError **error);
-/* The same of a fact in a case. */
+/* The same for a fact in a case. */
 gboolean safeguard_request_leave_out_fact (SafeguardRequest *request,
                                            const SafeguardNode *node,
                                            const char *fact,
                                            SafeguardCase *record,
                                            GError **error);
-/* The same of what the input has under keys that are none of @keys. */
+/* The same for the input's keys that are not in @keys. */
 void safeguard_request_leave_out_keys (SafeguardRequest *request, const char *const *keys);
-/* Whether what was left out there may be a sign of harm that nobody understood: a ward, a day or a
- * level is none, and of a fact that contradicts itself what is feared counts. */
+/* Whether something that was left out may be an unrecognised sign of harm. A ward, a date or a
+ * level is not. Nor is a contradictory fact, whose more worrying value counts. */
 gboolean safeguard_request_may_be_a_sign (const SafeguardRequest *request, guint left_out);
-/* Whether a key that no record has stands before something that people tell: "Concern: not
- * breathing".
- */
+/* Whether an unknown key has a note as its value, as in "Concern: not breathing". */
 gboolean safeguard_request_is_told (const SafeguardNode *node);
-/* A text that is no record, as one that has it under "present"; NULL: it may be a broken record.
- * (transfer full) */
+/* Makes a record with plain text as a note under "present". Returns NULL if the text may be a
+ * broken record. (transfer full) */
 SafeguardDocument *safeguard_request_read_note (const SafeguardBeside *beside);
-/* The answer names what was taken of somebody's words: of SafeguardTaken. */
+/* Makes the answer say how a note was read, from a list of SafeguardTaken. */
 void safeguard_request_tell_taken (SafeguardRequest *request, GPtrArray *taken);
 /* As "taken", if there is anything. */
 void safeguard_request_write_taken (const SafeguardRequest *request, SafeguardJson *builder);
-/* Looks for danger in @node, on which the ruling will be silent: it is told beside the answer. */
+/* Looks for danger in @node, which the result will not cover, and reports it in the answer. */
 void safeguard_request_hear (SafeguardRequest *request, const SafeguardNode *node);
-/* Records danger that stands at @node or below it, if anything was left out of the case: with a
- * slip, or under a key that nobody knows, it is danger all the same. */
+/* If anything was left out of the case, records danger at or below @node. It counts even with a
+ * typo or under an unknown key. */
 void safeguard_request_hear_of_case (SafeguardRequest *request,
                                      const SafeguardNode *node,
                                      SafeguardCase *record);
@@ -247,25 +245,24 @@ void safeguard_door_begin_answer (SafeguardJson *builder);
 void safeguard_door_begin_answer_of (SafeguardPolicy *policy, SafeguardJson *builder);
 /* Borrowed. */
 SafeguardCatalogue *safeguard_door_peek_catalogue (SafeguardDoor *self);
-/* What a program in C gives with a request; all of it may be missing. */
+/* Optional context that a C caller gives with a request. */
 typedef struct
 {
-  const SafeguardBeside *beside; /* texts beside the request */
+  const SafeguardBeside *beside; /* the attachments */
   guint n_beside;
   SafeguardProgressFunc progress;
   gpointer progress_data;
-  /* Of one case among many a line is shown: its error, or as much of the answer as
-   * SafeguardRecordKind writes for that. */
+  /* For a batch, which shows one line per case. Only its error, or what SafeguardRecordKind writes
+   * for a headline, is needed. */
   gboolean headline;
-  /* Of a ruling no more is read than its first screen shows. */
+  /* Only the result's summary is needed. */
   gboolean first_screen;
   /* Nobody chose the request's "at", which is the current time. A past "on" may replace it. */
   gboolean at_is_default;
-  /* The request where it is a document already, as when the same is asked of many cases. Its text
-   * may be empty then. */
+  /* The request, if it is already parsed, as for a batch. Its text may then be empty. */
   SafeguardDocument *request;
-  /* The text beside the request is one case of many: where its id goes, which a refusal has too; it
-   * is NULL if the case has none. (transfer full) */
+  /* For one case in a batch, this gets the attachment's id, or NULL. An error has the id too.
+   * (transfer full) */
   char **id;
   /* Where to put the error if the answer is a refusal; or NULL. */
   GError **refusal;
@@ -274,10 +271,10 @@ typedef struct
   GPtrArray *tables;
 } SafeguardAside;
 
-/* What an answer is made as: a text, or a tree for whoever would only read that text again. */
+/* The form of an answer: text, or a tree for a caller who would otherwise parse that text. */
 typedef struct
 {
-  /* Of what @write writes of @item; NULL with an error. */
+  /* Makes it from what @write writes for @item. Returns NULL on error. */
   gpointer (*make) (SafeguardWriteItem write, gpointer item, GError **error);
   GDestroyNotify free;
 } SafeguardAnswerFormat;
@@ -295,8 +292,8 @@ char *safeguard_door_answer_in_a_line (SafeguardDoor *self,
 /* `{"error":{...}}`; @catalogue is NULL where no packs were read, here and below. (transfer full)
  */
 char *safeguard_door_error_to_line (SafeguardCatalogue *catalogue, const GError *error);
-/* The same of what was asked and could not be read at all: with the danger that it names. (transfer
- * full) */
+/* The same for a request that could not be read, with any danger that it reports.
+ * (transfer full) */
 char *safeguard_door_refuse_in_a_line (SafeguardDoor *self,
                                        SafeguardCatalogue *catalogue,
                                        const GError *error,
@@ -319,8 +316,8 @@ void safeguard_door_add_version (SafeguardCatalogue *catalogue, SafeguardJson *b
 /* `{"error":{...}` */
 void
 safeguard_refusal_begin (SafeguardJson *answer, SafeguardCatalogue *catalogue, const GError *error);
-/* ... `,"id":"..."` of one case of many, and `,"danger":{...}`, if any text of what was asked names
- * it. @aside has the request as it was read; NULL: it cannot be. */
+/* Adds `,"id":"..."` for a case in a batch, and `,"danger":{...}` if any input reports it. @aside
+ * has the parsed request, which is NULL if parsing failed. */
 void safeguard_refusal_add_danger (SafeguardDoor *door,
                                    const char *request,
                                    gsize length,
@@ -331,7 +328,8 @@ void safeguard_refusal_add_danger (SafeguardDoor *door,
  */
 char *safeguard_refusal_find_id (GBytes *bytes);
 void safeguard_door_write_issue (gpointer issue, SafeguardJson *builder);
-/* The issue of an error, with the versions of library and packs: whoever catches it has all. */
+/* Writes an error's issue with the versions of the library and the packs, so that it is complete by
+ * itself. */
 void safeguard_door_write_error (SafeguardCatalogue *catalogue,
                                  const GError *error,
                                  SafeguardJson *builder);

@@ -7,15 +7,15 @@
 #include "safeguard-nearest-private.h"
 #include "safeguard-request-keys-private.h"
 
-/* Keys of a request that belong to other verbs. One that could have changed the answer is refused;
- * any other is told beside it. */
+/* Handles keys that belong to other request types. One that could have changed the answer is
+ * rejected, and any other is listed. */
 
 static const char *const day_keys[] = {"on", "at", "date", "from", "to", NULL};
 
-/* What happened, whoever reads it: danger may be among it. */
+/* Keys for events and facts, which may report danger. */
 static const char *const happened_keys[] = {"events", "event", "entries", NULL};
 
-/* What of the request was read in place of @node; NULL if nothing was. */
+/* The part of the request that was read instead of @node, or NULL. */
 static const char *
 find_instead (const SafeguardRequest *request, const SafeguardVerbKeys *own, const char *key)
 {
@@ -27,7 +27,7 @@ find_instead (const SafeguardRequest *request, const SafeguardVerbKeys *own, con
              : NULL;
 }
 
-/* Whether the input, which a text took the place of, says the same as that text. */
+/* Whether the input is the same as the text that replaced it. */
 static gboolean
 is_repeated (const SafeguardRequest *request, const SafeguardNode *input)
 {
@@ -44,7 +44,7 @@ is_repeated (const SafeguardRequest *request, const SafeguardNode *input)
 
 /* Whether the answer is of the day that @node names. */
 static gboolean
-is_of_that_day (const SafeguardRequest *request, const SafeguardNode *node)
+is_same_date (const SafeguardRequest *request, const SafeguardNode *node)
 {
   g_autoptr (SafeguardIssueLog) log = safeguard_issue_log_new (TRUE);
   SafeguardMoment moment = SAFEGUARD_MOMENT_NONE;
@@ -55,10 +55,11 @@ is_of_that_day (const SafeguardRequest *request, const SafeguardNode *node)
   return safeguard_node_as_moment (node, log, &moment) && moment.day == judged;
 }
 
-/* Whether the answer would be another if the verb had read @node: of another day, or of more than
- * it was given. */
+/* Whether reading @node would have changed the answer's date or added to its input. */
 static gboolean
-decides (const SafeguardRequest *request, const SafeguardVerbKeys *own, const SafeguardNode *node)
+changes_answer (const SafeguardRequest *request,
+                const SafeguardVerbKeys *own,
+                const SafeguardNode *node)
 {
   gboolean is_empty
       = node->kind == SAFEGUARD_NODE_SCALAR ? *node->text == '\0' : node->first == NULL;
@@ -66,7 +67,7 @@ decides (const SafeguardRequest *request, const SafeguardVerbKeys *own, const Sa
   if (own->day == NULL || is_empty || strcmp (node->key, "input-name") == 0)
     return FALSE;
   if (safeguard_ids_contain (day_keys, node->key))
-    return !is_of_that_day (request, node);
+    return !is_same_date (request, node);
   if (g_str_has_prefix (node->key, "input"))
     return own->alone == NULL && !is_repeated (request, node);
 
@@ -101,8 +102,8 @@ safeguard_request_check_unread (SafeguardRequest *request,
       if (is_read && instead == NULL)
         continue;
 
-      gboolean refused = decides (request, own, node);
-      /* It is one of the keys of requests, and says nothing of anybody, whatever is under it. */
+      gboolean refused = changes_answer (request, own, node);
+      /* It is a known key, so it is not personal, whatever its value is. */
       SafeguardPlace place = {safeguard_document_get_name (request->document), node->key_line,
                               node->key_column, node->key};
       g_autofree char *why

@@ -10,15 +10,15 @@
 #include "safeguard-json-private.h"
 #include "safeguard-note-private.h"
 
-/* What a record says in people's own words, as facts of the policy. */
+/* Reads a record's notes as the policy's facts. */
 
-/* More than anybody reads of one answer. */
-#define MOST_TAKEN 100
+/* Nobody would read more than this in one answer. */
+#define MAX_TAKEN 100
 
 void
 safeguard_request_tell_taken (SafeguardRequest *request, GPtrArray *taken)
 {
-  if (request->taken->len < MOST_TAKEN)
+  if (request->taken->len < MAX_TAKEN)
     g_ptr_array_add (request->taken, g_ptr_array_ref (taken));
 }
 
@@ -61,7 +61,7 @@ safeguard_request_read_note (const SafeguardBeside *beside)
   const char *text = g_bytes_get_data (beside->bytes, &length);
   g_autofree char *decoded = NULL;
 
-  /* One word is no note. */
+  /* A single word is not a note. */
   if (text == NULL || g_strstr_len (text, (gssize)length, " ") == NULL
       || safeguard_json_is_likely (text, length)
       || !safeguard_encoding_decode (beside->name, &text, &length, &decoded, NULL))
@@ -72,9 +72,9 @@ safeguard_request_read_note (const SafeguardBeside *beside)
   return safeguard_document_write_record (beside->name, write_note, note, NULL);
 }
 
-/* "boy", "mum's boyfriend": who is spoken of, beside something that says what happened. */
+/* Words such as "boy" or "mum's boyfriend" only say who another entry is about. */
 static gboolean
-says_nothing (const SafeguardTaken *taken, const GPtrArray *all)
+only_names_person (const SafeguardTaken *taken, const GPtrArray *all)
 {
   if (strcmp (taken->meaning->id, "age") == 0)
     return all->len > 1 && safeguard_words_read_age (taken->words) < 0;
@@ -131,7 +131,7 @@ safeguard_request_write_taken (const SafeguardRequest *request, SafeguardJson *b
       const GPtrArray *texts = g_ptr_array_index (request->taken, i);
 
       for (guint j = 0; j < texts->len; j++)
-        if (!says_nothing (g_ptr_array_index (texts, j), texts))
+        if (!only_names_person (g_ptr_array_index (texts, j), texts))
           write_taken (g_ptr_array_index (texts, j), builder);
     }
   safeguard_json_end_array (builder);

@@ -3,7 +3,6 @@
 
 #include "safeguard-node-private.h"
 
-/* An answer of the verb `who` about one body, or about all, as one HTML file that prints a page for
- * each. @notice, which may be NULL, stands above each: that the arrangements have run out.
- * (transfer full) */
+/* Writes an answer to `who` as HTML, with a printed page for each group. @notice goes above each to
+ * say that the arrangements have expired, and may be NULL. (transfer full) */
 char *safeguard_who_page_write (const SafeguardNode *answer, const char *notice);

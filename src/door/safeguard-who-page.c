@@ -7,8 +7,8 @@
 #include "safeguard-printed-page-private.h"
 #include "safeguard-summary-private.h"
 
-/* What a partnership hands round: on paper, of each body, who sits there, what it decides and what
- * it owes. Nothing is fetched from anywhere, and no text becomes markup. */
+/* A handout of each group's members, powers and duties. It loads nothing else, and all text is
+ * escaped. */
 
 static const char *
 text_of (const SafeguardNode *object, const char *name)
@@ -72,8 +72,8 @@ add_item (GString *page, const char *text, const char *beside)
   g_string_append (page, "</li>\n");
 }
 
-/* Of the list, the rights of which the answer is @may: "yes", "no", "undecided"; all if it is NULL.
- */
+/* Adds the rights whose answer is @may ("yes", "no" or "undecided"), or all of them if it is
+ * NULL. */
 static void
 add_rights (
     GString *page, const SafeguardNode *who, const char *list, const char *heading, const char *may)
@@ -115,7 +115,7 @@ add_owed (GString *page, const SafeguardNode *who)
   g_string_append (page, "</ul>\n");
 }
 
-/* "Working Together 2023, chapter 2" of each document once, where the body itself is cited. */
+/* Adds the group's own citations, once for each document. */
 static void
 add_sources (GString *page, const SafeguardNode *who)
 {
@@ -127,7 +127,7 @@ add_sources (GString *page, const SafeguardNode *who)
   g_string_append (page, length_of (who, "citations") > 0 ? ".<br>\n" : "");
 }
 
-/* Nothing without a text. */
+/* Does nothing if there is no text. */
 static void
 add_sentence (GString *page, const char *label, const char *text)
 {
@@ -139,7 +139,7 @@ add_sentence (GString *page, const char *label, const char *text)
 
 /* What is said after its name, which may itself have a colon; or NULL. */
 static const char *
-find_what_it_is (const SafeguardNode *who)
+find_description (const SafeguardNode *who)
 {
   const char *says = text_of (who, "says");
   g_autofree char *lead = g_strconcat (text_of (who, "name"), ": ", NULL);
@@ -154,7 +154,7 @@ add_article (GString *page,
              const char *notice)
 {
   g_autofree char *name = safeguard_summary_make_sentence (text_of (who, "name"));
-  const char *led_by = text_of (who, "asked"), *says = find_what_it_is (who);
+  const char *led_by = text_of (who, "asked"), *says = find_description (who);
   g_autofree char *asked = led_by != NULL ? safeguard_summary_make_sentence (led_by) : NULL;
 
   g_string_append (page, "<article>\n");

@@ -3,8 +3,8 @@
 
 #include "safeguard-pack-private.h"
 
-/* The tree of a pack, copied to be changed. Every node keeps the place that its author wrote it in,
- * so that a complaint about an amended rule points to the file where it stands. */
+/* An editable copy of a pack's tree. Each node keeps its original position, so that an error in an
+ * amended rule points to the right file. */
 typedef struct _SafeguardAmendment SafeguardAmendment;
 
 /* In a citation: the overlay is its own source. The value is the section. */
@@ -15,10 +15,9 @@ SafeguardAmendment *safeguard_amendment_new (SafeguardPack *pack);
 SafeguardPack *safeguard_amendment_end (SafeguardAmendment *self, GPtrArray *kin);
 
 SafeguardNode *safeguard_amendment_get_root (SafeguardAmendment *self);
-/* Each below: @node is of this tree, @value of any. */
-/* Every key of @values takes the place of the one of @node; but a list whose items have ids is
- * merged by them, as layers are, and null takes a key out. An item that is new and cites nothing
- * cites @cites. */
+/* In the functions below, @node must be in this tree, but @value can be from any. */
+/* Each key of @values replaces that of @node, and null removes it. A list whose items have ids is
+ * merged by id, as layers are. A new item with no citation gets @cites. */
 void safeguard_amendment_merge (SafeguardAmendment *self,
                                 SafeguardNode *node,
                                 const SafeguardNode *values,
@@ -47,14 +46,14 @@ void safeguard_amendment_drop (SafeguardAmendment *self, SafeguardNode *node);
 void safeguard_amendment_drop_key (SafeguardAmendment *self, SafeguardNode *map, const char *key);
 /* Adds the citations in @cites (nodes) to those of the rule that @node is or is part of. */
 void safeguard_amendment_cite (SafeguardAmendment *self, SafeguardNode *node, GPtrArray *cites);
-/* A copy of a citation that also says @key: @value, which must live as long as the packs; a
- * @citation of NULL is none, and @at where it would stand. */
+/* A copy of @citation with @key set to @value, which must live as long as the packs. If @citation
+ * is NULL, @at gives the position. */
 const SafeguardNode *safeguard_amendment_mark (SafeguardAmendment *self,
                                                const SafeguardNode *citation,
                                                const SafeguardNode *at,
                                                const char *key,
                                                const char *value);
-/* Says @key: @value, which is copied, in every citation of the rule @node. */
+/* Sets @key to a copy of @value in every citation of the rule @node. */
 void safeguard_amendment_mark_rule (SafeguardAmendment *self,
                                     SafeguardNode *rule,
                                     const char *key,

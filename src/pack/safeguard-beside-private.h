@@ -3,13 +3,13 @@
 
 #include "safeguard-pack-private.h"
 
-/* What is known of today in an area whose edition has run out: an overlay that names that edition
- * under `beside`. It is the area's published word, as a short pack is, and no council's own. */
+/* An overlay with `beside` adds current information to an expired edition. Like a short pack, it
+ * comes from the area's published pages, and is not a user's own. */
 
-/* The id of that edition; NULL of any other pack. */
+/* The id of that edition, or NULL for any other pack. */
 const char *safeguard_pack_get_beside (const SafeguardPack *self);
-/* Whether @self stands beside @ended, which has run out, where @others are the overlays that lie on
- * that edition too. */
+/* Whether @self applies to the expired edition @ended. @others are that edition's other
+ * overlays. */
 gboolean safeguard_pack_stands_beside (const SafeguardPack *self,
                                        const SafeguardPack *ended,
                                        const GPtrArray *others);

@@ -24,7 +24,7 @@ safeguard_pack_stands_beside (const SafeguardPack *self,
   if (g_strcmp0 (safeguard_pack_get_beside (self), safeguard_pack_get_id (ended)) != 0)
     return FALSE;
 
-  /* Two sets of levels make no table: whoever wrote their own knows more than was read here. */
+  /* Two sets of levels cannot be merged, and a user's own are more reliable. */
   for (guint i = 0; i < others->len; i++)
     if (has_levels (g_ptr_array_index (others, i)) && has_levels (self))
       return FALSE;

@@ -7,7 +7,7 @@
 #define SAFEGUARD_AUTHORITIES_FILE "england.yaml"
 #define SAFEGUARD_DEFAULTS_PREFIX "/org/safeguard/defaults/"
 
-/* What the packs and the list of authorities that come with the library were read as when it was
- * built: the name of each file -> its image. Empty where the build could not read them, or another
- * version did. Nobody changes it. (transfer none) */
+/* The bundled packs and the list of authorities, as parsed during the build, by file name. It is
+ * empty if the build could not parse them, or another version did. Do not change it.
+ * (transfer none) */
 GHashTable *safeguard_bundled_images_get (void);

@@ -3,6 +3,6 @@
 
 #include <glib.h>
 
-/* "sha256:" and the digest of a pack's bytes in hexadecimal, owned by the caller: what a ruling
- * says it was made by. */
+/* "sha256:" and the hexadecimal digest of a pack's bytes, which identifies it in results. The
+ * caller owns it. */
 char *safeguard_digest_of (const char *text, gsize length);

@@ -7,10 +7,10 @@
 #include "safeguard-nearest-private.h"
 
 #define HIDDEN "…"
-/* What still looks like a name, and not like a note. */
+/* Anything longer is treated as a note rather than a name. */
 #define LONGEST_NAME 48
-#define MOST_WORDS 3
-#define MOST_WORDS_OF_AREA 5
+#define MAX_WORDS 3
+#define MAX_WORDS_OF_AREA 5
 
 /* Names begin with a capital, and ids, dates and telephone numbers have many digits. "section-47"
  * and the like have two at the most. */
@@ -44,7 +44,7 @@ safeguard_is_settings (const char *key)
   return strcmp (key, "mapping") == 0 || strcmp (key, "holidays") == 0;
 }
 
-/* Whether @node stands where anything may be said of anybody. */
+/* Whether @node is in a place that may have personal data. */
 static gboolean
 is_personal (const SafeguardNode *node)
 {
@@ -56,14 +56,14 @@ is_personal (const SafeguardNode *node)
   while (top->parent != NULL && top->parent->parent != NULL)
     top = top->parent;
 
-  /* A request says beside its records which policy is asked, and on which day. */
+  /* A request's own keys, such as the policy and the date, are not personal. */
   return !document->is_request || top->parent == NULL
          || (top->kind != SAFEGUARD_NODE_SCALAR && !safeguard_is_settings (top->key));
 }
 
 /* --- what a message repeats */
 
-/* "Zoe's case" is said as "zoes-case" where events are looked up. */
+/* Looking up an event turns "Zoe's case" into "zoes-case". */
 static gboolean
 is_same_letter (char a, char b)
 {
@@ -73,8 +73,8 @@ is_same_letter (char a, char b)
          || (a != '\0' && b != '\0' && strchr (blanks, a) != NULL && strchr (blanks, b) != NULL);
 }
 
-/* How many letters at @at are those of @text; 0 unless that is all of it, or as much as messages
- * show of what is long. */
+/* The length of the match for @text at @at. It is 0 unless all of it matches, or as much as a
+ * message shows of a long string. */
 static gsize
 length_of_match (const char *at, const char *text)
 {
@@ -149,15 +149,15 @@ hide_all (char **message, GPtrArray *texts)
     hide (message, texts->pdata[i]);
 }
 
-/* --- what may be told */
+/* --- what is safe to show */
 
 static gboolean
-is_slip (const char *text, const char *nearest)
+is_typo (const char *text, const char *nearest)
 {
   return nearest != NULL && safeguard_nearly_spelt (text, nearest);
 }
 
-/* "r-1", "dispute-12": a number that a record has in its file, and nobody has anywhere else. */
+/* An id such as "r-1" or "dispute-12", which means nothing outside its file. */
 static gboolean
 is_label (const char *text)
 {
@@ -174,30 +174,29 @@ is_unknown (SafeguardError code)
   return g_str_has_prefix (safeguard_error_lookup (code)->nick, "unknown-");
 }
 
-/* Where the code says that a word is known, and only wrong here, the word is the policy's own. */
+/* Some codes mean that a word is known but misplaced, so it must be the policy's own. */
 static gboolean
 is_known (SafeguardError code)
 {
   return code == SAFEGUARD_ERROR_CONTRADICTION || code == SAFEGUARD_ERROR_MISSING_KEY;
 }
 
-/* Whether a part of an event says what kind it is: that was understood, or the complaint would be
- * of the kind itself. */
+/* Whether the field gives the event's kind. That was understood, or the error would be about it. */
 static gboolean
 is_kind (const SafeguardNode *node)
 {
   return node->key != NULL && (strcmp (node->key, "type") == 0 || strcmp (node->key, "kind") == 0);
 }
 
-/* What a complaint of a whole event is about stands in it, in a list within it at the deepest. */
+/* An error about a whole event may quote its fields, or the items of its lists. */
 static void
 collect_parts (const SafeguardNode *node, const char *nearest, guint depth, GPtrArray *hidden)
 {
   SAFEGUARD_NODE_FOREACH (child, node)
     {
-      if (child->key != NULL && !is_slip (child->key, nearest))
+      if (child->key != NULL && !is_typo (child->key, nearest))
         g_ptr_array_add (hidden, (gpointer)child->key);
-      if (child->kind == SAFEGUARD_NODE_SCALAR && !is_slip (child->text, nearest)
+      if (child->kind == SAFEGUARD_NODE_SCALAR && !is_typo (child->text, nearest)
           && !(is_kind (child) && is_plain (child->text)))
         g_ptr_array_add (hidden, (gpointer)child->text);
       if (depth > 1)
@@ -205,9 +204,9 @@ collect_parts (const SafeguardNode *node, const char *nearest, guint depth, GPtr
     }
 }
 
-/* A complaint of one part may name another: who did what. Words of the policy stay. */
+/* An error about one field may quote another, such as who acted. The policy's own words stay. */
 static void
-collect_names_beside (const SafeguardNode *node, GPtrArray *hidden)
+collect_sibling_names (const SafeguardNode *node, GPtrArray *hidden)
 {
   if (node->parent == NULL || node->parent->kind != SAFEGUARD_NODE_MAP)
     return;
@@ -216,8 +215,8 @@ collect_names_beside (const SafeguardNode *node, GPtrArray *hidden)
       g_ptr_array_add (hidden, (gpointer)other->text);
 }
 
-/* One word, or a few without what marks the name of a person; an area has capitals, and more words.
- */
+/* One word, or a few that do not look like a person's name. An area can have capitals and more
+ * words. */
 static gboolean
 is_short_name (const SafeguardNode *node)
 {
@@ -229,9 +228,9 @@ is_short_name (const SafeguardNode *node)
   if (strlen (text) > LONGEST_NAME || g_ascii_isdigit (*text))
     return FALSE;
   if (g_strcmp0 (node->key, "policy") == 0)
-    return n_words <= MOST_WORDS_OF_AREA;
+    return n_words <= MAX_WORDS_OF_AREA;
 
-  return n_words == 1 || (n_words <= MOST_WORDS && is_plain (text));
+  return n_words == 1 || (n_words <= MAX_WORDS && is_plain (text));
 }
 
 /* A note about a child may have been typed where a request names a body or a time limit. */
@@ -242,7 +241,7 @@ hide_notes (const SafeguardNode *node, const char *nearest, char **message)
 
   SAFEGUARD_NODE_FOREACH (asked, request)
     if (asked->kind == SAFEGUARD_NODE_SCALAR && !is_short_name (asked)
-        && !is_slip (asked->text, nearest))
+        && !is_typo (asked->text, nearest))
       hide (message, asked->text);
 }
 
@@ -252,7 +251,7 @@ safeguard_discreet_key (const SafeguardNode *node)
   return is_plain (node->key) || !is_personal (node);
 }
 
-/* Of an unknown key not even the path repeats it. */
+/* Even the path must not repeat an unknown key. */
 static char *
 path_without_key (const SafeguardNode *node)
 {
@@ -278,13 +277,13 @@ safeguard_discreet_message (const SafeguardNode *node,
       g_autoptr (GPtrArray) hidden = g_ptr_array_new ();
 
       collect_parts (node, nearest, 2, hidden);
-      collect_names_beside (node, hidden);
-      if (node->kind == SAFEGUARD_NODE_SCALAR && !is_slip (node->text, nearest)
+      collect_sibling_names (node, hidden);
+      if (node->kind == SAFEGUARD_NODE_SCALAR && !is_typo (node->text, nearest)
           && !(tells_words && is_plain (node->text))
           && !(code == SAFEGUARD_ERROR_DUPLICATE_ID && is_label (node->text)))
         g_ptr_array_add (hidden, (gpointer)node->text);
       hide_all (&discreet, hidden);
-      if (node->key != NULL && !is_slip (node->key, nearest)
+      if (node->key != NULL && !is_typo (node->key, nearest)
           && (!is_plain (node->key) || (!tells_words && is_unknown (code))))
         hides_key = hide (&discreet, node->key);
     }

@@ -6,13 +6,13 @@
 /* Deeper lists and maps are refused. */
 #define SAFEGUARD_DOCUMENT_MAX_DEPTH 64
 
-/* What a reader finds one after the other, made into a tree: what YAML and JSON have in common,
- * their limits among it. Whatever returns FALSE or NULL has set @error. */
+/* Builds a tree from the values that the YAML or JSON parser finds, and enforces their shared
+ * limits. A function that returns FALSE or NULL has set @error. */
 typedef struct
 {
   SafeguardNode *node;
   SafeguardNode *last;
-  GHashTable *keys; /* of a map with many; owned */
+  GHashTable *keys; /* for a large map; owned */
 } SafeguardOpenNode;
 
 typedef struct
@@ -30,19 +30,19 @@ typedef struct
 void safeguard_document_builder_clear (SafeguardDocumentBuilder *self);
 /* Whether a key is to come next. */
 gboolean safeguard_document_builder_wants_key (const SafeguardDocumentBuilder *self);
-/* FALSE; @detail may be NULL. */
+/* Sets the error and returns FALSE. @detail may be NULL. */
 gboolean safeguard_document_builder_refuse (SafeguardDocumentBuilder *self,
                                             SafeguardError code,
                                             guint line,
                                             guint column,
                                             const char *expected,
                                             const char *detail);
-/* A node that hangs nowhere yet. */
+/* Makes a node with no parent. */
 SafeguardNode *safeguard_document_builder_make (SafeguardDocumentBuilder *self,
                                                 SafeguardNodeKind kind,
                                                 guint line,
                                                 guint column);
-/* Hangs a node into the list or map around it. */
+/* Adds a node to the open list or map. */
 void safeguard_document_builder_attach (SafeguardDocumentBuilder *self, SafeguardNode *node);
 /* Begins a list or a map: what follows is in it, up to the call of close. */
 SafeguardNode *safeguard_document_builder_open (SafeguardDocumentBuilder *self,
@@ -57,9 +57,9 @@ gboolean safeguard_document_builder_add_key (SafeguardDocumentBuilder *self,
                                              guint column);
 SafeguardNode *safeguard_document_builder_add_scalar (
     SafeguardDocumentBuilder *self, const char *text, gboolean quoted, guint line, guint column);
-/* Escapes can spell what the bytes of the file may not hold. NULL. */
+/* An escape can spell a NUL, which a file may not contain. Sets the error and returns NULL. */
 const char *
 safeguard_document_builder_refuse_nul (SafeguardDocumentBuilder *self, guint line, guint column);
-/* @text for as long as the document lives; NULL if it spells a NUL character. */
+/* Copies @text into the document. Returns NULL if it contains a NUL. */
 const char *safeguard_document_builder_keep (
     SafeguardDocumentBuilder *self, const char *text, gsize length, guint line, guint column);

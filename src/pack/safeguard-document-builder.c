@@ -8,7 +8,7 @@
 
 #include "safeguard-discretion-private.h"
 
-/* Aliases written out. */
+/* This is counted after expanding aliases. */
 #define MAX_NODES 500000
 
 /* A map with more keys than this looks for duplicates in a table, not along the list. */

@@ -3,10 +3,10 @@
 
 #include <string.h>
 
-/* A record keeps a little of each event, and has many thousand events: the document, its nodes and
- * their texts are one block of memory. */
+/* A record can have thousands of small events. So an excerpt's document, nodes and strings share
+ * one block of memory. */
 
-/* What the block has to hold; then, what is left of it. */
+/* First the space that the block needs, and then the space that is left. */
 typedef struct
 {
   guint n_nodes;
@@ -36,7 +36,7 @@ measure (const SafeguardNode *node, Size *size)
   size->n_nodes++;
   if (node->key != NULL)
     size->n_bytes += strlen (node->key) + 1;
-  /* What says nothing is spelled out. */
+  /* A null is written out in full. */
   if (node->kind == SAFEGUARD_NODE_SCALAR)
     size->n_bytes += MAX (strlen (node->text) + 1, sizeof "null");
   SAFEGUARD_NODE_FOREACH (child, node)
@@ -54,7 +54,7 @@ copy_text (const char *text, Room *room)
   return copy;
 }
 
-/* Into @parent, behind the @last that it holds. */
+/* Adds the copy to @parent, after its child @last. */
 static SafeguardNode *
 copy_node (const SafeguardNode *node, SafeguardNode *parent, SafeguardNode *last, Room *room)
 {

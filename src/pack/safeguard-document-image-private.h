@@ -3,26 +3,26 @@
 
 #include "safeguard-node-private.h"
 
-/* A document as it was read, to be taken up again without its text being read: the packs that come
- * with the library are read once, when it is built. @digest is of the text. Floating. */
+/* Serialises a parsed document, so that bundled packs are parsed only once, during the build.
+ * @digest is that of the text. Returns a floating reference. */
 GVariant *safeguard_document_to_image (const SafeguardDocument *self, const char *digest);
 
 /* The digest of the text that @image was made of, borrowed; NULL if another version made it. */
 const char *safeguard_document_image_get_digest (GVariant *image);
 
-/* The same document, nodes and places alike. NULL if @image is of another text, or was made by
- * another version or for the other order of bytes: read the text then. The image is trusted: it may
- * come from the library itself and from nowhere else. */
+/* Restores the document, with its positions. Returns NULL if @image is for another text, version or
+ * byte order, so parse the text instead. The image is trusted, and must come only from the library
+ * itself. */
 SafeguardDocument *
 safeguard_document_from_image (const char *name, GVariant *image, const char *digest);
-/* The same, as yet with what stands in the root and with all below @sections, which end in NULL:
- * below anything else nothing may be looked at ... */
+/* The same, but restores only the root's children and @sections, which ends in NULL. Do not look
+ * inside any other section until it is completed. */
 SafeguardDocument *safeguard_document_begin_image (const char *name,
                                                    GVariant *image,
                                                    const char *digest,
                                                    const char *const *sections);
-/* ... before this. Of most packs that come with the library nobody ever asks for more, and of the
- * others for a few sections. */
+/* Completes a section. Most bundled packs never need this, and the rest need only a few
+ * sections. */
 void safeguard_document_complete_section (SafeguardDocument *self, const char *key);
 void safeguard_document_complete (SafeguardDocument *self);
 

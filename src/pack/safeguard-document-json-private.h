@@ -6,24 +6,24 @@
 typedef enum
 {
   SAFEGUARD_JSON_READ,
-  SAFEGUARD_JSON_REFUSED, /* JSON, and yet nothing that is read; the error is set */
+  SAFEGUARD_JSON_REFUSED, /* valid JSON that is rejected; the error is set */
   SAFEGUARD_JSON_NONE,    /* the text may be YAML */
 } SafeguardJsonOutcome;
 
-/* Why a text is no JSON. */
+/* Why a text is not JSON. */
 typedef struct
 {
   const char *problem;
-  gsize offset; /* of the byte up to which it was; @line and @column are where it is mended */
+  gsize offset; /* where parsing stopped; @line and @column say where to correct it */
   guint line;
   guint column;
-  gboolean yaml_may; /* YAML may take what stands there: a comment, a word without marks */
+  gboolean yaml_may; /* it may be valid YAML, such as a comment or an unquoted word */
 } SafeguardJsonFailure;
 
 /* Whether a text begins as a list or a map of JSON does. */
 gboolean safeguard_json_is_likely (const char *text, gsize length);
-/* Fills a new document with what a JSON text (RFC 8259, no more and no less) holds. @text is
- * UTF-8. Numbers stay as they are written. */
+/* Fills a new document from strict JSON (RFC 8259). @text is UTF-8. Numbers stay as they are
+ * written. */
 SafeguardJsonOutcome safeguard_document_read_json (SafeguardDocument *document,
                                                    const char *text,
                                                    gsize length,

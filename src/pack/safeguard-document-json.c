@@ -6,9 +6,9 @@
 
 #include <string.h>
 
-/* A reader of our own: that of Debian which tells places, yajl, makes a question mark or another
- * character of half a surrogate pair and says nothing. It calls itself nowhere: what is open stands
- * on the stack of the builder, which has a limit. */
+/* Our own JSON parser. Debian's yajl gives positions, but silently replaces half of a surrogate
+ * pair with another character. This parser does not recurse: open values are on the builder's
+ * stack, which has a limit. */
 
 typedef struct
 {
@@ -16,15 +16,15 @@ typedef struct
   const char *start;
   const char *at;
   const char *end;
-  /* The place of @mark, which follows @at from value to value, so that each byte is counted once.
-   */
+  /* The position of @mark. It follows @at from value to value, so that each byte is counted
+   * once. */
   const char *mark;
   guint line;
   guint column;
-  gboolean is_line;  /* of ASCII, in which each byte is a column */
-  gboolean is_plain; /* the last value: a number or a word, which may go on in YAML */
+  gboolean is_line;  /* one line of ASCII, so each byte is a column */
+  gboolean is_plain; /* the last value was a number or word, which YAML might continue */
   char *free;        /* where the next letter goes, see safeguard_document_read_json() */
-  gboolean has_nul;  /* the text that is being read */
+  gboolean has_nul;  /* in the current string */
   SafeguardJsonFailure *failure;
   SafeguardJsonOutcome outcome;
 } Reading;
@@ -52,7 +52,7 @@ safeguard_json_is_likely (const char *text, gsize length)
   return at < text + length && (*at == '{' || *at == '[');
 }
 
-/* NUL, which no text holds, at the end. */
+/* Returns NUL at the end, because the text cannot contain one. */
 static char
 peek (const Reading *reading)
 {
@@ -66,7 +66,7 @@ skip_blanks (Reading *reading)
     reading->at++;
 }
 
-/* As an event is mostly written. */
+/* Most events are written this way. */
 static gboolean
 is_line_of_ascii (const char *text, const char *end)
 {
@@ -111,7 +111,7 @@ count_places (Reading *reading, const char *to)
   reading->mark = MAX (reading->mark, to);
 }
 
-/* FALSE: the text is no JSON, and cannot be YAML either unless a comment begins there. */
+/* Returns FALSE. The text is not JSON, and cannot be YAML unless a comment starts here. */
 static gboolean
 fail (Reading *reading, const char *problem)
 {
@@ -124,7 +124,7 @@ fail (Reading *reading, const char *problem)
   count_places (reading, reading->at);
   reading->failure->line = reading->line;
   reading->failure->column = reading->column;
-  /* What is still open at the end of the text is mended where it begins. */
+  /* An unclosed list or map is reported where it starts. */
   if (reading->at == reading->end && builder->depth > 0)
     {
       const SafeguardNode *open = builder->stack[builder->depth - 1].node;
@@ -138,7 +138,7 @@ fail (Reading *reading, const char *problem)
   return FALSE;
 }
 
-/* The same of what may be YAML. */
+/* The same for text that may be YAML. */
 static gboolean
 fail_json (Reading *reading, const char *problem)
 {
@@ -149,7 +149,7 @@ fail_json (Reading *reading, const char *problem)
 }
 
 static gboolean
-refuse (Reading *reading, const char *at, SafeguardError code, const char *message)
+reject (Reading *reading, const char *at, SafeguardError code, const char *message)
 {
   count_places (reading, at);
 
@@ -180,7 +180,7 @@ read_hex (const Reading *reading, const char *at)
 }
 
 static gboolean
-is_half (int number, int first)
+is_surrogate (int number, int first)
 {
   return number >= first && number < first + 0x400;
 }
@@ -194,11 +194,12 @@ read_unicode (Reading *reading)
 
   if (number < 0)
     return fail (reading, "\\u must be followed by four hexadecimal digits");
-  if (is_half (number, 0xd800) && reading->end - reading->at > 6 && reading->at[5] == '\\'
+  if (is_surrogate (number, 0xd800) && reading->end - reading->at > 6 && reading->at[5] == '\\'
       && reading->at[6] == 'u')
     low = read_hex (reading, reading->at + 7);
-  if (is_half (number, 0xdc00) || (is_half (number, 0xd800) && !is_half (low, 0xdc00)))
-    return refuse (reading, reading->at + 1, SAFEGUARD_ERROR_MALFORMED_TEXT,
+  if (is_surrogate (number, 0xdc00)
+      || (is_surrogate (number, 0xd800) && !is_surrogate (low, 0xdc00)))
+    return reject (reading, reading->at + 1, SAFEGUARD_ERROR_MALFORMED_TEXT,
                    "this escape is only half of a surrogate pair");
 
   reading->has_nul = reading->has_nul || number == 0;
@@ -211,7 +212,7 @@ read_unicode (Reading *reading)
   return TRUE;
 }
 
-/* Behind a backslash. */
+/* After a backslash. */
 static gboolean
 read_escape (Reading *reading)
 {
@@ -230,7 +231,7 @@ read_escape (Reading *reading)
   return TRUE;
 }
 
-/* Up to what ends a text, or is not a letter of it as it stands. */
+/* Copies up to the end of the string, or a character that needs special handling. */
 static void
 copy_letters (Reading *reading)
 {
@@ -243,7 +244,7 @@ copy_letters (Reading *reading)
   reading->free = copy;
 }
 
-/* What stands between quotation marks. */
+/* Reads the contents of a string. */
 static gboolean
 read_letters (Reading *reading)
 {
@@ -259,7 +260,7 @@ read_letters (Reading *reading)
                        "a string contains a control character (write a line break as \\n)");
 }
 
-/* At a quotation mark; NULL if there is no text. The mark is left at where it begins. */
+/* Reads the string at a quotation mark, or returns NULL. The mark stays at its start. */
 static const char *
 read_text (Reading *reading)
 {
@@ -415,9 +416,9 @@ read_key (Reading *reading)
   return TRUE;
 }
 
-/* In a list or a map: its end, or what comes next in it. */
+/* Reads the next item of a list or map, or its end. */
 static gboolean
-read_on (Reading *reading)
+read_next (Reading *reading)
 {
   const SafeguardNode *open = reading->builder.stack[reading->builder.depth - 1].node;
   gboolean is_map = open->kind == SAFEGUARD_NODE_MAP;
@@ -448,7 +449,7 @@ read_all (Reading *reading)
   if (!read_value (reading))
     return FALSE;
   while (reading->builder.depth > 0)
-    if (!read_on (reading))
+    if (!read_next (reading))
       return FALSE;
   skip_blanks (reading);
 
@@ -464,8 +465,7 @@ safeguard_document_read_json (SafeguardDocument *document,
                               GError **error)
 {
   const char *start = skip_mark (text, length);
-  /* No text takes more room than it has there with its quotation marks, and no word more than with
-   * what stands behind it. */
+  /* A string's quotation marks, or the character after a word, leave enough space for its NUL. */
   char *written = document->written = g_malloc (length + 1);
   Reading reading = {.builder = {.document = document, .error = error},
                      .start = text,

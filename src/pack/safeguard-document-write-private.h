@@ -3,24 +3,24 @@
 
 #include "safeguard-node-private.h"
 
-/* What @write writes of @item, as a document that never was a text: as safeguard_document_read() of
- * that text, but for the places, and without what is null in an object. @name is copied. NULL
- * with an error past a limit of the reader. */
+/* Builds a document directly from what @write writes for @item. It is like
+ * safeguard_document_read() of that JSON, without positions or null members. @name is copied. Fails
+ * if it exceeds the reader's limits. */
 SafeguardDocument *safeguard_document_write (const char *name,
                                              SafeguardWriteItem write,
                                              gpointer item,
                                              GError **error);
-/* The same with what is null in an object. */
+/* The same, but keeps null members. */
 SafeguardDocument *safeguard_document_write_with_nulls (const char *name,
                                                         SafeguardWriteItem write,
                                                         gpointer item,
                                                         GError **error);
-/* As safeguard_document_read_request() of the text that safeguard_json_new() lays out, with the
- * places in that: answers name them. */
+/* As safeguard_document_read_request() of the text from safeguard_json_new(). It has that text's
+ * positions, because answers show them. */
 SafeguardDocument *
 safeguard_document_write_request (SafeguardWriteItem write, gpointer item, GError **error);
-/* As safeguard_document_write(), of an object that tells what happened, in as little
- * memory as safeguard_document_excerpt() takes; @name has to outlive it. */
+/* As safeguard_document_write(), for a record's object. It uses as little memory as
+ * safeguard_document_excerpt(). @name must outlive it. */
 SafeguardDocument *safeguard_document_write_record (const char *name,
                                                     SafeguardWriteItem write,
                                                     gpointer item,

@@ -7,13 +7,12 @@
 
 #include <string.h>
 
-/* Takes the values that are written as JSON is, without making a text of them that is read again.
- */
+/* Builds a document from calls to the JSON writer, without writing and parsing text. */
 
 typedef struct
 {
   SafeguardDocumentBuilder builder;
-  gboolean failed; /* the error is set, and what follows has no place */
+  gboolean failed; /* the error is set, and later values are ignored */
 } Writing;
 
 static void
@@ -111,8 +110,8 @@ safeguard_document_write_with_nulls (const char *name,
   return write_for (&taker, name, write, item, error);
 }
 
-/* Where @node and all in it stand once they are laid out: each item on a line of its own, two
- * blanks further in. Returns the last line. */
+/* Gives @node and its children the positions that they would have as text, with one item per line
+ * and an indent of two spaces. Returns the last line. */
 static guint
 lay_out (SafeguardNode *node, guint line, guint column)
 {

@@ -3,9 +3,9 @@
 
 #include "safeguard-document-json-private.h"
 
-/* Fills a new document from YAML, which most of JSON is too: with comments, a comma behind the last
- * item, or words without quotation marks. @as_json says why the text is no JSON, NULL if it does
- * not begin like any: where it is neither, the error is of the one that it is for longer. */
+/* Fills a new document from YAML. That includes JSON with comments, trailing commas or unquoted
+ * words. @as_json says why the text is not JSON, or is NULL if it does not look like JSON. If both
+ * fail, the error is from the parser that got further. */
 gboolean safeguard_document_read_yaml (SafeguardDocument *document,
                                        const char *text,
                                        gsize length,

@@ -19,7 +19,7 @@ typedef struct
   gsize length;
   GHashTable *anchors; /* name -> node */
   guint n_documents;
-  const SafeguardJsonFailure *as_json; /* why it is no JSON; NULL: it does not look like any */
+  const SafeguardJsonFailure *as_json; /* why it is not JSON; NULL if it does not look like JSON */
 } Reading;
 
 static void
@@ -37,7 +37,7 @@ start_of (const yaml_event_t *event, guint *line, guint *column)
 }
 
 static gboolean
-refuse (Reading *reading,
+reject (Reading *reading,
         SafeguardError code,
         const yaml_event_t *event,
         const char *expected,
@@ -59,7 +59,7 @@ anchor (Reading *reading,
         SafeguardNode *node)
 {
   if (tag != NULL)
-    return refuse (reading, SAFEGUARD_ERROR_WRONG_TYPE, event,
+    return reject (reading, SAFEGUARD_ERROR_WRONG_TYPE, event,
                    "YAML tags such as !!binary are not supported", NULL);
   if (name != NULL)
     g_hash_table_insert (reading->anchors, g_strdup ((const char *)name), node);
@@ -76,7 +76,7 @@ copy_node (Reading *reading, const SafeguardNode *node, const yaml_event_t *even
 
   if (reading->builder.depth + depth >= SAFEGUARD_DOCUMENT_MAX_DEPTH)
     {
-      refuse (reading, SAFEGUARD_ERROR_TOO_DEEP, event, "the text is nested too deeply", NULL);
+      reject (reading, SAFEGUARD_ERROR_TOO_DEEP, event, "the text is nested too deeply", NULL);
       return NULL;
     }
   start_of (event, &line, &column);
@@ -114,15 +114,15 @@ read_alias (Reading *reading, const yaml_event_t *event)
   const SafeguardNode *target = g_hash_table_lookup (reading->anchors, name);
 
   if (safeguard_document_builder_wants_key (&reading->builder))
-    return refuse (reading, SAFEGUARD_ERROR_WRONG_TYPE, event,
+    return reject (reading, SAFEGUARD_ERROR_WRONG_TYPE, event,
                    "a key must be plain text, not an alias", NULL);
-  /* An anchor that is still open would make the tree a circle. */
+  /* An alias of an anchor that is still open would make a cycle. */
   for (guint i = 0; target != NULL && i < reading->builder.depth; i++)
     if (reading->builder.stack[i].node == target)
-      return refuse (reading, SAFEGUARD_ERROR_UNKNOWN_ALIAS, event,
+      return reject (reading, SAFEGUARD_ERROR_UNKNOWN_ALIAS, event,
                      "an alias is used inside its own anchor", NULL);
   if (target == NULL)
-    return refuse (
+    return reject (
         reading, SAFEGUARD_ERROR_UNKNOWN_ALIAS, event,
         "a word that starts with * is an alias, but no anchor with this name comes before it",
         NULL);
@@ -168,7 +168,7 @@ open_node (Reading *reading,
 
   if (safeguard_document_builder_wants_key (&reading->builder)
       && reading->builder.depth < SAFEGUARD_DOCUMENT_MAX_DEPTH)
-    return refuse (reading, SAFEGUARD_ERROR_WRONG_TYPE, event,
+    return reject (reading, SAFEGUARD_ERROR_WRONG_TYPE, event,
                    "a key must be plain text, not a list or map", NULL);
 
   start_of (event, &line, &column);
@@ -198,8 +198,8 @@ is_blank (gunichar letter)
   return letter == ' ' || letter == '\t' || letter == 0xfeff;
 }
 
-/* The first byte from @from that is of no blank, no comment and no mark of an end; @place, which is
- * that of @from, becomes its own. */
+/* The first byte from @from that is not a space, a comment or an end marker. It moves @place from
+ * @from to that byte. */
 static const char *
 find_content (const char *from, const char *end, SafeguardPlace *place)
 {
@@ -228,8 +228,8 @@ find_content (const char *from, const char *end, SafeguardPlace *place)
   return NULL;
 }
 
-/* libyaml compares every %TAG with all before it, and takes time with the square of their number;
- * it reads directives before a document only, which is where this is asked. */
+/* libyaml takes quadratic time in the number of %TAG directives. It reads them only before a
+ * document, so that is where this is called. */
 static gboolean
 check_no_directive (const char *from, const char *end, SafeguardPlace *place, GError **error)
 {
@@ -252,7 +252,7 @@ read_end (Reading *reading, const yaml_event_t *event)
   const char *from = reading->text;
   SafeguardPlace place;
 
-  /* libyaml does not count a mark of byte order at the very beginning. */
+  /* libyaml does not count a byte-order mark at the start. */
   from += safeguard_encoding_measure_mark (from, reading->length);
   place_at (reading, (guint)mark->line + 1, (guint)mark->column + 1, &place);
 
@@ -267,7 +267,7 @@ read_event (Reading *reading, const yaml_event_t *event)
     {
     case YAML_DOCUMENT_START_EVENT:
       if (reading->n_documents++ > 0)
-        return refuse (reading, SAFEGUARD_ERROR_SEVERAL_DOCUMENTS, event,
+        return reject (reading, SAFEGUARD_ERROR_SEVERAL_DOCUMENTS, event,
                        "a second document begins here", NULL);
       return TRUE;
     case YAML_MAPPING_START_EVENT:
@@ -294,7 +294,7 @@ read_event (Reading *reading, const yaml_event_t *event)
   return TRUE;
 }
 
-/* How far into the text the parser came. */
+/* How far the parser got. */
 static gsize
 offset_of (const Reading *reading, const yaml_parser_t *parser)
 {
@@ -314,7 +314,7 @@ begins_with (const char *at, const char *end, const char *text)
   return (gsize)(end - at) >= strlen (text) && memcmp (at, text, strlen (text)) == 0;
 }
 
-/* What people do that libyaml has no word for; NULL: nothing of the kind. */
+/* Describes a common mistake that libyaml has no message for. Otherwise NULL. */
 static const char *
 cause_at (const Reading *reading, gsize offset)
 {
@@ -327,7 +327,7 @@ cause_at (const Reading *reading, gsize offset)
     return "the text includes the backticks of a Markdown code block";
   if (begins_with (start, end, "//"))
     return "a comment must start with #, not //";
-  /* A text that goes on in the next line is told there. */
+  /* A string that continues on the next line is reported there. */
   for (guint breaks = 0; line > start && (breaks += line[-1] == '\n' ? 1 : 0) < 2;)
     line--;
 
@@ -336,7 +336,7 @@ cause_at (const Reading *reading, gsize offset)
              : NULL;
 }
 
-/* What libyaml finds wrong, in the words of somebody who never read its grammar. */
+/* Rewords libyaml's message for someone who does not know its grammar. */
 static const char *
 in_plain_words (const char *problem)
 {
@@ -374,7 +374,7 @@ in_plain_words (const char *problem)
   return problem != NULL ? problem : "the cause is not known";
 }
 
-/* What fails both as JSON and as YAML was meant to be the one that it is for longer. */
+/* If both parsers fail, the one that got further shows which format was meant. */
 static void
 report_syntax (Reading *reading, const yaml_parser_t *parser)
 {
@@ -391,11 +391,11 @@ report_syntax (Reading *reading, const yaml_parser_t *parser)
       return;
     }
 
-  /* What is still open at the end of the text is mended where it begins. */
+  /* Anything that is unclosed at the end is reported where it starts. */
   if (has_context && mark.index >= (gsize)g_utf8_strlen (reading->text, (gssize)reading->length))
     mark = parser->context_mark;
   place_at (reading, (guint)mark.line + 1, (guint)mark.column + 1, &place);
-  /* A control character has no mark, only the byte where it stands. */
+  /* A control character has only a byte offset, and no line. */
   if (parser->error == YAML_READER_ERROR)
     safeguard_encoding_place (reading->text, parser->problem_offset, &place);
 

@@ -7,7 +7,7 @@
  * packs are added. */
 typedef struct _SafeguardEditions SafeguardEditions;
 
-/* The last day on which a pack is in force; one without an end is for ever. */
+/* The last date on which a pack is in force. A pack with no end never expires. */
 static inline SafeguardDayNumber
 safeguard_last_day_of (const SafeguardPack *pack)
 {
@@ -21,27 +21,26 @@ SafeguardEditions *safeguard_editions_ref (SafeguardEditions *self);
 void safeguard_editions_unref (SafeguardEditions *self);
 G_DEFINE_AUTOPTR_CLEANUP_FUNC (SafeguardEditions, safeguard_editions_unref)
 
-/* References @pack. Of two packs with one id the one of higher precedence is held; of two editions
- * of an area that are in force on the same days, it answers for those. Complains where neither is
- * higher. An overlay stands on the overlays of its area that were added before. */
+/* Takes a reference to @pack. If two packs share an id, or two editions of an area overlap, the one
+ * with higher precedence is used. A tie is reported. An overlay applies above the area's overlays
+ * that were added earlier. */
 void safeguard_editions_add (SafeguardEditions *self, SafeguardPack *pack, SafeguardIssueLog *log);
-/* The same with @pack in the place of the one with its id; a draft that is no overlay also takes
- * the place of all that is held of its area on the same days. What it takes grows with the packs of
- * that area, not with all that are held. (transfer full) */
+/* A copy in which @pack replaces the one with its id. Unless it is an overlay, it also replaces its
+ * area's editions on the same dates. The cost depends only on the number of that area's packs.
+ * (transfer full) */
 SafeguardEditions *safeguard_editions_with (SafeguardEditions *self,
                                             SafeguardPack *pack,
                                             gboolean is_draft,
                                             SafeguardIssueLog *log);
-/* Once all packs are added: complains of overlays on an area that no edition is of. */
-/* Whether people may know an area of which no pack is held. */
+/* Once all packs are added, overlays on an area with no edition are reported. */
+/* Whether an area is known, although it has no pack. */
 typedef gboolean (*SafeguardKnowsArea) (const char *area);
 void safeguard_editions_check_overlays (const SafeguardEditions *self,
                                         SafeguardKnowsArea knows,
                                         SafeguardIssueLog *log);
-/* What would be added if no pack had been given, in its order: those of the library and those that
- * are installed, also where another has taken their place. Borrowed. */
+/* The bundled and installed packs in order, including any that another pack replaces. Borrowed. */
 const GPtrArray *safeguard_editions_peek_standing (const SafeguardEditions *self);
-/* Of editions, by area and day, and then of overlays, as they were added. */
+/* Editions come first, by area and date. Overlays follow in the order in which they were added. */
 guint safeguard_editions_get_n_packs (const SafeguardEditions *self);
 SafeguardPack *safeguard_editions_get_pack (const SafeguardEditions *self, guint index);
 /* The edition or the overlay with this id, borrowed, or NULL. */
@@ -54,11 +53,11 @@ const GPtrArray *safeguard_editions_get_overlays (const SafeguardEditions *self,
 gint64 safeguard_editions_get_known (const SafeguardEditions *self);
 /* The areas, each once, in alphabetical order; (transfer container), ends in NULL. */
 const char **safeguard_editions_get_areas (const SafeguardEditions *self);
-/* The area as the editions have it, those of other days and hidden ones too; borrowed; NULL if none
- * is of that area. */
+/* The editions' own string for an area, or NULL if none is for it. Hidden editions and those of any
+ * date count. Borrowed. */
 const char *safeguard_editions_find_area (const SafeguardEditions *self, const char *area);
-/* The editions without those that were published after @known, which have ended none before them;
- * (transfer full). */
+/* Leaves out the editions that were published after @known, so that they do not end earlier ones.
+ * (transfer full) */
 SafeguardEditions *safeguard_editions_as_known (const SafeguardEditions *self, gint64 known);
 
 /* The layers for @area on @day: its own edition, and each area that it builds on, in its edition of
@@ -68,21 +67,20 @@ SafeguardLayers *safeguard_editions_resolve (const SafeguardEditions *self,
                                              const char *area,
                                              SafeguardDayNumber day,
                                              GError **error);
-/* The national rules with the overlays that @area has, of which no pack is held, on top. */
+/* The national rules, with the overlays for @area, which has no pack. */
 SafeguardLayers *safeguard_editions_resolve_national (const SafeguardEditions *self,
                                                       const char *area,
                                                       SafeguardDayNumber day,
                                                       GError **error);
-/* As resolve; but where nothing is in force on @day, the last edition that ran out before it
- * answers for what is the area's own, on the other layers of @day, once they have lapsed: see
- * safeguard_layers_lapse(). @overlaid: FALSE leaves all overlays out. */
+/* As resolve(), but if nothing is in force on @day, it uses the last expired edition above that
+ * date's other layers. See safeguard_layers_lapse(). Overlays are left out unless @overlaid. */
 SafeguardLayers *safeguard_editions_resolve_lapsed (const SafeguardEditions *self,
                                                     const char *area,
                                                     SafeguardDayNumber day,
                                                     gboolean overlaid,
                                                     GError **error);
-/* What answers on @day once @pack, which is among the editions, is a part of it. An overlay lies
- * upon whatever answers for its area then, be it an edition that has run out. */
+/* The layers on @day that include @pack, which must be among the editions. An overlay applies to
+ * whichever edition its area then uses, even an expired one. */
 SafeguardLayers *safeguard_editions_resolve_pack (const SafeguardEditions *self,
                                                   const SafeguardPack *pack,
                                                   SafeguardDayNumber day,

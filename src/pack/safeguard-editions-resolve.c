@@ -9,7 +9,7 @@
 #include "safeguard-list-private.h"
 #include "safeguard-nearest-private.h"
 
-/* Which editions answer for an area on a day, and in which order they lie upon each other. */
+/* Chooses and orders the editions for an area on a date. */
 
 #define NATIONAL "england"
 
@@ -96,7 +96,7 @@ nearest_edition (const SafeguardEditions *self, const char *area, SafeguardDayNu
 }
 
 static void
-refuse_area (const SafeguardEditions *self, const char *area, GError **error)
+reject_area (const SafeguardEditions *self, const char *area, GError **error)
 {
   g_autofree const char **areas = safeguard_editions_get_areas (self);
 
@@ -106,7 +106,10 @@ refuse_area (const SafeguardEditions *self, const char *area, GError **error)
 }
 
 static void
-refuse_day (const SafeguardEditions *self, const char *area, SafeguardDayNumber day, GError **error)
+reject_date (const SafeguardEditions *self,
+             const char *area,
+             SafeguardDayNumber day,
+             GError **error)
 {
   g_autofree char *text = safeguard_day_number_to_text (day);
   g_autofree char *nearest = describe_nearest (self, area, day);
@@ -142,14 +145,14 @@ typedef struct
   const SafeguardEditions *editions;
   SafeguardDayNumber day;
   GPtrArray *packs;   /* resolved, the lowest first */
-  GPtrArray *open;    /* on the way down, to notice a circle */
+  GPtrArray *open;    /* the packs being resolved, to detect a cycle */
   GPtrArray *missing; /* names of areas */
-  GPtrArray *ended;  /* those of the packs that answer although they have run out; NULL: none may */
-  gboolean overlaid; /* FALSE leaves all overlays out */
+  GPtrArray *ended;   /* the expired packs that are used; NULL if none may be */
+  gboolean overlaid;  /* FALSE leaves all overlays out */
   GError **error;
 } Resolution;
 
-/* The edition of the day, or else, where that may be, the last one before it. */
+/* The edition in force or, if that is allowed, the last one before it. */
 static SafeguardPack *
 find_layer (const Resolution *resolution, const char *area)
 {
@@ -166,8 +169,8 @@ find_layer (const Resolution *resolution, const char *area)
 
 static gboolean resolve_layer (Resolution *resolution, SafeguardPack *pack);
 
-/* A layer that is not held is a finding of every ruling, never silence, and never a refusal: what
- * the other layers say still stands. */
+/* A missing layer is a finding in every result. It is not an error, because the other layers still
+ * apply. */
 static gboolean
 resolve_or_miss (Resolution *resolution, SafeguardPack *pack, const char *name)
 {
@@ -201,7 +204,7 @@ resolve_carried_over (Resolution *resolution, SafeguardPack *pack)
 }
 
 static gboolean
-refuse_circle (Resolution *resolution, SafeguardPack *pack)
+reject_cycle (Resolution *resolution, SafeguardPack *pack)
 {
   const SafeguardNode *root = safeguard_pack_get_root (pack);
   const SafeguardNode *builds_on = safeguard_node_get (root, "builds-on");
@@ -226,8 +229,8 @@ covers (const SafeguardPack *pack, SafeguardDayNumber day)
   return safeguard_pack_get_from (pack) <= day && day <= safeguard_last_day_of (pack);
 }
 
-/* Upon the edition of the day, not upon one that it carries over. Upon one that has run out stand
- * what is known beside it, and then the overlays of its last day and those of today. */
+/* Overlays apply to the current edition, not to one that it carries over. An expired edition gets
+ * its `beside` packs, and then the overlays from its last day and from today. */
 static void
 add_overlays (Resolution *resolution, SafeguardPack *pack)
 {
@@ -271,7 +274,7 @@ resolve_layer (Resolution *resolution, SafeguardPack *pack)
   if (g_ptr_array_find (resolution->packs, pack, NULL))
     return TRUE;
   if (g_ptr_array_find (resolution->open, pack, NULL))
-    return refuse_circle (resolution, pack);
+    return reject_cycle (resolution, pack);
 
   g_ptr_array_add (resolution->open, pack);
   for (guint i = 0; areas[i] != NULL; i++)
@@ -286,7 +289,7 @@ resolve_layer (Resolution *resolution, SafeguardPack *pack)
   return TRUE;
 }
 
-/* Those that lie upon no edition, as no pack of the area is held. */
+/* For an area that has overlays but no edition. */
 static void
 add_overlays_of (Resolution *resolution, const char *area)
 {
@@ -339,7 +342,7 @@ applies_after_adoption (const SafeguardPack *edition)
   return !is_left_out;
 }
 
-/* @self says what is asked for. @over: an area whose overlays lie on top of all, or NULL. */
+/* @self has the options. The overlays of the area @over go on top, unless it is NULL. */
 static SafeguardLayers *
 resolve (Resolution self, const char *area, const char *over)
 {
@@ -359,12 +362,12 @@ resolve (Resolution self, const char *area, const char *over)
   top = find_layer (&self, area);
   if (top == NULL && safeguard_editions_find_area (self.editions, area) == NULL)
     {
-      refuse_area (self.editions, area, self.error);
+      reject_area (self.editions, area, self.error);
       return NULL;
     }
   if (top == NULL)
     {
-      refuse_day (self.editions, area, self.day, self.error);
+      reject_date (self.editions, area, self.day, self.error);
       return NULL;
     }
   if (!resolve_layer (&self, top))
@@ -412,7 +415,7 @@ safeguard_editions_resolve_national (const SafeguardEditions *self,
                                      SafeguardDayNumber day,
                                      GError **error)
 {
-  /* Those of an area that is held lie upon its own edition. */
+  /* An included area's overlays apply to its own edition. */
   gboolean held = area == NULL || safeguard_editions_find_area (self, area) != NULL
                   || safeguard_adopts_find (self, area, day, "by") != NULL;
 

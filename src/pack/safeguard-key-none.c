@@ -4,11 +4,11 @@
 #include "safeguard-error-private.h"
 #include "safeguard-issue-private.h"
 
-/* For a build without signatures: no key can be read, so that nothing is signed, and nothing that
- * has to be signed is taken. */
+/* In a build without signatures, no key can be read. So nothing can be signed, and any pack that
+ * needs a signature is rejected. */
 
 static gboolean
-refuse (const char *path, GError **error)
+reject (const char *path, GError **error)
 {
   SafeguardPlace place = {path, 0, 0, NULL};
   g_autoptr (SafeguardIssue) issue
@@ -24,7 +24,7 @@ refuse (const char *path, GError **error)
 SafeguardKey *
 safeguard_key_read_public (const char *path, GError **error)
 {
-  refuse (path, error);
+  reject (path, error);
 
   return NULL;
 }
@@ -32,7 +32,7 @@ safeguard_key_read_public (const char *path, GError **error)
 SafeguardKey *
 safeguard_key_read_private (const char *path, GError **error)
 {
-  refuse (path, error);
+  reject (path, error);
 
   return NULL;
 }
@@ -58,13 +58,13 @@ safeguard_key_verify (SafeguardKey *key,
 {
   *good = FALSE;
 
-  return refuse (path, error);
+  return reject (path, error);
 }
 
 GBytes *
 safeguard_key_sign (SafeguardKey *key, const char *path, GBytes *text, GError **error)
 {
-  refuse (path, error);
+  reject (path, error);
 
   return NULL;
 }

@@ -3,10 +3,10 @@
 
 #include <safeguard/safeguard.h>
 
-/* An Ed25519 signature, whoever made it. */
+/* The size of any Ed25519 signature. */
 #define SAFEGUARD_SIGNATURE_BYTES 64
 
-/* An EVP_PKEY: who includes this needs no header of OpenSSL. */
+/* An EVP_PKEY, declared here so that callers need no OpenSSL header. */
 typedef struct evp_pkey_st SafeguardKey;
 
 /* A public key as PEM or as its 32 bytes. NULL with SAFEGUARD_ERROR_UNUSABLE_KEY. */
@@ -18,13 +18,13 @@ char *safeguard_key_get_fingerprint (SafeguardKey *key);
 
 void safeguard_key_free (SafeguardKey *key);
 
-/* *@good is whether @signature is the key's over @text, which stands in @path. FALSE with
- * UNUSABLE_KEY if OpenSSL cannot check it, which says nothing of the signature. */
+/* Sets *@good to whether @signature is the key's for @text, which is from @path. Fails with
+ * UNUSABLE_KEY if OpenSSL cannot check it, which does not mean that it is bad. */
 gboolean safeguard_key_verify (SafeguardKey *key,
                                const char *path,
                                GBytes *text,
                                GBytes *signature,
                                gboolean *good,
                                GError **error);
-/* NULL with UNUSABLE_KEY, told at the @path of the key, if OpenSSL cannot sign. (transfer full) */
+/* Fails with UNUSABLE_KEY, at the key's @path, if OpenSSL cannot sign. (transfer full) */
 GBytes *safeguard_key_sign (SafeguardKey *key, const char *path, GBytes *text, GError **error);

@@ -6,15 +6,15 @@
 #include "safeguard-adopts-private.h"
 #include "safeguard-amendment-private.h"
 
-/* Arrangements that have run out still tell who sits where and how things are done locally. What
- * the law asks and by when, they do not: where a layer that is in force has the same rule, the old
- * one is taken out before the layers are compiled, once for every room. */
+/* Expired arrangements still describe local members and processes, but not legal duties or
+ * timescales. If a current layer has the same rule, the old one is removed. That is done once for
+ * all modules, before the layers are compiled. */
 
-/* Where clocks and duties stand. */
+/* The sections that have timescales and duties. */
 static const char *const duties[]
     = {"timescales", "reviews.criteria.rows", "thresholds.duties", NULL};
 
-/* Whom to ring changes sooner than any rule. */
+/* Contacts go out of date sooner than any rule. */
 static const char *const doors[] = {"contacts", "thresholds.routes", NULL};
 
 static const char *
@@ -28,7 +28,7 @@ id_of (const SafeguardNode *rule)
   return id != NULL ? id->text : NULL;
 }
 
-/* One that is only switched off takes no other's place. */
+/* A rule that is only switched off does not replace another. */
 static gboolean
 has_rule (const SafeguardNode *section, const char *id)
 {
@@ -41,7 +41,7 @@ has_rule (const SafeguardNode *section, const char *id)
 }
 
 static gboolean
-is_held_now (const GPtrArray *now, const char *section, const char *id)
+has_current_rule (const GPtrArray *now, const char *section, const char *id)
 {
   for (guint i = 0; i < now->len; i++)
     if (has_rule (safeguard_pack_find (g_ptr_array_index (now, i), section), id))
@@ -70,7 +70,7 @@ drop_rule (const GPtrArray *now,
 {
   const char *id = rule != NULL ? id_of (rule) : NULL;
 
-  if (id != NULL && is_held_now (now, section, id))
+  if (id != NULL && has_current_rule (now, section, id))
     safeguard_amendment_drop (amendment, (SafeguardNode *)rule);
 }
 
@@ -89,7 +89,7 @@ drop_duties (const GPtrArray *now, SafeguardAmendment *amendment, const char *se
     }
 }
 
-/* What to do in an emergency is no local matter; whom else to turn to is. */
+/* Emergency advice is national, but other routes are local. */
 static void
 drop_emergency (const GPtrArray *now, SafeguardAmendment *amendment)
 {
@@ -98,7 +98,7 @@ drop_emergency (const GPtrArray *now, SafeguardAmendment *amendment)
   drop_rule (now, amendment, "thresholds.routes", safeguard_node_get (routes, "emergency"));
 }
 
-/* The number of the emergency services does not grow old. */
+/* The emergency number does not go out of date. */
 static gboolean
 is_emergency (const SafeguardNode *door)
 {
@@ -110,7 +110,7 @@ is_emergency (const SafeguardNode *door)
 
 /* "0161 ... (as printed in 2019; check it)" */
 static void
-date_doors (SafeguardPack *pack, SafeguardAmendment *amendment, const char *section)
+date_contacts (SafeguardPack *pack, SafeguardAmendment *amendment, const char *section)
 {
   const SafeguardNode *node = find_section (amendment, section);
   guint year, month, day;
@@ -141,7 +141,7 @@ lapse (SafeguardPack *pack, const GPtrArray *now, GPtrArray *kin)
     drop_duties (now, amendment, duties[i]);
   drop_emergency (now, amendment);
   for (guint i = 0; doors[i] != NULL; i++)
-    date_doors (pack, amendment, doors[i]);
+    date_contacts (pack, amendment, doors[i]);
 
   return safeguard_amendment_end (amendment, kin);
 }
@@ -158,7 +158,7 @@ safeguard_layers_lapse (SafeguardLayers *self)
   if (ended == NULL)
     return;
 
-  /* The law stands below the area; what an area has laid over its own edition is no law. */
+  /* Only the layers below the area count as national rules. Its own overlays do not. */
   for (guint i = 0; i < n; i++)
     {
       SafeguardPack *pack = safeguard_layers_get_pack (self, i);

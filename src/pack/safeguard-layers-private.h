@@ -5,9 +5,9 @@
 #include "safeguard-local-decision-private.h"
 #include "safeguard-pack-private.h"
 
-/* The packs that answer for one area on one day, the lowest layer first: national guidance, the
- * region, the area's own arrangements. Immutable and shared: every rules object and every ruling
- * refers to the layers it was made from. */
+/* The packs that apply to one area on one date, lowest first: national guidance, the region and the
+ * area's own arrangements. They are immutable, and shared by the rules and results that are made
+ * from them. */
 typedef struct _SafeguardLayers SafeguardLayers;
 
 /* One rule of a section, after the higher layers have overridden the lower ones by id. */
@@ -18,8 +18,8 @@ struct _SafeguardRule
   const SafeguardNode *node;
   SafeguardPack *pack;
   guint layer; /* index of the pack; higher overrides lower */
-  /* The rule of the same id in the next layer below that has it, which this one overrides, and so
-   * on down; NULL if none has it. Owned by the array that the rule stands in. */
+  /* The lower layer's rule that this one overrides, which may have another below it. NULL if there
+   * is none. The array of rules owns it. */
   SafeguardRule *below;
 };
 
@@ -34,8 +34,8 @@ SafeguardLayers *safeguard_layers_ref (SafeguardLayers *self);
 void safeguard_layers_unref (SafeguardLayers *self);
 G_DEFINE_AUTOPTR_CLEANUP_FUNC (SafeguardLayers, safeguard_layers_unref)
 
-/* Whether two are made of the same packs and decisions, each on its own day, so that compiling
- * either comes to the same. It makes no difference whether one of them is compiled already. */
+/* Whether both have the same packs and decisions on their own dates, and so compile to the same
+ * rules. Either may be compiled already. */
 gboolean safeguard_layers_are_same (const SafeguardLayers *a, const SafeguardLayers *b);
 /* The layers as they were compiled, on the day of @other and with its notice; (transfer full). */
 SafeguardLayers *safeguard_layers_on (SafeguardLayers *self, const SafeguardLayers *other);
@@ -45,9 +45,9 @@ SafeguardDayNumber safeguard_layers_get_on (const SafeguardLayers *self);
 gint64 safeguard_layers_get_known (const SafeguardLayers *self);
 /* The area's own edition: the top layer, overlays apart. */
 SafeguardPack *safeguard_layers_get_own (const SafeguardLayers *self);
-/* The id of it. */
+/* That edition's id. */
 const char *safeguard_layers_get_edition (const SafeguardLayers *self);
-/* What people call the area, "Leeds"; before the layers are shared. */
+/* Sets the area's usual name, such as "Leeds". Call it before the layers are shared. */
 void safeguard_layers_take_called (SafeguardLayers *self, char *called);
 /* For people: "Leeds, as published in 2025", or the title of the national edition. (transfer full)
  */
@@ -59,8 +59,8 @@ const char *const *safeguard_layers_get_missing (const SafeguardLayers *self);
 const char *safeguard_layers_get_digest (const SafeguardLayers *self);
 guint safeguard_layers_get_n_packs (const SafeguardLayers *self);
 SafeguardPack *safeguard_layers_get_pack (const SafeguardLayers *self, guint layer);
-/* Of guidance that a newer edition carries over, and that nobody has held against it: the edition
- * that does. NULL for a law, which no edition changes, and for what is of today. */
+/* The newer edition that carries over this guidance unchecked. NULL for current guidance, and for a
+ * law, which no edition changes. */
 SafeguardPack *safeguard_layers_find_unchecked (const SafeguardLayers *self,
                                                 SafeguardCitation *citation);
 
@@ -69,7 +69,7 @@ SafeguardPack *safeguard_layers_find_unchecked (const SafeguardLayers *self,
  * layer that has it; a rule with `off:` is left out. (transfer full): GArray of SafeguardRule. */
 GArray *
 safeguard_layers_collect (const SafeguardLayers *self, const char *section, SafeguardIssueLog *log);
-/* What is read of the layers once for every ruling, on whatever day. */
+/* Data that is read from the layers once, and shared by the results for every date. */
 typedef enum
 {
   SAFEGUARD_KEPT_GAPS,
@@ -78,8 +78,8 @@ typedef enum
   SAFEGUARD_KEPT_N,
 } SafeguardKept;
 
-/* Keeps what a higher floor read with the layers, which free it with @clear: the first that is
- * given stays. NULL asks for it. Borrowed. */
+/* Caches a higher tier's data with the layers, which free it with @clear. The first value is kept.
+ * Pass NULL to look it up. Borrowed. */
 gconstpointer safeguard_layers_keep (const SafeguardLayers *self,
                                      SafeguardKept what,
                                      gpointer read,
@@ -91,7 +91,7 @@ safeguard_layers_get (const SafeguardLayers *self, const char *section, Safeguar
 typedef struct
 {
   const char *id;
-  const char *section; /* the key of what it stands in: "timescales"; NULL for a section itself */
+  const char *section; /* such as "timescales"; NULL if it is a section itself */
   const char *reason;
   const SafeguardNode *off;
   SafeguardPack *pack;
@@ -99,14 +99,14 @@ typedef struct
 
 /* (transfer full): GArray of SafeguardSwitchedOff. */
 GArray *safeguard_layers_list_switched_off (const SafeguardLayers *self);
-/* Once no pack is replaced any more: every ruling asks for the list. */
+/* Caches that list, which every result needs. Call it once the packs are final. */
 void safeguard_layers_keep_switched_off (SafeguardLayers *self);
-/* What compiling the layers warned of: said in every ruling. Given once, before the layers are
- * shared; a list of SafeguardIssue, (transfer full). */
+/* Takes the SafeguardIssues from compiling, which every result reports. Call it once, before the
+ * layers are shared. */
 void safeguard_layers_take_issues (SafeguardLayers *self, GListModel *issues);
 /* Borrowed; may be NULL. */
 GListModel *safeguard_layers_get_issues (const SafeguardLayers *self);
-/* A rule of a lower layer that an overlay has another in place of. */
+/* A lower layer's rule that an overlay replaces. */
 typedef struct
 {
   const char *path; /* "governance/risks/rows/low" */
@@ -117,11 +117,11 @@ typedef struct
 
 /* Borrowed: of SafeguardReplaced; NULL if none is. */
 GPtrArray *safeguard_layers_get_replaced (const SafeguardLayers *self);
-/* Owns strings and list. */
+/* Takes the list and its strings. */
 void safeguard_layers_take_replaced (SafeguardLayers *self, GPtrArray *replaced);
-/* What the layers decide locally of what their documents leave open, on the day and as known: reads
- * `decides` of every layer, amends the rules that follow from it, and marks the rules that overlays
- * replace. Once, before the layers are compiled and shared. */
+/* Applies the local decisions that are in force and known. It reads each layer's `decides`, amends
+ * the affected rules, and marks those that overlays replace. Call it once, before the layers are
+ * compiled and shared. */
 void safeguard_layers_decide (SafeguardLayers *self, SafeguardIssueLog *log);
 /* A list of SafeguardLocalDecision, (transfer full). */
 void safeguard_layers_take_decisions (SafeguardLayers *self, GListModel *decisions);
@@ -139,22 +139,21 @@ GHashTable *safeguard_layers_collect_texts (const SafeguardLayers *self,
                                             SafeguardIssueLog *log);
 /* Writes a JSON member: which layer was signed with which key; nothing if none was. */
 void safeguard_layers_write_signatures (const SafeguardLayers *self, SafeguardJson *builder);
-/* The packs that answer although they have run out by the day of the layers; takes @ended. */
+/* Takes @ended, the packs that are used although they have expired. */
 void safeguard_layers_take_ended (SafeguardLayers *self, GPtrArray *ended);
 /* Borrowed; NULL if none has. */
 const GPtrArray *safeguard_layers_get_ended (const SafeguardLayers *self);
-/* Where a layer of the day has the same clock or the same duty as one that has run out, that holds,
- * and whom to ring is told as it was printed. Does nothing if none has. Once, before the layers are
- * compiled. */
+/* Replaces expired timescales and duties with current ones, and marks expired contacts with their
+ * date. It does nothing if no pack has expired. Call it once, before the layers are compiled. */
 void safeguard_layers_lapse (SafeguardLayers *self);
-/* Its last step: the layers know that they have lapsed, and have a digest of their own. */
+/* Its last step, which marks the layers as expired and gives them their own digest. */
 void safeguard_layers_seal_lapsed (SafeguardLayers *self);
-/* The last day of the area's own edition, where that has run out; else 0. */
+/* The last date of the area's own edition if it has expired, and otherwise 0. */
 SafeguardDayNumber safeguard_layers_get_lapsed (const SafeguardLayers *self);
-/* Before the layers are shared: what people are to know before they read any answer of them, with
- * the area that they asked for; both (transfer full). */
+/* Takes the notice to show before any answer, and the area that was asked for. Call it before the
+ * layers are shared. */
 void safeguard_layers_take_notice (SafeguardLayers *self, char *asked, char *notice);
-/* Borrowed; NULL where there is nothing to tell. */
+/* Borrowed. NULL if there is no notice. */
 const char *safeguard_layers_get_notice (const SafeguardLayers *self);
 const char *safeguard_layers_get_asked (const SafeguardLayers *self);
 /* Asks for the model's suggestions. Before the layers are compiled.

@@ -3,25 +3,25 @@
 
 #include "safeguard-node-private.h"
 
-/* Many records in one text, a JSON value a line (JSON Lines): between them may be blank lines, and
- * one that cannot be read costs its line and no other. */
+/* Reads JSON Lines, with one record per line. Blank lines are skipped, and an invalid line does not
+ * affect the others. */
 
-/* Whether a text that begins with the line @first, behind which the first character that is no
- * blank is @next ('\0': none), holds a record a line. */
+/* Whether a text has one record per line. @first is its first line, and @next is the next character
+ * that is not a space, or NUL. */
 gboolean safeguard_lines_are_records (const char *first, gsize length, char next);
 
-/* The records of such a text, one after another, so that there may be any number. */
+/* Reads the records one at a time, so that there can be any number. */
 typedef struct _SafeguardLines SafeguardLines;
 
 /* NULL if the text is something else. @name and @text outlive it. */
 SafeguardLines *safeguard_lines_new (const char *name, const char *text, gsize length);
 void safeguard_lines_free (SafeguardLines *self);
-/* NULL at the end. A line that cannot be read is passed over, and told to @refused, of
- * SafeguardIssue, unless that is NULL. (transfer full) */
+/* Returns NULL at the end. An invalid line is skipped, with a SafeguardIssue in @refused unless
+ * that is NULL. (transfer full) */
 SafeguardDocument *safeguard_lines_next (SafeguardLines *self, GPtrArray *refused);
-/* @error, whose place is one in the last record, at its place in the text. */
+/* Converts the position of @error from the last record to the whole text. */
 void safeguard_lines_place (const SafeguardLines *self, GError **error);
-/* From the first again. */
+/* Starts again from the first record. */
 void safeguard_lines_rewind (SafeguardLines *self);
 
 G_DEFINE_AUTOPTR_CLEANUP_FUNC (SafeguardLines, safeguard_lines_free)

@@ -49,13 +49,13 @@ safeguard_lines_are_records (const char *first, gsize length, char next)
   if (from == end || *from != '{')
     return FALSE;
 
-  /* A first record that is broken off is one of many all the same; behind one that goes on in the
-   * next line there is something that calls for more. */
+  /* A truncated first line can still be one record of many. A record that continues on the next
+   * line has punctuation that shows it. */
   return is_record (from, (gsize)(end - from)) ? next != '#' && next != '-' && next != '.'
                                                : next == '{' && strchr (":,[{", end[-1]) == NULL;
 }
 
-/* Whether @text, in UTF-8, is one record a line. */
+/* Whether @text, in UTF-8, has one record per line. */
 static gboolean
 are_lines (const char *text, const char *end)
 {
@@ -67,7 +67,7 @@ are_lines (const char *text, const char *end)
          && safeguard_lines_are_records (first, (gsize)(stop - first), next < end ? *next : '\0');
 }
 
-/* --- one after another */
+/* --- reading the lines */
 
 struct _SafeguardLines
 {
@@ -87,7 +87,7 @@ safeguard_lines_new (const char *name, const char *text, gsize length)
   gsize whole_length = length;
   SafeguardLines *self;
 
-  /* What cannot be decoded as a whole may be one line of many. */
+  /* If the whole text cannot be decoded, only one line may be at fault. */
   if (safeguard_encoding_decode (name, &whole, &whole_length, &decoded, NULL))
     {
       text = whole;
@@ -150,7 +150,7 @@ safeguard_lines_next (SafeguardLines *self, GPtrArray *refused)
       record = safeguard_document_read_record (self->name, line, (gsize)(stop - line), &error);
       if (record != NULL)
         return record;
-      /* A comment is no record. */
+      /* A comment is not a record. */
       if (refused == NULL
           || g_error_matches (error, SAFEGUARD_ERROR, SAFEGUARD_ERROR_EMPTY_DOCUMENT))
         continue;

@@ -5,8 +5,8 @@
 #include "safeguard-issue-private.h"
 #include "safeguard-moment-private.h"
 
-/* A text, read: a tree of lists, maps and scalars, each of which knows its place. Made from YAML
- * and JSON alike. Immutable; nodes and their texts live as long as their document. */
+/* Parsed YAML or JSON: a tree of lists, maps and scalars, each with its position. It is immutable.
+ * Nodes and their strings live as long as the document. */
 typedef struct _SafeguardDocument SafeguardDocument;
 typedef struct _SafeguardNode SafeguardNode;
 
@@ -37,25 +37,24 @@ struct _SafeguardNode
 #define SAFEGUARD_NODE_FOREACH(child, node)                                                        \
   for (const SafeguardNode *child = (node)->first; child != NULL; child = child->next)
 
-/* A larger text is refused; whoever reads a file need read no more than one byte beyond. */
+/* A larger text is rejected, so a caller need read only one byte more than this. */
 #define SAFEGUARD_DOCUMENT_MAX_BYTES (8 * 1024 * 1024)
 
 /* @name is what errors call the text. Every limit of the reader applies: size, depth, nodes with
  * aliases written out, no NUL, one document, no duplicate keys. */
 SafeguardDocument *
 safeguard_document_read (const char *name, const char *text, gsize length, GError **error);
-/* The same of what happened or is asked, rather than of rules: what says nothing (null, NULL, ~ or
- * no value at all) was not recorded, and is as if it did not stand there. */
+/* The same for a record. A null (null, NULL, ~ or no value) means not recorded, and is left out. */
 SafeguardDocument *
 safeguard_document_read_record (const char *name, const char *text, gsize length, GError **error);
-/* The same of what says how records are read, or which days are holidays. */
+/* The same for settings, such as a mapping or a list of holidays. */
 SafeguardDocument *
 safeguard_document_read_settings (const char *name, const char *text, gsize length, GError **error);
-/* The same of a request to the door, which may have records in it. */
+/* The same for a request, which may contain records. */
 SafeguardDocument *safeguard_document_read_request (const char *text, GError **error);
-/* What a map holds beyond the keys of @without, which ends in NULL, as a document of its own: what
- * comes of writing it as JSON and reading that again, but for the places. Empty if @map is NULL.
- * @name has to outlive it. (transfer full) */
+/* Copies @map to a new document, without the keys in @without, which ends in NULL. It is like
+ * writing JSON and parsing it, apart from positions. It is empty if @map is NULL. @name must
+ * outlive it. (transfer full) */
 SafeguardDocument *
 safeguard_document_excerpt (const char *name, const SafeguardNode *map, const char *const *without);
 /* The same, but each value stays as it was written, so a number with a fraction stays a number. */
@@ -76,7 +75,7 @@ const char *safeguard_node_kind_text (const SafeguardNode *node);
 const SafeguardNode *safeguard_node_get (const SafeguardNode *map, const char *key);
 /* The rule called @id: by its key in a map, by its `id` in a list; NULL if there is none. */
 const SafeguardNode *safeguard_node_find_rule (const SafeguardNode *rules, const char *id);
-/* What stands at a path of such ids, such as "governance/risks/rows/low"; @root for "". */
+/* The node at a path of such ids, such as "governance/risks/rows/low". For "", it is @root. */
 const SafeguardNode *safeguard_node_find_rule_path (const SafeguardNode *root, const char *path);
 /* The path of ids to @node, as safeguard_node_find_rule_path() takes it; (transfer full). */
 char *safeguard_node_get_rule_path (const SafeguardNode *node);
@@ -84,12 +83,12 @@ char *safeguard_node_get_rule_path (const SafeguardNode *node);
 gboolean safeguard_path_is_in (const char *path, const char *const *sections);
 const SafeguardNode *safeguard_node_get_nth (const SafeguardNode *list, guint position);
 
-/* What stands at a path as get_path() writes it, "present[0].name", below @node; NULL if nothing
- * does. */
+/* The node below @node at a path from get_path(), such as "present[0].name". NULL if there is
+ * none. */
 const SafeguardNode *safeguard_node_find_path (const SafeguardNode *node, const char *path);
 
-/* Whether two say the same, wherever they stand: keys in any order, items in theirs. NULL says
- * nothing, as does NULL. */
+/* Whether two nodes have the same value. The order of keys does not matter, but that of items does.
+ * Two NULLs are equal. */
 gboolean safeguard_node_equal (const SafeguardNode *a, const SafeguardNode *b);
 /* How a scalar is written in JSON: a text in quotation marks, or a word or a whole number without.
  */
@@ -100,7 +99,7 @@ void safeguard_node_append_json (const SafeguardNode *node, SafeguardJson *build
 /* The item at @position of a list, or @node itself where one value stands for a list of one. */
 const SafeguardNode *safeguard_node_get_nth_or (const SafeguardNode *node, guint position);
 
-/* Complaints about a node: the place, its key path and the text are put together here. */
+/* Reports an issue about a node, with its position and path. */
 void safeguard_node_complain (const SafeguardNode *node,
                               SafeguardIssueLog *log,
                               SafeguardError code,
@@ -127,36 +126,36 @@ void safeguard_node_complain_key_at (const SafeguardNode *node,
 /* Whether it is null, in any of the spellings of YAML. */
 gboolean safeguard_node_is_nothing (const SafeguardNode *node);
 
-/* Readers. Each complains into @log and returns FALSE or NULL if the node is not what it should be.
- * A NULL node is FALSE or NULL in silence: what may be missing is looked up with
- * safeguard_node_get(), what may not with safeguard_node_require(). */
+/* Each reader reports an invalid node in @log, and returns FALSE or NULL. A NULL node fails without
+ * an issue. So use safeguard_node_get() for an optional key, and safeguard_node_require() for a
+ * required one. */
 const SafeguardNode *
 safeguard_node_require (const SafeguardNode *map, const char *key, SafeguardIssueLog *log);
-/* The text that is to stand there. */
+/* A required string. */
 const char *
 safeguard_node_require_text (const SafeguardNode *map, const char *key, SafeguardIssueLog *log);
 gboolean safeguard_node_is_map (const SafeguardNode *node, SafeguardIssueLog *log);
 gboolean safeguard_node_is_list (const SafeguardNode *node, SafeguardIssueLog *log);
-/* @known ends in NULL. Unknown keys are errors in a strict log and warnings in a tolerant one;
- * keys that begin with "x-" are anybody's. FALSE if it is no map, or has errors: what is only
- * warned of is read all the same, or a key of a later version would take the others with it. */
+/* @known ends in NULL. An unknown key is an error in a strict log, and otherwise a warning. Keys
+ * that start with "x-" are allowed. Returns FALSE if it is not a map, or has errors. After a
+ * warning the map is still read, so that a later version's key does not hide the others. */
 gboolean safeguard_node_check_keys (const SafeguardNode *map,
                                     const char *const *known,
                                     SafeguardIssueLog *log);
-/* As check_keys, in what a rule decides: there an unknown key changes answers, and is an error for
- * consumers too. */
+/* As check_keys(), for a rule's outcome. An unknown key there could change answers, so it is always
+ * an error. */
 gboolean safeguard_node_refuse_keys (const SafeguardNode *map,
                                      const char *const *known,
                                      SafeguardIssueLog *log);
 const char *safeguard_node_as_text (const SafeguardNode *node, SafeguardIssueLog *log);
-/* A text on which nothing rests is looked up where the source says it, and not copied: complained
- * of when its rule is read, and NULL if there is none when somebody is told of it. */
+/* Wording that affects no decision is not copied. It is checked when its rule is read, and looked
+ * up when it is shown. It is then NULL if it is missing. */
 void safeguard_node_check_texts (const SafeguardNode *map,
                                  const char *const *keys,
                                  SafeguardIssueLog *log);
 const char *safeguard_node_say (const SafeguardNode *map, const char *key);
-/* What people and programs write for yes and no where nothing else can be meant: "Y", "on",
- * "False"; 1 or 0, and -1 for any other word. */
+/* Reads an unambiguous yes or no, such as "Y", "on" or "False". Returns 1 or 0, or -1 for any other
+ * word. */
 int safeguard_word_to_answer (const char *text);
 /* Lower-case words divided by hyphens. */
 const char *safeguard_node_as_id (const SafeguardNode *node, SafeguardIssueLog *log);
@@ -175,6 +174,6 @@ int safeguard_node_as_choice (const SafeguardNode *node,
 /* The texts of a list of scalars, or of one scalar; (transfer container), ends in NULL. */
 const char **safeguard_node_as_texts (const SafeguardNode *node, SafeguardIssueLog *log);
 
-/* Whether it came with the library, whose tests check every pack, and nobody asks for a check now:
- * what would only be looked at for faults need not be. */
+/* Whether validation can be skipped: the pack is bundled, so the tests have checked it, and nobody
+ * has asked for a check. */
 gboolean safeguard_node_was_checked (const SafeguardNode *node, SafeguardIssueLog *log);

@@ -4,11 +4,11 @@
 #include "safeguard-citation-private.h"
 #include "safeguard-node-private.h"
 
-/* One published document in one edition, as read from one file. Immutable. Knows the frame that all
- * packs share (id, area, days in force, sources, layers), nothing of the rules in its sections. */
+/* One edition of a published document, from one file. It is immutable. It knows the header (id,
+ * area, dates, sources and layers), but not the rules. */
 typedef struct _SafeguardPack SafeguardPack;
 
-/* Of a short pack: a document of which only a part was read. */
+/* For a short pack, whose document was only partly read. */
 typedef struct
 {
   SafeguardDayNumber read; /* the day */
@@ -22,8 +22,8 @@ safeguard_pack_read (const char *name, const char *text, gsize length, Safeguard
  * rules and calculates the digest only when they are needed. */
 SafeguardPack *
 safeguard_pack_read_bundled (const char *name, GBytes *bytes, SafeguardIssueLog *log);
-/* The same for a pack that never was a text. Its digest is that of its name, so no ruling by it is
- * to leave the library. */
+/* The same for a pack that was built in memory. Its digest is that of its name, so its results must
+ * not leave the library. */
 SafeguardPack *safeguard_pack_read_document (SafeguardDocument *document, SafeguardIssueLog *log);
 /* The same for a pack whose text was read when the library was built: @image has a digest. */
 SafeguardPack *
@@ -32,13 +32,12 @@ SafeguardPack *safeguard_pack_ref (SafeguardPack *self);
 void safeguard_pack_unref (SafeguardPack *self);
 G_DEFINE_AUTOPTR_CLEANUP_FUNC (SafeguardPack, safeguard_pack_unref)
 
-/* Whether it stands on top of the area's editions, whichever that is, and is none of them. */
+/* Whether it applies on top of the area's editions, instead of being one. */
 gboolean safeguard_pack_is_overlay (const SafeguardPack *self);
 /* The fingerprint of the key whose signature was checked, or NULL. */
 const char *safeguard_pack_get_signed_by (const SafeguardPack *self);
 gboolean safeguard_pack_is_bundled (const SafeguardPack *self);
-/* Which answers, where two packs are of one edition, or of one area on the same days: the higher.
- */
+/* If two packs have one id, or overlap in one area, the higher precedence is used. */
 typedef guint SafeguardPrecedence;
 #define SAFEGUARD_PRECEDENCE_OUTDATED 0 /* installed, and older than what came with the library */
 #define SAFEGUARD_PRECEDENCE_BUNDLED 1
@@ -46,18 +45,18 @@ typedef guint SafeguardPrecedence;
 #define SAFEGUARD_PRECEDENCE_GIVEN G_MAXUINT
 
 SafeguardPrecedence safeguard_pack_get_precedence (const SafeguardPack *self);
-/* Whether it came with the library or a package of packs; anybody's own comes before those. */
+/* Whether it came with the library or in a package. A user's own packs take priority over those. */
 gboolean safeguard_pack_is_published (const SafeguardPack *self);
-/* After set_origin, which takes it to be bundled or given. */
+/* Call it after set_origin(), which assumes that the pack is bundled or given. */
 void safeguard_pack_set_precedence (SafeguardPack *self,
                                     SafeguardPrecedence precedence,
                                     gboolean is_published);
-/* Before the pack is shared: whether it came with the library, or else, (transfer full), whose
- * signature of it was checked; may be NULL. */
+/* Sets whether it is bundled, and takes the fingerprint of the key that signed it, which may be
+ * NULL. Call it before the pack is shared. */
 void safeguard_pack_set_origin (SafeguardPack *self, gboolean bundled, char *signed_by);
-/* The version of the published packs that it is one of; NULL: it is somebody's own. */
+/* The version of the published packs that it belongs to, or NULL for a user's own. */
 const char *safeguard_pack_get_release (const SafeguardPack *self);
-/* What rulings by it say, where older packs are pinned; else NULL. */
+/* The notice for its results if older packs are pinned, and otherwise NULL. */
 const char *safeguard_pack_get_pin_notice (const SafeguardPack *self);
 /* Before the pack is shared; both are interned, or NULL. */
 void safeguard_pack_set_release (SafeguardPack *self, const char *release, const char *pin_notice);
@@ -71,19 +70,19 @@ SafeguardPack *safeguard_pack_with_basis (SafeguardPack *self, SafeguardBasis ba
 /* The same pack, before it is amended, with another last day; 0: none. */
 SafeguardPack *safeguard_pack_with_end (SafeguardPack *self, SafeguardDayNumber to);
 
-/* What an amended tree says beside a citation, for the rulings that come to cite it: which gap it
- * decides, which rule it stands in place of. */
+/* Keys that an amendment adds to a citation, so that results can say which gap it decides or which
+ * rule it replaces. */
 #define SAFEGUARD_PACK_DECIDES "x-decides"
 #define SAFEGUARD_PACK_REPLACES "x-replaces"
-/* The pack with the tree of @amended, which it takes, in place of its own: the same edition, of the
- * same digest. Parts of the tree may come from the packs in @kin. */
+/* The same edition and digest with the tree of @amended, which it takes. Parts of that tree may
+ * come from the packs in @kin. */
 SafeguardPack *
 safeguard_pack_amend (SafeguardPack *self, SafeguardDocument *amended, GPtrArray *kin);
 
-/* Complains again of keys of the frame that mean nothing to this version. */
+/* Reports the header's unknown keys again. */
 void safeguard_pack_check_frame (const SafeguardPack *self, SafeguardIssueLog *log);
-/* Complains of citations of sections that their source does not list, and to an author of sections
- * that nothing cites: once a pack, for each room reads but its own part. */
+/* Reports citations of unlisted sections and, for an author, sections that nothing cites. This is
+ * done for the whole pack, because each module reads only its own part. */
 void safeguard_pack_check_sections (const SafeguardPack *self, SafeguardIssueLog *log);
 /* For authors: a status that names nobody who endorsed it. */
 void safeguard_pack_check_status (const SafeguardPack *self, SafeguardIssueLog *log);
@@ -98,7 +97,7 @@ SafeguardDayNumber safeguard_pack_get_to (const SafeguardPack *self);
 /* The first instant at which the edition could be known, or G_MININT64. */
 gint64 safeguard_pack_get_published (const SafeguardPack *self);
 gboolean safeguard_pack_is_in_force_verified (const SafeguardPack *self);
-/* The document that replaces this one and is not held, and from which day; NULL if none does. */
+/* The newer document that is not included, and its start date. NULL if there is none. */
 const char *safeguard_pack_get_replaced_by (const SafeguardPack *self, SafeguardDayNumber *from);
 /* Whose reading of the document it is, in words; NULL if the pack does not say. */
 const char *safeguard_pack_get_reading (const SafeguardPack *self);
@@ -114,7 +113,7 @@ const char *safeguard_pack_get_digest (const SafeguardPack *self);
 const SafeguardNode *safeguard_pack_get_root (const SafeguardPack *self);
 /* FALSE if nothing in it is switched off; TRUE if something may be. */
 gboolean safeguard_pack_may_switch_off (const SafeguardPack *self);
-/* What stands at a path such as "thresholds.table.rows", or NULL. */
+/* The node at a path such as "thresholds.table.rows", or NULL. */
 const SafeguardNode *safeguard_pack_find (const SafeguardPack *self, const char *section);
 
 /* The citation of a rule: its `cite` key, a map or a list of maps. (transfer full): a list of
@@ -123,16 +122,15 @@ const SafeguardNode *safeguard_pack_find (const SafeguardPack *self, const char 
 GListModel *safeguard_pack_read_citations (SafeguardPack *self,
                                            const SafeguardNode *rule,
                                            SafeguardIssueLog *log);
-/* The same of a contact: a number that an overlay gives without saying where it stands is the
- * overlay's own. */
+/* The same for a contact. An overlay is its own source for a number with no citation. */
 GListModel *safeguard_pack_read_contact_citations (SafeguardPack *self,
                                                    const SafeguardNode *contact,
                                                    SafeguardIssueLog *log);
-/* What the pack itself is cited for. (transfer full) */
+/* A citation of the pack itself. (transfer full) */
 GListModel *
 safeguard_pack_cite_itself (const SafeguardPack *self, const char *source, const char *section);
 
-/* Of a rule whose citations no answer shows. */
+/* Checks the citations of a rule that never shows them. */
 void safeguard_pack_check_citations (SafeguardPack *self,
                                      const SafeguardNode *rule,
                                      SafeguardIssueLog *log);

@@ -3,12 +3,12 @@
 
 #include <glib.h>
 
-/* No name of anything that is looked for is as long. */
+/* Longer than any name that is searched for. */
 #define SAFEGUARD_SCRAP_MAX_LENGTH 100
 
-/* What is left of a text that no reader takes: broken off, written in no encoding, with its
- * brackets or quotation marks astray. One word or phrase after the other, as they stand between the
- * marks of JSON and YAML. */
+/* Reads words from text that cannot be parsed, because it is truncated, badly encoded or has stray
+ * brackets or quotation marks. A scrap is a word or phrase between the punctuation of JSON and
+ * YAML. */
 typedef struct
 {
   const char *text; /* the whole of it, in any encoding */

@@ -9,7 +9,7 @@ safeguard_scraps_begin (SafeguardScraps *self, const char *text, gsize length)
   *self = (SafeguardScraps){.text = text, .end = text + length, .next = text, .place = text};
 }
 
-/* Of UTF-16 that cannot be decoded every other byte is 0. */
+/* In UTF-16 that cannot be decoded, every other byte is 0. */
 static gboolean
 is_blank (char c)
 {
@@ -22,8 +22,8 @@ is_mark (char c)
   return c != '\0' && strchr ("\"{}[],:\r\n", c) != NULL;
 }
 
-/* The letter that an escape at @at stands for, and where it ends: 0 for a mark, such as a line
- * break. A text within a text has its backslashes doubled. */
+/* Reads the escape at @at, and finds its end. Returns 0 for a separator such as a line break. A
+ * string inside a string has doubled backslashes. */
 static char
 read_escape (const char **at, const char *end)
 {
@@ -62,7 +62,7 @@ skip_marks (SafeguardScraps *self)
     }
 }
 
-/* Whether a colon stands between this scrap and the next one, whatever stands before it. */
+/* Whether there is a colon anywhere between this scrap and the next. */
 static gboolean
 is_before_colon (const char *at, const char *end)
 {

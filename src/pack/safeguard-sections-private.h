@@ -3,11 +3,8 @@
 
 #include "safeguard-node-private.h"
 
-/* A source may list its sections, from first to last; then no citation names another one. Each item
- * is what citations call it, or {section: that, not-a-rule: why nothing is made of it}; a long
- * section may list its paragraphs in the same way.
- *
- * Complains of citations anywhere in the pack whose section or paragraph is not listed: an error in
- * a strict log, a warning in a tolerant one. A strict log is told of those too that nothing cites
- * and that give no reason. */
+/* A source may list its sections, each as a name or as {section, not-a-rule}. A section may list
+ * its paragraphs in the same way. This reports a citation of one that is not listed, as an error in
+ * a strict log and otherwise as a warning. A strict log also gets those that nothing cites and that
+ * give no reason. */
 void safeguard_sections_check (const SafeguardNode *root, SafeguardIssueLog *log);

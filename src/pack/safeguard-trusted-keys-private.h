@@ -3,8 +3,8 @@
 
 #include <safeguard/safeguard.h>
 
-/* As safeguard_trusted_keys_check_file(), of @text as it was read from @path: what is used is what
- * was checked, whatever becomes of the file meanwhile. */
+/* As safeguard_trusted_keys_check_file(), for @text that was read from @path. The bytes that are
+ * checked are then those that are used, even if the file changes. */
 char *safeguard_trusted_keys_check_text (SafeguardTrustedKeys *self,
                                          const char *path,
                                          GBytes *text,

@@ -4,8 +4,8 @@
 #include "safeguard-attendance-private.h"
 #include "safeguard-list-private.h"
 
-/* So many rows can still be read. */
-#define MOST_SEATS 60
+/* More rows than this would be hard to read. */
+#define MAX_SEATS 60
 
 static const struct
 {
@@ -56,7 +56,7 @@ say_what_is_left (SafeguardSeatAttendance *seat)
   return g_strdup_printf ("can miss %d of the %u remaining", may_miss, planned);
 }
 
-/* Of all meetings of the period: those attended, those that still can be, and what is needed. */
+/* Draws the meetings attended, those still to come and the number needed. */
 static void
 draw_seat (SafeguardSvg *svg, SafeguardSeatAttendance *seat)
 {
@@ -90,7 +90,7 @@ add_seat (SafeguardSvg *svg, SafeguardSeatAttendance *seat)
   safeguard_svg_end_row (svg);
 }
 
-/* Those first that can no longer reach what they must. */
+/* Members who can no longer reach their minimum come first. */
 static void
 add_seats (SafeguardSvg *svg, GListModel *seats)
 {
@@ -105,7 +105,7 @@ add_seats (SafeguardSvg *svg, GListModel *seats)
 
         if (kind_of (seat) != kind)
           continue;
-        if (drawn++ < MOST_SEATS)
+        if (drawn++ < MAX_SEATS)
           add_seat (svg, seat);
         else
           left[kind]++;

@@ -5,7 +5,7 @@
 #include "safeguard-list-private.h"
 #include "safeguard-policy-difference-private.h"
 
-/* Whether a day is set for it: an assumed first day, or a proposal, sets none. */
+/* Whether it has a firm date, which is not assumed or proposed. */
 static gboolean
 has_set_day (const SafeguardDiaryEntry *entry)
 {

@@ -5,10 +5,10 @@
 #include "safeguard-funding-private.h"
 #include "safeguard-list-private.h"
 
-/* So many rows can still be read. */
-#define MOST_LINES 40
+/* More rows than this would be hard to read. */
+#define MAX_LINES 40
 
-/* What the longest bar stands for, and the one that goes below nothing. */
+/* The range of the bars, including any below zero. */
 typedef struct
 {
   gint64 from, to;
@@ -67,7 +67,7 @@ say_quarters (SafeguardFundLine *line)
   return g_string_free (text, n < 2);
 }
 
-/* What moved, quarter by quarter where each adds to it, up to @limit. */
+/* Draws the amount up to @limit, divided by quarter if each quarter adds to it. */
 static void
 draw_quarters (SafeguardSvg *svg, SafeguardFundLine *line, gint64 limit, const Scale *scale)
 {
@@ -121,18 +121,18 @@ add_lines (
     return;
   safeguard_svg_begin_rows (svg, heading);
   for (guint i = 0; i < n; i++)
-    if (i < MOST_LINES)
+    if (i < MAX_LINES)
       add_line (svg, safeguard_list_peek (lines, i), spent, scale);
     else
       rest += safeguard_fund_line_get_pence (safeguard_list_peek (lines, i));
 
   g_autofree char *says = safeguard_pence_to_text (rest);
-  safeguard_svg_add_left_out (svg, n > MOST_LINES ? n - MOST_LINES : 0, says);
+  safeguard_svg_add_left_out (svg, n > MAX_LINES ? n - MAX_LINES : 0, says);
   safeguard_svg_end_rows (svg);
 }
 
-/* So many of the points that somebody should look at. */
-#define MOST_POINTS 3
+/* The most exceptions that are shown. */
+#define MAX_POINTS 3
 
 static void
 add_exceptions (SafeguardSvg *svg, SafeguardFundRuling *self)
@@ -140,7 +140,7 @@ add_exceptions (SafeguardSvg *svg, SafeguardFundRuling *self)
   g_autoptr (GListModel) exceptions = safeguard_fund_ruling_get_exceptions (self);
   guint n = g_list_model_get_n_items (exceptions);
 
-  for (guint i = 0; i < MIN (n, MOST_POINTS); i++)
+  for (guint i = 0; i < MIN (n, MAX_POINTS); i++)
     {
       SafeguardFinding *finding = safeguard_list_peek (exceptions, i);
       gboolean breach
@@ -151,9 +151,9 @@ add_exceptions (SafeguardSvg *svg, SafeguardFundRuling *self)
       safeguard_svg_add_text (svg, breach ? SAFEGUARD_LETTERS_ALARM : SAFEGUARD_LETTERS_PLAIN,
                               text);
     }
-  if (n > MOST_POINTS)
+  if (n > MAX_POINTS)
     {
-      g_autofree char *more = g_strdup_printf ("and %u more points to check", n - MOST_POINTS);
+      g_autofree char *more = g_strdup_printf ("and %u more points to check", n - MAX_POINTS);
 
       safeguard_svg_add_text (svg, SAFEGUARD_LETTERS_PLAIN, more);
     }
@@ -218,7 +218,7 @@ safeguard_picture_of_fund (SafeguardRuling *ruling)
   add_lines (svg, "Income", income, FALSE, &scale);
   add_lines (svg, "Spending", spent, TRUE, &scale);
   safeguard_svg_add_key (svg, words);
-  /* Contributions that are owed by a day. */
+  /* Contributions that have a due date. */
   safeguard_picture_add_clocks (svg, ruling);
 
   return safeguard_picture_end (svg, ruling);

@@ -28,8 +28,8 @@ safeguard_picture_begin (SafeguardRuling *ruling, const char *answer, const char
   return svg;
 }
 
-/* With the answer as its summary has it, and the next of the time limits; @id and @task, what is to
- * be done where a matter stands, may be NULL. */
+/* Starts with the summary's answer and the next timescale. @id, and the current stage's @task, may
+ * be NULL. */
 static SafeguardSvg *
 begin_with_clocks (SafeguardRuling *ruling, const char *id, const char *task)
 {
@@ -68,7 +68,7 @@ safeguard_picture_end (SafeguardSvg *svg, SafeguardRuling *ruling)
   return safeguard_svg_finish (svg);
 }
 
-/* --- which picture is of which ruling */
+/* --- choosing the picture for a result */
 
 static char *
 draw_clocks (SafeguardRuling *ruling)
@@ -80,7 +80,7 @@ draw_clocks (SafeguardRuling *ruling)
   return safeguard_picture_end (svg, ruling);
 }
 
-/* What is to be done where a matter stands, and by when. */
+/* Draws the task at the current stage, and its due date. */
 static char *
 draw_matter (SafeguardRuling *ruling)
 {

@@ -3,7 +3,7 @@
 
 #include "safeguard-proceeding-private.h"
 
-/* --- the way so far, as a timeline */
+/* --- the stages so far, as a timeline */
 
 /* "since Fri 11 Oct 2019", "Mon 7 Oct 2019 to Fri 11 Oct 2019" */
 static char *
@@ -92,7 +92,7 @@ safeguard_picture_say_task (SafeguardRuling *ruling)
   return task != NULL && progress->outcome == NULL ? g_strdup_printf ("Do now: %s", task) : NULL;
 }
 
-/* --- a ladder */
+/* --- an escalation process */
 
 /* The last stay in each stage, or NULL; (transfer container). */
 static const SafeguardVisit **
@@ -122,7 +122,7 @@ may_come_next (const SafeguardProceedingRuling *self, guint stage)
              safeguard_procedure_get_stage (self->procedure, (guint)here), stage);
 }
 
-/* Each rung begins where the one before ends, and that where the matter stands is marked. */
+/* Each stage starts where the last one ends, and the current one is marked. */
 void
 safeguard_picture_add_ladder (SafeguardSvg *svg, SafeguardRuling *ruling)
 {

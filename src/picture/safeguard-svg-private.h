@@ -3,19 +3,18 @@
 
 #include <glib.h>
 
-/* A picture as it is written: SVG that needs nothing beside itself, no script, no font, no file. It
- * is a page of rows. On the left of a row is what it says, in words, and on the right it is drawn;
- * nothing is written on the right, so that no text can lie on another. Whoever cannot see it is
- * read the answer, and then the rows as a list. All lengths are in units of the picture, of which a
- * line of text is 18 high. */
+/* Writes a self-contained SVG, with no scripts, fonts or other files. Each row has its words on the
+ * left and its drawing on the right, so that text never overlaps. A screen reader gets the answer,
+ * and then the rows as a list. Lengths are in the picture's units, in which a line of text is 18
+ * high. */
 typedef struct
 {
   GString *text;
   int y;          /* where the next thing begins */
-  GArray *grid;   /* of int: where lines run down behind what is drawn */
-  int now;        /* where the line of the moment runs down; 0: nowhere */
+  GArray *grid;   /* of int: the positions of the grid lines */
+  int now;        /* the position of the line for the result's time, or 0 */
   int row;        /* where the row began */
-  gboolean drawn; /* something stands beside its words */
+  gboolean drawn; /* the row has a drawing */
   guint marks;    /* a bit for each mark that was drawn, until the next key */
 } SafeguardSvg;
 
@@ -48,20 +47,19 @@ typedef enum
   SAFEGUARD_N_MARKS,
 } SafeguardMark;
 
-/* @answer is the first that anybody reads; @says, which may be NULL, is what whoever does not see
- * the picture is told beside it. */
+/* @answer comes first. @says is a further description for screen readers, and may be NULL. */
 SafeguardSvg *safeguard_svg_new (const char *answer, const char *says);
 /* Ends the picture; (transfer full): its text. */
 char *safeguard_svg_finish (SafeguardSvg *self);
-/* The most that @text can be wide in any usual font, without measuring one. */
+/* An upper limit on the width of @text in any usual font, without loading one. */
 int safeguard_svg_measure (SafeguardLetters letters, const char *text);
-/* Writes @text from @y on, wrapped to @width; where the next line would begin. */
+/* Writes @text from @y, wrapped to @width. Returns the position of the next line. */
 int safeguard_svg_write (
     SafeguardSvg *self, SafeguardLetters letters, int x, int y, int width, const char *text);
 /* A paragraph across the picture; nothing if @text is NULL. */
 void safeguard_svg_add_text (SafeguardSvg *self, SafeguardLetters letters, const char *text);
 
-/* Rows stand in a list, below @heading unless that is NULL. */
+/* Starts a list of rows, under @heading unless that is NULL. */
 void safeguard_svg_begin_rows (SafeguardSvg *self, const char *heading);
 void safeguard_svg_end_rows (SafeguardSvg *self);
 /* What a row says of @name, which is read out too. */
@@ -71,26 +69,25 @@ typedef struct
   const char *says;
   const char *more; /* faint; NULL: nothing */
   gboolean alarm;
-  guint n_lines; /* that are drawn, one below the other; 0: the row has nothing but its words */
+  guint n_lines; /* the lines of its drawing; 0 if it has only words */
 } SafeguardSvgRow;
 
 void safeguard_svg_begin_row (SafeguardSvg *self, const SafeguardSvgRow *row);
 void safeguard_svg_end_row (SafeguardSvg *self);
 /* Draws in the row from @from to @to, in its @line, from 0; a limit or an event stands at @to. */
 void safeguard_svg_draw (SafeguardSvg *self, SafeguardMark mark, int from, int to, guint line);
-/* A row in place of @n that are left out; nothing of none. @says of them what they are. */
+/* Adds a row to say that @n rows are left out, unless @n is 0. @says describes them. */
 void safeguard_svg_add_left_out (SafeguardSvg *self, guint n, const char *says);
-/* What the marks mean that were drawn, in a line below; @words has a text for each. */
+/* Adds a key to the marks that were drawn. @words has a label for each. */
 void safeguard_svg_add_key (SafeguardSvg *self, const char *const *words);
 
-/* --- what the rows are measured by */
+/* --- axes */
 
-/* Writes @label with its middle at @x, and moves on no line: what stands beside it is the caller's
- * care. */
+/* Centres @label at @x, on the current line. The caller must avoid overlaps. */
 void safeguard_svg_add_label (SafeguardSvg *self, int x, const char *label);
 /* 0 to 100 per cent above the rows that follow. */
 void safeguard_svg_add_per_cents (SafeguardSvg *self);
 /* A line down through the rows that follow, with @label beside its upper end. */
 void safeguard_svg_add_moment (SafeguardSvg *self, int x, const char *label);
-/* Where @value lies on a scale from @from to @to; what lies beyond is at its end. */
+/* The position of @value on a scale from @from to @to, clamped to its ends. */
 int safeguard_svg_scale (gint64 value, gint64 from, gint64 to);

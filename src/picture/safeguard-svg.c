@@ -6,12 +6,11 @@
 #include "safeguard-seal-private.h"
 #include "safeguard-shown-private.h"
 
-/* How it looks. Attributes say it for light paper, which every program understands that reads SVG
- * at all; a browser on a dark screen takes the colours of the style instead. The paper is a part of
- * the picture: what shows it, a notebook say, may be dark where the system is light.
- *
- * LibreOffice knows no @media, and would write white on white: it knows no :root either. CairoSVG,
- * which draws nothing of a height that is "auto", reads nothing in @media. */
+/* Attributes give the light colours, which every SVG reader understands. A browser with a dark
+ * theme uses the style instead. The picture has its own background, because a notebook may be dark
+ * when the system is light. LibreOffice ignores @media and would draw white on white, but it
+ * ignores :root too. CairoSVG draws nothing if the height is "auto", but skips everything in
+ * @media. */
 #define STYLE                                                                                      \
   "<style>@media all{.sg-picture{max-width:100%;height:auto}}"                                     \
   "@media screen and (prefers-color-scheme:dark){"                                                 \
@@ -44,9 +43,8 @@ static const struct
 
 /* --- text */
 
-/* Of the printable characters of ASCII, in hundredths of the size of the letters, the width that
- * they have in DejaVu Sans, which is as wide as Verdana and wider than Arial, Helvetica and Segoe.
- */
+/* The widths of printable ASCII in DejaVu Sans, in hundredths of the font size. It is as wide as
+ * Verdana, and wider than Arial, Helvetica and Segoe. */
 static const guint8 widths[2][95] = {
     {32, 41, 46, 84, 64, 96, 78, 28, 40, 40, 50, 84, 32, 37,  32, 34, 64, 64, 64,
      64, 64, 64, 64, 64, 64, 64, 34, 34, 84, 84, 84, 54, 100, 69, 69, 70, 78, 64,
@@ -82,7 +80,7 @@ safeguard_svg_measure (SafeguardLetters letters, const char *text)
   return (int)MIN ((width * (guint64)looks[letters].size + 99) / 100, G_MAXINT);
 }
 
-/* What XML has no place for, in a picture of text, is a blank. */
+/* A character that XML cannot contain becomes a space. */
 static void
 append_letter (GString *out, gunichar letter)
 {
@@ -126,8 +124,8 @@ is_blank (char letter)
   return letter == ' ' || letter == '\n' || letter == '\t' || letter == '\r';
 }
 
-/* Where a line that begins at @start ends so that it fits @width: behind a word, or, where one word
- * is wider than the line, in it. */
+/* Where to end the line from @start so that it fits @width. It splits a word only if that is wider
+ * than the line. */
 static const char *
 find_end (const char *start, SafeguardLetters letters, int width)
 {
@@ -151,8 +149,8 @@ find_end (const char *start, SafeguardLetters letters, int width)
   return next;
 }
 
-/* So many lines say what a thing is called; whoever wrote a page there is read it by its title. */
-#define MOST_LINES 8
+/* Longer text is cut short. A screen reader still gets it from the title. */
+#define MAX_LINES 8
 
 int
 safeguard_svg_write (
@@ -160,15 +158,15 @@ safeguard_svg_write (
 {
   const char *start = text;
 
-  for (guint i = 0; i < MOST_LINES; i++)
+  for (guint i = 0; i < MAX_LINES; i++)
     {
       while (is_blank (*start))
         start++;
       if (*start == '\0')
         break;
 
-      gboolean is_last = i == MOST_LINES - 1;
-      /* Room for what tells that there is more. */
+      gboolean is_last = i == MAX_LINES - 1;
+      /* Leave space for the mark that shows there is more. */
       const char *end
           = find_end (start, letters, is_last ? width - looks[letters].size * 2 : width);
 
@@ -269,7 +267,7 @@ append_lines (SafeguardSvg *self, const char *look, const int *places, guint n)
   g_string_append (self->text, "\"/>\n");
 }
 
-/* What stands above a row, and how far apart its lines are drawn. */
+/* The space above a row, and between its lines. */
 #define ABOVE 8
 #define LINE 20
 #define THICK 14
@@ -282,7 +280,7 @@ safeguard_svg_begin_row (SafeguardSvg *self, const SafeguardSvgRow *row)
       = (row->n_lines > 0 ? SAFEGUARD_SVG_LEFT - 20 : SAFEGUARD_SVG_WIDTH - SAFEGUARD_SVG_MARGIN)
         - SAFEGUARD_SVG_MARGIN;
 
-  /* The title of a group that is an image is what is read in its place. */
+  /* A screen reader reads the title of a group that is an image. */
   g_string_append (self->text, "<g role=\"listitem\"><g role=\"img\"><title>");
   append_all (self->text, row->name);
   g_string_append (self->text, ": ");
@@ -416,7 +414,7 @@ safeguard_svg_add_key (SafeguardSvg *self, const char *const *words)
   g_string_append (self->text, "</g>\n");
 }
 
-/* --- what the rows are measured by */
+/* --- axes */
 
 void
 safeguard_svg_add_label (SafeguardSvg *self, int x, const char *label)

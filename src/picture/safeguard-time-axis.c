@@ -3,8 +3,7 @@
 
 #include <string.h>
 
-/* What may lie between two lines, the closest first: days, of which seven begin on a Monday, or
- * else months. */
+/* The possible intervals between grid lines, shortest first. Weeks start on Monday. */
 static const struct
 {
   guint days;
@@ -12,7 +11,7 @@ static const struct
 } steps[] = {{1, 0},  {2, 0},  {7, 0},  {14, 0},  {0, 1},   {0, 2},    {0, 3},    {0, 6},
              {0, 12}, {0, 24}, {0, 60}, {0, 120}, {0, 240}, {0, 1200}, {0, 12000}};
 
-/* "28 Sep 2019" is not as wide. */
+/* Wider than "28 Sep 2019". */
 #define APART 96
 
 static SafeguardDayNumber

@@ -4,23 +4,22 @@
 #include "safeguard-moment-private.h"
 #include "safeguard-svg-private.h"
 
-/* Something that takes its time: a clock, a stay in a stage, an episode. A day that is 0 is none.
- */
+/* A period, such as a timescale, a stay in a stage or an episode. The date 0 means none. */
 typedef struct
 {
-  const char *strand; /* the heading that it stands under, with its neighbours; borrowed, or NULL */
+  const char *strand; /* the heading for it and its neighbours; borrowed, or NULL */
   char *name;
   char *says;
   char *more;               /* or NULL */
   SafeguardDayNumber from;  /* when it began */
-  SafeguardDayNumber due;   /* until when it had time */
+  SafeguardDayNumber due;   /* its due date */
   SafeguardDayNumber until; /* when it ended */
-  gboolean stays;           /* somewhere: nothing is done at its end */
-  gboolean runs;            /* on, to the moment that is asked for */
-  gboolean late;            /* by what came after the due day */
+  gboolean stays;           /* it is a stay, so nothing is completed at its end */
+  gboolean runs;            /* it continues to the result's time */
+  gboolean late;            /* it ran past its due date */
 } SafeguardSpan;
 
-/* Spans in their order, measured by the same days. */
+/* Spans in order, on one time axis. */
 typedef struct
 {
   GArray *spans;          /* of SafeguardSpan */
@@ -33,9 +32,8 @@ void safeguard_timeline_clear (SafeguardTimeline *self);
 G_DEFINE_AUTO_CLEANUP_CLEAR_FUNC (SafeguardTimeline, safeguard_timeline_clear)
 /* Takes the texts of @span. */
 void safeguard_timeline_add (SafeguardTimeline *self, const SafeguardSpan *span);
-/* Draws it; of more spans in a strand than anybody reads, the late ones first, then those that run
- * on. Nothing of none. */
+/* Draws any spans. If a heading has too many, late ones take priority, and then running ones. */
 void safeguard_timeline_draw (const SafeguardTimeline *self, SafeguardSvg *svg);
 
-/* Names the days from @from to @to above the rows that follow, as closely as there is room for. */
+/* Adds an axis from @from to @to above the next rows, with as many dates as fit. */
 void safeguard_svg_add_days (SafeguardSvg *self, SafeguardDayNumber from, SafeguardDayNumber to);

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "safeguard-timeline-private.h"
 
-/* So many rows under a heading can still be read. */
-#define MOST_ROWS 40
+/* More rows than this under one heading would be hard to read. */
+#define MAX_ROWS 40
 
 void
 safeguard_timeline_init (SafeguardTimeline *self, const SafeguardMoment *at)
@@ -44,8 +44,8 @@ widen (SafeguardDayNumber day, SafeguardDayNumber *from, SafeguardDayNumber *to)
   *to = MAX (*to, day);
 }
 
-/* The days that the spans are about; FALSE if they have none. The moment that is asked for belongs
- * to them while something runs on. */
+/* Finds the range of the spans, or returns FALSE if they have no dates. It includes the result's
+ * time if any is still running. */
 static gboolean
 find_days (const SafeguardTimeline *self, SafeguardDayNumber *from, SafeguardDayNumber *to)
 {
@@ -91,7 +91,7 @@ draw_span (const SafeguardTimeline *self,
     safeguard_svg_draw (svg, SAFEGUARD_MARK_EVENT, until, until, 0);
 }
 
-/* How pressing it is: 0 the most. */
+/* Its priority, where 0 is the highest. */
 static guint
 rank_of (const SafeguardSpan *span)
 {
@@ -111,7 +111,7 @@ draw_strand (const SafeguardTimeline *self,
              guint end,
              const SafeguardDayNumber days[2])
 {
-  guint counts[N_RANKS] = {0}, left[N_RANKS] = {0}, room = MOST_ROWS;
+  guint counts[N_RANKS] = {0}, left[N_RANKS] = {0}, room = MAX_ROWS;
   gboolean has_days = FALSE;
 
   for (guint i = first; i < end; i++)

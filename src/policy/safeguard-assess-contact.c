@@ -4,7 +4,7 @@
 #include "safeguard-case-words-private.h"
 #include "safeguard-moment-private.h"
 
-/* As the command has them: the packs of the library and those that are installed. */
+/* The bundled and installed packs, as the command uses. */
 static SafeguardCatalogue *
 find_catalogue (GError **error)
 {
@@ -19,7 +19,7 @@ find_catalogue (GError **error)
   return catalogue;
 }
 
-/* The thresholds that answer for a child in @area, whoever holds what of it. */
+/* The best available thresholds for a child in @area. */
 static SafeguardThresholds *
 find_thresholds (SafeguardCatalogue *catalogue,
                  const char *area,
@@ -35,7 +35,7 @@ find_thresholds (SafeguardCatalogue *catalogue,
   if (own != NULL)
     return own;
 
-  /* Of a name that nobody knows, or of arrangements without levels of need. */
+  /* The name is unknown, or the arrangements have no levels of need. */
   g_clear_object (policy);
   *policy = safeguard_catalogue_get_national_for (catalogue, area, day, error);
 
@@ -44,7 +44,7 @@ find_thresholds (SafeguardCatalogue *catalogue,
 
 /* The name of a fact, or people's own words. */
 static gboolean
-add_said (SafeguardCase *record, const char *said, GError **error)
+add_fact_or_note (SafeguardCase *record, const char *said, GError **error)
 {
   g_autoptr (GPtrArray) taken = NULL;
 
@@ -117,7 +117,7 @@ safeguard_assess_contact (const char *area,
 
   g_autoptr (SafeguardConcern) concern = safeguard_concern_new (thresholds);
 
-  if (!add_facts (concern, present, add_said, error)
+  if (!add_facts (concern, present, add_fact_or_note, error)
       || !add_facts (concern, absent, safeguard_case_add_absent, error))
     return NULL;
 

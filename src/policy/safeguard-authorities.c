@@ -8,12 +8,12 @@
 
 #define AUTHORITIES "/org/safeguard/authorities/" SAFEGUARD_AUTHORITIES_FILE
 
-/* The list that comes with the library, read when it is first asked for and kept. */
+/* The bundled list, which is read on first use and kept. */
 typedef struct
 {
-  SafeguardDocument *document; /* whose texts the rest refers to */
+  SafeguardDocument *document; /* owns the strings */
   GArray *all;                 /* of SafeguardAuthority */
-  GHashTable *by_name;         /* from each name to its index, and one more */
+  GHashTable *by_name;         /* from each name to its index plus 1 */
   GPtrArray *names;
 } Authorities;
 
@@ -160,7 +160,7 @@ to_id (const char *name)
   return g_string_free (id, FALSE);
 }
 
-/* What a council says of itself beside its name, the longer first. */
+/* The words that councils add to their names, longest first. */
 static const char *const before[] = {"the-",
                                      "london-borough-of-",
                                      "royal-borough-of-",
@@ -195,7 +195,7 @@ static const char *const after[] = {"-safeguarding-children-partnership",
                                     "-cbc",
                                     NULL};
 
-/* The same without one of the words that it ends or begins with, or NULL; (transfer full) */
+/* Removes one of those words from the start or the end. NULL if it has none. (transfer full) */
 static char *
 shorten (const char *id)
 {
@@ -224,7 +224,7 @@ safeguard_area_spellings (const char *name)
   return g_strv_builder_end (spellings);
 }
 
-/* A word that a name writes small unless it begins with it. */
+/* Whether a word is in lower case in the middle of a name. */
 static gboolean
 is_minor (const char *word)
 {

@@ -3,18 +3,18 @@
 
 #include "safeguard-notes-private.h"
 
-/* The duty that calls for the police: each fact that brings it by itself names danger. */
+/* Any fact that is enough to bring this duty means danger. */
 #define PROTECTION "immediate-protection"
-/* More than any documents have. */
-#define MOST_FACTS 100
+/* More than any real document has. */
+#define MAX_FACTS 100
 
-/* The facts of which one is enough for a condition. */
+/* Adds the facts that can each meet a condition alone. */
 static void
 add_facts (const SafeguardNode *condition, GPtrArray *out)
 {
   const SafeguardNode *any = safeguard_node_get (condition, "any");
 
-  if (condition != NULL && condition->kind == SAFEGUARD_NODE_SCALAR && out->len < MOST_FACTS
+  if (condition != NULL && condition->kind == SAFEGUARD_NODE_SCALAR && out->len < MAX_FACTS
       && !g_ptr_array_find_with_equal_func (out, condition->text, g_str_equal, NULL))
     g_ptr_array_add (out, (gpointer)condition->text);
   if (any != NULL)

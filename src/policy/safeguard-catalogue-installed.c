@@ -5,9 +5,9 @@
 
 #include "safeguard-releases-private.h"
 
-/* Beside published packs: the day they are of. */
+/* The file that gives the date of the published packs in its folder. */
 #define VERSION_FILE "safeguard-packs.version"
-#define MOST_LETTERS 20
+#define MAX_LETTERS 20
 
 static void
 clear_folder (gpointer data)
@@ -17,21 +17,21 @@ clear_folder (gpointer data)
   g_free (folder->path);
 }
 
-/* Published packs that are older than the library must not undo what it corrected. A version is a
- * day, the year first: the older one is the lesser text. */
+/* Older published packs must not undo the library's corrections. A version is a date with the year
+ * first, so versions can be compared as strings. */
 static gboolean
 is_outdated (const char *version)
 {
   return strcmp (version, safeguard_releases_get_own ()) < 0;
 }
 
-/* Answers repeat it. */
+/* The version is shown in answers, so it must be valid. */
 static gboolean
 is_version (const char *text)
 {
   gsize length = strlen (text);
 
-  return length > 0 && length <= MOST_LETTERS && strspn (text, "0123456789.") == length;
+  return length > 0 && length <= MAX_LETTERS && strspn (text, "0123456789.") == length;
 }
 
 static void
@@ -51,8 +51,8 @@ add_folder (GArray *folders, const char *path, SafeguardPrecedence precedence)
   g_array_append_val (folders, folder);
 }
 
-/* The packs of one data folder: those that lie in it, over those that came as a package and have a
- * folder of their own in it. A hidden one is none of ours. */
+/* Adds one data folder. Its own packs take priority over the packages in its subfolders. Hidden
+ * folders are skipped. */
 static void
 add_data_folder (GArray *folders, const char *data_folder)
 {

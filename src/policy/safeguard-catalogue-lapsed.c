@@ -13,8 +13,8 @@
 #include "safeguard-place-names-private.h"
 #include "safeguard-regional-rules-private.h"
 
-/* What answers for an area that has nothing in force: its last edition on today's national rules,
- * or, of an area without one, those rules alone. Whoever asks for this is told so. */
+/* The fallback for an area with no edition in force: today's national rules, with its last edition
+ * if it has one. A notice says so. */
 
 #define NATIONAL "england"
 
@@ -34,7 +34,7 @@ find_typo (const char *id, const char *const *names)
   return safeguard_nearest (id, (const char *const *)likely->pdata);
 }
 
-/* The held area, authority or other place that @name was most likely meant to be, or NULL. */
+/* The included area, authority or other place that @name most likely means, or NULL. */
 static const char *
 nearest_area (const SafeguardEditions *editions, const char *name)
 {
@@ -54,7 +54,7 @@ nearest_area (const SafeguardEditions *editions, const char *name)
   for (guint i = 0; places[i] != NULL; i++)
     g_ptr_array_add (all, (gpointer)places[i]);
   g_ptr_array_add (all, NULL);
-  /* "Stokport Council" is near to nothing as it stands. */
+  /* "Stokport Council" is not close to any name until it is shortened. */
   for (guint i = g_strv_length (spellings); nearest == NULL && i > 0; i--)
     nearest = find_typo (spellings[i - 1], (const char *const *)all->pdata);
   if (nearest != NULL && safeguard_editions_find_area (editions, nearest) == NULL
@@ -93,9 +93,9 @@ safeguard_catalogue_refuse_area (SafeguardCatalogue *self, const char *name, GEr
       place != NULL ? " " : "", called);
 }
 
-/* --- what is said of it */
+/* --- the notices */
 
-/* "31 Dec 2024": which day of the week it was helps nobody here. (transfer full) */
+/* Such as "31 Dec 2024". The weekday would not help here. (transfer full) */
 static char *
 day_to_text (SafeguardDayNumber day)
 {
@@ -105,7 +105,7 @@ day_to_text (SafeguardDayNumber day)
 }
 
 static char *
-tell_ended (const SafeguardLayers *layers)
+describe_ended (const SafeguardLayers *layers)
 {
   g_autofree char *name = safeguard_area_to_name (safeguard_layers_get_area (layers));
 
@@ -113,9 +113,9 @@ tell_ended (const SafeguardLayers *layers)
 }
 
 static void
-tell_lapsed (SafeguardLayers *layers)
+set_lapsed_notice (SafeguardLayers *layers)
 {
-  g_autofree char *ended = tell_ended (layers);
+  g_autofree char *ended = describe_ended (layers);
   g_autofree char *on = day_to_text (safeguard_layers_get_on (layers));
 
   safeguard_layers_take_notice (
@@ -135,9 +135,9 @@ has_overlay (const SafeguardLayers *layers)
   return FALSE;
 }
 
-/* @why: what is said of an area that is held. */
+/* @why is the explanation for an area that is included. */
 static void
-tell_national (SafeguardLayers *layers, const char *area, const char *why)
+set_national_notice (SafeguardLayers *layers, const char *area, const char *why)
 {
   g_autofree char *name = safeguard_area_to_name (area);
   char *notice
@@ -156,7 +156,7 @@ tell_national (SafeguardLayers *layers, const char *area, const char *why)
 
 /* (transfer full) */
 static char *
-tell_adoption (const char *area, SafeguardDayNumber from)
+describe_adoption (const char *area, SafeguardDayNumber from)
 {
   g_autofree char *name = safeguard_area_to_name (area);
   g_autofree char *date = day_to_text (from);
@@ -164,7 +164,7 @@ tell_adoption (const char *area, SafeguardDayNumber from)
   return g_strdup_printf ("%s's adopted rules apply from %s", name, date);
 }
 
-/* --- what answers */
+/* --- choosing the policy */
 
 static SafeguardPolicy *
 get_national (SafeguardCatalogue *self,
@@ -185,9 +185,9 @@ get_national (SafeguardCatalogue *self,
 
   SafeguardDayNumber adopted
       = safeguard_adopts_find_start (safeguard_catalogue_peek_editions (self), area, day);
-  g_autofree char *later = why == NULL && adopted != 0 ? tell_adoption (area, adopted) : NULL;
+  g_autofree char *later = why == NULL && adopted != 0 ? describe_adoption (area, adopted) : NULL;
 
-  tell_national (layers, area, later != NULL ? later : why);
+  set_national_notice (layers, area, later != NULL ? later : why);
 
   return safeguard_catalogue_compile (self, layers, error);
 }
@@ -241,9 +241,9 @@ safeguard_catalogue_get_national_for (SafeguardCatalogue *self,
   return get_national (self, name, day, why, FALSE, error);
 }
 
-/* Whether the edition that ended last can be read without what lies upon it. */
+/* Whether the last edition can be read without its overlays. */
 static gboolean
-stands_alone (SafeguardCatalogue *self, const char *area, SafeguardDayNumber day)
+is_valid_without_overlays (SafeguardCatalogue *self, const char *area, SafeguardDayNumber day)
 {
   SafeguardLayers *layers = safeguard_editions_resolve_lapsed (
       safeguard_catalogue_peek_editions (self), area, day, FALSE, NULL);
@@ -253,8 +253,8 @@ stands_alone (SafeguardCatalogue *self, const char *area, SafeguardDayNumber day
   return policy != NULL;
 }
 
-/* The edition that ended last. Its author could not know the national rules of today: where it
- * cannot stand on them, they answer alone. What is wrong with an overlay is told. */
+/* Uses the last edition. Its author could not know today's national rules, so if it conflicts with
+ * them, they are used alone. An error in an overlay is still reported. */
 static SafeguardPolicy *
 get_ended (SafeguardCatalogue *self,
            const char *area,
@@ -270,14 +270,14 @@ get_ended (SafeguardCatalogue *self,
   if (layers == NULL)
     return NULL;
 
-  g_autofree char *ended = tell_ended (layers);
+  g_autofree char *ended = describe_ended (layers);
   if (with_model)
     safeguard_bundled_model_suggest (layers);
-  tell_lapsed (layers);
+  set_lapsed_notice (layers);
   policy = safeguard_catalogue_compile (self, layers, &failure);
   if (policy != NULL)
     return policy;
-  if (stands_alone (self, area, day))
+  if (is_valid_without_overlays (self, area, day))
     {
       g_propagate_error (error, g_steal_pointer (&failure));
       return NULL;
@@ -289,7 +289,7 @@ get_ended (SafeguardCatalogue *self,
   return get_national (self, area, day, why, with_model, error);
 }
 
-/* The first day on which an area that is held has an edition. */
+/* The start date of an included area's first edition. */
 static SafeguardDayNumber
 first_day (const SafeguardEditions *editions, const char *area)
 {
@@ -307,7 +307,7 @@ first_day (const SafeguardEditions *editions, const char *area)
   return first;
 }
 
-/* A day before the first edition of an area that is held: the national rules of that day. */
+/* Before an area's first edition, the national rules of that date apply. */
 static SafeguardPolicy *
 get_before (SafeguardCatalogue *self,
             const char *area,
@@ -355,7 +355,7 @@ get_best_of_area (SafeguardCatalogue *self,
 
   if (policy != NULL)
     return policy;
-  /* Nothing stands in for the national rules. */
+  /* The national rules have no fallback. */
   if (held
       && (strcmp (area, NATIONAL) == 0
           || !g_error_matches (failure, SAFEGUARD_ERROR, SAFEGUARD_ERROR_NO_EDITION)))

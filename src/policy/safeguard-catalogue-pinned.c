@@ -6,8 +6,7 @@
 #include "safeguard-phrase-private.h"
 #include "safeguard-releases-private.h"
 
-/* Which version of the published packs answers: the newest on the machine, or one that is pinned.
- */
+/* Chooses the version of the published packs: the newest installed, or a pinned one. */
 
 static const SafeguardPackFolder *
 folder_at (const GArray *folders, guint index)
@@ -46,8 +45,8 @@ safeguard_catalogue_get_machine_pin (void)
   return version != NULL && *version != '\0' ? version : NULL;
 }
 
-/* The folders of people's own packs, and under them the package of @version; NULL: none. They
- * borrow their texts. (transfer full) */
+/* The users' own folders, above the package of @version, if that is not NULL. Their strings are
+ * borrowed. (transfer full) */
 static GArray *
 choose_folders (const GArray *folders, const char *version)
 {
@@ -70,8 +69,8 @@ choose_folders (const GArray *folders, const char *version)
   return chosen;
 }
 
-/* What would answer without the pin. A package that cannot be read stops nobody who has pinned
- * another: then the library's own packs are the newest. */
+/* The catalogue without the pin. An unreadable package must not stop someone who pinned another, so
+ * the bundled packs are then used. */
 static SafeguardCatalogue *
 load_newest (const SafeguardPackSources *unpinned, GError **error)
 {

@@ -5,7 +5,7 @@
 #include "safeguard-authorities-private.h"
 #include "safeguard-phrase-private.h"
 
-/* An area that is held under a name that the authority is also known by. */
+/* An included area whose id is another of the authority's names. */
 static const char *
 find_held (const SafeguardEditions *editions, const SafeguardAuthority *authority)
 {

@@ -7,8 +7,8 @@
 /* The text of a pack that is not yet read; all borrowed. */
 typedef struct
 {
-  const char *name; /* what errors call it */
-  const char *path; /* of its file, beside which its signature is; NULL: it is from no file */
+  const char *name; /* its name in errors */
+  const char *path; /* for finding its signature; NULL if it is not from a file */
   GBytes *bytes;
 } SafeguardPackText;
 
@@ -17,28 +17,28 @@ typedef struct
 {
   char *path;
   SafeguardPrecedence precedence; /* of the packs in it */
-  gboolean is_published;          /* they came as a package, and nobody here wrote them */
-  const char *version;            /* of that package, interned; NULL: it is none, or says none */
+  gboolean is_published;          /* they came in a package */
+  const char *version;            /* the package's, interned; or NULL */
 } SafeguardPackFolder;
 
-/* Whether the file at @path, which lies among the packs of a folder, is no pack, or not yet one. */
+/* Whether to skip the file at @path, because it is not a pack, or not yet one. */
 typedef gboolean (*SafeguardLeavesOut) (const char *path);
 
-/* What a catalogue is made of; all is borrowed, and may be NULL. */
+/* The sources of a catalogue. Everything is borrowed, and may be NULL. */
 typedef struct
 {
-  const char *release;   /* which of the library's versions lies under all else; NULL: none */
+  const char *release;   /* the bundled version to use as the base, or NULL */
   const GArray *folders; /* of SafeguardPackFolder */
   const char *const *paths;
   SafeguardTrustedKeys *keys;
   SafeguardLeavesOut leaves_out;
-  const char *pin_notice;     /* that older packs are pinned, interned, ... */
-  SafeguardCatalogue *newest; /* ... and what would answer else */
+  const char *pin_notice;     /* says that older packs are pinned; interned */
+  SafeguardCatalogue *newest; /* the catalogue without the pin */
 } SafeguardPackSources;
 
 SafeguardCatalogue *safeguard_catalogue_load (const SafeguardPackSources *sources, GError **error);
-/* As safeguard_catalogue_new_installed, or with a @version as safeguard_catalogue_new_pinned,
- * without what @leaves_out says of the files in folders. */
+/* As safeguard_catalogue_new_installed() or, with @version, safeguard_catalogue_new_pinned(). It
+ * skips the files for which @leaves_out is true. */
 SafeguardCatalogue *safeguard_catalogue_new_installed_but (const char *version,
                                                            const char *const *paths,
                                                            SafeguardTrustedKeys *keys,
@@ -46,12 +46,12 @@ SafeguardCatalogue *safeguard_catalogue_new_installed_but (const char *version,
                                                            GError **error);
 /* The version that the environment pins, or NULL. */
 const char *safeguard_catalogue_get_machine_pin (void);
-/* Those that can be pinned, of the library and of @folders, oldest first; (transfer full) */
+/* The versions that can be pinned, from the library and @folders, oldest first. (transfer full) */
 char **safeguard_catalogue_list_versions (const GArray *folders);
-/* As get_packs_version has them; (transfer full) */
+/* In the format of get_packs_version(). (transfer full) */
 char *safeguard_catalogue_name_versions (const SafeguardEditions *editions);
-/* Where older packs are pinned: what people are told of it, and what would answer without the pin.
- * Else NULL. */
+/* The notice about a pin, and the catalogue without it. They are NULL unless older packs are
+ * pinned. */
 const char *safeguard_catalogue_get_pin_notice (SafeguardCatalogue *self);
 SafeguardCatalogue *safeguard_catalogue_peek_newest (SafeguardCatalogue *self);
 /* An array of SafeguardPackFolder, the least important first; (transfer full) */
@@ -79,31 +79,29 @@ SafeguardPolicy *safeguard_catalogue_get_lapsed_on (SafeguardCatalogue *self,
                                                     const char *name,
                                                     SafeguardDayNumber day,
                                                     GError **error);
-/* The national rules in place of those of an area that has none for what is asked, or of a name
- * that is no area's; its notice says so. */
+/* The national rules, with a notice, for an unknown area or one with no rules on the subject. */
 SafeguardPolicy *safeguard_catalogue_get_national_for (SafeguardCatalogue *self,
                                                        const char *name,
                                                        SafeguardDayNumber day,
                                                        GError **error);
-/* The area that people mean by @name, held or only known to be one; borrowed; NULL if it is none.
- */
+/* The area that @name means, whether or not it has a pack. NULL if there is none. Borrowed. */
 const char *safeguard_catalogue_find_area (SafeguardCatalogue *self, const char *name);
-/* Sets the error for an area that is not held: what @name was most likely meant to be, or that it
- * is an area without a pack. */
+/* Sets the error for an area that is not included. It suggests a name, or says that the area has no
+ * pack. */
 void safeguard_catalogue_refuse_area (SafeguardCatalogue *self, const char *name, GError **error);
-/* Policies that were compiled, by any key; a new reference, or NULL ... */
+/* Looks up a compiled policy in the cache. Returns a new reference, or NULL. */
 SafeguardPolicy *safeguard_catalogue_find_kept (SafeguardCatalogue *self, const char *key);
-/* ... and kept, as far as there is room. */
+/* Adds one to the cache, if there is space. */
 void safeguard_catalogue_keep (SafeguardCatalogue *self, const char *key, SafeguardPolicy *policy);
-/* What a check found in the same layers on the same day, if they were the last that were kept here;
- * a new reference, or NULL. */
+/* The last check's cached issues, if it had the same layers and date. Returns a new reference, or
+ * NULL. */
 GListModel *safeguard_catalogue_find_checked (SafeguardCatalogue *self,
                                               const SafeguardLayers *layers);
 void safeguard_catalogue_keep_checked (SafeguardCatalogue *self,
                                        SafeguardLayers *layers,
                                        GListModel *complaints);
-/* The policy that @layers make, which it takes: one that was compiled of the same packs and
- * decisions serves every day on which they hold. */
+/* Compiles @layers, which it takes. Dates with the same packs and decisions share one compiled
+ * policy. */
 SafeguardPolicy *
 safeguard_catalogue_compile (SafeguardCatalogue *self, SafeguardLayers *layers, GError **error);
 SafeguardCatalogue *safeguard_catalogue_as_known_at (SafeguardCatalogue *self, gint64 known);
@@ -116,11 +114,11 @@ SafeguardPolicy *safeguard_catalogue_read_policy_text (SafeguardCatalogue *self,
                                                        const SafeguardPackText *text,
                                                        SafeguardDayNumber day,
                                                        GError **error);
-/* As check_pack, of a text that is already read. */
+/* As check_pack(), for a file that is already read. */
 GListModel *safeguard_catalogue_check_text (SafeguardCatalogue *self,
                                             const SafeguardPackText *text);
-/* Every pack that is tried on top of a catalogue is read here: NULL, with a complaint, if the text
- * is none, or if the catalogue takes only what is signed and it is not. */
+/* Reads every pack that is tried on top of a catalogue. Reports an issue and returns NULL if it is
+ * not a pack, or lacks a required signature. */
 SafeguardPack *safeguard_catalogue_read_pack (SafeguardCatalogue *self,
                                               const SafeguardPackText *text,
                                               SafeguardIssueLog *log);
@@ -129,16 +127,16 @@ GBytes *safeguard_catalogue_read_file (const char *path, GError **error);
 SafeguardEdition *safeguard_edition_new (SafeguardPack *pack);
 /* For sorting an array of texts. */
 int safeguard_catalogue_compare_names (gconstpointer a, gconstpointer b);
-/* Whether a file of that name in a folder of packs is one. */
+/* Whether a file with that name is a pack. */
 gboolean safeguard_catalogue_is_pack_name (const char *name);
-/* The catalogue with @text for the pack with its id; @pack, which may be NULL, gets the pack, a new
- * reference. NULL with an error if it cannot be used. */
+/* A catalogue in which @text replaces the pack with its id. @pack gets a new reference to that
+ * pack, and may be NULL. Fails if the pack cannot be used. */
 SafeguardCatalogue *safeguard_catalogue_with_text (SafeguardCatalogue *self,
                                                    const SafeguardPackText *text,
                                                    SafeguardPack **pack,
                                                    GError **error);
-/* Over other editions, which it takes with @issues; it trusts whom @self trusts; NULL: no
- * signature is looked at. */
+/* A catalogue of other editions, which it takes with @issues. It trusts the same keys as @self. If
+ * that is NULL, signatures are not checked. */
 SafeguardCatalogue *safeguard_catalogue_new_over (SafeguardCatalogue *self,
                                                   SafeguardEditions *editions,
                                                   GListModel *issues);

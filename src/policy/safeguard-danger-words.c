@@ -21,7 +21,7 @@ safeguard_danger_is_word (const char *said, const char *word)
   return strcmp (said, word) == 0 || safeguard_nearly_alike (said, word);
 }
 
-/* "imediate dangr": each of the two words with a slip at the most. */
+/* Allows one typo in each word, as in "imediate dangr". */
 static gboolean
 is_misspelt (const char *text)
 {

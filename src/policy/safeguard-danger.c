@@ -9,7 +9,7 @@
 #include "safeguard-scraps-private.h"
 #include "safeguard-words-private.h"
 
-/* The danger that a record names, wherever it stands. */
+/* Finds a report of danger anywhere in a record. */
 
 /* --- in a record that can be read */
 
@@ -17,7 +17,7 @@ typedef enum
 {
   SAYS_NOTHING,
   SAYS_DANGER,
-  SAYS_ENDED, /* an event: what was named before is over */
+  SAYS_ENDED, /* an event that ends earlier danger */
 } Says;
 
 static gboolean
@@ -38,7 +38,7 @@ names_end (const SafeguardVocabulary *words, const char *text)
 
 /* {"fact": "immediate-danger", "value": false} */
 static gboolean
-is_denied_beside (const SafeguardNode *node)
+is_denied_by_sibling (const SafeguardNode *node)
 {
   static const char *const keys[] = {"answer", "present", "value"};
 
@@ -54,7 +54,7 @@ is_denied_beside (const SafeguardNode *node)
   return FALSE;
 }
 
-/* Every danger is an immediate one, and not every one an overdose. */
+/* Every kind of danger counts as immediate danger, but not as an overdose. */
 static gboolean
 is_among (const SafeguardVocabulary *words, const SafeguardMeaning *danger)
 {
@@ -65,7 +65,7 @@ is_among (const SafeguardVocabulary *words, const SafeguardMeaning *danger)
 
 /* "baby not breathing": in people's own words. */
 static gboolean
-tells_danger (const SafeguardVocabulary *words, const char *text)
+describes_danger (const SafeguardVocabulary *words, const char *text)
 {
   if (strchr (text, ' ') == NULL)
     return FALSE;
@@ -90,8 +90,8 @@ read_scalar (const SafeguardVocabulary *words, const SafeguardNode *node, gboole
 {
   if (is_danger)
     return safeguard_danger_is_affirmed (words, node->text) ? SAYS_DANGER : SAYS_NOTHING;
-  if (safeguard_danger_is_name (words, node->text) || tells_danger (words, node->text))
-    return is_denied_beside (node) ? SAYS_NOTHING : SAYS_DANGER;
+  if (safeguard_danger_is_name (words, node->text) || describes_danger (words, node->text))
+    return is_denied_by_sibling (node) ? SAYS_NOTHING : SAYS_DANGER;
 
   return names_end (words, node->text) ? SAYS_ENDED : SAYS_NOTHING;
 }
@@ -124,7 +124,7 @@ read_node (const SafeguardVocabulary *words,
 
       if (said == SAYS_DANGER && found == NULL)
         found = place;
-      /* Events stand in their order; an event says what it is in one of its values. */
+      /* Events are in order, and one of an event's values is its type. */
       else if (said == SAYS_ENDED && node->kind == SAFEGUARD_NODE_LIST)
         found = NULL;
       else if (said == SAYS_ENDED && child->kind == SAFEGUARD_NODE_SCALAR)
@@ -152,7 +152,7 @@ safeguard_danger_is_in_words (const SafeguardVocabulary *words, const SafeguardN
 
   return strchr (node->text, ' ') != NULL
          && (safeguard_vocabulary_understand (words, node->text) != SAFEGUARD_NO_FACT
-             || tells_danger (words, node->text));
+             || describes_danger (words, node->text));
 }
 
 /* --- in a text */
@@ -172,9 +172,9 @@ keep_place (SafeguardDanger *self, const SafeguardPlace *place)
                             g_strdup (place->path)};
 }
 
-/* Whether a key is one of a record, also with a slip: any other may be somebody's name. */
+/* Whether it is a record's key, allowing one typo. Any other key may be a person's name. */
 static gboolean
-is_of_records (const SafeguardVocabulary *words, const char *key)
+is_record_key (const SafeguardVocabulary *words, const char *key)
 {
   static const char *const keys[] = {"absent", "event",  "events",  "fact", "facts",
                                      "input",  "inputs", "present", "type", "value"};
@@ -199,7 +199,7 @@ append_path (const SafeguardVocabulary *words, const SafeguardNode *node, GStrin
   if (node->key != NULL)
     {
       g_string_append_printf (path, "%s%s", path->len > 0 ? "." : "",
-                              is_of_records (words, node->key) ? node->key : "…");
+                              is_record_key (words, node->key) ? node->key : "…");
       return;
     }
   for (const SafeguardNode *child = node->parent->first; child != node; child = child->next)
@@ -221,11 +221,11 @@ safeguard_danger_keep (SafeguardDanger *self,
   keep_place (self, &place);
 }
 
-/* Packs and their scenarios name the fact, and say it of nobody. */
+/* Packs and scenarios mention the fact, but not about a real child. */
 static const char *const keys_of_rules[] = {"safeguard-pack", "safeguard-scenarios", NULL};
 
 static gboolean
-is_of_rules (const SafeguardNode *root)
+is_rules_file (const SafeguardNode *root)
 {
   for (guint i = 0; keys_of_rules[i] != NULL; i++)
     if (safeguard_node_get (root, keys_of_rules[i]) != NULL)
@@ -239,10 +239,10 @@ read_root (const SafeguardVocabulary *words, const SafeguardNode *root, Safeguar
 {
   gboolean is_request = safeguard_node_get (root, "safeguard-request") != NULL;
 
-  if (is_of_rules (root))
+  if (is_rules_file (root))
     return FALSE;
 
-  /* A plain value of a request says what is asked, unless its key says more. */
+  /* A request's scalar values are options, unless their key reports danger. */
   const SafeguardNode *found = is_request ? NULL : safeguard_danger_find (words, root);
   if (is_request)
     SAFEGUARD_NODE_FOREACH (child, root)
@@ -255,8 +255,8 @@ read_root (const SafeguardVocabulary *words, const SafeguardNode *root, Safeguar
   return found != NULL;
 }
 
-/* Of a broken text nobody can tell what belongs to what: the last key before a word counts, and
- * these are keys though their colon is gone. */
+/* Broken text has no structure, so a word belongs to the last key before it. These count as keys
+ * even without a colon. */
 static gboolean
 is_key (const SafeguardScraps *scraps)
 {
@@ -265,10 +265,8 @@ is_key (const SafeguardScraps *scraps)
   return scraps->is_key || g_strv_contains (keys, scraps->scrap);
 }
 
-/* Where the danger is named whose name is the key before @scraps; @behind is where that ended. What
- * follows answers it, unless that is a key itself: then the answer is lost, or, in YAML, there was
- * none.
- */
+/* Whether @scraps confirms the danger in the key before it, which ends at @behind. If another key
+ * follows instead, the answer was lost or, in YAML, was empty. */
 static gboolean
 is_affirmed (const SafeguardVocabulary *words, const SafeguardScraps *scraps, const char *behind)
 {
@@ -284,7 +282,7 @@ read_scraps (const SafeguardVocabulary *words,
              SafeguardDanger *out)
 {
   SafeguardScraps scraps;
-  const char *danger = NULL; /* where a key ends that names it, and that nothing has answered */
+  const char *danger = NULL; /* the end of a key for danger that has no answer yet */
   gboolean is_denied = FALSE, found = FALSE;
 
   safeguard_scraps_begin (&scraps, text, length);
@@ -301,7 +299,7 @@ read_scraps (const SafeguardVocabulary *words,
         is_denied = !is_named && safeguard_danger_is_denial (scraps.scrap);
     }
 
-  /* A fact whose answer is cut off may be there. */
+  /* A fact whose answer is cut off may be present. */
   if (!found && danger == NULL)
     return FALSE;
 
@@ -312,8 +310,7 @@ read_scraps (const SafeguardVocabulary *words,
   return TRUE;
 }
 
-/* JSON with a slip in it may be YAML, in which the words stand otherwise than was meant, or one
- * text. */
+/* JSON with a typo can be valid YAML with another structure, or a single string. */
 static gboolean
 is_broken (const SafeguardDocument *document, const char *text, gsize length)
 {
@@ -333,7 +330,7 @@ read_text (const SafeguardVocabulary *words,
   const char *whole = text;
   gsize whole_length = length;
 
-  /* What has no encoding is looked through as it is. */
+  /* Text in an unknown encoding is searched as it is. */
   if (!safeguard_encoding_decode (name, &whole, &whole_length, &decoded, NULL))
     {
       whole = text;
@@ -346,7 +343,7 @@ read_text (const SafeguardVocabulary *words,
          && read_scraps (words, name, whole, whole_length, out);
 }
 
-/* The text of a record that a request holds as one of its values. */
+/* Searches a record that a request gives as a string. */
 static gboolean
 read_input_text (const SafeguardVocabulary *words,
                  const SafeguardNode *request,

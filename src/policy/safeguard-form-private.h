@@ -6,13 +6,13 @@
 
 #include <safeguard/safeguard.h>
 
-/* As @question of a ruling asks it, with what @facts say. */
+/* A form's version of a result's @question, with its answer from @facts. */
 SafeguardFormQuestion *safeguard_form_question_new (SafeguardQuestion *question,
                                                     const SafeguardFacts *facts);
 void safeguard_form_question_write (gpointer question, SafeguardJson *builder);
 
-/* That of a record which @ruling, of @policy at @at, has judged. NULL with an error if the facts of
- * the record are none that can be judged again. */
+/* The form for the record that @ruling evaluated under @policy at @at. Fails if its facts cannot be
+ * evaluated again. */
 SafeguardForm *safeguard_form_new_of_ruling (SafeguardPolicy *policy,
                                              SafeguardRuling *ruling,
                                              GDateTime *at,

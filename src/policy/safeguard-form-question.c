@@ -26,11 +26,11 @@ struct _SafeguardFormQuestion
   char *name;
   char *ask;
   char *help;       /* NULL: none */
-  char *group;      /* NULL: it belongs to none */
+  char *group;      /* or NULL */
   char *group_name; /* likewise */
-  char *narrows;    /* NULL: it asks of no kind */
+  char *narrows;    /* the broader fact, or NULL */
   SafeguardAnswerKind kind;
-  char **choices; /* empty: it is no choice */
+  char **choices; /* empty unless it is a choice */
   gint64 least;   /* G_MININT64: no bound */
   gint64 most;    /* G_MAXINT64: no bound */
   char *answer;   /* NULL: none was given */
@@ -69,7 +69,7 @@ safeguard_form_question_init (SafeguardFormQuestion *self)
 
 /* (transfer full) (nullable) */
 static char *
-tell_answer (const SafeguardFacts *facts, guint fact, SafeguardFactType type)
+describe_answer (const SafeguardFacts *facts, guint fact, SafeguardFactType type)
 {
   if (!safeguard_facts_is_known (facts, fact))
     return NULL;
@@ -105,7 +105,7 @@ safeguard_form_question_new (SafeguardQuestion *question, const SafeguardFacts *
       = g_strdupv ((char **)(declared->type == SAFEGUARD_FACT_CHOICE ? declared->values : none));
   self->least = declared->type == SAFEGUARD_FACT_NUMBER ? declared->least : G_MININT64;
   self->most = declared->type == SAFEGUARD_FACT_NUMBER ? declared->most : G_MAXINT64;
-  self->answer = tell_answer (facts, fact, declared->type);
+  self->answer = describe_answer (facts, fact, declared->type);
 
   return self;
 }
@@ -367,7 +367,7 @@ write_bound (const char *name, gboolean is_bound, gint64 bound, SafeguardJson *b
     safeguard_json_add_text (builder, name, NULL);
 }
 
-/* What can be answered, and what was. */
+/* Writes the possible answers, and the one that was given. */
 static void
 write_answer (const SafeguardFormQuestion *self, SafeguardJson *builder)
 {

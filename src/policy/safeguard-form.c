@@ -49,10 +49,10 @@ safeguard_form_init (SafeguardForm *self)
 {
 }
 
-/* --- what is filled in */
+/* --- the kinds of form */
 
-/* Nothing is kept between two forms of one record: the questions are put again in the order in
- * which somebody was asked them, so that each stays in its place. */
+/* No state is kept between calls. The questions are replayed in the order in which they were asked,
+ * so that each keeps its position. */
 typedef struct
 {
   SafeguardCase *(*begin) (SafeguardPolicy *policy);
@@ -69,7 +69,7 @@ begin_contact (SafeguardPolicy *policy)
 }
 
 static SafeguardRuling *
-judge_contact (SafeguardPolicy *policy, SafeguardCase *record, GDateTime *at, GError **error)
+evaluate_contact (SafeguardPolicy *policy, SafeguardCase *record, GDateTime *at, GError **error)
 {
   SafeguardThresholds *thresholds = safeguard_policy_get_thresholds (policy, error);
 
@@ -85,7 +85,7 @@ begin_incident (SafeguardPolicy *policy)
 }
 
 static SafeguardRuling *
-judge_incident (SafeguardPolicy *policy, SafeguardCase *record, GDateTime *at, GError **error)
+evaluate_incident (SafeguardPolicy *policy, SafeguardCase *record, GDateTime *at, GError **error)
 {
   SafeguardReviews *reviews = safeguard_policy_get_reviews (policy, error);
 
@@ -94,17 +94,17 @@ judge_incident (SafeguardPolicy *policy, SafeguardCase *record, GDateTime *at, G
                          : NULL;
 }
 
-static const Matter contact = {begin_contact, judge_contact};
-static const Matter incident = {begin_incident, judge_incident};
+static const Matter contact = {begin_contact, evaluate_contact};
+static const Matter incident = {begin_incident, evaluate_incident};
 
 typedef struct
 {
   const Matter *matter;
   SafeguardPolicy *policy;
   GDateTime *at;
-  const SafeguardFacts *facts; /* all that was answered */
+  const SafeguardFacts *facts; /* all the answers */
   const SafeguardVocabulary *vocabulary;
-  gboolean *told;   /* by fact: it was answered by now */
+  gboolean *told;   /* for each fact, whether the replay has answered it */
   GPtrArray *order; /* of SafeguardQuestion */
 } Filling;
 
@@ -139,8 +139,7 @@ narrows_at (const Filling *self, guint place)
              : NULL;
 }
 
-/* Which kind something is stands below the question whether it is there at all; any other question
- * below the one that comes before it. */
+/* A narrower question goes below its broader one. Any other goes below the question before it. */
 static void
 add_questions (Filling *self, GListModel *questions)
 {
@@ -162,14 +161,14 @@ add_questions (Filling *self, GListModel *questions)
           g_ptr_array_insert (self->order, (int)place, g_object_ref (question));
           next += place < next ? 1 : 0;
         }
-      /* A kind is listed further up, and must not take the questions after it along. */
+      /* A narrower question is listed further up, and must not move the later ones with it. */
       for (next = narrows != NULL ? MAX (next, place + 1) : place + 1;
            narrows_at (self, next) != NULL;)
         next++;
     }
 }
 
-/* What was told without being asked stands where the policy declares it. */
+/* Facts that were given without a question are in the policy's order. */
 static void
 add_unasked (Filling *self, guint fact)
 {
@@ -185,8 +184,8 @@ add_unasked (Filling *self, guint fact)
                       safeguard_question_new (declared->id, declared->ask, NULL, to, FALSE));
 }
 
-/* The questions that are left where of all answers only those are known that @is_known says; NULL
- * with an error. (transfer full) */
+/* The questions that remain if only the answers in @is_known are given. NULL on error.
+ * (transfer full) */
 static GListModel *
 ask (const Filling *self, const gboolean *is_known, GError **error)
 {
@@ -203,8 +202,7 @@ ask (const Filling *self, const gboolean *is_known, GError **error)
   return ruling != NULL ? safeguard_ruling_get_questions (ruling) : NULL;
 }
 
-/* Answers the first question that was asked and not answered yet, as people go down a form; FALSE
- * if there is none. */
+/* Answers the first open question, as a user would. Returns FALSE if there is none. */
 static gboolean
 answer_next (Filling *self)
 {
@@ -219,7 +217,7 @@ answer_next (Filling *self)
   return FALSE;
 }
 
-/* Answers what nobody asked; FALSE if that is nothing. */
+/* Adds the answers that had no question. Returns FALSE if there are none. */
 static gboolean
 answer_rest (Filling *self)
 {
@@ -235,7 +233,7 @@ answer_rest (Filling *self)
   return any;
 }
 
-/* Asks as somebody was asked, one answer after the other. */
+/* Replays the answers one at a time. */
 static gboolean
 put_in_order (Filling *self, GError **error)
 {
@@ -328,7 +326,7 @@ rank_at (const Filling *self, const GPtrArray *questions, guint place)
   return safeguard_vocabulary_get_fact (self->vocabulary, fact)->rank - 1;
 }
 
-/* The questions right below that about @of, or those below none. (transfer full) */
+/* The questions directly below the one about @of, or those at the top level. (transfer full) */
 static GPtrArray *
 list_below (const Filling *self, const char *of)
 {

@@ -3,8 +3,7 @@
 
 #include <string.h>
 
-/* What a short pack says already, put into the pack that is begun for the same area: each section
- * in the place of the example of it. */
+/* Copies an area's short pack into its starter pack. Each section replaces its example. */
 
 #define SOURCES "\nsources:\n"
 #define PART                                                                                       \
@@ -56,9 +55,9 @@ is_called (const Section *section, const char *key)
          && strncmp (section->text, key, section->key_length) == 0;
 }
 
-/* What the frame of every pack has, and the new one has of its own. */
+/* The header keys, for which the new pack has its own values. */
 static gboolean
-is_frame (const Section *section)
+is_header_key (const Section *section)
 {
   static const char *const frame[]
       = {"safeguard-pack", "id",        "area",         "title", "in-force",
@@ -71,7 +70,7 @@ is_frame (const Section *section)
   return FALSE;
 }
 
-/* Its documents beside those of the new pack. */
+/* Adds its sources to the new pack's. */
 static void
 add_sources (GString *pack, const Section *section)
 {
@@ -85,7 +84,7 @@ add_sources (GString *pack, const Section *section)
                      '\n');
 }
 
-/* At the end of the frame, before the first empty line. */
+/* It goes at the end of the header, before the first empty line. */
 static void
 add_status (GString *pack, const Section *section)
 {
@@ -96,7 +95,7 @@ add_status (GString *pack, const Section *section)
   g_string_insert (pack, at != NULL ? at - pack->str : -1, whole);
 }
 
-/* In the place of the example, which are the lines that begin with one #; else at the end. */
+/* Replaces the example, whose lines start with one #. Otherwise it goes at the end. */
 static void
 add_rules (GString *pack, const Section *section)
 {
@@ -134,14 +133,14 @@ safeguard_pack_begin_from (const char *starter, const char *held)
         add_sources (pack, section);
       else if (is_called (section, "status"))
         add_status (pack, section);
-      else if (!is_frame (section))
+      else if (!is_header_key (section))
         add_rules (pack, section);
     }
 
   return g_string_free (pack, FALSE);
 }
 
-/* --- rules in a section that is there */
+/* --- adding rules to an existing section */
 
 static gsize
 find_line_end (const char *text, gsize at)
@@ -151,8 +150,8 @@ find_line_end (const char *text, gsize at)
   return at + length + (text[at + length] == '\n' ? 1 : 0);
 }
 
-/* The end of what stands under the line at @at: before the next that is indented no deeper, or is
- * empty. */
+/* The end of the block under the line at @at, before the next line that is empty or indented no
+ * further. */
 static gsize
 find_block_end (const char *text, gsize at)
 {
@@ -165,7 +164,7 @@ find_block_end (const char *text, gsize at)
   return at;
 }
 
-/* Where @key stands right under the line at @at; G_MAXSIZE if it does not. */
+/* The position of @key directly under the line at @at, or G_MAXSIZE. */
 static gsize
 find_under (const char *text, gsize at, const char *key, gsize length)
 {
@@ -180,10 +179,10 @@ find_under (const char *text, gsize at, const char *key, gsize length)
   return G_MAXSIZE;
 }
 
-/* These hold rules by their ids, as the sections that are not listed do; else what has an id is
- * replaced as a whole. */
+/* These contain rules by id, as the unlisted sections do. Anything else with an id is replaced
+ * whole. */
 static gboolean
-holds_rules (const char *key, gsize length)
+contains_rules (const char *key, gsize length)
 {
   static const char *const keys[] = {"ladders", "elsewhere", "bodies",       "quorum", "votes",
                                      "seats",   "headings",  "contributors", NULL};
@@ -192,7 +191,7 @@ holds_rules (const char *key, gsize length)
   return g_strv_contains (keys, name);
 }
 
-/* Puts what stands under the line @rules below the line at @at of the pack. */
+/* Copies the block under the line @rules to below the pack's line at @at. */
 static void
 merge (GString *pack, gsize at, const char *rules)
 {
@@ -204,7 +203,7 @@ merge (GString *pack, gsize at, const char *rules)
       gsize length = strcspn (key, ":\n");
       gsize there = find_under (pack->str, at, key, length);
 
-      if (there != G_MAXSIZE && holds_rules (key, length))
+      if (there != G_MAXSIZE && contains_rules (key, length))
         {
           merge (pack, there, rules + line);
           continue;

@@ -3,13 +3,12 @@
 
 #include "safeguard-policy-private.h"
 
-/* Adds the sections of a pack in which the rules of a room stand; borrowed. */
+/* Adds the names of the sections that have a module's rules. They are borrowed. */
 void safeguard_policy_add_room_sections (GPtrArray *names);
 
-/* What is found in the text of a pack, over the layers that it stands on, beside what the rooms
- * find in the rules. */
+/* Checks of a pack against its lower layers, in addition to each module's own checks. */
 
-/* Duties that nothing meets, and starts of which an event was forgotten. */
+/* Reports duties that no event meets, and starts with a missing event. */
 void safeguard_pack_check_clocks (SafeguardLayers *layers, SafeguardIssueLog *log);
 /* Steps of a stage that does not exist, and steps or stages that are due in an impossible order.
  * @procedures: of const SafeguardProcedure. */
@@ -17,23 +16,23 @@ void safeguard_pack_check_steps (const SafeguardLayers *layers,
                                  SafeguardTimescales *timescales,
                                  const GPtrArray *procedures,
                                  SafeguardIssueLog *log);
-/* Gaps that are not declared, whose readings are others, or whose place is none, in the highest
- * layer. */
+/* Reports the highest layer's gaps that are undeclared, have the wrong readings or name an unknown
+ * place. */
 void safeguard_pack_check_gaps (SafeguardLayers *layers, SafeguardIssueLog *log);
-/* Names of actors, bodies and seats that nothing stands for, where no room looks them up. */
+/* Reports unknown actors, groups and members in keys that no module looks up. */
 void safeguard_pack_check_names (SafeguardLayers *layers, SafeguardIssueLog *log);
-/* Answers of the gaps under @root, the pack's, that cannot be brought to the rules of @layers,
- * which have no errors. */
+/* Reports answers to gaps that cannot be applied to the rules. @root is the pack's, and @layers
+ * must have no errors. */
 void safeguard_pack_check_answers (const SafeguardNode *root,
                                    SafeguardLayers *layers,
                                    SafeguardIssueLog *log);
-/* Names that stand once and are nearly another of their kind: what no list holds can only be held
- * against itself. @procedures: of const SafeguardProcedure, whose acts are events. */
+/* Reports a name that is used once and is close to another, since these names have no list to
+ * check. The acts of @procedures (const SafeguardProcedures) count as events. */
 void safeguard_pack_check_alike (SafeguardLayers *layers,
                                  const GPtrArray *procedures,
                                  SafeguardIssueLog *log);
-/* What nobody has read, what the starter left to fill in, what lies past the published holidays of
- * @layers, facts without a source. @root is the pack's. */
+/* Reports unread sources, unfilled entries, dates beyond the published holidays of @layers and
+ * facts with no source. @root is the pack's. */
 void safeguard_pack_check_texts (const SafeguardNode *root,
                                  SafeguardLayers *layers,
                                  SafeguardIssueLog *log);

@@ -3,20 +3,19 @@
 
 #include "safeguard-json-private.h"
 
-/* Rules that many documents have, ready to begin a pack with: the texts in
- * src/packs/starter/recipes. The second line of each is what it is, and those after it ask for its
- * numbers:
- *   ## members = 5: How many members make a quorum? */
+/* Common rules for a starter pack, from src/packs/starter/recipes. A recipe's second line describes
+ * it. The next lines ask for its numbers, as in "## members = 5: How many members make a
+ * quorum?" */
 
-/* @pack with the rules of a recipe, in the place of the example or of a rule with the same id.
- * @answers, which may be NULL, are such as "members=7". NULL with WRONG_VALUE, naming the nearest,
- * if there is no such recipe. (transfer full) */
+/* Adds a recipe to @pack, replacing the example or a rule with the same id. @answers, such as
+ * "members=7", may be NULL. An unknown recipe gives WRONG_VALUE, with the nearest name.
+ * (transfer full) */
 char *safeguard_pack_add_recipe (const char *pack,
                                  const char *recipe,
                                  const char *const *answers,
                                  GError **error);
-/* FALSE with WRONG_VALUE if one of @answers answers nothing that @recipes, which may be NULL, ask,
- * or is no number. */
+/* Fails with WRONG_VALUE if an answer is not a number, or none of @recipes asks for it. @recipes
+ * may be NULL. */
 gboolean safeguard_pack_check_recipe_answers (const char *const *recipes,
                                               const char *const *answers,
                                               GError **error);

@@ -13,9 +13,9 @@
 #include <string.h>
 
 #define FOLDER "/org/safeguard/starter/recipes/"
-#define MOST_DIGITS 9
-#define MOST_PENCE G_GINT64_CONSTANT (99999999900)
-/* The question whose answer is a sum; a pack has it in pence. */
+#define MAX_DIGITS 9
+#define MAX_PENCE G_GINT64_CONSTANT (99999999900)
+/* The question that takes an amount of money. The pack stores it in pence. */
 #define POUNDS "pounds"
 
 /* "members = 5: How many members make a quorum?" */
@@ -30,7 +30,7 @@ typedef struct
 {
   char *name;
   GArray *questions; /* of Question */
-  char *text;        /* what stands below them */
+  char *text;        /* the rules, after the questions */
 } Recipe;
 
 static void
@@ -68,7 +68,7 @@ list_ids (void)
 }
 
 static gboolean
-refuse (GError **error, const char *nearest, const char *what, const char *given, char **known)
+reject (GError **error, const char *nearest, const char *what, const char *given, char **known)
 {
   g_autofree char *all = g_strjoinv (", ", known);
 
@@ -79,7 +79,7 @@ refuse (GError **error, const char *nearest, const char *what, const char *given
   return FALSE;
 }
 
-/* The line below @line, and the end of the text below the last. */
+/* The line after @line, or the end of the text. */
 static const char *
 next_line (const char *line)
 {
@@ -113,7 +113,7 @@ recipe_load (const char *id)
     return NULL;
 
   g_autofree char *text = g_strndup (g_bytes_get_data (bytes, NULL), g_bytes_get_size (bytes));
-  /* The first line is the licence of the recipe; the pack is its author's. */
+  /* Skip the recipe's licence line, because the pack belongs to its author. */
   const char *line = next_line (text);
 
   self = g_new0 (Recipe, 1);
@@ -145,10 +145,10 @@ is_number (const char *text)
 {
   gsize digits = strspn (text, "0123456789");
 
-  return digits > 0 && digits <= MOST_DIGITS && text[digits] == '\0' && text[0] != '0';
+  return digits > 0 && digits <= MAX_DIGITS && text[digits] == '\0' && text[0] != '0';
 }
 
-/* As it stands in a pack; NULL if @text is no answer to @what. (transfer full) */
+/* The answer as a pack writes it, or NULL if @text is not valid for @what. (transfer full) */
 static char *
 read_answer (const char *what, const char *text)
 {
@@ -157,7 +157,7 @@ read_answer (const char *what, const char *text)
   if (strcmp (what, POUNDS) != 0)
     return is_number (text) ? g_strdup (text) : NULL;
 
-  return safeguard_pounds_parse (text, &sum, NULL) && sum.pence > 0 && sum.pence <= MOST_PENCE
+  return safeguard_pounds_parse (text, &sum, NULL) && sum.pence > 0 && sum.pence <= MAX_PENCE
              ? g_strdup_printf ("%" G_GINT64_FORMAT, sum.pence)
              : NULL;
 }
@@ -175,7 +175,7 @@ safeguard_pack_add_recipe (const char *pack,
     {
       g_auto (GStrv) ids = list_ids ();
 
-      refuse (error, safeguard_nearest (recipe, (const char *const *)ids),
+      reject (error, safeguard_nearest (recipe, (const char *const *)ids),
               "there is no recipe called", recipe, ids);
       return NULL;
     }
@@ -217,7 +217,7 @@ safeguard_pack_check_recipe_answers (const char *const *recipes,
       g_autofree char *value = typed != NULL ? read_answer (what, typed) : NULL;
 
       if (!g_strv_contains ((const char *const *)asked, what))
-        return refuse (error, safeguard_nearest (what, (const char *const *)asked),
+        return reject (error, safeguard_nearest (what, (const char *const *)asked),
                        "none of the chosen recipes asks for", what, asked);
       if (value == NULL)
         {

@@ -7,8 +7,8 @@
 #include "safeguard-json-private.h"
 #include "safeguard-policy-difference-private.h"
 
-/* What the documents say beside their rules: what words mean, priorities, commitments, whom to
- * ring, what could not be shown, and figures. */
+/* The documents' reference information: definitions, priorities, commitments, contacts, what could
+ * not be shown, and figures. */
 typedef struct
 {
   GPtrArray *provisions; /* of SafeguardProvision, section by section */
@@ -26,7 +26,7 @@ void safeguard_particulars_compile (SafeguardParticulars *self,
 void safeguard_particulars_clear (SafeguardParticulars *self);
 /* For authors: contacts of the highest layer that nobody has checked. */
 void safeguard_particulars_check (const SafeguardLayers *layers, SafeguardIssueLog *log);
-/* What two policies say beside their rules: whether they say it, and what is no mere wording. */
+/* Compares the reference information of two policies, ignoring changes of wording. */
 void safeguard_particulars_diff (const SafeguardParticulars *first,
                                  const SafeguardParticulars *second,
                                  SafeguardDifferences *out);

@@ -7,7 +7,7 @@
 #include "safeguard-json-private.h"
 #include "safeguard-telephones-private.h"
 
-/* What is written of each section beside id, name and citations. Both end in NULL. */
+/* Each section's members, apart from id, name and citations. Both lists end in NULL. */
 static const struct
 {
   const char *section;

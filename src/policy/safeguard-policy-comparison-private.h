@@ -6,15 +6,15 @@
 /* One vocabulary for the facts of both; borrowed. NULL with CONDITION_TOO_LARGE. */
 const SafeguardJoinedVocabulary *safeguard_policy_diff_peek_joined (SafeguardPolicyDiff *self,
                                                                     GError **error);
-/* What the documents of the first (0) or the second (1) leave open; borrowed. */
+/* The gaps of the first (0) or second (1) policy. Borrowed. */
 const SafeguardGaps *safeguard_policy_diff_peek_gaps (SafeguardPolicyDiff *self, guint side);
-/* Sets two rulings side by side, of which one may be NULL. @unheard, which may be NULL: for each
- * side, the ids (borrowed) of what is recorded that its policy has no place for. */
+/* Compares two results, one of which may be NULL. For each side, @unheard has the borrowed ids in
+ * the record that its policy does not define. It may be NULL. */
 SafeguardPolicyComparison *safeguard_policy_comparison_new (SafeguardPolicyDiff *diff,
                                                             SafeguardRuling *first,
                                                             SafeguardRuling *second,
                                                             GPtrArray *const unheard[2]);
-/* FALSE with OTHER_POLICY unless it is of the two policies of @diff, first and second. */
+/* Fails with OTHER_POLICY unless it compares the two policies of @diff, in that order. */
 gboolean safeguard_policy_comparison_check_policies (SafeguardPolicyComparison *self,
                                                      SafeguardPolicyDiff *diff,
                                                      GError **error);

@@ -4,7 +4,7 @@
 #include "safeguard-policy-difference-private.h"
 #include "safeguard-policy-private.h"
 
-/* What differences are of, in the order in which a release note tells them. */
+/* The subjects of differences, in the order of a release note. */
 typedef struct
 {
   const char *room; /* as safeguard_policy_difference_get_room() has it; NULL at the end */
@@ -13,7 +13,7 @@ typedef struct
 
 extern const SafeguardDiffPart safeguard_policy_diff_parts[];
 
-/* What they have differently in the room whose rules stand under @section, if any room's do. */
+/* Compares the rules of the module that reads @section, if there is one. */
 void safeguard_policy_compare_room (SafeguardPolicy *first,
                                     SafeguardPolicy *second,
                                     const char *section,
@@ -21,7 +21,7 @@ void safeguard_policy_compare_room (SafeguardPolicy *first,
 /* As the members "first" and "second": "label", "area", "edition", "on", "layers", "digest". */
 void safeguard_policy_diff_write_sides (SafeguardPolicyDiff *self, SafeguardJson *builder);
 const char *const *safeguard_policy_diff_peek_labels (SafeguardPolicyDiff *self);
-/* What the layers say under the keys that no room compares. */
+/* Compares the keys that no module compares. */
 void safeguard_policy_keys_diff (SafeguardLayers *first,
                                  SafeguardLayers *second,
                                  SafeguardDifferences *out);

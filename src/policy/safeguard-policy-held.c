@@ -6,12 +6,11 @@
 #include "safeguard-list-private.h"
 #include "safeguard-rights-private.h"
 
-/* What a partnership holds and owes, as parts of what its policy says: who decides what, its
- * reports, its agencies, its money and its audits. */
+/* Writes a policy's decision rights, reports, agencies, money and audits. */
 
 static const char *const none[] = {NULL};
 
-/* An area without rules of governance has none of it. */
+/* An area may have no governance rules. */
 static const SafeguardAssuranceRules *
 rules_of (SafeguardPolicy *policy)
 {
@@ -89,7 +88,7 @@ write_by (const SafeguardAssuranceRules *rules,
   safeguard_json_add_text (builder, "by_names", names);
 }
 
-/* How often, of its first clock that has a limit. */
+/* Writes the frequency, from the first timescale that has a limit. */
 static void
 write_limit (const SafeguardAssuranceRules *rules,
              SafeguardProvision *provision,
@@ -105,7 +104,7 @@ write_limit (const SafeguardAssuranceRules *rules,
   safeguard_json_add_text (builder, "limit", clock != NULL ? clock->limit_text : NULL);
 }
 
-/* The members that every provision has: first, and last. */
+/* These write the members at the start and the end of every provision. */
 static void
 begin_provision (SafeguardProvision *provision, SafeguardJson *builder)
 {
@@ -170,7 +169,7 @@ safeguard_policy_write_audits (SafeguardPolicy *policy, const char *part, Safegu
   safeguard_json_end_array (builder);
 }
 
-/* What is expected of agencies and of the partnership, its standards among it. */
+/* Writes the expectations of agencies and the partnership, including standards. */
 void
 safeguard_policy_write_expectations (SafeguardPolicy *policy,
                                      const char *part,
@@ -254,7 +253,7 @@ write_ties (const GPtrArray *ties, SafeguardJson *builder)
     }
 }
 
-/* What a bid for money has to meet. */
+/* Writes the tests for a request for money. */
 static void
 write_access (const SafeguardFunding *funding, SafeguardJson *builder)
 {
@@ -271,7 +270,7 @@ write_access (const SafeguardFunding *funding, SafeguardJson *builder)
     }
 }
 
-/* What is said of the money anywhere, and in the area's rules of its fund. */
+/* Writes the clauses about money, both general ones and those of the area's fund. */
 static void
 write_clauses (SafeguardPolicy *policy, const SafeguardFunding *funding, SafeguardJson *builder)
 {

@@ -6,10 +6,10 @@
 #include "safeguard-duty-step-private.h"
 #include "safeguard-listed-differences-private.h"
 
-/* What decisions rest on and no room compares by what it leads to is compared as the packs say it,
- * key by key. A key that is added to a pack has its line here, or where its room compares. */
+/* Compares, key by key, whatever affects decisions and is not compared by a module. A new pack key
+ * needs a line here, or in its module's comparison. */
 
-#define MOST_KEYS 8
+#define MAX_KEYS 8
 
 typedef struct
 {
@@ -22,8 +22,8 @@ typedef struct
   const char *section; /* of rules that each have an id */
   const char *room;
   SafeguardAspect aspect;
-  gboolean is_listed; /* one that only one policy has is told here; else its room tells it */
-  Key keys[MOST_KEYS];
+  gboolean is_listed; /* a rule that only one policy has is reported here, not by its module */
+  Key keys[MAX_KEYS];
 } Section;
 
 static const Section sections[] = {
@@ -176,13 +176,13 @@ static const Section sections[] = {
      {{"where", "open-where"}, {"when", "open-when"}, {"means", "means"}}},
 };
 
-/* What stands once in a pack. */
+/* A key that appears once in a pack. */
 typedef struct
 {
   const char *path;
   const char *room;
   SafeguardAspect aspect;
-  gboolean is_joined; /* every layer adds to it; else the highest has it alone */
+  gboolean is_joined; /* every layer adds to it; otherwise only the highest counts */
   const char *term;
 } Single;
 
@@ -273,10 +273,10 @@ item_cite (gconstpointer item)
   return ((const Item *)item)->citations;
 }
 
-/* A duty, and a fact, say what the layers below say of them unless they say it themselves; to what
- * brings a duty every layer adds. (transfer container): of const SafeguardNode */
+/* A duty or a fact inherits any key that it lacks from the layers below. Every layer adds to a
+ * duty's condition. Returns const SafeguardNodes. (transfer container) */
 static GPtrArray *
-find_said (const Item *item, const char *path)
+find_values (const Item *item, const char *path)
 {
   gboolean is_joined = item->section->aspect == SAFEGUARD_ASPECT_DUTY && strcmp (path, "when") == 0;
   gboolean is_layered = item->section->aspect == SAFEGUARD_ASPECT_DUTY
@@ -307,14 +307,14 @@ compare_items (const SafeguardComparedRule *rule,
 
   for (const Key *key = one->section->keys; key->path != NULL; key++)
     {
-      g_autoptr (GPtrArray) was = find_said (one, key->path);
-      g_autoptr (GPtrArray) is = find_said (two, key->path);
+      g_autoptr (GPtrArray) was = find_values (one, key->path);
+      g_autoptr (GPtrArray) is = find_values (two, key->path);
 
       safeguard_differences_add_said (out, rule, key->term, was, is, citations);
     }
 }
 
-/* Both have been compiled: whatever is wrong with them has been told. */
+/* Both policies are compiled, so any errors have been reported. */
 static GPtrArray *
 list_items (SafeguardLayers *layers, const Section *section)
 {
@@ -366,7 +366,7 @@ compare_section (const Section *section, SafeguardLayers *const sides[2], Safegu
   safeguard_differences_add_listed (out, &kind, first, second);
 }
 
-/* Of every layer, or the highest; the citations are those of what it stands in. */
+/* The value from every layer, or from the highest. It has the citations of its parent. */
 static GPtrArray *
 find_single (SafeguardLayers *layers, const Single *single, GListModel **places)
 {
@@ -488,7 +488,7 @@ compare_step_starts (SafeguardLayers *const sides[2], SafeguardDifferences *out)
   g_tree_unref (starts[1]);
 }
 
-/* A part that one of them lacks altogether is told as that. */
+/* A part that one policy lacks is reported as a whole. */
 static gboolean
 both_have (const char *section, SafeguardLayers *const sides[2])
 {

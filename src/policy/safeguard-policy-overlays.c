@@ -44,7 +44,8 @@ safeguard_policy_write_overlays (SafeguardPolicy *self, SafeguardJson *builder)
   safeguard_json_end_array (builder);
 }
 
-/* A list of due days shows of each clock that it is there, and so has to show that one is not. */
+/* A list of due dates must say if a timescale is switched off, or its absence would go
+ * unnoticed. */
 void
 safeguard_policies_write_clocks_off (const GPtrArray *policies, SafeguardJson *builder)
 {

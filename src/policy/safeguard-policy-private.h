@@ -11,26 +11,25 @@
 #include "safeguard-thresholds-private.h"
 #include "safeguard-timescales-private.h"
 
-/* Compiles every room's section. Takes @layers. NULL, with complaints in @log, if one is wrong; a
- * section that the documents do not have is no complaint. */
+/* Compiles every module's section, and takes @layers. Returns NULL, with issues in @log, if one is
+ * invalid. A missing section is not an error. */
 SafeguardPolicy *safeguard_policy_compile (SafeguardLayers *layers, SafeguardIssueLog *log);
-/* The policy on the day of @layers, which are of the same packs and decisions, and with their
- * notice; (transfer full). */
+/* The policy with the date and notice of @layers, which must have the same packs and decisions.
+ * (transfer full) */
 SafeguardPolicy *safeguard_policy_on (SafeguardPolicy *self, const SafeguardLayers *layers);
-/* The same for one who asks for the policy and not for complaints: the first of them is the error.
- */
+/* Compiles the policy, and returns the first issue as the error. */
 SafeguardPolicy *safeguard_policy_compile_or_fail (SafeguardLayers *layers, GError **error);
-/* Complains of all that compiling @layers finds wrong, and of what the rooms find beyond that.
- * Takes
- * @layers. FALSE if what the rooms stand on is wrong, so that none of them was looked at. */
+/* Reports the errors in compiling @layers, and the results of each module's further checks. Takes
+ * @layers. Returns FALSE if the shared rules are invalid, so that no module was checked. */
 gboolean safeguard_policy_check (SafeguardLayers *layers, SafeguardIssueLog *log);
-/* The same of the timescales alone, and whether one is looser than below. Takes @layers. */
+/* Checks only the timescales, including whether one is looser than a lower layer's. Takes
+ * @layers. */
 void safeguard_policy_check_limits (SafeguardLayers *layers, SafeguardIssueLog *log);
 SafeguardTimescales *safeguard_policy_peek_timescales (SafeguardPolicy *self);
-/* The same, where how often a body meets was said for a time that has passed: that has no limit.
- * (transfer full) */
+/* The same, except that a meeting has no limit if its frequency was set only for a period that has
+ * passed. (transfer full) */
 SafeguardTimescales *safeguard_policy_find_timescales_of_day (SafeguardPolicy *self);
-/* What is left open of such a timescale since; NULL of any other. Borrowed. */
+/* Describes the gap that such a timescale now has. NULL for any other. Borrowed. */
 const char *safeguard_policy_say_open_rhythm (SafeguardPolicy *self, const char *id);
 /* As safeguard_policy_assess_duties(), by the calendar that the record states; NULL: that of the
  * layers. */

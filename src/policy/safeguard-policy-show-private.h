@@ -9,7 +9,7 @@ typedef struct
 {
   const char *name;
   void (*write) (SafeguardPolicy *policy, const char *part, SafeguardJson *builder);
-  gboolean in_another; /* which has it too: the whole is without this one */
+  gboolean in_another; /* another part includes it, so the whole policy leaves it out */
 } SafeguardPolicyPart;
 
 /* In the order in which they are shown; ends in one without a name. */
@@ -17,7 +17,8 @@ extern const SafeguardPolicyPart safeguard_policy_parts[];
 
 /* @pack as an edition that a catalogue holds, or a layer of a policy. */
 void safeguard_edition_write (const SafeguardPack *pack, SafeguardJson *builder);
-/* Its member "in_part": when it was read, and what has the rest; null of all else. */
+/* Writes "in_part": when a short pack was read, and which document has the rest. It is null for
+ * other packs. */
 void safeguard_edition_write_in_part (const SafeguardPack *pack, SafeguardJson *builder);
 /* Who decides what, reports, audits, agencies and money: a member each. */
 void safeguard_policy_write_decisions (SafeguardPolicy *policy,

@@ -219,7 +219,7 @@ write_review (const SafeguardProcedure *review, SafeguardJson *builder)
   safeguard_json_end_object (builder);
 }
 
-/* Who can act, the ladders, the life of a review. */
+/* Writes the actors, the escalation processes and the review process. */
 static void
 write_procedures (SafeguardPolicy *policy, const char *part, SafeguardJson *builder)
 {
@@ -250,7 +250,7 @@ write_figures (SafeguardPolicy *policy, const char *part, SafeguardJson *builder
   safeguard_figures_write (safeguard_policy_peek_particulars (policy), builder);
 }
 
-/* What is wrong with one was told when the policy was compiled. */
+/* Any errors were reported when the policy was compiled. */
 static void
 write_gaps (SafeguardPolicy *policy, const char *part, SafeguardJson *builder)
 {

@@ -3,10 +3,10 @@
 
 #include <safeguard/safeguard.h>
 
-/* The packs of each release, which the library keeps. A version is a day, "2026.12.23": the older
- * one is the lesser text. */
+/* The library keeps the packs of each release. A version is a date such as "2026.12.23", so
+ * versions can be compared as strings. */
 
-/* What a machine pins its packs by. */
+/* The environment variable that pins the packs. */
 #define SAFEGUARD_PACKS_VARIABLE "SAFEGUARD_PACKS_VERSION"
 
 /* The versions, oldest first and this library's last; it ends in NULL. The library for web pages
@@ -14,18 +14,18 @@
 const char *const *safeguard_releases_list (void);
 /* That of this library. */
 const char *safeguard_releases_get_own (void);
-/* The packs of that version, and those in @paths, which may be NULL; nothing that is installed, and
- * no answer says that they are pinned. Errors: packs-not-held; those of safeguard_catalogue_new().
- * (transfer full) */
+/* Opens the packs of that version and those in @paths, which may be NULL. It ignores installed
+ * packs, and answers do not mention a pin. Fails with packs-not-held, or as
+ * safeguard_catalogue_new() does. (transfer full) */
 SafeguardCatalogue *
 safeguard_releases_open (const char *version, const char *const *paths, GError **error);
 
-/* Is given each pack of a release. */
+/* Called for each pack of a release. */
 typedef void (*SafeguardKeptFunc) (const char *name, const char *text, gsize length, gpointer data);
-/* Unpacks those of a version that the list has before this library's. */
+/* Unpacks a listed version that is older than this library's. */
 gboolean safeguard_releases_unpack (const char *version,
                                     SafeguardKeptFunc func,
                                     gpointer data,
                                     GError **error);
-/* Sets the error for a version that is none of @held. */
+/* Sets the error for a version that is not in @held. */
 void safeguard_releases_refuse (const char *version, const char *const *held, GError **error);

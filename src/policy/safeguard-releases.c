@@ -53,7 +53,7 @@ safeguard_releases_get_own (void)
     {
       g_autoptr (GBytes) bytes = g_resource_lookup_data (
           safeguard_packs_get_resource (), OWN_VERSION, G_RESOURCE_LOOKUP_FLAGS_NONE, NULL);
-      /* GResource ends what it holds in a NUL. */
+      /* GResource adds a NUL after its data. */
       g_autofree char *text = g_strdup (g_bytes_get_data (bytes, NULL));
 
       g_once_init_leave (&version, (gsize)g_intern_string (g_strstrip (text)));

@@ -3,7 +3,7 @@
 
 #include <safeguard/safeguard.h>
 
-/* What a profile makes of the complaints with one code. */
+/* How a profile treats the issues with one code. */
 typedef struct
 {
   SafeguardError code;
@@ -12,7 +12,7 @@ typedef struct
   char *reason; /* why it is off */
 } SafeguardWeight;
 
-/* @weights: borrowed, of SafeguardWeight; NULL weighs every issue as it is. */
+/* @weights is a borrowed list of SafeguardWeight. With NULL, each issue keeps its severity. */
 SafeguardPackReport *safeguard_pack_report_new (GListModel *issues, GArray *weights);
 /* As new, by the weights of the profile, which may be NULL. */
 SafeguardPackReport *safeguard_severity_profile_weigh (SafeguardSeverityProfile *self,

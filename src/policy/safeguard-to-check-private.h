@@ -4,8 +4,8 @@
 #include "safeguard-catalogue-private.h"
 #include "safeguard-json-private.h"
 
-/* The list "to_check": the documents on which the answers of @day rest and which nobody has read,
- * read whole, or read for a year; the most used first. */
+/* Writes "to_check": the documents behind the answers on @day that are unread, partly read or were
+ * last read over a year ago. The most used come first. */
 gboolean safeguard_to_check_write (SafeguardCatalogue *catalogue,
                                    SafeguardDayNumber day,
                                    SafeguardJson *builder,

@@ -23,7 +23,7 @@ typedef enum
 
 static const char *const states[] = {"not-read", "read-long-ago", "not-checked", "read-in-part"};
 
-/* All texts are the packs'. */
+/* The strings are borrowed from the packs. */
 typedef struct
 {
   const char *edition, *section, *name, *value, *because;
@@ -35,12 +35,12 @@ typedef struct
   const char *title, *url, *because;
   SafeguardDayNumber read;
   State state;
-  GHashTable *areas; /* whose answers rest on it */
+  GHashTable *areas; /* whose answers depend on it */
   GArray *rules;
   guint n_limits;
 } Document;
 
-/* A pack that answers. */
+/* A pack that is in use. */
 typedef struct
 {
   const SafeguardPack *pack;
@@ -79,7 +79,7 @@ document_free (gpointer data)
   g_free (document);
 }
 
-/* --- which packs answer, and for whom */
+/* --- which packs each area uses */
 
 static SafeguardPack *
 find_carrier (const SafeguardLayers *layers, const SafeguardPack *pack)
@@ -121,7 +121,7 @@ add_area (Listing *self, SafeguardCatalogue *catalogue, const char *area, GError
   return policy != NULL;
 }
 
-/* Every local authority, and what else somebody's own packs are of on that day. */
+/* Every local authority, and any other area that has a user's pack on that date. */
 static gboolean
 add_areas (Listing *self, SafeguardCatalogue *catalogue, guint *n_areas, GError **error)
 {
@@ -150,7 +150,7 @@ add_areas (Listing *self, SafeguardCatalogue *catalogue, guint *n_areas, GError 
   return TRUE;
 }
 
-/* --- what in them is not settled */
+/* --- which rules are unchecked */
 
 static gboolean
 is_unread (const SafeguardNode *node)
@@ -160,7 +160,7 @@ is_unread (const SafeguardNode *node)
   return verified != NULL && g_ascii_strcasecmp (verified, "false") == 0;
 }
 
-/* 0 if it has none; what is no day the check of packs tells. */
+/* 0 if it has no valid date. The pack's check reports an invalid one. */
 static SafeguardDayNumber
 day_of (const SafeguardNode *map, const char *key)
 {
@@ -247,7 +247,7 @@ add_citation (Listing *self,
 
   if (safeguard_node_say (source, "title") == NULL)
     return;
-  /* What is carried over has to be held against the newer document. */
+  /* Rules that are carried over must be checked against the newer document. */
   if (safeguard_node_say (newer, "title") != NULL)
     {
       pack = cited->carrier;

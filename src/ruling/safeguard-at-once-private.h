@@ -4,23 +4,23 @@
 #include "safeguard-timescales-private.h"
 #include "safeguard-whom-to-ring-private.h"
 
-/* What a child's safety asks for now, whatever day a clock is due by: at night, and before a
- * holiday, too. */
+/* The action that a child's safety needs now, whatever the due date. It also applies at night and
+ * before a holiday. */
 typedef struct
 {
   SafeguardWhomToRing *ring;
   const char *when; /* "tonight" or "today"; borrowed */
   const char *act;  /* of the timescale; borrowed from the clock */
   const char *by;   /* who does that, in words; borrowed, or NULL */
-  /* Until when the child has to be safe if the act is left until then: the due day, or the next
-   * working day if that is sooner. 0: nothing waits, for the act itself is owed at once. */
+  /* If the action waits, the child must be safe until this date: the due date, or the next working
+   * day if that is sooner. 0 if the action cannot wait. */
   SafeguardDayNumber until;
 } SafeguardAtOnce;
 
 /* "today", "tonight", or "that night" for a past date. */
 const char *safeguard_at_once_say_when (const SafeguardMoment *at, gboolean is_past);
-/* NULL if the clock is done with, or no child's safety depends on it. (transfer full): not to
- * outlive @clock. */
+/* NULL if the clock has ended, or no child's safety depends on it. The result must not outlive
+ * @clock. (transfer full) */
 SafeguardAtOnce *safeguard_at_once_new (const SafeguardLayers *layers,
                                         SafeguardCalendar *calendar,
                                         SafeguardClock *clock,

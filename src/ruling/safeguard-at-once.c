@@ -25,15 +25,14 @@ safeguard_at_once_say_when (const SafeguardMoment *at, gboolean is_past)
 }
 
 static gboolean
-is_done_with (SafeguardClock *clock)
+has_ended (SafeguardClock *clock)
 {
   return (clock->dates.met.day != 0 && !safeguard_clock_repeats (clock))
          || safeguard_clock_get_state (clock) == SAFEGUARD_CLOCK_STATE_NOT_APPLICABLE
          || safeguard_clock_find_fallen (clock) != NULL;
 }
 
-/* Somebody is in the office again on the next working day; until then nobody looks at what was
- * left. */
+/* Nobody picks up waiting work until the office opens on the next working day. */
 static SafeguardDayNumber
 find_until (SafeguardClock *clock, SafeguardCalendar *calendar, const SafeguardMoment *at)
 {
@@ -57,7 +56,7 @@ safeguard_at_once_new (const SafeguardLayers *layers,
   const char *by = NULL;
   const char *act = safeguard_clock_peek_at_once (clock, &by);
 
-  if (act == NULL || is_done_with (clock))
+  if (act == NULL || has_ended (clock))
     return NULL;
 
   SafeguardAtOnce *self = g_new0 (SafeguardAtOnce, 1);

@@ -27,10 +27,10 @@ struct _SafeguardChecklist
   char *where; /* "governance/checklists/lay-member": where its gaps are declared */
   GListModel *citations;
   GPtrArray *tests; /* of SafeguardChecklistTest */
-  /* All the tests in one row: two of them may rest on the same fact, so that together they say more
-   * than each by itself. NULL if one of them is disputed among readings, or is a "should". */
+  /* All the tests in one row. Two may depend on the same fact, so together they can decide more
+   * than separately. NULL if one has disputed readings, or is a "should". */
   SafeguardDecisionTable *together;
-  SafeguardChecklist *whole; /* whose tests these are, on another day; or NULL */
+  SafeguardChecklist *whole; /* another date's checklist that owns the tests; or NULL */
 };
 
 struct _SafeguardCheck
@@ -45,21 +45,20 @@ struct _SafeguardCheckClass
   SafeguardCaseClass parent_class;
 };
 
-/* The checklists of a section, such as "governance.checklists": {id: {name, tests: [{id, ask, when,
- * readings, gap, cite}], cite}}. @where is how gaps name it. (transfer full): of
- * SafeguardChecklist; what is wrong is in @log. */
+/* Compiles the checklists in a section such as "governance.checklists", and reports errors in @log.
+ * @where is the section's name in gaps. Returns SafeguardChecklists. (transfer full) */
 GPtrArray *safeguard_checklists_compile (SafeguardLayers *layers,
                                          const char *section,
                                          const char *where,
                                          SafeguardVocabulary *vocabulary,
                                          SafeguardIssueLog *log);
-/* The same on the day of @layers; (transfer full). */
+/* The same checklists on the date of @layers. (transfer full) */
 GPtrArray *safeguard_checklists_on (const GPtrArray *checklists, SafeguardLayers *layers);
-/* Borrowed; NULL with UNKNOWN_CHECKLIST and the nearest. */
+/* Borrowed. Fails with UNKNOWN_CHECKLIST, and suggests the nearest name. */
 SafeguardChecklist *
 safeguard_checklists_find (GPtrArray *checklists, const char *id, GError **error);
 
-/* Tests that nobody passes, alone or together, and tests that the others ask already. */
+/* Reports tests that nobody can pass, alone or together, and tests that the others imply. */
 void safeguard_checklist_check (const SafeguardChecklist *self, SafeguardIssueLog *log);
 
 /* Takes @facts. */

@@ -7,8 +7,8 @@
 /* "Wed 30 Oct 2019", or with the time for a clock that counts hours; NULL if nothing is due.
  * (transfer full) */
 char *safeguard_clock_name_due (SafeguardClock *clock);
-/* What every ruling says of its @clocks, a list of SafeguardClock: duties and breaches, other
- * readings, what is doubtful, pauses that no source allows. */
+/* Adds the findings about @clocks, a list of SafeguardClock: duties, breaches, other readings,
+ * doubts and pauses that no source allows. */
 void safeguard_clocks_add_findings (GListModel *clocks, GPtrArray *findings);
 /* The points that documents leave open about the @clocks: adds SafeguardGap, each id once. */
 void safeguard_clocks_add_undecided (SafeguardLayers *layers, GListModel *clocks, GPtrArray *out);

@@ -19,7 +19,7 @@ typedef struct
   char *done_by;       /* a type of event, or NULL */
   char **ended_by;     /* the types of event that make it unnecessary, or NULL */
   gboolean contacts;   /* children's social care is contacted */
-  gboolean to_officer; /* the designated officer is */
+  gboolean to_officer; /* the designated officer is contacted */
   gboolean in_office_hours;
   gboolean outlasts_closure;
   gboolean anywhere; /* it applies outside England too */

@@ -5,7 +5,7 @@
 #include "safeguard-explain-private.h"
 #include "safeguard-layers-private.h"
 
-/* What decision tables say, put into the words of a ruling: once for every room. */
+/* Explains the outcomes of decision tables, for every module's results. */
 
 /* The answer that a rank stands for, such as the number of a level; (transfer full). */
 typedef char *(*SafeguardAnswerFunc) (gint32 rank, gconstpointer rules);
@@ -29,15 +29,15 @@ GListModel *safeguard_explained_trace (const SafeguardExplained *self);
 /* (transfer full): SafeguardTrace for the rows with a rank from @least to @most that do not fire.
  */
 GListModel *safeguard_explained_why_not (const SafeguardExplained *self, gint32 least, gint32 most);
-/* (transfer full): SafeguardChange for every smallest way to a rank from @least to @most. Each
- * begins with the steps in @first (of SafeguardTableChange; may be NULL), which @facts have behind
- * them. NULL with SAFEGUARD_ERROR_CONDITION_TOO_LARGE if the search was given up: an empty list
- * would say that there is no way. */
+/* A SafeguardChange for each smallest set of changes that reaches a rank from @least to @most. Each
+ * starts with the SafeguardTableChanges in @first, which may be NULL and are already applied to
+ * @facts. Fails with SAFEGUARD_ERROR_CONDITION_TOO_LARGE if the search is abandoned, because an
+ * empty list would mean that there is no way. (transfer full) */
 GListModel *safeguard_explained_changes (
     const SafeguardExplained *self, const GArray *first, gint32 least, gint32 most, GError **error);
 
-/* The same as JSON, without an object of each. What an explanation is called there stands in
- * safeguard-explanation-write.c alone. */
+/* The same explanations, written as JSON without making objects. Only safeguard-explanation-write.c
+ * has the members' names. */
 
 /* Each writes the items of the list that @builder is in. */
 void safeguard_explained_write_trace (const SafeguardExplained *self, SafeguardJson *builder);
@@ -54,7 +54,7 @@ gboolean safeguard_explained_write_changes (const SafeguardExplained *self,
 void safeguard_need_write (gpointer need, SafeguardJson *builder);
 void safeguard_change_write (gpointer change, SafeguardJson *builder);
 
-/* What both are made of. */
+/* The data behind both the objects and the JSON. */
 typedef struct
 {
   gint32 rank;
@@ -75,24 +75,23 @@ GPtrArray *safeguard_explained_list_changes (const SafeguardExplained *self,
 /* The gaps that a policy declares: what its documents leave open. */
 typedef struct _SafeguardGaps SafeguardGaps;
 
-/* Read once for all who ask, and again where there is something to complain of. They live as long
- * as the layers; borrowed. */
+/* The gaps are read once and shared, but are read again if there are issues to report. They live as
+ * long as the layers. Borrowed. */
 const SafeguardGaps *safeguard_gaps_compile (SafeguardLayers *layers, SafeguardIssueLog *log);
-/* FALSE, with a complaint about @node, if the policy declares no gap of that name. */
+/* Returns FALSE, and reports an issue at @node, if the policy declares no such gap. */
 gboolean safeguard_gaps_require (const SafeguardGaps *self,
                                  const char *id,
                                  const SafeguardNode *node,
                                  SafeguardIssueLog *log);
-/* The gap as a ruling tells it, without readings that differ; NULL if none of that name is
- * declared. (transfer full) */
+/* The gap for a result, without differing readings. NULL if it is not declared. (transfer full) */
 SafeguardGap *safeguard_gaps_make (const SafeguardGaps *self, const char *id);
-/* Adds the gap of that name, if it is declared and not told yet. */
+/* Adds the named gap, if it is declared and not yet listed. */
 void safeguard_gaps_add (const SafeguardGaps *self, const char *id, GPtrArray *out);
-/* Adds each gap that is declared for a place, such as "governance/risks", and not told yet. */
+/* Adds each unlisted gap that is declared for a place, such as "governance/risks". */
 void safeguard_gaps_add_at (const SafeguardGaps *self, const char *where, GPtrArray *out);
-/* The list @name of all that are declared. */
+/* Writes every declared gap as the list @name. */
 void safeguard_gaps_write (const SafeguardGaps *self, const char *name, SafeguardJson *builder);
-/* What the documents leave open there; borrowed, NULL if no gap of that name is declared. */
+/* The gap's description, or NULL if it is not declared. Borrowed. */
 const char *safeguard_gaps_says (const SafeguardGaps *self, const char *id);
 /* Adds a SafeguardGap for each disputed row. */
 void safeguard_explained_add_undecided (const SafeguardExplained *self,

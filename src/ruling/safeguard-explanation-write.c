@@ -3,8 +3,8 @@
 
 #include "safeguard-list-private.h"
 
-/* Explanations as JSON: from what the tables say, and from the objects that other answers are made
- * of. The names are stable: other people's programs rely on them. */
+/* Writes explanations as JSON, from tables or from objects. Other programs rely on the members'
+ * names, so do not change them. */
 
 static void
 write_need (SafeguardJson *builder, const char *fact, const char *is, const char *needed)
@@ -26,7 +26,7 @@ write_step (SafeguardJson *builder, const char *fact, const char *from, const ch
   safeguard_json_end_object (builder);
 }
 
-/* Its steps follow, and end_change(). */
+/* Write its steps next, and then call end_change(). */
 static void
 begin_change (SafeguardJson *builder, const char *to, gboolean numeric)
 {
@@ -71,7 +71,7 @@ safeguard_change_write (gpointer change, SafeguardJson *builder)
   end_change (builder);
 }
 
-/* --- what tables say */
+/* --- from tables */
 
 static void
 write_rows (const SafeguardExplained *self, GPtrArray *rows, SafeguardJson *builder)

@@ -6,7 +6,7 @@
 #include "safeguard-json-private.h"
 #include "safeguard-explanation-private.h"
 
-/* What a pack declares that its documents leave open. */
+/* A point that a pack's documents leave open. */
 typedef struct
 {
   char *id;
@@ -18,7 +18,7 @@ typedef struct
 
 /* Borrowed: of SafeguardDeclaredGap. */
 const GPtrArray *safeguard_gaps_list (const SafeguardGaps *self);
-/* Whether one of that id is among @gaps, of SafeguardGap. */
+/* Whether @gaps, a list of SafeguardGap, has that id. */
 gboolean safeguard_gaps_are_told (const GPtrArray *gaps, const char *id);
 SafeguardReading *safeguard_reading_new (const char *id, const char *answer);
 /* @readings: (transfer full), a list of SafeguardReading; @citations: borrowed. */

@@ -6,15 +6,14 @@
 #include "safeguard-compare-private.h"
 #include "safeguard-phrase-private.h"
 
-/* What two packs say under one key, put into words: for whatever rests on no table and needs no
- * calendar. Ids, numbers and days are what they are; of words it only matters that there are any.
- */
+/* Describes how one key differs between two packs, if it needs no table or calendar. Ids, numbers
+ * and dates are compared by value. Free text is compared only by whether it is present. */
 
-/* What stands beside a rule, and how it is put. */
+/* Keys that only annotate or word a rule. */
 static const char *const beside[] = {"because", "cite",  "family", "headline", "id", "name",
                                      "note",    "short", "steps",  "verified", NULL};
 
-/* NULL of a text in the pack's own words. (transfer full) */
+/* NULL for free text. (transfer full) */
 static char *
 scalar_text (const char *text)
 {
@@ -32,7 +31,7 @@ scalar_text (const char *text)
 
 static char *value_text (const SafeguardNode *node);
 
-/* "any (neglect, abuse)", "until Thu 31 Mar 2022"; NULL of what does not count. */
+/* Such as "any (neglect, abuse)" or "until Thu 31 Mar 2022". NULL if it is not compared. */
 static char *
 member_text (const SafeguardNode *child)
 {
@@ -47,7 +46,7 @@ member_text (const SafeguardNode *child)
   return g_strdup_printf (child->n_children > 1 ? "%s (%s)" : "%s %s", key, value);
 }
 
-/* Its parts, in alphabetical order: which comes first makes no difference. */
+/* The parts are sorted, because their order makes no difference. */
 static void
 add_parts (const SafeguardNode *node, GPtrArray *parts)
 {
@@ -96,9 +95,9 @@ value_text (const SafeguardNode *node)
 }
 
 /* Nobody reads a list of forty signs to find the one that is new. */
-#define MOST_PARTS 8
+#define MAX_PARTS 8
 
-/* Leaves out of two sorted lists what both have; gives whether they had anything in common. */
+/* Removes the items that two sorted lists share. Returns whether there were any. */
 static gboolean
 leave_out_common (GPtrArray *first, GPtrArray *second)
 {
@@ -136,7 +135,7 @@ long_text (GPtrArray *parts, gboolean common)
                      : g_strdup (safeguard_phrase ("is-common"));
 }
 
-/* Of all @nodes together; NULL where there are none. */
+/* The parts of all @nodes, or NULL if there are none. */
 static GPtrArray *
 list_parts (const GPtrArray *nodes)
 {
@@ -166,7 +165,7 @@ safeguard_differences_add_said (SafeguardDifferences *self,
 {
   g_autoptr (GPtrArray) one = list_parts (first);
   g_autoptr (GPtrArray) two = list_parts (second);
-  gboolean common = one != NULL && two != NULL && MAX (one->len, two->len) > MOST_PARTS
+  gboolean common = one != NULL && two != NULL && MAX (one->len, two->len) > MAX_PARTS
                     && leave_out_common (one, two);
   g_autofree char *was = one != NULL ? long_text (one, common) : NULL;
   g_autofree char *is = two != NULL ? long_text (two, common) : NULL;
@@ -174,9 +173,9 @@ safeguard_differences_add_said (SafeguardDifferences *self,
   safeguard_differences_add_term (self, rule, term, was, is, citations);
 }
 
-/* What the rule says under a key, if anything; (transfer container) */
+/* The rule's values under a key. (transfer container) */
 static GPtrArray *
-find_said (const SafeguardNode *rule, const char *key)
+find_values (const SafeguardNode *rule, const char *key)
 {
   GPtrArray *said = g_ptr_array_new ();
   const SafeguardNode *node = rule != NULL ? safeguard_node_get (rule, key) : NULL;
@@ -196,8 +195,8 @@ safeguard_differences_add_key (SafeguardDifferences *self,
                                const SafeguardNode *second,
                                GListModel *const citations[2])
 {
-  g_autoptr (GPtrArray) one = find_said (first, key);
-  g_autoptr (GPtrArray) two = find_said (second, key);
+  g_autoptr (GPtrArray) one = find_values (first, key);
+  g_autoptr (GPtrArray) two = find_values (second, key);
 
   safeguard_differences_add_said (self, rule, term, one, two, citations);
 }

@@ -11,7 +11,7 @@
 
 #define IN_FORCE "arrangements-in-force"
 
-/* --- the words of a time limit */
+/* --- wording */
 
 static char *
 fill_words (const char *words, const char *name, const char *text)
@@ -27,20 +27,21 @@ safeguard_limit_is_late (const SafeguardClock *clock)
   return clock != NULL && clock->state == SAFEGUARD_CLOCK_STATE_OVERDUE;
 }
 
-/* --- how soon */
+/* --- urgency */
 
-/* "In the middle of each year", "4 times in each year": no one day. */
+/* Whether it recurs with no single date, as in "4 times in each year". */
 static gboolean
-has_rhythm (const SafeguardClock *clock)
+is_recurring (const SafeguardClock *clock)
 {
   return clock->rule->part != SAFEGUARD_PART_NOT_SAID || clock->rule->repeats.times > 1;
 }
 
-/* Its source sets no day; where one is only not known, the school days for instance, it does. */
+/* Whether its source sets no date. A date that is only unknown, as without school terms, does not
+ * count. */
 static gboolean
 is_undated (const SafeguardClock *clock)
 {
-  return has_rhythm (clock)
+  return is_recurring (clock)
          || (clock->dates.due.day == 0 && clock->rule->limit.unit == SAFEGUARD_UNIT_NONE);
 }
 
@@ -49,7 +50,7 @@ safeguard_limit_is_now (SafeguardClock *clock)
 {
   const char *by;
 
-  return safeguard_clock_peek_at_once (clock, &by) != NULL && !has_rhythm (clock)
+  return safeguard_clock_peek_at_once (clock, &by) != NULL && !is_recurring (clock)
          && (is_undated (clock) || clock->rule->limit.unit == SAFEGUARD_UNIT_AT_ONCE);
 }
 
@@ -80,10 +81,11 @@ safeguard_limit_screen_rate (const SafeguardLimitScreen *self, SafeguardClock *c
 }
 
 static const char *
-say_rhythm (const SafeguardClock *clock)
+describe_frequency (const SafeguardClock *clock)
 {
-  return has_rhythm (clock) || clock->rule->readings->len > 1 ? clock->rule->limit_text
-                                                              : safeguard_phrase ("summary-no-day");
+  return is_recurring (clock) || clock->rule->readings->len > 1
+             ? clock->rule->limit_text
+             : safeguard_phrase ("summary-no-day");
 }
 
 /* The due date of an order has passed, but the court may have let it run on. */
@@ -102,7 +104,7 @@ safeguard_limit_screen_say_by (const SafeguardLimitScreen *self, SafeguardClock 
   SafeguardDayNumber due = clock != NULL ? clock->dates.due.day : 0;
 
   if (clock != NULL && is_undated (clock) && !safeguard_limit_is_now (clock))
-    return g_strdup (say_rhythm (clock));
+    return g_strdup (describe_frequency (clock));
   if (clock != NULL && safeguard_clock_is_open_suggestion (clock))
     return safeguard_summary_say_by (clock);
   if (due == 0 || due == self->at->day || may_have_ended (self, clock)
@@ -118,14 +120,14 @@ safeguard_limit_screen_say_by (const SafeguardLimitScreen *self, SafeguardClock 
 
 /* --- steps */
 
-/* The day of a step; 0 for a rhythm, which has no one day. */
+/* The step's due date, or 0 if it recurs with no single date. */
 static SafeguardDayNumber
 find_due (const SafeguardClock *clock)
 {
   return is_undated (clock) ? 0 : clock->dates.due.day;
 }
 
-/* Whom a step says to ring. (transfer full), or NULL */
+/* Who to contact for a step, or NULL. (transfer full) */
 static char *
 name_contact (const SafeguardLimitScreen *self, const SafeguardNode *step)
 {
@@ -152,7 +154,7 @@ safeguard_limit_screen_add_step (const SafeguardLimitScreen *self,
                                                safeguard_node_say (step, "who"), by, due, contact));
 }
 
-/* What follows has a day of its own, which counts from when this is done: today, say. */
+/* The following step has its own due date, which assumes that this one is done today. */
 static void
 add_following_step (const SafeguardLimitScreen *self, const SafeguardNode *step)
 {
@@ -185,7 +187,7 @@ read_urgency (const SafeguardNode *step)
                                                                        : SAFEGUARD_URGENCY_UNKNOWN;
 }
 
-/* A step that does not say by when is due when the time limit is. */
+/* By default, a step has its timescale's due date. */
 void
 safeguard_limit_screen_add_timed_step (const SafeguardLimitScreen *self,
                                        const SafeguardNode *step,
@@ -209,7 +211,7 @@ safeguard_limit_screen_add_timed_step (const SafeguardLimitScreen *self,
       = read_urgency (step);
 }
 
-/* An area's own time limit may have no words but its name. */
+/* An area's own timescale may have only a name. */
 static void
 add_name (const SafeguardLimitScreen *self, SafeguardClock *clock)
 {
@@ -222,7 +224,7 @@ add_name (const SafeguardLimitScreen *self, SafeguardClock *clock)
                               find_due (clock));
 }
 
-/* @clock may be NULL: the thing is owed, and no event has started its time limit. */
+/* @clock is NULL if the duty applies but no event has started its timescale. */
 void
 safeguard_limit_screen_add_steps (const SafeguardLimitScreen *self,
                                   const SafeguardTimescaleRule *rule,
@@ -251,7 +253,7 @@ safeguard_limit_find_act (const SafeguardTimescaleRule *rule)
   return act;
 }
 
-/* Of what does not come first the act alone is told. */
+/* A timescale that does not lead the summary gets only one step. */
 void
 safeguard_limit_screen_add_act (const SafeguardLimitScreen *self, SafeguardClock *clock)
 {
@@ -265,8 +267,8 @@ safeguard_limit_screen_add_act (const SafeguardLimitScreen *self, SafeguardClock
 
 /* --- the headline, and why */
 
-/* "By Tue 19 Jan 2027: hold the conference", where the headline is too long for a line of a list.
- * (transfer full), or NULL */
+/* Such as "By Tue 19 Jan 2027: hold the conference", if the headline is too long for a list.
+ * Otherwise NULL. (transfer full) */
 static char *
 make_short (const char *headline, const char *act, const char *by, gboolean late)
 {
@@ -295,7 +297,8 @@ safeguard_limit_screen_name_event (const SafeguardLimitScreen *self, const char 
   return name != NULL ? g_strdup (name) : g_strdelimit (g_strdup (event), "-", ' ');
 }
 
-/* What the clock is counted from; of the later of several, all of them. (transfer full) */
+/* Names the clock's start event. If it starts with the latest of several, names them all.
+ * (transfer full) */
 static char *
 name_start (const SafeguardLimitScreen *self, const SafeguardClock *clock)
 {
@@ -330,7 +333,7 @@ count (const SafeguardLimitScreen *self, const SafeguardClock *clock)
   const SafeguardTimescaleRule *rule = clock->rule;
   g_autofree char *day = safeguard_moment_to_text (&clock->started);
 
-  /* The day that is given of what comes back may be that of the last time. */
+  /* For a recurring duty, the given date may be when it was last done. */
   if (rule->repeats.kind != SAFEGUARD_REPEATS_NEVER
       && g_strcmp0 (rule->start.events[0], IN_FORCE) == 0)
     {
@@ -411,7 +414,7 @@ safeguard_limit_screen_tell_undated (const SafeguardLimitScreen *self, Safeguard
   g_autofree char *when
       = safeguard_clock_suggests (clock, clock->dates.due.day) && !is_undated (clock)
             ? safeguard_summary_say_by (clock)
-            : g_strdup (say_rhythm (clock));
+            : g_strdup (describe_frequency (clock));
 
   self->out->headline = safeguard_phrase_fill (
       "summary-limit", "name", safeguard_clock_get_name (clock), "limit", when, (char *)NULL);
@@ -420,8 +423,8 @@ safeguard_limit_screen_tell_undated (const SafeguardLimitScreen *self, Safeguard
   return TRUE;
 }
 
-/* Whoever has to decide where the child is safe next needs somebody to ask on a working day, unless
- * it is decided now. */
+/* Deciding where the child will be safe needs a working day before the end. Otherwise it must be
+ * decided now. */
 static gboolean
 ends_soon (const SafeguardLimitScreen *self, const SafeguardClock *clock)
 {
@@ -478,11 +481,11 @@ ask_until (const SafeguardLimitScreen *self, SafeguardClock *clock)
   safeguard_summary_add_safety_notice (self->out, text);
 }
 
-/* Whoever sends invitations counts on weeks that holidays cut short. */
-#define MOST_DAYS_LEFT 10
+/* Someone who sends invitations may not realise how little time the holidays leave. */
+#define MAX_DAYS_LEFT 10
 
 static void
-tell_holidays (const SafeguardLimitScreen *self, SafeguardClock *clock)
+warn_of_holidays (const SafeguardLimitScreen *self, SafeguardClock *clock)
 {
   SafeguardDayNumber due = clock->dates.due.day;
   guint working = 0;
@@ -492,14 +495,14 @@ tell_holidays (const SafeguardLimitScreen *self, SafeguardClock *clock)
   if (self->calendar == NULL || self->at->day == 0
       || clock->rule->stated.unit == SAFEGUARD_UNIT_WORKING_DAYS)
     return;
-  for (SafeguardDayNumber day = self->at->day + 1; day <= due && working <= MOST_DAYS_LEFT; day++)
+  for (SafeguardDayNumber day = self->at->day + 1; day <= due && working <= MAX_DAYS_LEFT; day++)
     {
       SafeguardDayKind kind = safeguard_calendar_kind_of (self->calendar, day);
 
       working += kind == SAFEGUARD_DAY_KIND_WORKING ? 1 : 0;
       holidays += kind == SAFEGUARD_DAY_KIND_BANK_HOLIDAY ? 1 : 0;
     }
-  if (holidays == 0 || working == 0 || working > MOST_DAYS_LEFT)
+  if (holidays == 0 || working == 0 || working > MAX_DAYS_LEFT)
     return;
 
   g_autofree char *days = g_strdup_printf ("%u working day%s", working, working == 1 ? "" : "s");
@@ -518,7 +521,7 @@ safeguard_limit_screen_add_notices (const SafeguardLimitScreen *self,
   if (soonest == NULL || safeguard_clock_peek_at_once (soonest, &by) != NULL)
     safeguard_summary_add_safety_notice (self->out, safeguard_phrase ("summary-last-day"));
   if (clock != NULL)
-    tell_holidays (self, clock);
+    warn_of_holidays (self, clock);
   if (soonest != NULL && !self->out->is_past)
     ask_until (self, soonest);
 }

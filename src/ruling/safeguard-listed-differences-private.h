@@ -3,17 +3,17 @@
 
 #include "safeguard-policy-difference-private.h"
 
-/* Things of which a pack lists many, each known by its id: agencies, headings, gaps. Those that
- * only one policy lists are told in one sentence, not one by one. */
+/* A long list in a pack, such as agencies, headings or gaps. The items that only one policy has are
+ * reported in one sentence. */
 typedef struct
 {
   const char *room;
-  const char *list; /* "agencies": what they are called together, and the rule */
+  const char *list; /* the name of the list and its rule, such as "agencies" */
   SafeguardAspect aspect;
   const char *(*get_id) (gconstpointer item);
   char *(*make_name) (gconstpointer item); /* (transfer full) */
   GListModel *(*cite) (gconstpointer item);
-  /* What two of one id have differently, under the rule that is given; may be NULL. */
+  /* Compares two items with the same id, under the given rule. May be NULL. */
   void (*compare) (const SafeguardComparedRule *rule,
                    gconstpointer first,
                    gconstpointer second,

@@ -7,8 +7,8 @@
 #include "safeguard-finding-private.h"
 #include "safeguard-timescales-diff-private.h"
 
-/* What a difference is about, in one word, and as a sentence begins. One list for every room, so
- * that a translation has one place. */
+/* The subject of a difference. All modules share this list, so that it can be translated in one
+ * place. */
 typedef enum
 {
   SAFEGUARD_ASPECT_LEVEL,
@@ -69,7 +69,7 @@ typedef enum
   SAFEGUARD_ASPECT_ATTENDANCE,
 } SafeguardAspect;
 
-/* The rule that is compared. @name is what its pack calls it; NULL where the aspect says it all. */
+/* The rule that is compared. @name is its name in the pack, or NULL if the aspect is enough. */
 typedef struct
 {
   const char *room; /* "thresholds" */
@@ -78,7 +78,7 @@ typedef struct
   const char *name;
 } SafeguardComparedRule;
 
-/* What was found so far, of two policies. */
+/* The differences found so far between two policies. */
 typedef struct
 {
   char *labels[2];       /* what the policies are called */
@@ -94,40 +94,38 @@ void safeguard_differences_add_only (SafeguardDifferences *self,
                                      const SafeguardComparedRule *rule,
                                      guint side,
                                      GListModel *citations);
-/* What only one of them has, of a kind of which there are many: all @names (of char *) in one
- * sentence, with @citations (of GListModel, each or NULL) once each. Nothing is added of none. */
+/* Reports in one sentence all the @names (strings) that only one policy has, if there are any. Each
+ * item of @citations is a GListModel or NULL, and each citation is given once. */
 void safeguard_differences_add_several (SafeguardDifferences *self,
                                         const SafeguardComparedRule *rule,
                                         guint side,
                                         const GPtrArray *names,
                                         const GPtrArray *citations);
-/* The same of time limits that come with a layer which the other policy does not have. */
+/* The same for the timescales of a layer that the other policy does not have. */
 void safeguard_differences_add_layer (SafeguardDifferences *self,
                                       const SafeguardComparedRule *rule,
                                       guint side,
                                       const GPtrArray *names,
                                       const GPtrArray *citations);
-/* What was changed comes before what was added or taken away, part by part. */
+/* Within each part, puts changes before additions and removals. */
 void safeguard_differences_sort (SafeguardDifferences *self);
-/* Something that a rule says and the two have differently. @term: "limit", which the phrase
- * "term-limit" puts into words; static. NULL for what one of them does not say. Nothing is added if
- * they are the same. */
+/* Reports a term of a rule, if its two values differ. @term is a static string such as "limit",
+ * which the phrase "term-limit" words. A missing value is NULL. */
 void safeguard_differences_add_term (SafeguardDifferences *self,
                                      const SafeguardComparedRule *rule,
                                      const char *term,
                                      const char *first,
                                      const char *second,
                                      GListModel *const citations[2]);
-/* What two packs say, each in several places (of const SafeguardNode) or in none: of texts in a
- * pack's own words whether there are any, of lists and conditions what is in them, in whatever
- * order. For what no table decides. */
+/* Compares values that no table decides. Each side has any number of const SafeguardNodes. Free
+ * text is compared by its presence, and lists and conditions by their contents in any order. */
 void safeguard_differences_add_said (SafeguardDifferences *self,
                                      const SafeguardComparedRule *rule,
                                      const char *term,
                                      const GPtrArray *first,
                                      const GPtrArray *second,
                                      GListModel *const citations[2]);
-/* The same of a key of two rules, either of which may be NULL. */
+/* The same for one key of two rules, either of which may be NULL. */
 void safeguard_differences_add_key (SafeguardDifferences *self,
                                     const SafeguardComparedRule *rule,
                                     const char *key,
@@ -135,7 +133,7 @@ void safeguard_differences_add_key (SafeguardDifferences *self,
                                     const SafeguardNode *first,
                                     const SafeguardNode *second,
                                     GListModel *const citations[2]);
-/* A day that moves: what is @begun falls due on other days. */
+/* Reports that the same start, @begun, gives different due dates. */
 void safeguard_differences_add_move (SafeguardDifferences *self,
                                      const SafeguardComparedRule *rule,
                                      const char *begun,
@@ -146,8 +144,8 @@ void safeguard_differences_add_move (SafeguardDifferences *self,
 /* Borrowed; NULL if the row has none. */
 typedef GListModel *(*SafeguardRowCiteFunc) (gconstpointer rules, guint index);
 
-/* @otherwise, which may be NULL, is what it means that no row is met ("no"); else nothing is
- * decided there. */
+/* @otherwise is the outcome if no row is met, such as "no". If it is NULL, such cases are
+ * undecided. */
 typedef struct
 {
   SafeguardComparedTable table;
@@ -162,22 +160,22 @@ void safeguard_differences_add_tables (SafeguardDifferences *self,
                                        const SafeguardCitedTable *second,
                                        SafeguardFactNameFunc name,
                                        gconstpointer name_rules);
-/* A rule that could not be compared to the end. */
+/* Reports a rule that could not be compared in full. */
 void safeguard_differences_add_unfinished (SafeguardDifferences *self,
                                            const SafeguardComparedRule *rule);
 /* "complex needs present, score under 12 and carer absent"; (transfer full) */
 char *safeguard_differences_describe (const char *const *facts, const char *const *conditions);
 /* An id as words; NULL as NULL. (transfer full) */
 char *safeguard_differences_words (const char *id);
-/* Ids as words, in alphabetical order, so that two lists of the same are the same text; NULL if
- * there are none. (transfer full) */
+/* Ids as words, sorted so that equal sets give the same string. NULL if there are none.
+ * (transfer full) */
 char *safeguard_differences_list (const char *const *ids);
 
-/* "executive from Sat 1 Jan 2022 until Thu 31 Mar 2022": @what, which it takes, with the days that
- * are not 0. (transfer full) */
+/* Takes @what, and adds the dates that are not 0: "executive from Sat 1 Jan 2022 until Thu 31 Mar
+ * 2022". */
 char *safeguard_differences_date (char *what, SafeguardDayNumber from, SafeguardDayNumber until);
 
-/* What each declares that its documents leave open, and could be. */
+/* Compares the declared gaps and their possible answers. */
 void safeguard_gaps_diff (const SafeguardGaps *first,
                           const SafeguardGaps *second,
                           SafeguardDifferences *out);
@@ -186,23 +184,22 @@ void safeguard_checklists_compare (const GPtrArray *first,
                                    const GPtrArray *second,
                                    const char *room,
                                    SafeguardDifferences *out);
-/* Every time limit that two policies have differently; examples begin on @day or later. @missing
- * has, for each side, the editions of its layers of which the other has none of the area; each ends
- * in NULL. */
+/* Reports each timescale that differs, with examples from @day onwards. For each side, @missing
+ * lists the editions whose area has no layer in the other policy, and ends in NULL. */
 void safeguard_differences_add_timescales (SafeguardDifferences *self,
                                            SafeguardTimescales *first,
                                            SafeguardTimescales *second,
                                            char *const *const missing[2],
                                            SafeguardDayNumber day);
 
-/* Whether what each side knows, either of which may be NULL, is among the facts that are decided
- * differently in this way. One that hangs on no facts is in force for every case. */
+/* Whether the difference applies to the facts known on each side. Either may be NULL. A difference
+ * that depends on no facts applies to every case. */
 gboolean safeguard_policy_difference_covers (SafeguardPolicyDifference *self,
                                              const SafeguardFacts *first,
                                              const SafeguardFacts *second);
 /* Borrowed. */
 SafeguardFinding *safeguard_policy_difference_get_words (SafeguardPolicyDifference *self);
-/* Each place of @lists, of GListModel or NULL, once. (transfer full) */
+/* The citations in @lists, without repeats. Each item is a GListModel or NULL. (transfer full) */
 GListModel *safeguard_citations_gather (const GPtrArray *lists);
 SafeguardAspect safeguard_policy_difference_get_aspect (SafeguardPolicyDifference *self);
 void safeguard_policy_difference_write (gpointer difference, SafeguardJson *builder);

@@ -3,22 +3,22 @@
 
 #include "safeguard-layers-private.h"
 
-/* Those of the room alone, danger and signs of harm among them: of thousands of rulings nobody need
- * work out the rest for that. Borrowed. */
+/* Only the module's own findings, which include danger and signs of harm. This avoids working out
+ * the rest for thousands of results. Borrowed. */
 GPtrArray *safeguard_ruling_peek_own_findings (SafeguardRuling *self);
 
 /* The title of the pack with @id. Returns @id if none of the layers has it. */
 const char *safeguard_ruling_find_pack_title (const SafeguardLayers *layers, const char *id);
 
-/* What every ruling says after its own findings: the duties and breaches of its @clocks (a list of
- * SafeguardClock), the layers that are not held, what rests on unread sources. */
+/* Adds the findings that every result has after its own: the duties and breaches of @clocks
+ * (SafeguardClocks), missing layers and unread sources. */
 void safeguard_ruling_add_common_findings (const SafeguardLayers *layers,
                                            const char *const *sections,
                                            GListModel *clocks,
                                            GPtrArray *findings);
 
-/* What a ruling rests on of what was decided locally: what its findings, clocks and gaps cite or
- * are, and what the rules in @sections follow. (transfer full): of SafeguardLocalDecision. */
+/* The SafeguardLocalDecisions that a result depends on, through its findings, clocks and gaps or
+ * the rules in @sections. (transfer full) */
 GPtrArray *safeguard_ruling_list_decided (const SafeguardLayers *layers,
                                           const char *const *sections,
                                           GListModel *clocks,
@@ -27,8 +27,7 @@ GPtrArray *safeguard_ruling_list_decided (const SafeguardLayers *layers,
 void safeguard_ruling_add_decided_findings (const SafeguardLayers *layers,
                                             GPtrArray *decided,
                                             GPtrArray *findings);
-/* Rules of an overlay that stand in place of another's, among those cited and those in @sections.
- */
+/* Reports the rules that an overlay replaces, if they are cited or are in @sections. */
 void safeguard_ruling_add_replaced_findings (const SafeguardLayers *layers,
                                              const char *const *sections,
                                              GListModel *clocks,

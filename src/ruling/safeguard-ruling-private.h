@@ -8,16 +8,16 @@
 #include "safeguard-moment-private.h"
 #include "safeguard-summary-private.h"
 
-/* The sealed base of every room's ruling: a room's type is final under it, keeps the packed facts
- * and what matched, and works the rest out when first asked. */
+/* The sealed base class of every module's result. Each subclass is final, keeps the packed facts
+ * and the matches, and works out the rest on demand. */
 struct _SafeguardRuling
 {
   GObject parent_instance;
 
   SafeguardLayers *layers;
-  SafeguardMoment at; /* no day: no moment was named */
-  char **places;    /* in the place of the class's sections, where only some of their rules count */
-  char *by_newest;  /* before it is shared: that newer packs than its own ask for more; or NULL */
+  SafeguardMoment at; /* its day is 0 if no time was given */
+  char **places;      /* replaces the class's sections if only some of their rules count */
+  char *by_newest;  /* set before it is shared: a warning that newer packs require more; or NULL */
   gboolean is_past; /* set before it is shared: a person asked about a date before today */
   SafeguardDayNumber assumed_day; /* that date, if they gave no time; otherwise 0 */
   GPtrArray *matched;    /* findings that say what the names of events were taken for; or NULL */
@@ -30,10 +30,10 @@ struct _SafeguardRuling
   GPtrArray *parts;      /* of SafeguardRuling; NULL if it combines none */
   SafeguardRuling *lead; /* the part whose summary and notes it uses; borrowed; or NULL */
 
-  /* What it says, of which each is NULL until somebody asks. Threads that ask at once may each work
-   * it out, alike; the first list stays, so there is no lock. */
+  /* Each list is NULL until it is needed. Threads that ask at once each make the same list and the
+   * first is kept, so there is no lock. */
   GListModel *clocks;
-  GListModel *own_findings; /* the room's, before what every ruling says */
+  GListModel *own_findings; /* the module's, before the common findings */
   GListModel *findings;
   GListModel *questions;
   GListModel *gaps; /* decided or not */
@@ -41,45 +41,45 @@ struct _SafeguardRuling
   GListModel *decided;
 };
 
-/* What another room is told that takes the ruling as an argument: beside the digest of the policy
- * that is all that it asks of it. */
+/* All that another module reads from a result that it takes as an argument, apart from the policy's
+ * digest. */
 typedef struct
 {
-  const char *subject; /* the id of what or whom it is about; borrowed */
+  const char *subject; /* the id of its subject; borrowed */
   SafeguardAnswer answer;
-  SafeguardMoment moment; /* no day: it speaks for none */
+  SafeguardMoment moment; /* its day is 0 if it has no date */
 } SafeguardConclusion;
 
-/* What it says, as it is set beside a ruling of another policy on the same. */
+/* A result's outcome, for comparing it with another policy's. */
 typedef struct _SafeguardStance SafeguardStance;
 
 struct _SafeguardRulingClass
 {
   GObjectClass parent_class;
 
-  /* Each adds objects, owned, to @out, the most important first; any may be NULL. The base adds
-   * what every ruling says: duties and breaches of its clocks, layers not held, what is unverified.
-   */
+  /* Each adds owned objects to @out, most important first, and may be NULL. The base class adds the
+   * clocks' duties and breaches, missing layers and unverified rules. */
   void (*add_findings) (SafeguardRuling *self, GPtrArray *out);
   void (*add_clocks) (SafeguardRuling *self, GPtrArray *out);
   void (*add_questions) (SafeguardRuling *self, GPtrArray *out);
   void (*add_undecided) (SafeguardRuling *self, GPtrArray *out);
-  /* The sections of a policy, ending in NULL, all of whose rules have a part in such a ruling, met
-   * or not, such as "governance/risks"; NULL if it rests on what it cites alone. */
+  /* The sections whose rules all affect the result, whether or not they are met, such as
+   * "governance/risks". It ends in NULL. It is NULL if only the cited rules count. */
   const char *const *sections;
-  /* One JSON object: the room's own answer. */
+  /* Writes the module's own answer as one JSON object. */
   void (*write_result) (SafeguardRuling *self, SafeguardJson *builder);
-  /* Fills in what its first screen says; what is left empty follows from findings and clocks. NULL:
-   * all of it does. */
+  /* Fills in the summary. Anything that it leaves empty comes from the findings and clocks. May be
+   * NULL. */
   void (*summarise) (SafeguardRuling *self, SafeguardSummaryParts *out);
   /* If this is set, it writes the whole summary instead. @out is not initialised. */
   gboolean (*write_summary) (SafeguardRuling *self, SafeguardSummaryParts *out);
-  /* Fills in subject and answer, and the moment where it is not the ruling's own. NULL: it gives no
-   * yes or no. */
+  /* Fills in the subject and the answer, and the time if that differs from the result's. NULL if
+   * the result has no yes or no answer. */
   void (*conclude) (SafeguardRuling *self, SafeguardConclusion *out);
-  /* Such as "vote": rulings of one kind alone are set beside each other. NULL: none is. */
+  /* Such as "vote". Only results of the same kind can be compared. NULL if it cannot be
+   * compared. */
   const char *kind;
-  /* Fills in what it says, for a comparison; @out is empty. Goes with the kind. */
+  /* Fills in the empty @out for a comparison. Set it together with the kind. */
   void (*take_stance) (SafeguardRuling *self, SafeguardStance *out);
 };
 
@@ -88,7 +88,7 @@ struct _SafeguardRulingClass
 #define SAFEGUARD_RULING_GET_CLASS(self)                                                           \
   (G_TYPE_INSTANCE_GET_CLASS ((self), SAFEGUARD_TYPE_RULING, SafeguardRulingClass))
 
-/* For a room's constructor; references @layers. */
+/* For a subclass's constructor. It takes a reference to @layers. */
 void safeguard_ruling_set_up (SafeguardRuling *self, SafeguardLayers *layers, SafeguardMoment at);
 gboolean safeguard_ruling_is_filled (gpointer ruling);
 /* Adds its answer, steps and notices to @parts, which must be newly initialised. */
@@ -97,8 +97,8 @@ void safeguard_ruling_fill_summary (SafeguardRuling *self, SafeguardSummaryParts
 gboolean safeguard_ruling_conclude (SafeguardRuling *self, SafeguardConclusion *out);
 /* @with_days: each clock explains its date day by day. */
 void safeguard_ruling_write (SafeguardRuling *self, SafeguardJson *builder, gboolean with_days);
-/* No more than whose rules answered and for when, the summary, the breaches, and that the rules
- * were read long ago. */
+/* Writes only the policy, the time, the summary, the breaches and any warning that the rules were
+ * read long ago. */
 void safeguard_ruling_write_first_screen (SafeguardRuling *self, SafeguardJson *builder);
 
 /* Before the result is shared: records that the event called @said was taken for the event @id. */

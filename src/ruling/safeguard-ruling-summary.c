@@ -17,11 +17,10 @@
 #include "safeguard-summary-questions-private.h"
 #include "safeguard-summary-step-private.h"
 
-/* The first screen of a ruling: what its room says, and what every ruling says where the room
- * leaves it to that. */
+/* Makes a result's summary from its module's advice, with defaults for the rest. */
 
-#define MOST_QUESTIONS 3
-#define MOST_STEPS 4
+#define MAX_QUESTIONS 3
+#define MAX_STEPS 4
 #define MAX_MATCHED_SHOWN 3
 
 gboolean
@@ -83,7 +82,7 @@ safeguard_summary_add_clocks (SafeguardSummaryParts *self,
     if (safeguard_summary_is_owed (safeguard_list_peek (clocks, i)))
       g_ptr_array_add (owed, safeguard_list_peek (clocks, i));
   g_ptr_array_sort (owed, compare_due);
-  for (guint i = 0; i < owed->len && self->steps->len < MOST_STEPS; i++)
+  for (guint i = 0; i < owed->len && self->steps->len < MAX_STEPS; i++)
     {
       SafeguardClock *clock = g_ptr_array_index (owed, i);
       gboolean late = safeguard_clock_get_state (clock) == SAFEGUARD_CLOCK_STATE_OVERDUE;
@@ -113,7 +112,7 @@ safeguard_summary_cite (const char *text, GListModel *citations)
              : safeguard_phrase_fill ("summary-why", "text", text, "source", source, (char *)NULL);
 }
 
-/* The sooner of two clocks, of which @other is dropped or taken. */
+/* Keeps the clock that is due sooner. It takes @other. */
 static void
 take_sooner (SafeguardClock **soonest, SafeguardDayNumber own, SafeguardClock *other)
 {
@@ -135,8 +134,8 @@ cites_same_document (SafeguardClock *clock, SafeguardClock *other)
                 == 0;
 }
 
-/* The same duty under the rules that the area's own take the place of, or as national guidance
- * reads it, where that is due sooner; NULL if none is. (transfer full) */
+/* The same duty under a replaced rule or the national reading, if that is due sooner. Otherwise
+ * NULL. (transfer full) */
 static SafeguardClock *
 find_sooner (SafeguardClock *clock)
 {
@@ -165,7 +164,7 @@ find_sooner (SafeguardClock *clock)
 
 /* Returns FALSE if no rule below that of @clock is due sooner. */
 static gboolean
-tell_sooner (SafeguardSummaryParts *parts, SafeguardClock *clock)
+warn_of_sooner (SafeguardSummaryParts *parts, SafeguardClock *clock)
 {
   g_autoptr (SafeguardClock) sooner = find_sooner (clock);
 
@@ -198,7 +197,7 @@ safeguard_summary_rest_on (SafeguardSummaryParts *self,
 {
   g_autoptr (GListModel) citations = safeguard_clock_get_citations (clock);
 
-  if (is_local (citations) && tell_sooner (self, clock))
+  if (is_local (citations) && warn_of_sooner (self, clock))
     g_set_object (&self->limits, citations);
   else if (self->limits == NULL && g_list_model_get_n_items (citations) > 0
            && safeguard_layers_find_unchecked (layers, safeguard_list_peek (citations, 0)) != NULL)
@@ -257,12 +256,12 @@ safeguard_summary_new_headline (SafeguardSummaryParts *parts)
   return safeguard_summary_new_take (parts, safeguard_list_new_empty (SAFEGUARD_TYPE_QUESTION));
 }
 
-/* What the room left to be said: its first finding is the answer. */
+/* If the module gave no answer, its first finding is used. */
 static void
 fill (SafeguardRuling *self, GListModel *findings, SafeguardSummaryParts *parts)
 {
   g_autoptr (GListModel) all_clocks = safeguard_ruling_get_clocks (self);
-  /* What is said of the layers alone is no answer. */
+  /* A finding that is only about the layers is not an answer. */
   gboolean answers = safeguard_ruling_peek_own_findings (self)->len > 0
                      || g_list_model_get_n_items (all_clocks) > 0;
   SafeguardFinding *first = answers && g_list_model_get_n_items (findings) > 0
@@ -315,8 +314,7 @@ fill_rule (SafeguardRuling *self, SafeguardSummaryParts *parts)
   safeguard_summary_set_rule (parts, self->layers, citations, NULL, "rule for this");
 }
 
-/* An area's own limit may be later than that of national guidance: whoever waits for the later day
- * has to know of the earlier one. */
+/* An area's own due date may be later than the national one, so the reader needs to know both. */
 static void
 add_sooner (SafeguardRuling *self, SafeguardSummaryParts *parts)
 {
@@ -327,7 +325,7 @@ add_sooner (SafeguardRuling *self, SafeguardSummaryParts *parts)
       SafeguardClock *clock = safeguard_list_peek (clocks, i);
 
       if (safeguard_summary_is_owed (clock))
-        tell_sooner (parts, clock);
+        warn_of_sooner (parts, clock);
     }
 }
 
@@ -388,7 +386,7 @@ safeguard_ruling_list_first_questions (SafeguardRuling *self, gboolean danger)
   g_autoptr (GListModel) questions = safeguard_ruling_get_questions (self);
   GPtrArray *first = g_ptr_array_new ();
 
-  for (guint i = 0, n = g_list_model_get_n_items (questions); i < n && first->len < MOST_QUESTIONS;
+  for (guint i = 0, n = g_list_model_get_n_items (questions); i < n && first->len < MAX_QUESTIONS;
        i++)
     if (safeguard_question_get_ask (safeguard_list_peek (questions, i)) != NULL)
       g_ptr_array_add (first, g_object_ref (safeguard_list_peek (questions, i)));

@@ -5,32 +5,32 @@
 #include "safeguard-summary-private.h"
 #include "safeguard-timescales-private.h"
 
-/* The words of first screens, as a room's section of the packs has them under `first-screens`: what
- * to do, by whom and by when, what the family is told, and why. The room says which of its rules
- * hold, and the first that fits is shown. */
+/* The wording of summaries, from `first-screens` in a module's section of the packs: the steps, the
+ * advice about the family and the reason. The module says which of its rules are met, and the first
+ * matching entry is shown. */
 
 typedef struct
 {
   const SafeguardNode *said; /* the words of the step; or the id of a rule that has them */
-  char **fits;               /* rules of the room, one of which has to hold; NULL: it is for all */
-  char *clock;               /* by its day; without one the step is left out */
+  char **fits;               /* the module's rules, one of which must be met; NULL for any */
+  char *clock;               /* gives the due date; the step is left out if there is none */
   gboolean if_open;          /* only while it is not known whether the clock runs */
   gboolean contacts;         /* children's social care is contacted for it */
 } SafeguardScreenStep;
 
 typedef struct
 {
-  char **fits; /* rules of the room, one of which has to hold */
-  char *clock; /* which has to be owed; or NULL */
+  char **fits; /* the module's rules, one of which must be met */
+  char *clock; /* which must be open; or NULL */
   gboolean late;
-  gboolean recent;           /* the clock began within the last days */
-  SafeguardUrgency urgency;  /* unknown: that of the clock */
+  gboolean recent;           /* the clock started in the last few days */
+  SafeguardUrgency urgency;  /* if unknown, the clock's is used */
   const SafeguardNode *said; /* the words of the screen */
   GPtrArray *steps;          /* of SafeguardScreenStep */
   GListModel *citations;
 } SafeguardScreen;
 
-/* A ruling that is summed up, as its room knows it. */
+/* The result to summarise, as its module describes it. */
 typedef struct
 {
   gpointer ruling;
@@ -38,20 +38,18 @@ typedef struct
   SafeguardTimescales *timescales;
   const SafeguardMoment *at;
   const GPtrArray *clocks; /* of SafeguardClock */
-  const GPtrArray *open;   /* those that may still turn out to run; or NULL */
+  const GPtrArray *open;   /* the clocks that may yet apply; or NULL */
   gboolean (*holds) (gpointer ruling, const char *rule);
-  /* Adds the step that a rule says, if it holds. */
+  /* Adds a rule's step, if the rule is met. */
   void (*add_rule) (gpointer ruling, const char *rule, SafeguardSummaryParts *out);
 } SafeguardScreenSubject;
 
-/* Those of @room, such as "reviews", a higher layer's first. (transfer full): of SafeguardScreen.
- */
+/* The SafeguardScreens of @room, such as "reviews", from the highest layer down. (transfer full) */
 GPtrArray *safeguard_screens_compile (SafeguardLayers *layers,
                                       const char *room,
                                       SafeguardTimescales *timescales,
                                       SafeguardIssueLog *log);
-/* Adds a step in the words of a rule, which go on after a colon elsewhere, and begin a line here.
- */
+/* Adds a rule's wording as a step. Elsewhere it follows a colon, but here it starts a sentence. */
 void safeguard_screen_add_rule (SafeguardSummaryParts *out,
                                 const char *act,
                                 const char *who,
@@ -62,8 +60,8 @@ void safeguard_screen_add_rule (SafeguardSummaryParts *out,
 const SafeguardScreen *safeguard_screens_show (const GPtrArray *screens,
                                                const SafeguardScreenSubject *subject,
                                                SafeguardSummaryParts *out);
-/* What is done for a child in danger, in the words of that duty. (transfer full); NULL if no layer
- * has them. */
+/* The advice for a child in danger, from that duty's wording. NULL if no layer has it.
+ * (transfer full) */
 SafeguardScreen *safeguard_screen_read_danger (const SafeguardLayers *layers);
 void safeguard_screen_free (SafeguardScreen *self);
 G_DEFINE_AUTOPTR_CLEANUP_FUNC (SafeguardScreen, safeguard_screen_free)

@@ -5,17 +5,17 @@
 
 #include <string.h>
 
-/* The duty whose words are those of danger, whatever a ruling is about. */
+/* The duty that gives the wording for danger in every kind of result. */
 #define PROTECTION "immediate-protection"
 
-/* The sections `first-screens` and `steps` of a room, made into what is shown. */
+/* Reads a module's `first-screens` and `steps`. */
 
 typedef struct
 {
-  GArray *steps;                   /* of SafeguardRule: what several screens have in common */
+  GArray *steps;                   /* of SafeguardRule: the steps that screens share */
   SafeguardTimescales *timescales; /* NULL: no step has a clock */
   SafeguardIssueLog *log;
-  gboolean shared; /* by all editions, which set the days themselves */
+  gboolean shared; /* by all editions, which each set their own limits */
 } Reader;
 
 static void
@@ -36,7 +36,7 @@ safeguard_screen_free (SafeguardScreen *self)
   g_free (self);
 }
 
-/* Ids of rules of the room; NULL if none are named. */
+/* The ids of the module's rules, or NULL if none are named. */
 static char **
 read_fits (const Reader *self, const SafeguardNode *node)
 {
@@ -45,8 +45,7 @@ read_fits (const Reader *self, const SafeguardNode *node)
   return g_strdupv ((char **)ids);
 }
 
-/* NULL, with a complaint, if there is no such timescale; one that a layer switches off never runs.
- */
+/* Reports an unknown timescale, and returns NULL. One that a layer switches off never runs. */
 static char *
 read_clock (const Reader *self, const SafeguardNode *node)
 {
@@ -55,8 +54,7 @@ read_clock (const Reader *self, const SafeguardNode *node)
 
   if (self->timescales == NULL || clock == NULL)
     return NULL;
-  /* What all editions share names the time limits of each: one that this edition lacks never runs.
-   */
+  /* Shared wording names every edition's timescales. One that this edition lacks never runs. */
   if (self->shared)
     return g_strdup (safeguard_node_as_id (clock, self->log));
   ids = safeguard_timescales_read_ids (self->timescales, clock, self->log);
@@ -80,7 +78,7 @@ read_step (const Reader *self, const SafeguardNode *node, SafeguardScreenStep *o
   safeguard_node_as_boolean (safeguard_node_get (node, "contact"), self->log, &out->contacts);
 }
 
-/* A step by itself, or by its id one that several screens have in common, or a rule of the room. */
+/* An entry is a step, the id of a shared step, or one of the module's rules. */
 static SafeguardScreenStep *
 read_entry (const Reader *self, const SafeguardNode *node)
 {
@@ -192,7 +190,7 @@ find_danger (const GArray *duties)
 SafeguardScreen *
 safeguard_screen_read_danger (const SafeguardLayers *layers)
 {
-  /* What is wrong with it was told when the policy was compiled. */
+  /* Any errors were reported when the policy was compiled. */
   g_autoptr (SafeguardIssueLog) log = safeguard_issue_log_new (FALSE);
   g_autoptr (GArray) duties = safeguard_layers_collect (layers, "thresholds.duties", log);
   g_autoptr (GArray) steps = safeguard_layers_collect (layers, "thresholds.steps", log);

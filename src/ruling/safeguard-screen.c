@@ -23,7 +23,7 @@ find_owed (const GPtrArray *clocks, const char *id)
   return NULL;
 }
 
-/* Whether it ran and is done with, or fell away. */
+/* Whether the clock has finished or no longer applies. */
 static gboolean
 is_over (const GPtrArray *clocks, const char *id)
 {
@@ -55,9 +55,9 @@ say_by (SafeguardClock *clock, const char *provided)
                           : safeguard_summary_say_by (clock);
 }
 
-/* What is owed if what the step is provided with happens now. (transfer full), or NULL. */
+/* The clock that would run if the step's `provided` event happened now, or NULL. (transfer full) */
 static SafeguardClock *
-expect_clock (const SafeguardScreenSubject *subject, const char *id)
+forecast_clock (const SafeguardScreenSubject *subject, const char *id)
 {
   return subject->at->day != 0 ? safeguard_timescales_start_from (
              subject->timescales, id, subject->at, NULL, G_MININT64, NULL)
@@ -82,13 +82,13 @@ add_dated_step (const SafeguardScreenSubject *subject,
   g_set_object (&SAFEGUARD_SUMMARY_STEP (out->steps->pdata[out->steps->len - 1])->clock, clock);
 }
 
-/* Nothing where the clock is done with, or was never started. */
+/* Adds nothing if the clock has finished or never started. */
 static void
 add_clock_step (const SafeguardScreenSubject *subject,
                 const SafeguardScreenStep *step,
                 SafeguardSummaryParts *out)
 {
-  /* Where the clock does not run yet: what has to happen today for its day. */
+  /* For a clock that has not started: the event that its date assumes will happen today. */
   const char *provided = safeguard_node_say (step->said, "provided");
   SafeguardClock *running = find_owed (subject->clocks, step->clock);
   SafeguardClock *open = step->if_open ? find_owed (subject->open, step->clock) : NULL;
@@ -99,7 +99,7 @@ add_clock_step (const SafeguardScreenSubject *subject,
     add_dated_step (subject, step, running, NULL, out);
   else if (!step->if_open && provided != NULL && !is_over (subject->clocks, step->clock))
     {
-      g_autoptr (SafeguardClock) expected = expect_clock (subject, step->clock);
+      g_autoptr (SafeguardClock) expected = forecast_clock (subject, step->clock);
 
       if (expected != NULL)
         add_dated_step (subject, step, expected, provided, out);
@@ -107,7 +107,7 @@ add_clock_step (const SafeguardScreenSubject *subject,
 }
 
 static gboolean
-any_holds (const SafeguardScreenSubject *subject, char **rules)
+is_any_met (const SafeguardScreenSubject *subject, char **rules)
 {
   for (guint i = 0; rules != NULL && rules[i] != NULL; i++)
     if (subject->holds (subject->ruling, rules[i]))
@@ -153,7 +153,7 @@ add_steps (const SafeguardScreenSubject *subject,
       const SafeguardScreenStep *step = g_ptr_array_index (steps, i);
       guint n = out->steps->len;
 
-      if (step->fits != NULL && !any_holds (subject, step->fits))
+      if (step->fits != NULL && !is_any_met (subject, step->fits))
         continue;
       if (step->said->kind == SAFEGUARD_NODE_SCALAR)
         subject->add_rule (subject->ruling, step->said->text, out);
@@ -172,7 +172,7 @@ add_steps (const SafeguardScreenSubject *subject,
 
 #define RECENT_DAYS 3
 
-/* Without a moment nobody knows. */
+/* This is not known if no time was given. */
 static gboolean
 is_recent (const SafeguardClock *clock, const SafeguardMoment *at)
 {
@@ -192,10 +192,10 @@ fits (const SafeguardScreen *screen, const SafeguardScreenSubject *subject)
           || (screen->recent && !is_recent (clock, subject->at))))
     return FALSE;
 
-  return any_holds (subject, screen->fits);
+  return is_any_met (subject, screen->fits);
 }
 
-/* What the screen says under @key, with the day by which its clock is due. */
+/* The screen's text under @key, with its clock's due date filled in. */
 static char *
 fill_day (const SafeguardScreen *screen, const char *key, SafeguardClock *clock)
 {

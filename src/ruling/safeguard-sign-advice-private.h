@@ -4,12 +4,10 @@
 #include "safeguard-summary-private.h"
 #include "safeguard-table-private.h"
 
-/* What a sign asks for beside whatever comes first: what the family is told, and what is not to be
- * forgotten. From `thresholds.beside-any-duty` of the packs:
- *   - {when: condition, family: text or id under families, steps: [...]}
- * While the child is in danger the family's words count if they are cautious or `in-danger: true`,
- * and only the steps marked `anywhere`, which protect a child directly.
- * Immutable; not to outlive the layers. */
+/* Extra advice for a sign, whichever duty comes first, from `thresholds.beside-any-duty`. While the
+ * child is in danger, advice about the family applies only if it is cautious or has `in-danger:
+ * true`. Steps then apply only if they are marked `anywhere`, because those protect a child
+ * directly. It is immutable, and must not outlive the layers. */
 typedef struct _SafeguardSignAdvice SafeguardSignAdvice;
 
 SafeguardSignAdvice *safeguard_sign_advice_compile (SafeguardLayers *layers,
@@ -18,15 +16,14 @@ SafeguardSignAdvice *safeguard_sign_advice_compile (SafeguardLayers *layers,
 void safeguard_sign_advice_free (SafeguardSignAdvice *self);
 G_DEFINE_AUTOPTR_CLEANUP_FUNC (SafeguardSignAdvice, safeguard_sign_advice_free)
 
-/* The clock that says by which day a step is done; NULL if there is none. @begun: only one that was
- * started. (transfer full) */
+/* The clock that gives a step's due date, or NULL. If @begun, it must have started.
+ * (transfer full) */
 typedef SafeguardClock *(*SafeguardFindClock) (gpointer of, const char *id, gboolean begun);
 
-/* Puts what fits @facts into @out, where what is unknown counts as absent: the first words for the
- * family that fit, and every step that is not there yet. @find, which may be NULL, is asked for the
- * time limits of steps, with @of; @contact is whom a step says to contact, where it asks for
- * somebody; @told, or NULL, the id of a common step that was told in other words.
- */
+/* Adds the first matching advice about the family, and each matching step that @out lacks. Unknown
+ * @facts count as absent. @find is called with @of for each step's timescale, and may be NULL.
+ * @contact is for steps that need one. @told is the id of a shared step that is already shown in
+ * other words, or NULL. */
 void safeguard_sign_advice_give (const SafeguardSignAdvice *self,
                                  const SafeguardFacts *facts,
                                  SafeguardFindClock find,

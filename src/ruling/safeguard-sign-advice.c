@@ -12,7 +12,7 @@ typedef struct
   SafeguardDecisionTable *when;
   char *family; /* or NULL */
   SafeguardTellFamily tell_family;
-  gboolean always;  /* that is told while the child is in danger too */
+  gboolean always;  /* it also applies while the child is in danger */
   GPtrArray *steps; /* of SafeguardDutyStep */
 } Advice;
 
@@ -101,7 +101,7 @@ typedef struct
   guint next;   /* after the steps of earlier signs, so that they keep the pack's order */
 } Place;
 
-/* Whatever comes first stays so; what cannot wait follows it, and then the rest. */
+/* The first step stays first. Urgent steps follow it, and then the rest. */
 static guint
 find_place (const SafeguardSummaryParts *out, gboolean is_now, const Place *place)
 {

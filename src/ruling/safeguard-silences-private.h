@@ -3,11 +3,11 @@
 
 #include "safeguard-explanation-private.h"
 
-/* What the documents leave open where no row of a table decides: the gaps that are declared for the
- * place of the table, each of all combinations or of those that its `when` names. Immutable. */
+/* The gaps that apply when no row of a table decides. Each covers every combination of facts, or
+ * those in its `when`. Immutable. */
 typedef struct _SafeguardSilences SafeguardSilences;
 
-/* @where: what gaps call the table; ends in NULL. Their conditions are over @vocabulary. */
+/* @where has the table's names in gaps, and ends in NULL. Their conditions use @vocabulary. */
 SafeguardSilences *safeguard_silences_compile (SafeguardLayers *layers,
                                                const char *const *where,
                                                SafeguardVocabulary *vocabulary,

@@ -3,9 +3,9 @@
 
 #include "safeguard-timescales-private.h"
 
-/* The clocks that a ruling started. One that cannot be worked out (an event in a year that the
- * calendar lacks, a day where hours are counted) becomes a finding, and stays among the clocks
- * without a date: it may take its own date away, never the duty, nor the rest of the ruling. */
+/* The clocks that a result started. A clock may be impossible to work out, such as for a year
+ * outside the calendar. It then gets a finding and stays in the list with no date, so that neither
+ * the duty nor the rest of the result is lost. */
 typedef struct
 {
   GPtrArray *clocks;   /* of SafeguardClock */
@@ -24,7 +24,7 @@ gboolean safeguard_started_clocks_has (const SafeguardStartedClocks *self, const
 /* Add references to the caller's arrays. */
 void safeguard_started_clocks_add_clocks (const SafeguardStartedClocks *self, GPtrArray *out);
 void safeguard_started_clocks_add_failures (const SafeguardStartedClocks *self, GPtrArray *out);
-/* As start, of one clock, which is kept only if what starts it has happened. */
+/* Starts one clock, and keeps it only if its start event has happened. */
 void safeguard_started_clocks_start_begun (SafeguardStartedClocks *self,
                                            SafeguardTimescales *timescales,
                                            const char *id,

@@ -8,11 +8,11 @@
 #include "safeguard-moment-private.h"
 #include "safeguard-reporter-private.h"
 
-/* What a room fills in; the base adds what every ruling says. Texts are owned, and NULL where there
- * is nothing to say. */
+/* A module fills this in, and the base class adds the common parts. Strings are owned, and may be
+ * NULL. */
 typedef struct
 {
-  gboolean danger; /* 999 is the act */
+  gboolean danger; /* the advice is to call 999 */
   SafeguardUrgency urgency;
   SafeguardAction action;
   SafeguardEmergencyService service;
@@ -21,9 +21,9 @@ typedef struct
   gboolean conditional;       /* and the headline applies only if the note was read correctly */
   gboolean is_past;           /* the answer is as at a date before today */
   SafeguardAudience audience; /* steps that are not for them are left out */
-  char *brief;                /* under 50 letters; NULL: the headline is */
+  char *brief;                /* under 50 characters; NULL to use the headline */
   char *headline;
-  GPtrArray *notices;       /* of char *, what changes what somebody does */
+  GPtrArray *notices;       /* of char *; only those that affect what someone does */
   GHashTable *notice_kinds; /* see safeguard-summary-notices.c; or NULL */
   GPtrArray *steps;         /* of SafeguardSummaryStep */
   char *family;
@@ -32,8 +32,8 @@ typedef struct
   SafeguardBasis basis; /* set with @rule */
   char *rule;
   GPtrArray *row_names, *rows; /* of char *; NULL until the first row is added */
-  GListModel *limits;  /* citations of a time limit that nobody checked in its newer edition */
-  const char *officer; /* while steps are added: how the designated officer is rung, or NULL */
+  GListModel *limits;          /* citations of a timescale that is unchecked in its newer edition */
+  const char *officer; /* while steps are added: the designated officer's contact, or NULL */
 } SafeguardSummaryParts;
 
 void safeguard_summary_parts_init (SafeguardSummaryParts *self);
@@ -42,13 +42,14 @@ SafeguardSummaryParts safeguard_summary_parts_copy (const SafeguardSummaryParts 
 void safeguard_summary_parts_clear (SafeguardSummaryParts *self);
 G_DEFINE_AUTO_CLEANUP_CLEAR_FUNC (SafeguardSummaryParts, safeguard_summary_parts_clear)
 
-/* So many letters a line of a list holds. */
+/* The most characters that fit on one line of a list. */
 #define SAFEGUARD_BRIEF_MAX_LETTERS 49
 
-/* A step; @due is 0 where no day is set, and every text but @act may be NULL. (transfer full) */
+/* @due is 0 if there is no date. Every string except @act may be NULL. (transfer full) */
 SafeguardSummaryStep *safeguard_summary_step_new (
     const char *act, const char *who, const char *by, SafeguardDayNumber due, const char *contact);
-/* The same, by the day of @clock; or @by where that is NULL, or has no day. (transfer full) */
+/* The same with the due date of @clock. It uses @by if @clock is NULL or has no date.
+ * (transfer full) */
 SafeguardSummaryStep *safeguard_summary_step_new_timed (
     const char *act, const char *who, const char *by, SafeguardClock *clock, const char *contact);
 /* Sets whether the step applies outside England too. Call it before the summary is made. */
@@ -56,7 +57,7 @@ void safeguard_summary_step_set_anywhere (SafeguardSummaryStep *step, gboolean a
 gboolean safeguard_summary_step_is_anywhere (SafeguardSummaryStep *step);
 /* Reads the key `anywhere` of a step in a pack. */
 gboolean safeguard_step_read_anywhere (const SafeguardNode *node, SafeguardIssueLog *log);
-/* Adds a step; for those who have nothing to say of a contact. */
+/* Adds a step with no contact. */
 void safeguard_summary_add_step (SafeguardSummaryParts *self,
                                  const char *act,
                                  const char *who,
@@ -85,10 +86,9 @@ void safeguard_summary_set_headline (SafeguardSummaryParts *self,
 /* Adds a row that is shown after the steps, such as "level" or "vote". @name is in lower case. */
 void safeguard_summary_add_row (SafeguardSummaryParts *self, const char *name, const char *text);
 void safeguard_summary_remove_rows (SafeguardSummaryParts *self);
-/* Sets the line that says whose rule the answer uses, from the rule's @citations: "Leeds's own
- * rule:
- * @says." @says has no capital or full stop. If it is NULL, the line names the document. A
- * suggestion goes on "libsafeguard does not include Hull's own @topic.", unless @topic is NULL. */
+/* Sets the line that says whose rule is used, from its @citations: "Leeds's own rule: @says." @says
+ * has no capital or full stop. If it is NULL, the line names the document. A suggestion continues
+ * "libsafeguard does not include Hull's own @topic.", unless @topic is NULL. */
 void safeguard_summary_set_rule (SafeguardSummaryParts *self,
                                  const SafeguardLayers *layers,
                                  GListModel *citations,
@@ -106,32 +106,32 @@ void safeguard_summary_set_family (SafeguardSummaryParts *self,
 SafeguardTellFamily safeguard_tell_family_read (const SafeguardNode *node, SafeguardIssueLog *log);
 SafeguardEmergencyService safeguard_emergency_service_read (const SafeguardNode *node,
                                                             SafeguardIssueLog *log);
-/* Whether somebody still has to do it by a day. */
+/* Whether the duty is still open and has a due date. */
 gboolean safeguard_summary_is_owed (SafeguardClock *clock);
 /* "by Tue 5 Jan 2027", or "today: it was due on ..."; (transfer full) */
 char *safeguard_summary_say_by (SafeguardClock *clock);
-/* Adds what is owed by a day, the first due first, as steps. */
+/* Adds the open duties as steps, in order of due date. */
 void safeguard_summary_add_clocks (SafeguardSummaryParts *self,
                                    const SafeguardLayers *layers,
                                    GListModel *clocks);
 /* "@text (Children Act 1989, section 47)", with the first of @citations, which may be NULL; without
  * a @text the source alone. (transfer full) */
 char *safeguard_summary_cite (const char *text, GListModel *citations);
-/* The day of a step rests on that time limit: the reason says so where its guidance has a newer
- * edition that nobody has checked for it. */
+/* Records that a step's date depends on this timescale. The summary then warns if it has not been
+ * checked against a newer edition. */
 void safeguard_summary_rest_on (SafeguardSummaryParts *self,
                                 const SafeguardLayers *layers,
                                 SafeguardClock *clock);
-/* Under 50 letters, and no word torn. (transfer full) */
+/* Shortens it to under 50 characters, without splitting a word. (transfer full) */
 char *safeguard_summary_shorten (const char *headline);
 /* @text, for someone who reviews a past case. (transfer full) (nullable) */
 char *safeguard_advice_word_as_past (const char *text);
 /* @text, beginning with a capital letter. (transfer full) */
 char *safeguard_summary_make_sentence (const char *text);
-/* A finding is the answer: headline, and its source as the reason. */
+/* Uses a finding as the headline, and its source as the reason. */
 void safeguard_summary_tell_finding (SafeguardSummaryParts *self, SafeguardFinding *finding);
-/* Takes what @parts hold; @questions is a list of SafeguardQuestion, which is taken too. */
+/* Takes the contents of @parts, and @questions, which is a list of SafeguardQuestion. */
 SafeguardSummary *safeguard_summary_new_take (SafeguardSummaryParts *parts, GListModel *questions);
-/* The same of @parts that hold danger, urgency and a headline, and no lists. */
+/* The same for @parts that have only danger, urgency and a headline. */
 SafeguardSummary *safeguard_summary_new_headline (SafeguardSummaryParts *parts);
 void safeguard_summary_write (SafeguardSummary *self, SafeguardJson *builder);

@@ -5,7 +5,7 @@
 #include "safeguard-summary-rows-private.h"
 #include "safeguard-summary-reason-private.h"
 
-/* The first screen as plain text: the rows that the command has, a line each. */
+/* Writes a summary as plain text, with one line for each of the command's rows. */
 
 #define WIDTH 16
 
@@ -24,8 +24,8 @@ add_row (GString *text, const char *name, const char *said)
   g_string_append_c (text, '\n');
 }
 
-/* "Hold the review. (the council; by Tue 26 Jan 2027)"; whom to contact is said once, as @told.
- * (transfer full) */
+/* Such as "Hold the review. (the council; by Tue 26 Jan 2027)". A contact that is already shown,
+ * @told, is not repeated. (transfer full) */
 static char *
 say_step (SafeguardSummaryStep *step, const char *told)
 {

@@ -3,16 +3,16 @@
 
 #include "safeguard-policy-difference-private.h"
 
-/* Differences as people read them: what several say of the very same cases, such as that an
- * incident is notified and by whom, is one sentence. */
+/* Differences grouped for reading. Those about the same cases share a sentence, such as whether an
+ * incident is notified and by whom. */
 typedef struct
 {
   SafeguardPolicyDifference *first; /* borrowed: the first of them */
   GPtrArray *subjects;              /* of char *: "Incident, to be notified" */
   char *message;
-  GListModel *citations[2]; /* of all of them, each place once */
+  GListModel *citations[2]; /* from all of them, without repeats */
 } SafeguardToldDifference;
 
-/* Of a list of SafeguardPolicyDifference; (transfer full), in the order of @differences. */
+/* Groups a list of SafeguardPolicyDifference, in the same order. (transfer full) */
 GPtrArray *safeguard_differences_tell (GListModel *differences);
 void safeguard_told_difference_write (gpointer difference, SafeguardJson *builder);

@@ -13,12 +13,12 @@ typedef enum
   SAFEGUARD_HOURS_OUT_OF_OFFICE = 2,
 } SafeguardHours;
 
-/* Whom to ring about a child's safety at one moment. There is always somebody. */
+/* Who to call about a child's safety at a given time. There is always someone. */
 typedef struct
 {
   SafeguardHours hours;
   char *says;                          /* who it is, with the number or where to find it */
-  char *telephone;                     /* NULL: no number is held */
+  char *telephone;                     /* NULL if no number is included */
   gboolean is_from_page;               /* the number is from a public page, and not from a pack */
   char *no_answer;                     /* what to do if nobody answers */
   const char *helpline;                /* for the public; otherwise NULL */
@@ -26,14 +26,14 @@ typedef struct
   GListModel *citations;
 } SafeguardWhomToRing;
 
-/* How a pack says when a contact takes concerns about a child; ends in NULL. */
+/* The values that say when a contact takes concerns. It ends in NULL. */
 extern const char *const safeguard_concerns_hours[];
 
 /* @calendar may be NULL: then every Monday to Friday is a working day. (transfer full) */
 SafeguardWhomToRing *safeguard_whom_to_ring (const SafeguardLayers *layers,
                                              SafeguardCalendar *calendar,
                                              const SafeguardMoment *at);
-/* The same for somebody in particular: @reporter is a value of the fact `reporter`, or NULL. */
+/* The same for a @reporter, which is a value of the fact `reporter`, or NULL. */
 SafeguardWhomToRing *safeguard_whom_to_ring_for (const SafeguardLayers *layers,
                                                  SafeguardCalendar *calendar,
                                                  const SafeguardMoment *at,
@@ -45,8 +45,8 @@ SafeguardWhomToRing *safeguard_whom_to_ring_in_office_hours (const SafeguardLaye
 void safeguard_whom_to_ring_free (SafeguardWhomToRing *self);
 G_DEFINE_AUTOPTR_CLEANUP_FUNC (SafeguardWhomToRing, safeguard_whom_to_ring_free)
 
-/* Until when a child has to be safe if nobody rings: the next working day, where that is not
- * tomorrow, or nobody is in the office any more today. 0: somebody is there tomorrow. */
+/* The date until which a child must be safe if nobody calls. That is the next working day, if the
+ * office has closed for today or is shut tomorrow. Otherwise it is 0. */
 SafeguardDayNumber safeguard_whom_to_ring_find_return (const SafeguardWhomToRing *self,
                                                        SafeguardCalendar *calendar,
                                                        const SafeguardMoment *at);
@@ -54,11 +54,11 @@ SafeguardDayNumber safeguard_whom_to_ring_find_return (const SafeguardWhomToRing
 char *safeguard_whom_to_ring_say_return (SafeguardDayNumber until, const SafeguardMoment *at);
 /* How a contact says that it takes allegations against people who work with children. */
 #define SAFEGUARD_ALLEGATIONS "allegations"
-/* Whether a number is held for them. */
+/* Whether their number is included. */
 gboolean safeguard_has_designated_officer (const SafeguardLayers *layers);
 /* "the designated officer, 0161 496 0000"; there is always one. (transfer full) */
 char *safeguard_tell_designated_officer (const SafeguardLayers *layers, const SafeguardMoment *at);
-/* "08:30-17:00", in minutes of the day; FALSE if it is none. */
+/* Reads "08:30-17:00" as minutes since midnight. Returns FALSE if it is not valid. */
 gboolean safeguard_contact_read_hours (const char *text, int *opens, int *closes);
 /* Writes a member that is one JSON object. */
 void safeguard_whom_to_ring_write (const SafeguardWhomToRing *self,

@@ -11,11 +11,11 @@
 #include <stdio.h>
 #include <string.h>
 
-/* Roughly when a council's offices answer, in minutes of the day, where no pack says it. */
+/* Typical office hours, in minutes since midnight, if no pack gives any. */
 #define OPENS (9 * 60)
 #define CLOSES (17 * 60)
 #define FRIDAY 5
-/* A number that nobody has looked at for longer is told with its year. */
+/* A number that was checked longer ago than this is shown with its year. */
 #define DAYS_OF_A_YEAR 365
 
 const char *const safeguard_concerns_hours[]
@@ -50,8 +50,7 @@ safeguard_contact_read_hours (const char *text, int *opens, int *closes)
   return *opens < *closes && *closes <= 24 * 60;
 }
 
-/* Whether anybody is in the office: by day, on a working day. @by_day, the contact for then, may be
- * NULL. */
+/* Whether the office is open. @by_day is the daytime contact, and may be NULL. */
 static SafeguardHours
 hours_at (SafeguardCalendar *calendar, const SafeguardMoment *at, const SafeguardRule *by_day)
 {
@@ -99,8 +98,9 @@ is_public (const char *reporter)
   return safeguard_reporter_get_audience (reporter) == SAFEGUARD_AUDIENCE_PUBLIC;
 }
 
-/* How well a contact fits who asks: 0 it is for others, 1 for professionals where it is not known
- * who asks, 2 for anybody, 3 for their like, 4 for them. */
+/* How well a contact suits the reporter: 0 if it is for others, 1 if it is for professionals and
+ * the reporter is unknown, 2 if it is for anyone, 3 if it is for their group, and 4 if it is for
+ * their role. */
 static guint
 fit_reporter (const SafeguardRule *contact, const char *reporter)
 {
@@ -117,7 +117,7 @@ fit_reporter (const SafeguardRule *contact, const char *reporter)
   return g_strv_contains (reporters, is_public (reporter) ? "public" : "professional") ? 3 : 0;
 }
 
-/* A number from a page beside arrangements that have run out, which nobody has rung. */
+/* An unchecked number from a pack that supplements expired arrangements. */
 static gboolean
 is_unconfirmed (const SafeguardRule *contact)
 {
@@ -125,9 +125,9 @@ is_unconfirmed (const SafeguardRule *contact)
          && safeguard_node_get (contact->node, "checked") == NULL;
 }
 
-/* The contact that takes concerns at those hours: one for who asks before one for anybody, one for
- * those hours before one for all, a higher layer's before a lower one's, and any before one that
- * stands beside an edition and that nobody has confirmed. NULL if none with a number is held. */
+/* The contact for concerns at those hours, or NULL if none has a number. It prefers one for this
+ * reporter, then one for these hours, then a higher layer's. An unconfirmed number that supplements
+ * an edition comes last. */
 static const SafeguardRule *
 find_contact (const GArray *contacts, const char *hours, const char *reporter)
 {
@@ -158,7 +158,7 @@ find_contact (const GArray *contacts, const char *hours, const char *reporter)
   return found;
 }
 
-/* Where arrangements have run out, the names of their contacts say already of when they are. */
+/* The names of expired contacts already give their date. */
 static gboolean
 is_dated (const SafeguardLayers *layers, const SafeguardRule *contact)
 {
@@ -175,7 +175,7 @@ is_dated (const SafeguardLayers *layers, const SafeguardRule *contact)
 
 /* " (as printed in 2019; check it)", or nothing while it is new. (transfer full) */
 static char *
-tell_age (const SafeguardLayers *layers, const SafeguardRule *contact, SafeguardDayNumber day)
+describe_age (const SafeguardLayers *layers, const SafeguardRule *contact, SafeguardDayNumber day)
 {
   SafeguardDayNumber checked = 0;
   SafeguardDayNumber printed = safeguard_pack_get_from (contact->pack);
@@ -200,13 +200,15 @@ tell_age (const SafeguardLayers *layers, const SafeguardRule *contact, Safeguard
 
 /* "the hub, 0161 496 0000 (as printed in 2019; check it)"; (transfer full) */
 static char *
-tell_contact (const SafeguardLayers *layers, const SafeguardRule *contact, SafeguardDayNumber day)
+describe_contact (const SafeguardLayers *layers,
+                  const SafeguardRule *contact,
+                  SafeguardDayNumber day)
 {
   g_autofree const char **numbers
       = safeguard_node_as_texts (safeguard_node_get (contact->node, "telephone"), NULL);
   g_autofree char *number = numbers != NULL ? g_strjoinv (" or ", (char **)numbers) : g_strdup ("");
   const char *name = safeguard_node_say (contact->node, "name");
-  g_autofree char *age = tell_age (layers, contact, day);
+  g_autofree char *age = describe_age (layers, contact, day);
 
   return g_strconcat (name != NULL ? name : contact->id, ", ", number, age, NULL);
 }
@@ -217,14 +219,14 @@ tell (const SafeguardLayers *layers,
       const char *otherwise,
       SafeguardDayNumber day)
 {
-  return contact != NULL ? tell_contact (layers, contact, day)
+  return contact != NULL ? describe_contact (layers, contact, day)
                          : g_strdup (safeguard_phrase (otherwise));
 }
 
 static void
 take_contact (SafeguardWhomToRing *self, const SafeguardRule *contact)
 {
-  /* What is wrong with it was told when the policy was compiled. */
+  /* Any errors were reported when the policy was compiled. */
   g_autoptr (SafeguardIssueLog) log = safeguard_issue_log_new (FALSE);
   g_autofree const char **numbers
       = contact != NULL
