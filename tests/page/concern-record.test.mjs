@@ -4,7 +4,7 @@
 import assert from 'node:assert/strict';
 import {after, before, test} from 'node:test';
 import {answered, chooseArea, saved, start, type} from './browser.mjs';
-import {entries, evaluate, openFile, savedRecord} from './concern.mjs';
+import {addReport, chooseEvent, entries, evaluate, openFile, savedRecord} from './concern.mjs';
 import {checkScreen} from './task.mjs';
 
 let pages;
@@ -30,9 +30,10 @@ test('another program’s record keeps everything, in another area and under ano
   const text = JSON.stringify({'x-number': 1, 'safeguard-record': 1, kind: 'concern', id: 'r-"1"', area: 'kent', events})
     .replace('"x-number":1', '"x-number":9007199254740993');
   const page = await openFile(await pages.open(''), text);
+  assert.match(await page.innerText('#table-chronology'), /Referral received/);
+  await addReport(page);
   assert.deepEqual(await Promise.all(['#q-reporter', '#q-reference', '#q-known'].map(id => page.inputValue(id))), ['teacher', 'r-"1"', '']);
   assert.ok(await page.isChecked('#q-fact-disabled-q-yes'));
-  assert.match(await page.innerText('.sg-entries'), /Referral received/);
   assert.deepEqual((await savedRecord(page)).events, events);
 
   await chooseArea(page, 'Essex');
@@ -67,7 +68,7 @@ test('every answer to a suggestion can be changed after saving', async () => {
   assert.deepEqual(entries(await savedRecord(page)).slice(earlier.length), [{type: 'facts', reporter: 'unknown', 'recorded-by': 'Year 4'}]);
 });
 
-test('danger that had ended comes back if a saved note is changed', async () => {
+test('danger that had ended comes back with a new note', async () => {
   const page = await pages.open('#concern');
   await type(page, '#q-known', DANGER);
   await answer(page, 'fact-immediate-danger', 'yes');
@@ -80,7 +81,7 @@ test('danger that had ended comes back if a saved note is changed', async () => 
   await page.getByRole('heading', {name: 'When the child is safe'}).waitFor();
   assert.equal(await page.isChecked('#q-fact-immediate-danger-q-no'), false);
   const record = await savedRecord(page);
-  assert.deepEqual([record.events[0].text, record.events.at(-1).corrects], [DANGER, 'e1']);
+  assert.deepEqual([record.events[0].text, record.events.at(-1).corrects], [DANGER, undefined]);
   assert.ok((await evaluate(pages, record)).summary.danger);
 });
 
@@ -88,6 +89,7 @@ test('a reopened record sends only what changed, and asks about a sign that is r
   const events = [{id: 'a', type: 'facts', at: '2026-03-02', overdose: 'yes'},
     {id: 'b', type: 'facts', at: '2026-03-03', 'seen-at-hospital': 'yes'}];
   const page = await openFile(await pages.open(''), {'safeguard-record': 1, kind: 'concern', id: 'r-1', area: 'kent', events});
+  await addReport(page);
   const isDanger = async () => (await evaluate(pages, await savedRecord(page))).summary.danger;
   await answer(page, 'fact-immediate-danger', 'no');
   assert.deepEqual(entries(await savedRecord(page)).slice(2), [{type: 'facts', 'immediate-danger': 'no'}]);
@@ -108,14 +110,16 @@ test('a decision covers the signs that it names', async () => {
   };
   await type(page, '#q-known', NEGLECT);
   await answer(page, 'suggestion-neglect', 'yes');
+  await press('Continue to the record');
   await press('Record a decision about the signs of harm');
   await page.getByLabel('What was decided?').selectOption('section-17');
-  await page.locator('#entry-form').getByText('Signs of neglect').click();
+  await page.locator('form').getByText('Signs of neglect').click();
   await page.getByLabel('Reason', {exact: true}).fill('Visited today');
   await press('Add to the record');
   await page.locator('#answer').getByText('Follow what was agreed').waitFor();
   const {events} = await savedRecord(page);
   assert.deepEqual([events.at(-1).duty, events.at(-1).signs], ['section-17', ['neglect']]);
+  await addReport(page);
   assert.ok(await page.isChecked('#q-suggestion-neglect-q-yes'));
 });
 
@@ -126,14 +130,14 @@ test('a concern is followed to closure, and a new report opens it again', async 
     await answered(page);
   };
   const recordNext = async name => {
-    await page.getByText('Record what happened next').click();
-    await press(name);
+    await chooseEvent(page, name);
     await press('Add to the record');
   };
   await type(page, '#q-known', NEGLECT);
   await answer(page, 'suggestion-neglect', 'yes');
+  await press('Continue to the record');
   await recordNext('Referral received');
-  const {summary, result} = await evaluate(pages, await savedRecord(page));
+  const {summary, result, checklist} = await evaluate(pages, await savedRecord(page));
   const id = result.next_steps.find(step => step.act === 'step-done').checklist_id;
   const advice = summary.steps.find(step => step.checklist_id === id).do;
   await press('Mark a step as done');
@@ -141,11 +145,10 @@ test('a concern is followed to closure, and a new report opens it again', async 
   await press('Add to the record');
   assert.deepEqual(entries(await savedRecord(page)).at(-1), {type: 'step-done', step: id});
   assert.ok(!(await page.innerText('.sg-answer')).includes(advice));
-  assert.ok((await page.innerText('.sg-entries')).includes(advice));
+  assert.ok((await page.locator('.sg-entries').last().innerText()).includes(checklist.find(item => item.id === id).done_label));
 
   await recordNext('No further action');
   assert.equal(await page.innerText('#record-status'), 'Status: Closed');
-  await press('Work out the due dates');
   assert.match(await page.getByRole('region', {name: 'Other steps'}).textContent(), /assessment.*Not needed.*No further action/);
   await checkScreen(page, 'concern-closed');
   await page.goBack();
@@ -193,14 +196,13 @@ test('a step that is recorded with the due dates is still there on the concern s
     await answered(page);
   };
   await type(page, '#q-known', NEGLECT);
-  await press('Work out the due dates');
-  await page.getByText('Record something else that happened').click();
+  await press('Continue to the record');
   await press('Referral received');
   await press('Add to the record');
   await page.getByRole('region', {name: 'All due dates'}).getByText('Tuesday 29 December 2026').first().waitFor();
   await page.goBack();
   await press('Yes, the same child');
-  assert.equal(await page.inputValue('#q-known'), NEGLECT);
+  assert.ok((await page.innerText('.sg-earlier')).includes(NEGLECT));
   assert.deepEqual((await savedRecord(page)).events.map(event => event.type), ['note', 'referral-received']);
 });
 
@@ -209,10 +211,9 @@ test('typing over a saved concern does not put it in the next child’s file uns
   await type(page, '#q-known', NEGLECT);
   await type(page, '#q-reference', 'A-1');
   await savedRecord(page);
-  await type(page, '#q-known', `${NEGLECT} at weekends`);
-  assert.equal(await page.locator('#replaced-notes').count(), 0, 'the earlier words are still in the note');
+  assert.equal(await page.inputValue('#q-known'), '');
   await type(page, '#q-known', 'He is often late');
-  assert.ok((await page.innerText('#replaced-notes')).includes(NEGLECT));
+  assert.ok((await page.innerText('.sg-earlier')).includes(NEGLECT));
   await type(page, '#q-reference', 'B-2');
   await page.evaluate(() => {
     window.confirm = question => !(window.asked = question);

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: LGPL-2.1-or-later
 /* eslint-env node, browser */
 // What the tests of the concern screen share.
-import {answered, saved} from './browser.mjs';
+import {answered, press, saved} from './browser.mjs';
 
 /** Saves the concern, and returns its record. */
 export async function savedRecord(page) {
@@ -12,7 +12,7 @@ export async function savedRecord(page) {
 
 /** What the library says about a record. */
 export const evaluate = (pages, record, now = '2026-12-24T05:40') => pages.program.ask({'safeguard-request': 1, verb: 'record-evaluate',
-  policy: record.area, now, input: record, 'with-form': true});
+  policy: record.area, now, input: record, 'with-form': true, 'with-checklist': true});
 
 /** The events without the fields that the library adds. */
 export const entries = record => record.events.map(event => Object.fromEntries(Object.entries(event).filter(([name]) =>
@@ -22,7 +22,22 @@ export const entries = record => record.events.map(event => Object.fromEntries(O
 export async function openFile(page, file) {
   await page.setInputFiles('#saved', {name: 'saved.json', mimeType: 'application/json',
     buffer: Buffer.from(typeof file === 'string' ? file : JSON.stringify(file))});
-  await page.locator('#q-known').waitFor();
+  await page.getByRole('button', {name: 'Save record'}).waitFor();
   await answered(page);
   return page;
+}
+
+/** Goes from the record screen to the questions about the child. */
+export async function addReport(page) {
+  await press(page, 'Add a note or new information');
+  return page;
+}
+
+/** Opens the form for an event on the record screen, even if it is not a likely step. */
+export async function chooseEvent(page, name) {
+  await page.getByRole('button', {name, exact: true, includeHidden: true}).evaluate(button => {
+    for (let folded = button; (folded = folded.parentElement.closest('details'));)
+      folded.open = true;
+  });
+  await press(page, name);
 }

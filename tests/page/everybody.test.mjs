@@ -14,6 +14,7 @@ after(() => pages.close());
 const SCREENS = {
   '': async () => {},
   '#about': async () => {},
+  '#accessibility': async () => {},
   '#year': async () => {},
   '#report': async () => {},
   '#concern/leeds': async page => {

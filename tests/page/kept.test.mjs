@@ -101,7 +101,7 @@ test('copied, saved, and opened again', async () => {
   const again = await open();
   await again.locator('#answer').waitFor();
   assert.equal(await again.locator('#answer').innerText(), headline);
-  assert.equal(await again.inputValue('#q-known'), 'marks on his arm');
+  assert.match(await again.innerText('#table-chronology'), /marks on his arm/);
   assert.equal(await again.getByText('The answer has changed').count(), 0);
   await (await open({...older, headline: 'Wait'})).getByText('The answer has changed since you saved this file. The previous answer was: Wait').waitFor();
   await (await open({...older, 'safeguard-page': 2})).getByText('This file was saved by a newer version of this page.').waitFor();

@@ -4,7 +4,7 @@
 import assert from 'node:assert/strict';
 import {after, before, test} from 'node:test';
 import {answered, start, type} from './browser.mjs';
-import {entries, evaluate, openFile, savedRecord} from './concern.mjs';
+import {addReport, entries, evaluate, openFile, savedRecord} from './concern.mjs';
 
 let pages;
 before(async () => {
@@ -211,7 +211,7 @@ test('a saved file keeps its rejections, and one from version 1.2 keeps what was
   const reopen = async file => openFile(await pages.open(''), file);
   const page = await withNote(NEGLECT);
   await answer(page, 'suggestion-neglect', 'no');
-  assert.ok(await (await reopen(await savedRecord(page))).isChecked('#q-suggestion-neglect-q-no'));
+  assert.ok(await (await addReport(await reopen(await savedRecord(page)))).isChecked('#q-suggestion-neglect-q-no'));
 
   const known = 'flibbertigibbet\nno longer hits him';
   const older = await reopen({'safeguard-page': 1, version: '1.2.0', screen: 'concern',

@@ -140,8 +140,7 @@ test('a concern with no timescale offers the event that starts one', async () =>
   const page = await pages.open();
   await choose(page, fileOf('concern.json', recordOf('concern', 'C-3', 'kent',
     [{'type': 'facts', 'at': '2026-12-24', 'reporter': 'social-worker', 'immediate-danger': 'no', 'neglect': 'yes'}])));
-  await press(page, 'Work out the due dates');
-  await press(page, 'Record: Referral received');
+  await press(page, 'Referral received');
   await press(page, 'Add to the record');
   // 1 working day after Thursday 24 December, with two bank holidays.
   assert.match(await page.innerText('.sg-due'), /29 Dec/);

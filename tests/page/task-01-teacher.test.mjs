@@ -2,8 +2,8 @@
 /* eslint-env node, browser */
 import assert from 'node:assert/strict';
 import {after, before} from 'node:test';
-import {answered, chooseArea, saved, start, type} from './browser.mjs';
-import {entries, evaluate, savedRecord} from './concern.mjs';
+import {answered, chooseArea, press, saved, start, type} from './browser.mjs';
+import {addReport, entries, evaluate, savedRecord} from './concern.mjs';
 import {task} from './task.mjs';
 
 let pages;
@@ -78,8 +78,9 @@ task('a teacher picks what they have seen, and is challenged on a lower level', 
   assert.match(await page.innerText('.sg-answer'), /Suggested level/);
   await check('concern-short-form');
 
+  await press(page, 'Continue to the record');
   await page.getByRole('button', {name: 'Record a judgement of the level'}).click();
-  await page.locator('#entry-form').getByLabel('Universal').check();
+  await page.locator('form').getByLabel('Universal').check();
   await page.getByLabel('Reason', {exact: true}).fill('The checks are now booked');
   await page.getByRole('button', {name: 'Add to the record'}).click();
   await page.locator('.sg-steps').getByText(/manager/).first().waitFor();
@@ -88,6 +89,7 @@ task('a teacher picks what they have seen, and is challenged on a lower level', 
   assert.deepEqual(entries(record).filter(event => ['observed', 'referral-details'].includes(event.type)), [
     {type: 'observed', topics: ['health-care'], indicators: ['health-care/some-missed']}, {type: 'referral-details', consent: 'given'}]);
 
+  await addReport(page);
   // An earlier "no" does not cancel a description of harm.
   await tick('fact-signs-of-harm', 'unknown');
   await tick('fact-signs-of-harm', 'no');

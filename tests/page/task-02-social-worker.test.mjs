@@ -4,7 +4,7 @@ import assert from 'node:assert/strict';
 import {execFileSync} from 'node:child_process';
 import {after, before} from 'node:test';
 import {answered, chooseArea, saved, start, type} from './browser.mjs';
-import {entries, openFile, savedRecord} from './concern.mjs';
+import {addReport, entries, openFile, savedRecord} from './concern.mjs';
 import {task} from './task.mjs';
 
 let pages;
@@ -39,13 +39,12 @@ task('a duty social worker wants Kent’s level, and a record', () => pages, asy
 
   await page.getByLabel('Your reference').fill('K-2041');
   await page.getByLabel('Your name or role').fill(AUTHOR);
+  await press('Continue to the record');
   await press('Record a judgement of the level');
   await page.getByLabel('Intensive Support').check();
   await press('Add to the record');
   await page.locator('.govuk-error-summary').getByText('Reason').waitFor();
   await page.getByLabel('Reason', {exact: true}).fill(REASON);
-  await press('Save record');
-  await page.locator('.govuk-error-summary').getByText('Finish or cancel').waitFor();
   await check('concern-judgement');
   await press('Add to the record');
   await page.getByText('Recorded judgement: Level 3: Intensive Support').waitFor();
@@ -57,7 +56,7 @@ task('a duty social worker wants Kent’s level, and a record', () => pages, asy
   const copied = await page.evaluate(() => navigator.clipboard.readText());
   await page.emulateMedia({media: 'print'});
   for (const text of [copied, await page.innerText('main')]) {
-    for (const part of [/Reference:?\s+K-2041/, /Recorded by:?\s+Duty desk 2/, /Level 4: Specialist Support/, new RegExp(REASON)])
+    for (const part of [/(Reference:|Concern) K-2041/, /Entered by: Duty desk 2/, /Level 4: Specialist Support/, new RegExp(REASON)])
       assert.match(text, part);
   }
   await page.emulateMedia({media: null});
@@ -79,6 +78,7 @@ task('a duty social worker wants Kent’s level, and a record', () => pages, asy
 
   const later = await openFile(await open('', {now: new Date('2026-12-31T10:00:00Z')}), text);
   assert.equal(await later.innerText('.sg-level__name'), 'Level 4: Specialist Support');
+  await addReport(later);
   assert.ok((await later.innerText('.sg-earlier')).includes(NOTE));
   await type(later, '#q-known', 'She is being bullied at school.');
   await check('concern-reopened');

@@ -4,6 +4,7 @@
 import assert from 'node:assert/strict';
 import {after, before, test} from 'node:test';
 import {answered, chooseArea, press, saved, start, type} from './browser.mjs';
+import {chooseEvent} from './concern.mjs';
 import {task} from './task.mjs';
 
 let pages;
@@ -23,7 +24,7 @@ async function send(page, when, button = 'Show the due dates') {
 
 async function reopen(page, json) {
   await page.setInputFiles('#saved', {name: 'saved.json', mimeType: 'application/json', buffer: Buffer.from(JSON.stringify(json))});
-  await page.getByRole('heading', {name: 'Work out due dates'}).waitFor();
+  await page.getByRole('heading', {name: /Work out due dates|A child’s record/}).waitFor();
   await answered(page);
   return page;
 }
@@ -49,8 +50,7 @@ task('due dates after a referral', () => pages, async ({open, check}) => {
   await send(page, 'yesterday', 'Add to the record');
   assert.match((await rows(page, 'Done'))[0], /Decision on a referral Done late\s+Done on Wednesday 23 December 2026/);
 
-  await page.getByText('Record something else that happened').click();
-  await press(page, 'Strategy discussion held');
+  await chooseEvent(page, 'Strategy discussion held');
   await send(page, '23/12/2026', 'Add to the record');
   assert.deepEqual(await dates(page), ['Now', 'Monday 18 January 2027', 'Thursday 25 February 2027']);
   await press(page, 'Record as done: Initial child protection conference');

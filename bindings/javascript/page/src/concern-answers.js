@@ -141,7 +141,7 @@ export function storeAnswer(answers, id, value, shown) {
  * @param {Answers} answers
  */
 export function forgetChanges(answers) {
-  for (const id of ['signs', 'rejected', 'cleared', 'before', 'written', 'consent', ...TOPIC_LISTS,
+  for (const id of ['known', 'signs', 'rejected', 'cleared', 'before', 'written', 'consent', ...TOPIC_LISTS,
     ...answeredFacts(answers).map(fact => FACT + fact)])
     delete answers[id];
   dropDescriptions(answers);

@@ -10,7 +10,7 @@ import {AGAIN, FACT, TOPIC, answeredFacts, listOf, noteOf, tickedTopics} from '.
 const DANGER = 'immediate-danger';
 const ASKED_AGAIN = 'You answered No, but your note may suggest otherwise. Answer this question again.';
 const NEEDS_NOTE = 'This does not mean that the child is safe. Describe what you have seen or heard in your note, above.';
-const ALREADY_RECORDED = 'Your earlier choices still count, and are listed at the end of this page. Only tick what is new.';
+const ALREADY_RECORDED = 'Your earlier choices are in the record, and still count. Only tick what is new.';
 const MAY_BE_DANGER = 'If you think the child could be in danger, call 999. You do not need to be sure.';
 
 /**

@@ -54,7 +54,7 @@ const evaluate = record => /** @type {any} */ (record.evaluate({
   'with-checklist': record.events.some(event => event.type === STEP_DONE), 'with-tables': false, 'with-form': true}));
 
 /**
- * Starts from the record in `answers`. Somebody can go on with their own note of today. Any other note stays as it was written.
+ * Starts from the record in `answers`.
  * @param {Answers} answers
  * @param {Tools} tools
  * @returns {Promise<Kept>}
@@ -62,15 +62,11 @@ const evaluate = record => /** @type {any} */ (record.evaluate({
 async function reopen(answers, tools) {
   const text = String(answers.record);
   const record = await AreaRecord.load(tools, JSON.parse(text).area, text);
-  const [{form}, events] = await Promise.all([evaluate(record), record.currentEvents()]);
-  const author = textOf(answers, 'author');
-  const last = events.find(event => event.id === form.notes.at(-1)?.id);
-  const isOwn = last?.at.startsWith(tools.now().slice(0, 10)) && (last['recorded-by'] ?? '') === author;
-  const note = last && isOwn ? {id: last.id, text: String(last.text ?? '').trim()} : NO_NOTE;
+  const {form} = await evaluate(record);
   forgetChanges(answers);
-  Object.assign(answers, {area: record.area === 'england' ? '' : record.area, reference: record.id, known: note.text,
+  Object.assign(answers, {area: record.area === 'england' ? '' : record.area, reference: record.id,
     reporter: form.reporter === 'unknown' ? '' : form.reporter ?? ''});
-  return {record, note, author, facts: form.answers, reporter: String(answers.reporter)};
+  return {record, author: textOf(answers, 'author'), facts: form.answers, reporter: String(answers.reporter)};
 }
 
 /** @param {Answers} answers @param {Tools} tools */
@@ -129,21 +125,16 @@ async function readFacts(answers, described, kept, tools) {
 
 /**
  * @param {AreaRecord} record
- * @param {Note} before
  * @param {string} text
- * @param {string} at a changed note is new information, so an earlier decision must not cover it
+ * @param {string} at
  * @param {Fields} author
  * @returns {Promise<{record: AreaRecord, note: Note}>}
  */
-async function writeNote(record, before, text, at, author) {
-  if (text === before.text)
-    return {record, note: before};
-  if (before.id === null) {
-    const added = await record.add('note', {text, at, ...author});
-    return {record: added, note: {id: added.events.at(-1)?.id ?? null, text}};
-  }
-  return text === '' ? {record: await record.retract(before.id, 'The note was deleted', author), note: NO_NOTE}
-    : {record: await record.correct(before.id, 'The note was edited', {text, at, ...author}), note: {id: before.id, text}};
+async function writeNote(record, text, at, author) {
+  if (text === '')
+    return {record, note: NO_NOTE};
+  const added = await record.add('note', {text, at, ...author});
+  return {record: added, note: {id: added.events.at(-1)?.id ?? null, text}};
 }
 
 /**
@@ -243,11 +234,10 @@ async function build(answers, kept, reference, tools, cache) {
   // The first answer does not wait for this before it asks for the result.
   const described = once(cache, `facts ${area}`, () => start.describe('facts'));
 
-  const before = kept?.note ?? NO_NOTE;
   const at = String(answers.written ?? tools.now());
-  const written = await unlessRejected(() => writeNote(start, before, noteOf(answers), at, author), 'text', rejected => {
+  const written = await unlessRejected(() => writeNote(start, noteOf(answers), at, author), 'text', rejected => {
     errors.known = rejected.code === 'too-large' ? TOO_LONG : capitalised(rejected.message);
-    return {record: start, note: before};
+    return {record: start, note: NO_NOTE};
   });
   const {facts, others, errors: wrong} = await readFacts(answers, described, kept, tools);
   const role = String(answers.reporter ?? '');
@@ -266,7 +256,7 @@ async function build(answers, kept, reference, tools, cache) {
   if (kept && record.revision === start.revision && name && name !== kept.author)
     record = await record.add('facts', {reporter: reporter || 'unknown', ...author});
   const [result, schema] = await Promise.all([evaluate(record), described]);
-  return {record, result, schema, note: written.note, reporter, author, errors: {...errors, ...wrong}, keptRecord: kept?.record ?? null};
+  return {record, result, schema, note: written.note, reporter, errors: {...errors, ...wrong}, keptRecord: kept?.record ?? null};
 }
 
 /**
@@ -318,14 +308,24 @@ export async function concernOf(answers, tools, cache = new Map()) {
  * From now on, the events of a record stay as they are, and changes are added after them.
  * @param {Answers} answers
  * @param {Concern} concern
- * @param {AreaRecord} [record] the concern's record with a further event
  */
-export function keepRecord(answers, concern, record = concern.record) {
+export function keepRecord(answers, concern) {
+  const {record} = concern;
   const state = states.get(answers);
   if (!state)
     throw new Error('the answers have no record');
   state.builds++;
-  state.kept = {record, note: concern.note, author: textOf(answers, 'author'), facts: concern.result.form.answers, reporter: concern.reporter};
+  state.kept = {record, author: textOf(answers, 'author'), facts: concern.result.form.answers, reporter: concern.reporter};
   publish(answers, state, record, record.id);
   forgetChanges(answers);
+}
+
+/**
+ * Opens the concern screen with an empty note, to add to the record in `answers`.
+ * @param {Answers} answers
+ * @param {Tools} tools
+ */
+export function addReport(answers, tools) {
+  states.delete(answers);
+  tools.go('concern', answers);
 }

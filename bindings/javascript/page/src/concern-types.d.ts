@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: LGPL-2.1-or-later
 import type {AreaRecord} from './records/area-record.js';
-import type {Evaluation, Fields, Schema} from './records/types';
+import type {Evaluation, Schema} from './records/types';
 import type {Suggestion} from './types';
 
 export interface FormQuestion {
@@ -41,7 +41,6 @@ export interface Note {
 /** A record as it was last saved or opened, and the answers that it had then. */
 export interface Kept {
   record: AreaRecord;
-  note: Note;
   author: string;
   reporter: string;
   facts: Record<string, string>;
@@ -55,8 +54,6 @@ export interface Concern {
   schema: Schema;
   note: Note;
   reporter: string;
-  /** The fields that say who made an entry. */
-  author: Fields;
   /** By the id of the question. The record leaves these answers out. */
   errors: Record<string, string>;
 }

@@ -45,9 +45,8 @@ async function readRecord(name, text, area, screens, tools) {
   const found = Object.entries(screens).find(([, type]) => type.kind === record.kind && (type.accepts?.(record) ?? true));
   if (!found)
     return `“${name}” is a kind of record that this page cannot show: ${record.kind}.`;
-  const [screen, type] = found;
-  const answers = await type.open?.(record, tools)
-    ?? {area: record.area === 'england' ? '' : record.area, author: tools.session.author, record: record.text};
+  const [screen] = found;
+  const answers = {area: record.area === 'england' ? '' : record.area, author: tools.session.author, record: record.text};
   return {screen, answers, headline: null};
 }
 

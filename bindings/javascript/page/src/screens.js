@@ -2,7 +2,7 @@
 // Every screen of the app, by its address.
 import {guided} from './guide.js';
 import {withRecord} from './records/record-screen.js';
-import {about} from './screens/about.js';
+import {about, accessibility} from './screens/about.js';
 import {business} from './screens/business.js';
 import {caseload} from './screens/caseload.js';
 import {concern} from './screens/concern.js';
@@ -15,6 +15,7 @@ import {pack} from './screens/pack.js';
 import {records} from './screens/records.js';
 import {report} from './screens/report.js';
 import {rules} from './screens/rules.js';
+import {search} from './screens/search.js';
 import {start} from './screens/start.js';
 import {who} from './screens/who.js';
 import {year} from './screens/year.js';
@@ -49,5 +50,7 @@ export const screens = {
   pack: {isSaved: true, make: (tools, answers) => pack(tools, answers, tools.checkFields)},
 
   records: {keepsFiles: true, make: records},
+  search: {make: (tools, answers) => guided(search, tools, answers)},
   about: {make: about},
+  accessibility: {make: accessibility},
 };

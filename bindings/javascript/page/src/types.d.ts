@@ -94,8 +94,6 @@ export interface OpensFiles {
   /** What the screen calls its record, such as "Disagreement". */
   recordName?: string;
   accepts?(record: AreaRecord): boolean;
-  /** Returns the answers for a record. Their member `record` must always be its current text. */
-  open?(record: AreaRecord, tools: Tools): Promise<Answers>;
   /** Converts the answers in a `safeguard-page` file, which was saved at the time `saved`. */
   upgrade?(answers: Answers, tools: Tools, saved?: string): Promise<Answers>;
 }

@@ -55,19 +55,18 @@ function doneStep(clock) {
     small(`${clock.kind === 'duty' ? 'Done' : 'Ended'} on ${dayInWords(clock.met)}.${clock.due ? ` It was due on ${dayInWords(clock.due)}.` : ''}`));
 }
 
-/** @param {string} id @param {string} title @param {Node[]} items @param {Node[]} [ifEmpty] */
-const section = (id, title, items, ifEmpty = []) => element('section', {'aria-labelledby': id},
+/** @param {string} id @param {string} title @param {Node[]} items */
+const section = (id, title, items) => element('section', {'aria-labelledby': id},
   element('h2', {class: 'govuk-heading-m', id}, title),
-  ...items.length > 0 ? [element('ol', {class: 'sg-due govuk-body'}, ...items)] : [paragraph('No timescale is running.'), ...ifEmpty]);
+  ...items.length > 0 ? [element('ol', {class: 'sg-due govuk-body'}, ...items)] : [paragraph('No timescale is running.')]);
 
 /**
  * The steps that are due, in date order. One without a fixed timescale comes first.
  * @param {Clock[]} clocks
  * @param {Action} [action] returns the button for a step
- * @param {Node[]} [ifEmpty] what to offer if no timescale is running
  */
-export const dueDates = (clocks, action = () => null, ifEmpty = []) => section('all-due-dates', 'All due dates',
-  [...clocks].sort((a, b) => (a.due ?? '').localeCompare(b.due ?? '')).map(clock => openStep(clock, action)), ifEmpty);
+export const dueDates = (clocks, action = () => null) => section('all-due-dates', 'All due dates',
+  [...clocks].sort((a, b) => (a.due ?? '').localeCompare(b.due ?? '')).map(clock => openStep(clock, action)));
 
 /**
  * The steps that were done, or null.

@@ -263,7 +263,7 @@ function show(screen, tools, answers, earlier) {
     const copied = element('div', {role: 'status'});
     /** @type {[string, string][]} */
     const rows = [['Reference', record.id], ['Area', record.areaName]];
-    const text = () => asText(screen.title, [...rows, ...view.events.map(event => /** @type {[string, string]} */ (
+    const text = () => asText(screen.recordTitle ?? screen.title, [...rows, ...view.events.map(event => /** @type {[string, string]} */ (
       [eventTitle(view, event), describeEvent(view, event).join('\n')]))], evaluation, tools);
     return element('div', {class: 'sg-screen'}, element('div', {class: 'sg-buttons'},
       button('Save record', () => {
@@ -287,7 +287,7 @@ function show(screen, tools, answers, earlier) {
     const card = element('div', {}, summary.danger ? null : answer ?? answerCard(summary, evaluation, tools.old()));
     if (screen.open || !screen.sections)
       card.querySelector('.sg-steps > li')?.append(firstStepButton(view) ?? '');
-    turnTo(screen.title, false,
+    turnTo(screen.recordTitle ?? screen.title, false,
       paragraph(`${screen.name} ${record.id}, ${record.areaName}`, 'sg-of'), statusLine(evaluation),
       // Removing the last confirmation would move the control that is being used.
       confirmation ? paragraph(confirmation, 'sg-done') : editedId ? page.querySelector('.sg-done') : null, changed, missingRulesNote(record),

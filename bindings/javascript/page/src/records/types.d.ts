@@ -208,6 +208,8 @@ export interface Sections {
 /** What is particular to the screen for one kind of record. */
 export interface RecordScreen extends Pick<ScreenType, 'subject' | 'accepts' | 'upgrade'> {
   title: string;
+  /** Replaces the title once there is a record. */
+  recordTitle?: string;
   kind: string;
   /** What one record is called, such as "Incident". */
   name: string;

@@ -48,3 +48,26 @@ export function about() {
       ...copyDetails.keeper ? [paragraph(`This copy is managed by: ${copyDetails.keeper}`)] : []));
   return {node, title: 'About this page', ready: Promise.resolve(), close() {}};
 }
+
+/** Claim only what the tests in tests/page check. */
+export function accessibility() {
+  const title = 'Accessibility statement';
+  const node = element('div', {class: 'sg-narrow'},
+    element('h1', {class: 'govuk-heading-l', tabindex: -1}, title),
+    paragraph('This page has had automated tests only. They cannot show that it meets the Web Content Accessibility Guidelines (WCAG).'),
+    heading('What has been tested'),
+    paragraph('The tests open a sample of screens in Chromium, on which Edge and Chrome are based. They check that:'),
+    list('ul', ['the tool axe-core finds no failures of its rules for WCAG 2.2, levels A and AA',
+      'the page does not scroll sideways at widths of 320, 390 and 1,280 pixels',
+      'text has enough contrast in light and dark modes',
+      'each control that you reach with the Tab key has a name, and is not hidden by a banner',
+      'you can start a concern and get emergency advice using only a keyboard']),
+    heading('What has not been tested'),
+    list('ul', ['screen readers, screen magnifiers, speech recognition and high contrast modes',
+      'Safari, or a real phone or tablet', 'the accessibility of the documents, spreadsheets and charts that you save']),
+    paragraph('There has been no independent audit, and no testing with disabled people.'),
+    heading('If you have a problem'),
+    paragraph(`To report a problem or ask for another format, contact ${copyDetails.keeper || 'whoever provided this page'}.`),
+    paragraph('You do not need this page to get help for a child. Contact children’s social care, or call 999 in an emergency.'));
+  return {node, title, ready: Promise.resolve(), close() {}};
+}

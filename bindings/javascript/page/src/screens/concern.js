@@ -9,12 +9,12 @@ import {idOf} from '../choice.js';
 import {clicksIn} from '../clicks.js';
 import {givenFacts, listOf, noteOf, storeAnswer, textOf} from '../concern-answers.js';
 import {NO_ANSWER, concernCard, furtherContacts, levelOf, startCard} from '../concern-card.js';
-import {earlierNotes, entriesOf, entriesSection, entryRows, replacedNotes, typedInForm} from '../concern-entries.js';
+import {earlierNotes, entriesOf, entryRows} from '../concern-entries.js';
 import {concernQuestions, plainQuestions, recordQuestions, shownAnswers} from '../concern-questions.js';
 import {concernOf, keepRecord} from '../concern-record.js';
 import {rememberDanger} from '../danger-memory.js';
 import {cleanText, dangerIn, findDanger, mostCertain} from '../danger.js';
-import {button, element, keepInPlace, paragraph} from '../elements.js';
+import {button, byId, element, keepInPlace, paragraph} from '../elements.js';
 import {showErrors} from '../error-summary.js';
 import {keyOf, makeField} from '../fields.js';
 import {mayDelete, unsaved} from '../unsaved.js';
@@ -105,27 +105,24 @@ function show(tools, answers, earlier) {
   let acting = Promise.resolve();
 
   const [first, rest, details] = [0, 1, 2].map(() => questionList(shown, changed, () => listOf(answers.signs).length > 0));
-  const [notes, replaced, card, grounds, paper] = [0, 1, 2, 3, 4].map(() => element('div', {}));
+  const [notes, card, grounds, paper] = [0, 1, 2, 3].map(() => element('div', {}));
   const finished = paragraph('There are no more questions. You can still add to your note.');
   const status = element('div', {role: 'status'});
   const pointer = answerPointer(tools);
-  const entries = entriesSection(tools, answers, {current, isSameChild, edited: () => unsaved.add(answers), changed(concern, record) {
-    keepRecord(answers, concern, record);
-    unsaved.add(answers);
-    update().catch(tools.fail);
-  }});
   const keep = element('div', {class: 'sg-screen sg-keep', hidden: true},
-    element('h2', {class: 'govuk-heading-m'}, 'Keep a record'), details.node, replaced,
+    element('h2', {class: 'govuk-heading-m'}, 'Keep a record'), details.node,
     element('div', {class: 'sg-buttons'},
       button('Save record', () => withRecord(save), true),
       button('Copy for the case record', () => withRecord(concern => copy(asText(TITLE, rows, concern.result, tools,
         furtherContacts(concern.result)), status))),
       button('Draft a referral', () => withRecord(draftReferral)),
-      button('Print', () => print().catch(tools.fail)),
-      button('Work out the due dates', () => withRecord(concern => {
-        keepRecord(answers, concern);
-        tools.go('due', answers);
-      }))), status);
+      button('Print', () => print().catch(tools.fail))), status);
+  const onward = element('div', {class: 'sg-screen', hidden: true},
+    paragraph('Add these answers to the record, see its due dates, and enter a judgement or what happened next.'),
+    button('Continue to the record', () => withRecord(concern => {
+      keepRecord(answers, concern);
+      tools.go('due', answers);
+    })));
   const heading = element('h1', {class: 'govuk-heading-l', tabindex: -1}, TITLE);
   const node = element('div', {class: 'sg-concern'},
     element('div', {class: 'sg-title'}, heading, element('div', {class: 'sg-buttons'}, button('Start again', () => {
@@ -134,8 +131,8 @@ function show(tools, answers, earlier) {
     }))),
     element('div', {class: 'sg-two'},
       element('div', {class: 'sg-screen'}, first.node, notes, rest.node, finished, pointer.node),
-      element('div', {class: 'sg-two__answer'}, card, grounds),
-      element('div', {}, entries.node, keep, entries.history)),
+      element('div', {class: 'sg-two__answer'}, card, onward, grounds),
+      element('div', {}, keep)),
     paper);
   const clicked = clicksIn(node);
   finished.hidden = true;
@@ -162,6 +159,11 @@ function show(tools, answers, earlier) {
   async function save(concern) {
     keepRecord(answers, concern);
     saveRecord(concern.record, tools);
+    // The saved note moves above the box, which then takes a new one.
+    const box = /** @type {HTMLTextAreaElement} */ (byId(idOf('known')));
+    if (cleanText(box.value) === concern.note.text)
+      box.value = '';
+    box.dispatchEvent(new Event('change'));
     unsaved.delete(answers);
     status.replaceChildren(paragraph('Saved to your downloads. To continue later, open that file from the start page. Keep it secure. '
       + 'This page has not contacted anyone.'));
@@ -193,8 +195,8 @@ function show(tools, answers, earlier) {
       return actOnLatest(act);
     if (!concern)
       return undefined;
-    const problems = [...areaProblems, ...problemsOf(concern.errors), entries.unfinished() ?? []].flat();
-    if (problems.length === 0 && !concern.result.form.started)
+    const problems = [...areaProblems, ...problemsOf(concern.errors)];
+    if (problems.length === 0 && !concern.result.form.started && !concern.keptRecord)
       problems.push({text: `${START} first`, field: idOf('known')});
     if (problems.length > 0)
       return showErrors(problems);
@@ -258,9 +260,8 @@ function show(tools, answers, earlier) {
     showErrors(problemsOf(concern.errors), {focus: false});
     showQuestions(values, questions, concern.errors);
     notes.replaceChildren(...earlierNotes(others));
-    replaced.replaceChildren(replacedNotes(concern, others));
-    entries.show(concern, others);
     const hasAnswer = showAnswer(concern);
+    onward.hidden = !hasAnswer && !concern.keptRecord;
     const wasOpen = grounds.querySelector('details[open]') !== null;
     grounds.replaceChildren(hasAnswer ? restsOn(concern.result) : '');
     grounds.querySelector('details')?.toggleAttribute('open', wasOpen);
@@ -324,7 +325,6 @@ function show(tools, answers, earlier) {
   return {node, title: TITLE, ready: update().then(() => {}), close() {
     isClosed = true;
     pointer.close();
-    entries.close();
   }};
 }
 
@@ -337,7 +337,8 @@ export const concern = {
   isSaved: true,
   make: show,
   hasRead: (answers, text) => notesRead.get(answers) === text,
-  open: async (record, tools) => ({record: record.text, author: tools.session.author}),
+  // A stored record opens on the record screen.
+  accepts: () => false,
   async upgrade(answers, tools, saved) {
     const isDated = /^\d{4}-\d\d-\d\dT\d\d:\d\d$/.test(saved ?? '') && !Number.isNaN(Date.parse(saved ?? '')) && String(saved) <= tools.now();
     return isDated && noteOf(answers) ? {...answers, written: String(saved)} : answers;
@@ -345,6 +346,6 @@ export const concern = {
   async view(answers, tools) {
     const ruling = await concernOf(answers, tools).then(({result}) => result,
       async error => ({summary: await dangerDespite(error, answers, tools)}));
-    return {ruling, typed: [textOf(answers, 'reference'), textOf(answers, 'author'), ...typedInForm(answers).map(cleanText)]};
+    return {ruling, typed: [textOf(answers, 'reference'), textOf(answers, 'author')]};
   },
 };

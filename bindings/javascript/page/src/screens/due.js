@@ -1,81 +1,104 @@
 // SPDX-License-Identifier: LGPL-2.1-or-later
 /* eslint-env browser */
-// The due dates in a child's case, from a concern record.
+// A concern on the record screen. It starts from a report on the concern screen, or from an event with due dates.
+import {concernCard} from '../concern-card.js';
+import {addReport} from '../concern-record.js';
 import {dayInWords} from '../days.js';
 import {doneSteps, dueDates} from '../due/dates.js';
 import {addEvent, upgrade} from '../due/events.js';
 import {firstPage} from '../due/first-page.js';
-import {button, details, element, paragraph} from '../elements.js';
+import {button, element, paragraph} from '../elements.js';
 import {checklistOf, isOpen} from '../records/checklist.js';
+import {documentsOf} from '../records/parts.js';
 import {STEP_DONE} from '../records/progress.js';
+import {resultTable} from '../records/sections.js';
+import {openEvent, otherSteps} from '../records/steps.js';
 import {ownOfficer} from '../rules/in-use.js';
 
 /** @typedef {import('../records/types').Clock} Clock */
 /** @typedef {import('../records/types').RecordView} RecordView */
-/** @typedef {import('../records/types').Start} Start */
 
-// A record with any of these opens on the concern screen.
-const ABOUT_THE_CHILD = ['facts', 'note', 'note-reviewed', 'observed', 'referral-details', 'judgement'];
+// The concern screen asks for these together.
+const REPORTS = ['facts', 'note', 'note-reviewed', 'observed'];
 const DANGER = 'immediate-danger';
 
 /** @param {Clock} one @param {Clock | null} other */
 const isSame = (one, other) => one.id === other?.id && one.started === other.started;
 
+/** @param {RecordView} view */
+const resultOf = view => /** @type {import('../concern-types').ConcernResult} */ (view.evaluation);
+
 /**
- * Opens the form for an event.
+ * A judgement is dated from the moment when it is entered, so that it covers the signs before it.
  * @param {RecordView} view
- * @param {Start[]} starts
- * @param {string} type
- * @param {Clock} [clock] the timescale that it meets
- * @param {import('../records/types').Fields} [fixed] the fields that say which checklist item it completes
+ * @param {{name?: string, schema: import('../records/types').Schema}} step
  */
-function openEvent(view, starts, type, clock, fixed = {}) {
-  const start = starts.find(one => one.type === type) ?? {type, timescales: []};
-  view.openStep(type, {
-    main: ['at', 'outcome'],
-    fixed,
-    intro: clock?.due ? [paragraph(`${clock.name}: due ${dayInWords(clock.due)}.`)] : [],
-    apply: (record, fields) => addEvent(record, start, {...fields, ...fixed, ...view.author}, view.tools),
-  });
+function openJudgement(view, {schema, name = schema.title}) {
+  const {reporter} = resultOf(view).form;
+  view.openStep('judgement', {title: name, values: reporter && reporter !== 'unknown' ? {by: reporter.replaceAll('-', ' ')} : {},
+    schema: {...schema, properties: Object.fromEntries(Object.entries(schema.properties).filter(([field]) => field !== 'at'))}});
+}
+
+/** @type {NonNullable<import('../records/types').RecordScreen['open']>} */
+function open(view, type, item) {
+  if (type === STEP_DONE)
+    return false;
+  if (REPORTS.includes(type)) {
+    addReport(view.answers, view.tools);
+  } else if (type === 'judgement') {
+    openJudgement(view, view.evaluation.result.next_steps.find(step => step.act === type && step.checklist_id === item?.id)
+      ?? {schema: view.schemas[type]});
+  } else {
+    const starts = view.record.starts();
+    view.openStep(type, {
+      fixed: item?.fields,
+      intro: item?.due ? [paragraph(`${item.suggested ? 'Suggested date:' : 'Due'} ${dayInWords(item.due)}.`)] : [],
+      apply: async (record, fields) => addEvent(record, (await starts).find(one => one.type === type) ?? {type, timescales: []},
+        {...fields, ...item?.fields, ...view.author}, view.tools),
+    });
+  }
+  return true;
 }
 
 /**
  * Returns the button that records the event that meets a timescale, or null.
  * @param {RecordView} view
- * @param {Start[]} starts
  * @param {Clock} clock
  */
-function doneButton(view, starts, clock) {
-  const {act: type, fields} = view.evaluation.checklist.find(item => item.id === clock.checklist_id) ?? {};
+function doneButton(view, clock) {
+  const item = view.evaluation.checklist.find(({id}) => id === clock.checklist_id);
   const label = clock.kind === 'duty' ? 'Record as done' : 'Record as ended';
-  return type ? element('button', {'type': 'button', 'class': 'govuk-button govuk-button--secondary sg-screen',
-    'aria-label': `${label}: ${clock.name}`, 'click': () => openEvent(view, starts, type, clock, fields)}, label) : null;
-}
-
-/** @param {RecordView} view @param {Start[]} starts */
-function otherEvents(view, starts) {
-  const types = Object.entries(view.schemas).filter(([type]) => ![...ABOUT_THE_CHILD, STEP_DONE, 'imported'].includes(type));
-  const all = [...starts, ...types.filter(([type]) => !starts.some(start => start.type === type))
-    .map(([type, {title}]) => ({type, title, usual: false, timescales: []}))];
-  /** @param {Start} start */
-  const isLikely = ({type, usual}) => usual || view.evaluation.result.next_steps.some(step => step.act === type);
-  /** @param {Start[]} some */
-  const links = some => element('ul', {class: 'govuk-list govuk-list--spaced'}, ...some.map(({type, title}) => element('li', {},
-    element('button', {type: 'button', class: 'sg-link', click: () => openEvent(view, starts, type)}, title))));
-  return element('div', {class: 'sg-screen'}, details('Record something else that happened',
-    links(all.filter(isLikely)), element('h3', {class: 'govuk-heading-s'}, 'Other events'),
-    links(all.filter(start => !isLikely(start)).sort((a, b) => a.title.localeCompare(b.title)))));
+  return item?.act ? element('button', {'type': 'button', 'class': 'govuk-button govuk-button--secondary sg-screen',
+    'aria-label': `${label}: ${clock.name}`, 'click': () => openEvent(view, String(item.act), item)}, label) : null;
 }
 
 /**
- * Offers the next steps that start a timescale.
+ * A new report comes first, and then the next steps that have no due date.
  * @param {RecordView} view
- * @param {Start[]} starts
  */
-function startPrompt(view, starts) {
-  const next = starts.filter(({type}) => view.evaluation.result.next_steps.some(step => step.act === type));
-  return [paragraph('Due dates are counted here once you record the event that starts them.'),
-    element('div', {class: 'sg-buttons'}, ...next.map(({type, title}) => button(`Record: ${title}`, () => openEvent(view, starts, type))))];
+function additions(view) {
+  const {form, result} = resultOf(view);
+  const hasObserved = view.events.some(event => event.type === 'observed');
+  const judgements = result.next_steps.filter(step => step.act === 'judgement' && (form.decides || hasObserved && 'level' in step.schema.properties));
+  const likely = [...new Set(result.next_steps.filter(step => !step.clock).map(step => step.act))]
+    .filter(act => act in view.schemas && ![...REPORTS, 'judgement', STEP_DONE].includes(act));
+  return element('div', {class: 'sg-screen'}, element('h2', {class: 'govuk-heading-m'}, 'Add to the record'),
+    element('div', {class: 'sg-buttons'}, button('Add a note or new information', () => addReport(view.answers, view.tools)),
+      ...judgements.map(step => button(step.name, () => openJudgement(view, step))),
+      ...likely.map(act => button(view.schemas[act].title, () => openEvent(view, act)))),
+    otherSteps(view, [...REPORTS, ...likely], act => openEvent(view, act)));
+}
+
+/**
+ * The library's table leaves out the words of each note, which the person who keeps the record needs.
+ * @param {RecordView} view
+ */
+function chronology({evaluation, events}) {
+  const table = evaluation.tables.find(({id}) => id === 'chronology');
+  const notes = new Map(events.filter(event => event.type === 'note').map(note => [note.id, note.text]));
+  return table ? resultTable({...table, columns: table.columns.filter(({id}) => id !== 'type'),
+    rows: table.rows.filter(row => row.details || !['facts', 'note-reviewed'].includes(String(row.type)))
+      .map(row => ({...row, details: [row.details, notes.get(String(row.id))].filter(Boolean).join(': ')}))}) : null;
 }
 
 /**
@@ -97,28 +120,32 @@ function otherItems(view) {
   const {result, checklist} = view.evaluation;
   const dated = new Set(result.due.map(clock => clock.checklist_id));
   const items = checklist.filter(item => item.ended_because || (isOpen(item) && !dated.has(item.id)));
-  return checklistOf(view, {items, title: 'Other steps'});
+  return checklistOf(view, {items, title: 'Other steps', open: item => openEvent(view, String(item.act), item)});
 }
 
 /** @param {RecordView} view */
 async function sections(view) {
-  const [starts, {clocks, result}] = await Promise.all([view.record.starts(),
-    view.record.evaluate({'explain': true, 'with-checklist': false, 'with-tables': false})]);
-  const open = result.due.map(clock => ({...clock, days: clocks.find(one => isSame(clock, one))?.days}));
+  const {clocks, result} = await view.record.evaluate({'explain': true, 'with-checklist': false, 'with-tables': false});
+  const running = result.due.map(clock => ({...clock, days: clocks.find(one => isSame(clock, one))?.days}));
   const needsOfficer = ownOfficer(view.record.area) && view.events.some(event => event.type === 'allegation-known');
-  return {beside: [dangerCheck(view), needsOfficer ? paragraph(`Designated officer: ${ownOfficer(view.record.area)}`) : null,
-    dueDates(open, clock => doneButton(view, starts, clock), startPrompt(view, starts)), doneSteps(clocks), otherItems(view),
-    otherEvents(view, starts)]};
+  return {
+    answer: resultOf(view).form.started ? concernCard(resultOf(view), view.record.areaName, view.tools.old()) : undefined,
+    beside: [dangerCheck(view), needsOfficer ? paragraph(`Designated officer: ${ownOfficer(view.record.area)}`) : null,
+      dueDates(running, clock => doneButton(view, clock)), additions(view), doneSteps(clocks), otherItems(view), documentsOf(view)],
+    below: [chronology(view)],
+  };
 }
 
 /** @type {import('../records/types').RecordScreen} */
 export const due = {
   title: 'Work out due dates',
+  recordTitle: 'A child’s record',
   kind: 'concern',
-  name: 'Case',
+  name: 'Concern',
   subject: 'child',
   isAboutChild: true,
-  accepts: record => !record.events.some(event => ABOUT_THE_CHILD.includes(event.type)),
+  evaluate: record => record.evaluate({'with-form': true}),
+  open,
   upgrade,
   firstPage,
   typed: answers => [String(answers.when ?? '')],

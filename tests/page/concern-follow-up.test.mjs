@@ -1,0 +1,101 @@
+// SPDX-License-Identifier: LGPL-2.1-or-later
+/* eslint-env node, browser */
+// A concern is saved, opened again and continued. The first visit is on Thursday 24 December 2026.
+import assert from 'node:assert/strict';
+import {execFileSync} from 'node:child_process';
+import {after, before} from 'node:test';
+import {PYTHON, answered, chooseArea, press, start, type} from './browser.mjs';
+import {addReport, chooseEvent, evaluate, openFile, savedRecord} from './concern.mjs';
+import {task} from './task.mjs';
+
+let pages;
+before(async () => {
+  pages = await start();
+});
+after(() => pages.close());
+
+const FIRST = 'She is neglected at home. She arrives hungry and in dirty clothes.';
+const SECOND = 'She was left home alone all night.';
+const READ_WORD = 'import sys, zipfile; sys.stdout.buffer.write(zipfile.ZipFile(sys.argv[1]).read("word/document.xml"))';
+
+const chronology = page => page.locator('#table-chronology tbody tr').allInnerTexts();
+
+async function savedWords(page, name) {
+  const [download] = await Promise.all([page.waitForEvent('download'), page.getByRole('button', {name}).click()]);
+  return execFileSync(PYTHON, ['-c', READ_WORD, await download.path()], {encoding: 'utf8'}).replace(/<[^>]*>/g, '');
+}
+
+task('a childminder reports neglect, gets a written referral and adds a second incident', () => pages, async ({open, check}) => {
+  let page = await open('#concern');
+  await page.getByLabel('What is your role?').selectOption('professional');
+  await chooseArea(page, 'Leeds');
+  await type(page, '#q-known', FIRST);
+  await page.check('#q-suggestion-neglect-q-yes');
+  assert.ok((await savedWords(page, 'Draft a referral')).includes(FIRST));
+  const first = await savedRecord(page);
+  assert.match((await evaluate(pages, first)).summary.action, /^refer-/);
+
+  // Even the same person's note on the same date is a new event.
+  page = await openFile(await open('', {now: new Date('2026-12-24T15:00:00Z')}), first);
+  const {y, height} = await page.locator('#answer').boundingBox();
+  assert.ok(y + height < page.viewportSize().height, 'the action is on the first screen');
+  assert.ok((await chronology(page))[0].includes(FIRST));
+  await check('childminder-reopened');
+  await addReport(page);
+  assert.equal(await page.inputValue('#q-known'), '');
+  await type(page, '#q-known', SECOND);
+  await check('childminder-second-note');
+  await press(page, 'Continue to the record');
+  assert.ok((await chronology(page)).at(-1).includes(SECOND));
+  const {events} = await savedRecord(page);
+  assert.deepEqual(events.slice(0, -1), first.events);
+  assert.deepEqual([events.at(-1).text, events.at(-1).corrects], [SECOND, undefined]);
+  const referral = await savedWords(page, /^Save: .*referral/i);
+  assert.ok(referral.includes(FIRST) && referral.includes(SECOND));
+});
+
+task('a social worker takes a referral through to closure', () => pages, async ({open, check}) => {
+  let page = await open('#concern/kent/social-worker');
+  const add = async name => {
+    await chooseEvent(page, name);
+    await press(page, 'Add to the record');
+  };
+  await type(page, '#q-known', FIRST);
+  await page.check('#q-suggestion-neglect-q-yes');
+  await press(page, 'Continue to the record');
+  await add('Referral received');
+  // 1 and 45 working days, with three bank holidays.
+  assert.match(await page.innerText('.sg-due'), /Tuesday 29 December 2026[^]*Tuesday 2 March 2027/);
+  await check('referral-received');
+  await add('Record as done: Decision on a referral');
+  const first = await savedRecord(page);
+
+  page = await openFile(await open('', {now: new Date('2027-02-01T10:00:00Z')}), first);
+  await add('Record as done: Child and family assessment');
+  await add('Case closed');
+  assert.equal(await page.innerText('#record-status'), 'Status: Closed');
+  assert.match((await chronology(page)).at(-1), /1 Feb\w* 2027[^]*Case closed/);
+  await check('referral-closed');
+  const {result} = await evaluate(pages, await savedRecord(page), '2027-06-01T10:00');
+  assert.deepEqual([result.status, result.due], ['closed', []]);
+});
+
+task('a search says whose rule it found, and notices a concern', () => pages, async ({open, check}) => {
+  const page = await open();
+  await page.getByRole('link', {name: 'Search the rules'}).click();
+  await answered(page);
+  await chooseArea(page, 'Rutland');
+  await type(page, '#q-query', 'qourum');
+  assert.match(await page.innerText('.sg-found li'), /^Quorum of .*Suggested/);
+  await type(page, '#q-query', 'rapid review');
+  assert.match(await page.innerText('.sg-found'), /National guidance\s+15 working days/);
+  await check('search');
+  await type(page, '#q-query', 'zzzzqq');
+  assert.equal(await page.innerText('#answer'), 'No results');
+  await type(page, '#q-query', 'word '.repeat(500));
+  assert.ok(await page.isVisible('#q-query-error'));
+  await type(page, '#q-query', FIRST);
+  assert.ok(await page.getByRole('link', {name: 'Get advice on a concern'}).isVisible());
+  await type(page, '#q-query', 'he is being strangled right now');
+  await page.locator('#loud').waitFor();
+});
