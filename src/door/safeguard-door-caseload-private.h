@@ -10,7 +10,7 @@
 /* The keys of a caseload request. The strings are borrowed from it. */
 typedef struct
 {
-  SafeguardCaseSaid said;
+  SafeguardCaseOptions said;
   const char **periods; /* NULL if there is no "period" */
   gboolean is_list;     /* "period" is a list, so the answer has one too */
   gboolean future;      /* a period may start after "on" */

@@ -110,7 +110,7 @@ read_measure (const SafeguardNode *node, SafeguardIssueLog *log)
 static void
 check_period (const SafeguardNode *node, SafeguardIssueLog *log)
 {
-  SafeguardCaseSaid said = {NULL};
+  SafeguardCaseOptions said = {NULL};
 
   report (node, log, safeguard_case_periods_parse (safeguard_node_as_text (node, log), &said));
 }

@@ -79,13 +79,13 @@ look_back_for_picture (Content *self)
 {
   SafeguardCaseload *caseload = self->periods->pdata[0];
   gint year = safeguard_day_number_get_financial_year (caseload->year.to) - 1;
-  const SafeguardCaseSaid said
+  const SafeguardCaseOptions said
       = {.area = self->request.said.area,
          .catalogue = self->request.said.catalogue,
          .days = {safeguard_financial_year_begin (year), safeguard_financial_year_end (year)}};
 
   if (self->picture_before == NULL && self->picture_gap == NULL)
-    self->picture_before = safeguard_caseload_look_again (caseload, &said, &self->picture_gap);
+    self->picture_before = safeguard_caseload_for_period (caseload, &said, &self->picture_gap);
 }
 
 /* --- tables */

@@ -4,31 +4,31 @@
 #include "safeguard-caseload-private.h"
 #include "safeguard-listing-private.h"
 
-/* The activity of a year, a quarter or twelve months: how much was done, for how many children. */
+/* Activity counts for a year, a quarter or twelve months, such as referrals and plans. */
 
 /* --- as rows for a table */
 
-/* In the place of a number. */
+/* Values that replace a number. */
 #define SAFEGUARD_ACTIVITY_UNKNOWN (-1) /* the files do not cover it */
 #define SAFEGUARD_ACTIVITY_SUPPRESSED (-2)
 
 typedef struct
 {
   const char *id, *name; /* "plans-begun", "Child protection plans begun" */
-  const char *by;        /* "age" or "category"; NULL: it is the total */
-  const char *group;     /* "5 to 9", "Neglect"; NULL likewise */
+  const char *by;        /* "age" or "category"; NULL for the total */
+  const char *group;     /* "5 to 9" or "Neglect"; NULL for the total */
   gint64 number;
-  gint64 last_year; /* in the same days, a year before */
-  double rate;      /* per 10,000 children; else one of the two above */
-  gboolean in_part; /* the files may have no more than a part of the period */
+  gint64 last_year; /* for the same dates a year earlier */
+  double rate;      /* per 10,000 children, or one of the values above */
+  gboolean in_part; /* the files may cover only part of the period */
   guint kind;       /* a SafeguardActivityKind */
 } SafeguardActivityRow;
 
-/* Of SafeguardActivityRow: each total that the files tell of, and behind it its groups; (transfer
- * full). With a @threshold above 1, as safeguard_caseload_publish() has them. */
+/* Each total that the files cover, followed by its groups. With a @threshold above 1, they are
+ * suppressed as in safeguard_caseload_publish(). (transfer full): of SafeguardActivityRow */
 GArray *safeguard_caseload_list_activity (const SafeguardCaseload *self, guint threshold);
 
-/* Whether @number less @last_year says anything. */
+/* Whether the change from last year is known. */
 static inline gboolean
 safeguard_activity_row_has_change (const SafeguardActivityRow *self)
 {
@@ -55,7 +55,7 @@ void safeguard_caseload_write_activity (const SafeguardCaseload *self,
                                         const GArray *rows,
                                         SafeguardJson *builder);
 
-/* --- as it is counted */
+/* --- counting */
 
 typedef enum
 {
@@ -69,13 +69,13 @@ typedef enum
   SAFEGUARD_ACTIVITY_AWAY_INCIDENTS,
   SAFEGUARD_ACTIVITY_PLANS_BEGUN,
   SAFEGUARD_ACTIVITY_PLANS_ENDED,
-  SAFEGUARD_ACTIVITY_PLANS_OPEN, /* this and the next are of the last day */
+  SAFEGUARD_ACTIVITY_PLANS_OPEN, /* this and the next are counted on the last day */
   SAFEGUARD_ACTIVITY_IN_NEED,
   SAFEGUARD_ACTIVITY_LOOKED_AFTER,
   SAFEGUARD_ACTIVITY_N,
 } SafeguardActivityKind;
 
-/* The cells of a count: its total, its age bands, and of plans its categories. */
+/* The cells of a count: its total, its age bands and, for plans, the categories of abuse. */
 enum
 {
   SAFEGUARD_ACTIVITY_TOTAL,
@@ -98,13 +98,13 @@ typedef struct
 } SafeguardActivity;
 
 void safeguard_activity_count (SafeguardActivity *self, const SafeguardCaseload *caseload);
-/* All that the files have in @period, whether they cover it or not. */
+/* Counts everything in @period, whether or not the files cover it. */
 void safeguard_activity_count_all (SafeguardActivityCount counts[SAFEGUARD_ACTIVITY_N],
                                    const SafeguardCaseload *caseload,
                                    const SafeguardCaseYear *period);
-/* Suppresses what is from 1 to @threshold - 1, and as much more as it takes that none of it, nor of
- * what was suppressed before, can be worked out; nor a small number of plans that were open at
- * first. @is_year: the period is of twelve months. */
+/* Suppresses the numbers from 1 to @threshold - 1, and enough others that no suppressed number can
+ * be worked out. It also protects a small number of plans that were open at the start. @is_year
+ * means that the period is twelve months long. */
 void safeguard_activity_suppress (SafeguardActivity *self, gboolean is_year, guint threshold);
 /* (transfer full), of SafeguardActivityRow */
 GArray *safeguard_activity_list (const SafeguardActivity *self, const SafeguardCaseload *caseload);

@@ -67,8 +67,8 @@ find_turnover (const Reader *self, const SafeguardActivity *activity, gboolean i
   return turns_over (activity, SAFEGUARD_ACTIVITY_TOTAL) ? TURNOVER_OF_OTHERS : NO_SUM;
 }
 
-/* From the age bands through the total to the categories; the other way round for the plans that
- * are taken off. */
+/* Links a count's age bands to its total, and the total to its categories. The direction is
+ * reversed for plans that are subtracted. */
 static void
 add_count (Reader *self, SafeguardActivity *activity, guint place)
 {
@@ -129,7 +129,7 @@ has_opening (const SafeguardActivity *activity, gboolean is_year)
          || activity->before[SAFEGUARD_ACTIVITY_PLANS_OPEN].covered == SAFEGUARD_COVERED_NOT;
 }
 
-/* Less than 0, where plans changed their category, is no small number of children. */
+/* The number can be negative if plans changed category. That does not need suppressing. */
 static void
 add_opening (Reader *self, const SafeguardActivity *activity, guint cell, guint threshold)
 {

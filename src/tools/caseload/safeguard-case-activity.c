@@ -5,7 +5,7 @@
 
 #include <string.h>
 
-/* Counts the activity of a period and of the same a year before, and makes rows of it. */
+/* Counts the activity in a period and in the same dates a year earlier, and makes its rows. */
 
 static const struct
 {
@@ -59,8 +59,8 @@ typedef struct
   SafeguardActivityCount *counts;
   const SafeguardCaseChild *child;
   const guint32 *order;
-  guint first, n_places; /* in it: its rows as the files have them, ... */
-  GArray *rows;          /* ... and what happened to it */
+  guint first, n_places; /* the child's rows, as the files have them */
+  GArray *rows;          /* the same rows, merged */
 } Counter;
 
 static guint32
@@ -75,7 +75,7 @@ row_at (const Counter *self, guint i)
   return &g_array_index (self->all->rows, SafeguardCaseRow, place_at (self, i));
 }
 
-/* The place of the file that has a row of the child. */
+/* The index of the file that contains one of the child's rows. */
 static guint
 file_of (const Counter *self, guint i)
 {
@@ -97,7 +97,7 @@ has_last_day (const Counter *self, guint file, SafeguardActivityKind kind)
          || safeguard_case_year_has (&cover->sure, self->period.to);
 }
 
-/* The calendar is asked only in the days around that birthday. */
+/* The exact date is worked out only near the birthday. */
 static gboolean
 has_turned (SafeguardDayNumber birth, guint years, SafeguardDayNumber day)
 {
@@ -119,7 +119,7 @@ find_age (const SafeguardCaseChild *child, SafeguardDayNumber day)
   return SAFEGUARD_ACTIVITY_AGES + band;
 }
 
-/* FALSE if the day is none of the period. */
+/* Returns FALSE if the date is outside the period. */
 static gboolean
 count_on (Counter *self, SafeguardActivityKind kind, SafeguardDayNumber day)
 {
@@ -133,8 +133,8 @@ count_on (Counter *self, SafeguardActivityKind kind, SafeguardDayNumber day)
   return TRUE;
 }
 
-/* As the file of the period says, else the latest that says any. A plan began under its initial
- * category, and stands or ended under its latest. */
+/* Uses the period's own file, or otherwise the latest that has a category. A plan's start counts
+ * under its initial category. An open or ended plan counts under its latest. */
 static guint
 find_category (const Counter *self, const SafeguardCaseRow *plan, SafeguardActivityKind kind)
 {
@@ -184,7 +184,7 @@ conference_of (const SafeguardCaseRow *row)
                                                 : 0;
 }
 
-/* Two enquiries may lead to one. */
+/* Two enquiries may lead to one conference. */
 static void
 count_conference (Counter *self, const SafeguardCaseRow *row)
 {
@@ -195,7 +195,7 @@ count_conference (Counter *self, const SafeguardCaseRow *row)
   count_on (self, SAFEGUARD_ACTIVITY_CONFERENCES, conference_of (row));
 }
 
-/* Whether any file has the end of a case by the last day. */
+/* Whether any file shows that the case closed by the last day. */
 static gboolean
 is_closed (const Counter *self, const SafeguardCaseRow *referral)
 {
@@ -213,8 +213,8 @@ is_closed (const Counter *self, const SafeguardCaseRow *referral)
   return FALSE;
 }
 
-/* By the files that would have the closure: a list of referrals leaves every case open. As the
- * Department counts, a case goes on past the 18th birthday, though nothing is owed. */
+/* Uses only files that would record a closure, because a list of referrals leaves every case open.
+ * The Department counts a case beyond the 18th birthday, although its duties have ended. */
 static gboolean
 is_in_need (const Counter *self)
 {
@@ -321,7 +321,7 @@ count_children (Counter *self)
     }
 }
 
-/* What is covered less than @least is not counted. */
+/* Skips any count whose coverage is below @least. */
 static void
 count_period (Counter *self, SafeguardCovered least)
 {
@@ -365,7 +365,7 @@ safeguard_activity_count (SafeguardActivity *self, const SafeguardCaseload *case
   counter.period = safeguard_case_year_find_before (&caseload->year);
   counter.counts = self->before;
   count_period (&counter, SAFEGUARD_COVERED_SURELY);
-  /* Last year is there to be compared with. */
+  /* Last year is only for comparison, so it is left out if this year is. */
   for (guint i = 0; i < SAFEGUARD_ACTIVITY_N; i++)
     if (self->now[i].covered == SAFEGUARD_COVERED_NOT)
       self->before[i] = self->now[i];
@@ -381,7 +381,8 @@ number_of (const SafeguardActivityCount *count, guint cell)
                                                  : (gint64)count->cells[cell];
 }
 
-/* Groups are there where anybody is in one; those who are in none, where there are any. */
+/* A breakdown is shown if any of its groups has a child. The cell for "not recorded" must also have
+ * a child of its own. */
 static gboolean
 is_shown (const SafeguardActivityCount *now, const SafeguardActivityCount *before, guint cell)
 {
@@ -396,7 +397,7 @@ is_shown (const SafeguardActivityCount *now, const SafeguardActivityCount *befor
   return any && (cell != none || now->cells[cell] > 0 || before->cells[cell] > 0);
 }
 
-/* To one place. An age band would need the children of that age. */
+/* To one decimal place. An age band has no rate, because that needs the population of that age. */
 static double
 find_rate (gint64 number, guint cell, guint population)
 {
@@ -478,7 +479,7 @@ const SafeguardListingColumn safeguard_activity_columns[] = {
 
 /* --- JSON */
 
-/* null where it is suppressed, and nothing where it is not known. */
+/* Writes null if the number is suppressed, and nothing if it is not known. */
 static void
 write_number (SafeguardJson *builder, const char *name, gint64 number)
 {

@@ -9,9 +9,9 @@
 #include "safeguard-issue-private.h"
 #include "safeguard-issue-remedy-private.h"
 
-/* By which column children are put together. */
+/* Finds the column by which children are grouped. */
 
-/* What one year or one system calls otherwise than another. */
+/* Names that different years or systems use for the same column. */
 static const char *const alike[][5] = {
     {"sex", "gender", "gendercurrent", "persongendercurrent", NULL},
     {"ethnicity", "ethnicorigin", "ethnicgroup", "ethnic", NULL},
@@ -34,7 +34,7 @@ static const char *const containers[] = {"Message",
                                          "Reviews",
                                          NULL};
 
-/* More than any file has; of others none is proposed. */
+/* More than any real file has. Further names are not suggested. */
 #define MAX_NAMES 1000
 /* The most names that an error lists. */
 #define MAX_LISTED 60

@@ -173,10 +173,10 @@ add_record (SafeguardCaseRows *rows, SafeguardCareRecord record)
   /* The readers report future dates only for the fields that create duties. */
   if (rows->today != 0 && record.from > rows->today)
     {
-      safeguard_case_rows_tell (rows, &rows->spot, SAFEGUARD_CASE_N_FIELDS,
-                                SAFEGUARD_CASE_COSTS_VALUE, SAFEGUARD_ERROR_IMPOSSIBLE_DATE,
-                                "the date of a visit, health check or missing incident is in the "
-                                "future, so it is ignored");
+      safeguard_case_rows_report (rows, &rows->spot, SAFEGUARD_CASE_N_FIELDS,
+                                  SAFEGUARD_CASE_COSTS_VALUE, SAFEGUARD_ERROR_IMPOSSIBLE_DATE,
+                                  "the date of a visit, health check or missing incident is in the "
+                                  "future, so it is ignored");
       if (record.form == SAFEGUARD_CARE_EVERY)
         return;
       record.from = 0;

@@ -3,14 +3,14 @@
 
 #include <string.h>
 
-/* Under which category of abuse a child protection plan stands. */
+/* The category of abuse for a child protection plan. */
 
 #define MULTIPLE (SAFEGUARD_CASE_N_CATEGORIES - 1)
 
 guint
 safeguard_case_category_read (const char *text)
 {
-  /* The code of the census, and the word of Annex A. */
+  /* The census's code, and Annex A's word. */
   static const char *const called[MULTIPLE][2] = {{"neg", "neglect"},
                                                   {"phy", "physical"},
                                                   {"sab", "sexual"},

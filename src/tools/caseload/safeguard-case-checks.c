@@ -1,13 +1,13 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "safeguard-case-rows-private.h"
 
-/* Days that can be read and cannot be right. Of two that cannot both be, each is counted as it
- * stands: which is wrong, only the council knows. */
+/* Checks for dates that are readable but cannot be right. If two dates conflict, both are used as
+ * recorded, because only the council knows which is wrong. */
 
 typedef struct
 {
   SafeguardCaseField first, then;
-  const char *rule; /* of the Department for Education; NULL: it has none */
+  const char *rule; /* the Department for Education's number, or NULL */
 } Order;
 
 static const Order orders[] = {
@@ -27,21 +27,21 @@ static const Order orders[] = {
 };
 
 static void
-tell (SafeguardCaseRows *self,
-      const SafeguardCaseSpot *spot,
-      SafeguardCaseField field,
-      SafeguardCaseCost cost,
-      const char *where)
+report (SafeguardCaseRows *self,
+        const SafeguardCaseSpot *spot,
+        SafeguardCaseField field,
+        SafeguardCaseCost cost,
+        const char *where)
 {
   g_autofree char *message
       = g_strconcat (safeguard_case_field_get_name (field), " is ", where, NULL);
 
-  safeguard_case_rows_tell (self, spot, field, cost, SAFEGUARD_ERROR_IMPOSSIBLE_DATE, message);
+  safeguard_case_rows_report (self, spot, field, cost, SAFEGUARD_ERROR_IMPOSSIBLE_DATE, message);
 }
 
-/* --- one day */
+/* --- one date */
 
-/* Of these a day long ago is told: what follows is overdue for as long. */
+/* A very old date in these fields is reported, because it would make later work long overdue. */
 static const guint64 beginnings = SAFEGUARD_CASE_BIT (SAFEGUARD_CASE_FIELD_REFERRAL)
                                   | SAFEGUARD_CASE_BIT (SAFEGUARD_CASE_FIELD_ASSESSMENT)
                                   | SAFEGUARD_CASE_BIT (SAFEGUARD_CASE_FIELD_NEED_PLAN)
@@ -51,7 +51,7 @@ static const guint64 beginnings = SAFEGUARD_CASE_BIT (SAFEGUARD_CASE_FIELD_REFER
                                   | SAFEGUARD_CASE_BIT (SAFEGUARD_CASE_FIELD_CARE_EPISODE)
                                   | SAFEGUARD_CASE_BIT (SAFEGUARD_CASE_FIELD_PLACEMENT);
 
-/* An appointment may stand in a list before it is kept. */
+/* A list may include an appointment that has not happened yet. */
 #define DAYS_AHEAD 366
 
 static gboolean
@@ -72,16 +72,16 @@ check_day (SafeguardCaseRows *self,
 
   if (self->today != 0 && day > last)
     {
-      tell (self, spot, field, SAFEGUARD_CASE_COSTS_VALUE, "in the future, so it is ignored");
+      report (self, spot, field, SAFEGUARD_CASE_COSTS_VALUE, "in the future, so it is ignored");
       self->has_later = TRUE;
       frame->days[field] = 0;
     }
-  /* A return tells of one year, and a table of any. */
+  /* A return covers one year, but a table can cover any. */
   else if (spot->row == 0 && self->year_end != 0 && day > self->year_end)
-    tell (self, spot, field, SAFEGUARD_CASE_COSTS_VALUE,
-          "after the end of the year that the file covers, so it is ignored");
+    report (self, spot, field, SAFEGUARD_CASE_COSTS_VALUE,
+            "after the end of the year that the file covers, so it is ignored");
   else if (day < self->first_day && (beginnings & SAFEGUARD_CASE_BIT (field)) != 0)
-    tell (self, spot, field, SAFEGUARD_CASE_COSTS_NOTHING, "before 1980. It is used as recorded");
+    report (self, spot, field, SAFEGUARD_CASE_COSTS_NOTHING, "before 1980. It is used as recorded");
 }
 
 static void
@@ -89,7 +89,7 @@ check_days (SafeguardCaseRows *self, SafeguardCaseFrame *frame, const SafeguardC
 {
   guint64 left = frame->has & (SAFEGUARD_CASE_BIT (SAFEGUARD_CASE_FIELD_REFERENCE_DAY) - 1);
 
-  /* It has few of them. */
+  /* A frame has few fields, so visit only the bits that are set. */
   for (; left != 0; left &= left - 1)
     {
       SafeguardCaseField field = (SafeguardCaseField)__builtin_ctzll (left);
@@ -100,15 +100,15 @@ check_days (SafeguardCaseRows *self, SafeguardCaseFrame *frame, const SafeguardC
     }
 }
 
-/* --- one after another */
+/* --- the order of dates */
 
-/* @then comes before what it has to follow. Some systems write 1 January 1900 where they know no
- * day: what ended then has not ended. */
+/* Reports that @then is before the date that it must follow. Some systems write 1 January 1900 for
+ * a missing date, so such an end date is ignored. */
 static void
-tell_order (SafeguardCaseRows *self,
-            SafeguardCaseFrame *frame,
-            const SafeguardCaseSpot *spot,
-            const Order *order)
+report_order (SafeguardCaseRows *self,
+              SafeguardCaseFrame *frame,
+              const SafeguardCaseSpot *spot,
+              const Order *order)
 {
   g_autofree char *message = g_strdup_printf ("%s is before %s. It is used as recorded",
                                               safeguard_case_field_get_name (order->then),
@@ -117,17 +117,17 @@ tell_order (SafeguardCaseRows *self,
   if (frame->days[order->then] >= self->first_day
       || (beginnings & SAFEGUARD_CASE_BIT (order->then)) != 0)
     {
-      safeguard_case_rows_tell_wrong (self, spot, order->then, SAFEGUARD_CASE_COSTS_NOTHING,
-                                      SAFEGUARD_ERROR_IMPOSSIBLE_DATE,
-                                      (SafeguardCaseWrong){order->rule, message});
+      safeguard_case_rows_report_wrong (self, spot, order->then, SAFEGUARD_CASE_COSTS_NOTHING,
+                                        SAFEGUARD_ERROR_IMPOSSIBLE_DATE,
+                                        (SafeguardCaseWrong){order->rule, message});
       return;
     }
-  tell (self, spot, order->then, SAFEGUARD_CASE_COSTS_VALUE,
-        "before 1980, so it is treated as not recorded");
+  report (self, spot, order->then, SAFEGUARD_CASE_COSTS_VALUE,
+          "before 1980, so it is treated as not recorded");
   frame->days[order->then] = 0;
 }
 
-/* Why an episode of care ended, without the day, or the day without the reason. */
+/* Reports an episode of care that has a reason for ending but no date, or a date but no reason. */
 static void
 check_end_of_episode (SafeguardCaseRows *self,
                       const SafeguardCaseFrame *frame,
@@ -145,14 +145,14 @@ check_end_of_episode (SafeguardCaseRows *self,
       || has_reason
              == (safeguard_case_frame_get (frame, SAFEGUARD_CASE_FIELD_CARE_EPISODE_ENDED) != 0))
     return;
-  safeguard_case_rows_tell_wrong (self, spot, SAFEGUARD_CASE_FIELD_CARE_EPISODE_ENDED,
-                                  SAFEGUARD_CASE_COSTS_NOTHING, SAFEGUARD_ERROR_MISSING_KEY,
-                                  (SafeguardCaseWrong){"148", message});
+  safeguard_case_rows_report_wrong (self, spot, SAFEGUARD_CASE_FIELD_CARE_EPISODE_ENDED,
+                                    SAFEGUARD_CASE_COSTS_NOTHING, SAFEGUARD_ERROR_MISSING_KEY,
+                                    (SafeguardCaseWrong){"148", message});
 }
 
 #define BIT(field) SAFEGUARD_CASE_BIT (SAFEGUARD_CASE_FIELD_##field)
 
-/* A row of a table that has what follows upon a day, and an empty cell for that. */
+/* Reports a row that has later events but an empty start date. */
 static void
 check_starts (SafeguardCaseRows *self,
               const SafeguardCaseFrame *frame,
@@ -179,7 +179,7 @@ check_starts (SafeguardCaseRows *self,
         follows |= (starts[i].follows & SAFEGUARD_CASE_BIT (j)) != 0
                    && safeguard_case_frame_get (frame, j) != 0;
       if (follows)
-        safeguard_case_rows_tell_missing (self, spot, starts[i].start);
+        safeguard_case_rows_report_missing (self, spot, starts[i].start);
     }
 }
 
@@ -191,8 +191,8 @@ safeguard_case_rows_check_frame (SafeguardCaseRows *self,
 {
   self->spot = *spot;
   check_days (self, frame, spot);
-  /* A day that cannot be was told of. */
-  if (spot->row != 0 && self->told_line != spot->line)
+  /* An impossible date has already been reported. */
+  if (spot->row != 0 && self->error_line != spot->line)
     check_starts (self, frame, spot);
   check_end_of_episode (self, frame, spot);
   for (guint i = 0; i < G_N_ELEMENTS (orders); i++)
@@ -203,6 +203,6 @@ safeguard_case_rows_check_frame (SafeguardCaseRows *self,
       if (first == 0)
         first = safeguard_case_frame_get (around, orders[i].first);
       if (then != 0 && then < first)
-        tell_order (self, frame, spot, &orders[i]);
+        report_order (self, frame, spot, &orders[i]);
     }
 }

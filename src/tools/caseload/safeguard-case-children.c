@@ -5,7 +5,7 @@
 
 #include "safeguard-cell-private.h"
 
-/* Who is one child, and what is known of it beside what happened to it. */
+/* Identifies children, and keeps their details other than events. */
 
 static guint32
 find_or_add (SafeguardCaseRows *self, const char *id)
@@ -29,8 +29,8 @@ add_authority (const char *id, guint authority)
   return g_strdup_printf ("%s (authority %u)", id, authority);
 }
 
-/* An id is one child's within an authority. The same id in the return of another has that one's
- * number behind it. */
+/* An id is unique only within an authority. The same id in another authority's return gets that
+ * authority's number as a suffix. */
 guint32
 safeguard_case_rows_get_child (SafeguardCaseRows *self, const char *id)
 {
@@ -77,7 +77,7 @@ safeguard_case_rows_set_group (SafeguardCaseRows *self,
   if (child >= self->groups->len)
     g_array_set_size (self->groups, child + 1);
   group = &g_array_index (self->groups, SafeguardCaseGroup, child);
-  /* "None" is an answer where the column is that of a disability. */
+  /* "None" is a real answer, such as in a column for disability. */
   if (rank < group->rank || (cell.length == 0 && g_ascii_strcasecmp (text, "none") != 0))
     return;
 
@@ -91,7 +91,7 @@ safeguard_case_rows_set_group (SafeguardCaseRows *self,
 
 /* --- birth and death */
 
-/* The day on which a case or care ended because the child died; 0: none did. */
+/* The date when a case or care ended because the child died, or 0. */
 static SafeguardDayNumber
 find_end_by_death (const SafeguardCaseFrame *frame)
 {
@@ -115,7 +115,7 @@ safeguard_case_rows_take_life (SafeguardCaseRows *self,
   if (birth != 0 && child->birth != 0 && birth != child->birth && !child->has_two_births)
     {
       child->has_two_births = TRUE;
-      safeguard_case_rows_tell (
+      safeguard_case_rows_report (
           self, &self->spot, SAFEGUARD_CASE_FIELD_BIRTH, SAFEGUARD_CASE_COSTS_NOTHING,
           SAFEGUARD_ERROR_DUPLICATE_ID,
           "records with the same ID have different dates of birth. They are counted as one child");
@@ -124,10 +124,10 @@ safeguard_case_rows_take_life (SafeguardCaseRows *self,
   child->is_expected |= safeguard_case_frame_get (frame, SAFEGUARD_CASE_FIELD_EXPECTED_BIRTH) != 0;
   child->death = MAX (child->death, safeguard_case_frame_get (frame, SAFEGUARD_CASE_FIELD_DEATH));
   child->ended_by_death = MAX (child->ended_by_death, ended);
-  /* Of all files the census alone has a place for the day. */
+  /* Only the census has a field for the date of death. */
   if (ended != 0 && child->death == 0 && self->spot.row == 0
       && safeguard_case_frame_has (frame, SAFEGUARD_CASE_FIELD_CLOSURE))
-    safeguard_case_rows_tell_wrong (
+    safeguard_case_rows_report_wrong (
         self, &self->spot, SAFEGUARD_CASE_FIELD_ENDED_WITH, SAFEGUARD_CASE_COSTS_NOTHING,
         SAFEGUARD_ERROR_MISSING_KEY,
         (SafeguardCaseWrong){"8585Q", "a case was closed because the child died, but there is no "
@@ -146,9 +146,9 @@ safeguard_case_rows_keep_life (SafeguardCaseRows *self,
   safeguard_case_rows_take_life (self, life, frame);
 }
 
-/* --- when all are read */
+/* --- after reading */
 
-/* The id alone still finds the child who had it first. */
+/* The id without a suffix still finds the first child who had it. */
 static void
 rename_child (SafeguardCaseRows *self, guint32 place, guint authority)
 {

@@ -7,24 +7,24 @@
 #include "safeguard-case-rows-private.h"
 #include "safeguard-case-scope-private.h"
 
-/* One that a measure counts. */
+/* An item that a measure counts. */
 typedef struct
 {
   guint32 child;
   gboolean hit;
-  SafeguardDayNumber from, due, done; /* 0: there is none */
+  SafeguardDayNumber from, due, done; /* 0 if there is none */
   guint number;                       /* of placements, incidents or days, if the measure has one */
 } SafeguardCaseCounted;
 
-/* Those that each measure counts. */
+/* The items that each measure counts. */
 typedef struct
 {
-  GArray *found[SAFEGUARD_MEASURE_N]; /* of SafeguardCaseCounted; NULL: they are not asked for */
+  GArray *found[SAFEGUARD_MEASURE_N]; /* of SafeguardCaseCounted; NULL if not wanted */
 } SafeguardCaseCounting;
 
-/* Puts the rows of each child together, judges it, and counts. @duties gets SafeguardCaseDuty, in
- * the order of the children; @tallies has one SafeguardTally for all, or one for each group, which
- * @group_of says. @counting, if it is not NULL, gets those behind measures. */
+/* Merges each child's rows, evaluates them and counts the measures. @duties gets SafeguardCaseDuty,
+ * ordered by child. @tallies has one SafeguardTally in all, or one for each group in @group_of.
+ * @counting may be NULL, and gets the items that the measures count. */
 void safeguard_case_rows_judge (SafeguardCaseRows *self,
                                 const SafeguardCaseRules *rules,
                                 const SafeguardCaseYear *year,
@@ -32,8 +32,8 @@ void safeguard_case_rows_judge (SafeguardCaseRows *self,
                                 GArray *tallies,
                                 const guint32 *group_of,
                                 SafeguardCaseCounting *counting);
-/* The places of the rows, those of each child together; NULL where they stand so, as in one return.
- * @starts: where each child's begin in that order. Both (transfer full). */
+/* Returns the indexes of the rows, grouped by child, or NULL if they are already grouped. @starts
+ * gets the position of each child's first row. Both are (transfer full). */
 guint32 *safeguard_case_rows_order (const SafeguardCaseRows *self, guint32 **starts);
 
 static inline guint32
@@ -42,25 +42,25 @@ safeguard_case_order_get (const guint32 *order, guint32 i)
   return order != NULL ? order[i] : i;
 }
 
-/* From which on the files have every review of a looked-after child. */
+/* The date from which the files have every looked-after review. */
 SafeguardDayNumber safeguard_case_rows_find_reviews (const SafeguardCaseRows *self);
-/* The latest visit or review of a child, if it came after @until, hides those before it: @reach, as
- * of safeguard_case_rows_find_reach(), then says that none is known. */
+/* A latest visit or review that is after @until hides the earlier ones. This marks them as not
+ * known in @reach. See safeguard_case_rows_find_reach(). */
 void safeguard_case_rows_find_hidden (const SafeguardCaseRows *self,
                                       const GArray *rows,
                                       SafeguardDayNumber until,
                                       SafeguardDayNumber reach[SAFEGUARD_CASE_DUTY_N]);
 
-/* What was open, and is in an earlier return alone. */
+/* How much open work appears only in an earlier return. */
 typedef enum
 {
   SAFEGUARD_CASE_LOST_NOTHING,
   SAFEGUARD_CASE_LOST_PARTLY,
-  SAFEGUARD_CASE_LOST_WHOLLY, /* the child is */
+  SAFEGUARD_CASE_LOST_WHOLLY, /* the child is missing from the later return */
 } SafeguardCaseLost;
 
-/* Makes of the rows of one child what happened to it, as safeguard_case_gather() does, up to the
- * day on which it died, turned 18, or was last told of. */
+/* Merges one child's rows, as safeguard_case_gather() does. It stops when the child died, turned 18
+ * or last appears in the files. */
 SafeguardCaseLost safeguard_case_rows_gather (const SafeguardCaseRows *self,
                                               guint32 child,
                                               GArray *rows,

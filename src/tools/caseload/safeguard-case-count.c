@@ -8,17 +8,17 @@
 #include "safeguard-case-care-private.h"
 #include "safeguard-ledger-private.h"
 
-/* What is counted over many children, once each has been judged. */
+/* Counts the measures, after each child has been evaluated. */
 
 typedef struct
 {
   SafeguardCaseJudge judge;
   SafeguardTally *tally;
-  SafeguardCaseCounting *counting; /* NULL: nobody asked who they are */
-  /* By kind of duty: from this day on it is not known of the child; 0: it is. */
+  SafeguardCaseCounting *counting; /* NULL if the lists are not wanted */
+  /* For each kind of duty, the date from which it is not known for this child, or 0. */
   SafeguardDayNumber reach[SAFEGUARD_CASE_DUTY_N];
-  guint *n_untold;
-  gboolean reviews_are_untold; /* of the row that is counted */
+  guint *n_uncovered;
+  gboolean reviews_are_uncovered; /* of the row that is counted */
   SafeguardMeasureScope scopes[SAFEGUARD_MEASURE_N];
   const SafeguardCaseRows *all;
   gboolean is_unclear; /* the answer in the row that is counted could not be read */
@@ -37,8 +37,8 @@ is_in_scope (const Counter *self, SafeguardMeasureKind kind, SafeguardDayNumber 
   return day != 0 && safeguard_case_year_has (&self->scopes[kind].dates, day);
 }
 
-/* Counts one for a measure. What was due is worked out from @limit, if a list is wanted and has it;
- * SAFEGUARD_CASE_LIMIT_N: nothing was. */
+/* Adds one item to a measure. If a list is wanted, its due date comes from @limit, which is
+ * SAFEGUARD_CASE_LIMIT_N if nothing was due. */
 static void
 count_one (Counter *self,
            SafeguardMeasureKind kind,
@@ -57,7 +57,7 @@ count_one (Counter *self,
   g_array_append_val (self->counting->found[kind], one);
 }
 
-/* Counts one that rests on a duty. */
+/* Adds one item that is based on a duty. */
 static void
 count_duty (Counter *self, SafeguardMeasureKind kind, gboolean hit, const SafeguardCaseDuty *duty)
 {
@@ -102,7 +102,7 @@ count_referral (Counter *self, const SafeguardCaseRow *referral)
     n_known += year_on >= referral->from ? 1 : 0;
   }
   safeguard_tally_count (self->tally, SAFEGUARD_MEASURE_RE_REFERRALS_OF_THIS_FILE, again);
-  /* Of those that only the number tells of, the day is not known. */
+  /* Earlier referrals that are given only as a number have no dates. */
   safeguard_tally_count (self->tally, SAFEGUARD_MEASURE_RE_REFERRALS_WITHIN_LESS,
                          within_less || referral->earlier > n_known);
   count_one (self, SAFEGUARD_MEASURE_RE_REFERRALS, again || referral->earlier > 0,
@@ -116,7 +116,7 @@ count_assessment (Counter *self, const SafeguardCaseRow *assessment, const Safeg
       = safeguard_case_rules_get_count (self->judge.rules, SAFEGUARD_CASE_LIMIT_ASSESSMENT);
   gint32 days = safeguard_case_rules_count_working_days (self->judge.rules, assessment->from,
                                                          assessment->to);
-  /* A start in a mistyped year may lie before the calendar, and has no number of days then. */
+  /* A mistyped start can be outside the calendar, so its days cannot be counted. */
   gboolean has_days = days >= 0 || assessment->to < assessment->from;
 
   if (duty->state == SAFEGUARD_CASE_STATE_OVERDUE)
@@ -133,7 +133,7 @@ count_assessment (Counter *self, const SafeguardCaseRow *assessment, const Safeg
 static void
 count_conference (Counter *self, const SafeguardCaseRow *enquiry, const SafeguardCaseDuty *duty)
 {
-  /* One that is dated before its enquiry is a conference of the year, and no timely one. */
+  /* A conference that is dated before its enquiry is counted, but not as on time. */
   gboolean follows = enquiry->to >= enquiry->from;
 
   if (duty->state == SAFEGUARD_CASE_STATE_OVERDUE)
@@ -148,8 +148,8 @@ count_conference (Counter *self, const SafeguardCaseRow *enquiry, const Safeguar
 
 /* --- plans and care */
 
-/* The first review that fell due from that day to the end of the year and was late or left out;
- * NULL if none was. Due on the last day, and not held by its end, is not in time. */
+/* The first late or missed review that fell due between that date and the end of the year, or NULL.
+ * A review that is due on the last day and not yet held counts as late. */
 static const SafeguardCaseDuty *
 find_late (const Counter *self, guint first, SafeguardDayNumber from)
 {
@@ -166,8 +166,8 @@ find_late (const Counter *self, guint first, SafeguardDayNumber from)
   return NULL;
 }
 
-/* Counts a plan or a period of care by its reviews, whose duties end before @end. Of those in time
- * the last is shown. */
+/* Counts a plan or a period of care by its reviews, whose duties end before @end. If all were on
+ * time, the list shows the last. */
 static void
 count_reviews (Counter *self, SafeguardMeasureKind kind, guint first, guint end)
 {
@@ -186,13 +186,13 @@ count_next_review (Counter *self, SafeguardMeasureKind kind, guint first, guint 
 {
   const SafeguardCaseDuty *next = end > first ? duty_at (self, end - 1) : NULL;
 
-  if (next == NULL || self->reviews_are_untold)
+  if (next == NULL || self->reviews_are_uncovered)
     leave_out (self, kind);
   else
     count_duty (self, kind, next->state != SAFEGUARD_CASE_STATE_OVERDUE, next);
 }
 
-/* Whether the files have one that began before. */
+/* Whether the files have an earlier plan. */
 static gboolean
 follows_plan (const Counter *self, const SafeguardCaseRow *plan)
 {
@@ -228,7 +228,7 @@ count_plan (Counter *self, const SafeguardCaseRow *plan, guint first)
              0);
   count_next_review (self, SAFEGUARD_MEASURE_PLAN_REVIEWS_NOT_OVERDUE, first,
                      self->judge.duties->len);
-  if (safeguard_case_add_months (plan->from, 3) > end || self->reviews_are_untold
+  if (safeguard_case_add_months (plan->from, 3) > end || self->reviews_are_uncovered
       || (self->judge.knows & (1u << SAFEGUARD_CASE_KNOWS_PLAN_REVIEWS)) == 0)
     return;
   count_reviews (self, SAFEGUARD_MEASURE_PLANS_REVIEWED, first, self->judge.duties->len);
@@ -250,7 +250,7 @@ count_care (Counter *self, const SafeguardCaseRow *care, guint first)
   guint end = n - (visits ? 1 : 0);
 
   count_next_review (self, SAFEGUARD_MEASURE_CARE_REVIEWS_NOT_OVERDUE, first, end);
-  if (end == first || self->reviews_are_untold)
+  if (end == first || self->reviews_are_uncovered)
     leave_out (self, SAFEGUARD_MEASURE_CARE_REVIEWED);
   else if (safeguard_case_rules_find_due (self->judge.rules, SAFEGUARD_CASE_LIMIT_FIRST_CARE_REVIEW,
                                           care->from)
@@ -263,11 +263,11 @@ count_care (Counter *self, const SafeguardCaseRow *care, guint first)
     leave_out (self, SAFEGUARD_MEASURE_CARE_VISITED);
 }
 
-/* Takes out what is open, and fell due when the files no longer tell of it. TRUE if any is left. */
+/* Removes open duties that fell due after the files end. Returns TRUE if any duty is left. */
 static gboolean
-leave_out_untold (Counter *self, guint first)
+remove_uncovered (Counter *self, guint first)
 {
-  self->reviews_are_untold = FALSE;
+  self->reviews_are_uncovered = FALSE;
   for (guint i = self->judge.duties->len; i > first; i--)
     {
       const SafeguardCaseDuty *duty = duty_at (self, i - 1);
@@ -277,8 +277,8 @@ leave_out_untold (Counter *self, guint first)
           || (duty->state != SAFEGUARD_CASE_STATE_RUNNING
               && duty->state != SAFEGUARD_CASE_STATE_OVERDUE))
         continue;
-      self->n_untold[duty->kind]++;
-      self->reviews_are_untold |= duty->kind != SAFEGUARD_CASE_DUTY_CARE_VISIT;
+      self->n_uncovered[duty->kind]++;
+      self->reviews_are_uncovered |= duty->kind != SAFEGUARD_CASE_DUTY_CARE_VISIT;
       g_array_remove_index (self->judge.duties, i - 1);
     }
 
@@ -292,7 +292,7 @@ count (const SafeguardCaseRow *row, guint first, gpointer data)
 
   self->is_unclear = safeguard_case_rows_is_unclear (self->all, row);
 
-  gboolean judged = leave_out_untold (self, first);
+  gboolean judged = remove_uncovered (self, first);
 
   switch ((SafeguardCaseKind)row->kind)
     {
@@ -351,9 +351,9 @@ safeguard_case_rows_order (const SafeguardCaseRows *self, guint32 **starts)
   return order;
 }
 
-/* A return has the reviews of its year, and its children have been looked after for years. Where
- * none was long before the first review, the reviews are there since care began. Years follow one
- * another: one that was mistyped stands alone. */
+/* A return has only its own year's reviews, although care may have begun years earlier. If no care
+ * began long before the first review, the files have every review. The years must be consecutive,
+ * so an isolated year is taken to be a typo. */
 #define DAYS_BEFORE 92
 
 SafeguardDayNumber
@@ -396,7 +396,7 @@ safeguard_case_rows_find_hidden (const SafeguardCaseRows *self,
   {
     SafeguardCaseKind kind;
     SafeguardCaseDutyKind duty;
-    guint64 all; /* the field that has each of them */
+    guint64 all; /* the field that has every such event */
   } latest[] = {
       {SAFEGUARD_CASE_VISIT, SAFEGUARD_CASE_DUTY_CARE_VISIT, 0},
       {SAFEGUARD_CASE_PLAN_REVIEW, SAFEGUARD_CASE_DUTY_PLAN_REVIEW,
@@ -456,11 +456,11 @@ safeguard_case_rows_judge (SafeguardCaseRows *self,
                            const guint32 *group_of,
                            SafeguardCaseCounting *counting)
 {
-  /* With room from the start: a child of whom nothing is known has rows to go through too. */
+  /* Allocated at once, so that it can be iterated even for a child with no rows. */
   g_autoptr (GArray) rows = g_array_sized_new (FALSE, FALSE, sizeof (SafeguardCaseRow), 64);
   g_autofree guint32 *starts = NULL;
   g_autofree guint32 *order = safeguard_case_rows_order (self, &starts);
-  /* What is owed does not depend on the period that is counted. */
+  /* The duties do not depend on the period that is counted. */
   SafeguardDayNumber april = safeguard_case_year_find_april (year);
   Counter counter = {
       {rules, year, find_known (self), MIN (safeguard_case_rows_find_reviews (self), april), 0,
@@ -469,14 +469,14 @@ safeguard_case_rows_judge (SafeguardCaseRows *self,
       counting,
   };
   SafeguardDayNumber reach[SAFEGUARD_CASE_DUTY_N];
-  guint n_untold[SAFEGUARD_CASE_DUTY_N] = {0}, n_lost[SAFEGUARD_CASE_LOST_WHOLLY + 1] = {0};
+  guint n_uncovered[SAFEGUARD_CASE_DUTY_N] = {0}, n_lost[SAFEGUARD_CASE_LOST_WHOLLY + 1] = {0};
   guint n_gaps[SAFEGUARD_CASE_GAP_N] = {0};
 
   SafeguardCareCounter care;
 
   safeguard_care_counter_init (&care, self, year, counting);
   care.rows = rows;
-  counter.n_untold = n_untold;
+  counter.n_uncovered = n_uncovered;
   counter.all = self;
   for (guint i = 0; i < SAFEGUARD_MEASURE_N; i++)
     counter.scopes[i] = safeguard_case_rows_find_scope (self, (SafeguardMeasureKind)i, year);
@@ -511,12 +511,12 @@ safeguard_case_rows_judge (SafeguardCaseRows *self,
 
   guint64 unreliable = safeguard_care_clear_unreliable (tallies, counting);
 
-  /* Who is behind a measure is asked of a caseload that threads may share. */
+  /* Threads may share a caseload while they list a measure's children, so it must not change. */
   if (counting != NULL)
     return;
   self->unreliable = unreliable;
   self->n_lost = n_lost[SAFEGUARD_CASE_LOST_WHOLLY];
   self->n_partly_lost = n_lost[SAFEGUARD_CASE_LOST_PARTLY];
   memcpy (self->n_gaps, n_gaps, sizeof n_gaps);
-  memcpy (self->n_untold, n_untold, sizeof n_untold);
+  memcpy (self->n_uncovered, n_uncovered, sizeof n_uncovered);
 }

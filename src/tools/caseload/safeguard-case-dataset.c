@@ -93,8 +93,8 @@ read_key (const char *text)
 static void
 report (SafeguardCaseRows *rows, SafeguardCaseCost cost, const char *message)
 {
-  safeguard_case_rows_tell (rows, &rows->spot, SAFEGUARD_CASE_N_FIELDS, cost,
-                            SAFEGUARD_ERROR_WRONG_VALUE, message);
+  safeguard_case_rows_report (rows, &rows->spot, SAFEGUARD_CASE_N_FIELDS, cost,
+                              SAFEGUARD_ERROR_WRONG_VALUE, message);
 }
 
 /* Returns 0 if the cell is empty or cannot be read. */
@@ -196,8 +196,8 @@ safeguard_dataset_table_find_person (SafeguardDatasetTable *self,
       linked != NULL ? "it links to several children" : "it does not link to a child",
       safeguard_dataset_get_schema (parent)->name);
 
-  safeguard_case_rows_tell (rows, spot, SAFEGUARD_CASE_N_FIELDS, SAFEGUARD_CASE_COSTS_ROW,
-                            SAFEGUARD_ERROR_MISSING_KEY, message);
+  safeguard_case_rows_report (rows, spot, SAFEGUARD_CASE_N_FIELDS, SAFEGUARD_CASE_COSTS_ROW,
+                              SAFEGUARD_ERROR_MISSING_KEY, message);
 
   return NULL;
 }

@@ -5,10 +5,10 @@
 
 #include "safeguard-issue-private.h"
 
-/* The faults of the files: each with its place, and how many children break each rule of the
- * Department for Education. */
+/* Data errors, with their locations and the number of children who fail each of the Department for
+ * Education's rules. */
 
-/* Of the issues that are kept; the others are counted. */
+/* Further issues are only counted. */
 #define MAX_TOLD 1000
 
 void
@@ -40,7 +40,7 @@ count_rule (SafeguardCaseRows *self, SafeguardCaseWrong wrong)
   g_hash_table_add (broken->children, GUINT_TO_POINTER (self->current + 1));
 }
 
-/* The rule that wants a day there, or NULL. */
+/* The rule that requires a valid date in this field, or NULL. */
 static const char *
 find_rule (SafeguardCaseField field)
 {
@@ -58,12 +58,12 @@ find_rule (SafeguardCaseField field)
 }
 
 void
-safeguard_case_rows_tell_wrong (SafeguardCaseRows *self,
-                                const SafeguardCaseSpot *spot,
-                                SafeguardCaseField field,
-                                SafeguardCaseCost cost,
-                                SafeguardError code,
-                                SafeguardCaseWrong wrong)
+safeguard_case_rows_report_wrong (SafeguardCaseRows *self,
+                                  const SafeguardCaseSpot *spot,
+                                  SafeguardCaseField field,
+                                  SafeguardCaseCost cost,
+                                  SafeguardError code,
+                                  SafeguardCaseWrong wrong)
 {
   SafeguardPlace place
       = {spot->file, spot->line, 0, field != SAFEGUARD_CASE_N_FIELDS ? self->called[field] : NULL};
@@ -71,7 +71,7 @@ safeguard_case_rows_tell_wrong (SafeguardCaseRows *self,
 
   if (wrong.rule != NULL)
     count_rule (self, wrong);
-  self->told_line = spot->line;
+  self->error_line = spot->line;
   self->n_left_out += cost == SAFEGUARD_CASE_COSTS_ROW ? 1 : 0;
   if (self->n_told++ >= MAX_TOLD)
     return;
@@ -85,45 +85,45 @@ safeguard_case_rows_tell_wrong (SafeguardCaseRows *self,
 }
 
 void
-safeguard_case_rows_tell (SafeguardCaseRows *self,
-                          const SafeguardCaseSpot *spot,
-                          SafeguardCaseField field,
-                          SafeguardCaseCost cost,
-                          SafeguardError code,
-                          const char *message)
+safeguard_case_rows_report (SafeguardCaseRows *self,
+                            const SafeguardCaseSpot *spot,
+                            SafeguardCaseField field,
+                            SafeguardCaseCost cost,
+                            SafeguardError code,
+                            const char *message)
 {
-  safeguard_case_rows_tell_wrong (self, spot, field, cost, code,
-                                  (SafeguardCaseWrong){NULL, message});
+  safeguard_case_rows_report_wrong (self, spot, field, cost, code,
+                                    (SafeguardCaseWrong){NULL, message});
 }
 
 void
-safeguard_case_rows_tell_unread (SafeguardCaseRows *self,
-                                 const SafeguardCaseSpot *spot,
-                                 SafeguardCaseField field)
+safeguard_case_rows_report_unread (SafeguardCaseRows *self,
+                                   const SafeguardCaseSpot *spot,
+                                   SafeguardCaseField field)
 {
-  /* A table is no census, though it may be a file of the looked-after return. */
+  /* The census's rules do not apply to a table, but those of the looked-after return may. */
   gboolean has_rule = spot->row == 0 || field >= SAFEGUARD_CASE_FIELD_CARE_REVIEW;
   gboolean is_day = safeguard_case_field_says (field) == SAFEGUARD_CASE_SAYS_DAY;
   g_autofree char *message = g_strconcat (safeguard_case_field_get_name (field),
                                           is_day ? " is not a valid date" : " cannot be read",
                                           ", so it is treated as not recorded", NULL);
 
-  safeguard_case_rows_tell_wrong (
+  safeguard_case_rows_report_wrong (
       self, spot, field, SAFEGUARD_CASE_COSTS_VALUE,
       is_day ? SAFEGUARD_ERROR_IMPOSSIBLE_DATE : SAFEGUARD_ERROR_WRONG_VALUE,
       (SafeguardCaseWrong){has_rule ? find_rule (field) : NULL, message});
 }
 
 void
-safeguard_case_rows_tell_missing (SafeguardCaseRows *self,
-                                  const SafeguardCaseSpot *spot,
-                                  SafeguardCaseField field)
+safeguard_case_rows_report_missing (SafeguardCaseRows *self,
+                                    const SafeguardCaseSpot *spot,
+                                    SafeguardCaseField field)
 {
   g_autofree char *message
       = g_strconcat (safeguard_case_field_get_name (field),
                      " is missing, so timescales that start from it cannot be checked", NULL);
 
-  safeguard_case_rows_tell_wrong (self, spot, field, SAFEGUARD_CASE_COSTS_NOTHING,
-                                  SAFEGUARD_ERROR_MISSING_KEY,
-                                  (SafeguardCaseWrong){find_rule (field), message});
+  safeguard_case_rows_report_wrong (self, spot, field, SAFEGUARD_CASE_COSTS_NOTHING,
+                                    SAFEGUARD_ERROR_MISSING_KEY,
+                                    (SafeguardCaseWrong){find_rule (field), message});
 }

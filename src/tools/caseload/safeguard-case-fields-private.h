@@ -3,9 +3,8 @@
 
 #include "safeguard-moment-private.h"
 
-/* What the files of children's social care say of a child, whatever they call it: the elements of
- * the children in need census, the columns of the looked-after return (SSDA903), of Ofsted's Annex
- * A and of a council's own tables. */
+/* The fields about a child, whatever a file calls them. They come from the children in need census,
+ * the looked-after return (SSDA903), Ofsted's Annex A and a council's own tables. */
 typedef enum
 {
   SAFEGUARD_CASE_FIELD_CHILD,
@@ -42,9 +41,9 @@ typedef enum
   SAFEGUARD_CASE_FIELD_LEGAL_STATUS,
   SAFEGUARD_CASE_FIELD_BIRTH,
   SAFEGUARD_CASE_FIELD_DEATH,
-  SAFEGUARD_CASE_FIELD_ENDED_WITH, /* a case, or care: all that counts is whether the child died */
+  SAFEGUARD_CASE_FIELD_ENDED_WITH, /* why a case or care ended; only a death matters */
   SAFEGUARD_CASE_FIELD_AUTHORITY,
-  SAFEGUARD_CASE_FIELD_EXPECTED_BIRTH, /* all that counts is that there is one */
+  SAFEGUARD_CASE_FIELD_EXPECTED_BIRTH, /* only its presence matters */
   SAFEGUARD_CASE_FIELD_INITIAL_CATEGORY,
   SAFEGUARD_CASE_FIELD_LATEST_CATEGORY,
   /* For safeguard-case-care-private.h. A column of dates has only the latest one if its heading has
@@ -76,17 +75,17 @@ typedef enum
   SAFEGUARD_CASE_SAYS_TEXT, /* an id or a code */
 } SafeguardCaseSays;
 
-/* The letters and digits of a name, in small: by these alone names are compared. */
+/* A name's letters and digits in lower case, which is how names are compared. */
 char *safeguard_case_name_strip (const char *name);
-/* The field that an element or a column of this name has; SAFEGUARD_CASE_N_FIELDS if none.
- * Capitals, blanks and marks do not matter. */
+/* The field for an element or column name, or SAFEGUARD_CASE_N_FIELDS. Case, spaces and punctuation
+ * are ignored. */
 SafeguardCaseField safeguard_case_field_find (const char *name);
-/* Of two columns that have a field, the one of the lower @rank is named more exactly. */
+/* If two columns match a field, the one with the lower @rank is the closer match. */
 SafeguardCaseField safeguard_case_field_find_ranked (const char *name, guint *rank);
 SafeguardCaseSays safeguard_case_field_says (SafeguardCaseField field);
 /* In words: "the start of a child protection plan". */
 const char *safeguard_case_field_get_name (SafeguardCaseField field);
-/* Whether it tells who works with a child, and not what happened to it. */
+/* Whether the field gives the child's team or worker. */
 gboolean safeguard_case_field_is_holder (SafeguardCaseField field);
-/* Whether it tells what happened to a child, and not who it is or who works with it. */
+/* Whether the field is about an event, and not the child's identity, team or worker. */
 gboolean safeguard_case_field_is_event (SafeguardCaseField field);

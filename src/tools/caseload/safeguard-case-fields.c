@@ -9,7 +9,7 @@ typedef struct
 {
   const char *name;
   SafeguardCaseSays says;
-  const char *const *called; /* letters and digits alone, the most exact first; ends in NULL */
+  const char *const *called; /* only letters and digits, closest match first; ends in NULL */
 } Field;
 
 #define CALLED(...)                                                                                \
@@ -279,8 +279,7 @@ static const Field fields[] = {
 
 G_STATIC_ASSERT (G_N_ELEMENTS (fields) == SAFEGUARD_CASE_N_FIELDS);
 
-/* A column with the day of a step on a child's way, under any of the names of that step: "Date of
- * strat discussion". */
+/* Matches a date column by any name for a step of the case, as in "Date of strat discussion". */
 static SafeguardCaseField
 find_step (const char *name)
 {
@@ -322,7 +321,7 @@ find_step (const char *name)
   return SAFEGUARD_CASE_N_FIELDS;
 }
 
-/* Letters and digits alone. */
+/* Keeps only letters and digits. */
 char *
 safeguard_case_name_strip (const char *name)
 {
@@ -351,7 +350,7 @@ find_called (const char *name, guint *rank)
   return find_step (name);
 }
 
-/* What tells how a column is to be filled in is no part of its name: "(dd/mm/yyyy)", "(Y/N)". */
+/* Ignores a hint about the format, such as "(dd/mm/yyyy)" or "(Y/N)". */
 SafeguardCaseField
 safeguard_case_field_find_ranked (const char *name, guint *rank)
 {

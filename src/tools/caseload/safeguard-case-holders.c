@@ -3,11 +3,10 @@
 
 #include <string.h>
 
-/* Which team and which worker a child has. Each list names those of its own row, and a child stands
- * in several: in the list of referrals with the team that took the call, in that of plans with the
- * one that works with the family now. */
+/* Finds each child's team and worker. Lists can disagree: the list of referrals has the team that
+ * took the call, and the list of plans has the team that works with the family now. */
 
-/* Above every day that a calendar has. */
+/* Greater than any day number. */
 #define OPEN (1u << 30)
 
 static const SafeguardCaseField ends[] = {
@@ -18,7 +17,7 @@ static const SafeguardCaseField ends[] = {
     SAFEGUARD_CASE_FIELD_CARE_EPISODE_ENDED,
 };
 
-/* A list without days says how things are now. */
+/* A list with no dates gives the current position, so it ranks highest. */
 guint32
 safeguard_case_rows_rank (const SafeguardCaseRows *self, const SafeguardCaseFrame *frame)
 {
@@ -77,7 +76,7 @@ take (SafeguardCaseRows *self,
   if (*held != NULL && strcmp (*held, said) == 0)
     return;
 
-  /* Blanks around a name make no other team of it. */
+  /* Spaces around a name do not make it a different team. */
   g_autofree char *bare = g_strstrip (g_strdup (said));
 
   *held = *bare != '\0' ? g_string_chunk_insert_const (self->texts, bare) : NULL;

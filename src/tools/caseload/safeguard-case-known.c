@@ -1,11 +1,11 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "safeguard-case-rows-private.h"
 
-/* What no file has a place for is not known. It must not look as if it had never been done. */
+/* If no file has a column for some work, that work is not known. It must not be shown as missed. */
 
 #define BIT(field) SAFEGUARD_CASE_BIT (SAFEGUARD_CASE_FIELD_##field)
 
-/* A census that says nothing of one of these says that it has not happened. */
+/* If a census omits one of these, it has not happened. */
 #define OF_THE_CENSUS                                                                              \
   (BIT (REFERRAL) | BIT (CLOSURE) | BIT (ASSESSMENT) | BIT (ASSESSMENT_COMPLETED) | BIT (ENQUIRY)  \
    | BIT (CONFERENCE) | BIT (PLAN) | BIT (PLAN_ENDED) | BIT (PLAN_REVIEW))

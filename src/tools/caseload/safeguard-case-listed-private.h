@@ -3,7 +3,7 @@
 
 #include "safeguard-caseload-private.h"
 
-/* A child in a list; the texts are borrowed, and NULL where no file tells. */
+/* A child in a list. The strings are borrowed, and NULL if no file has them. */
 typedef struct
 {
   const char *id, *team, *worker;
@@ -12,5 +12,5 @@ typedef struct
 
 SafeguardListedChild safeguard_caseload_get_listed (const SafeguardCaseload *caseload,
                                                     const SafeguardCaseCounted *counted);
-/* What those have in common that stand in its numerator: "In time". */
+/* A label for the items in the numerator, such as "In time". */
 const char *safeguard_measure_name_hit (SafeguardMeasureKind kind);

@@ -2,12 +2,12 @@
 #include "safeguard-case-rows-private.h"
 #include "safeguard-workbook-private.h"
 
-/* The lists of a workbook, a sheet each. */
+/* Reads a workbook that has one list per sheet. */
 
 static gboolean
 watch (gsize read, gpointer rows, GError **error)
 {
-  return safeguard_case_rows_go_on (rows, read, error);
+  return safeguard_case_rows_report_progress (rows, read, error);
 }
 
 gboolean

@@ -6,9 +6,9 @@
 #include "safeguard-case-overlaps-private.h"
 #include "safeguard-ledger-private.h"
 
-/* Where what the files tell of a child ends: with its death, its 18th birthday, or the last return
- * that has it. What was open at the end of one year has to be in the files of the next: if it is
- * not, nobody knows what became of it, and nobody is late. */
+/* A child's history ends with their death, their 18th birthday or the last return that includes
+ * them. Work that was open at the end of a year should be in the next year's files. If it is not,
+ * its outcome is not known, and it is not overdue. */
 
 /* Whether the last return of a kind leaves out a child whom an earlier one has. */
 static gboolean
@@ -34,16 +34,16 @@ has_open (const GArray *rows, gboolean care)
   return FALSE;
 }
 
-/* 0: it is of no census. */
+/* Returns 0 if the row is not from a census. */
 static guint
 year_of (const SafeguardCaseRows *self, const SafeguardCaseRow *row)
 {
   return row->episode != 0 ? self->return_years[row->episode >> SAFEGUARD_CASE_RETURN_SHIFT] : 0;
 }
 
-/* Whether a list or a later return has the same thing, or any has its end. */
+/* Whether the record is also in a list or a later return, or any file has its end. */
 static gboolean
-goes_on (const SafeguardCaseRows *self, const GArray *rows, const SafeguardCaseRow *row)
+is_followed_up (const SafeguardCaseRows *self, const GArray *rows, const SafeguardCaseRow *row)
 {
   SAFEGUARD_FOREACH_CASE_ROW (other, rows, row->kind)
   if (other->from == row->from
@@ -53,7 +53,7 @@ goes_on (const SafeguardCaseRows *self, const GArray *rows, const SafeguardCaseR
   return FALSE;
 }
 
-/* Of rows as the files have them. TRUE if something open is in an earlier return alone. */
+/* Takes the rows before merging. Returns TRUE if an open record is only in an earlier return. */
 static gboolean
 end_lost (const SafeguardCaseRows *self, GArray *rows, SafeguardDayNumber until)
 {
@@ -66,7 +66,8 @@ end_lost (const SafeguardCaseRows *self, GArray *rows, SafeguardDayNumber until)
 
       if (row->to != 0
           || (row->says & (SAFEGUARD_CASE_NO_FURTHER_ACTION | SAFEGUARD_CASE_NOT_REQUIRED)) != 0
-          || !is_lost (year, self->kind_years[row->kind], until) || goes_on (self, rows, row))
+          || !is_lost (year, self->kind_years[row->kind], until)
+          || is_followed_up (self, rows, row))
         continue;
       if (row->kind == SAFEGUARD_CASE_REFERRAL || row->kind == SAFEGUARD_CASE_PLAN)
         row->to = MAX (safeguard_financial_year_end ((gint)year), row->from);

@@ -3,8 +3,8 @@
 
 #include <glib.h>
 
-/* What is counted over a caseload, as the Department for Education publishes it where it does. A
- * reading counts the same in another way that the rules leave open. */
+/* A caseload's measures, which follow the Department for Education's definitions where it has them.
+ * A reading is another way of counting a measure that the rules allow. */
 typedef enum
 {
   SAFEGUARD_MEASURE_ASSESSMENTS_IN_TIME,
@@ -56,7 +56,7 @@ typedef struct
 {
   guint32 numerators[SAFEGUARD_MEASURE_N];
   guint32 denominators[SAFEGUARD_MEASURE_N];
-  guint32 left_out[SAFEGUARD_MEASURE_N]; /* that somebody would look for in it */
+  guint32 left_out[SAFEGUARD_MEASURE_N]; /* items that a reader might expect to be counted */
 } SafeguardTally;
 
 static inline void
@@ -69,12 +69,12 @@ safeguard_tally_count (SafeguardTally *self, SafeguardMeasureKind kind, gboolean
 
 typedef struct
 {
-  const char *id;      /* "assessments-in-45-days"; of a reading, what it is of the other */
-  const char *name;    /* as people say it */
+  const char *id;      /* "assessments-in-45-days"; a reading's id is relative to its measure */
+  const char *name;    /* for display */
   const char *of;      /* what is counted, in words */
-  const char *without; /* what is left out, as in "5 more are overdue"; NULL: nothing is */
-  gboolean is_reading; /* of the last one above that is none */
-  gboolean published;  /* the Department for Education publishes a figure that is counted so */
+  const char *without; /* what is left out, as in "5 more are overdue"; or NULL */
+  gboolean is_reading; /* of the nearest measure above it */
+  gboolean published;  /* the Department for Education publishes the same measure */
 } SafeguardMeasureEntry;
 
 /* SAFEGUARD_MEASURE_N if no measure has this id. */

@@ -1,8 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "safeguard-case-rows-private.h"
 
-/* What a child cannot have twice at once, by the numbers that the Department for Education gives
- * to these faults. */
+/* Checks for records that must not overlap, using the Department for Education's rule numbers. */
 
 static const SafeguardCaseRow *
 row_at (const SafeguardCaseRows *self, guint i)
@@ -11,14 +10,14 @@ row_at (const SafeguardCaseRows *self, guint i)
 }
 
 static void
-tell (SafeguardCaseRows *self, const SafeguardCaseMark *mark, SafeguardCaseWrong wrong)
+report (SafeguardCaseRows *self, const SafeguardCaseMark *mark, SafeguardCaseWrong wrong)
 {
   const SafeguardCaseSpot spot = {self->spot.file, mark->line, mark->row};
 
   self->current = row_at (self, mark->place)->child;
-  safeguard_case_rows_tell_wrong (self, &spot, SAFEGUARD_CASE_N_FIELDS,
-                                  SAFEGUARD_CASE_COSTS_NOTHING, SAFEGUARD_ERROR_IMPOSSIBLE_DATE,
-                                  wrong);
+  safeguard_case_rows_report_wrong (self, &spot, SAFEGUARD_CASE_N_FIELDS,
+                                    SAFEGUARD_CASE_COSTS_NOTHING, SAFEGUARD_ERROR_IMPOSSIBLE_DATE,
+                                    wrong);
 }
 
 static gboolean
@@ -29,7 +28,7 @@ waits (const SafeguardCaseRow *row)
 
 static const SafeguardCaseWrong nothing = {NULL, NULL};
 
-/* Of two assessments or enquiries; the closure of a case ends those under it. */
+/* For two assessments or enquiries. Closing a case ends those that belong to it. */
 static SafeguardCaseWrong
 describe_work (const SafeguardCaseRow *first, const SafeguardCaseRow *then)
 {
@@ -51,7 +50,7 @@ describe_work (const SafeguardCaseRow *first, const SafeguardCaseRow *then)
   return nothing;
 }
 
-/* Nothing if one ends before the other begins. Those of the same day are the same one. */
+/* There is no error if one ends before the other begins. Two with the same date are one record. */
 static SafeguardCaseWrong
 describe (const SafeguardCaseRow *first, const SafeguardCaseRow *then)
 {
@@ -88,7 +87,7 @@ compare_marks (gconstpointer a, gconstpointer b, gpointer self)
   return one->from < two->from ? -1 : one->from > two->from;
 }
 
-/* Those of a child in the order of their days, in whichever the file has them. */
+/* Checks each child's records in date order, whatever their order in the file. */
 static void
 check_kind (SafeguardCaseRows *self, const SafeguardCaseFile *file, SafeguardCaseKind kind)
 {
@@ -114,11 +113,11 @@ check_kind (SafeguardCaseRows *self, const SafeguardCaseFile *file, SafeguardCas
           && waits (first))
         continue;
       if (wrong.message != NULL)
-        tell (self, mark, wrong);
+        report (self, mark, wrong);
     }
 }
 
-/* In a census the rows of a child stand together. */
+/* In a census, each child's rows are consecutive. */
 static void
 check_conference (SafeguardCaseRows *self, guint first, const SafeguardCaseMark *mark)
 {
@@ -128,10 +127,10 @@ check_conference (SafeguardCaseRows *self, guint first, const SafeguardCaseMark 
     if (row_at (self, i - 1)->kind == SAFEGUARD_CASE_ENQUIRY
         && row_at (self, i - 1)->to == conference->from)
       {
-        tell (self, mark,
-              (SafeguardCaseWrong){"2884",
-                                   "an initial child protection conference is recorded both in the "
-                                   "section 47 enquiry and separately. It is counted once"});
+        report (self, mark,
+                (SafeguardCaseWrong){
+                    "2884", "an initial child protection conference is recorded both in the "
+                            "section 47 enquiry and separately. It is counted once"});
         return;
       }
 }

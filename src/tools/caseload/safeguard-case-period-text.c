@@ -122,7 +122,7 @@ read_range (const char *text, SafeguardCaseYear *days)
 
 /* @end is NULL for the date of the files. */
 static const SafeguardCaseloadProblem *
-read_length (const char *number, const char *end, SafeguardCaseSaid *said)
+read_length (const char *number, const char *end, SafeguardCaseOptions *said)
 {
   static const char *const words[] = {"one",   "two",   "three", "four", "five",   "six",
                                       "seven", "eight", "nine",  "ten",  "eleven", "twelve"};
@@ -140,7 +140,7 @@ read_length (const char *number, const char *end, SafeguardCaseSaid *said)
 }
 
 const SafeguardCaseloadProblem *
-safeguard_case_periods_parse (const char *period, SafeguardCaseSaid *said)
+safeguard_case_periods_parse (const char *period, SafeguardCaseOptions *said)
 {
   if (!g_utf8_validate (period, -1, NULL))
     return &unrecognised;

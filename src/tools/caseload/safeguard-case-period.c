@@ -5,7 +5,7 @@
 
 #include "safeguard-ledger-private.h"
 
-/* From 1; 0 where the text does not end in one. @length becomes that of what stands before it. */
+/* Returns the quarter at the end of the text, from 1, or 0. @length gets the length before it. */
 static guint
 find_quarter (const char *said, gsize *length)
 {

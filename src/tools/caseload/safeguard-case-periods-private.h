@@ -16,27 +16,26 @@ typedef struct
 /* Sets the days, the months or "rolling" in @said, from any period listed in doc/caseload.md.
  * Returns NULL, or the reason why @period cannot be used. */
 const SafeguardCaseloadProblem *safeguard_case_periods_parse (const char *period,
-                                                              SafeguardCaseSaid *said);
+                                                              SafeguardCaseOptions *said);
 
 /* Reads @inputs once. Both lists end in NULL. If @periods is NULL, the one period is that of @said.
  * (transfer full) */
 GPtrArray *safeguard_case_periods_read (SafeguardInput *const *inputs,
-                                        const SafeguardCaseSaid *said,
+                                        const SafeguardCaseOptions *said,
                                         const char *const *periods,
                                         SafeguardCaseWatch watch,
                                         gpointer data,
                                         GError **error);
 
-/* For each period the same days a year before, by the rules of @said; NULL where the files have too
- * little of them, or where they cannot be judged, of which @left_out has the first cause. (transfer
+/* The same dates a year earlier for each period, under the rules in @said. An item is NULL if the
+ * files do not cover it or it cannot be evaluated. @left_out gets the first error. (transfer
  * full) */
 GPtrArray *safeguard_case_periods_look_back (const GPtrArray *self,
-                                             const SafeguardCaseSaid *said,
+                                             const SafeguardCaseOptions *said,
                                              GError **left_out);
 
-/* From now on, whatever is published of any of them with this @threshold, from 2, is suppressed so
- * that they can stand beside each other. Before they are shared between threads. FALSE with
- * TOO_LARGE. */
+/* Suppresses the periods together, so that they can all be published with this @threshold, which is
+ * at least 2. Call it before sharing them between threads. Fails with TOO_LARGE. */
 gboolean safeguard_case_periods_suppress (const GPtrArray *self, guint threshold, GError **error);
 
 /* The index of the period that ends last. */

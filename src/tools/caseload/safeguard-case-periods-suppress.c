@@ -5,11 +5,11 @@
 #include "safeguard-error-private.h"
 #include "safeguard-issue-private.h"
 
-/* What a reader of several periods knows. Time is cut wherever a period, or the same a year before,
- * begins or ends, and each stretch between two cuts is counted too. A period is the sum of its
- * stretches, so that whatever is left when periods are taken from each other is made of those. */
+/* The sums that a reader of several periods knows. Time is divided into stretches wherever a
+ * period, or its previous year, begins or ends. Each stretch is counted too, because the difference
+ * between any two periods is made of stretches. */
 
-/* Each has some thirty numbers in every period and every stretch. */
+/* Each group has about 30 numbers in every period and stretch. */
 #define MOST_GROUPS 1000
 
 enum
@@ -20,22 +20,22 @@ enum
   N_COLUMNS,
 };
 
-/* Where the numbers of some days stand among the sums. */
+/* The ids of one date range's numbers in the sums. */
 typedef struct
 {
   SafeguardCaseYear days;
   gboolean is_counted[SAFEGUARD_ACTIVITY_N];
   guint cells[SAFEGUARD_ACTIVITY_N][SAFEGUARD_ACTIVITY_N_CELLS];
-  guint *measures; /* by group, measure and column; NULL: none is shown of these days */
+  guint *measures; /* by group, measure and column; NULL if none is published */
 } Span;
 
 typedef struct
 {
   const GPtrArray *periods;
-  guint n_groups; /* with that of all, which is the first */
+  guint n_groups; /* including all children, which is first */
   SafeguardDisclosure *sums;
-  GArray *shown;     /* of Span: each period, and the same a year before */
-  GArray *stretches; /* of Span, one after the other; of the first its last day alone counts */
+  GArray *shown;     /* of Span: each period, and its previous year */
+  GArray *stretches; /* of Span, in order; only the last day of the first is used */
   guint threshold;
 } Reader;
 
@@ -95,7 +95,7 @@ differ (Reader *self, guint one, guint other)
   safeguard_disclosure_end_difference (self->sums);
 }
 
-/* --- within the same days */
+/* --- within one date range */
 
 static void
 add_up_cells (Reader *self, const guint *cells, guint first, guint end)
@@ -193,7 +193,8 @@ relate_care (Reader *self, const Span *span)
         }
 }
 
-/* After the activity. Of a stretch, those of its last day are not to be had by any sum. */
+/* Call this after add_activity(). A stretch has no measures of its last day, because no sum reveals
+ * them. */
 static void
 add_measures (Reader *self, Span *span, const GArray *tallies, gboolean is_shown)
 {
@@ -232,7 +233,7 @@ add_period (Reader *self, const SafeguardCaseload *period, SafeguardActivity *ac
 }
 
 static gboolean
-says_anything (const Span *span)
+has_any_count (const Span *span)
 {
   gboolean any = span->measures != NULL;
 
@@ -242,7 +243,7 @@ says_anything (const Span *span)
   return any;
 }
 
-/* The first day after @day with which a stretch ends; 0: there is none. */
+/* The first date after @day on which a stretch ends, or 0. */
 static SafeguardDayNumber
 find_cut (const Reader *self, SafeguardDayNumber day)
 {
@@ -253,7 +254,7 @@ find_cut (const Reader *self, SafeguardDayNumber day)
       const Span *span = span_at (self->shown, i);
       SafeguardDayNumber cut = span->days.from - 1 > day ? span->days.from - 1 : span->days.to;
 
-      if (cut > day && (next == 0 || cut < next) && says_anything (span))
+      if (cut > day && (next == 0 || cut < next) && has_any_count (span))
         next = cut;
     }
 
@@ -305,8 +306,8 @@ add_up_activity (Reader *self, const Span *span, guint kind, guint cell)
   safeguard_disclosure_end_sum (self->sums);
 }
 
-/* Two periods that end together have the same children on that day, of whom more were late in the
- * longer. */
+/* Two periods that end together count the same children on that date, but more of them were late in
+ * the longer period. */
 static void
 add_up_measure (Reader *self, const Span *span, guint place)
 {
@@ -341,10 +342,11 @@ add_up_stretches (Reader *self, const Span *span)
     add_up_measure (self, span, i);
 }
 
-/* The plans open at the end of a stretch are those of an earlier one, with those begun and without
- * those ended since: of the latest for which that holds, as a plan may change its category. */
+/* The plans open at the end of a stretch equal those open earlier, plus those begun, less those
+ * ended. A plan can change category, so this uses the latest earlier stretch for which the sum is
+ * true. */
 static void
-turn_over (Reader *self, guint last, guint cell)
+add_turnover (Reader *self, guint last, guint cell)
 {
   SafeguardDisclosure *sums = self->sums;
 
@@ -370,7 +372,7 @@ turn_over (Reader *self, guint last, guint cell)
 
 /* The same for the children looked after. The sum can be a little out, as it counts children. */
 static void
-turn_over_care (Reader *self, guint last)
+add_care_turnover (Reader *self, guint last)
 {
   const Span *stretch = span_at (self->stretches, last), *before = stretch - 1;
   const guint total = SAFEGUARD_ACTIVITY_TOTAL;
@@ -386,10 +388,10 @@ turn_over_care (Reader *self, guint last)
   safeguard_disclosure_end_difference (self->sums);
 }
 
-/* --- the whole */
+/* --- suppressing */
 
 static void
-keep_back_counts (const Reader *self, const Span *span, SafeguardActivityCount *counts)
+copy_suppressed_counts (const Reader *self, const Span *span, SafeguardActivityCount *counts)
 {
   for (guint kind = 0; kind < SAFEGUARD_ACTIVITY_N; kind++)
     for (guint cell = 0; cell < SAFEGUARD_ACTIVITY_N_CELLS; cell++)
@@ -398,12 +400,12 @@ keep_back_counts (const Reader *self, const Span *span, SafeguardActivityCount *
 }
 
 static void
-keep_back (const Reader *self, guint period, SafeguardKeptBack *kept)
+copy_suppression (const Reader *self, guint period, SafeguardSuppressedFigures *kept)
 {
   const Span *now = span_at (self->shown, 2 * period);
 
-  keep_back_counts (self, now, kept->activity.now);
-  keep_back_counts (self, now + 1, kept->activity.before);
+  copy_suppressed_counts (self, now, kept->activity.now);
+  copy_suppressed_counts (self, now + 1, kept->activity.before);
   for (guint group = 0; group < self->n_groups; group++)
     for (guint kind = 0; kind < SAFEGUARD_MEASURE_N; kind++)
       {
@@ -442,12 +444,12 @@ suppress (const GPtrArray *periods, guint n_groups, guint threshold)
   for (guint i = 1; i < stretches->len; i++)
     for (guint cell = 0; cell < SAFEGUARD_ACTIVITY_N_CELLS; cell++)
       if (cell == SAFEGUARD_ACTIVITY_TOTAL || cell >= SAFEGUARD_ACTIVITY_CATEGORIES)
-        turn_over (&self, i, cell);
+        add_turnover (&self, i, cell);
   for (guint i = 1; i < stretches->len; i++)
-    turn_over_care (&self, i);
+    add_care_turnover (&self, i);
   safeguard_disclosure_suppress (sums);
   for (guint i = 0; i < periods->len; i++)
-    keep_back (&self, i, ((SafeguardCaseload *)periods->pdata[i])->kept_back);
+    copy_suppression (&self, i, ((SafeguardCaseload *)periods->pdata[i])->kept_back);
 }
 
 gboolean

@@ -5,12 +5,12 @@
 #include "safeguard-issue-private.h"
 #include "safeguard-issue-remedy-private.h"
 
-/* Each is judged by itself, and so is each stretch of days between them. */
+/* Each period is evaluated separately, and so is each stretch between them. */
 #define MOST_PERIODS 40
 
 GPtrArray *
 safeguard_case_periods_read (SafeguardInput *const *inputs,
-                             const SafeguardCaseSaid *said,
+                             const SafeguardCaseOptions *said,
                              const char *const *periods,
                              SafeguardCaseWatch watch,
                              gpointer data,
@@ -31,7 +31,7 @@ safeguard_case_periods_read (SafeguardInput *const *inputs,
     }
   for (guint i = 0; i < MAX (n, 1); i++)
     {
-      SafeguardCaseSaid one = *said;
+      SafeguardCaseOptions one = *said;
       const SafeguardCaseloadProblem *problem
           = n > 0 ? safeguard_case_periods_parse (periods[i], &one) : NULL;
 
@@ -43,7 +43,7 @@ safeguard_case_periods_read (SafeguardInput *const *inputs,
         }
 
       SafeguardCaseload *caseload
-          = i > 0 ? safeguard_caseload_look_again (self->pdata[0], &one, error)
+          = i > 0 ? safeguard_caseload_for_period (self->pdata[0], &one, error)
                   : safeguard_caseload_read_inputs (inputs, &one, watch, data, error);
 
       if (caseload == NULL)
@@ -61,11 +61,11 @@ drop_before (gpointer caseload)
     g_object_unref (caseload);
 }
 
-/* A return has only that of the year before which was still open: its figures take one of its own.
- */
+/* A return has only the previous year's work that was still open, so that year needs its own
+ * return. */
 GPtrArray *
 safeguard_case_periods_look_back (const GPtrArray *self,
-                                  const SafeguardCaseSaid *said,
+                                  const SafeguardCaseOptions *said,
                                   GError **left_out)
 {
   GPtrArray *befores = g_ptr_array_new_with_free_func (drop_before);
@@ -73,12 +73,12 @@ safeguard_case_periods_look_back (const GPtrArray *self,
   for (guint i = 0; i < self->len; i++)
     {
       SafeguardCaseload *period = self->pdata[i];
-      const SafeguardCaseSaid before = {.area = said->area,
-                                        .catalogue = said->catalogue,
-                                        .days = safeguard_case_year_find_before (&period->year)};
+      const SafeguardCaseOptions before = {.area = said->area,
+                                           .catalogue = said->catalogue,
+                                           .days = safeguard_case_year_find_before (&period->year)};
       gboolean is_there = period->rows->since != 0 && period->rows->since <= before.days.from;
 
-      g_ptr_array_add (befores, is_there ? safeguard_caseload_look_again (
+      g_ptr_array_add (befores, is_there ? safeguard_caseload_for_period (
                                     period, &before, *left_out == NULL ? left_out : NULL)
                                          : NULL);
     }

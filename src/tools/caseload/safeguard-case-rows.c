@@ -108,7 +108,7 @@ safeguard_case_rows_add_file (SafeguardCaseRows *self, const char *name, const c
 }
 
 gboolean
-safeguard_case_rows_go_on (SafeguardCaseRows *self, gsize read, GError **error)
+safeguard_case_rows_report_progress (SafeguardCaseRows *self, gsize read, GError **error)
 {
   read = MIN (read, self->untold);
   self->untold -= read;
@@ -189,8 +189,8 @@ safeguard_case_frame_set (SafeguardCaseFrame *self,
     }
 }
 
-/* The letters with which an episode of care begins: S is a new period of care, L a new legal status
- * alone, and all others another placement. It ends with X1 where care goes on. */
+/* An episode of care begins with S for a new period of care, L for only a new legal status, and any
+ * other letter for a new placement. It ends with X1 if care continues. */
 static guint8
 read_codes (const SafeguardCaseFrame *frame)
 {
@@ -220,7 +220,7 @@ typedef struct
   guint8 says;
 } Pair;
 
-/* What a frame can hold; each is there if its first day, or else its last, is recorded. */
+/* The records that a frame can have. Each needs its start date, or otherwise its end date. */
 static const Pair pairs[] = {
     {SAFEGUARD_CASE_REFERRAL, SAFEGUARD_CASE_FIELD_REFERRAL, SAFEGUARD_CASE_FIELD_CLOSURE, 0},
     {SAFEGUARD_CASE_REFERRAL, SAFEGUARD_CASE_FIELD_CASE, SAFEGUARD_CASE_FIELD_CLOSURE,
@@ -244,9 +244,9 @@ static const Pair pairs[] = {
     {SAFEGUARD_CASE_VISIT, SAFEGUARD_CASE_FIELD_LATEST_VISIT, SAFEGUARD_CASE_N_FIELDS, 0},
 };
 
-/* What a row says beside its days. */
+/* Adds a row's details other than its dates. */
 static void
-complete (SafeguardCaseRow *row, const SafeguardCaseFrame *frame)
+add_details (SafeguardCaseRow *row, const SafeguardCaseFrame *frame)
 {
   switch ((SafeguardCaseKind)row->kind)
     {
@@ -300,7 +300,7 @@ complete (SafeguardCaseRow *row, const SafeguardCaseFrame *frame)
     }
 }
 
-/* The longest that a child is known of before it is born. */
+/* The longest that a case can be open before the child is born. */
 #define DAYS_UNBORN 280
 
 static SafeguardCaseWrong
@@ -334,7 +334,7 @@ describe_before_birth (const SafeguardCaseRow *row)
       NULL, "a date is more than 40 weeks before the child's birth. It is used as recorded"};
 }
 
-/* Tells of what began long before the child was born, or after it died. */
+/* Reports work that began long before the child's birth, or after their death. */
 static void
 check_life (SafeguardCaseRows *self, const SafeguardCaseChild *child, const SafeguardCaseRow *row)
 {
@@ -347,14 +347,14 @@ check_life (SafeguardCaseRows *self, const SafeguardCaseChild *child, const Safe
   else if (child->death != 0 && row->from > child->death)
     wrong = describe_after_death (row, child->death);
   if (wrong.message != NULL)
-    safeguard_case_rows_tell_wrong (self, &self->spot, SAFEGUARD_CASE_N_FIELDS,
-                                    SAFEGUARD_CASE_COSTS_NOTHING, SAFEGUARD_ERROR_IMPOSSIBLE_DATE,
-                                    wrong);
+    safeguard_case_rows_report_wrong (self, &self->spot, SAFEGUARD_CASE_N_FIELDS,
+                                      SAFEGUARD_CASE_COSTS_NOTHING, SAFEGUARD_ERROR_IMPOSSIBLE_DATE,
+                                      wrong);
 }
 
-/* Whether a place for a day is there, and none has one. */
+/* Whether the frame has fields for start dates, and all are empty. */
 static gboolean
-says_nothing (const SafeguardCaseFrame *frame)
+has_only_empty_starts (const SafeguardCaseFrame *frame)
 {
   gboolean found = FALSE;
 
@@ -396,7 +396,7 @@ safeguard_case_rows_add_frame (SafeguardCaseRows *self,
           = pair->to != SAFEGUARD_CASE_N_FIELDS ? safeguard_case_frame_get (frame, pair->to) : 0;
       SafeguardCaseRow row = {child, episode, (guint8)pair->kind, pair->says, from, to, 0};
 
-      /* What ended without a beginning is known of these two alone. */
+      /* Only these two kinds can have an end without a start. */
       if (from == 0
           && (to == 0
               || (pair->kind != SAFEGUARD_CASE_ASSESSMENT && pair->kind != SAFEGUARD_CASE_ENQUIRY)))
@@ -408,7 +408,7 @@ safeguard_case_rows_add_frame (SafeguardCaseRows *self,
           row.from = to;
           row.to = 0;
         }
-      complete (&row, frame);
+      add_details (&row, frame);
       g_array_append_val (self->rows, row);
       safeguard_case_rows_note_unclear (self, &row, frame);
       if (row.kind == SAFEGUARD_CASE_PLAN)
@@ -421,10 +421,10 @@ safeguard_case_rows_add_frame (SafeguardCaseRows *self,
         }
       check_life (self, known, &row);
     }
-  /* A day that cannot be read was told of. */
-  if (self->rows->len == before && self->spot.row != 0 && self->told_line != self->spot.line
-      && says_nothing (frame))
-    safeguard_case_rows_tell (self, &self->spot, SAFEGUARD_CASE_N_FIELDS,
-                              SAFEGUARD_CASE_COSTS_NOTHING, SAFEGUARD_ERROR_MISSING_KEY,
-                              "a row has no dates, so it cannot be checked");
+  /* An unreadable date has already been reported. */
+  if (self->rows->len == before && self->spot.row != 0 && self->error_line != self->spot.line
+      && has_only_empty_starts (frame))
+    safeguard_case_rows_report (self, &self->spot, SAFEGUARD_CASE_N_FIELDS,
+                                SAFEGUARD_CASE_COSTS_NOTHING, SAFEGUARD_ERROR_MISSING_KEY,
+                                "a row has no dates, so it cannot be checked");
 }

@@ -14,24 +14,24 @@
 #include "safeguard-month-first-private.h"
 #include "safeguard-published-private.h"
 
-/* A table: the files of the looked-after return, the lists of Annex A, or a council's own. Its
- * columns are known by their names. */
+/* Reads a table: a file of the looked-after return, an Annex A list or a council's own. Columns are
+ * recognised by their headings. */
 
-/* Enough of a file to see how it is divided. */
+/* Enough of a file to detect its delimiter. */
 #define SAMPLE (64 * 1024)
 
 typedef struct
 {
-  const SafeguardExtractRow *names; /* NULL: none were found */
+  const SafeguardExtractRow *names; /* the headings, or NULL if none were found */
   guint place;                      /* of that row */
   GArray *fields;                   /* of SafeguardCaseField, by column */
-  int group;                        /* the column of --by; -1: there is none */
+  int group;                        /* the column for --by, or -1 */
   int child;
   char *id_heading;            /* of that column */
-  gboolean counts;             /* it tells what happened to the children */
-  gboolean has_life;           /* or when they were born, or died */
+  gboolean counts;             /* it has events */
+  gboolean has_life;           /* it has dates of birth or death */
   int team, worker, authority; /* -1: there is no such column */
-  GHashTable *authorities;     /* their numbers, by what the column says */
+  GHashTable *authorities;     /* from the column's text to an authority's number */
   SafeguardMonthFirst month_first;
   SafeguardDatasetTable
       *dataset; /* NULL unless it is a table of the Standard Safeguarding Dataset */
@@ -66,9 +66,9 @@ find_column (const Columns *self, SafeguardCaseField field)
   return -1;
 }
 
-/* How many columns of a row have a name that is known, if the id of a child is among them. Of two
- * for one field the one that is named more exactly has it: Case ID stands beside Child ID, and the
- * number of a referral beside its day. */
+/* Counts the recognised headings in a row, if they include a child's id. If two match one field,
+ * the closer match is used. For example, a list can have both Case ID and Child ID, or both a
+ * referral's number and its date. */
 static guint
 read_names (const SafeguardExtractRow *row, gpointer data)
 {
@@ -104,20 +104,20 @@ read_names (const SafeguardExtractRow *row, gpointer data)
   return n;
 }
 
-/* How columns begin by which a list is about something else, though its others have names that are
- * known: the assessments of early help, and those who adopt. */
-static const char *const of_others[]
+/* A heading with one of these prefixes shows that a list is about early help or adopters, even if
+ * its other headings are recognised. */
+static const char *const other_subjects[]
     = {"organisationcompleting", "individualadopteridentifier", NULL};
 
 static gboolean
-is_of_others (const SafeguardExtractRow *names)
+is_other_subject (const SafeguardExtractRow *names)
 {
   for (guint i = 0; i < names->n_held; i++)
     {
       g_autofree char *name = safeguard_case_name_strip (safeguard_extract_field (names, i));
 
-      for (guint j = 0; of_others[j] != NULL; j++)
-        if (g_str_has_prefix (name, of_others[j]))
+      for (guint j = 0; other_subjects[j] != NULL; j++)
+        if (g_str_has_prefix (name, other_subjects[j]))
           return TRUE;
     }
 
@@ -162,7 +162,7 @@ find_dataset_names (Columns *self, const SafeguardExtract *extract)
   return TRUE;
 }
 
-/* FALSE if no row names the id of a child. */
+/* Returns FALSE if no row has a heading for a child's id. */
 static gboolean
 find_names (Columns *self, const SafeguardExtract *extract)
 {
@@ -175,7 +175,7 @@ find_names (Columns *self, const SafeguardExtract *extract)
     return FALSE;
   self->place = (guint)place;
   self->names = safeguard_extract_get_row (extract, self->place);
-  if (is_of_others (self->names))
+  if (is_other_subject (self->names))
     forget_names (self);
 
   return TRUE;
@@ -210,10 +210,10 @@ is_empty (const SafeguardExtractRow *row)
 /* --- values */
 
 static void
-tell_not_calculated (SafeguardCaseRows *self,
-                     const SafeguardCaseSpot *spot,
-                     SafeguardCaseField field,
-                     SafeguardCaseCost cost)
+report_not_calculated (SafeguardCaseRows *self,
+                       const SafeguardCaseSpot *spot,
+                       SafeguardCaseField field,
+                       SafeguardCaseCost cost)
 {
   g_autofree char *message = g_strconcat (
       safeguard_case_field_get_name (field), " is a formula that has not been calculated, so ",
@@ -222,7 +222,7 @@ tell_not_calculated (SafeguardCaseRows *self,
                                              : "it is treated as not recorded",
       ". Open the workbook in Excel, save it and try again", NULL);
 
-  safeguard_case_rows_tell (self, spot, field, cost, SAFEGUARD_ERROR_WRONG_VALUE, message);
+  safeguard_case_rows_report (self, spot, field, cost, SAFEGUARD_ERROR_WRONG_VALUE, message);
 }
 
 static gboolean
@@ -235,7 +235,7 @@ read_day (const SafeguardCaseRows *self,
          || safeguard_cell_read_day (cell->text, cell->length, month_first, out);
 }
 
-/* FALSE if the text is nothing that the field can say. */
+/* Returns FALSE if the text is not valid for the field. */
 static gboolean
 set_field (const SafeguardCaseRows *self,
            SafeguardCaseFrame *frame,
@@ -285,17 +285,17 @@ take_field (SafeguardCaseRows *self,
   if (cell.kind == SAFEGUARD_CELL_NOT_CALCULATED && !safeguard_case_field_is_holder (field))
     {
       safeguard_case_frame_set (frame, field, "", 0);
-      tell_not_calculated (self, spot, field, SAFEGUARD_CASE_COSTS_VALUE);
+      report_not_calculated (self, spot, field, SAFEGUARD_CASE_COSTS_VALUE);
     }
   else if (!set_field (self, frame, field, &cell, month_first))
-    safeguard_case_rows_tell_unread (self, spot, field);
+    safeguard_case_rows_report_unread (self, spot, field);
 }
 
 /* --- rows */
 
-/* A line of dashes says nothing. */
+/* A line of dashes counts as empty. */
 static gboolean
-says_more_than_marks (const SafeguardCell *cell)
+has_content (const SafeguardCell *cell)
 {
   for (gsize i = 0; i < cell->length; i++)
     if (g_ascii_isalnum (cell->text[i]) || (guchar)cell->text[i] >= 0x80)
@@ -304,7 +304,7 @@ says_more_than_marks (const SafeguardCell *cell)
   return FALSE;
 }
 
-/* The first cell of a row that says something; NULL if none does. */
+/* The first cell in a row that is not empty, or NULL. */
 static const char *
 find_first (const SafeguardExtractRow *row)
 {
@@ -312,7 +312,7 @@ find_first (const SafeguardExtractRow *row)
     {
       SafeguardCell cell = safeguard_cell_read (row->held[i]);
 
-      if (says_more_than_marks (&cell))
+      if (has_content (&cell))
         return row->held[i];
     }
 
@@ -337,8 +337,7 @@ is_total (const char *text)
   return FALSE;
 }
 
-/* What stands where an id would, below the rows or a part of them: "North Total", "Count", "Page 1
- * of 3". */
+/* Footer text in the id column, such as "North Total", "Count" or "Page 1 of 3". */
 static gboolean
 is_footer (const SafeguardCell *id)
 {
@@ -361,10 +360,9 @@ is_row_count (const char *text)
   return text[0] == '(' && strstr (text, " affected)") != NULL;
 }
 
-/* What reports have among and below their rows: sums, the names once more on each page, and a line
- * that stands alone, such as the day of the report. */
+/* Reports also have totals, repeated headings and single lines such as the date of the report. */
 static gboolean
-is_no_child (const Columns *columns, const SafeguardExtractRow *row, const SafeguardCell *id)
+is_report_line (const Columns *columns, const SafeguardExtractRow *row, const SafeguardCell *id)
 {
   const char *first = find_first (row);
 
@@ -384,20 +382,20 @@ is_no_child (const Columns *columns, const SafeguardExtractRow *row, const Safeg
 static char *
 read_id (SafeguardCaseRows *self, const SafeguardCaseSpot *spot, const SafeguardCell *cell)
 {
-  /* No child is lost: what is written tells one row from another, if anything is. */
+  /* Use the formula's text as the id if there is any, so that the child is not lost. */
   if (cell->kind == SAFEGUARD_CELL_NOT_CALCULATED)
     {
       gboolean is_written = cell->length > 1;
 
-      tell_not_calculated (self, spot, SAFEGUARD_CASE_FIELD_CHILD,
-                           is_written ? SAFEGUARD_CASE_COSTS_NOTHING : SAFEGUARD_CASE_COSTS_ROW);
+      report_not_calculated (self, spot, SAFEGUARD_CASE_FIELD_CHILD,
+                             is_written ? SAFEGUARD_CASE_COSTS_NOTHING : SAFEGUARD_CASE_COSTS_ROW);
       return is_written ? g_strndup (cell->text, cell->length) : NULL;
     }
-  if (!says_more_than_marks (cell) || cell->kind == SAFEGUARD_CELL_IS_ERROR)
+  if (!has_content (cell) || cell->kind == SAFEGUARD_CELL_IS_ERROR)
     {
-      safeguard_case_rows_tell (self, spot, SAFEGUARD_CASE_FIELD_CHILD, SAFEGUARD_CASE_COSTS_ROW,
-                                SAFEGUARD_ERROR_MALFORMED_ROW,
-                                "a row has no child ID, so it is left out");
+      safeguard_case_rows_report (self, spot, SAFEGUARD_CASE_FIELD_CHILD, SAFEGUARD_CASE_COSTS_ROW,
+                                  SAFEGUARD_ERROR_MALFORMED_ROW,
+                                  "a row has no child ID, so it is left out");
       return NULL;
     }
 
@@ -405,10 +403,11 @@ read_id (SafeguardCaseRows *self, const SafeguardCaseSpot *spot, const Safeguard
   char *id = safeguard_cell_to_id (cell, &is_shortened);
 
   if (is_shortened)
-    safeguard_case_rows_tell (self, spot, SAFEGUARD_CASE_FIELD_CHILD, SAFEGUARD_CASE_COSTS_NOTHING,
-                              SAFEGUARD_ERROR_WRONG_VALUE,
-                              "a spreadsheet program has shortened a child ID, so several children "
-                              "may now share it. Save the ID column as text");
+    safeguard_case_rows_report (
+        self, spot, SAFEGUARD_CASE_FIELD_CHILD, SAFEGUARD_CASE_COSTS_NOTHING,
+        SAFEGUARD_ERROR_WRONG_VALUE,
+        "a spreadsheet program has shortened a child ID, so several children "
+        "may now share it. Save the ID column as text");
 
   return id;
 }
@@ -426,7 +425,7 @@ has_holders (const Columns *columns)
   return columns->team >= 0 || columns->worker >= 0;
 }
 
-/* Lists of several authorities are put under one another, with the number or the name of each. */
+/* A table can combine several authorities' lists, with a column for the number or name. */
 static void
 take_authority (SafeguardCaseRows *self, const Columns *columns, const SafeguardExtractRow *row)
 {
@@ -435,7 +434,7 @@ take_authority (SafeguardCaseRows *self, const Columns *columns, const Safeguard
 
   if (!g_hash_table_lookup_extended (columns->authorities, said, NULL, (gpointer *)&number))
     {
-      /* Beyond all that there are, the column has something else. */
+      /* There are not this many authorities, so the column must be something else. */
       if (g_hash_table_size (columns->authorities) >= 1000)
         return;
 
@@ -459,7 +458,7 @@ find_id (SafeguardCaseRows *self,
 {
   SafeguardCell id = safeguard_cell_read (safeguard_extract_field (row, (guint)columns->child));
 
-  if (is_no_child (columns, row, &id))
+  if (is_report_line (columns, row, &id))
     return NULL;
   if (columns->dataset != NULL)
     {
@@ -470,7 +469,7 @@ find_id (SafeguardCaseRows *self,
       id = safeguard_cell_read (person);
     }
   if (columns->year != 0 && safeguard_case_stack_read_year (&columns->stack, row) == 0)
-    safeguard_case_rows_tell (
+    safeguard_case_rows_report (
         self, spot, SAFEGUARD_CASE_N_FIELDS, SAFEGUARD_CASE_COSTS_VALUE,
         SAFEGUARD_ERROR_WRONG_VALUE,
         "the year of the return cannot be read, so the row is counted in the latest year");
@@ -506,8 +505,8 @@ read_row (SafeguardCaseRows *self,
 
   if (row->fault != NULL)
     {
-      safeguard_case_rows_tell (self, spot, SAFEGUARD_CASE_N_FIELDS, SAFEGUARD_CASE_COSTS_ROW,
-                                SAFEGUARD_ERROR_MALFORMED_ROW, row->fault);
+      safeguard_case_rows_report (self, spot, SAFEGUARD_CASE_N_FIELDS, SAFEGUARD_CASE_COSTS_ROW,
+                                  SAFEGUARD_ERROR_MALFORMED_ROW, row->fault);
       return FALSE;
     }
   bare = find_id (self, spot, columns, row);
@@ -551,7 +550,7 @@ read_row (SafeguardCaseRows *self,
   return TRUE;
 }
 
-/* Whether a row can say more than that there is a child, and who works with it. */
+/* Whether the table has more than children's ids, teams and workers. */
 static gboolean
 has_events (const Columns *columns)
 {
@@ -562,7 +561,7 @@ has_events (const Columns *columns)
   return FALSE;
 }
 
-/* What the lists are called, by a column that only they have. */
+/* Names the list from a column that only it has. */
 static const char *
 name_kind (const Columns *columns)
 {
@@ -609,7 +608,7 @@ is_group (SafeguardCaseRows *self, const Columns *columns, guint column)
 }
 
 static void
-tell_columns (SafeguardCaseRows *self, SafeguardCaseFile *file, Columns *columns)
+note_columns (SafeguardCaseRows *self, SafeguardCaseFile *file, Columns *columns)
 {
   for (guint i = 0; i < columns->names->n_held; i++)
     if (is_group (self, columns, i) && columns->group < 0)
@@ -640,7 +639,7 @@ tell_columns (SafeguardCaseRows *self, SafeguardCaseFile *file, Columns *columns
     }
 }
 
-/* Looks through the whole table, if any of it may have the month first. */
+/* Searches the whole table if any date may have the month first. */
 static gboolean
 find_month_first (SafeguardCaseRows *self,
                   const char *name,
@@ -652,7 +651,7 @@ find_month_first (SafeguardCaseRows *self,
 
   if (!safeguard_month_first_find (found, extract, error))
     return FALSE;
-  /* It holds the first rows anew. */
+  /* The extract has reloaded its first rows, so find the headings again. */
   find_names (columns, extract);
 
   const SafeguardCaseSpot spot = {name, columns->names->line, columns->names->line};
@@ -665,7 +664,7 @@ find_month_first (SafeguardCaseRows *self,
           || safeguard_case_field_says (field) != SAFEGUARD_CASE_SAYS_DAY
           || !safeguard_month_first_has (found, i))
         continue;
-      safeguard_case_rows_tell (
+      safeguard_case_rows_report (
           self, &spot, SAFEGUARD_CASE_N_FIELDS, SAFEGUARD_CASE_COSTS_NOTHING,
           SAFEGUARD_ERROR_WRONG_VALUE,
           "dates have the month first, as in 9/28/2009, and are read that way");
@@ -676,7 +675,7 @@ find_month_first (SafeguardCaseRows *self,
 }
 
 static void
-refuse_names (const char *name, const SafeguardExtract *extract, GError **error)
+reject_headings (const char *name, const SafeguardExtract *extract, GError **error)
 {
   SafeguardPlace place = {name, 0, 0, NULL};
   gboolean has_rows = safeguard_extract_get_n_rows (extract) > 0;
@@ -700,8 +699,8 @@ is_in_year (const Columns *columns, const SafeguardExtractRow *row)
          || (year == 0 && columns->year == g_array_index (years, guint, years->len - 1));
 }
 
-/* Takes the rows that @extract holds, from @first on. @more: lines of the rows so far, beyond one
- * for each. */
+/* Reads the rows that @extract has loaded, starting at @first. @more counts the extra lines in
+ * multi-line rows so far. */
 static guint
 read_rows (SafeguardCaseRows *self,
            const char *name,
@@ -725,7 +724,7 @@ read_rows (SafeguardCaseRows *self,
   return n_children;
 }
 
-/* The files of the looked-after return, by the names that the Department gives to their columns. */
+/* Recognises a file of the looked-after return by the Department's column names. */
 static gboolean
 is_return (const SafeguardCaseRows *self)
 {
@@ -792,7 +791,7 @@ read_file (SafeguardCaseRows *self,
   gboolean good = TRUE;
   SafeguardCaseFile *file = add_file (self, name, columns);
 
-  tell_columns (self, file, columns);
+  note_columns (self, file, columns);
   if (columns->dataset != NULL)
     begin_dataset_file (self, file, columns);
   for (guint first = columns->place + 1; good
@@ -804,7 +803,7 @@ read_file (SafeguardCaseRows *self,
       gsize read = safeguard_extract_get_read (extract);
 
       file->n_children += read_rows (self, name, columns, extract, first, &more);
-      good = safeguard_case_rows_go_on (self, untold ? read - before : 0, error)
+      good = safeguard_case_rows_report_progress (self, untold ? read - before : 0, error)
              && safeguard_extract_read_on (extract, error);
       before = read;
     }
@@ -899,7 +898,7 @@ read_extract (SafeguardCaseRows *self,
       good = TRUE;
     }
   else
-    refuse_names (name, *extract, error);
+    reject_headings (name, *extract, error);
   columns_clear (&columns);
 
   return good;

@@ -46,7 +46,7 @@ typedef struct
  * @threshold, it also suppresses the figures of @whole, because they are the months' totals.
  * (transfer full) */
 SafeguardTrend *safeguard_trend_new (SafeguardCaseload *whole,
-                                     const SafeguardCaseSaid *said,
+                                     const SafeguardCaseOptions *said,
                                      gboolean is_chosen,
                                      guint threshold,
                                      GError **error);

@@ -107,17 +107,17 @@ is_part_month (const SafeguardCaseYear *days)
 
 /* The whole period, followed by each month. (transfer full) */
 static GPtrArray *
-evaluate_months (const SafeguardTrend *self, const SafeguardCaseSaid *said, GError **error)
+evaluate_months (const SafeguardTrend *self, const SafeguardCaseOptions *said, GError **error)
 {
   g_autoptr (GPtrArray) periods = g_ptr_array_new_with_free_func (g_object_unref);
 
   g_ptr_array_add (periods, g_object_ref (self->whole));
   for (guint i = 0; i < self->months->len; i++)
     {
-      const SafeguardCaseSaid one = {.area = said->area,
-                                     .catalogue = said->catalogue,
-                                     .days = g_array_index (self->months, SafeguardCaseYear, i)};
-      SafeguardCaseload *month = safeguard_caseload_look_again (self->whole, &one, error);
+      const SafeguardCaseOptions one = {.area = said->area,
+                                        .catalogue = said->catalogue,
+                                        .days = g_array_index (self->months, SafeguardCaseYear, i)};
+      SafeguardCaseload *month = safeguard_caseload_for_period (self->whole, &one, error);
 
       if (month == NULL)
         return NULL;
@@ -273,7 +273,7 @@ leaves_out_too_many (const SafeguardCaseload *month, SafeguardMeasureKind kind)
         && safeguard_measures_alike[i].count >= SAFEGUARD_ACTIVITY_PLANS_OPEN)
       n_unknown = all->left_out[kind];
   if (kind == SAFEGUARD_MEASURE_PLAN_REVIEWS_NOT_OVERDUE)
-    n_unknown = MAX (n_unknown, month->rows->n_untold[SAFEGUARD_CASE_DUTY_PLAN_REVIEW]);
+    n_unknown = MAX (n_unknown, month->rows->n_uncovered[SAFEGUARD_CASE_DUTY_PLAN_REVIEW]);
 
   return 9 * n_unknown > all->denominators[kind];
 }
@@ -415,7 +415,7 @@ list_comparisons (const SafeguardCaseload *whole, guint threshold)
 
 SafeguardTrend *
 safeguard_trend_new (SafeguardCaseload *whole,
-                     const SafeguardCaseSaid *said,
+                     const SafeguardCaseOptions *said,
                      gboolean is_chosen,
                      guint threshold,
                      GError **error)

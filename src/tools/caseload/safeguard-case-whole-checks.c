@@ -3,9 +3,9 @@
 
 #include <string.h>
 
-/* Faults that show only when all files have been read. */
+/* Data errors that can be found only after all the files are read. */
 
-/* What any file has of a child. */
+/* Flags for what the files have about a child. */
 enum
 {
   HAS_START = 1 << 0, /* from which an assessment can be counted */
@@ -21,19 +21,19 @@ row_of (const SafeguardCaseRows *self, const SafeguardCaseMark *mark)
 }
 
 static void
-tell (SafeguardCaseRows *self,
-      const SafeguardCaseFile *file,
-      const SafeguardCaseMark *mark,
-      SafeguardCaseCost cost,
-      SafeguardError code,
-      const char *rule,
-      const char *message)
+report (SafeguardCaseRows *self,
+        const SafeguardCaseFile *file,
+        const SafeguardCaseMark *mark,
+        SafeguardCaseCost cost,
+        SafeguardError code,
+        const char *rule,
+        const char *message)
 {
   const SafeguardCaseSpot spot = {file->name, mark->line, mark->row};
 
   self->current = row_of (self, mark)->child;
-  safeguard_case_rows_tell_wrong (self, &spot, SAFEGUARD_CASE_N_FIELDS, cost, code,
-                                  (SafeguardCaseWrong){rule, message});
+  safeguard_case_rows_report_wrong (self, &spot, SAFEGUARD_CASE_N_FIELDS, cost, code,
+                                    (SafeguardCaseWrong){rule, message});
 }
 
 /* By child. (transfer full) */
@@ -57,9 +57,9 @@ survey (const SafeguardCaseRows *self)
   return has;
 }
 
-/* A spreadsheet takes the noughts from the front of an id that it holds for a number. */
+/* A spreadsheet removes leading zeros from an id that it treats as a number. */
 static gboolean
-is_also_without_noughts (const SafeguardCaseRows *self, guint32 child)
+has_twin_without_zeros (const SafeguardCaseRows *self, guint32 child)
 {
   const char *id = g_ptr_array_index (self->ids, child);
 
@@ -75,22 +75,22 @@ check_row (SafeguardCaseRows *self,
 {
   const SafeguardCaseRow *row = row_of (self, mark);
 
-  if ((*has & WAS_SEEN) == 0 && is_also_without_noughts (self, row->child))
-    tell (self, file, mark, SAFEGUARD_CASE_COSTS_NOTHING, SAFEGUARD_ERROR_DUPLICATE_ID, NULL,
-          "two IDs differ only in their leading zeros, so they are counted as two children. Save "
-          "the ID column as text");
+  if ((*has & WAS_SEEN) == 0 && has_twin_without_zeros (self, row->child))
+    report (self, file, mark, SAFEGUARD_CASE_COSTS_NOTHING, SAFEGUARD_ERROR_DUPLICATE_ID, NULL,
+            "two IDs differ only in their leading zeros, so they are counted as two children. Save "
+            "the ID column as text");
   *has |= WAS_SEEN;
   if (row->kind == SAFEGUARD_CASE_ASSESSMENT && row->from == 0 && (*has & HAS_START) == 0)
-    tell (self, file, mark, SAFEGUARD_CASE_COSTS_VALUE, SAFEGUARD_ERROR_MISSING_KEY, NULL,
-          "a completed assessment has no start date and no referral, so it cannot be checked");
+    report (self, file, mark, SAFEGUARD_CASE_COSTS_VALUE, SAFEGUARD_ERROR_MISSING_KEY, NULL,
+            "a completed assessment has no start date and no referral, so it cannot be checked");
   if (row->kind == SAFEGUARD_CASE_CARE_REVIEW && file->is_return
       && (*has & (HAS_SHORT_BREAKS | HAS_OTHER_CARE)) == HAS_SHORT_BREAKS)
-    tell (self, file, mark, SAFEGUARD_CASE_COSTS_NOTHING, SAFEGUARD_ERROR_WRONG_VALUE, "399",
-          "the return includes a review for a child who has short breaks only. It is counted as "
-          "recorded");
+    report (self, file, mark, SAFEGUARD_CASE_COSTS_NOTHING, SAFEGUARD_ERROR_WRONG_VALUE, "399",
+            "the return includes a review for a child who has short breaks only. It is counted as "
+            "recorded");
 }
 
-/* A conference or a review may stand in a list before it is held. */
+/* A list may include a conference or review that has not been held yet. */
 static gboolean
 is_later (const SafeguardCaseRow *row, SafeguardDayNumber until)
 {
@@ -104,8 +104,8 @@ is_later (const SafeguardCaseRow *row, SafeguardDayNumber until)
   return row->from > until || (row->to > until && row->kind != SAFEGUARD_CASE_ENQUIRY);
 }
 
-/* Once for a table, at the first row that has one: a list of the autumn beside a census has many.
- */
+/* Reports only a table's first later date, because an autumn list that is given with a census has
+ * many. */
 static void
 check_later (SafeguardCaseRows *self, const SafeguardCaseFile *file, SafeguardDayNumber until)
 {
@@ -132,8 +132,8 @@ check_later (SafeguardCaseRows *self, const SafeguardCaseFile *file, SafeguardDa
                                               "errors, or choose a period that ends later",
                                               rows, day);
 
-  tell (self, file, first, SAFEGUARD_CASE_COSTS_VALUE, SAFEGUARD_ERROR_IMPOSSIBLE_DATE, NULL,
-        message);
+  report (self, file, first, SAFEGUARD_CASE_COSTS_VALUE, SAFEGUARD_ERROR_IMPOSSIBLE_DATE, NULL,
+          message);
 }
 
 static int

@@ -9,10 +9,10 @@
 #include "safeguard-ledger-private.h"
 #include "safeguard-issue-private.h"
 
-/* A return in XML, as it is sent to the Department for Education. Elements are known by their
- * names, so that those of any year are read. Nothing of the file is kept but what the rows hold. */
+/* Reads an XML return for the Department for Education. Elements are recognised by name, so any
+ * year's format works. Only the rows are kept. */
 
-/* As deep as a census nests what is read of it, with room. */
+/* Deeper than any census element that is read. */
 #define MAX_DEPTH 12
 
 typedef enum
@@ -20,7 +20,7 @@ typedef enum
   OTHER,
   FIELD,
   A_CHILD,
-  A_CASE, /* CINdetails: a referral with what came of it */
+  A_CASE, /* CINdetails: a referral and its outcomes */
   GROUP,  /* the column of --by */
   AUTHORITY,
 } Meaning;
@@ -32,12 +32,11 @@ struct _Element
   char *name;
   Meaning meaning;
   SafeguardCaseField field;
-  SafeguardCaseField
-      start;         /* from which what it holds is counted; N_FIELDS: it holds no such thing */
-  gboolean is_block; /* it has other elements in it, within a child's record */
-  gboolean is_read;  /* it or an element in it is used */
-  Element *parent;   /* when it was first seen */
-  Element *next;     /* which began after it the last time, and mostly does again */
+  SafeguardCaseField start; /* the start date that its contents need, or N_FIELDS */
+  gboolean is_block;        /* it has other elements in it, within a child's record */
+  gboolean is_read;         /* it or an element in it is used */
+  Element *parent;          /* when it was first seen */
+  Element *next;            /* the element that followed it last time, and usually does */
 };
 
 typedef struct
@@ -45,7 +44,7 @@ typedef struct
   SafeguardMarkup markup;
   SafeguardCaseRows *rows;
   GHashTable *elements;    /* name -> Element */
-  Element *last;           /* that began */
+  Element *last;           /* the last element that was opened */
   GPtrArray *in_order;     /* the same elements, in the order of the file */
   const char *unsupported; /* the type of return, if it is one that is not supported */
   Element *open[SAFEGUARD_MARKUP_MAX_DEPTH + 1];
@@ -53,15 +52,15 @@ typedef struct
   guint64 filled[MAX_DEPTH]; /* a bit for each field with a text in that element, or within it */
   GString *text;             /* of the element that is open */
   char *authority;           /* NULL: the return does not say */
-  gboolean by_authority;     /* children are put together by it */
+  gboolean by_authority;     /* children are grouped by it */
   gboolean reads_text;
   gboolean has_child;
-  gboolean is_again; /* the return had a record of the child before */
-  gboolean has_reference_day, has_episodes_of_care; /* by which a return is known */
+  gboolean is_again; /* the child has an earlier record in this return */
+  gboolean has_reference_day, has_episodes_of_care; /* these identify the return */
   guint32 child;
   guint referrals; /* of the child so far */
   guint n_children;
-  guint year; /* the financial one of the return; 0: it does not say */
+  guint year; /* the return's financial year, or 0 */
   SafeguardCaseSpot child_began;
 } Reading;
 
@@ -162,7 +161,7 @@ list_ignored (const Reading *self)
   return names->len > 1 ? g_strdupv ((char **)names->pdata) : NULL;
 }
 
-/* One whose name the file did not have before. */
+/* Adds an element whose name is new in this file. */
 static Element *
 add_element (Reading *self, const char *name)
 {
@@ -171,7 +170,7 @@ add_element (Reading *self, const char *name)
   element->name = g_strdup (name);
   element->field = safeguard_case_field_find (name);
   element->start = find_start (name);
-  /* No return tells who works with a child, and its authority is that of all. */
+  /* A return has no teams or workers, and has one authority for all its children. */
   if (safeguard_case_field_is_holder (element->field)
       || element->field == SAFEGUARD_CASE_FIELD_AUTHORITY)
     element->field = SAFEGUARD_CASE_N_FIELDS;
@@ -220,7 +219,7 @@ find_element (Reading *self, const char *name)
   return element;
 }
 
-/* The cases of a child are numbered through its return, however many records they are in. */
+/* A child's cases are numbered across the return, even if they are in several records. */
 static void
 begin_case (Reading *self)
 {
@@ -230,7 +229,7 @@ begin_case (Reading *self)
   g_array_index (self->rows->children, SafeguardCaseChild, self->child).referrals
       = (guint16)self->referrals;
   if (self->is_again)
-    safeguard_case_rows_tell_wrong (
+    safeguard_case_rows_report_wrong (
         self->rows, &self->child_began, SAFEGUARD_CASE_N_FIELDS, SAFEGUARD_CASE_COSTS_NOTHING,
         SAFEGUARD_ERROR_DUPLICATE_ID,
         (SafeguardCaseWrong){
@@ -290,7 +289,7 @@ trim (Reading *self)
       text->str[i] = ' ';
 }
 
-/* What the latest return says counts. */
+/* The latest return takes priority. */
 static void
 take_group (Reading *self, const char *text)
 {
@@ -322,7 +321,7 @@ take_id (Reading *self)
     take_group (self, self->authority);
 }
 
-/* The referral that is being read; 0 outside of any. */
+/* The number of the current referral, or 0 outside one. */
 static guint16
 number_referral (const Reading *self)
 {
@@ -331,7 +330,7 @@ number_referral (const Reading *self)
   return self->referrals > 0 ? (guint16)(of | self->referrals) : 0;
 }
 
-/* What an element holds that ended, or of which there is another. */
+/* Adds an element's values, when it ends or one of its fields repeats. */
 static void
 add_frame (Reading *self, guint depth)
 {
@@ -342,7 +341,7 @@ add_frame (Reading *self, guint depth)
   safeguard_case_rows_add_frame (self->rows, frame, self->child, number_referral (self));
 }
 
-/* The year is that in which the day lies, whatever the day is. */
+/* Any date gives the financial year that contains it. */
 static void
 take_reference_day (Reading *self, SafeguardDayNumber day)
 {
@@ -354,18 +353,18 @@ take_reference_day (Reading *self, SafeguardDayNumber day)
   /* A census is prepared during its year, and not before. */
   if (self->rows->today != 0 && safeguard_financial_year_begin (year) > self->rows->today)
     {
-      safeguard_case_rows_tell (self->rows, &spot, SAFEGUARD_CASE_FIELD_REFERENCE_DAY,
-                                SAFEGUARD_CASE_COSTS_VALUE, SAFEGUARD_ERROR_IMPOSSIBLE_DATE,
-                                "the reference date is in a future year, so it is ignored");
+      safeguard_case_rows_report (self->rows, &spot, SAFEGUARD_CASE_FIELD_REFERENCE_DAY,
+                                  SAFEGUARD_CASE_COSTS_VALUE, SAFEGUARD_ERROR_IMPOSSIBLE_DATE,
+                                  "the reference date is in a future year, so it is ignored");
       return;
     }
   self->year = (guint)year;
-  /* Of several years the latest is looked at. */
+  /* With several years, the latest is reported. */
   self->rows->year_end = MAX (self->rows->year_end, end);
   if (self->rows->since == 0 || safeguard_financial_year_begin (year) < self->rows->since)
     self->rows->since = safeguard_financial_year_begin (year);
   if (day != end)
-    safeguard_case_rows_tell (
+    safeguard_case_rows_report (
         self->rows, &spot, SAFEGUARD_CASE_FIELD_REFERENCE_DAY, SAFEGUARD_CASE_COSTS_NOTHING,
         SAFEGUARD_ERROR_WRONG_VALUE,
         "the reference date is not 31 March, so the financial year that includes it is used");
@@ -382,7 +381,7 @@ take_field (Reading *self, SafeguardCaseField field)
   frame = &self->frames[self->markup.depth - 1];
   for (guint i = 0; self->text->len > 0 && i < self->markup.depth; i++)
     self->filled[i] |= SAFEGUARD_CASE_BIT (field);
-  /* One of several in a row, such as the reviews of a plan. */
+  /* A repeated element, such as a plan's reviews. */
   if ((frame->has & SAFEGUARD_CASE_BIT (field)) != 0 && self->has_child)
     {
       add_frame (self, self->markup.depth - 1);
@@ -392,7 +391,7 @@ take_field (Reading *self, SafeguardCaseField field)
     {
       const SafeguardCaseSpot spot = spot_of (self);
 
-      safeguard_case_rows_tell_unread (self->rows, &spot, field);
+      safeguard_case_rows_report_unread (self->rows, &spot, field);
     }
   else if (field == SAFEGUARD_CASE_FIELD_REFERENCE_DAY && frame->days[field] != 0)
     take_reference_day (self, frame->days[field]);
@@ -408,7 +407,8 @@ take_authority (Reading *self)
   safeguard_case_rows_take_authority (self->rows, self->authority);
 }
 
-/* Of an element that ends. One that is wholly empty is a place that was left over. */
+/* Reports a missing start date when an element ends. A completely empty element is only a
+ * placeholder. */
 static void
 check_start (Reading *self, const Element *element, guint depth)
 {
@@ -419,7 +419,7 @@ check_start (Reading *self, const Element *element, guint depth)
 
   const SafeguardCaseSpot spot = spot_of (self);
 
-  safeguard_case_rows_tell_missing (self->rows, &spot, element->start);
+  safeguard_case_rows_report_missing (self->rows, &spot, element->start);
 }
 
 static void
@@ -449,9 +449,9 @@ on_end (SafeguardMarkup *markup, const char *name)
     add_frame (self, depth);
   check_start (self, element, depth);
   if (element->meaning == A_CHILD && !self->has_child)
-    safeguard_case_rows_tell (self->rows, &self->child_began, SAFEGUARD_CASE_N_FIELDS,
-                              SAFEGUARD_CASE_COSTS_ROW, SAFEGUARD_ERROR_MISSING_KEY,
-                              "a child has no ID, so the record is left out");
+    safeguard_case_rows_report (self->rows, &self->child_began, SAFEGUARD_CASE_N_FIELDS,
+                                SAFEGUARD_CASE_COSTS_ROW, SAFEGUARD_ERROR_MISSING_KEY,
+                                "a child has no ID, so the record is left out");
   self->reads_text = FALSE;
 }
 
@@ -460,7 +460,7 @@ on_read (SafeguardMarkup *markup, gsize read)
 {
   GError *error = NULL;
 
-  if (!safeguard_case_rows_go_on (((const Reading *)markup)->rows, read, &error))
+  if (!safeguard_case_rows_report_progress (((const Reading *)markup)->rows, read, &error))
     safeguard_markup_stop (markup, error);
 }
 

@@ -4,9 +4,9 @@
 #include "safeguard-case-care-private.h"
 #include "safeguard-ledger-private.h"
 
-/* Of which year each file tells, and up to which day. */
+/* Works out each file's year and last date. */
 
-/* 0 where there is no day, or none that the calendar has. */
+/* Returns 0 if the date is missing or outside the calendar. */
 static guint
 year_of (SafeguardDayNumber day)
 {
@@ -15,7 +15,7 @@ year_of (SafeguardDayNumber day)
   return year > 0 && year <= SAFEGUARD_LEDGER_LAST_YEAR ? (guint)year : 0;
 }
 
-/* The last in which one in twenty of the days lies: a year that was mistyped does not count. */
+/* The last year that has at least one in twenty of the dates, so that a typo does not count. */
 static guint
 find_year (const SafeguardCaseRows *self, guint first)
 {
@@ -61,7 +61,7 @@ note_kinds (SafeguardCaseRows *self, const SafeguardCaseFile *file)
   for (guint i = 0; i < G_N_ELEMENTS (places); i++)
     if ((file->fields & places[i]) != 0)
       self->kind_years[i] = MAX (self->kind_years[i], file->year);
-  /* A list of referrals does not have the cases that go on. */
+  /* A list of referrals omits older cases that are still open. */
   self->kind_years[SAFEGUARD_CASE_REFERRAL] = self->need_year;
 }
 
@@ -82,13 +82,13 @@ safeguard_case_rows_end_file (SafeguardCaseRows *self, guint year, gboolean is_r
   safeguard_case_file_identify (file);
   safeguard_care_end_file (self);
   safeguard_case_rows_check_overlaps (self, file);
-  self->told_line = 0;
+  self->error_line = 0;
   for (guint i = first; i < self->rows->len; i++)
     {
       const SafeguardCaseRow *row = &g_array_index (self->rows, SafeguardCaseRow, i);
       SafeguardCaseChild *child = &g_array_index (self->children, SafeguardCaseChild, row->child);
 
-      /* A list of reviews may be of many years. */
+      /* A list of reviews may cover many years. */
       child->told = (guint16)MAX (child->told, is_review (row) ? year_of (row->from) : year);
       if (row->kind == SAFEGUARD_CASE_CARE_EPISODE)
         self->care_year = MAX (self->care_year, year);
@@ -98,7 +98,7 @@ safeguard_case_rows_end_file (SafeguardCaseRows *self, guint year, gboolean is_r
   note_kinds (self, file);
 }
 
-/* --- the day on which a list was drawn */
+/* --- the date when a list was exported */
 
 /* A counting sort, because there are far fewer dates in the calendar than in a large list. */
 void
@@ -124,13 +124,13 @@ safeguard_case_sort_days (GArray *days)
       day[n++] = first + i;
 }
 
-/* A list has something on most working days of the six weeks before it is drawn. */
+/* A list has events on most working days in the six weeks before its export. */
 #define WEEKS 42
 #define BUSY_DAYS 15
-/* Between its last day and that on which it is drawn lie no more of its usual gaps. */
+/* A list is exported within this many of its usual gaps after its last date. */
 #define GAPS 6
 
-/* Of the days before the place @end, those of the last @span days. */
+/* Counts the dates in the last @span days before the index @end. */
 typedef struct
 {
   guint n, n_different;
@@ -151,10 +151,10 @@ measure_stretch (const GArray *days, guint end, guint span)
   return found;
 }
 
-/* Whether the days from the place @i on were mistyped: they are few, and lie long after many that
- * stand close together. The more these are, the shorter is the gap that shows it. */
+/* Whether the dates from index @i are likely typos: a few dates, long after many that are close
+ * together. The busier the list, the shorter the gap needs to be. */
 static gboolean
-stands_apart (const GArray *days, guint i)
+are_outliers (const GArray *days, guint i)
 {
   const SafeguardDayNumber *day = &g_array_index (days, SafeguardDayNumber, 0);
   guint gap = day[i] - day[i - 1], n = days->len - i;
@@ -200,12 +200,12 @@ find_last_day (const SafeguardCaseRows *self, gboolean of_lists, guint *slack)
   safeguard_case_sort_days (days);
   end = days->len;
   for (guint i = days->len; i > 1 && (days->len - i) * 5 <= days->len; i--)
-    if (stands_apart (days, i - 1))
+    if (are_outliers (days, i - 1))
       end = i - 1;
 
   guint n = end > 0 ? measure_stretch (days, end, WEEKS).n_different : 0;
 
-  /* The latest visits are of the last weeks, however few the children are. */
+  /* The latest visits are recent, however few children there are. */
   *slack = n > 0 && (has_visits || n >= BUSY_DAYS) ? GAPS * WEEKS / n : 0;
 
   return end > 0 ? g_array_index (days, SafeguardDayNumber, end - 1) : 0;
@@ -217,9 +217,9 @@ safeguard_case_rows_find_last_day (const SafeguardCaseRows *self, guint *slack)
   return find_last_day (self, FALSE, slack);
 }
 
-/* --- files of different days */
+/* --- files with different dates */
 
-/* Fewer rows of a return may be of any year. */
+/* A return with fewer rows could be from any year. */
 #define ROWS_OF_A_YEAR 10
 /* Even a busy list may be exported this many days after its last date. */
 #define MIN_SLACK 15

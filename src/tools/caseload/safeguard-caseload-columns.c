@@ -8,7 +8,7 @@
 
 /* The deadlines of a caseload as columns of numbers, for programs that work on whole columns. */
 
-/* Of a day that is not recorded: what numpy takes for no day. */
+/* NumPy's value for a missing date. */
 #define NO_DAY G_MININT64
 
 typedef enum
@@ -49,8 +49,8 @@ find_column (const char *name, guint n, Column *out, GError **error)
   return FALSE;
 }
 
-/* The teams or the workers, each once, in the order of the children; (transfer container). Where
- * @places is given, it gets that of each child's, or -1. */
+/* The distinct teams or workers, in the order of the children. @places may be NULL, and gets each
+ * child's index in the result, or -1. (transfer container) */
 static GPtrArray *
 list_holders (const SafeguardCaseload *self, Column column, gint32 *places)
 {
@@ -75,7 +75,7 @@ list_holders (const SafeguardCaseload *self, Column column, gint32 *places)
   return all;
 }
 
-/* Of what fell away, no file says how late it was by then. */
+/* If a duty ended without being done, no file says how late it was by then. */
 static gint32
 count_days_late (const SafeguardCaseload *self, const SafeguardCaseDuty *duty)
 {

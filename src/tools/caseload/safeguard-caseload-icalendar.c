@@ -5,35 +5,35 @@
 
 #include "safeguard-icalendar-private.h"
 
-/* How far back a file takes back what an earlier one may have had. */
+/* How far back to cancel events that an earlier calendar file may have had. */
 #define DAYS_BACK 92
 
 typedef struct
 {
   SafeguardCaseload *caseload;
   GString *text;
-  GHashTable *uids; /* that it has */
+  GHashTable *uids; /* those written so far */
   gint64 stamp;
   GOutputStream *stream; /* takes the text after each event; or NULL */
   GCancellable *cancellable;
   GError *error; /* of the first write that failed */
 } Calendar;
 
-/* A child is owed one such at a time, and a list tells of the latest alone. */
+/* A child has only one such duty at a time, and a list has only the latest. */
 static gboolean
-comes_round (const SafeguardCaseDuty *duty)
+is_recurring (const SafeguardCaseDuty *duty)
 {
   return duty->kind == SAFEGUARD_CASE_DUTY_PLAN_REVIEW
          || duty->kind == SAFEGUARD_CASE_DUTY_CARE_REVIEW
          || duty->kind == SAFEGUARD_CASE_DUTY_CARE_VISIT;
 }
 
-/* The same for the same duty of the same child of an authority, in each file that is written: the
- * next review takes the place of the last. */
+/* A child's duty has the same UID in every export from an authority, so the next review replaces
+ * the last. */
 static char *
 make_uid (const SafeguardCaseload *self, const SafeguardCaseDuty *duty)
 {
-  g_autofree char *from = comes_round (duty) ? NULL : safeguard_day_number_to_iso (duty->from);
+  g_autofree char *from = is_recurring (duty) ? NULL : safeguard_day_number_to_iso (duty->from);
 
   return safeguard_icalendar_make_uid (
       (const char *const[]){self->authority, g_ptr_array_index (self->rows->ids, duty->child),
@@ -70,10 +70,10 @@ add_event (Calendar *self, const SafeguardCaseDuty *duty, const char *before, gb
   g_string_truncate (self->text, 0);
 }
 
-/* What an earlier file may have had, since it came within @working_days of its day, and is over.
- * Some programs show what is cancelled as if it were not, so that the words say it too. */
+/* Cancels a finished duty that an earlier file may have had, because it was due within
+ * @working_days. Some programs ignore the cancelled status, so the title says it too. */
 static void
-take_back (Calendar *self, const SafeguardCaseDuty *duty, guint working_days)
+add_cancellation (Calendar *self, const SafeguardCaseDuty *duty, guint working_days)
 {
   SafeguardDayNumber last = self->caseload->year.to;
 
@@ -89,14 +89,14 @@ take_back (Calendar *self, const SafeguardCaseDuty *duty, guint working_days)
     }
   else if (duty->state == SAFEGUARD_CASE_STATE_RUNNING)
     {
-      /* It counts from the one before, of which the files may say no more. */
+      /* It counts from the previous duty, which may no longer be in the files. */
       SafeguardCaseDuty before = *duty;
 
       before.due = duty->from;
-      if (comes_round (duty) && duty->from + DAYS_BACK >= last)
+      if (is_recurring (duty) && duty->from + DAYS_BACK >= last)
         add_event (self, &before, "No longer due: ", TRUE);
     }
-  /* No file says when it fell away: what was overdue by then may have been so for long. */
+  /* No file says when the duty ended, and it may have been overdue for a long time. */
   else if (duty->state == SAFEGUARD_CASE_STATE_MISSED || duty->due + DAYS_BACK >= last)
     add_event (self, duty, "No longer due: ", TRUE);
 }
@@ -117,7 +117,7 @@ write_calendar (Calendar *self, guint working_days)
   for (guint i = 0; i < soon->len; i++)
     add_event (self, g_ptr_array_index (soon, i), "", FALSE);
   for (guint i = 0; i < duties->len; i++)
-    take_back (self, &g_array_index (duties, SafeguardCaseDuty, i), working_days);
+    add_cancellation (self, &g_array_index (duties, SafeguardCaseDuty, i), working_days);
   self->uids = NULL;
 
   return safeguard_icalendar_end (self->text, g_hash_table_size (uids) == 0);

@@ -6,7 +6,7 @@
 #include "safeguard-event-private.h"
 #include "safeguard-issue-private.h"
 
-/* One child of a council's files as a record of its own: what happened, event by event. */
+/* Converts one child in a council's files to a journey. */
 
 typedef struct
 {
@@ -15,7 +15,7 @@ typedef struct
   GError **error;
 } Teller;
 
-/* What an event says beside its day: which strand it is of, and under which referral. */
+/* An event's details, such as its strand and its referral. */
 typedef struct
 {
   const char *strand;
@@ -50,9 +50,9 @@ make_payload (const Teller *self, const Says *says)
   return safeguard_document_excerpt ("payload", &map, nothing);
 }
 
-/* A day that no file has is no event. */
+/* Adds nothing if the date is missing. */
 static gboolean
-tell (const Teller *self, const char *type, SafeguardDayNumber day, const Says *says)
+add_event (const Teller *self, const char *type, SafeguardDayNumber day, const Says *says)
 {
   if (day == 0)
     return TRUE;
@@ -70,30 +70,30 @@ tell (const Teller *self, const char *type, SafeguardDayNumber day, const Says *
 }
 
 static gboolean
-tell_referral (const Teller *self, const Says *says)
+add_referral (const Teller *self, const Says *says)
 {
   const SafeguardCaseRow *row = self->row;
   gboolean nothing_more = (row->says & SAFEGUARD_CASE_NO_FURTHER_ACTION) != 0;
 
-  return tell (self, "referral-received", row->from, says)
+  return add_event (self, "referral-received", row->from, says)
          && (nothing_more
-                 ? tell (self, "no-further-action", row->to != 0 ? row->to : row->from, says)
-                 : tell (self, "case-closed", row->to, says));
+                 ? add_event (self, "no-further-action", row->to != 0 ? row->to : row->from, says)
+                 : add_event (self, "case-closed", row->to, says));
 }
 
 static gboolean
-tell_enquiry (const Teller *self, const Says *says)
+add_enquiry (const Teller *self, const Says *says)
 {
   const SafeguardCaseRow *row = self->row;
 
-  return tell (self, "section-47-enquiry-started", row->from, says)
+  return add_event (self, "section-47-enquiry-started", row->from, says)
          && (row->to != 0 || (row->says & SAFEGUARD_CASE_NOT_REQUIRED) == 0
-                 ? tell (self, "initial-conference-held", row->to, says)
-                 : tell (self, "conference-not-required", row->from, says));
+                 ? add_event (self, "initial-conference-held", row->to, says)
+                 : add_event (self, "conference-not-required", row->from, says));
 }
 
 static gboolean
-tell_row (const Teller *self, guint number)
+add_row (const Teller *self, guint number)
 {
   const SafeguardCaseRow *row = self->row;
   g_autofree char *referral = g_strdup_printf ("referral-%u", row->episode);
@@ -104,39 +104,39 @@ tell_row (const Teller *self, guint number)
   switch ((SafeguardCaseKind)row->kind)
     {
     case SAFEGUARD_CASE_REFERRAL:
-      return tell_referral (self, &of_referral);
+      return add_referral (self, &of_referral);
     case SAFEGUARD_CASE_ASSESSMENT:
-      return tell (self, "assessment-started", row->from, &of_referral)
-             && tell (self, "assessment-completed", row->to, &of_referral);
+      return add_event (self, "assessment-started", row->from, &of_referral)
+             && add_event (self, "assessment-completed", row->to, &of_referral);
     case SAFEGUARD_CASE_NEED_PLAN:
-      return tell (self, "child-in-need-plan-began", row->from, &begins)
-             && tell (self, "child-in-need-plan-ended", row->to, &alone);
+      return add_event (self, "child-in-need-plan-began", row->from, &begins)
+             && add_event (self, "child-in-need-plan-ended", row->to, &alone);
     case SAFEGUARD_CASE_ENQUIRY:
-      return tell_enquiry (self, &begins);
+      return add_enquiry (self, &begins);
     case SAFEGUARD_CASE_MOVED_IN:
-      return tell (self, "transferred-in", row->from, &begins)
-             && tell (self, "initial-conference-held", row->from, &begins);
+      return add_event (self, "transferred-in", row->from, &begins)
+             && add_event (self, "initial-conference-held", row->from, &begins);
     case SAFEGUARD_CASE_PLAN:
-      return tell (self, "child-protection-plan-began", row->from, &begins)
-             && tell (self, "child-protection-plan-ended", row->to, &alone);
+      return add_event (self, "child-protection-plan-began", row->from, &begins)
+             && add_event (self, "child-protection-plan-ended", row->to, &alone);
     case SAFEGUARD_CASE_PLAN_REVIEW:
-      return tell (self, "review-conference-held", row->from, &plain);
+      return add_event (self, "review-conference-held", row->from, &plain);
     case SAFEGUARD_CASE_CARE:
-      return tell (self, "became-looked-after", row->from, &alone)
-             && tell (self, "ceased-to-be-looked-after", row->to, &alone);
+      return add_event (self, "became-looked-after", row->from, &alone)
+             && add_event (self, "ceased-to-be-looked-after", row->to, &alone);
     case SAFEGUARD_CASE_CARE_REVIEW:
-      return tell (self, "looked-after-review-held", row->from, &plain);
+      return add_event (self, "looked-after-review-held", row->from, &plain);
     case SAFEGUARD_CASE_PLACEMENT:
-      return tell (self, "placement-made", row->from, &plain);
+      return add_event (self, "placement-made", row->from, &plain);
     case SAFEGUARD_CASE_VISIT:
-      return tell (self, "looked-after-child-visited", row->from, &plain);
+      return add_event (self, "looked-after-child-visited", row->from, &plain);
     case SAFEGUARD_CASE_CARE_EPISODE: /* joined to care */
       return TRUE;
     }
   g_return_val_if_reached (TRUE);
 }
 
-/* --- what the files would tell of */
+/* --- what the files cover */
 
 static gboolean
 has_care (const GArray *rows)
@@ -147,8 +147,8 @@ has_care (const GArray *rows)
   return FALSE;
 }
 
-/* From which on the files tell whether this child was assessed: as in the caseload, which knows it
- * of the year, of earlier returns, and of a referral with an empty cell beside it. */
+/* The date from which the files show whether this child was assessed. As in the caseload, that
+ * covers the year, earlier returns, and any referral with an empty assessment cell. */
 static SafeguardDayNumber
 find_first_day (const SafeguardCaseload *self, const GArray *rows)
 {
@@ -167,7 +167,7 @@ find_first_day (const SafeguardCaseload *self, const GArray *rows)
   return first;
 }
 
-/* Of rows as the files have them: by kind of duty, whether the files stop telling of it. */
+/* Finds the kinds of duty that the files stop covering. It takes the rows before merging. */
 static void
 find_cut (const SafeguardCaseload *self, const GArray *rows, gboolean cut[SAFEGUARD_CASE_DUTY_N])
 {
@@ -189,12 +189,12 @@ has_lost (const GArray *rows, SafeguardCaseKind kind)
   return FALSE;
 }
 
-/* Leaves in @cut the kinds of duty on which the caseload is silent for this child. */
+/* Leaves in @cut the kinds of duty that are not known for this child. */
 static void
-find_untold (const SafeguardCaseload *self,
-             guint32 child,
-             const GArray *rows,
-             gboolean cut[SAFEGUARD_CASE_DUTY_N])
+find_uncovered (const SafeguardCaseload *self,
+                guint32 child,
+                const GArray *rows,
+                gboolean cut[SAFEGUARD_CASE_DUTY_N])
 {
   gboolean is_reviewed = FALSE;
 
@@ -307,7 +307,7 @@ safeguard_caseload_make_journey (SafeguardCaseload *self,
   find_cut (self, rows, untold);
   if (rows->len > 0)
     safeguard_case_rows_gather (self->rows, place - 1, rows, self->year.to);
-  find_untold (self, place - 1, rows, untold);
+  find_uncovered (self, place - 1, rows, untold);
   if (!limit_to_files (self, rows, untold, journey, error))
     return NULL;
   for (guint i = 0; i < rows->len; i++)
@@ -315,7 +315,7 @@ safeguard_caseload_make_journey (SafeguardCaseload *self,
       Teller teller
           = {SAFEGUARD_RECORD (journey), &g_array_index (rows, SafeguardCaseRow, i), error};
 
-      if (!tell_row (&teller, i + 1))
+      if (!add_row (&teller, i + 1))
         return NULL;
     }
 

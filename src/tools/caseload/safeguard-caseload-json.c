@@ -115,7 +115,7 @@ write_broken (gpointer item, SafeguardJson *builder)
   safeguard_json_end_object (builder);
 }
 
-/* The first of them. */
+/* Writes the data errors that were kept. */
 static void
 write_faults (const SafeguardCaseRows *rows, SafeguardJson *builder)
 {
@@ -258,7 +258,7 @@ write_duty (const SafeguardCaseDuty *duty, SafeguardJson *builder)
   safeguard_json_end_object (builder);
 }
 
-/* The first duty of a child, or of the next that has one. */
+/* The index of the child's first duty, or of the next child's if there is none. */
 static guint
 find_first (const SafeguardCaseload *self, guint32 child)
 {

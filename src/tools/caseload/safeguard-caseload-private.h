@@ -7,33 +7,31 @@
 #include "safeguard-json-private.h"
 #include "safeguard-published-private.h"
 
-typedef struct _SafeguardKeptBack SafeguardKeptBack;
+typedef struct _SafeguardSuppressedFigures SafeguardSuppressedFigures;
 
 struct _SafeguardCaseload
 {
   GObject parent_instance;
 
-  SafeguardCaseload
-      *reader; /* which has read the files, and owns what is in the rows; NULL: this */
+  SafeguardCaseload *reader; /* the caseload that owns the rows' data, or NULL for this one */
   SafeguardCaseRows *rows;
   SafeguardCaseRules *rules;
   SafeguardCaseYear year;
-  gboolean year_is_guessed;     /* from the latest day in the files, ... */
-  SafeguardDayNumber last_told; /* ... which is this */
-  guint population;             /* the children of the area; 0: that is not known */
-  gint population_year;         /* in the middle of which it was estimated; 0: it was not */
+  gboolean year_is_guessed;     /* from the latest date in the files */
+  SafeguardDayNumber last_told; /* that date */
+  guint population;             /* the area's child population, or 0 */
+  gint population_year;         /* the year of the mid-year estimate, or 0 */
   char *edition;
-  char *authority; /* of the files, else the one asked for; by its number, if it has one */
-  GArray *duties;  /* of SafeguardCaseDuty, in the order of the children */
-  GArray *tallies; /* of SafeguardTally: of all, then of each group */
-  GPtrArray
-      *published; /* of SafeguardPublished: of the authority, if it is known, and of England */
-  SafeguardPublished *region;   /* the figures for the authority's region, or NULL */
-  GPtrArray *groups;            /* their names, borrowed; the first is NULL: of all */
-  SafeguardKeptBack *kept_back; /* NULL: it is published by itself */
+  char *authority;            /* from the files or the request; its number if it has one */
+  GArray *duties;             /* of SafeguardCaseDuty, in the order of the children */
+  GArray *tallies;            /* of SafeguardTally: all children, then each group */
+  GPtrArray *published;       /* of SafeguardPublished: the authority, if known, and England */
+  SafeguardPublished *region; /* the figures for the authority's region, or NULL */
+  GPtrArray *groups;          /* their names, borrowed; the first is NULL, for all children */
+  SafeguardSuppressedFigures *kept_back; /* NULL unless it is published with other periods */
 };
 
-/* @year is a financial one; @published, of SafeguardPublished, may be NULL. */
+/* @year is a financial year. @published is of SafeguardPublished, and may be NULL. */
 SafeguardMeasure *safeguard_measure_new (SafeguardMeasureKind kind,
                                          const char *group,
                                          gint year,
@@ -48,57 +46,56 @@ SafeguardDeadline *safeguard_deadline_new (const char *child,
                                            const SafeguardCaseHolder *holder,
                                            const SafeguardCaseDuty *duty);
 
-/* How the files are to be looked at; each may be NULL. */
+/* Options for reading the files. Each may be NULL. */
 typedef struct
 {
   const char *year, *by, *area;
   SafeguardCatalogue *catalogue;
-  SafeguardDayNumber today; /* nothing is judged as of a later day; 0: that is not known */
+  SafeguardDayNumber today; /* the latest date to evaluate at, or 0 if not known */
   gboolean rolling;         /* the twelve months up to the last day are counted */
-  guint population;         /* the children of the area; 0: as it is published */
-  SafeguardCaseYear days;   /* in the place of a year, unless they are 0 */
+  guint population;         /* the area's child population, or 0 for the published one */
+  SafeguardCaseYear days;   /* used instead of a year, unless they are 0 */
   guint months;             /* if not 0, this many months up to the last day are counted */
-} SafeguardCaseSaid;
+} SafeguardCaseOptions;
 
-/* As safeguard_caseload_read(); @watch is told of long files as they are read, and may have it end
- * with STOPPED. */
+/* Like safeguard_caseload_read(). @watch gets the progress, and can make it fail with STOPPED. */
 SafeguardCaseload *safeguard_caseload_read_watched (const char *const *paths,
-                                                    const SafeguardCaseSaid *said,
+                                                    const SafeguardCaseOptions *said,
                                                     SafeguardCaseWatch watch,
                                                     gpointer data,
                                                     GError **error);
-/* The same of files in memory, which end in NULL. @names has one for each; NULL: they are called
- * "file 1", "file 2" and so on. */
+/* The same for files in memory, which end in NULL. If @names is NULL, they are called "file 1",
+ * "file 2" and so on. */
 SafeguardCaseload *safeguard_caseload_read_bytes_watched (GBytes *const *files,
                                                           const char *const *names,
-                                                          const SafeguardCaseSaid *said,
+                                                          const SafeguardCaseOptions *said,
                                                           SafeguardCaseWatch watch,
                                                           gpointer data,
                                                           GError **error);
 /* The same for inputs, which end in NULL. A census in XML is read a part at a time. */
 SafeguardCaseload *safeguard_caseload_read_inputs (SafeguardInput *const *inputs,
-                                                   const SafeguardCaseSaid *said,
+                                                   const SafeguardCaseOptions *said,
                                                    SafeguardCaseWatch watch,
                                                    gpointer data,
                                                    GError **error);
 
-/* The files that @reader has read, in another period; its column and its day of today hold. NULL
- * with the errors of a year or a policy. (transfer full) */
-SafeguardCaseload *safeguard_caseload_look_again (SafeguardCaseload *reader,
-                                                  const SafeguardCaseSaid *said,
+/* Evaluates @reader's files for another period, with the same grouping and current date. Fails if
+ * the year or the policy is not valid. (transfer full) */
+SafeguardCaseload *safeguard_caseload_for_period (SafeguardCaseload *reader,
+                                                  const SafeguardCaseOptions *said,
                                                   GError **error);
-/* Its tallies of other days, by the same rules; (transfer full). */
+/* Counts other dates under the same rules. (transfer full) */
 GArray *safeguard_caseload_tally (const SafeguardCaseload *self, const SafeguardCaseYear *days);
 
-/* Of a caseload that is counted by a column: what that says of a child. Borrowed. */
+/* A child's group, in a caseload that is grouped by a column. Borrowed. */
 const char *safeguard_caseload_get_group_of (const SafeguardCaseload *self, guint32 child);
 
-/* What the files say nothing of, in words, and is not judged therefore; (transfer full). */
+/* Describes the work that was not checked because the files do not cover it. (transfer full) */
 GPtrArray *safeguard_caseload_list_unknown (const SafeguardCaseload *self);
-/* Of that, what has no number of children in it, and may be published; (transfer full). */
+/* The part of that list that has no numbers of children, and can be published. (transfer full) */
 GPtrArray *safeguard_caseload_list_uncovered (const SafeguardCaseload *self);
 
-/* What "soon" is wherever it is not asked for, in working days. */
+/* The default meaning of "soon", in working days. */
 #define SAFEGUARD_CASE_SOON 10
 
 /* The first @most of the duties that were @found, as SafeguardDeadline; (transfer full). */
@@ -110,10 +107,10 @@ GPtrArray *safeguard_caseload_find_due_within (SafeguardCaseload *self, guint wo
 
 /* Those that a measure counts, the latest first; (transfer full), of SafeguardCaseCounted. */
 GArray *safeguard_caseload_find_counted (SafeguardCaseload *self, SafeguardMeasureKind kind);
-/* The same of each measure for which @counting has an array: the children are judged once. */
+/* The same for each measure that has an array in @counting, evaluating the children only once. */
 void safeguard_caseload_fill_counting (SafeguardCaseload *self, SafeguardCaseCounting *counting);
-/* How many days after it was due it was done, or is not yet at the end of the last day; 0: it is
- * not late. */
+/* The days from the due date to completion, or to the end of the period. Returns 0 if it is not
+ * late. */
 guint safeguard_caseload_count_days_late (const SafeguardCaseload *self,
                                           SafeguardDayNumber due,
                                           SafeguardDayNumber done);

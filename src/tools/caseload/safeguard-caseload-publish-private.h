@@ -6,7 +6,7 @@
 #include "safeguard-caseload-comparisons-private.h"
 #include "safeguard-disclosure-private.h"
 
-/* Which measures look at the same children, the wider one second. */
+/* Pairs of measures that count the same children. The wider one is second. */
 static const SafeguardMeasureKind safeguard_measures_related[][2] = {
     {SAFEGUARD_MEASURE_PLANS_REVIEWED, SAFEGUARD_MEASURE_OPEN_LONG_PLANS},
     {SAFEGUARD_MEASURE_PLAN_REVIEWS_NOT_OVERDUE, SAFEGUARD_MEASURE_OPEN_LONG_PLANS},
@@ -15,7 +15,7 @@ static const SafeguardMeasureKind safeguard_measures_related[][2] = {
     {SAFEGUARD_MEASURE_CARE_REVIEWED, SAFEGUARD_MEASURE_CARE_VISITED},
 };
 
-/* Each measure, and the count of the activity that is of the same things, or of most of them. */
+/* Each measure, with the activity count that covers all or most of the same items. */
 static const struct
 {
   SafeguardMeasureKind measure;
@@ -55,15 +55,15 @@ safeguard_measures_overlap (guint one, guint other)
          && safeguard_care_is_measure (safeguard_measures_alike[one].measure);
 }
 
-/* What is suppressed of a period that is published beside others. */
-struct _SafeguardKeptBack
+/* The suppressed figures of a period that is published with others. */
+struct _SafeguardSuppressedFigures
 {
   guint threshold;
   SafeguardActivity activity;
   struct
   {
     gboolean numerators[SAFEGUARD_MEASURE_N], denominators[SAFEGUARD_MEASURE_N];
-  } groups[]; /* as its tallies */
+  } groups[]; /* in the order of its tallies */
 };
 
 typedef struct

@@ -9,9 +9,9 @@
 #include "safeguard-json-private.h"
 #include "safeguard-ledger-private.h"
 
-/* Measures that may be published. Each is a table: a row for each group of children, and in it how
- * many hit, how many missed, and how many are counted by another measure of the same children
- * alone. So no small number can be taken from the difference of two measures either. */
+/* Suppresses measures for publication. Each is a table with a row for each group. The columns count
+ * those that met the measure, those that did not, and those that only a related measure counts. So
+ * the difference between two measures cannot reveal a small number either. */
 
 enum
 {
@@ -25,10 +25,11 @@ typedef struct
 {
   const SafeguardCaseload *caseload;
   guint threshold;
-  guint n_groups;                                   /* 1 where children are not put into groups */
+  guint n_groups;                                   /* 1 if children are not grouped */
   SafeguardCountTable *tables[SAFEGUARD_MEASURE_N]; /* NULL: not counted */
-  SafeguardMeasureKind wider[SAFEGUARD_MEASURE_N];  /* which counts all of its children, and more */
-  gboolean is_safe[SAFEGUARD_MEASURE_N];            /* its suppressed cells are all protected */
+  SafeguardMeasureKind
+      wider[SAFEGUARD_MEASURE_N];        /* a measure that counts all its children and more */
+  gboolean is_safe[SAFEGUARD_MEASURE_N]; /* its suppressed cells are all protected */
   SafeguardActivity activity;
 } Publication;
 
@@ -40,8 +41,8 @@ tally_of (const Publication *self, guint group)
   return &g_array_index (self->caseload->tallies, SafeguardTally, grouped ? group + 1 : group);
 }
 
-/* Where some group has more children in the narrower measure, the two are counted from different
- * files, and have nothing to do with each other. */
+/* If any group has more children in the narrower measure, the two come from different files and are
+ * not related. */
 static gboolean
 is_wider (const Publication *self, SafeguardMeasureKind kind, SafeguardMeasureKind wider)
 {
@@ -81,7 +82,7 @@ make_table (const Publication *self, SafeguardMeasureKind kind)
   return table;
 }
 
-/* Suppresses a row of which the total is, in this measure or a related one; TRUE if that is new. */
+/* Suppresses a row in this measure and the related ones. Returns TRUE if anything changed. */
 static gboolean
 hide_row (Publication *self, SafeguardMeasureKind kind, guint row)
 {
@@ -131,7 +132,7 @@ hide_overlap (Publication *self, SafeguardMeasureKind kind, SafeguardMeasureKind
   return changed;
 }
 
-/* What is suppressed in one table may take more in another. Each round suppresses more, so that it
+/* Suppression in one table can require more in another. Each round only adds to it, so the loop
  * ends. */
 static void
 suppress (Publication *self, guint threshold)
@@ -160,10 +161,11 @@ suppress (Publication *self, guint threshold)
     }
 }
 
-/* --- beside the activity */
+/* --- the activity */
 
-/* The activity gives way to the measures: a total goes where they keep it back, or where it differs
- * from theirs by few. If one that they share has to go, they have nothing that adds up to it. */
+/* The measures take priority. An activity total is suppressed if theirs is, or if it differs from
+ * theirs by a small number. If a shared total is suppressed, no published numbers may add up to
+ * it. */
 static void
 suppress_activity (Publication *self, guint threshold)
 {
@@ -204,7 +206,7 @@ suppress_activity (Publication *self, guint threshold)
 }
 
 static void
-take_kept_back (Publication *self, const SafeguardKeptBack *kept)
+take_kept_back (Publication *self, const SafeguardSuppressedFigures *kept)
 {
   self->activity = kept->activity;
   for (guint kind = 0; kind < SAFEGUARD_MEASURE_N; kind++)

@@ -3,14 +3,14 @@
 
 #include "safeguard-caseload-private.h"
 
-/* Takes the greatest number that is. */
+/* The argument is the largest number that counts as small. */
 #define SAFEGUARD_CASE_SUPPRESSED                                                                  \
   "* marks a suppressed number. It is either a number from 1 to %" G_GINT64_FORMAT                 \
   ", or another number that would reveal one."
 
-/* As safeguard_caseload_to_workbook(), of several periods of the same files. @befores, which may be
- * NULL, has the year before of each, or NULL for it. @sheets, which may be NULL, has further
- * tables to add, as SafeguardListing. */
+/* Like safeguard_caseload_to_workbook(), for several periods. @befores has each period's previous
+ * year, or NULL for it. @sheets has further tables, as SafeguardListing. Either array may be
+ * NULL. */
 GBytes *safeguard_case_periods_to_workbook (const GPtrArray *periods,
                                             const GPtrArray *befores,
                                             const GPtrArray *sheets,

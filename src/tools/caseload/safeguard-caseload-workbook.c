@@ -15,18 +15,18 @@
 #include "safeguard-listing-table-private.h"
 #include "safeguard-workbook-writer-private.h"
 
-/* A caseload as a workbook: the measures, and behind each of them its children. */
+/* Writes a caseload as a workbook, with the measures and the children in each. */
 
 typedef struct
 {
   const GPtrArray *periods, *befores;
   SafeguardWorkbookWriter *book;
-  SafeguardCaseload *caseload, *before; /* of the rows that are written */
+  SafeguardCaseload *caseload, *before; /* for the current rows */
 } Writer;
 
-/* FALSE if there are not so many. */
+/* Returns FALSE if there is no such period. */
 static gboolean
-turn_to (Writer *self, guint period)
+select_period (Writer *self, guint period)
 {
   if (period >= self->periods->len)
     return FALSE;
@@ -134,7 +134,7 @@ end_measure_row (Writer *self, guint kind, guint n_empty)
   safeguard_workbook_end_row (self->book);
 }
 
-/* Last year's and the published figures are of all children. */
+/* Last year's figures and the published ones are only for all children. */
 static void
 write_measure (Writer *self, guint kind, guint group)
 {
@@ -208,7 +208,7 @@ write_measures (Writer *self)
     end++;
   headings[end] = (SafeguardWorkbookHeading){"Note", 80};
   begin_sheet (self, "Measures", self->periods->len > 1 ? of_several : headings);
-  for (guint period = 0; turn_to (self, period); period++)
+  for (guint period = 0; select_period (self, period); period++)
     for (guint group = 0; group < self->caseload->groups->len; group++)
       for (guint kind = 0; kind < SAFEGUARD_MEASURE_N; kind++)
         if (is_counted (tally_at (self->caseload, group), kind))
@@ -259,7 +259,7 @@ write_activity (Writer *self, guint threshold)
          {"Change", 11},   {"Per 10,000", 13}, {"Note", 48},  {NULL, 0}};
 
   begin_sheet (self, "Activity", headings);
-  for (guint period = 0; turn_to (self, period); period++)
+  for (guint period = 0; select_period (self, period); period++)
     write_activity_rows (self, threshold);
   safeguard_workbook_add_filter (self->book);
 }
@@ -269,7 +269,7 @@ write_visits (Writer *self)
 {
   gboolean has_sheet = FALSE;
 
-  for (guint period = 0; turn_to (self, period); period++)
+  for (guint period = 0; select_period (self, period); period++)
     {
       g_autoptr (SafeguardListing) table
           = safeguard_caseload_make_visits_table (self->caseload, NULL);
@@ -297,7 +297,7 @@ write_visits (Writer *self)
     }
 }
 
-/* --- to be published */
+/* --- for publication */
 
 static void
 put_comparisons (Writer *self, const SafeguardPublishedMeasure *row)
@@ -346,7 +346,7 @@ write_published (Writer *self, guint threshold)
          {NULL, 0}};
 
   begin_sheet (self, "Measures", headings);
-  for (guint period = 0; turn_to (self, period); period++)
+  for (guint period = 0; select_period (self, period); period++)
     write_published_rows (self, threshold);
   safeguard_workbook_add_filter (self->book);
   write_activity (self, threshold);
@@ -426,7 +426,7 @@ write_counted (Writer *self, SafeguardMeasureKind kind, SafeguardCaseCounting *c
     begin_care_sheet (self, name, safeguard_care_get_headings (kind));
   else
     begin_sheet (self, name, headings);
-  for (guint period = 0; turn_to (self, period); period++)
+  for (guint period = 0; select_period (self, period); period++)
     {
       g_autoptr (GArray) counted = g_steal_pointer (&countings[period].found[kind]);
 
@@ -442,7 +442,7 @@ write_all_counted (Writer *self)
   g_autofree SafeguardCaseCounting *countings = g_new0 (SafeguardCaseCounting, self->periods->len);
   gboolean has_sheet[SAFEGUARD_MEASURE_N] = {FALSE};
 
-  for (guint period = 0; turn_to (self, period); period++)
+  for (guint period = 0; select_period (self, period); period++)
     {
       for (guint kind = 0; kind < SAFEGUARD_MEASURE_N; kind++)
         if (is_counted (tally_at (self->caseload, 0), kind)
@@ -486,7 +486,7 @@ write_owed (Writer *self)
 
   g_ptr_array_extend_and_steal (
       owed, safeguard_caseload_find_due_within (self->caseload, SAFEGUARD_CASE_SOON));
-  /* It keeps the order of the days within a team. */
+  /* The sort keeps the date order within each team. */
   g_ptr_array_sort_with_data (owed, compare_teams, self->caseload);
   begin_sheet (self, "Overdue and due soon", headings);
   for (guint i = 0; i < owed->len; i++)
@@ -507,7 +507,7 @@ write_owed (Writer *self)
   safeguard_workbook_add_filter (self->book);
 }
 
-/* --- faults and notes */
+/* --- data errors and notes */
 
 static void
 write_faults (Writer *self)
@@ -600,7 +600,7 @@ write_definitions (Writer *self)
 {
   g_autoptr (GHashTable) written = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, NULL);
 
-  for (guint period = 0; turn_to (self, period); period++)
+  for (guint period = 0; select_period (self, period); period++)
     {
       g_autoptr (GPtrArray) lines = safeguard_caseload_list_definitions (self->caseload);
 
@@ -620,7 +620,7 @@ write_notes (Writer *self, guint threshold)
   gboolean lacks_last_year = FALSE, has_published = FALSE;
 
   safeguard_workbook_begin_sheet (self->book, "Notes", headings);
-  for (guint period = 0; turn_to (self, period); period++)
+  for (guint period = 0; select_period (self, period); period++)
     {
       write_period_notes (self, threshold);
       lacks_last_year |= self->before == NULL;
@@ -647,7 +647,7 @@ write_notes (Writer *self, guint threshold)
                 rows->faults->len, rows->n_told);
 }
 
-/* --- the whole */
+/* --- the workbook */
 
 GBytes *
 safeguard_case_periods_to_workbook (const GPtrArray *periods,
@@ -667,7 +667,7 @@ safeguard_case_periods_to_workbook (const GPtrArray *periods,
       write_measures (&writer);
       write_activity (&writer, 1);
       write_visits (&writer);
-      turn_to (&writer, safeguard_case_periods_find_latest (periods));
+      select_period (&writer, safeguard_case_periods_find_latest (periods));
       write_owed (&writer);
       write_all_counted (&writer);
       write_faults (&writer);

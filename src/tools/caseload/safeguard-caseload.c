@@ -85,12 +85,12 @@ safeguard_caseload_init (SafeguardCaseload *self)
 {
 }
 
-/* The calendar ends with it. */
+/* The calendar's last year. */
 #define LAST_YEAR SAFEGUARD_LEDGER_LAST_YEAR
 
 /* --- reading */
 
-/* What begins a file, past a mark of byte order and blanks. */
+/* The first character after any byte order mark and white space. */
 static char
 find_first (const char *start, gsize length)
 {
@@ -129,13 +129,13 @@ read_bytes (SafeguardCaseRows *rows, const char *name, GBytes *bytes, GError **e
 
   return (stream != NULL ? safeguard_case_rows_read_xml (rows, name, stream, error)
                          : read_lists (rows, name, bytes, error))
-         && safeguard_case_rows_go_on (rows, rows->untold, error);
+         && safeguard_case_rows_report_progress (rows, rows->untold, error);
 }
 
 /* Enough of a file to tell whether it is XML. */
 #define START_BYTES 64
 
-/* Leaves the bytes to be read. (transfer full) */
+/* Does not consume the bytes. (transfer full) */
 static GBytes *
 peek_start (GBufferedInputStream *stream, const char *source, GError **error)
 {
@@ -179,12 +179,12 @@ read_input (SafeguardCaseRows *rows, SafeguardInput *input, GError **error)
   rows->untold = size >= 0 ? (gsize)size : G_MAXSIZE;
 
   return safeguard_case_rows_read_xml (rows, name, stream, error)
-         && (size < 0 || safeguard_case_rows_go_on (rows, rows->untold, error));
+         && (size < 0 || safeguard_case_rows_report_progress (rows, rows->untold, error));
 }
 
 /* --- the year */
 
-/* The later of its days; one that is still to come is none. */
+/* The later of the row's dates, ignoring a future date. */
 static SafeguardDayNumber
 find_last_day (const SafeguardCaseRow *row, SafeguardDayNumber today)
 {
@@ -193,10 +193,10 @@ find_last_day (const SafeguardCaseRow *row, SafeguardDayNumber today)
   return MAX (row->from <= last ? row->from : 0, row->to <= last ? row->to : 0);
 }
 
-/* Whether a year that few of the days lie in has none before it for so long that it was mistyped.
- */
+/* Whether a year is a likely typo, because it has few dates and the five years before it have
+ * none. */
 static gboolean
-stands_alone (const guint *numbers, gint year, guint n)
+is_isolated_year (const guint *numbers, gint year, guint n)
 {
   const gint gap = 5;
 
@@ -209,8 +209,8 @@ stands_alone (const guint *numbers, gint year, guint n)
   return TRUE;
 }
 
-/* The last year in which one in a hundred of the days lies: a year that was mistyped does not
- * count. 0 if there is no day. */
+/* The last year that has at least one in a hundred of the dates, so that a typo does not count.
+ * Returns 0 if there are no dates. */
 static gint
 guess_year (const SafeguardCaseRows *rows)
 {
@@ -232,8 +232,8 @@ guess_year (const SafeguardCaseRows *rows)
   for (gint year = LAST_YEAR; n > 0 && year > 0; year--)
     if (numbers[year] > 0 && numbers[year] >= n / 100)
       {
-        /* What is still to come has been left out where the day of today is known. */
-        if (rows->today != 0 || !stands_alone (numbers, year, n))
+        /* Future dates have already been removed if today's date is known. */
+        if (rows->today != 0 || !is_isolated_year (numbers, year, n))
           return year;
         alone = MAX (alone, year);
       }
@@ -242,7 +242,7 @@ guess_year (const SafeguardCaseRows *rows)
 }
 
 static void
-refuse_year (const SafeguardCaseRows *rows, GError **error)
+reject_year (const SafeguardCaseRows *rows, GError **error)
 {
   if (rows->has_later)
     {
@@ -302,8 +302,8 @@ find_year (SafeguardCaseload *self, const char *said, GError **error)
       year = day != 0 ? MIN (guess_year (self->rows), safeguard_day_number_get_financial_year (day))
                       : 0;
       self->last_told = day;
-      /* A list says how things stood when it was drawn; a return, at the end of its year, unless it
-       * ends before March. */
+      /* A list gives the position on its export date. A return gives it at the end of its year,
+       * unless its dates end before March. */
       if (slack != 0
           && (!has_return_of_care (self->rows)
               || day + MAX (slack, 31) <= safeguard_financial_year_end (year)))
@@ -311,7 +311,7 @@ find_year (SafeguardCaseload *self, const char *said, GError **error)
     }
   if (year == 0)
     {
-      refuse_year (self->rows, error);
+      reject_year (self->rows, error);
       return FALSE;
     }
   self->year.from = period.from != 0 ? period.from : safeguard_financial_year_begin (year);
@@ -320,9 +320,9 @@ find_year (SafeguardCaseload *self, const char *said, GError **error)
   return TRUE;
 }
 
-/* --- judging */
+/* --- evaluating */
 
-/* The figures to compare with: of the authority that is judged, or that the files are of. */
+/* The published figures for the requested authority, or for the one in the files. */
 static void
 find_published (SafeguardCaseload *self, const char *area)
 {
@@ -382,7 +382,7 @@ find_rules (SafeguardCaseload *self,
   if (policy == NULL)
     return FALSE;
   self->edition = g_strdup (safeguard_policy_get_edition (policy));
-  /* The policy of an area without a pack is that of England. */
+  /* An area with no pack uses England's policy. */
   area = area != NULL ? safeguard_catalogue_find_area (catalogue, area) : NULL;
   find_published (self, area);
   if (self->rows->authority != NULL && !self->rows->mixed)
@@ -414,7 +414,8 @@ safeguard_caseload_get_group_of (const SafeguardCaseload *self, guint32 child)
   return said != NULL ? said : "not recorded";
 }
 
-/* The group of each child; NULL where there is one for all. @names gets theirs. (transfer full) */
+/* Returns each child's group, or NULL if they are not grouped. @names gets the groups' names.
+ * (transfer full) */
 static guint32 *
 find_groups (const SafeguardCaseload *self, GPtrArray *names)
 {
@@ -462,7 +463,7 @@ static void
 judge (SafeguardCaseload *self)
 {
   self->groups = g_ptr_array_new ();
-  /* With room for most from the start: what grows by doubling leaves holes behind. */
+  /* Reserve most of the space now, because repeated doubling fragments memory. */
   self->duties
       = g_array_sized_new (FALSE, FALSE, sizeof (SafeguardCaseDuty), self->rows->rows->len / 2);
   self->tallies = g_array_new (FALSE, TRUE, sizeof (SafeguardTally));
@@ -482,7 +483,7 @@ safeguard_caseload_tally (const SafeguardCaseload *self, const SafeguardCaseYear
   g_autofree guint32 *group_of = find_groups (self, names);
   g_autoptr (GArray) duties = g_array_new (FALSE, FALSE, sizeof (SafeguardCaseDuty));
   GArray *tallies = g_array_new (FALSE, TRUE, sizeof (SafeguardTally));
-  SafeguardCaseCounting nobody = {{NULL}}; /* with which the rows stay as they are */
+  SafeguardCaseCounting nobody = {{NULL}}; /* passing this leaves the rows unchanged */
 
   g_array_set_size (tallies, names->len);
   safeguard_case_rows_judge (self->rows, self->rules, days, duties, tallies, group_of, &nobody);
@@ -507,7 +508,7 @@ name_earlier_referrals (SafeguardDayNumber from)
 }
 
 static gboolean
-has_returns_alone (const SafeguardCaseRows *rows)
+has_only_returns (const SafeguardCaseRows *rows)
 {
   for (guint i = 0; i < rows->files->len; i++)
     if (!((const SafeguardCaseFile *)g_ptr_array_index (rows->files, i))->is_return)
@@ -539,7 +540,7 @@ safeguard_caseload_list_uncovered (const SafeguardCaseload *self)
       g_ptr_array_add (unknown, g_strdup_printf ("cases that closed before %s", day));
     }
   if (self->rows->year_end != 0 && self->rows->year_end < self->year.to
-      && has_returns_alone (self->rows))
+      && has_only_returns (self->rows))
     {
       g_autofree char *day = safeguard_day_number_to_text (self->rows->year_end);
 
@@ -571,20 +572,20 @@ safeguard_caseload_list_unknown (const SafeguardCaseload *self)
                                       self->rows->n_partly_lost,
                                       self->rows->n_partly_lost == 1 ? "child" : "children"));
   for (guint i = 0; i < SAFEGUARD_CASE_DUTY_N; i++)
-    if (self->rows->n_untold[i] > 0)
+    if (self->rows->n_uncovered[i] > 0)
       {
         g_autofree char *name = g_ascii_strdown (safeguard_case_duty_get_name (i), -1);
         g_autofree char *day = safeguard_day_number_to_text (self->year.to);
 
         g_ptr_array_add (unknown,
-                         g_strdup_printf ("the status of %u %s%s on %s", self->rows->n_untold[i],
-                                          name, self->rows->n_untold[i] == 1 ? "" : "s", day));
+                         g_strdup_printf ("the status of %u %s%s on %s", self->rows->n_uncovered[i],
+                                          name, self->rows->n_uncovered[i] == 1 ? "" : "s", day));
       }
 
   return unknown;
 }
 
-/* The children of several authorities live in none of them. */
+/* No single population applies to several authorities. */
 static void
 find_population (SafeguardCaseload *self, guint said)
 {
@@ -597,14 +598,14 @@ find_population (SafeguardCaseload *self, guint said)
   self->population_year = self->population != 0 ? year : 0;
 }
 
-/* Which days are looked at, and by what. */
+/* Chooses the period and the rules. */
 static gboolean
-settle (SafeguardCaseload *self, const SafeguardCaseSaid *said, GError **error)
+settle (SafeguardCaseload *self, const SafeguardCaseOptions *said, GError **error)
 {
   self->year = said->days;
   if (said->days.to == 0 && !find_year (self, said->year, error))
     return FALSE;
-  /* Nobody is late on a day that is still to come. */
+  /* The period cannot end in the future, or work would be overdue too early. */
   if (safeguard_case_year_has (&self->year, self->rows->today))
     self->year.to = self->rows->today;
   if (!find_rules (self, said->catalogue, said->area, error))
@@ -617,9 +618,9 @@ settle (SafeguardCaseload *self, const SafeguardCaseSaid *said, GError **error)
   return TRUE;
 }
 
-/* What is left to do once the files are read. */
+/* Completes the caseload after the files are read. */
 static gboolean
-finish (SafeguardCaseload *self, const SafeguardCaseSaid *said, GError **error)
+finish (SafeguardCaseload *self, const SafeguardCaseOptions *said, GError **error)
 {
   if (!safeguard_case_rows_read_dataset (self->rows, error)
       || !safeguard_case_rows_check_supported (self->rows, error))
@@ -632,7 +633,7 @@ finish (SafeguardCaseload *self, const SafeguardCaseSaid *said, GError **error)
     g_array_set_size (self->rows->groups, self->rows->ids->len);
   safeguard_case_rows_check_whole (self->rows,
                                    said->year == NULL && said->days.to == 0 ? self->year.to : 0);
-  /* All faults are told, and the duties need the room. */
+  /* All errors have been reported, so free this memory for the duties. */
   g_clear_pointer (&self->rows->marks, g_array_unref);
   safeguard_case_rows_find_coverage (self->rows, self->year.to);
   safeguard_care_finish (self->rows);
@@ -642,14 +643,14 @@ finish (SafeguardCaseload *self, const SafeguardCaseSaid *said, GError **error)
 }
 
 SafeguardCaseload *
-safeguard_caseload_look_again (SafeguardCaseload *reader,
-                               const SafeguardCaseSaid *said,
+safeguard_caseload_for_period (SafeguardCaseload *reader,
+                               const SafeguardCaseOptions *said,
                                GError **error)
 {
   g_autoptr (SafeguardCaseload) self = g_object_new (SAFEGUARD_TYPE_CASELOAD, NULL);
 
   self->reader = g_object_ref (reader);
-  /* Judging notes in the rows how many are not known of on its day. */
+  /* Evaluating writes this period's counts of unknown work to the rows, so copy them. */
   self->rows = g_memdup2 (reader->rows, sizeof *reader->rows);
   if (!settle (self, said, error))
     return NULL;
@@ -659,7 +660,7 @@ safeguard_caseload_look_again (SafeguardCaseload *reader,
 }
 
 static SafeguardCaseload *
-begin (const SafeguardCaseSaid *said, SafeguardCaseWatch watch, gpointer data)
+begin (const SafeguardCaseOptions *said, SafeguardCaseWatch watch, gpointer data)
 {
   SafeguardCaseload *self = g_object_new (SAFEGUARD_TYPE_CASELOAD, NULL);
 
@@ -673,7 +674,7 @@ begin (const SafeguardCaseSaid *said, SafeguardCaseWatch watch, gpointer data)
 
 SafeguardCaseload *
 safeguard_caseload_read_inputs (SafeguardInput *const *inputs,
-                                const SafeguardCaseSaid *said,
+                                const SafeguardCaseOptions *said,
                                 SafeguardCaseWatch watch,
                                 gpointer data,
                                 GError **error)
@@ -689,7 +690,7 @@ safeguard_caseload_read_inputs (SafeguardInput *const *inputs,
 
 SafeguardCaseload *
 safeguard_caseload_read_watched (const char *const *paths,
-                                 const SafeguardCaseSaid *said,
+                                 const SafeguardCaseOptions *said,
                                  SafeguardCaseWatch watch,
                                  gpointer data,
                                  GError **error)
@@ -703,7 +704,7 @@ safeguard_caseload_read_watched (const char *const *paths,
 SafeguardCaseload *
 safeguard_caseload_read_bytes_watched (GBytes *const *files,
                                        const char *const *names,
-                                       const SafeguardCaseSaid *said,
+                                       const SafeguardCaseOptions *said,
                                        SafeguardCaseWatch watch,
                                        gpointer data,
                                        GError **error)
@@ -757,7 +758,7 @@ safeguard_caseload_read (const char *const *paths,
   g_return_val_if_fail (catalogue == NULL || SAFEGUARD_IS_CATALOGUE (catalogue), NULL);
   g_return_val_if_fail (error == NULL || *error == NULL, NULL);
 
-  const SafeguardCaseSaid said = {year, by, area, catalogue, 0};
+  const SafeguardCaseOptions said = {year, by, area, catalogue, 0};
 
   return safeguard_caseload_read_watched (paths, &said, NULL, NULL, error);
 }
@@ -791,7 +792,7 @@ safeguard_caseload_read_bytes (GBytes *const *files,
   g_return_val_if_fail (catalogue == NULL || SAFEGUARD_IS_CATALOGUE (catalogue), NULL);
   g_return_val_if_fail (error == NULL || *error == NULL, NULL);
 
-  const SafeguardCaseSaid said = {year, by, area, catalogue, 0};
+  const SafeguardCaseOptions said = {year, by, area, catalogue, 0};
 
   return safeguard_caseload_read_bytes_watched (files, NULL, &said, NULL, NULL, error);
 }
@@ -819,7 +820,7 @@ read_in_thread (gpointer source,
                 GError **error)
 {
   const Options *options = arguments->data;
-  const SafeguardCaseSaid said
+  const SafeguardCaseOptions said
       = {options->year, options->by, options->area, arguments->catalogue, 0};
   g_autoptr (GPtrArray) inputs
       = safeguard_monitor_begin (monitor, (SafeguardInput *const *)arguments->inputs->pdata, NULL);
@@ -895,7 +896,7 @@ safeguard_caseload_read_finish (GAsyncResult *result, GError **error)
   return g_task_propagate_pointer (G_TASK (result), error);
 }
 
-/* --- what it holds */
+/* --- getters */
 
 /**
  * safeguard_caseload_get_n_children:

@@ -74,7 +74,7 @@ safeguard_measure_init (SafeguardMeasure *self)
   self->entry = &safeguard_measure_entries[0];
 }
 
-/* What is published of the same, beside it. */
+/* The published figures for the same measure. */
 static GListModel *
 list_figures (SafeguardMeasureKind kind, const GPtrArray *published)
 {

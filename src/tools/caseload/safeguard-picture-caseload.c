@@ -6,8 +6,8 @@
 #include "safeguard-moment-private.h"
 #include "safeguard-svg-private.h"
 
-/* So many groups of children can be compared at a glance. */
-#define MOST_GROUPS 20
+/* The most groups that can be compared at a glance. */
+#define MAX_GROUPS 20
 
 /* --- the year before */
 
@@ -43,10 +43,10 @@ index_measures (GListModel *measures)
   return index;
 }
 
-/* Files of one year also tell of the year before, though of those children alone who were there
- * still: such a figure says nothing. No council has a third fewer from one year to the next. */
+/* One year's files include the previous year only for children whose cases stayed open, which gives
+ * a misleading figure. A real count does not differ by a third from one year to the next. */
 static gboolean
-holds (SafeguardMeasure *before, SafeguardMeasure *now)
+is_comparable (SafeguardMeasure *before, SafeguardMeasure *now)
 {
   return before != NULL && safeguard_measure_peek_scope (before)->status == SAFEGUARD_SCOPE_KNOWN
          && 3 * (guint64)safeguard_measure_get_denominator (before)
@@ -54,13 +54,13 @@ holds (SafeguardMeasure *before, SafeguardMeasure *now)
 }
 
 static gboolean
-holds_any (GListModel *measures, GHashTable *earlier)
+has_comparable (GListModel *measures, GHashTable *earlier)
 {
   for (guint i = 0; i < g_list_model_get_n_items (measures); i++)
     {
       SafeguardMeasure *measure = safeguard_list_peek (measures, i);
 
-      if (holds (g_hash_table_lookup (earlier, measure), measure))
+      if (is_comparable (g_hash_table_lookup (earlier, measure), measure))
         return TRUE;
     }
 
@@ -71,7 +71,7 @@ holds_any (GListModel *measures, GHashTable *earlier)
 
 /* "82.3 %, 410 of 498" */
 static char *
-say_measure (SafeguardMeasure *measure)
+format_measure (SafeguardMeasure *measure)
 {
   guint64 hit = safeguard_measure_get_numerator (measure);
   guint64 all = safeguard_measure_get_denominator (measure);
@@ -94,16 +94,16 @@ draw_measure (SafeguardSvg *svg, SafeguardMeasure *measure, SafeguardMark mark, 
                       line);
 }
 
-/* @compared: others have a year before. */
+/* @compared is TRUE if other rows have a previous year. */
 static void
 add_measure (SafeguardSvg *svg,
              SafeguardMeasure *measure,
              SafeguardMeasure *before,
              gboolean compared)
 {
-  gboolean held = holds (before, measure);
-  g_autofree char *says = say_measure (measure);
-  g_autofree char *said = held ? say_measure (before) : NULL;
+  gboolean held = is_comparable (before, measure);
+  g_autofree char *says = format_measure (measure);
+  g_autofree char *said = held ? format_measure (before) : NULL;
   g_autofree char *more = held       ? g_strdup_printf ("previous year: %s", said)
                           : compared ? g_strdup (before != NULL ? "previous year: not known"
                                                                 : "no data for the previous year")
@@ -119,7 +119,7 @@ add_measure (SafeguardSvg *svg,
   safeguard_svg_end_row (svg);
 }
 
-/* Those of all children; then each with the groups beside one another. */
+/* The measures for all children, and each measure's groups. */
 typedef struct
 {
   GPtrArray *all;        /* borrowed */
@@ -129,7 +129,7 @@ typedef struct
 } Measures;
 
 static void
-sort_out (Measures *self, GListModel *measures)
+group_measures (Measures *self, GListModel *measures)
 {
   self->all = g_ptr_array_new ();
   self->groups_of
@@ -182,7 +182,7 @@ add_measures (SafeguardSvg *svg, GListModel *measures, GHashTable *earlier, gboo
 {
   Measures self = {.earlier = earlier, .compared = compared};
 
-  sort_out (&self, measures);
+  group_measures (&self, measures);
   add_rows (svg, &self, NULL, self.all, G_MAXUINT);
   for (guint i = 0; i < self.all->len; i++)
     {
@@ -190,7 +190,7 @@ add_measures (SafeguardSvg *svg, GListModel *measures, GHashTable *earlier, gboo
       GPtrArray *groups = g_hash_table_lookup (self.groups_of, safeguard_measure_get_id (measure));
 
       g_ptr_array_sort (groups, compare_sizes);
-      add_rows (svg, &self, safeguard_measure_get_name (measure), groups, MOST_GROUPS);
+      add_rows (svg, &self, safeguard_measure_get_name (measure), groups, MAX_GROUPS);
     }
   g_ptr_array_unref (self.all);
   g_hash_table_unref (self.groups_of);
@@ -244,11 +244,11 @@ safeguard_caseload_to_svg (SafeguardCaseload *self, SafeguardCaseload *before)
     }
   for (guint i = 0; i < scopes->len; i++)
     safeguard_svg_add_text (svg, SAFEGUARD_LETTERS_PLAIN, scopes->pdata[i]);
-  if (before != NULL && !holds_any (measures, earlier))
+  if (before != NULL && !has_comparable (measures, earlier))
     safeguard_svg_add_text (svg, SAFEGUARD_LETTERS_PLAIN,
                             "The files do not include the previous year.");
   safeguard_svg_add_per_cents (svg);
-  add_measures (svg, measures, earlier, holds_any (measures, earlier));
+  add_measures (svg, measures, earlier, has_comparable (measures, earlier));
   safeguard_svg_add_key (svg, words);
 
   return safeguard_svg_finish (svg);

@@ -3,7 +3,7 @@
 
 #include "safeguard-case-measures-private.h"
 
-/* Who publishes the figures, and on which terms. */
+/* The source and licence of the figures. */
 #define SAFEGUARD_PUBLISHED_CREDIT                                                                 \
   "Department for Education, social care statistics, Open Government Licence v3.0"
 
@@ -15,12 +15,11 @@ typedef struct
   gint year;            /* a financial year */
   char *name;           /* "Stockport" */
   char *region;         /* the ONS code of an authority's region; otherwise "" */
-  SafeguardTally tally; /* what was not published, or suppressed, has no denominator */
+  SafeguardTally tally; /* a missing or suppressed figure has no denominator */
 } SafeguardPublished;
 
-/* @authority: the number by which the Department knows it, such as "356", or the id of its area;
- * NULL for England. Of years without figures the latest before @year answers. (transfer full); NULL
- * if there is none. */
+/* @authority is the Department's number, such as "356", an area's id, or NULL for England. If @year
+ * has no figures, the latest earlier year is used. (transfer full) (nullable) */
 SafeguardPublished *safeguard_published_find (const char *authority, gint year);
 /* The same for the region that contains @authority, which must not be NULL. */
 SafeguardPublished *safeguard_published_find_region (const char *authority, gint year);
@@ -29,6 +28,6 @@ void safeguard_published_free (SafeguardPublished *self);
 char *safeguard_published_to_name (const SafeguardPublished *self);
 /* The number of the authority that has this number or name; NULL if none has. (transfer full) */
 char *safeguard_published_find_authority (const char *said);
-/* The children aged 0 to 17 who live in the authority of this number; 0 if that is not known. @year
- * is a financial one, in which the estimate is to lie, and becomes that of the latest up to it. */
+/* The population aged 0 to 17 in the authority with this number, or 0 if it is not known. @year is
+ * the financial year wanted, and is set to that of the latest estimate up to it. */
 guint safeguard_published_find_population (const char *authority, gint *year);

@@ -20,7 +20,7 @@
 #define REGION 4
 #define N_NAMES 5
 
-/* A line of the table as its cells; no cell holds a comma. */
+/* Splits a line into cells. No cell contains a comma. */
 static char **
 split (const char *line, const char *end)
 {
@@ -29,9 +29,9 @@ split (const char *line, const char *end)
   return g_strsplit (text, ",", -1);
 }
 
-/* Whether a cell that begins at @from holds @text; (out) where the next one begins. */
+/* Whether the cell at @from equals @text. Moves @from to the next cell. */
 static gboolean
-holds (const char **from, const char *text)
+match_cell (const char **from, const char *text)
 {
   gsize length = strcspn (*from, ",\n");
   gboolean same = strlen (text) == length && strncmp (*from, text, length) == 0;
@@ -42,18 +42,18 @@ holds (const char **from, const char *text)
 }
 
 static gboolean
-is_of (const char *line, const char *authority, gint year)
+line_matches (const char *line, const char *authority, gint year)
 {
   char *next;
 
-  /* A year is named by the 31 March with which it ends, and here by its first day. */
+  /* The table names a year by its end, and @year is its start. */
   if (g_ascii_strtoll (line, &next, 10) - 1 > year || *next != ',')
     return FALSE;
 
   const char *cell = next + 1;
 
-  return authority == NULL ? holds (&cell, "")
-                           : holds (&cell, authority) || holds (&cell, authority);
+  return authority == NULL ? match_cell (&cell, "")
+                           : match_cell (&cell, authority) || match_cell (&cell, authority);
 }
 
 /* Each line starts with its year. @other may be NULL. */
@@ -110,7 +110,7 @@ safeguard_published_find (const char *authority, gint year)
     {
       if (header == NULL)
         header = split (line, feed);
-      else if (is_of (line, authority, year) && is_later (line, latest))
+      else if (line_matches (line, authority, year) && is_later (line, latest))
         latest = line;
     }
   if (latest == NULL)
@@ -151,7 +151,7 @@ safeguard_published_find_authority (const char *said)
     return g_strdup (said);
   for (guint i = 0; wanted == NULL && spellings[i] != NULL; i++)
     wanted = safeguard_authorities_find (spellings[i]);
-  /* A name may have had another number before: the latest counts. */
+  /* An authority's number can change, so use the latest. */
   for (; wanted != NULL && (feed = memchr (line, '\n', (gsize)(end - line))) != NULL;
        line = feed + 1)
     {

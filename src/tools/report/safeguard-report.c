@@ -160,7 +160,8 @@ static SafeguardCaseload *
 read_returns (const SafeguardYearlyReport *self, const SafeguardReportAsked *asked, GError **error)
 {
   g_autofree char *year = safeguard_financial_year_to_text ((gint)self->year);
-  const SafeguardCaseSaid said = {.year = year, .area = asked->area, .catalogue = asked->catalogue};
+  const SafeguardCaseOptions said
+      = {.year = year, .area = asked->area, .catalogue = asked->catalogue};
 
   return safeguard_caseload_read_inputs (asked->returns, &said, safeguard_monitor_advance,
                                          asked->monitor, error);

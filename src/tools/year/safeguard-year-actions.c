@@ -40,7 +40,7 @@ compare_names (gconstpointer a, gconstpointer b)
                  get_name (*(const SafeguardYearAction *const *)b));
 }
 
-/* What has no day comes last. */
+/* Actions with no due date come last. */
 static int
 compare_due (gconstpointer a, gconstpointer b)
 {
@@ -133,7 +133,7 @@ safeguard_year_list_actions (const SafeguardYearAsked *asked)
   return listing;
 }
 
-/* --- for programs */
+/* --- JSON */
 
 typedef gboolean (*Test) (const SafeguardYearAction *action, SafeguardDayNumber on);
 

@@ -31,11 +31,11 @@ typedef struct
 
 typedef struct
 {
-  SafeguardYearAsked asked; /* of everybody */
+  SafeguardYearAsked asked; /* with no owner */
   const char *body;
   gboolean is_first;
-  SafeguardDayNumber last, next; /* next is 0 where none is planned, ... */
-  SafeguardDayNumber until;      /* ... and this then four weeks on */
+  SafeguardDayNumber last, next; /* next is 0 if no meeting is planned */
+  SafeguardDayNumber until;      /* the next meeting, or otherwise four weeks ahead */
   SafeguardDayNumber following;  /* the meeting after the next, or 0 */
   gboolean has_met;              /* otherwise @last is only the start of the records */
   GArray *items[SAFEGUARD_AGENDA_N_PARTS];

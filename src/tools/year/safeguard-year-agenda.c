@@ -3,8 +3,8 @@
 
 #include "safeguard-year-area-records-private.h"
 
-/* What waits for the next meeting of a group. It is found once, and shown as a table or written
- * for programs. An agenda is whole, whichever owner is asked for. */
+/* Finds the business for a group's next meeting, and writes it as a table or JSON. An agenda is
+ * never filtered by owner. */
 
 static const struct
 {
@@ -45,9 +45,9 @@ keep (SafeguardAgenda *self, char *text)
   return text;
 }
 
-/* What names no group is the first one's. */
+/* An item with no group belongs to the first group. */
 static gboolean
-is_its (const SafeguardAgenda *self, const char *group)
+belongs_to_group (const SafeguardAgenda *self, const char *group)
 {
   return group != NULL ? g_strcmp0 (group, self->body) == 0 : self->is_first;
 }
@@ -67,7 +67,7 @@ find_meetings (SafeguardAgenda *self)
     {
       const SafeguardYearMeeting *meeting = &g_array_index (meetings, SafeguardYearMeeting, i);
 
-      if (meeting->is_cancelled || !is_its (self, meeting->group))
+      if (meeting->is_cancelled || !belongs_to_group (self, meeting->group))
         continue;
       if (meeting->day <= self->asked.on)
         self->last = MAX (self->last, meeting->day);
@@ -96,7 +96,7 @@ find_actions_and_risks (SafeguardAgenda *self)
     {
       const SafeguardYearAction *action = actions->pdata[i];
 
-      if (is_its (self, action->group) && action->due <= self->until)
+      if (belongs_to_group (self, action->group) && action->due <= self->until)
         add (self,
              action->due != 0 ? SAFEGUARD_AGENDA_ACTIONS_DUE : SAFEGUARD_AGENDA_ACTIONS_WITHOUT_DAY,
              (SafeguardAgendaItem){action->ref, action->title,
@@ -117,7 +117,7 @@ find_actions_and_risks (SafeguardAgenda *self)
 }
 
 static void
-find_its_business (SafeguardAgenda *self)
+find_group_business (SafeguardAgenda *self)
 {
   const SafeguardYearRecords *records = self->asked.records;
 
@@ -125,7 +125,7 @@ find_its_business (SafeguardAgenda *self)
     {
       const SafeguardYearItem *item = &g_array_index (records->items, SafeguardYearItem, i);
 
-      if (is_its (self, item->group) && self->next != 0 && item->day == self->next)
+      if (belongs_to_group (self, item->group) && self->next != 0 && item->day == self->next)
         add (self, SAFEGUARD_AGENDA_PLAN,
              (SafeguardAgendaItem){NULL, item->title, item->brought_by, 0, &item->at,
                                    item->purpose});
@@ -134,7 +134,7 @@ find_its_business (SafeguardAgenda *self)
     {
       const SafeguardYearAudit *audit = &g_array_index (records->audits, SafeguardYearAudit, i);
 
-      if (is_its (self, audit->group) && has_come (self, audit->done)
+      if (belongs_to_group (self, audit->group) && has_come (self, audit->done)
           && !has_come (self, audit->reported))
         add (self, SAFEGUARD_AGENDA_AUDITS,
              (SafeguardAgendaItem){audit->ref, audit->theme, audit->lead, audit->report_due,
@@ -145,8 +145,9 @@ find_its_business (SafeguardAgenda *self)
       const SafeguardYearDecision *decision
           = &g_array_index (records->decisions, SafeguardYearDecision, i);
 
-      if ((self->is_first || is_its (self, decision->group)) && decision->day <= self->asked.on
-          && decision->again > self->last && decision->again <= self->until)
+      if ((self->is_first || belongs_to_group (self, decision->group))
+          && decision->day <= self->asked.on && decision->again > self->last
+          && decision->again <= self->until)
         add (self, SAFEGUARD_AGENDA_DECISIONS,
              (SafeguardAgendaItem){decision->ref, decision->title, NULL, decision->again,
                                    &decision->at});
@@ -156,14 +157,15 @@ find_its_business (SafeguardAgenda *self)
       const SafeguardYearPolicy *policy
           = &g_array_index (records->policies, SafeguardYearPolicy, i);
 
-      if (is_its (self, policy->group) && safeguard_year_has_come (policy->due, self->until)
+      if (belongs_to_group (self, policy->group)
+          && safeguard_year_has_come (policy->due, self->until)
           && !has_come (self, policy->reviewed))
         add (self, SAFEGUARD_AGENDA_POLICIES,
              (SafeguardAgendaItem){NULL, policy->title, NULL, policy->due, &policy->at});
     }
 }
 
-/* What a dispute or an incident was about is not repeated: an agenda is handed round. */
+/* An agenda is circulated, so it omits the subject of a dispute or incident. */
 static void
 find_disputes_and_reviews (SafeguardAgenda *self)
 {
@@ -230,7 +232,7 @@ safeguard_agenda_find (const SafeguardYearAsked *asked)
     self.items[i] = g_array_new (FALSE, FALSE, sizeof (SafeguardAgendaItem));
   find_meetings (&self);
   find_actions_and_risks (&self);
-  find_its_business (&self);
+  find_group_business (&self);
   find_steps (&self);
   find_disputes_and_reviews (&self);
 
@@ -327,7 +329,7 @@ safeguard_year_list_agenda (const SafeguardYearAsked *asked)
         const SafeguardAgendaItem *item
             = &g_array_index (agenda.items[part], SafeguardAgendaItem, i);
 
-        /* A decision whose day fell between two meetings is looked at in time. */
+        /* A decision whose date fell between two meetings is reviewed in time. */
         put_item (listing, parts[part].heading, item,
                   part != SAFEGUARD_AGENDA_DECISIONS ? describe_lateness (&agenda, item) : NULL);
       }
@@ -335,7 +337,7 @@ safeguard_year_list_agenda (const SafeguardYearAsked *asked)
   return listing;
 }
 
-/* --- for programs */
+/* --- JSON */
 
 static void
 write_item (const SafeguardAgenda *self,
@@ -411,7 +413,7 @@ safeguard_year_write_agenda (const SafeguardYearAsked *asked, SafeguardJson *bui
   safeguard_json_end_object (builder);
 }
 
-/* The next meeting of all, and that of the first group where it is another. */
+/* Gives the next meeting of any group, and the first group's if that is different. */
 void
 safeguard_year_tell_next_meeting (const SafeguardYearAsked *asked, GPtrArray *lines)
 {

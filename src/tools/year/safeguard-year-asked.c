@@ -9,11 +9,11 @@
 #include "safeguard-issue-private.h"
 #include "safeguard-office-stored-private.h"
 
-/* The owner and the group that somebody means. */
+/* Matches a typed owner or group to a name in the records. */
 
 typedef struct
 {
-  GPtrArray *all; /* in the order in which they were met */
+  GPtrArray *all; /* in the order in which they were found */
   GHashTable *seen;
 } Found;
 

@@ -39,7 +39,7 @@ safeguard_year_list_attendance (const SafeguardYearAsked *asked)
           listing, safeguard_year_find_percent (turnout->present, turnout->expected));
       safeguard_listing_put_count (listing, turnout->deputies);
       safeguard_listing_put_count (listing, turnout->apologies);
-      /* A total stands in no one place. */
+      /* A total has no single location. */
       if (turnout->agency != NULL && turnout->group != NULL)
         safeguard_year_put_place (listing, &turnout->at);
       else
@@ -49,7 +49,7 @@ safeguard_year_list_attendance (const SafeguardYearAsked *asked)
   return listing;
 }
 
-/* What somebody has called "all" is not the total. */
+/* A name that happens to be "all" must not replace the total. */
 static const char *
 get_member (const char *name)
 {
@@ -84,7 +84,7 @@ safeguard_year_write_attendance (const SafeguardYearAsked *asked, SafeguardJson 
       safeguard_json_add_integer (
           builder, "percent", safeguard_year_find_percent (turnout->present, turnout->expected));
       safeguard_json_end_object (builder);
-      /* Its total is the last that is told of an agency. */
+      /* An agency's total is its last entry. */
       begins_agency = turnout->group == NULL;
       if (begins_agency)
         safeguard_json_end_object (builder);

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "safeguard-year-subjects-private.h"
 
-/* How the files were read: remarks, the tables that were recognised, and what could not be told. */
+/* How the files were read: problems, recognised tables and open questions. */
 
 static const struct
 {
@@ -15,7 +15,7 @@ static const struct
 SafeguardListing *
 safeguard_year_list_faults (const SafeguardYearAsked *asked)
 {
-  /* The place is no detail here, and so has another id. */
+  /* The location has another id here, so that it is not hidden as a detail. */
   static const SafeguardListingColumn columns[]
       = {{"kind", "Type"}, {"says", "Problem"}, {"where", "Location"}, {NULL}};
   SafeguardListing *listing

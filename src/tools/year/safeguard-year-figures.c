@@ -30,7 +30,7 @@ get_name (const SafeguardYearIndicator *indicator)
   return safeguard_year_name (indicator->ref, indicator->title);
 }
 
-/* By who owes them. (transfer full) */
+/* Grouped by who needs to provide them. (transfer full) */
 static SafeguardYearGrouped *
 find_missing (const GPtrArray *indicators, SafeguardQuarter quarter)
 {
@@ -67,7 +67,7 @@ put_figure (SafeguardListing *listing, SafeguardYearFigure figure)
 
 /* "up 12 (3.4%), worse", "down 1.5 points"; (transfer full) */
 static char *
-say_change (const SafeguardYearIndicator *indicator, const SafeguardYearChange *change)
+format_change (const SafeguardYearIndicator *indicator, const SafeguardYearChange *change)
 {
   g_autofree char *by
       = safeguard_listing_say_number (fabs (change->change), SAFEGUARD_COLUMN_NUMBER);
@@ -98,7 +98,7 @@ put_change (SafeguardListing *listing,
       indicator, safeguard_quarter_from_count (safeguard_quarter_to_count (quarter) - before));
   SafeguardYearChange change;
   g_autofree char *said = safeguard_year_indicator_find_change (indicator, quarter, before, &change)
-                              ? say_change (indicator, &change)
+                              ? format_change (indicator, &change)
                               : NULL;
 
   safeguard_listing_put_number (listing, then.state == SAFEGUARD_FIGURE_GIVEN, then.value);
@@ -152,7 +152,7 @@ safeguard_year_list_figures (const SafeguardYearAsked *asked)
   return listing;
 }
 
-/* --- for programs */
+/* --- JSON */
 
 /* With the digits that were typed: 0.1, and not 0.10000000000000001. */
 static void
@@ -209,7 +209,7 @@ compare_counts (gconstpointer a, gconstpointer b)
   return GPOINTER_TO_INT (a) - GPOINTER_TO_INT (b);
 }
 
-/* Of each quarter that the files name. */
+/* For each quarter in the files. */
 static void
 write_every_quarter (const SafeguardYearAsked *asked, SafeguardJson *builder)
 {
@@ -241,7 +241,7 @@ write_every_quarter (const SafeguardYearAsked *asked, SafeguardJson *builder)
   safeguard_json_end_object (builder);
 }
 
-/* Those that are asked for; none before a quarter has ended. (transfer container) */
+/* The requested indicators. There are none until a quarter has ended. (transfer container) */
 static GPtrArray *
 select_owed (const SafeguardYearAsked *asked, SafeguardQuarter *quarter)
 {
@@ -285,7 +285,7 @@ safeguard_year_write_figures (const SafeguardYearAsked *asked, SafeguardJson *bu
 }
 
 static gboolean
-say_owing (gpointer agency, gpointer refs, gpointer said)
+describe_missing (gpointer agency, gpointer refs, gpointer said)
 {
   g_autofree char *some = safeguard_year_say_some (refs, 28);
 
@@ -304,7 +304,7 @@ safeguard_year_tell_figures (const SafeguardYearAsked *asked, GPtrArray *lines)
   g_autofree char *name = safeguard_quarter_to_text (quarter);
   g_autofree char *before = g_strdup_printf ("Figures for %s are missing from", name);
 
-  g_tree_foreach (missing, say_owing, said);
+  g_tree_foreach (missing, describe_missing, said);
   safeguard_year_tell_some (lines, before, said);
   if (indicators->len > 0 && said->len == 0)
     g_ptr_array_add (lines, g_strdup_printf ("No figures are missing for %s.", name));

@@ -2,7 +2,7 @@
 #include "safeguard-year-overview-private.h"
 #include "safeguard-year-area-records-private.h"
 
-/* Whatever has a day that is past or near: actions, audits and their reports, and policies. */
+/* Actions, audits, their reports and policies that are overdue or due soon. */
 
 typedef struct
 {
@@ -23,9 +23,9 @@ add_owed (const SafeguardYearAsked *asked, GArray *all, Owed owed)
     g_array_append_val (all, owed);
 }
 
-/* The rules have chosen by owner and group. @seen has the items that were added earlier. */
+/* These items are already filtered by owner and group. @seen has those that were added earlier. */
 static void
-add_what_rules_ask (const SafeguardYearAsked *asked, GArray *all, GHashTable *seen)
+add_duties (const SafeguardYearAsked *asked, GArray *all, GHashTable *seen)
 {
   g_autoptr (GArray) ruled = safeguard_year_find_owed (asked);
   gboolean is_repeat = g_hash_table_size (seen) > 0;
@@ -99,12 +99,12 @@ find_owed (const SafeguardYearAsked *asked)
                   (Owed){"review of policy", NULL, policy->title, policy->group, policy->group,
                          NULL, policy->due, &policy->at});
     }
-  add_what_rules_ask (asked, all, seen);
+  add_duties (asked, all, seen);
   /* A guessed date can start a timescale as well as end one, so both readings count. */
   cautious.records = records;
   if (records->incidents != asked->records->incidents
       || records->disputes != asked->records->disputes)
-    add_what_rules_ask (&cautious, all, seen);
+    add_duties (&cautious, all, seen);
   for (guint i = 0; i < all->len; i++)
     {
       Owed *owed = &g_array_index (all, Owed, i);
@@ -182,7 +182,7 @@ safeguard_year_get_due_statuses (const SafeguardYearAsked *asked)
   return statuses;
 }
 
-/* A day that can be read in two ways is told only where the other way changes what is late. */
+/* An ambiguous date is reported only if its other meaning would change what is overdue. */
 void
 safeguard_year_add_unclear_dates (const SafeguardYearAsked *asked, GPtrArray *lines)
 {
@@ -239,7 +239,7 @@ is_incident (const Owed *owed)
 
 /* Incidents have their own sentence, so that no other list can crowd them out. */
 static char *
-tell_incidents (const GArray *all, SafeguardDayNumber on, GPtrArray *lines)
+summarise_incidents (const GArray *all, SafeguardDayNumber on, GPtrArray *lines)
 {
   g_autoptr (GPtrArray) texts = g_ptr_array_new_with_free_func (g_free);
   const Owed *lead = NULL;
@@ -305,7 +305,7 @@ safeguard_year_tell_late (const SafeguardYearAsked *asked, GPtrArray *urgent, GP
     }
   safeguard_year_tell_pledges (asked, lines);
 
-  char *lead = tell_incidents (all, asked->on, urgent);
+  char *lead = summarise_incidents (all, asked->on, urgent);
 
   safeguard_year_tell_undated (asked, urgent, lines);
 

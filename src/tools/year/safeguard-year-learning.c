@@ -1,11 +1,11 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "safeguard-year-subjects-private.h"
 
-/* How a partnership learns: its courses and its audits. */
+/* A partnership's training courses and audits. */
 
-/* "Police 3; Health 7", of those who are asked for. (transfer full) (nullable) */
+/* "Police 3; Health 7", for the requested agencies. (transfer full) (nullable) */
 static char *
-say_learners (const SafeguardYearAsked *asked, const SafeguardYearCourse *course, gint64 *came)
+format_learners (const SafeguardYearAsked *asked, const SafeguardYearCourse *course, gint64 *came)
 {
   GString *said = g_string_new (NULL);
 
@@ -32,7 +32,7 @@ put_course (SafeguardListing *listing,
 {
   gboolean is_held = !course->is_cancelled && course->day <= asked->on;
   gint64 theirs = 0;
-  g_autofree char *learners = is_held ? say_learners (asked, course, &theirs) : NULL;
+  g_autofree char *learners = is_held ? format_learners (asked, course, &theirs) : NULL;
   const double outcome[] = {asked->owner != NULL ? (double)theirs : course->came,
                             asked->owner != NULL ? SAFEGUARD_NOT_COUNTED : course->stayed_away,
                             course->confidence_before,

@@ -50,7 +50,8 @@ GArray *
 safeguard_year_score_risks (const SafeguardYearAsked *asked)
 {
   GArray *all = g_array_new (FALSE, FALSE, sizeof (SafeguardYearScored));
-  /* The limit of each group is looked up once: here is where a risk of it stands, from 1. */
+  /* From a group to the position of one of its risks, from 1, so that each limit is looked up
+   * once. */
   g_autoptr (GHashTable) known = g_hash_table_new (g_str_hash, g_str_equal);
 
   for (guint i = 0; i < asked->records->risks->len; i++)
@@ -123,7 +124,7 @@ is_mistyped (const SafeguardYearScored *scored)
 
 /* (transfer full) */
 static char *
-say_state (const SafeguardYearScored *scored)
+describe_state (const SafeguardYearScored *scored)
 {
   if (!is_judged (scored))
     return g_strdup (scored->score < 0 ? "no score" : "no limit known");
@@ -162,7 +163,7 @@ safeguard_year_list_risks (const SafeguardYearAsked *asked)
     {
       const SafeguardYearScored *scored = &g_array_index (all, SafeguardYearScored, i);
       const SafeguardYearRisk *risk = scored->risk;
-      g_autofree char *state = say_state (scored);
+      g_autofree char *state = describe_state (scored);
 
       safeguard_listing_put_text (listing, risk->ref);
       safeguard_listing_put_text (listing, risk->title);

@@ -6,7 +6,7 @@
 #include "safeguard-governance-private.h"
 #include "safeguard-list-private.h"
 
-/* Each agency's attendance beside what the area's documents expect of it. */
+/* Compares each agency's attendance with the area's minimum. */
 
 typedef struct
 {
@@ -71,7 +71,7 @@ add_meeting (const Group *group,
   return TRUE;
 }
 
-/* In per cent. They differ where no document says which minimum is for the seat. */
+/* Percentages. They differ if no document says which minimum applies to the member. */
 typedef struct
 {
   int least, most;
@@ -88,8 +88,8 @@ minimum_of (const SafeguardSeatAttendance *seat)
   return minimum;
 }
 
-/* Over the meetings at which it was expected. Which of its seats was filled is not recorded, so it
- * is held to the one of which least is asked. (transfer full): NULL if nothing is asked of it. */
+/* Counts the meetings at which the agency was expected. A sheet does not say which member came, so
+ * the lowest minimum applies. Returns NULL if there is no minimum. (transfer full) */
 static SafeguardSeatAttendance *
 judge (const Group *group, const char *agency, GError **error)
 {
@@ -216,7 +216,7 @@ safeguard_year_list_expected_attendance (const SafeguardYearAsked *asked)
       safeguard_year_find_start (asked->records, asked->on));
   const GArray *groups = asked->records->groups;
 
-  /* Without rules of an area nothing is expected. */
+  /* There is no minimum without an area's rules. */
   if (group.governance == NULL || !safeguard_day_number_from_ymd (year, 4, 1, &group.from)
       || !safeguard_day_number_from_ymd (year + 1, 3, 31, &group.to))
     return listing;

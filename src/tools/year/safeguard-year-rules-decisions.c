@@ -99,8 +99,8 @@ judge_vote (const SafeguardYearAsked *asked,
                         : NULL;
 }
 
-/* A decision is minuted as an act and its matter: "Approve the budget". (transfer full): NULL if no
- * right is about that, or the rules do not have the group. */
+/* Minutes give a decision as an action and a subject, as in "Approve the budget". Returns NULL if
+ * no right covers it, or the rules do not have the group. (transfer full) */
 static SafeguardRightRuling *
 judge_right (SafeguardGovernance *governance, const SafeguardYearDecision *decision, GError **error)
 {

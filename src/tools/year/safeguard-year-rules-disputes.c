@@ -6,7 +6,7 @@
 
 /* Disputes. A row is evaluated as a dispute record with two events, "raised" and "resolved". */
 
-/* An office logs disagreements about children, unless it says that one is about the partnership. */
+/* A logged dispute is about a child, unless the sheet says that it is about the partnership. */
 static const char *
 find_kind (const SafeguardYearDispute *dispute)
 {

@@ -8,11 +8,11 @@
 #include "safeguard-plan-private.h"
 #include "safeguard-meeting-private.h"
 
-/* The duties of a partnership that come back. No sheet says whether they were done, so each is
- * told by its next day, and none is ever late. A stored partnership record does say. */
+/* A partnership's recurring duties. No sheet records whether they were done, so each shows its next
+ * date and is never overdue. A stored partnership record does show what was done. */
 
 /* Enough for a monthly duty of arrangements that are twenty years old. */
-#define MOST_OCCURRENCES 240
+#define MAX_OCCURRENCES 240
 
 typedef struct
 {
@@ -97,7 +97,7 @@ put_recorded (const SafeguardYearAsked *asked,
 static SafeguardDayNumber
 find_next (const SafeguardYearAsked *asked, const SafeguardClock *clock)
 {
-  SafeguardDayNumber next = safeguard_clock_find_occurrence (clock, asked->on, MOST_OCCURRENCES);
+  SafeguardDayNumber next = safeguard_clock_find_occurrence (clock, asked->on, MAX_OCCURRENCES);
   guint n_held = 0;
 
   SAFEGUARD_OFFICE_FOREACH (SafeguardYearStored, stored, asked->records->counted)
@@ -109,18 +109,18 @@ find_next (const SafeguardYearAsked *asked, const SafeguardClock *clock)
       n_held += meeting != NULL && meeting->body->meets != NULL
                 && g_strv_contains ((const char *const *)meeting->body->meets, clock->rule->id)
                 && meeting->moment.day >= clock->started.day
-                && safeguard_clock_find_occurrence (clock, meeting->moment.day, MOST_OCCURRENCES)
+                && safeguard_clock_find_occurrence (clock, meeting->moment.day, MAX_OCCURRENCES)
                        == next;
     }
 
   return next == 0 || n_held < MAX (clock->rule->repeats.times, 1)
              ? next
-             : safeguard_clock_find_occurrence (clock, next + 1, MOST_OCCURRENCES);
+             : safeguard_clock_find_occurrence (clock, next + 1, MAX_OCCURRENCES);
 }
 
-/* On a day that no rules cover there are none. */
+/* There are none on a date that no rules cover. */
 static void
-tell_duties (const SafeguardYearAsked *asked, TellDuty tell, gpointer to)
+for_each_duty (const SafeguardYearAsked *asked, TellDuty tell, gpointer to)
 {
   g_autoptr (SafeguardPolicy) policy = safeguard_year_get_policy (asked, asked->on, NULL);
   SafeguardGovernance *governance
@@ -180,7 +180,7 @@ safeguard_year_list_duties (const SafeguardYearAsked *asked)
 
   SAFEGUARD_OFFICE_FOREACH (SafeguardYearStored, stored, asked->records->counted)
     put_recorded (asked, stored, listing);
-  tell_duties (asked, put_duty, listing);
+  for_each_duty (asked, put_duty, listing);
 
   return listing;
 }
@@ -199,5 +199,5 @@ owe_duty (const Duty *duty, gpointer owed)
 void
 safeguard_year_owe_duties (const SafeguardYearAsked *asked, GArray *owed)
 {
-  tell_duties (asked, owe_duty, owed);
+  for_each_duty (asked, owe_duty, owed);
 }

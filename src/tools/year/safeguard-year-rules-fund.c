@@ -8,10 +8,10 @@
 #include "safeguard-list-private.h"
 #include "safeguard-names-private.h"
 
-/* The statement of a fund record, under the headings of the area's documents. A ledger does not
- * say who decided or signed, so the exceptions of an auditor are not drawn from it. */
+/* A fund's statement, under the headings in the area's documents. A ledger does not say who decided
+ * or signed, so no audit exceptions are reported. */
 
-/* The heading that is called so; or the only one there is for spending; or @purpose. Borrowed. */
+/* The heading with this name, or the only spending heading, or otherwise @purpose. Borrowed. */
 static const char *
 find_heading (const SafeguardFunding *funding, SafeguardAccountKind kind, const char *purpose)
 {
@@ -49,7 +49,7 @@ put_line (
 typedef struct
 {
   gint64 pence;
-  const char *from, *heading; /* one of them */
+  const char *from, *heading; /* only one is set */
 } Payment;
 
 static void
@@ -64,7 +64,7 @@ write_payment (gpointer item, SafeguardJson *builder)
   safeguard_json_end_object (builder);
 }
 
-/* What the rules have no place for is a line of its own, so that no money goes missing. */
+/* An amount that fits no heading gets its own line, so that no money is left out. */
 static void
 enter (SafeguardListing *listing,
        SafeguardFunding *funding,

@@ -7,7 +7,7 @@
 
 /* Whether meetings were quorate, from evaluating each as a record of the area. */
 
-/* More people than any quorum asks of one agency. */
+/* More people than any quorum requires from one agency. */
 #define CROWD 12
 
 /* A record that is being built from the marks in a register. */
@@ -63,8 +63,8 @@ add_person (
   return safeguard_area_record_import_written (draft->record, write_attendance, draft, error);
 }
 
-/* A sheet names agencies: not how many came of each, nor in which seats. This adds everybody who
- * may have been there for all that it says. */
+/* A sheet names agencies, but not how many people came or in which roles. This adds everyone who
+ * could have been there. */
 static gboolean
 add_who_may_have_come (Draft *draft,
                        SafeguardGovernance *governance,
@@ -92,7 +92,7 @@ add_who_may_have_come (Draft *draft,
           if (!add_person (draft, SAFEGUARD_PRESENCE_MEMBER, actor, NULL, error))
             return FALSE;
       }
-  /* One whose name the rules do not know may be any but a safeguarding partner. */
+  /* An unrecognised agency could be any agency except a safeguarding partner. */
   for (guint i = 0; has_stranger && actors[i] != NULL; i++)
     if (!safeguard_actors_is_partner (governance->actors, actors[i])
         && !g_hash_table_contains (away, actors[i])

@@ -3,30 +3,31 @@
 
 #include "safeguard-year-subjects-private.h"
 
-/* The records of an office before the rules of the mission rooms, each under the policy of its own
- * day. A sheet says less than the record of a verb: what it leaves out is not known, and makes
- * nobody late. What could not be judged is told, with the reason, in the column "note". */
+/* Applies the domain modules to a business unit's records, each under the policy for its own date.
+ * Anything that a sheet does not record is not known, and is never overdue. If a row cannot be
+ * evaluated, its column "note" gives the reason. */
 
-/* Of the area, or what stands in for it; the national one where none is named. (transfer full) */
+/* The area's policy or its fallback, or the national one if no area is named. (transfer full) */
 SafeguardPolicy *
 safeguard_year_get_policy (const SafeguardYearAsked *asked, SafeguardDayNumber day, GError **error);
-/* The same where only an area's own rules will do; NULL with an error that says so. */
+/* The same, but fails unless there are local rules. */
 SafeguardPolicy *safeguard_year_get_local_policy (const SafeguardYearAsked *asked,
                                                   SafeguardDayNumber day,
                                                   GError **error);
-/* For a note: without the place in a record that the office never saw. Borrowed. */
+/* The error's message without its location, which is in a record that the user never saw.
+ * Borrowed. */
 const char *safeguard_year_say_why (const GError *error);
 /* The end of the day that is asked for. (transfer full) */
 GDateTime *safeguard_year_get_moment (const SafeguardYearAsked *asked);
-/* The id of the area's body that an office calls so. (transfer full): NULL with UNKNOWN_BODY. */
+/* The id of the area's group with this name. Fails with UNKNOWN_BODY. (transfer full) */
 char *safeguard_year_find_body (SafeguardGovernance *governance, const char *group, GError **error);
-/* The id of an office's agency; NULL if the policy knows none so called. Borrowed. */
+/* The id of the agency with this name, or NULL. Borrowed. */
 const char *safeguard_year_find_actor (SafeguardGovernance *governance, const char *agency);
 /* Whether the list of agencies has it as a safeguarding partner. */
 gboolean safeguard_year_is_statutory (const SafeguardYearRecords *records, const char *agency);
-/* What belongs to no group is the first one's business. */
+/* An item with no group belongs to the first group. */
 gboolean safeguard_year_asks_for_partnership (const SafeguardYearAsked *asked);
-/* Its payload is the object that @write, which may be NULL, writes of @item. */
+/* @write makes the event's payload from @item, and may be NULL. */
 gboolean safeguard_year_append_event (gpointer record,
                                       const char *type,
                                       SafeguardDayNumber day,
@@ -40,7 +41,7 @@ int safeguard_year_count_working_days (SafeguardPolicy *policy,
 
 typedef enum
 {
-  SAFEGUARD_YEAR_TIMING_NONE, /* nothing is owed, or not yet */
+  SAFEGUARD_YEAR_TIMING_NONE, /* no duty applies yet */
   SAFEGUARD_YEAR_TIMING_NOT_KNOWN,
   SAFEGUARD_YEAR_TIMING_DUE,
   SAFEGUARD_YEAR_TIMING_LATE,
@@ -56,9 +57,9 @@ typedef struct
   gboolean may_be_overdue; /* it is not known, and nothing shows that it was done */
 } SafeguardYearStep;
 
-/* "in time"; NULL where nothing is owed. */
+/* "in time"; NULL if no duty applies. */
 const char *safeguard_year_timing_to_text (SafeguardYearTiming timing);
-/* Without the day on which it was done. @clock may be NULL. */
+/* Leaves the completion date empty. @clock may be NULL. */
 SafeguardYearStep safeguard_year_step_of_clock (SafeguardClock *clock);
 
 typedef struct
@@ -69,7 +70,7 @@ typedef struct
   gboolean is_danger; /* only a stored record can say so */
 } SafeguardYearIncidentJudged;
 
-/* FALSE if it was not known yet on the day. The note is the caller's. */
+/* Returns FALSE if the incident was not yet known on the date. The caller frees the note. */
 gboolean safeguard_year_judge_incident (const SafeguardYearAsked *asked,
                                         const SafeguardYearIncident *incident,
                                         SafeguardYearIncidentJudged *out);
@@ -77,13 +78,13 @@ gboolean safeguard_year_judge_incident (const SafeguardYearAsked *asked,
 typedef struct
 {
   SafeguardYearStep settling;
-  int working_days; /* until it was settled, or until the day; or NOT_COUNTED */
+  int working_days; /* until it ended, or until the date; or NOT_COUNTED */
   char *stage, *note;
   int step; /* the number of the stage, or NOT_COUNTED */
   gboolean is_withdrawn;
 } SafeguardYearDisputeJudged;
 
-/* FALSE if it was not raised yet on the day. The texts are the caller's. */
+/* Returns FALSE if it had not been raised by the date. The caller frees the strings. */
 gboolean safeguard_year_judge_dispute (const SafeguardYearAsked *asked,
                                        const SafeguardYearDispute *dispute,
                                        SafeguardYearDisputeJudged *out);
@@ -104,19 +105,19 @@ void safeguard_year_tell_incident_gaps (const SafeguardYearAsked *asked, GPtrArr
 /* How many are open, and how many were raised since 1 April. (transfer full) */
 char *safeguard_year_count_disputes (const SafeguardYearAsked *asked);
 
-/* What the rules ask for and is not done, whenever it is due. */
+/* A duty that has not been done, whatever its due date. */
 typedef struct
 {
   const char *kind;               /* "incident", "dispute", "duty" */
   const char *ref, *what, *owner; /* they live as long as the records */
-  const SafeguardCellPlace *at;   /* NULL of a duty */
-  SafeguardDayNumber due;         /* before the day that is asked for: it is late */
+  const SafeguardCellPlace *at;   /* NULL for a recurring duty */
+  SafeguardDayNumber due;         /* overdue if it is before the requested date */
   gboolean is_urgent;             /* a notification or a rapid review */
 } SafeguardYearOwed;
 
 /* (transfer full): of SafeguardYearOwed */
 GArray *safeguard_year_find_owed (const SafeguardYearAsked *asked);
-/* Adds @one, with the day of @step, if that is due or late. */
+/* Adds @one with the due date of @step, if the step is due or overdue. */
 void safeguard_year_owe (GArray *owed, SafeguardYearOwed one, const SafeguardYearStep *step);
 void safeguard_year_owe_incidents (const SafeguardYearAsked *asked, GArray *owed);
 void safeguard_year_owe_disputes (const SafeguardYearAsked *asked, GArray *owed);
@@ -126,7 +127,7 @@ typedef struct
 {
   const char *name;
   gint64 pence;
-  const SafeguardYearAgency *agency; /* of a contribution, where the list has it */
+  const SafeguardYearAgency *agency; /* a contributor, if it is in the list of agencies */
   guint32 account;                   /* in the ledger that added it up */
 } SafeguardYearSum;
 
@@ -136,12 +137,12 @@ typedef struct
 {
   gint64 brought_forward, contributed, other_income, received, spent, balance;
   gboolean is_too_large; /* the amounts overflowed, so no figure can be used */
-  /* Of SafeguardYearSum. Who agreed to pay or paid, in the order of the list of agencies; the
-   * others by purpose, in the order of the alphabet. */
+  /* Of SafeguardYearSum. Contributors are in the order of the list of agencies. The others are in
+   * alphabetical order of purpose. */
   GArray *contributions, *income, *spending;
 } SafeguardYearFund;
 
-/* One that has no day is of the year of the records. */
+/* An entry with no date belongs to the records' year. */
 guint safeguard_year_entry_get_year (const SafeguardYearRecords *records,
                                      const SafeguardYearEntry *entry);
 /* The year from 1 April of @year, as far as @until. */
@@ -149,18 +150,18 @@ SafeguardYearFund *
 safeguard_year_fund_new (const SafeguardYearRecords *records, guint year, SafeguardDayNumber until);
 void safeguard_year_fund_free (SafeguardYearFund *self);
 G_DEFINE_AUTOPTR_CLEANUP_FUNC (SafeguardYearFund, safeguard_year_fund_free)
-/* That of the day if it has entries, or else the year of the records. */
+/* The requested date's year if it has entries, and otherwise the records' year. */
 guint safeguard_year_find_fund_year (const SafeguardYearAsked *asked);
 /* Adds the members `fund_year` and `fund_events`. */
 void safeguard_year_write_fund_events (const SafeguardYearAsked *asked, SafeguardJson *json);
 
-/* The highest score that the area's rules do not send up from @group, which may be NULL, and to
- * whom higher ones go (an interned text); NOT_COUNTED if they say nothing of it. */
+/* The highest score that @group keeps under the area's rules, or NOT_COUNTED if they do not say. It
+ * also gives who receives higher scores, as an interned string. @group may be NULL. */
 int safeguard_year_find_area_limit (const SafeguardYearAsked *asked,
                                     const char *group,
                                     const char **passes_to);
 
-/* Their lines of the first screen. */
+/* Adds the summary's lines about risk limits. */
 void safeguard_year_tell_limits (const SafeguardYearAsked *asked, GPtrArray *lines);
 void safeguard_year_tell_expected_attendance (const SafeguardYearAsked *asked, GPtrArray *lines);
 

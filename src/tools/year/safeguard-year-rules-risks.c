@@ -4,7 +4,7 @@
 #include "safeguard-assurance-rules-private.h"
 #include "safeguard-governance-private.h"
 
-/* The limit of a risk that an area's documents set, beside the office's own. */
+/* Compares the area's limit for escalating a risk with the business unit's own. */
 
 /* Ten by ten. */
 #define HIGHEST_SCORE 100
@@ -35,7 +35,7 @@ safeguard_year_find_area_limit (const SafeguardYearAsked *asked,
 
       const char *to = safeguard_risk_ruling_get_to (ruling);
 
-      /* Those to whom risks go keep them all. */
+      /* The group that receives risks has no limit. */
       if (to != NULL && g_strcmp0 (to, body) == 0)
         break;
       if (to != NULL)

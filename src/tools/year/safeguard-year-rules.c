@@ -6,7 +6,7 @@
 #include "safeguard-event-private.h"
 #include "safeguard-offices-private.h"
 
-/* What all who bring an office's records before the rules need. */
+/* Shared functions for applying the rules to a business unit's records. */
 
 SafeguardPolicy *
 safeguard_year_get_policy (const SafeguardYearAsked *asked, SafeguardDayNumber day, GError **error)
@@ -55,7 +55,7 @@ safeguard_year_find_body (SafeguardGovernance *governance, const char *group, GE
 {
   g_autofree char *id = group != NULL ? safeguard_offices_understand (governance, group) : NULL;
 
-  /* The national panel is no group of a partnership, however like it one is called. */
+  /* The national panel is not one of the partnership's groups, even if one has a similar name. */
   if (id != NULL && strcmp (id, "panel") != 0
       && safeguard_governance_find_body (governance, id, NULL) != NULL)
     return g_steal_pointer (&id);

@@ -3,41 +3,41 @@
 
 #include "safeguard-year-records-private.h"
 
-/* How records stood at the end of a day: the arithmetic, apart from how it is shown. */
+/* Calculates the position of the records at the end of a date. Other files display it. */
 
 /* Whether @day is known, and is @on or before it. */
 gboolean safeguard_year_has_come (SafeguardDayNumber day, SafeguardDayNumber on);
 
 gboolean safeguard_year_action_is_open (const SafeguardYearAction *self, SafeguardDayNumber on);
-/* Due on the day itself is not late. */
+/* An action is not overdue on its due date. */
 gboolean safeguard_year_action_is_late (const SafeguardYearAction *self, SafeguardDayNumber on);
 
 gboolean safeguard_year_risk_is_open (const SafeguardYearRisk *self, SafeguardDayNumber on);
-/* Likelihood times impact; without these the typed score, which may be NOT_COUNTED. */
+/* Likelihood times impact, or otherwise the typed score, which may be NOT_COUNTED. */
 int safeguard_year_risk_get_score (const SafeguardYearRisk *self);
 
-/* A half is rounded up; NOT_COUNTED of nothing. */
+/* Rounds a half up. Returns NOT_COUNTED if @whole is 0. */
 int safeguard_year_find_percent (gint64 part, gint64 whole);
 
-/* Of one agency at one group; NULL stands for all of them. */
+/* One agency's attendance at one group. NULL means all of them. */
 typedef struct
 {
   const char *agency, *group;
-  guint expected, present; /* a deputy is present */
+  guint expected, present; /* a deputy counts as present */
   guint deputies, apologies;
   SafeguardCellPlace at; /* of the last seat that was counted */
 } SafeguardYearTurnout;
 
-/* Of the meetings that were held on these days and between them, of @group or, if NULL, of all.
- * Agency by agency, each with its groups and then its total; the totals of all agencies come last.
- * (transfer full): of SafeguardYearTurnout */
+/* Counts the meetings between these dates, inclusive, for @group or for all if it is NULL. Each
+ * agency has its groups and then its total. The totals for all agencies come last. (transfer full):
+ * of SafeguardYearTurnout */
 GArray *safeguard_year_count_attendance (const SafeguardYearRecords *records,
                                          const char *group,
                                          SafeguardDayNumber from,
                                          SafeguardDayNumber to);
 
-/* The 1 April from which attendance and training are counted on a day: that of its own year, or of
- * the records' if they tell of no meeting in a later one. */
+/* The 1 April from which attendance and training are counted. It is in the date's own year, or in
+ * the records' year if they have no later meeting. */
 SafeguardDayNumber safeguard_year_find_start (const SafeguardYearRecords *records,
                                               SafeguardDayNumber on);
 
@@ -51,17 +51,17 @@ char *safeguard_quarter_to_text (SafeguardQuarter self);
 gboolean safeguard_year_find_quarter (const SafeguardYearRecords *records,
                                       SafeguardDayNumber on,
                                       SafeguardQuarter *out);
-/* One that no file has is missing, at the place of its indicator. */
+/* A figure that no file has is marked as missing, with its indicator's location. */
 SafeguardYearFigure safeguard_year_indicator_get_figure (const SafeguardYearIndicator *self,
                                                          SafeguardQuarter quarter);
 
 typedef struct
 {
   double from, to;
-  double change, percent; /* to one decimal place, a half away from nought */
-  gboolean has_percent;   /* a percentage has none, nor has what grew from nought */
+  double change, percent; /* to one decimal place, rounding a half away from zero */
+  gboolean has_percent;   /* FALSE for a percentage, or for a change from zero */
   const char *direction;  /* "up", "down", "same" */
-  const char *judged;     /* "better", "worse"; NULL: it is the same, or nobody says which way is */
+  const char *judged;     /* "better" or "worse"; NULL if unchanged or not known */
 } SafeguardYearChange;
 
 /* From @quarters_before quarters earlier. FALSE unless both figures are given. */

@@ -55,7 +55,7 @@ typedef struct
   GHashTable *turnouts;          /* by the ranks of both */
 } Count;
 
-/* The total stands behind every name. */
+/* The total sorts after every name. */
 static guint
 find_rank (GHashTable *ranks, const char *name)
 {
@@ -220,11 +220,11 @@ safeguard_year_find_quarter (const SafeguardYearRecords *records,
       first = MIN (first, find_count (figures, 0));
       last = MAX (last, find_count (figures, figures->len - 1));
     }
-  /* Indicators of which nobody has sent anything are owed all the same. */
+  /* Indicators are still due even if no figures have been sent. */
   if (first == G_MAXINT && records->indicators->len > 0)
     first = last - 3;
 
-  /* The one before that in which tomorrow lies; January is in the fourth of the year before. */
+  /* The quarter before tomorrow's. January is in the fourth quarter of the previous year. */
   safeguard_day_number_to_ymd (on + 1, &year, &month, &day);
   last = MIN (last, (int)(4 * year + (month - 1) / 3) - 2);
   *out = safeguard_quarter_from_count (last);
@@ -253,8 +253,8 @@ safeguard_year_indicator_get_figure (const SafeguardYearIndicator *self, Safegua
   return (SafeguardYearFigure){self->at, quarter, SAFEGUARD_FIGURE_MISSING, 0};
 }
 
-/* Figures are typed in decimals, which a double does not hold: 0.35 - 0.1 is to be 0.3. So they
- * are reckoned in whole millionths. */
+/* A double cannot store decimals exactly, and 0.35 - 0.1 must round to 0.3. So figures are
+ * calculated in whole millionths. */
 #define MILLION 1e6
 
 static double

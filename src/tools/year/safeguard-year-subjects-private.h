@@ -5,10 +5,10 @@
 #include "safeguard-year-guesses-private.h"
 #include "safeguard-year-standing-private.h"
 
-/* What the year is asked about. Each subject is one entry in safeguard-year-tables.def,
- * from which follow its table in JSON, its sheet and its part of the page. */
+/* The subjects of a year. Each entry in safeguard-year-tables.def gives a table in JSON, a sheet
+ * and a part of the page. */
 
-/* What is due within so many days is told beside what is late. */
+/* Work that is due within this many days is listed with the overdue work. */
 #define SAFEGUARD_YEAR_SOON 28
 
 typedef struct
@@ -16,12 +16,12 @@ typedef struct
   const char *name; /* of the table */
   /* (transfer full). Its last column is SAFEGUARD_YEAR_PLACE. */
   SafeguardListing *(*list) (const SafeguardYearAsked *asked);
-  /* Its members of the answer, beside "tables"; or NULL. */
+  /* Writes its members of the answer other than "tables". May be NULL. */
   void (*write) (const SafeguardYearAsked *asked, SafeguardJson *builder);
-  /* Adds its sentences of the first screen, which @lines frees; or NULL. */
+  /* Adds its sentences to the summary. @lines frees them. May be NULL. */
   void (*tell) (const SafeguardYearAsked *asked, GPtrArray *lines);
-  /* The ids of columns for which a terminal and a printed page have no room, with blanks between;
-   * or NULL. The place is one of them in any case. */
+  /* The ids of the columns to omit from a terminal or printed page, separated by spaces, or NULL.
+   * The location is always omitted. */
   const char *details;
   gboolean is_on_page; /* of a group */
   /* The kinds of table that its rows come from, and the kinds that all its rows depend on. Each has
@@ -29,7 +29,7 @@ typedef struct
   const char *rows, *totals;
 } SafeguardYearSubject;
 
-/* It ends in one without a name. */
+/* The last entry has a NULL name. */
 const SafeguardYearSubject *safeguard_year_get_subjects (void);
 /* NULL, with the nearest name, if there is no such table. */
 const SafeguardYearSubject *safeguard_year_find_subject (const char *name, GError **error);
@@ -68,24 +68,25 @@ void safeguard_year_put_place (SafeguardListing *listing, const SafeguardCellPla
 /* For a table that knows more than the place shows. @doubt is a static string such as "may be
  * overdue", or NULL if no guess decides the row. Call it before the row's last cell. */
 void safeguard_year_set_row_doubt (SafeguardListing *listing, const char *doubt);
-/* Of a day that may be SAFEGUARD_SOME_DAY, or lie after @on: empty then. */
+/* The cell is empty if the date is SAFEGUARD_SOME_DAY or is after @on. */
 void safeguard_year_put_past_day (SafeguardListing *listing,
                                   SafeguardDayNumber day,
                                   SafeguardDayNumber on);
 
-/* Whether what belongs to @owner, or to @group, is asked for. */
+/* Whether the request includes @owner, or @group. */
 gboolean safeguard_year_asks_owner (const SafeguardYearAsked *asked, const char *owner);
 gboolean safeguard_year_asks_group (const SafeguardYearAsked *asked, const char *group);
-/* What a record goes by; never NULL. */
+/* A record's reference or title. Never NULL. */
 const char *safeguard_year_name (const char *ref, const char *title);
 /* "22 Jan 2026"; (transfer full) */
 char *safeguard_year_say_day (SafeguardDayNumber day);
-/* "A, B and 3 more", in about @most letters; the first is cut if it is longer. (transfer full) */
+/* "A, B and 3 more", in about @most characters. A longer first item is shortened. (transfer
+ * full) */
 char *safeguard_year_say_some (const GPtrArray *texts, gsize most);
 /* Adds "@before: A, B." to @lines, unless there are no @texts. */
 void safeguard_year_tell_some (GPtrArray *lines, const char *before, const GPtrArray *texts);
 
-/* References under names, such as those of their owners; all texts are borrowed. */
+/* References grouped by a name, such as their owner's. All strings are borrowed. */
 typedef GTree SafeguardYearGrouped;
 SafeguardYearGrouped *safeguard_year_grouped_new (void);
 void safeguard_year_grouped_add (SafeguardYearGrouped *self, const char *name, const char *ref);
@@ -102,7 +103,7 @@ void safeguard_year_sort_refs (GPtrArray *refs);
 /* Those that are asked for, by reference. It includes those that only a guess closes.
  * (transfer container) */
 GPtrArray *safeguard_year_select_open_actions (const SafeguardYearAsked *asked);
-/* It ends in NULL, and has SAFEGUARD_YEAR_NO_OWNER if nobody else. */
+/* Ends in NULL. An action with no owner has SAFEGUARD_YEAR_NO_OWNER. */
 const char *const *safeguard_year_action_get_owners (const SafeguardYearAction *self);
 /* (transfer full) */
 char *safeguard_year_action_say_owners (const SafeguardYearAction *self);
@@ -120,8 +121,8 @@ SafeguardListing *safeguard_year_list_late (const SafeguardYearAsked *asked);
 char *
 safeguard_year_tell_late (const SafeguardYearAsked *asked, GPtrArray *urgent, GPtrArray *lines);
 
-/* The highest score that @group keeps, or NOT_COUNTED; and who takes what is above it, borrowed, or
- * NULL. No limit of a risk is looked up anywhere else. */
+/* The highest score that @group keeps, or NOT_COUNTED. It also gives who receives higher scores,
+ * borrowed, or NULL. Every risk limit is looked up here. */
 int safeguard_year_find_limit (const SafeguardYearAsked *asked,
                                const char *group,
                                const char **passes_to);
@@ -142,7 +143,7 @@ void safeguard_year_tell_risks (const SafeguardYearAsked *asked, GPtrArray *line
 
 SafeguardListing *safeguard_year_list_figures (const SafeguardYearAsked *asked);
 void safeguard_year_write_figures (const SafeguardYearAsked *asked, SafeguardJson *builder);
-/* Of these "quarter" and "missing_from" alone. */
+/* Writes only "quarter" and "missing_from". */
 void safeguard_year_write_missing_figures (const SafeguardYearAsked *asked, SafeguardJson *builder);
 void safeguard_year_tell_figures (const SafeguardYearAsked *asked, GPtrArray *lines);
 
@@ -166,9 +167,9 @@ GPtrArray *safeguard_year_describe_omissions (const SafeguardYearRecords *record
 /* How many rows of a terminal @text takes. */
 guint safeguard_year_count_rows (const char *text);
 
-/* Whose records, and of which day: the second line of the first screen. (transfer full) */
+/* The summary's second line, which gives the scope and the date. (transfer full) */
 char *safeguard_year_say_scope (const SafeguardYearAsked *asked);
-/* The first screen: the headline, and then its lines. (transfer full) */
+/* The summary's headline, followed by its lines. (transfer full) */
 GPtrArray *safeguard_year_summarise (const SafeguardYearAsked *asked);
 /* (transfer full) */
 SafeguardSummary *safeguard_year_make_summary (const SafeguardYearAsked *asked);

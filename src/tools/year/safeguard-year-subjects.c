@@ -7,7 +7,7 @@
 #include "safeguard-json-strings-private.h"
 #include "safeguard-shown-private.h"
 
-/* Two lines of a terminal, and some room for where they break. */
+/* Two lines of a terminal, allowing for wrapping. */
 #define SENTENCE 140
 
 void

@@ -8,12 +8,12 @@
 
 #include <string.h>
 
-/* The first screen: what is late and due, owner by owner, and then what each subject tells. */
+/* The summary: overdue and upcoming work by owner, and then each subject's sentences. */
 
-/* Of the 25 rows of a terminal, some are left for what a door says below. */
+/* A terminal has 25 rows, and the command needs some for its own notes. */
 #define ROWS 22
 #define WIDTH 78
-/* The owners keep so many rows, however much else there is to tell. */
+/* The owners always get this many rows. */
 #define OWNERS_ROWS 6
 #define MAX_QUESTIONS 5
 
@@ -70,7 +70,7 @@ find_owner (GPtrArray *owners, GHashTable *by_name, const char *name)
   return owner;
 }
 
-/* Who has most that is late comes first. (transfer full) */
+/* The owner with the most overdue actions comes first. (transfer full) */
 static GPtrArray *
 find_owners (const SafeguardYearAsked *asked, Counts *counts)
 {
@@ -110,7 +110,7 @@ find_owners (const SafeguardYearAsked *asked, Counts *counts)
 
 /* (transfer full) */
 static char *
-say_owner (const Owner *owner, gboolean is_soon_uncertain)
+describe_owner (const Owner *owner, gboolean is_soon_uncertain)
 {
   const GPtrArray *lists[] = {owner->late, owner->may_be_late, owner->soon};
   const char *labels[]
@@ -151,7 +151,7 @@ add_overdue (GString *headline, const Counts *counts, gboolean is_understood)
 
 /* (transfer full) */
 static char *
-say_actions (const SafeguardYearAsked *asked, const Counts *counts)
+describe_actions (const SafeguardYearAsked *asked, const Counts *counts)
 {
   gboolean is_understood = safeguard_year_are_actions_understood (asked->records);
   gboolean has_overdue = counts->late + counts->may_be_late > 0;
@@ -198,7 +198,7 @@ safeguard_year_say_scope (const SafeguardYearAsked *asked)
   return g_string_free (said, FALSE);
 }
 
-/* As it is wrapped at its blanks. */
+/* The text wraps at spaces. */
 guint
 safeguard_year_count_rows (const char *text)
 {
@@ -464,14 +464,14 @@ safeguard_year_summarise (const SafeguardYearAsked *asked)
   g_autoptr (GPtrArray) owners = find_owners (asked, &counts);
   g_autoptr (GPtrArray) of_owners = g_ptr_array_new_with_free_func (g_free);
   g_autoptr (GPtrArray) others = g_ptr_array_new_with_free_func (g_free);
-  g_autofree char *actions = say_actions (asked, &counts);
+  g_autofree char *actions = describe_actions (asked, &counts);
   GPtrArray *lines = g_ptr_array_new_with_free_func (g_free);
 
   g_ptr_array_add (lines, safeguard_year_say_scope (asked));
   safeguard_year_tell_incident_dangers (asked, lines);
   safeguard_year_tell_disputed_risks (asked, lines, lines);
   for (guint i = 0; i < owners->len; i++)
-    g_ptr_array_add (of_owners, say_owner (owners->pdata[i], counts.is_soon_uncertain));
+    g_ptr_array_add (of_owners, describe_owner (owners->pdata[i], counts.is_soon_uncertain));
   safeguard_year_add_hidden_items (asked->records, others);
   safeguard_year_add_lapsed_rules (asked, others);
 

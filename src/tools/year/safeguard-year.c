@@ -96,7 +96,7 @@ name_year (const SafeguardYearRecords *records)
   return g_strdup (year != NULL ? year : records->partnership);
 }
 
-/* Takes @records, which are NULL where they could not be read. */
+/* Takes @records, which is NULL if reading failed. */
 static SafeguardYear *
 year_new_take (SafeguardYearRecords *records, SafeguardCatalogue *catalogue, GError **error)
 {
