@@ -138,7 +138,7 @@ test('totals can be raised and lowered, and in April the balance is brought forw
   await openRecord(page, recordOf([{type: 'carried-forward', at: '2026-04-01', year: '2025-26', pence: 100000},
     {type: 'received', at: '2026-05-01', from: 'police', pence: 2000000}, {type: 'spent', at: '2026-06-01', heading: 'training', pence: 500000}]));
   assert.deepEqual(await figures(page), ['£1,000', '£20,000', '£5,000', '£16,000']);
-  assert.match(await page.innerText('#screen'), /To start 2027-28/);
+  assert.match(await page.innerText('#screen'), /Start 2027-28/);
   for (const [total, left] of [['7,000', '£14,000'], ['6,000', '£15,000']]) {
     await press(page, 'Budget and spending');
     await fill(page, 'Training', {Budget: '8,000', Spent: total});

@@ -73,13 +73,27 @@ function card(id, {words, look, subject}, summary, notices, links) {
 }
 
 /**
+ * Returns the action that the record's summary starts with, if there is one.
+ * @param {RecordView} view
+ */
+const leadingAction = ({evaluation: {summary, checklist}}) =>
+  checklist.find(item => item.id === summary.steps[0]?.checklist_id && 'action' in item.fields);
+
+/** @param {RecordView} view */
+function actionCard(view) {
+  const {summary, result} = view.evaluation;
+  return leadingAction(view) ? card('action', urgency(summary, result.due),
+    {...summary, steps: summary.steps.slice(0, 1), rows: [], rule: null, caveat: null, safety_notices: []}, [], []) : null;
+}
+
+/**
  * The record's headline is about the quorum, unless a vote is more urgent. It also asks for any missing attendance.
  * @param {RecordView} view
  * @param {Part} meeting
  */
 function quorumCard(view, meeting) {
   const {summary, result} = view.evaluation;
-  const headline = summary.rows.find(row => row.name === 'quorum')?.text ?? summary.headline;
+  const headline = summary.rows.find(row => row.name === 'quorum')?.text ?? (leadingAction(view) ? meeting.summary : summary).headline;
   const ofVotes = new Set(result.votes.flatMap((/** @type {Part} */ vote) => vote.summary.notices));
   const notices = [...summary.other_notices.filter(notice => !ofVotes.has(notice)), ...meeting.summary.other_notices, ...warningsOf(meeting)];
   // Without a quorum, the summary cites the document that describes the group.
@@ -114,13 +128,13 @@ function voteCard(view, vote, index) {
 }
 
 /**
- * Returns the cards. A vote with a due date comes first.
+ * Returns the cards. An action or a vote with a due date comes first.
  * @param {RecordView} view
  */
 export function meetingCards(view) {
   /** @type {{meeting?: Part, votes?: Part[]}} */
   const {meeting, votes = []} = /** @type {object} */ (view.evaluation.result);
   const cards = votes.map((vote, index) => ({isUrgent: vote.summary.urgency !== 'next', node: voteCard(view, vote, index)}));
-  return [...cards.filter(one => one.isUrgent).map(one => one.node), meeting ? quorumCard(view, meeting) : null,
+  return [actionCard(view), ...cards.filter(one => one.isUrgent).map(one => one.node), meeting ? quorumCard(view, meeting) : null,
     ...cards.filter(one => !one.isUrgent).map(one => one.node)];
 }

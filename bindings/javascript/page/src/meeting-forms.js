@@ -12,7 +12,7 @@ import {Rejected} from './records/area-record.js';
 const UNLISTED = 'not-listed';
 
 /** @param {RecordView} view */
-const openedEvent = view => view.events.find(event => event.type === 'opened');
+export const openedEvent = view => view.events.find(event => event.type === 'opened');
 
 /**
  * A record from another program can have a vote without a meeting.
@@ -21,7 +21,7 @@ const openedEvent = view => view.events.find(event => event.type === 'opened');
 export const meetingDate = view => ((openedEvent(view) ?? view.events[0])?.at ?? view.tools.now()).slice(0, 10);
 
 /** @param {string} field @param {string} message */
-const rejection = (field, message) => new Rejected({error: {code: 'wrong-value', message, at: {path: field}}});
+export const rejection = (field, message) => new Rejected({error: {code: 'wrong-value', message, at: {path: field}}});
 
 /**
  * Returns the date of the meeting, with the time if one was typed.

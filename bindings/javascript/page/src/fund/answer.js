@@ -14,6 +14,12 @@ const FIGURES = ['brought-forward', 'received', 'spent', 'left'];
 const SHOWN_BELOW = ['in', 'out', 'budget', 'shares', 'method'];
 const MAX_EXCEPTIONS = 10;
 
+/** @param {RecordView} view @param {string} year */
+function showYear(view, year) {
+  view.answers.year = year;
+  view.run(view.redraw);
+}
+
 /** @param {RecordView} view */
 function figures(view) {
   const {totals} = statementOf(view).tables;
@@ -46,7 +52,8 @@ export function answerOf(view) {
     ...summary.other_notices.filter(notice => notice !== uncarried)];
   return element('div', {},
     pastYearEnd(view) && !years[0].has_figures
-      ? paragraph(`This is ${shownYear(view).year}. To start ${years[0].year}, choose it as the financial year.`, 'sg-note sg-screen') : null,
+      ? element('div', {class: 'sg-note sg-screen'}, paragraph(`${shownYear(view).year} has ended. What is left carries forward.`),
+        button(`Start ${years[0].year}`, () => showYear(view, years[0].year), true)) : null,
     element('section', {class: 'sg-answer sg-answer--next', 'aria-labelledby': 'answer'},
       element('p', {class: 'sg-answer__when'}, tables.totals.title),
       element('div', {class: 'sg-answer__body'}, figures(view),
@@ -83,8 +90,7 @@ export function yearChooser(view) {
     ...statementOf(view).years.map(({year}) => element('option', {value: year, selected: year === shownYear(view).year}, year)));
   return element('form', {class: 'sg-fund__year sg-screen', submit(/** @type {Event} */ event) {
     event.preventDefault();
-    view.answers.year = select.value;
-    view.run(view.redraw);
+    showYear(view, select.value);
   }}, element('div', {}, element('label', {class: 'govuk-label', for: select.id}, 'Financial year'), select),
   element('button', {type: 'submit', class: 'govuk-button govuk-button--secondary'}, 'Show the year'));
 }

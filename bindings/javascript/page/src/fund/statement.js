@@ -13,7 +13,7 @@
  * @property {{year: string, headline: string | null, method: string | null, rule: string}} shares
  */
 
-const OPTIONS = {'with-statement': true, 'with-checklist': false};
+const OPTIONS = {'with-statement': true};
 
 /**
  * Evaluates the chosen year, or otherwise the latest year that has figures.

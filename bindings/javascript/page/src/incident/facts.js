@@ -2,6 +2,7 @@
 /* eslint-env browser */
 // What is known about an incident: the first form, and the questions that are still open.
 import {button, element} from '../elements.js';
+import {Rejected} from '../records/area-record.js';
 
 /** @typedef {import('../records/types').RecordView} RecordView */
 
@@ -29,18 +30,46 @@ export function firstForm(view) {
   const title = 'What has happened?';
   return {
     title,
-    schema: {title, required: [], properties: {
+    schema: {title, required: ['stage', 'began'], properties: {
       ...fieldsFor(view, [...FIRST, ...openQuestions(view).map(question => question.fact)]),
       at: {...view.schemas[AWARE].properties.at, title: 'When did the council become aware of the incident?',
         description: 'Leave this empty if you do not know yet.'},
+      started: {type: 'string', title: 'Is a review already under way?', oneOf: [{enum: ['yes'], title: 'Yes'}, {enum: ['no'], title: 'No'}]},
+      stage: {...view.schemas.imported.properties.stage, title: 'Which stage has it reached?'},
+      began: {...view.schemas.imported.properties.at, title: 'When did that stage begin?',
+        description: 'Its due dates count from then. For a local review, enter the date of the decision to hold it.'},
     }},
-    main: [...FIRST, 'at'],
+    main: [...FIRST, 'at', 'started', 'stage', 'began'],
+    askedIf: {stage: ['started', 'yes'], began: ['started', 'yes']},
     button: 'Show what to do',
-    async apply(record, {at, ...facts}) {
-      const withFacts = at && Object.values(facts).every(value => value === '') ? record : await record.add('facts', {...facts, ...view.author});
-      return at ? withFacts.add(AWARE, {at, ...view.author}) : withFacts;
+    async apply(record, {at, started, stage, began, ...facts}) {
+      const asNew = await addReport(view, record, facts, at);
+      if (started !== 'yes' || !stage || !began)
+        return asNew;
+      const day = String(began).slice(0, 10);
+      if (day > view.tools.now() || day < String(at ?? '').slice(0, 10)) {
+        const message = 'The date cannot be in the future, or before the council became aware';
+        // A wrong date must not hide danger in the other answers.
+        throw Object.assign(new Rejected({error: {code: 'wrong-value', message, at: {path: 'began'}}}), {summary: (await asNew.evaluate()).summary});
+      }
+      // The incident came before its review. Only the question about danger is about today.
+      const {[DANGER]: danger, ...earlier} = facts;
+      const reported = await addReport(view, record, {...earlier, at: at ?? began}, at);
+      const imported = await reported.add('imported', {at: began, stage, ...view.author});
+      return danger ? imported.add('facts', {[DANGER]: danger, ...view.author}) : imported;
     },
   };
+}
+
+/**
+ * @param {RecordView} view
+ * @param {RecordView['record']} record
+ * @param {import('../records/types').Fields} facts
+ * @param {import('../records/types').Value | undefined} at when the council became aware
+ */
+async function addReport(view, record, facts, at) {
+  const withFacts = at && Object.values(facts).every(value => value === '') ? record : await record.add('facts', {...facts, ...view.author});
+  return at ? withFacts.add(AWARE, {at, ...view.author}) : withFacts;
 }
 
 /**

@@ -1,14 +1,18 @@
 // SPDX-License-Identifier: LGPL-2.1-or-later
 /* eslint-env browser */
 import {button, details, element, paragraph} from '../elements.js';
+import {nextAgendaOf} from '../meeting-agenda.js';
 import {meetingCards, quorumStatus} from '../meeting-answer.js';
 import {attendanceOf} from '../meeting-attendance.js';
-import {groupForm, timedForm, voteForm} from '../meeting-forms.js';
+import {groupForm, meetingDate, timedForm, voteForm} from '../meeting-forms.js';
+import {checklistOf} from '../records/checklist.js';
 import {saveDocument} from '../records/parts.js';
 
 /** @typedef {import('../records/types').RecordView} RecordView */
 
-const TIMED = ['item', 'arrived', 'left', 'apologies', 'decision', 'action-agreed'];
+const TIMED = ['item', 'arrived', 'left', 'apologies', 'decision'];
+// The cards and the attendance list show these steps.
+const SHOWN = ['opened', 'attended', 'vote', 'signed-off'];
 
 /** @param {RecordView} view */
 const hasAttendance = view => view.events.some(event => event.type === 'attended');
@@ -28,6 +32,7 @@ function answer(view) {
     meeting ? null : button('Say which group met', () => view.openForm(groupForm(view))),
     meeting && !hasAttendance(view) ? attendanceButton() : null,
     steps.some(step => step.act === 'vote') ? button('Add a vote', () => view.openForm(voteForm(view))) : null,
+    meeting ? button('Add an action', () => view.openStep('action-agreed', {fixed: {at: meetingDate(view)}})) : null,
     ...view.documents.map(info => button(`Save the ${info.title.toLowerCase()} in Word`, () => view.run(() => saveDocument(view, info))))));
 }
 
@@ -47,6 +52,7 @@ function statusLine(view) {
 function otherSteps(view) {
   const {next_steps: steps, votes} = view.evaluation.result;
   const forms = [...steps.filter(step => TIMED.includes(step.act)).map(step => timedForm(view, step)),
+    ...steps.filter(step => ['action-changed', 'action-dropped'].includes(step.act)).map(({act, schema}) => view.formFor(act, {schema})),
     ...votes.length > 0 ? [view.formFor('signed-off')] : []];
   return forms.length === 0 ? null : element('div', {class: 'sg-screen'}, details('Agenda items, arrivals, apologies, decisions and actions',
     element('ul', {class: 'govuk-list govuk-list--spaced'}, ...forms.map(form => element('li', {},
@@ -64,8 +70,9 @@ export const meeting = {
   correction: (view, event) => event.type === 'opened' ? groupForm(view) : event.type === 'vote' ? voteForm(view, event) : null,
   sections: view => ({
     answer: answer(view),
-    beside: [view.evaluation.result.meeting ? element('div', {}, attendanceOf(view), hasAttendance(view) ? statusLine(view) : null) : null,
-      otherSteps(view)],
+    beside: [checklistOf(view, {items: view.evaluation.checklist.filter(item => !SHOWN.includes(String(item.act)))}),
+      view.evaluation.result.meeting ? element('div', {}, attendanceOf(view), hasAttendance(view) ? statusLine(view) : null) : null,
+      otherSteps(view), nextAgendaOf(view)],
     isHistoryFolded: true,
   }),
 };
