@@ -67,7 +67,6 @@ task('a local review that is already under way is put on hold', () => pages, asy
 
   const text = await save(page);
   page = await reopen(await open('', JANUARY), text);
-  await page.getByText('Other steps that can come next').click();
   await press(page, 'Put on hold');
   await choose(page, 'What is the hold for?', 'Criminal proceedings');
   await fill(page, {'When will you next review the hold?': '5/2/2027'});

@@ -104,16 +104,16 @@ task('a business manager enters figures from paper', () => pages, async ({open, 
   assert.deepEqual(await totals(page), {'Committed but not yet spent': '£3,000', 'Left after commitments': '£44,750.25',
     'Promised but not yet received': '£50,000', 'Spending budget left': '£66,749.75'});
 
-  await page.getByLabel('Uplift').fill('2');
+  await page.getByLabel('Uplift (%)').fill('2');
   await press(page, 'Work out the shares');
   assert.deepEqual((await rows(page, 'shares')).map(row => row[2]), ['£122,400', '£61,200', '£20,400', '£1,530.51']);
   // Twice this year's total, and one penny for the largest remainder.
-  await page.getByLabel('New total').fill('403,001.01');
+  await page.getByLabel('New total (£)').fill('403,001.01');
   assert.equal(await page.getByRole('button', {name: 'Add these shares'}).count(), 0);
   await press(page, 'Work out the shares');
   assert.match(await page.innerText('#errors'), /but not both/);
   assert.deepEqual(await rows(page, 'shares'), []);
-  await page.getByLabel('Uplift').fill('');
+  await page.getByLabel('Uplift (%)').fill('');
   await press(page, 'Work out the shares');
   assert.deepEqual((await rows(page, 'shares')).map(row => row[2]), ['£240,000.01', '£120,000', '£40,000', '£3,001']);
   assert.match(await page.innerText('#fund-shares'), /only a suggestion/);

@@ -186,6 +186,14 @@ class Import(Case):
         record = make('authority-aware 08-03, imported 11-02 stage=local-review', kind='incident')
         self.assertEqual(states(record)['notification-sent'], 'not-recorded')
 
+    def test_only_new_harm_needs_immediate_action_after_the_rapid_review(self):
+        harm = 'child-seriously-harmed=yes abuse-or-neglect-known-or-suspected=yes in-area=yes'
+        for stage in ('rapid-review', 'with-the-panel', 'learning-review', 'local-review', 'publication'):
+            for news in ('', ', facts 12-21 sexual-abuse=yes', f', facts 12-21 {harm}'):
+                record = make(f'facts 08-03 {harm}, imported 11-02 stage={stage}{news}', kind='incident')
+                acts = {item.act for item in record.evaluate().checklist if item.state in OPEN}
+                self.assertEqual('immediate-action-done' in acts, stage == 'rapid-review' or bool(news), stage + news)
+
     def test_a_later_death_must_still_be_notified(self):
         record = make('authority-aware 08-03, imported 11-02 stage=local-review,'
                       'facts 12-21 child-died=yes looked-after=yes', kind='incident')

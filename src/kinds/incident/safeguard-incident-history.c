@@ -5,6 +5,7 @@
 #include "safeguard-case-events-private.h"
 #include "safeguard-clock-private.h"
 #include "safeguard-ids-private.h"
+#include "safeguard-imported-private.h"
 #include "safeguard-incident-children-private.h"
 #include "safeguard-incident-reports-private.h"
 #include "safeguard-thresholds-private.h"
@@ -16,7 +17,9 @@
 #define CLOSED "review-closed"
 #define DIED "child-died"
 #define HARMED "child-seriously-harmed"
-#define REVIEWED "rapid-review-sent", "panel-answered", "review-written", "local-review-published"
+#define IMPORTED_REVIEW SAFEGUARD_EVENT_IMPORTED
+#define REVIEWED                                                                                   \
+  "rapid-review-sent", "panel-answered", "review-written", "local-review-published", IMPORTED_REVIEW
 #define DECIDED NOT_MET, NOTIFIED, "review-undertaken"
 #define RESPONDED SAFEGUARD_EVENT_ACTION_AGREED, SAFEGUARD_EVENT_IMMEDIATE_ACTION_DONE
 #define TYPES(...) ((const char *const[]){__VA_ARGS__, NULL})
@@ -38,6 +41,7 @@ typedef struct
   SafeguardDayNumber restored; /* when the restored timescales start; 0 to leave them as they are */
   GPtrArray *new_acts;
   SafeguardIncidentRuling *first_answer;
+  SafeguardEvent *imported_review; /* began an imported stage after the rapid review; or NULL */
 } History;
 
 SAFEGUARD_DEFINE_QUARK (history_quark, "safeguard-incident-history")
@@ -79,7 +83,8 @@ get_entry_time (SafeguardEntry entry)
 static gboolean
 is_one_of (const History *self, SafeguardEvent *event, const char *const *types)
 {
-  return g_strv_contains (types, safeguard_rapid_review_get_type_of (self->reviews, event));
+  return g_strv_contains (types, safeguard_rapid_review_get_type_of (self->reviews, event))
+         || (event == self->imported_review && g_strv_contains (types, IMPORTED_REVIEW));
 }
 
 static gboolean
@@ -945,7 +950,12 @@ safeguard_incident_history_read (SafeguardResult *result,
   self->events = safeguard_history_sort_events (result->context.history);
 
   g_autoptr (GPtrArray) undone = remove_reopened (self);
+  SafeguardEvent *import = safeguard_imported_find (result, NULL);
 
+  if (import != NULL
+      && is_one_of (self, import,
+                    TYPES ("local-review-commissioned", "learning-review-commissioned")))
+    self->imported_review = import;
   self->outdated = g_hash_table_new (NULL, NULL);
   self->new_acts = g_ptr_array_new ();
   self->ending = find_first (self, TYPES (REVIEWED, CLOSED));

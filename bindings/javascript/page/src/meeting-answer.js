@@ -5,6 +5,7 @@ import {caveatOf, stepList, urgency} from './answer.js';
 import {dayInWords} from './days.js';
 import {element, paragraph} from './elements.js';
 import {groupForm, voteForm} from './meeting-forms.js';
+import {openItem} from './records/checklist.js';
 import {capitalised} from './records/step-fields.js';
 
 /** @typedef {import('./records/types').RecordView} RecordView */
@@ -82,8 +83,10 @@ const leadingAction = ({evaluation: {summary, checklist}}) =>
 /** @param {RecordView} view */
 function actionCard(view) {
   const {summary, result} = view.evaluation;
-  return leadingAction(view) ? card('action', urgency(summary, result.due),
-    {...summary, steps: summary.steps.slice(0, 1), rows: [], rule: null, caveat: null, safety_notices: []}, [], []) : null;
+  const item = leadingAction(view);
+  return item ? card('action', urgency(summary, result.due),
+    {...summary, steps: summary.steps.slice(0, 1), rows: [], rule: null, caveat: null, safety_notices: []}, [],
+    [link('Record this step', '', () => openItem(view, item))]) : null;
 }
 
 /**

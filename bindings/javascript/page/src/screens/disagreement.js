@@ -8,6 +8,7 @@ import {upgrade} from '../disagreement/upgrade.js';
 import {button, element, paragraph} from '../elements.js';
 import {copyDetails} from '../rules/copy.js';
 import {rulesInUse} from '../rules/in-use.js';
+import {checklistOf} from '../records/checklist.js';
 import {otherSteps} from '../records/steps.js';
 
 /** @typedef {import('../records/types').RecordView} RecordView */
@@ -78,6 +79,6 @@ export const disagreement = {
     answer: answerOf(view),
     beside: [paragraph(CHILD_FIRST, 'sg-note'), stagesOf(view),
       copyDetails.policy && rulesInUse()?.area === view.record.area ? paragraph(`Local escalation policy: ${copyDetails.policy}`) : null,
-      stepsOf(view), challengeOf(view)],
+      checklistOf(view, {items: view.evaluation.checklist.filter(item => 'action' in item.fields)}), stepsOf(view), challengeOf(view)],
   }),
 };

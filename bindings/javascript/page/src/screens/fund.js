@@ -9,7 +9,7 @@ import {spreadsheetField} from '../fund/spreadsheet.js';
 import {evaluateYear, pastYearEnd, shownYear, statementOf} from '../fund/statement.js';
 import {titledTable} from '../fund/tables.js';
 import {contributionsForm} from '../fund/totals-forms.js';
-import {checklistOf} from '../records/checklist.js';
+import {checklistOf, openItem} from '../records/checklist.js';
 import {documentsOf, fileName} from '../records/parts.js';
 
 /** @typedef {import('../records/types').RecordView} RecordView */
@@ -61,7 +61,8 @@ export const fund = {
     view.evaluation.findings = findingsWithoutIds(view);
     return {
       answer: answerOf(view),
-      beside: [exceptionsOf(view), entryButtons(view), yearChooser(view), pastYearEnd(view) ? null : checklistOf(view)],
+      beside: [exceptionsOf(view), entryButtons(view), yearChooser(view), pastYearEnd(view) ? null
+        : checklistOf(view, {open: item => openItem(view, item, {schema: view.schemas[String(item.act)], mayBeFuture: item.act === 'due'})})],
       below: [...tablesOf(view), sharesOf(view), await filesOf(view)],
     };
   },

@@ -3,14 +3,23 @@
 import {answerCard} from '../answer.js';
 import {dayInWords} from '../days.js';
 import {element} from '../elements.js';
-import {agenciesOf, isReturn} from '../incident/agencies.js';
-import {factsSchema, firstForm, questionsOf} from '../incident/facts.js';
-import {openChecklistItem, stepsOf} from '../incident/steps.js';
+import {agenciesOf, isReturn, openRequest, REQUEST} from '../incident/agencies.js';
+import {AWARE, factsSchema, firstForm, openFacts, questionsOf} from '../incident/facts.js';
 import {upgrade} from '../incident/upgrade.js';
-import {checklistOf, isOpen} from '../records/checklist.js';
+import {checklistOf, isOpen, openItem} from '../records/checklist.js';
 import {documentsOf} from '../records/parts.js';
+import {nextSteps, openEvent} from '../records/steps.js';
 
 /** @typedef {import('../records/types').RecordView} RecordView */
+
+const FREQUENT = ['facts', 'note', 'put-on-hold', 'hold-ended', 'attended', 'reviewer-appointed', 'action-agreed'];
+
+/** @type {Record<string, import('../records/types').StepOptions>} */
+const OPTIONS = {
+  // Every due date counts from this one, so it is never filled in for the user.
+  [AWARE]: {values: {at: ''}},
+  attended: {main: ['person', 'agency', 'at']},
+};
 
 /**
  * Returns the schema of an event, with words for the ids that one of its fields can have.
@@ -46,15 +55,23 @@ export const incident = {
   upgrade,
   schemas,
   first: firstForm,
-  open(view, _, item) {
-    if (item)
-      openChecklistItem(view, item);
-    return Boolean(item);
+  open(view, act, item) {
+    if (act === 'facts')
+      openFacts(view);
+    else if (act === REQUEST)
+      openRequest(view);
+    else if (item)
+      openItem(view, item, OPTIONS[act]);
+    else if (act in OPTIONS)
+      view.openStep(act, OPTIONS[act]);
+    else
+      return false;
+    return true;
   },
   sections(view) {
     const {evaluation, tools} = view;
     const lists = [
-      checklistOf(view, {items: evaluation.checklist.filter(item => !isReturn(item)), open: item => openChecklistItem(view, item)}),
+      checklistOf(view, {items: evaluation.checklist.filter(item => !isReturn(item)), open: item => openEvent(view, String(item.act), item)}),
       agenciesOf(view),
     ];
     const isWaiting = evaluation.checklist.some(item => isReturn(item) && isOpen(item));
@@ -63,7 +80,7 @@ export const incident = {
       beside: [
         ...isWaiting ? lists.reverse() : lists,
         documentsOf({...view, documents: view.documents.filter(info => !info.to)}),
-        stepsOf(view),
+        nextSteps(view, FREQUENT),
       ],
     };
   },
