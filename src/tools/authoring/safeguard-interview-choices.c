@@ -5,11 +5,11 @@
 
 #include "safeguard-time-of-day-private.h"
 
-/* Choices as people type them: by value, by their words, by other words that the question has
- * for them, or by their number in the list. What is chosen is a set of bits, as no list is longer
- * than a screen. */
+/* Reads a typed choice: its value, label, synonym or number in the list. The result is a set of
+ * bits, because no list is longer than a screen. */
 
-/* Its letters and figures, small and without "the": "S.47" and "s 47" are alike. (transfer full) */
+/* Keeps only letters and digits, in lower case and without "the", so "S.47" matches "s 47".
+ * (transfer full) */
 static char *
 squeeze (const char *text)
 {
@@ -24,7 +24,7 @@ squeeze (const char *text)
   return g_string_free (out, FALSE);
 }
 
-/* Words that stand under several choices, such as "all three", choose them all. */
+/* A synonym of several choices, such as "all three", selects them all. */
 static guint64
 find_by_other_words (const SafeguardReply *reply, const char *text)
 {
@@ -83,7 +83,7 @@ find_range (const SafeguardReply *reply, const char *text)
   return last >= first && last != 0 ? 2 * last - first : 0;
 }
 
-/* "1 3-5 8"; 0 if one of them is none. */
+/* Reads "1 3-5 8". Returns 0 if any part is not a choice. */
 static guint64
 find_words (const SafeguardReply *reply, const char *text)
 {
@@ -94,7 +94,7 @@ find_words (const SafeguardReply *reply, const char *text)
     {
       guint64 one = find_one (reply, words[i]) | find_range (reply, words[i]);
 
-      /* "all teachers" are not all, and teachers. */
+      /* "all teachers" does not mean every choice. */
       if ((one == 0 && *words[i] != '\0') || g_ascii_strcasecmp (words[i], "all") == 0)
         return 0;
       chosen |= one;
@@ -103,7 +103,7 @@ find_words (const SafeguardReply *reply, const char *text)
   return chosen;
 }
 
-/* "1 3-5 and 8", "the local authority & health"; 0 if one of them is none. */
+/* Reads "1 3-5 and 8" or "the local authority & health". Returns 0 if any part is not a choice. */
 static guint64
 find_each (const SafeguardReply *reply, const char *text)
 {
@@ -128,7 +128,7 @@ find_each (const SafeguardReply *reply, const char *text)
   return chosen;
 }
 
-/* The words of a choice may have commas of their own, so a part that is none waits for the next. */
+/* A label may contain commas, so an unmatched part is joined to the next. */
 static guint64
 find_several (const SafeguardReply *reply, const char *text)
 {

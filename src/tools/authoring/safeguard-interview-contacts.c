@@ -3,9 +3,9 @@
 
 #include <string.h>
 
-/* Whom to contact, by who asks and at which hour; and the front door among them. */
+/* Writes the contacts for each kind of reporter and time of day, and chooses the front door. */
 
-/* As `reporters` lists them; NULL if it is for anybody. */
+/* The value of `reporters`, or NULL if anyone can use the contact. */
 static const char *
 find_reporters (const SafeguardInterview *self, guint nth)
 {
@@ -14,9 +14,9 @@ find_reporters (const SafeguardInterview *self, guint nth)
   return chosen == NULL || strstr (chosen, "anybody") != NULL ? NULL : chosen;
 }
 
-/* What is not said of it, in words; NULL if all is. */
+/* Describes the contact's missing details. Returns NULL if it has them all. */
 static const char *
-list_silences (SafeguardNewPack *self, guint nth)
+list_missing_details (SafeguardNewPack *self, guint nth)
 {
   static const char *const parts[][2] = {{"contact-N-when", "when it takes concerns"},
                                          {"contact-N-hours", "its opening hours"},
@@ -43,7 +43,7 @@ add_key (SafeguardNewPack *self, const char *key, const char *text)
                             safeguard_new_pack_quote (self, text));
 }
 
-/* Its id; NULL if there is nothing to tell anybody. */
+/* Returns the contact's id, or NULL if it has no details to show. */
 static const char *
 write_contact (SafeguardNewPack *self, guint nth)
 {
@@ -57,7 +57,7 @@ write_contact (SafeguardNewPack *self, guint nth)
   const char *id = safeguard_new_pack_make_id (self, "contacts", name,
                                                safeguard_new_pack_print (self, "contact-%u", nth));
   const char *cite = safeguard_new_pack_cite (self, "contact-N", nth);
-  const char *silences = list_silences (self, nth);
+  const char *silences = list_missing_details (self, nth);
   const char *gap = silences != NULL ? safeguard_new_pack_print (self, "about-%s", id) : NULL;
 
   safeguard_new_pack_add (self, SAFEGUARD_PART_CONTACTS, "  %s:", id);
@@ -77,8 +77,8 @@ write_contact (SafeguardNewPack *self, guint nth)
   return id;
 }
 
-/* The first that takes concerns by day from all of @whom, one for them before one for anybody; 0 if
- * there is none. */
+/* The first daytime contact for all of @whom, or 0. A specific contact is preferred to a general
+ * one. */
 static guint
 find_front_door (const SafeguardInterview *self, const char *whom)
 {

@@ -8,7 +8,7 @@
 #include "safeguard-pack-begun-private.h"
 #include "safeguard-written-day-private.h"
 
-/* Whose pack it is, from when, and what it stands on. */
+/* A pack's area, start date and base layers. */
 
 #define NATIONAL "england"
 /* The questions are about safeguarding partners, and there were none before 2018. */
@@ -32,17 +32,18 @@ year_of (SafeguardDayNumber number)
   return year;
 }
 
-/* Whether it is what an earlier go at the same document wrote: the new pack gets its id. */
+/* Whether @pack is an earlier attempt at the same document. The new pack then takes its id. */
 static gboolean
-is_earlier_go (const SafeguardPack *pack, SafeguardDayNumber from)
+is_earlier_attempt (const SafeguardPack *pack, SafeguardDayNumber from)
 {
   return !safeguard_pack_is_published (pack) && safeguard_pack_get_to (pack) == 0
          && year_of (safeguard_pack_get_from (pack)) == year_of (from);
 }
 
-/* The last whole edition that is in force on @from or later; a short pack gives way. */
+/* The latest edition in force on or after @from. A published pack that is only partial does not
+ * count. */
 static const SafeguardPack *
-find_in_the_way (const SafeguardInterview *self, const char *area, SafeguardDayNumber from)
+find_overlapping_edition (const SafeguardInterview *self, const char *area, SafeguardDayNumber from)
 {
   const GPtrArray *editions = list_editions (self, area);
 
@@ -51,7 +52,7 @@ find_in_the_way (const SafeguardInterview *self, const char *area, SafeguardDayN
       const SafeguardPack *pack = g_ptr_array_index (editions, i);
       SafeguardDayNumber to = safeguard_pack_get_to (pack);
 
-      if ((to == 0 || to >= from) && !is_earlier_go (pack, from)
+      if ((to == 0 || to >= from) && !is_earlier_attempt (pack, from)
           && !(safeguard_pack_is_published (pack) && safeguard_pack_get_in_part (pack) != NULL))
         return pack;
     }
@@ -60,7 +61,7 @@ find_in_the_way (const SafeguardInterview *self, const char *area, SafeguardDayN
 }
 
 static void
-refuse_for (SafeguardReply *reply, const SafeguardPack *pack)
+reject_overlap (SafeguardReply *reply, const SafeguardPack *pack)
 {
   SafeguardDayNumber to = safeguard_pack_get_to (pack);
   g_autofree char *last = to != 0 ? safeguard_day_number_to_text (to) : NULL;
@@ -75,7 +76,7 @@ refuse_for (SafeguardReply *reply, const SafeguardPack *pack)
                             safeguard_pack_get_id (pack));
 }
 
-/* One that nobody knows may be new, or a slip. */
+/* An unknown area may be new, or a typo. */
 static void
 take_unknown_area (SafeguardReply *reply, const char *text)
 {
@@ -114,16 +115,16 @@ safeguard_reply_read_area (const SafeguardInterview *interview,
       return;
     }
 
-  const SafeguardPack *endless = find_in_the_way (interview, area, G_MAXINT32 / 1000);
+  const SafeguardPack *endless = find_overlapping_edition (interview, area, G_MAXINT32 / 1000);
   g_autofree char *name = safeguard_area_to_name (area);
 
   if (endless != NULL && safeguard_pack_is_published (endless))
-    refuse_for (reply, endless);
+    reject_overlap (reply, endless);
   else
     safeguard_reply_take (reply, area, name);
 }
 
-/* A day, or the first of a month or a year; 0 if it is none. */
+/* Reads a date. A month or a year means its first day. Returns 0 on failure. */
 static SafeguardDayNumber
 read_day (const char *text, gboolean *is_about)
 {
@@ -204,8 +205,8 @@ safeguard_reply_read_first_day (const SafeguardInterview *interview,
   else if (year_of (day) <= FIRST_YEAR || year_of (day) > LAST_YEAR)
     safeguard_reply_refuse (reply, "The start date must be in a year from %d to %d.",
                             FIRST_YEAR + 1, LAST_YEAR);
-  else if (area != NULL && find_in_the_way (interview, area, day) != NULL)
-    refuse_for (reply, find_in_the_way (interview, area, day));
+  else if (area != NULL && find_overlapping_edition (interview, area, day) != NULL)
+    reject_overlap (reply, find_overlapping_edition (interview, area, day));
   else
     {
       g_autofree char *words = safeguard_day_number_to_text (day);
@@ -218,7 +219,7 @@ safeguard_reply_read_first_day (const SafeguardInterview *interview,
     }
 }
 
-/* Where no day is given: today, or the nearest that the other editions leave. */
+/* The default start: today, or the nearest date that no other edition covers. */
 static SafeguardDayNumber
 find_free_day (const SafeguardInterview *self, const char *area)
 {
@@ -228,14 +229,14 @@ find_free_day (const SafeguardInterview *self, const char *area)
   if (national->len > 0 && (day == 0 || year_of (day) <= FIRST_YEAR || year_of (day) > LAST_YEAR))
     day = safeguard_pack_get_from (g_ptr_array_index (national, national->len - 1));
 
-  const SafeguardPack *other = find_in_the_way (self, area, day);
+  const SafeguardPack *other = find_overlapping_edition (self, area, day);
 
   return other == NULL                        ? day
          : safeguard_pack_get_to (other) != 0 ? safeguard_pack_get_to (other) + 1
                                               : safeguard_pack_get_from (other);
 }
 
-/* "stockport-2025"; with the whole day if another edition of that year is held. */
+/* "stockport-2025", or with the full date if that year already has an edition. */
 static const char *
 make_id (SafeguardNewPack *self, const char *area, SafeguardDayNumber from, const char *iso)
 {
@@ -243,7 +244,7 @@ make_id (SafeguardNewPack *self, const char *area, SafeguardDayNumber from, cons
   const char *id = safeguard_new_pack_print (self, "%s-%u", area, year_of (from));
 
   for (guint i = 0; i < editions->len; i++)
-    if (is_earlier_go (g_ptr_array_index (editions, i), from))
+    if (is_earlier_attempt (g_ptr_array_index (editions, i), from))
       return safeguard_pack_get_id (g_ptr_array_index (editions, i));
 
   return safeguard_editions_find (safeguard_catalogue_peek_editions (self->interview->catalogue),
@@ -253,10 +254,10 @@ make_id (SafeguardNewPack *self, const char *area, SafeguardDayNumber from, cons
              : safeguard_new_pack_print (self, "%s-%s", area, iso);
 }
 
-/* Levels and stages of two layers would be mixed by their ids: the area's own take the place of a
- * region that has some. */
+/* Layers merge levels and stages by id, so a region is left out if both it and the area define
+ * them. */
 static gboolean
-stands_on (const SafeguardInterview *self, const char *region, SafeguardDayNumber from)
+can_build_on (const SafeguardInterview *self, const char *region, SafeguardDayNumber from)
 {
   static const char *const own[][2] = {{"levels", "thresholds/levels"},
                                        {"steps", "escalation/ladders/between-practitioners/stages"},
@@ -294,7 +295,7 @@ write_layers (const SafeguardInterview *self,
 
   g_string_append (text, "builds-on: [" NATIONAL);
   for (guint i = 0; below != NULL && below[i] != NULL; i++)
-    if (!g_str_has_prefix (below[i], NATIONAL) && stands_on (self, below[i], from))
+    if (!g_str_has_prefix (below[i], NATIONAL) && can_build_on (self, below[i], from))
       g_string_append_printf (text, ", %s", below[i]);
   g_string_append (text, "]\n");
 }

@@ -3,19 +3,19 @@
 
 #include <string.h>
 
-/* Who gives to the pooled fund, and how much. */
+/* The contributors to the pooled fund, and their amounts. */
 
 typedef struct
 {
   const char *id;
   const char *name;
   const char *cite;
-  gint64 pence; /* -1: not said */
+  gint64 pence; /* or -1 */
 } Giver;
 
-/* Whoever is named twice gives both sums. */
+/* If a contributor is named twice, the amounts are added. */
 static void
-add_giver (GArray *givers, Giver giver, const SafeguardReply *gives)
+add_contributor (GArray *givers, Giver giver, const SafeguardReply *gives)
 {
   if (gives->state == SAFEGUARD_REPLY_NONE)
     return;
@@ -36,7 +36,7 @@ add_giver (GArray *givers, Giver giver, const SafeguardReply *gives)
 
 /* Of Giver; (transfer full) */
 static GArray *
-list_givers (SafeguardNewPack *self)
+list_contributors (SafeguardNewPack *self)
 {
   static const char *const partners[][3]
       = {{"local-authority", "the council", "local-authority-gives"},
@@ -46,7 +46,7 @@ list_givers (SafeguardNewPack *self)
   GArray *givers = g_array_new (FALSE, FALSE, sizeof (Giver));
 
   for (guint i = 0; i < G_N_ELEMENTS (partners); i++)
-    add_giver (
+    add_contributor (
         givers,
         (Giver){partners[i][0], partners[i][1], safeguard_new_pack_cite (self, "fund", 0), 0},
         safeguard_interview_get (interview, partners[i][2], 0));
@@ -59,8 +59,8 @@ list_givers (SafeguardNewPack *self)
         continue;
       if (id == NULL)
         id = safeguard_new_pack_make_id (self, "actors", name, "contributor");
-      add_giver (givers, (Giver){id, name, safeguard_new_pack_cite (self, "giver-N", nth), 0},
-                 safeguard_interview_get (interview, "giver-N-gives", nth));
+      add_contributor (givers, (Giver){id, name, safeguard_new_pack_cite (self, "giver-N", nth), 0},
+                       safeguard_interview_get (interview, "giver-N-gives", nth));
     }
 
   return givers;
@@ -69,7 +69,7 @@ list_givers (SafeguardNewPack *self)
 void
 safeguard_new_pack_write_fund (SafeguardNewPack *self)
 {
-  g_autoptr (GArray) givers = list_givers (self);
+  g_autoptr (GArray) givers = list_contributors (self);
   g_autoptr (GString) sums = g_string_new (NULL);
   g_autoptr (GString) open = g_string_new (NULL);
   const char *cite = safeguard_new_pack_cite (self, "fund", 0);

@@ -3,7 +3,7 @@
 
 #include "safeguard-interview-private.h"
 
-/* Letters of a text that is typed, and of choices, which may be given in their words. */
+/* The maximum characters in a typed text, and in choices, which may be typed as labels. */
 #define SAFEGUARD_REPLY_MAX_TEXT 300
 #define SAFEGUARD_REPLY_MAX_CHOICES 4000
 
@@ -15,20 +15,20 @@ typedef enum
   SAFEGUARD_REPLY_GIVEN,
 } SafeguardReplyState;
 
-/* A question that applies, and what was replied. */
+/* A question that applies, and its answer. */
 typedef struct
 {
   const SafeguardNode *question;
-  guint nth; /* of a screen that repeats, from 1; else 0 */
+  guint nth; /* of a repeated screen, from 1; otherwise 0 */
   char *key;
-  GPtrArray *values; /* of the choices, and ... */
-  GPtrArray *labels; /* ... their words; all borrowed */
+  GPtrArray *values; /* of the choices; borrowed */
+  GPtrArray *labels; /* of the choices; borrowed */
   const char *typed; /* NULL: nothing yet */
   SafeguardReplyState state;
-  char *value;      /* as a pack has it; of several choices joined by ", " */
+  char *value;      /* as written in a pack. Several choices are joined by ", " */
   gint64 number;    /* a count, pence, a day */
-  const char *sort; /* of what kind the value is, where that decides what else is asked */
-  char *suggests;   /* what an empty answer keeps; may be NULL */
+  const char *sort; /* the kind of value, if later questions depend on it */
+  char *suggests;   /* the default answer; may be NULL */
   guint64 chosen;   /* a bit for each of @values that the answer chose */
   char *understood;
   char *problem;
@@ -38,24 +38,24 @@ typedef struct
 {
   SafeguardCatalogue *catalogue;
   SafeguardDayNumber today;
-  const SafeguardNode *national; /* the pack of the facts that all areas ask for; may be NULL */
-  GHashTable *replies;           /* from key to SafeguardReply, of what applies */
+  const SafeguardNode *national; /* the pack with the national facts; may be NULL */
+  GHashTable *replies;           /* from key to SafeguardReply, for questions that apply */
   gboolean from_model;           /* it asks only what differs from the model */
   SafeguardPolicy *adopted; /* the rules that apply if nothing is changed, once they are needed */
 } SafeguardInterview;
 
 /* --- replies */
 
-/* The N of @key is @nth. One that is not asked is there too, as not answered. */
+/* @nth replaces the N in @key. A question that is not asked counts as unanswered. */
 const SafeguardReply *
 safeguard_interview_get (const SafeguardInterview *self, const char *key, guint nth);
 /* Its value; NULL unless one was given. */
 const char *safeguard_interview_say (const SafeguardInterview *self, const char *key, guint nth);
-/* The number that was given, else 0. */
+/* The number that was given, or 0. */
 guint safeguard_interview_count (const SafeguardInterview *self, const char *key);
 gboolean safeguard_interview_is_silent (const SafeguardInterview *self, const char *key, guint nth);
 
-/* Reads @text, which is not empty and has no blanks round it: takes it, or refuses it. */
+/* Accepts or rejects @text, which is trimmed and not empty. */
 typedef void
 SafeguardReplyReader (const SafeguardInterview *interview, SafeguardReply *reply, const char *text);
 SafeguardReplyReader safeguard_reply_read_area, safeguard_reply_read_first_day,
@@ -68,10 +68,10 @@ SafeguardReplyReader safeguard_reply_read_council, safeguard_reply_read_start_da
     safeguard_reply_read_names, safeguard_reply_read_day_counts, safeguard_reply_read_quorum,
     safeguard_reply_read_share;
 
-/* Refuses @reply, which was taken, if the part of the overlay that its question `checks` cannot be
- * loaded with it. */
+/* Rejects an accepted @reply if it stops the overlay loading. The question's `checks` names the
+ * part to load. */
 void safeguard_reply_check (const SafeguardInterview *interview, SafeguardReply *reply);
-/* What an empty answer to @question keeps; or NULL. (transfer full) */
+/* The default answer to @question, or NULL. (transfer full) */
 char *safeguard_interview_suggest (SafeguardInterview *self, const SafeguardNode *question);
 /* The area's latest edition, if it has expired by the first day; otherwise NULL. */
 const SafeguardPack *safeguard_interview_find_expired (const SafeguardInterview *self);
@@ -106,35 +106,35 @@ typedef struct
 {
   const SafeguardInterview *interview;
   SafeguardDayNumber from;           /* the first day in force */
-  SafeguardLayers *national;         /* of the first day; may be NULL */
-  SafeguardActors *actors;           /* of those; likewise */
-  GString *parts[SAFEGUARD_N_PARTS]; /* the lines below the key of each */
-  GPtrArray *texts;                  /* that the functions below lend */
+  SafeguardLayers *national;         /* on the start date; may be NULL */
+  SafeguardActors *actors;           /* of the national rules; may be NULL */
+  GString *parts[SAFEGUARD_N_PARTS]; /* the lines under each part's key */
+  GPtrArray *texts;                  /* owns the strings that the functions below return */
   GHashTable *ids;                   /* "section/id" that are taken */
-  GHashTable *declared; /* the actors of the pack: from what each is called to its id */
+  GHashTable *declared;              /* from the name of each declared actor to its id */
 } SafeguardNewPack;
 
-/* A line, or several; the last line break is added. */
+/* Adds one or more lines, and the final line break. */
 void
 safeguard_new_pack_add (SafeguardNewPack *self, SafeguardPackPart part, const char *format, ...)
     G_GNUC_PRINTF (3, 4);
-/* What these return lasts as long as @self. */
+/* The strings that these functions return belong to @self. */
 const char *safeguard_new_pack_print (SafeguardNewPack *self, const char *format, ...)
     G_GNUC_PRINTF (2, 3);
-/* As a scalar that every reader of YAML takes for that text. */
+/* Quotes the text if needed, so that every YAML parser reads it as a string. */
 const char *safeguard_new_pack_quote (SafeguardNewPack *self, const char *text);
 /* The citation of the page that was given on @screen, whose N is @nth. */
 const char *safeguard_new_pack_cite (SafeguardNewPack *self, const char *screen, guint nth);
-/* An id that @section has not yet, made of @name, or else @otherwise; it needs no quotation marks.
- */
+/* Makes an id that is new in @section from @name, or failing that from @otherwise. It needs no
+ * quoting. */
 const char *safeguard_new_pack_make_id (SafeguardNewPack *self,
                                         const char *section,
                                         const char *name,
                                         const char *otherwise);
-/* The id of the national actor that is called so; NULL if none is. */
+/* The id of the national actor with that name, or NULL. */
 const char *safeguard_new_pack_find_actor (SafeguardNewPack *self, const char *name);
-/* The id of the actor that is called so, who is declared unless the pack or, without an @id, the
- * national layer has one. */
+/* The id of the actor with that name. Declares it unless the pack has it or, without @id, the
+ * national layer does. */
 const char *safeguard_new_pack_make_actor (SafeguardNewPack *self,
                                            const char *name,
                                            const char *id,
@@ -150,7 +150,7 @@ void safeguard_new_pack_write_contacts (SafeguardNewPack *self);
 void safeguard_new_pack_write_meeting (SafeguardNewPack *self);
 void safeguard_new_pack_write_ladder (SafeguardNewPack *self);
 void safeguard_new_pack_write_fund (SafeguardNewPack *self);
-/* The members "file" and "pack", of what was answered so far. */
+/* Writes the members "file" and "pack" from the answers so far. */
 void safeguard_interview_write_pack (const SafeguardInterview *self, SafeguardJson *builder);
 /* The same for an interview that starts from the model. */
 void safeguard_interview_write_overlay (const SafeguardInterview *self, SafeguardJson *builder);

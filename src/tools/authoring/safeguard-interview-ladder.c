@@ -15,7 +15,7 @@ typedef struct
   guint nth;
   const char *ladder;
   const char *id;
-  const char *next; /* the id of the step after it; NULL: it is the last */
+  const char *next; /* the next step's id, or NULL for the last */
   const char *name;
   const char *cite;
 } Step;
@@ -42,8 +42,8 @@ add_reading (
                           step->cite);
 }
 
-/* Days of no stated kind are counted as they stand, which is the sooner; the other ways to count
- * are told beside that. */
+/* Unspecified days count as calendar days, which gives the earlier date. The other readings are
+ * listed too. */
 static void
 write_open_points (SafeguardNewPack *self,
                    const Step *step,
@@ -111,7 +111,7 @@ write_clock (SafeguardNewPack *self, const Step *step)
   return id;
 }
 
-/* What is not said of the step itself; NULL if all is. */
+/* Declares a gap for the step's missing details. Returns NULL if there are none. */
 static const char *
 write_gap (SafeguardNewPack *self, const Step *step)
 {
@@ -145,7 +145,7 @@ add_key (SafeguardNewPack *self, const char *key, const char *value, gboolean is
                             is_list ? "[" : "", value, is_list ? "]" : "");
 }
 
-/* Returns its holder. Where nobody is named, those who disagree have the next move. */
+/* Returns who is responsible. The default is those who disagree. */
 static const char *
 write_step (SafeguardNewPack *self, const Step *step)
 {
@@ -207,8 +207,8 @@ write_steps (SafeguardNewPack *self, const char *ladder, gboolean anchor)
   return TRUE;
 }
 
-/* The national layer has a ladder for practitioners and one for the partners, and says of neither
- * for whom it is. So each says here for whom, and a dispute need not name its kind. */
+/* The two national escalation processes do not say which parties they apply to. This adds that, so
+ * a dispute need not name its kind. */
 void
 safeguard_new_pack_write_ladder (SafeguardNewPack *self)
 {

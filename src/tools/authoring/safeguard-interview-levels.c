@@ -3,8 +3,8 @@
 
 #include <string.h>
 
-/* The levels of need, and the rows that lead to them. What the law owes a child no pack lowers;
- * here it is seen to that no level reads as if it did. */
+/* Writes the levels of need and their criteria. A pack cannot lower a legal duty, so no level may
+ * read as if it did. */
 
 #define BOTH "section-17-or-47"
 #define HARM "likely-significant-harm, significant-harm"
@@ -34,7 +34,7 @@ is_harm (const SafeguardInterview *self, const char *fact)
   return FALSE;
 }
 
-/* The choices stand from the least duty to the most serious. */
+/* The choices are in order of seriousness, lowest first. */
 static guint
 rank_duty (const SafeguardReply *reply)
 {
@@ -121,7 +121,7 @@ add_row (
   return facts->len > 0;
 }
 
-/* The lowest level of section 47, or of which harm is said; 0 if there is none. */
+/* The lowest level with the section 47 duty or a fact of harm, or 0. */
 static guint
 find_protection (const SafeguardInterview *self)
 {
@@ -135,8 +135,8 @@ find_protection (const SafeguardInterview *self)
   return found;
 }
 
-/* Of the facts that no higher level has @used. FALSE if there are none. Significant harm leads to
- * the level of protection whether or not it was chosen: that is section 47 itself. */
+/* Adds rows for the facts that no higher level has @used, or returns FALSE. Under section 47,
+ * significant harm always leads to the child protection level, even if it was not chosen. */
 static gboolean
 add_rows (SafeguardNewPack *self, guint nth, GHashTable *used, GString *rows)
 {
@@ -194,9 +194,10 @@ write_level (SafeguardNewPack *self, guint nth, gboolean has_rows)
         cite);
 }
 
-/* Where the level of a child who is harmed is missing, the others are told as the least. */
+/* Without a child protection level, the pack is marked as partial, so its levels are shown as
+ * minimums. */
 static void
-say_in_part (SafeguardNewPack *self)
+mark_as_partial (SafeguardNewPack *self)
 {
   g_autofree char *day = safeguard_day_number_to_iso (
       self->interview->today != 0 ? self->interview->today : self->from);
@@ -224,7 +225,7 @@ safeguard_new_pack_write_levels (SafeguardNewPack *self)
     return;
 
   if (find_protection (self->interview) == 0)
-    say_in_part (self);
+    mark_as_partial (self);
   for (guint nth = n; nth >= 1; nth--)
     has_rows[nth] = add_rows (self, nth, used, rows);
   safeguard_new_pack_add (self, SAFEGUARD_PART_THRESHOLDS, "  levels:");

@@ -78,7 +78,7 @@ spell_ballots (SafeguardNewPack *self, const char *ballot, guint count, const ch
                                    count, voters);
 }
 
-/* Whether somebody who abstains or is away counts is not asked, and so stays open. */
+/* The interview does not ask whether abstentions and absences count, so that stays undecided. */
 static void
 write_votes (SafeguardNewPack *self)
 {

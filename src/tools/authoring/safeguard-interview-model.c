@@ -188,7 +188,7 @@ write_groups (SafeguardNewPack *self, GString *text)
 }
 
 static const char *
-say_days (SafeguardNewPack *self, const char *number)
+describe_dates (SafeguardNewPack *self, const char *number)
 {
   return safeguard_new_pack_print (self, "%s working day%s", number,
                                    strcmp (number, "1") == 0 ? "" : "s");
@@ -206,10 +206,10 @@ write_timescales (SafeguardNewPack *self, GString *text)
        i++)
     g_string_append_printf (text, "%s      - %s: %s\n",
                             i == 0 ? "escalation:\n  ladders:\n    between-practitioners:\n" : "",
-                            QUOTE (who), say_days (self, days[i]));
+                            QUOTE (who), describe_dates (self, days[i]));
   if (SAY ("agency-returns", 0) != NULL)
     g_string_append_printf (text, "timescales: {agency-returns: %s}\n",
-                            say_days (self, SAY ("agency-returns", 0)));
+                            describe_dates (self, SAY ("agency-returns", 0)));
 }
 
 /* Until every share is given, the council has the rest if nobody else does. */
@@ -356,7 +356,7 @@ load (const SafeguardInterview *interview, const char *lines, GError **error)
 }
 
 static void
-refuse_for (SafeguardReply *reply, const GError *error)
+reject_overlap (SafeguardReply *reply, const GError *error)
 {
   SafeguardIssue *issue = safeguard_error_peek_issue (error);
   const char *remedy = safeguard_issue_peek_own_remedy (issue);
@@ -396,7 +396,7 @@ safeguard_reply_check (const SafeguardInterview *interview, SafeguardReply *repl
   g_autoptr (SafeguardPolicy) policy = lines->len > 0 ? load (interview, lines->str, &error) : NULL;
 
   if (error != NULL)
-    refuse_for (reply, error);
+    reject_overlap (reply, error);
 }
 
 static gboolean
@@ -589,7 +589,7 @@ safeguard_reply_read_quorum (const SafeguardInterview *interview,
   if (policy != NULL)
     safeguard_reply_take (reply, small, small);
   else
-    refuse_for (reply, error);
+    reject_overlap (reply, error);
   end_pack (self);
 }
 

@@ -3,7 +3,7 @@
 
 #include <string.h>
 
-/* Puts the pack together, as YAML that its author can go on with. */
+/* Assembles the pack as YAML that its author can edit. */
 
 #define LONG_ENOUGH 32
 
@@ -38,7 +38,7 @@ safeguard_new_pack_add (SafeguardNewPack *self, SafeguardPackPart part, const ch
   g_string_append_c (self->parts[part], '\n');
 }
 
-/* Words that begin with a letter, and that no version of YAML takes for a yes, a no or nothing. */
+/* Whether the text starts with a letter, and no version of YAML reads it as a boolean or null. */
 static gboolean
 is_plain (const char *text)
 {
@@ -155,7 +155,7 @@ safeguard_new_pack_find_actor (SafeguardNewPack *self, const char *name)
   return self->actors != NULL ? safeguard_actors_find_called (self->actors, name, NULL) : NULL;
 }
 
-/* In small letters and without its article. */
+/* In lower case and without its article. */
 static const char *
 make_bare (SafeguardNewPack *self, const char *name)
 {
@@ -169,8 +169,8 @@ make_bare (SafeguardNewPack *self, const char *name)
   return small;
 }
 
-/* A partner, or a national actor by a name that is its alone. The last words of a name, such as
- * "the panel", are in an area's document those of a body of the area. */
+/* Finds a partner, or a national actor by a unique name. In an area's document, a shortened name
+ * such as "the panel" means a local group. */
 static const char *
 find_by_own_name (SafeguardNewPack *self, const char *name)
 {

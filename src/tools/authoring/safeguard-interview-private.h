@@ -3,12 +3,10 @@
 
 #include "safeguard-catalogue-private.h"
 
-/* Asks somebody who has a document what it says, and writes its pack. The questions are those of
- * src/packs/starter/questions.yaml; whoever asks them keeps the answers. If the answer "start" is
- * "model", they are those of model-questions.yaml.
- *
- * Writes the members "screens", "next", "file" and "pack". @answers is a map of texts, or NULL;
- * @today may be 0. */
+/* Interviews someone about a document, and writes its pack. The questions come from
+ * src/packs/starter/questions.yaml, or from model-questions.yaml if the answer "start" is "model".
+ * The caller keeps the answers. Writes the members "screens", "next", "file" and "pack". @answers
+ * is a map of strings, or NULL. @today may be 0. */
 void safeguard_interview_write (SafeguardCatalogue *catalogue,
                                 const SafeguardNode *answers,
                                 SafeguardDayNumber today,

@@ -9,7 +9,7 @@
 
 /* Numbers, sums, lengths of time, hours and pages, as people copy them out of a document. */
 
-#define MOST_POUNDS 1000000000
+#define MAX_POUNDS 1000000000
 #define DIGITS "0123456789"
 
 void
@@ -20,7 +20,7 @@ safeguard_reply_read_text (const SafeguardInterview *interview,
   safeguard_reply_take (reply, text, text);
 }
 
-/* Which of @words stands at @at, which goes past it; -1 if none does. */
+/* Returns the index of the word at @at in @words and advances @at, or returns -1. */
 static int
 take_word (const char **at, const char *const *words)
 {
@@ -31,7 +31,7 @@ take_word (const char **at, const char *const *words)
   return -1;
 }
 
-/* "5", "five" or "twenty-one" at @at, which goes past it; -1 if none is there. */
+/* Reads "5", "five" or "twenty-one" and advances @at, or returns -1. */
 static int
 take_number (const char **at)
 {
@@ -102,7 +102,7 @@ safeguard_reply_read_number (const SafeguardInterview *interview,
   safeguard_reply_take (reply, figures, figures);
 }
 
-/* Takes @word, in small letters, off the end of @text if it is there. */
+/* Takes @word, in lower case, off the end of @text if it is there. */
 static gboolean
 cut_off (char *text, const char *word)
 {
@@ -133,7 +133,7 @@ safeguard_reply_read_money (const SafeguardInterview *interview,
 
   const char *point = strchr (sum, '.');
 
-  /* "20.000" is twenty thousand to some; "1.250m" is plain. */
+  /* "20.000" may mean twenty thousand, but "1.250m" is unambiguous. */
   if (times == 1 && point != NULL && strspn (point + 1, DIGITS) > 2)
     {
       safeguard_reply_refuse (
@@ -141,7 +141,7 @@ safeguard_reply_read_money (const SafeguardInterview *interview,
       return;
     }
   if (!safeguard_pounds_parse (is_nothing ? "0" : sum, &pounds, NULL) || pounds.pence < 0
-      || pounds.pence > (gint64)MOST_POUNDS * 100 / times)
+      || pounds.pence > (gint64)MAX_POUNDS * 100 / times)
     {
       safeguard_reply_refuse (
           reply,
@@ -155,7 +155,7 @@ safeguard_reply_read_money (const SafeguardInterview *interview,
   safeguard_reply_take (reply, said, said);
 }
 
-/* Fills @limit with so many of what @word names; FALSE if that is no unit. */
+/* Fills @limit using the unit that @word names. Returns FALSE if it is not a unit. */
 static gboolean
 count_units (guint count, const char *word, SafeguardLimit *limit)
 {
@@ -199,7 +199,7 @@ count_units (guint count, const char *word, SafeguardLimit *limit)
   return FALSE;
 }
 
-/* "five working days", "48hrs", "a fortnight"; FALSE if @text is no limit. */
+/* Reads "five working days", "48hrs" or "a fortnight". Returns FALSE for anything else. */
 static gboolean
 read_length (const char *text, SafeguardLimit *limit, gboolean *is_bare)
 {
@@ -222,7 +222,7 @@ read_length (const char *text, SafeguardLimit *limit, gboolean *is_bare)
   return count > 0 && count_units ((guint)count, unit, limit);
 }
 
-/* @text without the words round it that only say that it is a limit. */
+/* Removes surrounding words such as "within" from @text. */
 static const char *
 strip_limit (char *text)
 {
@@ -287,14 +287,14 @@ safeguard_reply_read_limit (const SafeguardInterview *interview,
 
   g_autofree char *said = safeguard_limit_to_text (&limit);
 
-  /* Of which kind "5" and "5 days" are is asked next. */
+  /* For "5" or "5 days", the next question asks for the unit. */
   reply->sort = is_bare ? "days" : NULL;
   reply->number = limit.count;
   safeguard_reply_take (reply, said, said);
 }
 
-/* Minutes since midnight, or -1. Of office hours a bare "8.30" is the morning, "5" the afternoon.
- */
+/* Minutes since midnight, or -1. In office hours, "8.30" is in the morning and "5" is in the
+ * afternoon. */
 static int
 read_time (const char *said)
 {
@@ -315,7 +315,7 @@ read_time (const char *said)
   return -1;
 }
 
-/* The 8 of "8-8" is the evening; that of "08:00" or "8am" is not. */
+/* The closing time in "8-8" is in the evening, but "08:00" and "8am" are not. */
 static int
 read_closing (const char *said, int opens)
 {
@@ -326,8 +326,8 @@ read_closing (const char *said, int opens)
   return closes <= opens && opens < 12 * 60 && *text != '0' ? read_time (later) : closes;
 }
 
-/* Office hours are those of working days, so words that say just that add nothing. Other days stay,
- * and are refused. */
+/* Office hours apply on working days, so words that say so are removed. Other days stay, and are
+ * rejected. */
 static void
 strip_weekdays (GString *text)
 {
@@ -382,7 +382,7 @@ safeguard_reply_read_telephone (const SafeguardInterview *interview,
 
   for (const char *c = text; *c != '\0'; c++)
     digits += g_ascii_isdigit (*c) ? 1 : 0;
-  /* Between 101 and a number with its dialling code there is only one that was cut short. */
+  /* Anything longer than 101 but shorter than a full number is incomplete. */
   if (digits >= 10 || (digits == 3 && strlen (text) == 3))
     safeguard_reply_take (reply, text, text);
   else

@@ -6,7 +6,7 @@
 #include "safeguard-headline-private.h"
 #include "safeguard-packs.h"
 
-/* Goes through the questions that apply, and has each reply read. */
+/* Goes through the questions that apply, and reads each answer. */
 
 #define QUESTIONS "/org/safeguard/starter/questions.yaml"
 #define MODEL_QUESTIONS "/org/safeguard/starter/model-questions.yaml"
@@ -15,7 +15,7 @@
 typedef struct
 {
   const char *name; /* under `read` */
-  const char *kind; /* as which it is asked */
+  const char *kind; /* of question */
   SafeguardReplyReader *read;
 } Reading;
 
@@ -51,7 +51,7 @@ find_reading (const SafeguardNode *question)
   g_assert_not_reached ();
 }
 
-/* They come with the library, are read when first asked for, and kept. */
+/* The bundled questions are parsed on first use and cached. */
 static const SafeguardNode *
 get_screens (gboolean from_model)
 {
@@ -74,7 +74,7 @@ get_screens (gboolean from_model)
                              "screens");
 }
 
-/* With @nth for each N that stands by itself. (transfer full) */
+/* Replaces each separate N with @nth. (transfer full) */
 static char *
 put_number (const char *text, guint nth)
 {
@@ -164,7 +164,7 @@ may_skip (const SafeguardReply *reply)
 }
 
 static gboolean
-may_not_say (const SafeguardInterview *self, const SafeguardReply *reply)
+allows_not_stated (const SafeguardInterview *self, const SafeguardReply *reply)
 {
   return !self->from_model && strcmp (reply->key, "area") != 0;
 }
@@ -180,7 +180,7 @@ says_not_stated (const char *text)
   return g_strv_contains (words, small);
 }
 
-/* Line breaks and tabs are of a text; other signs that nobody sees came in by mistake. */
+/* Line breaks and tabs are allowed. Other invisible characters are mistakes. */
 static gboolean
 is_printable (const char *text)
 {
@@ -220,10 +220,10 @@ read_reply (const SafeguardInterview *self, SafeguardReply *reply)
       reply->state = SAFEGUARD_REPLY_SKIPPED;
       reply->understood = g_strdup (reply->suggests);
     }
-  else if (*text == '\0' || (says_not_stated (text) && !may_not_say (self, reply)))
-    safeguard_reply_refuse (reply, "Answer this question%s.",
-                            may_not_say (self, reply) ? ", or choose 'the document does not say'"
-                                                      : "");
+  else if (*text == '\0' || (says_not_stated (text) && !allows_not_stated (self, reply)))
+    safeguard_reply_refuse (
+        reply, "Answer this question%s.",
+        allows_not_stated (self, reply) ? ", or choose 'the document does not say'" : "");
   else if (says_not_stated (text))
     {
       reply->state = SAFEGUARD_REPLY_NOT_STATED;
@@ -316,7 +316,7 @@ write_reply (const SafeguardInterview *self, const SafeguardReply *reply, Safegu
       safeguard_json_end_object (builder);
     }
   safeguard_json_end_array (builder);
-  safeguard_json_add_boolean (builder, "may_not_say", may_not_say (self, reply));
+  safeguard_json_add_boolean (builder, "may_not_say", allows_not_stated (self, reply));
   safeguard_json_add_boolean (builder, "may_skip", may_skip (reply));
   safeguard_json_add_text (builder, "answer", reply->typed);
   safeguard_json_add_text (builder, "understood", reply->understood);

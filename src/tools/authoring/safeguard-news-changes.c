@@ -8,8 +8,8 @@
 #include "safeguard-news-words-private.h"
 #include "safeguard-phrase-private.h"
 
-/* What two policies of one area have differently, as a practitioner is told it: the many cases of
- * one altered row are one change, and what is new comes with its number or its limit. */
+/* Describes the differences between two policies of one area for a practitioner. All the cases of a
+ * changed row count as one change. A new rule is shown with its telephone number or timescale. */
 
 enum
 {
@@ -81,7 +81,7 @@ safeguard_news_item_get_edition (const SafeguardNewsItem *self)
 
 /* (transfer full) */
 static char *
-say_values (const char *about, const char *was, const char *is)
+describe_values (const char *about, const char *was, const char *is)
 {
   if (was == NULL)
     return g_strdup_printf ("%s: new, %s", about, is);
@@ -90,9 +90,9 @@ say_values (const char *about, const char *was, const char *is)
                     : g_strdup_printf ("%s: removed, was %s", about, was);
 }
 
-/* --- what comparing by outcome passes over, and people go by */
+/* --- details that people rely on, but that comparing outcomes misses */
 
-/* A rule as it stands in one of the policies; @node is NULL if that has none. */
+/* A rule in one of the policies. @node is NULL if that policy lacks it. */
 typedef struct
 {
   const SafeguardNode *node;
@@ -112,7 +112,7 @@ add_said (GPtrArray *out,
 
   g_autoptr (SafeguardIssueLog) ignored = safeguard_issue_log_new (FALSE);
   SafeguardNewsItem *change
-      = safeguard_news_item_new (topic, g_strdup (about), say_values (about, was, is));
+      = safeguard_news_item_new (topic, g_strdup (about), describe_values (about, was, is));
 
   change->rank = was != NULL && is != NULL ? RANK_ALTERED : RANK_CAME_OR_WENT;
   change->values[0] = g_strdup (was);
@@ -185,7 +185,7 @@ compare_level_names (SafeguardLayers *const sides[2], GPtrArray *out)
     }
 }
 
-/* What stands under the first of @keys that the rule has; of a list the first. */
+/* The value of the first of @keys that the rule has. For a list, its first item. */
 static const char *
 say_first (const SafeguardNode *rule, const char *const *keys, const char *otherwise)
 {
@@ -202,13 +202,13 @@ say_first (const SafeguardNode *rule, const char *const *keys, const char *other
   return otherwise;
 }
 
-/* Rules that only one of them has, each with what people want of it. */
+/* Reports rules that only one policy has, each with its main detail. */
 static void
-compare_held (SafeguardLayers *const sides[2],
-              const char *section,
-              SafeguardNewsTopic topic,
-              const char *const *keys,
-              GPtrArray *out)
+compare_added_and_removed (SafeguardLayers *const sides[2],
+                           const char *section,
+                           SafeguardNewsTopic topic,
+                           const char *const *keys,
+                           GPtrArray *out)
 {
   static const char *const name[] = {"name", NULL};
   g_autoptr (SafeguardIssueLog) ignored = safeguard_issue_log_new (FALSE);
@@ -240,7 +240,7 @@ compare_held (SafeguardLayers *const sides[2],
     }
 }
 
-/* --- what they decide */
+/* --- outcomes */
 
 static SafeguardNewsTopic
 topic_of (SafeguardPolicyDifference *difference, const char *term)
@@ -269,9 +269,9 @@ topic_of (SafeguardPolicyDifference *difference, const char *term)
   return SAFEGUARD_NEWS_TOPIC_OTHER;
 }
 
-/* Whether it is told above, with more than a name. */
+/* Whether the functions above already report it in more detail. */
 static gboolean
-is_told_above (SafeguardPolicyDifference *difference)
+is_already_reported (SafeguardPolicyDifference *difference)
 {
   SafeguardAspect aspect = safeguard_policy_difference_get_aspect (difference);
   const char *code = safeguard_policy_difference_get_code (difference);
@@ -284,15 +284,15 @@ is_told_above (SafeguardPolicyDifference *difference)
          || strcmp (safeguard_policy_difference_get_rule (difference), "levels") == 0;
 }
 
-/* The differences that say the same of one rule, each of other facts. */
+/* Differences that describe the same change to a rule for different facts. */
 typedef struct
 {
   SafeguardNewsItem *change; /* borrowed */
   const char *code;
-  gboolean is_set;      /* its values are lists in no order */
-  gboolean is_of_signs; /* ... of the signs of harm */
+  gboolean is_set;      /* its values are unordered lists */
+  gboolean is_of_signs; /* they list signs of harm */
   gboolean is_text;     /* its values are free text */
-  GPtrArray *signs; /* of char *: of the cases with the fewest facts that are there, those facts */
+  GPtrArray *signs;     /* of char *: the facts of the cases with the fewest facts present */
   guint n_facts;
 } Fold;
 
@@ -360,9 +360,9 @@ list_standing_signs (SafeguardLayers *layers)
   return signs;
 }
 
-/* Nobody is to read that abuse is no longer a sign, where it has become more than one. */
+/* If abuse has become a reason by itself, the text must not say that it is no longer a sign. */
 static void
-say_fold (const Fold *self, SafeguardLayers *second)
+describe_fold (const Fold *self, SafeguardLayers *second)
 {
   g_autoptr (GPtrArray) risen = self->is_of_signs ? list_standing_signs (second) : NULL;
 
@@ -375,7 +375,7 @@ say_fold (const Fold *self, SafeguardLayers *second)
                                                   self->n_facts > 1, self->is_set, risen);
 }
 
-/* What was filled into its sentence; NULL where nothing was. Borrowed. */
+/* Borrows an argument of the message, or returns NULL. */
 static const char *
 look_up (GVariant *arguments, const char *name)
 {
@@ -419,7 +419,7 @@ rank_of (SafeguardPolicyDifference *difference, const char *term)
              : RANK_CAME_OR_WENT;
 }
 
-/* The values of @change in people's words, where those of its @term are ids. */
+/* Replaces the values of @change with names, if the values of @term are ids. */
 static void
 put_in_words (SafeguardNewsItem *change, const char *term, const SafeguardNewsSteps *steps)
 {
@@ -449,7 +449,7 @@ put_in_words (SafeguardNewsItem *change, const char *term, const SafeguardNewsSt
 }
 
 static gboolean
-is_told_as_time_limit (SafeguardPolicyDifference *difference, const SafeguardNewsSteps *steps)
+is_reported_as_timescale (SafeguardPolicyDifference *difference, const SafeguardNewsSteps *steps)
 {
   g_autoptr (GVariant) arguments = safeguard_policy_difference_get_arguments (difference);
 
@@ -511,9 +511,10 @@ add_difference (SafeguardPolicyDifference *difference,
     g_ptr_array_add (fold->change->cases, g_strdup (names[i]));
 }
 
-/* By the last word of its id; what lists several, as "+contacts"; a table, as "thresholds/rows". */
+/* Marks a rule as reported by the last word of its id. A list is marked as "+contacts", and a table
+ * as "thresholds/rows". */
 static void
-note_told (SafeguardPolicyDifference *difference, GHashTable *told)
+mark_reported (SafeguardPolicyDifference *difference, GHashTable *told)
 {
   g_auto (GStrv) words
       = g_strsplit_set (safeguard_policy_difference_get_rule (difference), "/.", 0);
@@ -549,24 +550,25 @@ safeguard_news_compare_policies (SafeguardPolicy *first, SafeguardPolicy *second
     {
       SafeguardPolicyDifference *difference = safeguard_list_peek (differences, i);
       const char *rule = safeguard_policy_difference_get_rule (difference);
-      /* A day that moves follows from what was told of its limit just before. */
+      /* A moved date follows from the change of timescale that was just reported. */
       gboolean follows
           = strcmp (safeguard_policy_difference_get_code (difference), "due-day-moves") == 0
             && g_strcmp0 (rule, last) == 0;
 
       last = rule;
-      note_told (difference, told);
-      if (!follows && !is_told_above (difference) && !is_told_as_time_limit (difference, steps))
+      mark_reported (difference, told);
+      if (!follows && !is_already_reported (difference)
+          && !is_reported_as_timescale (difference, steps))
         add_difference (difference, steps, folds, out);
     }
   g_hash_table_iter_init (&iter, folds);
   while (g_hash_table_iter_next (&iter, NULL, &fold))
-    say_fold (fold, sides[1]);
+    describe_fold (fold, sides[1]);
   safeguard_news_steps_compare_takers (steps, out);
   compare_routes (sides, told, out);
   compare_level_names (sides, out);
-  compare_held (sides, "contacts", SAFEGUARD_NEWS_TOPIC_CONTACTS, reached, out);
-  compare_held (sides, "timescales", SAFEGUARD_NEWS_TOPIC_LIMITS, limit, out);
+  compare_added_and_removed (sides, "contacts", SAFEGUARD_NEWS_TOPIC_CONTACTS, reached, out);
+  compare_added_and_removed (sides, "timescales", SAFEGUARD_NEWS_TOPIC_LIMITS, limit, out);
 
   return out;
 }

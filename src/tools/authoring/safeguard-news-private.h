@@ -3,11 +3,11 @@
 
 #include "safeguard-catalogue-private.h"
 
-/* What changed from one set of packs to another, and whom it concerns. Policies are compared by
- * what they decide, area by area; the texts of the packs are compared too, so that what decides
- * nothing is at least counted. */
+/* The changes between two sets of packs, and the areas affected. Each area's policies are compared
+ * by outcome. The packs' text is also compared, so that changes with no effect are still counted.
+ */
 
-/* In the order in which they are told. */
+/* In the order in which they are reported. */
 typedef enum
 {
   SAFEGUARD_NEWS_TOPIC_PROBLEMS,
@@ -23,18 +23,18 @@ typedef enum
   SAFEGUARD_NEWS_TOPIC_OTHER,
 } SafeguardNewsTopic;
 
-/* One thing that changed; it owns all that it has. */
+/* One change. It owns its members. */
 typedef struct
 {
   SafeguardNewsTopic topic;
-  guint rank;               /* in its topic; what people act on has the least */
+  guint rank;               /* within its topic. Changes to act on come first */
   char *about;              /* "Rapid review" */
-  char *values[2];          /* what it was and what it is; NULL where there is nothing */
-  char *says;               /* all of it in a sentence, without whom it concerns */
-  GPtrArray *cases;         /* of char *: the facts with which, or what is listed, in full */
+  char *values[2];          /* old and new; either may be NULL */
+  char *says;               /* the change as a sentence, without the areas */
+  GPtrArray *cases;         /* of char *: every set of facts or listed item */
   GListModel *citations[2]; /* either may be NULL */
   SafeguardDayNumber from;  /* 0: as soon as the packs are in use */
-  char *past;               /* the edition that it is of, where that no longer answers */
+  char *past;               /* its edition, if that is no longer in use */
   GPtrArray *areas;         /* of char *, as they were compared */
   gboolean is_wording;      /* only a free text differs, so the rule may or may not have changed */
   gboolean is_of_pack;      /* found in the text of a pack, not by comparing an area's policies */
@@ -63,31 +63,31 @@ gboolean safeguard_news_key_terms_differ (const char *was, const char *is);
 char *safeguard_news_make_text_key (const char *was, const char *is);
 /* The edition that it cites, borrowed; NULL if it cites none. */
 const char *safeguard_news_item_get_edition (const SafeguardNewsItem *self);
-/* What @second has otherwise than @first, of SafeguardNewsItem; (transfer full). The rules that are
- * told of are added to the set @told, for safeguard_news_compare_texts(). */
+/* Returns a SafeguardNewsItem for each difference from @first to @second. Adds the reported rules
+ * to the set @told, for safeguard_news_compare_texts(). (transfer full) */
 GPtrArray *
 safeguard_news_compare_policies (SafeguardPolicy *first, SafeguardPolicy *second, GHashTable *told);
 
-/* A place at which two texts of one pack differ, and of which no change tells. */
+/* A difference between two versions of a pack that no change reports. */
 typedef struct
 {
   const char *edition;
   char *path;            /* "timescales/rapid-review/readings" */
-  const char *values[2]; /* where it is one value; else NULL */
+  const char *values[2]; /* NULL unless it is a single value */
   gboolean is_there[2];
 } SafeguardDetail;
 
 typedef struct
 {
   SafeguardCatalogue *sides[2];
-  char *area; /* that is asked about; NULL: all */
+  char *area; /* NULL for all areas */
   SafeguardDayNumber today;
   GPtrArray *changes;      /* of SafeguardNewsItem */
   GPtrArray *text_changes; /* of SafeguardNewsItem: reworded texts that could affect a rule */
   GPtrArray *new_areas;    /* of borrowed names */
   GArray *details;         /* of SafeguardDetail */
   GArray *rewordings;      /* of SafeguardDetail: all other changes to wording and sources */
-  /* From the name of an area to the set of those that were compared and stand on it. */
+  /* From an area's name to the set of compared areas that build on it. */
   GHashTable *upon;
 } SafeguardNews;
 
@@ -99,8 +99,8 @@ void safeguard_news_compare_texts (SafeguardNews *self,
                                    GHashTable *told,
                                    const char *past);
 
-/* @area as people write it, or NULL for all; NULL with an error if it is none, or if no national
- * rules are of @today. */
+/* @area is a typed name, or NULL for all areas. Fails if it is unknown, or if no national rules
+ * apply on @today. */
 SafeguardNews *safeguard_news_new (SafeguardCatalogue *before,
                                    SafeguardCatalogue *after,
                                    const char *area,

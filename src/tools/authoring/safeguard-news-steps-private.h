@@ -3,20 +3,20 @@
 
 #include "safeguard-news-private.h"
 
-/* The steps of the procedures of two policies as the packs write them: who takes each, which time
- * limits it runs under, and what people call its events. */
+/* The steps of two policies' procedures: who is responsible, their timescales, and the names of
+ * their events. */
 typedef struct _SafeguardNewsSteps SafeguardNewsSteps;
 
-/* @sides outlive it. */
+/* @sides must outlive the result. */
 SafeguardNewsSteps *safeguard_news_steps_new (SafeguardLayers *const sides[2]);
 void safeguard_news_steps_free (SafeguardNewsSteps *self);
 G_DEFINE_AUTOPTR_CLEANUP_FUNC (SafeguardNewsSteps, safeguard_news_steps_free)
 
-/* Adds to @out the steps of a disagreement that have the same holder and are taken by others. */
+/* Adds to @out the escalation stages whose `holder` is the same, but now means different people. */
 void safeguard_news_steps_compare_takers (SafeguardNewsSteps *self, GPtrArray *out);
-/* Whether the limit of the step @rule, "between-partners/mediation", differs only by time limits
- * that were altered, came or went: those are told by themselves. */
+/* Whether the limit of the step @rule, such as "between-partners/mediation", differs only through
+ * changed, added or removed timescales. Those are reported separately. */
 gboolean safeguard_news_steps_limit_follows (const SafeguardNewsSteps *self, const char *rule);
-/* @text with what people call them in place of the ids of events; (transfer full) */
+/* Replaces the event ids in @text with their names. (transfer full) */
 char *
 safeguard_news_steps_say_events (const SafeguardNewsSteps *self, guint side, const char *text);

@@ -75,7 +75,7 @@ safeguard_news_steps_free (SafeguardNewsSteps *self)
   g_free (self);
 }
 
-/* Of a list, or of one text in its place; 0 of NULL. */
+/* A single string counts as a list of one, and NULL as an empty list. */
 static guint
 count_texts (const SafeguardNode *texts)
 {
@@ -152,7 +152,8 @@ add_takers (SafeguardNewsSteps *self,
   g_ptr_array_add (out, change);
 }
 
-/* Where the parties hold it, its name alone says which of their people; else the actor's does. */
+/* If the parties are responsible, the stage's name says which staff. Otherwise the actor's name
+ * does. */
 static void
 compare_stage (SafeguardNewsSteps *self,
                const SafeguardRule *const ladders[2],
@@ -176,7 +177,8 @@ compare_stage (SafeguardNewsSteps *self,
     }
 }
 
-/* Stages are paired by their ids; the rest, if as many came as went, in their order. */
+/* Stages are paired by id. The rest are paired in order, if equal numbers were added and removed.
+ */
 static void
 compare_ladder (SafeguardNewsSteps *self,
                 const SafeguardRule *const ladders[2],

@@ -5,13 +5,13 @@
 
 #include "safeguard-policy-difference-private.h"
 
-/* Where two texts of one pack differ. It knows no key but those that are only words, so that a key
- * which nothing else compares, one of a later version too, is never passed over. */
+/* Compares two versions of a pack as text. Only the keys for wording are listed here, so no other
+ * key is missed, even one from a later format. */
 
-/* All that stands below these says where a rule is from, or remarks on it. */
+/* Everything under these keys is a source or a remark. */
 static const char *const remarks[]
     = {"because", "checked", "cite", "note", "sources", "status", "verified", NULL};
-/* Words for people: these keys, and all that stands right below those of the second list. */
+/* Wording: these keys, and the direct children of those in the second list. */
 static const char *const words[]
     = {"ask",     "do",   "family", "headline", "help", "late", "name", "partnership",
        "purpose", "says", "short",  "title",    "what", "why",  NULL};
@@ -60,7 +60,7 @@ typedef struct
   GHashTable *added; /* from a pair of texts to its change */
 } Walk;
 
-/* The step so many before the last; "" above the root. */
+/* Counts back from the end of the path. Returns "" beyond the root. */
 static const char *
 step_at (const Walk *self, guint back)
 {
@@ -68,7 +68,7 @@ step_at (const Walk *self, guint back)
 }
 
 static gboolean
-has_told (const Walk *self, const char *one, const char *two)
+has_reported (const Walk *self, const char *one, const char *two)
 {
   g_autofree char *key = g_strconcat (one, two, NULL);
 
@@ -76,16 +76,16 @@ has_told (const Walk *self, const char *one, const char *two)
 }
 
 static gboolean
-is_told (const Walk *self, gboolean in_both)
+is_reported (const Walk *self, gboolean in_both)
 {
   const char *top = step_at (self, self->path->len - 1);
 
-  /* The days of an edition are told with the edition. */
-  if (strcmp (top, "in-force") == 0 || (!in_both && has_told (self, "+", step_at (self, 1))))
+  /* An edition's dates are reported with the edition. */
+  if (strcmp (top, "in-force") == 0 || (!in_both && has_reported (self, "+", step_at (self, 1))))
     return TRUE;
   for (guint back = 0; back + 1 < self->path->len; back++)
-    if (has_told (self, step_at (self, back), "")
-        || (strcmp (step_at (self, back), "rows") == 0 && has_told (self, top, "/rows")))
+    if (has_reported (self, step_at (self, back), "")
+        || (strcmp (step_at (self, back), "rows") == 0 && has_reported (self, top, "/rows")))
       return TRUE;
 
   return FALSE;
@@ -198,7 +198,7 @@ add_texts (Walk *self, const SafeguardNode *first, const SafeguardNode *second, 
 
   if (!is_words && !is_labelled)
     return FALSE;
-  if (has_told (self, key, ""))
+  if (has_reported (self, key, ""))
     return TRUE;
   SafeguardNumbersChange numbers = safeguard_news_compare_numbers (was, is);
   gboolean is_rule_change = is_labelled ? safeguard_news_key_terms_differ (was, is)
@@ -227,7 +227,7 @@ add_place (Walk *self, const SafeguardNode *first, const SafeguardNode *second)
           && safeguard_news_compare_numbers (was != NULL ? was : "", is != NULL ? is : "")
                  == SAFEGUARD_NUMBERS_SAME))
     add_detail (self, self->news->rewordings, first, second);
-  else if (!is_told (self, first != NULL && second != NULL))
+  else if (!is_reported (self, first != NULL && second != NULL))
     add_detail (self, self->news->details, first, second);
 }
 
@@ -264,7 +264,7 @@ walk_into (Walk *self, const char *step, const SafeguardNode *first, const Safeg
   g_ptr_array_set_size (self->path, (int)self->path->len - 1);
 }
 
-/* Whether what both lists have stands in the same order. */
+/* Whether the shared items are in the same order in both lists. */
 static gboolean
 is_in_order (const SafeguardNode *first, const SafeguardNode *second, GHashTable *const named[2])
 {

@@ -4,19 +4,17 @@
 #include "safeguard-news-private.h"
 #include "safeguard-policy-difference-private.h"
 
-/* "Rapid review", "Seat "Police", its deputy": of what a difference is @about, which begins with
- * the
- * @kind of its aspect, and which @term of that or the day for what is @begun; these two may be
- * NULL. (transfer full) */
+/* Names the subject of a difference, such as "Rapid review". @about starts with the @kind of
+ * aspect. @term is the part that differs, and @begun is the start that a date is counted from.
+ * Those two may be NULL. (transfer full) */
 char *safeguard_news_say_subject (SafeguardAspect aspect,
                                   const char *about,
                                   const char *kind,
                                   const char *term,
                                   const char *begun);
-/* The sentence of differences of one @code. @signs, of char *, are the facts with which they hold,
- * each one fact unless they @are_several; values that @are_sets are told by what came and went. Of
- * signs of harm, those in @risen, which may be NULL, went to where they count for more. (transfer
- * full) */
+/* Describes differences with one @code in a sentence. @signs (of char *) are the facts that they
+ * apply to, one each unless @are_several. If @are_sets, it lists additions and removals. @risen has
+ * the signs of harm that now carry more weight, and may be NULL. (transfer full) */
 char *safeguard_news_say_item (const SafeguardNewsItem *item,
                                const char *code,
                                const GPtrArray *signs,

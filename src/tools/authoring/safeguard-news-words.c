@@ -5,7 +5,7 @@
 
 #include "safeguard-phrase-private.h"
 
-/* A difference as a sentence of the news: what holds now comes before what held. */
+/* Describes a difference in a sentence, with the new rule before the old. */
 
 char *
 safeguard_news_say_subject (SafeguardAspect aspect,
@@ -34,13 +34,13 @@ safeguard_news_say_subject (SafeguardAspect aspect,
   return g_string_free (text, FALSE);
 }
 
-#define MOST_NAMED 3
+#define MAX_NAMED 3
 
 /* "a, b, c and 5 more" */
 static void
 append_some (GString *text, const GPtrArray *names, const char *between)
 {
-  guint n = names->len > MOST_NAMED + 1 ? MOST_NAMED : names->len;
+  guint n = names->len > MAX_NAMED + 1 ? MAX_NAMED : names->len;
 
   for (guint i = 0; i < n; i++)
     g_string_append_printf (text, "%s%s", i > 0 ? between : "",
@@ -49,7 +49,8 @@ append_some (GString *text, const GPtrArray *names, const char *between)
     g_string_append_printf (text, " and %u more", names->len - n);
 }
 
-/* "level 4" of "level 4, Section 47, single assessment", unless the other is of that level too. */
+/* Shortens "level 4, Section 47, single assessment" to "level 4", unless the other value has that
+ * level too. */
 static char *
 brief_level (const char *says, const char *other)
 {
@@ -60,7 +61,7 @@ brief_level (const char *says, const char *other)
              : g_strdup (says);
 }
 
-/* "a" and "b" of "a, b" and of "any (a, b)"; NULL of what is nested further. */
+/* Splits "a, b" or "any (a, b)" into "a" and "b". Returns NULL for deeper nesting. */
 static char **
 split_set (const char *value)
 {
@@ -72,7 +73,7 @@ split_set (const char *value)
   return strpbrk (inner, "()") == NULL ? g_strsplit (inner, ", ", 0) : NULL;
 }
 
-/* Long lists have been cut to what is their own, and end in a word for the rest. */
+/* The items that @other lacks. In a long list, one final phrase replaces the shared items. */
 static GPtrArray *
 list_own (char **set, char **other, gboolean *shared)
 {
@@ -88,7 +89,8 @@ list_own (char **set, char **other, gboolean *shared)
   return own;
 }
 
-/* ": now also overdose"; FALSE if that would not tell it. */
+/* Appends text such as ": now also overdose". Returns FALSE if that form cannot describe the
+ * change. */
 static gboolean
 append_sets (GString *text, const char *was, const char *is, const GPtrArray *risen)
 {

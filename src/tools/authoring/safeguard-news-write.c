@@ -7,7 +7,7 @@
 #include "safeguard-json-strings-private.h"
 #include "safeguard-join-private.h"
 
-/* The changes in their order, each with whom it concerns. */
+/* Writes the changes in order, with the areas affected. */
 
 static const char *const topics[] = {
     [SAFEGUARD_NEWS_TOPIC_PROBLEMS] = "problems",
@@ -29,9 +29,9 @@ is_of (const SafeguardNewsItem *change, const char *area)
   return g_ptr_array_find_with_equal_func (change->areas, area, g_str_equal, NULL);
 }
 
-/* It is of a pack, and so of all that stands on that; any other change was found in each area. */
+/* A change to a pack affects every area that builds on it. Other changes are found area by area. */
 static gboolean
-is_of_a_pack (const SafeguardNewsItem *change)
+is_pack_change (const SafeguardNewsItem *change)
 {
   return change->is_of_pack || change->topic == SAFEGUARD_NEWS_TOPIC_EDITIONS
          || change->past != NULL;
@@ -40,7 +40,7 @@ is_of_a_pack (const SafeguardNewsItem *change)
 gboolean
 safeguard_news_affects_area (const SafeguardNews *self, const SafeguardNewsItem *change)
 {
-  return self->area == NULL || is_of_a_pack (change) || is_of (change, self->area);
+  return self->area == NULL || is_pack_change (change) || is_of (change, self->area);
 }
 
 static SafeguardPack *
@@ -54,9 +54,9 @@ find_pack (const SafeguardNews *self, const char *id)
   return pack;
 }
 
-/* The areas that stand on @area, and are not among @but; in alphabetical order. */
+/* The areas that build on @area, except those in @but, in alphabetical order. */
 static GPtrArray *
-list_upon (const SafeguardNews *self, const char *area, const GPtrArray *but)
+list_dependent_areas (const SafeguardNews *self, const char *area, const GPtrArray *but)
 {
   GHashTable *upon = area != NULL ? g_hash_table_lookup (self->upon, area) : NULL;
   g_autoptr (GHashTable) left_out = g_hash_table_new (g_str_hash, g_str_equal);
@@ -77,13 +77,13 @@ list_upon (const SafeguardNews *self, const char *area, const GPtrArray *but)
   return areas;
 }
 
-#define MOST_NAMED 3
+#define MAX_NAMED 3
 
 /* "Kent, Leeds and Wigan", "Kent, Leeds and 12 more areas" */
 static void
 append_areas (GString *text, const GPtrArray *areas)
 {
-  guint n = areas->len > MOST_NAMED ? MOST_NAMED - 1 : areas->len;
+  guint n = areas->len > MAX_NAMED ? MAX_NAMED - 1 : areas->len;
 
   for (guint i = 0; i < n; i++)
     {
@@ -101,22 +101,24 @@ is_national (const SafeguardNews *self, const SafeguardNewsItem *change)
   GHashTable *upon = g_hash_table_lookup (self->upon, g_ptr_array_index (change->areas, 0));
 
   return is_of (change, SAFEGUARD_NEWS_NATIONAL)
-         || (is_of_a_pack (change) && upon != NULL
+         || (is_pack_change (change) && upon != NULL
              && g_hash_table_contains (upon, SAFEGUARD_NEWS_NATIONAL));
 }
 
 /* "concerns", "every_area", "areas" and "but". */
 static void
-write_whom (const SafeguardNews *self, const SafeguardNewsItem *change, SafeguardJson *builder)
+write_affected_areas (const SafeguardNews *self,
+                      const SafeguardNewsItem *change,
+                      SafeguardJson *builder)
 {
-  gboolean national = is_national (self, change), of_pack = is_of_a_pack (change);
+  gboolean national = is_national (self, change), of_pack = is_pack_change (change);
   const SafeguardPack *cited = find_pack (self, safeguard_news_item_get_edition (change));
   const char *layer = national        ? SAFEGUARD_NEWS_NATIONAL
                       : of_pack       ? g_ptr_array_index (change->areas, 0)
                       : cited != NULL ? safeguard_pack_get_area (cited)
                                       : NULL;
-  /* Of a pack: all that stand on it. Else those of them that have a rule of their own. */
-  g_autoptr (GPtrArray) others = list_upon (self, layer, of_pack ? NULL : change->areas);
+  /* For a pack, every area that builds on it. Otherwise only those with their own rule. */
+  g_autoptr (GPtrArray) others = list_dependent_areas (self, layer, of_pack ? NULL : change->areas);
   const GPtrArray *areas = of_pack && others->len > 0 ? others : change->areas;
   g_autoptr (GString) whom = g_string_new (NULL);
   gboolean has_but = national && !of_pack && others->len > 0;
@@ -148,7 +150,7 @@ write_change (const SafeguardNews *self, const SafeguardNewsItem *change, Safegu
 
   safeguard_json_begin_object (builder);
   safeguard_json_add_text (builder, "topic", topics[change->topic]);
-  write_whom (self, change, builder);
+  write_affected_areas (self, change, builder);
   safeguard_json_add_text (builder, "about", change->about);
   safeguard_json_add_text (builder, "message", change->says);
   safeguard_json_add_day (builder, "from", change->from);
@@ -165,7 +167,7 @@ write_change (const SafeguardNews *self, const SafeguardNewsItem *change, Safegu
   safeguard_json_end_object (builder);
 }
 
-/* Among those of one rank, what concerns most areas comes first; else they stay as they came. */
+/* Within a rank, the change that affects most areas comes first. Ties keep their order. */
 static int
 compare_changes (gconstpointer a, gconstpointer b)
 {
@@ -183,7 +185,8 @@ compare_changes (gconstpointer a, gconstpointer b)
   return (one->areas->len < two->areas->len) - (one->areas->len > two->areas->len);
 }
 
-/* The changes from @at on that are of one edition, or of none; gives where the next begin. */
+/* Writes the changes from @at that share an edition, or have none. Returns the start of the next
+ * group. */
 static guint
 write_changes (const SafeguardNews *self,
                const GPtrArray *sorted,

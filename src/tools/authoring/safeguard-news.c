@@ -7,14 +7,14 @@
 #include "safeguard-compare-private.h"
 #include "safeguard-list-private.h"
 
-/* Which packs differ, which areas stand on them, and on which days those are compared. */
+/* Finds the changed packs, the areas that build on them, and the dates to compare. */
 
 /* A pack that is not the same on both sides. */
 typedef struct
 {
-  SafeguardPack *packs[2]; /* borrowed; NULL where that side has none of the id */
-  GHashTable *told;        /* its rules that a change tells of */
-  gboolean answers;        /* it is a layer of something today, or on a day to come */
+  SafeguardPack *packs[2]; /* borrowed; NULL if that side lacks it */
+  GHashTable *told;        /* its rules that have been reported */
+  gboolean answers;        /* it is in use today or on a future date */
 } Altered;
 
 typedef struct
@@ -24,7 +24,7 @@ typedef struct
   GPtrArray *altered;  /* of Altered */
   GHashTable *by_id;   /* the same, borrowed */
   GHashTable *by_area; /* to an array of them */
-  GHashTable *known;   /* from what a change says to the change */
+  GHashTable *known;   /* from a change's message to the change */
 } Making;
 
 static void
@@ -69,7 +69,7 @@ is_same (SafeguardPack *one, SafeguardPack *two)
          || safeguard_node_equal (safeguard_pack_get_root (one), safeguard_pack_get_root (two));
 }
 
-/* Gives every area of which either side has a pack, the national rules first. */
+/* Returns every area with a pack on either side, starting with the national rules. */
 static GPtrArray *
 find_altered (Making *self)
 {
@@ -97,9 +97,9 @@ find_altered (Making *self)
   return areas;
 }
 
-/* The area itself, and all that any edition of it stands on; (transfer container) */
+/* The area, and everything that any of its editions builds on. (transfer container) */
 static GPtrArray *
-list_below (const Making *self, const char *area)
+list_base_areas (const Making *self, const char *area)
 {
   GPtrArray *below = g_ptr_array_new ();
 
@@ -128,8 +128,8 @@ has_name (GPtrArray *names, const char *name)
   return g_ptr_array_find_with_equal_func (names, name, g_str_equal, NULL);
 }
 
-/* Today, and each day to come on which an altered pack of @below begins or has ended; none if no
- * such pack is altered. */
+/* Today, and each future date when a changed pack of @below starts or expires. Empty if none has
+ * changed. */
 static GArray *
 list_days (const Making *self, const GPtrArray *below)
 {
@@ -158,7 +158,7 @@ list_days (const Making *self, const GPtrArray *below)
   return days;
 }
 
-/* From a catalogue of its own, which goes with it: hundreds of compiled policies are not kept. */
+/* Uses a temporary catalogue, so that hundreds of compiled policies do not stay in memory. */
 static SafeguardPolicy *
 get_policy (
     const Making *self, guint side, const char *area, SafeguardDayNumber day, GError **error)
@@ -173,7 +173,7 @@ get_policy (
       error);
 }
 
-/* Takes @change. What another area has been told already is told of both at once. */
+/* Takes @change, and merges it with the same change in another area. */
 static void
 add_change (Making *self, SafeguardNewsItem *change, const char *area)
 {
@@ -225,8 +225,8 @@ add_problem (
   add_change (self, change, area);
 }
 
-/* The first day of the new pack that a change cites, or that is the area's own; 0 of a correction.
- */
+/* The start of the new pack that the change cites, or of the area's own. Returns 0 for a
+ * correction. */
 static SafeguardDayNumber
 find_first_day (const Making *self, const SafeguardNewsItem *change, SafeguardPolicy *second)
 {
@@ -260,8 +260,8 @@ note_layers (Making *self, SafeguardPolicy *policy, GHashTable *told, gboolean a
     }
 }
 
-/* @past: the edition for whose sake a day that is over is compared, or NULL. Of an area that
- * @is_new it is only looked at whether it can be used. */
+/* @past is the old edition that a past @day is compared for, or NULL. If the area @is_new, this
+ * only checks that it loads. */
 static void
 compare_on (
     Making *self, const char *area, SafeguardDayNumber day, const char *past, gboolean is_new)
@@ -339,7 +339,7 @@ compare_area (Making *self, const char *area, const GPtrArray *below)
       compare_on (self, area, g_array_index (days, SafeguardDayNumber, i), NULL, by_name_alone);
 }
 
-/* A region, and a part of the national rules, are compared in the areas that stand on them. */
+/* Regions and parts of the national rules are compared through the areas that build on them. */
 static void
 compare_areas (Making *self, const GPtrArray *areas)
 {
@@ -348,7 +348,7 @@ compare_areas (Making *self, const GPtrArray *areas)
 
   for (guint i = 0; i < areas->len; i++)
     {
-      GPtrArray *below = list_below (self, g_ptr_array_index (areas, i));
+      GPtrArray *below = list_base_areas (self, g_ptr_array_index (areas, i));
 
       g_ptr_array_add (belows, below);
       for (guint j = 1; j < below->len; j++)
@@ -375,9 +375,9 @@ safeguard_news_say_day (SafeguardDayNumber day)
   return g_strdup (strchr (text, ' ') + 1);
 }
 
-/* "from 1 Apr 2027 to 31 Mar 2030"; NULL of no pack. */
+/* "from 1 Apr 2027 to 31 Mar 2030", or NULL without a pack. */
 static char *
-say_days (const SafeguardPack *pack)
+describe_dates (const SafeguardPack *pack)
 {
   if (pack == NULL)
     return NULL;
@@ -394,7 +394,7 @@ static gboolean
 is_part_of_national (const Making *self, SafeguardPack *pack)
 {
   const char *area = safeguard_pack_get_area (pack);
-  g_autoptr (GPtrArray) below = list_below (self, SAFEGUARD_NEWS_NATIONAL);
+  g_autoptr (GPtrArray) below = list_base_areas (self, SAFEGUARD_NEWS_NATIONAL);
 
   return !safeguard_pack_is_overlay (pack) && strcmp (area, SAFEGUARD_NEWS_NATIONAL) != 0
          && has_name (below, area);
@@ -416,9 +416,9 @@ is_legislation (SafeguardPack *pack)
   return TRUE;
 }
 
-/* That it came, went, or has other days. */
+/* Reports that an edition was added, removed or given new dates. */
 static void
-tell_edition (Making *self, const Altered *altered, const char *past)
+report_edition (Making *self, const Altered *altered, const char *past)
 {
   SafeguardPack *pack = latest (altered);
   const char *area = safeguard_pack_get_area (pack);
@@ -427,12 +427,12 @@ tell_edition (Making *self, const Altered *altered, const char *past)
                                                       : "edition";
   const char *title = safeguard_pack_get_title (pack) != NULL ? safeguard_pack_get_title (pack)
                                                               : safeguard_pack_get_id (pack);
-  g_autofree char *was = say_days (altered->packs[0]);
-  g_autofree char *is = say_days (altered->packs[1]);
+  g_autofree char *was = describe_dates (altered->packs[0]);
+  g_autofree char *is = describe_dates (altered->packs[1]);
 
   if (g_strcmp0 (was, is) == 0)
     return;
-  /* What it brings or takes away is told by the rules. */
+  /* Its effects are reported as changes to rules. */
   if ((was == NULL || is == NULL) && is_part_of_national (self, pack))
     {
       SafeguardDetail detail = {safeguard_pack_get_id (pack),
@@ -464,7 +464,7 @@ tell_edition (Making *self, const Altered *altered, const char *past)
 }
 
 static void
-tell_pack (Making *self, const Altered *altered)
+report_pack (Making *self, const Altered *altered)
 {
   SafeguardPack *pack = latest (altered);
   const char *area = safeguard_pack_get_area (pack);
@@ -473,11 +473,11 @@ tell_pack (Making *self, const Altered *altered)
   const char *past = is_past ? safeguard_pack_get_id (pack) : NULL;
   gboolean in_both = altered->packs[0] != NULL && altered->packs[1] != NULL;
 
-  /* A new area is told by its name. */
+  /* A new area is only listed by name. */
   if (self->news->area == NULL && !safeguard_pack_is_overlay (pack) && is_new_area (self, area)
       && has_name (self->news->new_areas, area))
     return;
-  tell_edition (self, altered, past);
+  report_edition (self, altered, past);
   if (in_both && is_past)
     compare_on (self, area, last, past, FALSE);
   if (in_both)
@@ -485,13 +485,13 @@ tell_pack (Making *self, const Altered *altered)
                                   past);
 }
 
-/* Those that others stand on first: what changed in them is not told again of each edition above.
- */
+/* Base packs come first, so that their changes are not repeated for each edition that builds on
+ * them. */
 static void
-tell_packs (Making *self)
+report_packs (Making *self)
 {
   g_autoptr (GPtrArray) below
-      = self->news->area != NULL ? list_below (self, self->news->area) : NULL;
+      = self->news->area != NULL ? list_base_areas (self, self->news->area) : NULL;
 
   for (guint local = 0; local < 2; local++)
     for (guint i = 0; i < self->altered->len; i++)
@@ -501,7 +501,7 @@ tell_packs (Making *self)
 
         if ((strcmp (area, SAFEGUARD_NEWS_NATIONAL) != 0) == (local != 0)
             && (below == NULL || has_name (below, area)))
-          tell_pack (self, altered);
+          report_pack (self, altered);
       }
 }
 
@@ -542,13 +542,13 @@ make (SafeguardNews *news)
 
   if (news->area != NULL)
     {
-      g_autoptr (GPtrArray) below = list_below (&self, news->area);
+      g_autoptr (GPtrArray) below = list_base_areas (&self, news->area);
 
       g_ptr_array_set_size (areas, has_name (below, SAFEGUARD_NEWS_NATIONAL) ? 1 : 0);
       safeguard_texts_add_once (areas, news->area);
     }
   compare_areas (&self, areas);
-  tell_packs (&self);
+  report_packs (&self);
   sort_changes (news);
 }
 
@@ -575,7 +575,7 @@ safeguard_news_new (SafeguardCatalogue *before,
       return NULL;
     }
 
-  /* A day that not even the national rules cover is no fault of a pack. */
+  /* A date outside the national rules is not an error in a pack. */
   g_autoptr (SafeguardLayers) national = safeguard_editions_resolve_national (
       safeguard_catalogue_peek_editions (before), NULL, today, error);
 

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
-/* The names of agencies: the office's own short ones, and several in one cell. */
+/* Reads agency names, including the business unit's abbreviations and cells with several names. */
 #include "safeguard-office-private.h"
 
 #include <string.h>
@@ -165,7 +165,8 @@ join_parts (SafeguardOffice *self, char **parts, GPtrArray *out)
   return has_both ? 3 : 2;
 }
 
-/* By the strongest of @dividers first, so that "Children, Families; Police" may be two. */
+/* Splits at the strongest of @dividers first, so that "Children, Families; Police" can be two
+ * names. */
 static void
 split (SafeguardOffice *self, const char *text, const char *const *dividers, GPtrArray *out)
 {
@@ -249,7 +250,7 @@ read_short_name (SafeguardOfficeLine *line, gpointer data)
   return TRUE;
 }
 
-/* The column of a contribution: by its field, or below that year. */
+/* The column headed with @year, or otherwise the one for @field. */
 static const SafeguardOfficeColumn *
 find_contribution (const SafeguardOfficeLine *line, const char *field, guint year)
 {
@@ -320,7 +321,7 @@ safeguard_office_read_agencies (SafeguardOffice *self)
   safeguard_office_each (self, "agencies", read_agency, places);
 }
 
-/* Who attends or sends figures is one agency, whatever its name holds. */
+/* An attendee or a source of figures is one agency, even if its name has separators. */
 static gboolean
 learn_agency (SafeguardOfficeLine *line, gpointer data)
 {

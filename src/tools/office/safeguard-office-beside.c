@@ -1,15 +1,15 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
-/* Tells what people wrote, and an earlier report, from an office's tables. */
+/* Distinguishes written sections and earlier reports from tables. */
 #include "safeguard-office-beside-private.h"
 
 #include <string.h>
 
 #include "safeguard-encoding-private.h"
 
-/* Some ten thousand words: a longer file is taken for a table. */
+/* About ten thousand words. A longer file is treated as a table. */
 #define LONGEST_WRITING 65536
 
-/* In a sentence a blank follows a comma, unless that stands in a number. */
+/* In a sentence, a space follows a comma unless it is inside a number. */
 static gboolean
 has_cells (const char *line)
 {

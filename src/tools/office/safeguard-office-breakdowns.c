@@ -44,7 +44,7 @@ measure (SafeguardOffice *self, const SafeguardOfficeTable *table, SafeguardBudg
           item.budget += safeguard_office_column_is (column, "budget") ? pounds : 0;
         }
     }
-  /* One space is more likely to be a slip. */
+  /* One space is more likely to be a typo. */
   item.indent = safeguard_office_begins ("of-which", line->label) ? G_MAXUINT : item.indent / 2;
 
   return item;

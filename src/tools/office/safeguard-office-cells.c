@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
-/* A row of a table, by its fields. */
+/* Reads the fields of a table's row. */
 #include "safeguard-office-private.h"
 
 #include "safeguard-sum-private.h"
@@ -124,7 +124,7 @@ safeguard_office_get (const SafeguardOfficeLine *line, const char *field)
   return column != NULL ? safeguard_office_cell (line->row, column->index) : "";
 }
 
-/* A dash says that there is nothing. */
+/* A dash means an empty cell. */
 static gboolean
 is_nothing (const SafeguardOfficeLine *line, const char *text)
 {
@@ -139,7 +139,7 @@ safeguard_office_get_text (const SafeguardOfficeLine *line, const char *field)
   return is_nothing (line, text) ? NULL : safeguard_office_keep (line->office, text);
 }
 
-/* The reference with which the title begins, and how long it is; NULL if it has none. */
+/* The reference at the start of the title and its length, or NULL. */
 static const char *
 find_ref_in_title (const SafeguardOfficeLine *line, gsize *length)
 {
@@ -157,7 +157,7 @@ safeguard_office_get_ref (const SafeguardOfficeLine *line)
   gsize n;
   const char *ref = find_ref_in_title (line, &n);
 
-  /* Beside it may stand the id that a program gave. */
+  /* Another column may have an id from a program. */
   if (ref != NULL)
     return safeguard_office_keep (line->office,
                                   safeguard_office_print (line->office, "%.*s", (int)n, ref));
@@ -354,14 +354,14 @@ safeguard_office_lacks (const SafeguardOfficeLine *line, const char *field, cons
   return FALSE;
 }
 
-/* Whether one of two titles is the other, with at most some words behind it. */
+/* Whether one title starts with the other. */
 static gboolean
 is_same_title (const char *one, const char *other)
 {
   return g_str_has_prefix (one, other) || g_str_has_prefix (other, one);
 }
 
-/* What decides whose it is, and whether it is late or high. */
+/* A key made from the fields that decide the owner, the due date and the score. */
 static gconstpointer
 identify_record (const SafeguardOfficeLine *line)
 {

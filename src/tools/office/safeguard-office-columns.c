@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
-/* Columns that no heading explains: they are placed by their cells. */
+/* Identifies columns with unknown headings from their values. */
 #include "safeguard-office-private.h"
 
 #include <string.h>
@@ -7,7 +7,7 @@
 #define SAMPLE_ROWS 200
 #define MOST 0.6
 
-/* The days of each kind of record, in the order in which they pass. */
+/* The dates of each kind of record, in chronological order. */
 static const struct
 {
   const char *kind;
@@ -144,10 +144,10 @@ place_known (SafeguardOffice *self, SafeguardOfficeTable *table)
       }
 }
 
-/* --- by what a cell is */
+/* --- by type of value */
 
 static gboolean
-holds_agencies (SafeguardOffice *self, const char *text)
+contains_agencies (SafeguardOffice *self, const char *text)
 {
   g_autoptr (GPtrArray) names = safeguard_office_split_agencies (self, text);
 
@@ -172,7 +172,7 @@ fits_cell (SafeguardOffice *self,
   if (field->type == SAFEGUARD_FIELD_GROUP)
     return strlen (text) < 60 && safeguard_office_find_group (self, text) != NULL;
   if (field->type == SAFEGUARD_FIELD_AGENCY)
-    return holds_agencies (self, text);
+    return contains_agencies (self, text);
   if (strcmp (field->name, "came") == 0 || field->type == SAFEGUARD_FIELD_MARK)
     return table->shape == SAFEGUARD_SHAPE_LIST && field->type != SAFEGUARD_FIELD_NUMBER
            && safeguard_office_read_mark (text) >= 0;
@@ -197,7 +197,7 @@ fits_cell (SafeguardOffice *self,
          && !safeguard_office_is_number (text);
 }
 
-/* The share of its cells that fit; where most are empty, 0. */
+/* The proportion of cells that fit, or 0 if most are empty. */
 static double
 measure_share (SafeguardOffice *self,
                const SafeguardOfficeTable *table,
@@ -235,7 +235,7 @@ place_field (SafeguardOffice *self, SafeguardOfficeTable *table, const Safeguard
                          ? measure_share (self, table, column, field)
                          : 0;
 
-      /* Of two texts the title is the first. */
+      /* The first of two text columns is the title. */
       if (share > most + (best != NULL ? 0.15 : 0))
         {
           best = column;
@@ -246,7 +246,7 @@ place_field (SafeguardOffice *self, SafeguardOfficeTable *table, const Safeguard
     place (self, table, best, field);
 }
 
-/* A list of who came has its agencies in the first column of words, whatever stands above them. */
+/* In an attendance list, the first text column has the agencies, whatever its heading. */
 static void
 place_attending (SafeguardOffice *self, SafeguardOfficeTable *table)
 {
@@ -308,7 +308,7 @@ survey_days (SafeguardOffice *self,
   return n_days > n_filled * MOST ? (Days){column, (double)n_days / n, sum / n_days} : (Days){NULL};
 }
 
-/* What every record has comes before what only some have reached. */
+/* A date that every record has is earlier than one that only some have. */
 static int
 compare_days (gconstpointer one, gconstpointer other)
 {
@@ -364,7 +364,7 @@ place_days (SafeguardOffice *self, SafeguardOfficeTable *table)
   g_array_sort (found, compare_days);
   SAFEGUARD_OFFICE_FOREACH (Days, days, found)
     {
-      /* One column alone, of actions that have none for their deadline, is that. */
+      /* If actions have no due date column, a single unknown date column is the due date. */
       gboolean skips_start = found->len == 1 && safeguard_office_table_is (table, "actions")
                              && safeguard_office_find_column (table, "due") == NULL;
 
@@ -379,7 +379,7 @@ place_days (SafeguardOffice *self, SafeguardOfficeTable *table)
     }
 }
 
-/* "Completion date" is a deadline where no other column is one, and open actions have it. */
+/* "Completion date" is the due date if no other column is, and open actions have one. */
 static void
 place_deadline (SafeguardOffice *self, SafeguardOfficeTable *table)
 {
@@ -401,7 +401,7 @@ place_deadline (SafeguardOffice *self, SafeguardOfficeTable *table)
 /* --- statuses */
 
 static gboolean
-holds_statuses (const SafeguardOfficeTable *table, const SafeguardOfficeColumn *column)
+contains_statuses (const SafeguardOfficeTable *table, const SafeguardOfficeColumn *column)
 {
   guint n_filled = 0, n_statuses = 0;
 
@@ -451,7 +451,7 @@ place_statuses (SafeguardOffice *self, SafeguardOfficeTable *table)
     if (status != NULL
         && ((is_free (table, column) && safeguard_office_says_whether_closed (self, table, column))
             || (safeguard_office_is_unexplained (self, table, column, status)
-                && holds_statuses (table, column))))
+                && contains_statuses (table, column))))
       place (self, table, column, status);
 }
 

@@ -9,7 +9,7 @@
 #define APRIL 4
 #define FIRST_YEAR 1990
 #define LAST_YEAR 2099
-/* "Nov 14" is a day, not a month of 2014, in records that lie further from it. */
+/* "Nov 14" means November 2014 only if the records are within this many years of 2014. */
 #define NEAR_YEARS 4
 #define LONGEST_DAY 48
 
@@ -18,7 +18,8 @@ safeguard_office_hold_day (GHashTable *held, const char *text, SafeguardDayNumbe
 {
   guint year, month, of_month;
 
-  /* One that is further away is a slip, and is told as it would be in a text. */
+  /* A year outside this range is probably a typo. It is reported like an invalid date in a text
+   * cell. */
   safeguard_day_number_to_ymd (day, &year, &month, &of_month);
   if (year >= FIRST_YEAR && year <= LAST_YEAR)
     g_hash_table_insert (held, (gpointer)text, GUINT_TO_POINTER (day));
@@ -68,9 +69,9 @@ is_small (const SafeguardToken *token)
   return token->digits == 1 || token->digits == 2;
 }
 
-/* Whether it is a number that goes on from the one before it, as in 24/4. */
+/* Whether the number continues the one before it, as in 24/4. */
 static gboolean
-goes_on (const SafeguardToken *token)
+continues_number (const SafeguardToken *token)
 {
   return token->digits > 0 && !token->is_spaced && token->mark != '\0'
          && strchr ("/.-", token->mark);
@@ -96,7 +97,7 @@ read_two_years (const SafeguardToken *t)
   guint year = read_year (t);
 
   return year != 0 && (t[1].mark == '-' || t[1].mark == '/' || t[1].mark == '_')
-                 && read_year (t + 1) == year + 1 && !goes_on (t + 2)
+                 && read_year (t + 1) == year + 1 && !continues_number (t + 2)
              ? year
              : 0;
 }
@@ -104,10 +105,10 @@ read_two_years (const SafeguardToken *t)
 static gboolean
 spot_numbers (const SafeguardToken *t, gboolean month_first, SafeguardTypedDay *out)
 {
-  if (!goes_on (t + 1))
+  if (!continues_number (t + 1))
     return FALSE;
 
-  gboolean has_three = goes_on (t + 2) && t[2].mark == t[1].mark;
+  gboolean has_three = continues_number (t + 2) && t[2].mark == t[1].mark;
 
   if (has_three && t->digits == 4 && read_year (t) != 0 && is_small (t + 1) && is_small (t + 2))
     {
@@ -220,8 +221,8 @@ safeguard_office_spot_day (const SafeguardToken *tokens,
     }
   if (t->digits == 0)
     return spot_month (t, out);
-  /* The 11 of "M11" is no day. */
-  if (i > 0 && (is_glued (t) || (goes_on (t) && t[-1].digits > 0 && t->mark != '-')))
+  /* The 11 in "M11" is not a day. */
+  if (i > 0 && (is_glued (t) || (continues_number (t) && t[-1].digits > 0 && t->mark != '-')))
     return FALSE;
 
   if (!spot_numbers (t, month_first, out))
@@ -229,11 +230,11 @@ safeguard_office_spot_day (const SafeguardToken *tokens,
 
   /* "RR/26/1" and "SIN 25/03" are references. */
   return i == 0 || t[-1].digits > 0
-         || !((goes_on (t) && t->mark == '/')
+         || !((continues_number (t) && t->mark == '/')
               || (out->year == 0 && safeguard_office_match ("case-word", t - 1) > 0));
 }
 
-/* Without a @day the last of the month. */
+/* The default @day is the last of the month. */
 static SafeguardDayNumber
 make_day (guint year, guint month, guint day)
 {
@@ -247,7 +248,7 @@ make_day (guint year, guint month, guint day)
   return safeguard_day_number_from_ymd (year, month, day, &made) ? made : 0;
 }
 
-/* The first such day since the matter was raised, or that of the year of the records. */
+/* The first matching date since the item was raised, or otherwise the one in the records' year. */
 static SafeguardDayNumber
 find_first (guint month, guint day, const SafeguardDayContext *context)
 {
@@ -317,7 +318,7 @@ find_meeting (const SafeguardDayContext *context, SafeguardDayNumber from, Safeg
   return found <= to ? found : 0;
 }
 
-/* "Jul mtg", "mid June", "end of Dec 25": what the words beside a month make of its last day. */
+/* Adjusts a month's last day for words such as "Jul mtg", "mid June" or "end of Dec 25". */
 static SafeguardDayNumber
 move_in_month (const char *text,
                const SafeguardToken *tokens,
@@ -335,7 +336,7 @@ move_in_month (const char *text,
     {
       SafeguardDayNumber met = find_meeting (context, MAX (first, context->after + 1), last);
 
-      /* Raised at the July meeting, "Jul mtg" is that of the next year. */
+      /* If it was raised at the July meeting, "Jul mtg" means next year's. */
       if (met == 0 && context->after >= first && find_meeting (context, first, last) != 0)
         {
           last = make_day (year + 1, month, 0);
@@ -383,7 +384,7 @@ spot_season (const SafeguardToken *t, SafeguardTypedDay *out)
   return FALSE;
 }
 
-/* "next meeting", "year end", "3 months", or the number that a spreadsheet has for a day. */
+/* Reads "next meeting", "year end", "3 months" or a spreadsheet's serial date. */
 static SafeguardDayNumber
 read_without_month (const char *text, const SafeguardToken *t, const SafeguardDayContext *context)
 {
@@ -563,7 +564,7 @@ safeguard_office_find_year (const char *text)
     {
       const SafeguardToken *t = split.data + i;
 
-      if (read_two_years (t) != 0 && !(i > 0 && goes_on (t) && t[-1].digits > 1))
+      if (read_two_years (t) != 0 && !(i > 0 && continues_number (t) && t[-1].digits > 1))
         return read_two_years (t);
     }
 

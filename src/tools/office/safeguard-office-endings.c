@@ -112,9 +112,9 @@ separate_updates (SafeguardToken *tokens)
 
 /* Whether an update dated after @ended says that work goes on. Updates may be in any order. */
 static gboolean
-goes_on_after (const SafeguardToken *tokens,
-               SafeguardDayNumber ended,
-               const SafeguardDayContext *context)
+continues_after (const SafeguardToken *tokens,
+                 SafeguardDayNumber ended,
+                 const SafeguardDayContext *context)
 {
   for (guint i = 0; tokens[i].word[0] != '\0'; i++)
     if ((safeguard_office_match ("reopened", tokens + i) > 0
@@ -171,7 +171,7 @@ safeguard_office_read_ending (const char *text,
 
       ended = MAX (ended, its);
     }
-  if (ended != 0 && goes_on_after (tokens, ended, context))
+  if (ended != 0 && continues_after (tokens, ended, context))
     return SAFEGUARD_ENDING_NONE;
   *day = ended;
 

@@ -12,7 +12,7 @@
 
 #include "safeguard-compare-private.h"
 
-/* Folders in folders, as by year and by group. */
+/* The depth of subfolders, such as by year and then by group. */
 #define DEEPEST 4
 /* R_OK, which Windows does not define. */
 #define MAY_READ 4

@@ -17,7 +17,7 @@ safeguard_office_get_group_record (SafeguardOffice *self, const char *name)
   return NULL;
 }
 
-/* The words that tell one group from another. */
+/* The words that distinguish one group from another. */
 static GStrv
 list_words (const char *key, gboolean is_title)
 {
@@ -97,8 +97,8 @@ search (SafeguardOffice *self, const char *key, gboolean is_title)
   return inside != NULL ? inside : n_shortened == 1 ? shortened : NULL;
 }
 
-/* A title may hold a group's name among other words. A cell may not: the "Executive Finance
- * Subgroup" is not the Executive, and has not its limit. */
+/* A title may have other words around a group's name, but a cell may not. The "Executive Finance
+ * Subgroup" is not the Executive, and has a different limit. */
 static const char *
 find_group (SafeguardOffice *self, const char *text, gboolean is_title)
 {
@@ -111,7 +111,7 @@ find_group (SafeguardOffice *self, const char *text, gboolean is_title)
 
   if (found == NULL && !g_hash_table_lookup_extended (self->groups, kept, NULL, &found))
     {
-      /* The office's list of short names has groups too. */
+      /* The business unit's list of short names has groups too. */
       const char *full = g_hash_table_lookup (self->agencies, key);
 
       found = (gpointer)search (self, full != NULL ? safeguard_office_key (self, full) : key,
@@ -191,7 +191,7 @@ typedef struct
 {
   const char *text;
   SafeguardCellPlace at;
-  gsize worth; /* a longer name is the fuller one, and capitals are a heading's */
+  gsize worth; /* longer names score higher, and capitals suggest a heading */
 } Mention;
 
 static void
@@ -232,7 +232,7 @@ mention_title (SafeguardOffice *self,
       if (safeguard_office_match ("group-word", tokens + i) == 0
           || safeguard_office_match ("group-word", tokens + i + 1) > 0 || first > i)
         continue;
-      /* A longer sentence speaks of a group, and is not its name. */
+      /* A longer text is a sentence about a group, not its name. */
       if (i - first < 6 && split->len - (i - first) <= 8
           && (i > first || safeguard_office_match ("top-group", tokens + i) > 0))
         mention (self, mentions, seen,
@@ -280,7 +280,7 @@ compare_mentions (gconstpointer a, gconstpointer b)
   return (one < other) - (one > other);
 }
 
-/* "Executive meeting 3" is no fuller name of "Executive". */
+/* "Executive meeting 3" is not a fuller name for "Executive". */
 static gboolean
 has_filler (const char *text)
 {
@@ -314,7 +314,7 @@ safeguard_office_find_group_of (SafeguardOffice *self, SafeguardOfficeTable *tab
 {
   const char *name;
 
-  /* Above the agencies of a list of who came. */
+  /* The heading above the agencies in an attendance list. */
   if (table->shape == SAFEGUARD_SHAPE_DAYS_ACROSS
       && safeguard_office_table_is (table, "attendance"))
     SAFEGUARD_OFFICE_FOREACH (SafeguardOfficeColumn, column, table->columns)
@@ -325,7 +325,7 @@ safeguard_office_find_group_of (SafeguardOffice *self, SafeguardOfficeTable *tab
        i++)
     if (!safeguard_office_mentions ("limit", name) || strpbrk (name, "0123456789") == NULL)
       table->group = safeguard_office_find_group (self, name);
-  /* A title at the head of a sheet holds for all that stands below it. */
+  /* A title at the top of a sheet applies to everything below it. */
   if (table->group == NULL && table->sheet->notes->len > 0
       && !safeguard_office_mentions ("limit", table->sheet->notes->pdata[0]))
     table->group = safeguard_office_find_group (self, table->sheet->notes->pdata[0]);
@@ -333,8 +333,8 @@ safeguard_office_find_group_of (SafeguardOffice *self, SafeguardOfficeTable *tab
 
 /* --- limits in sentences */
 
-/* @otherwise: the group of the sheet, or NULL. Returns the limit if it is of no group in
- * particular. */
+/* @otherwise is the sheet's group, or NULL. Returns the limit if it is not for a particular group.
+ */
 static int
 read_limit (SafeguardOffice *self, const char *sentence, const char *otherwise)
 {
@@ -344,7 +344,7 @@ read_limit (SafeguardOffice *self, const char *sentence, const char *otherwise)
     {
       const SafeguardToken *t = &g_array_index (split, SafeguardToken, i);
 
-      /* "1 to 5", "5 x 5" and days are no limits. */
+      /* "1 to 5", "5 x 5" and dates are not limits. */
       if (t->digits == 0 || t->number < 4 || t->number > HIGHEST_SCORE
           || (t[1].digits > 0 && !t[1].is_spaced) || strcmp (t[1].word, "x") == 0
           || (i > 0
@@ -437,7 +437,7 @@ find_limits (SafeguardOffice *self)
       group->limit = general;
 }
 
-/* --- the first */
+/* --- the main group */
 
 static int
 rank_group (const SafeguardYearGroup *group)

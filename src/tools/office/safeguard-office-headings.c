@@ -6,11 +6,11 @@
 
 #define LONGEST_HEADING 120
 
-/* One way to call a field, or the sheet of a kind. */
+/* One name for a field, or for a kind of sheet. */
 typedef struct
 {
   guint index;
-  guint rank; /* among the ways to call it */
+  guint rank; /* among its other names */
   guint n_words;
   char *folded;
 } Name;
@@ -23,7 +23,7 @@ typedef struct
   GHashTable *of_fields;
 } Headings;
 
-/* The words that count, each once and without the s of a plural. */
+/* The significant words, in the singular and without repeats. */
 static GPtrArray *
 list_words (const char *folded)
 {
@@ -179,13 +179,13 @@ safeguard_office_is_usual_heading (const char *text)
   return g_hash_table_contains (get_headings ()->of_fields, folded);
 }
 
-/* Of a heading with @n_words, of which the name has @shared. */
+/* Scores a heading with @n_words, of which @shared are in the name. */
 static double
 measure (const Name *name, const char *folded, guint n_words, guint shared)
 {
   if (shared == name->n_words && shared == n_words)
     return strcmp (name->folded, folded) == 0 ? 100 : 95;
-  /* The "I" in "Can I help" is no impact. */
+  /* The "I" in "Can I help" does not mean impact. */
   if (shared == name->n_words)
     return strlen (name->folded) <= 2 && n_words > 2 ? 0 : 50 + 38.0 * shared / n_words;
   if (shared == n_words)
@@ -245,7 +245,8 @@ safeguard_office_fit_heading (const char *heading)
   gboolean is_in_brackets = FALSE;
 
   fit_spelling (text, 1, fits);
-  /* "Likelihood (1-5)" also without the brackets, and "Controls / mitigation" in parts. */
+  /* Also tries "Likelihood (1-5)" without the brackets, and each part of "Controls / mitigation".
+   */
   for (const char *at = text; *at != '\0'; at++)
     if (strchr ("()[]", *at) != NULL)
       is_in_brackets = *at == '(' || *at == '[';

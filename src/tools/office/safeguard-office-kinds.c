@@ -1,12 +1,12 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
-/* Which kind of record a table holds, and which field each column: by the headings, the look of the
- * cells below them, and what the sheet is called. */
+/* Identifies a table's kind and each column's field from the headings, the values and the sheet's
+ * name. */
 #include "safeguard-office-private.h"
 
 #include <string.h>
 
-#define LEAST_FIT 0.47
-#define LEAST_SCORE 3.0
+#define MIN_FIT 0.47
+#define MIN_SCORE 3.0
 /* Kinds that score within this of each other cannot be told apart. */
 #define TOO_CLOSE 0.25
 
@@ -14,7 +14,7 @@ typedef struct
 {
   const SafeguardOfficeKind *kind;
   double score;
-  guint *fields; /* for each column the place of its field, from 1; 0: it has none */
+  guint *fields; /* the position of each column's field, from 1; or 0 */
   double *fits;  /* of each column for each field */
 } Trial;
 
@@ -106,7 +106,7 @@ fit_column (SafeguardOffice *self,
   double fit
       = MAX (fits[field->index], with_top[field->index] >= 90 ? with_top[field->index] : 0) / 100.0;
 
-  return fit < LEAST_FIT ? 0 : fit * safeguard_office_suits (&column->look, field->type);
+  return fit < MIN_FIT ? 0 : fit * safeguard_office_suits (&column->look, field->type);
 }
 
 static void
@@ -157,8 +157,8 @@ is_free (const Trial *trial, const guint *holders, guint f)
   return holders[f] == 0 || ((SafeguardOfficeField *)trial->kind->fields->pdata[f])->has_many;
 }
 
-/* The best fits first. "Date for completion" and "Completion date" are told apart only together:
- * a column that is left over may push another to its second choice. */
+/* Assigns the best matches first. A leftover column may move another to its second choice, which is
+ * how "Date for completion" and "Completion date" are distinguished. */
 static void
 assign (Trial *trial, guint n_columns)
 {
@@ -170,7 +170,7 @@ assign (Trial *trial, guint n_columns)
       guint best = G_MAXUINT;
 
       for (guint i = 0; i < n_columns * n; i++)
-        if (trial->fits[i] >= LEAST_FIT && trial->fields[i / n] == 0
+        if (trial->fits[i] >= MIN_FIT && trial->fields[i / n] == 0
             && is_free (trial, holders, i % n)
             && (best == G_MAXUINT || trial->fits[i] > trial->fits[best]))
           best = i;
@@ -195,7 +195,7 @@ assign (Trial *trial, guint n_columns)
       }
 }
 
-/* How much its title, sheet or file speak for a kind, from 0 to 1. */
+/* How strongly the title, sheet name or file name suggests a kind, from 0 to 1. */
 static double
 fit_names (SafeguardOffice *self,
            const SafeguardOfficeTable *table,
@@ -269,7 +269,7 @@ try_kind (SafeguardOffice *self,
     if (((SafeguardOfficeField *)fields->pdata[f])->is_needed && !is_found[f])
       trial->score -= 1.5;
   if (n_named < 2 && fit_names (self, table, trial->kind) < 0.8)
-    trial->score = MIN (trial->score, LEAST_SCORE - 1);
+    trial->score = MIN (trial->score, MIN_SCORE - 1);
   if (n_named == 0)
     trial->score = MIN (trial->score, 0);
 }
@@ -351,7 +351,7 @@ mark_series (SafeguardOfficeTable *table,
   return n;
 }
 
-/* The kind whose tables have such columns as these; NULL if it is a plain list. */
+/* The kind of table that has a series of columns like these, or NULL for a plain list. */
 static const char *
 find_series (SafeguardOffice *self, SafeguardOfficeTable *table, const GPtrArray *sample)
 {
@@ -382,7 +382,7 @@ find_series (SafeguardOffice *self, SafeguardOfficeTable *table, const GPtrArray
 
   if (has_days && n_agencies >= 2 && n_agencies * 2 >= n_columns - 1)
     {
-      /* One that has not been to a meeting yet is an agency too. */
+      /* An agency counts even if it has not attended yet. */
       SAFEGUARD_OFFICE_FOREACH (SafeguardOfficeColumn, column, table->columns)
         column->is_series |= *column->heading != '\0' && column->look.mark > 0.3
                              && !safeguard_office_is_usual_heading (column->heading)
@@ -464,7 +464,7 @@ safeguard_office_recognise (SafeguardOffice *self,
   const Trial *best = &g_array_index (trials, Trial, 0);
 
   table->score = MAX (table->score, best->score);
-  if (table->score < LEAST_SCORE)
+  if (table->score < MIN_SCORE)
     return;
   table->kind = best->kind;
   table->is_named_as_kind = fit_names (self, table, best->kind) >= 0.8;

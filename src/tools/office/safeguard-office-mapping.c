@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
-/* The lines of safeguard-year.txt: VERB SUBJECT = VALUE. Tables are named by their headings and
- * never by their file, which is called otherwise next month. */
+/* Reads the lines of safeguard-year.txt: VERB SUBJECT = VALUE. Tables are identified by their
+ * headings, because file names change. */
 #include "safeguard-office-private.h"
 
 #include "safeguard-extract-private.h"
@@ -54,7 +54,7 @@ safeguard_office_name_table (SafeguardOffice *self, const SafeguardOfficeTable *
 {
   g_autoptr (GPtrArray) keys = g_ptr_array_new ();
 
-  /* Next quarter there is a column more. */
+  /* The table gains a column each quarter. */
   SAFEGUARD_OFFICE_FOREACH (SafeguardOfficeColumn, column, table->columns)
     if (*safeguard_office_key (self, column->heading) != '\0'
         && !safeguard_office_is_day (table->sheet->held, column->heading))

@@ -5,10 +5,10 @@
 #include "safeguard-office-words-private.h"
 #include "safeguard-texts-private.h"
 
-/* An office's files while they are read: sheets, the tables on them, what their columns mean, and
- * the names of agencies and groups. No text of a cell is NULL. */
+/* The state while a business unit's files are read: sheets, tables, columns, agencies and groups. A
+ * cell's text is never NULL. */
 
-/* Above ten years of the largest partnership. */
+/* More than the largest partnership needs for ten years. */
 #define SAFEGUARD_OFFICE_MAX_FILES 1000
 #define SAFEGUARD_OFFICE_MAX_BYTES (256 * 1024 * 1024)
 #define SAFEGUARD_OFFICE_MAX_CELLS 5000000
@@ -42,7 +42,7 @@ typedef struct
 {
   const char *name;
   const char *usual; /* its most usual heading */
-  guint index;       /* among the fits of a heading */
+  guint index;       /* in the result of safeguard_office_fit_heading() */
   double weight;
   SafeguardOfficeFieldType type;
   gboolean is_needed, is_asked, has_many, runs_down;
@@ -55,7 +55,7 @@ typedef struct
 typedef struct
 {
   const char *name;
-  guint index;          /* of the names of its sheet, among the fits of a heading */
+  guint index;          /* of its sheet names, in the result of safeguard_office_fit_heading() */
   GPtrArray *fields;    /* of SafeguardOfficeField */
   const char *meaning;  /* "a list of actions" */
   char **neutral_words; /* that add nothing to a heading in such a table */
@@ -69,7 +69,7 @@ const GPtrArray *safeguard_office_get_kinds (void);
 const SafeguardOfficeKind *safeguard_office_find_kind (const char *name);
 const SafeguardOfficeField *safeguard_office_find_field (const SafeguardOfficeKind *kind,
                                                          const char *name);
-/* Whether a field of any kind is called just so. */
+/* Whether this is the exact name of any field. */
 gboolean safeguard_office_is_usual_heading (const char *text);
 /* How well a text fits each field and kind, from 0 to 100, by their index. (transfer full) */
 guint8 *safeguard_office_fit_heading (const char *heading);
@@ -95,7 +95,7 @@ typedef struct
   guint number; /* from 1 */
   guint n_cells;
   const char **cells;
-  const char *section;   /* in a table: what stands alone in a row above it; or "" */
+  const char *section;   /* the section heading above it in a table, or "" */
   guint n_removed_above; /* rows that were left out, and so are not a gap between tables */
 } SafeguardOfficeRow;
 
@@ -105,19 +105,19 @@ typedef struct _SafeguardOfficeColours SafeguardOfficeColours;
 typedef struct
 {
   const char *file, *sheet; /* they belong to the records */
-  const char *stem;         /* the name of the file without folder and ending */
+  const char *stem;         /* the file's name without folder or extension */
   gboolean is_alone;        /* in its file */
   gboolean month_first;
   GArray *rows;                    /* of SafeguardOfficeRow; none is empty */
-  GPtrArray *notes;                /* the texts that stand beside its tables */
-  GHashTable *legend;              /* "Y = attended": what they say of a folded word */
-  GHashTable *held;                /* the days that a workbook has as such, by their texts */
+  GPtrArray *notes;                /* the text outside its tables */
+  GHashTable *legend;              /* from a folded word to its meaning, as in "Y = attended" */
+  GHashTable *held;                /* from the text of each date cell to its date */
   SafeguardFormatting *formatting; /* NULL for a CSV or .xls file */
   GArray *struck_rows;             /* of SafeguardOfficeRow; they are not in any table */
   SafeguardOfficeMinutes *minutes; /* NULL unless it is from a Word document */
 } SafeguardOfficeSheet;
 
-/* The shares of a column's first cells that look like something. */
+/* The proportion of a column's first cells that have each type of value. */
 typedef struct
 {
   guint count;
@@ -128,7 +128,7 @@ typedef struct
 {
   guint index; /* in the rows, from 0 */
   const char *heading;
-  const char *top; /* what stands above the heading, perhaps of several columns; or "" */
+  const char *top; /* the text above the heading, which may span columns; or "" */
   SafeguardOfficeLook look;
   const SafeguardOfficeField *field; /* NULL: it has none */
   const char *doubt;  /* why its field is only a guess; NULL if it is certain or confirmed */
@@ -173,22 +173,22 @@ typedef struct _SafeguardOfficeMapping SafeguardOfficeMapping;
 typedef struct
 {
   SafeguardYearRecords *records;
-  GError *refusal; /* a limit was passed */
+  GError *refusal; /* set if a limit was exceeded */
   GStringChunk *texts;
   GPtrArray *sheets, *tables;
-  GPtrArray *widened; /* the cells of rows that were given more, and other blocks to free */
+  GPtrArray *widened; /* the cells of widened rows, and other blocks to free */
   GPtrArray *budgets; /* tables that join @tables when the fund is read */
   gsize n_cells;
   guint n_headings;
   SafeguardOfficeMapping *mapping;
-  GHashTable *keys, *fits;  /* what was worked out of a text */
-  GHashTable *told;         /* remarks and questions that are made once */
+  GHashTable *keys, *fits;  /* cached results, by text */
+  GHashTable *told;         /* remarks and questions that must not be repeated */
   GHashTable *agencies;     /* key: full name */
-  GHashTable *groups;       /* key: full name, or NULL where it is known to be none */
+  GHashTable *groups;       /* from key to full name, or to NULL if it is not a group */
   GHashTable *meetings;     /* group and day: place among the meetings, from 1 */
   GHashTable *meeting_refs; /* key of a reference: the same */
   GHashTable *meeting_days; /* group, or "" for all: GArray of days in order */
-  GHashTable *entries;      /* by which a record that comes twice is known */
+  GHashTable *entries;      /* for finding duplicate records */
   gboolean has_list_of_groups;
 } SafeguardOffice;
 
@@ -210,7 +210,7 @@ const char *safeguard_office_fold_once (SafeguardOffice *self, const char *text)
 const guint8 *safeguard_office_fits (SafeguardOffice *self, const char *text);
 /* A text that lasts while the files are read; the same pointer for the same text. */
 #define safeguard_office_print(self, ...) safeguard_texts_print ((self)->texts, __VA_ARGS__)
-/* A copy that belongs to the records; NULL of "" and of NULL. */
+/* A copy that belongs to the records. Returns NULL for "" or NULL. */
 const char *safeguard_office_keep (SafeguardOffice *self, const char *text);
 const char **safeguard_office_keep_list (SafeguardOffice *self, const GPtrArray *texts);
 void safeguard_office_remark (SafeguardOffice *self,
@@ -218,7 +218,8 @@ void safeguard_office_remark (SafeguardOffice *self,
                               SafeguardCellPlace at,
                               const char *format,
                               ...) G_GNUC_PRINTF (4, 5);
-/* A fault that may hide a late action or a high risk, and so stands on the first screen. */
+/* Reports a data error that may hide an overdue action or a high risk, and so appears in the
+ * summary. */
 void safeguard_office_warn (SafeguardOffice *self, SafeguardCellPlace at, const char *says);
 /* Reports a file, sheet, table or rows that were not read. @may_hide is TRUE if they could contain
  * an open action. */
@@ -272,7 +273,7 @@ void safeguard_office_leave_out_guessed_columns (SafeguardOffice *self);
 /* safeguard-office-sheets.c */
 void safeguard_office_add_file (SafeguardOffice *self, const char *name, GBytes *bytes);
 void safeguard_office_sheet_free (SafeguardOfficeSheet *sheet);
-/* The year of the records, and in which sheets the month comes first. */
+/* Finds the records' year, and the sheets whose dates put the month first. */
 void safeguard_office_survey_days (SafeguardOffice *self);
 
 /* safeguard-office-key.c */
@@ -298,9 +299,9 @@ void safeguard_office_read_mapping (SafeguardOffice *self, const char *name, GBy
 /* What the line "@verb @subject = ..." says; NULL if there is none. */
 const char *
 safeguard_office_get_mapped (SafeguardOffice *self, const char *verb, const char *subject);
-/* Subject and value of each line with @verb, one behind the other. (transfer container) */
+/* The subject and then the value of each line with @verb. (transfer container) */
 GPtrArray *safeguard_office_list_mapped (SafeguardOffice *self, const char *verb);
-/* By which a line names a table: its headings, in whatever order. */
+/* A table's name in the mapping: its headings, regardless of their order. */
 const char *safeguard_office_name_table (SafeguardOffice *self, const SafeguardOfficeTable *table);
 /* A name for the table that does not repeat its first row. */
 const char *safeguard_office_digest_table (SafeguardOffice *self,
@@ -332,13 +333,13 @@ G_DEFINE_AUTOPTR_CLEANUP_FUNC (SafeguardOfficeTable, safeguard_office_table_free
 void safeguard_office_recognise (SafeguardOffice *self,
                                  SafeguardOfficeTable *table,
                                  const GPtrArray *sample);
-/* How well the cells go with the type, from 0 to 1. */
+/* How well the values match the type, from 0 to 1. */
 double safeguard_office_suits (const SafeguardOfficeLook *look, SafeguardOfficeFieldType type);
 
 /* safeguard-office-rows.c */
-/* Leaves the rows that are records: without sections, totals and keys. */
+/* Removes section headings, totals and keys, leaving only records. */
 void safeguard_office_tidy_rows (SafeguardOffice *self, SafeguardOfficeTable *table);
-/* Fills what was merged downwards, and finds references in titles. */
+/* Fills vertically merged cells, and finds references in titles. */
 void safeguard_office_fill_rows (SafeguardOffice *self, SafeguardOfficeTable *table);
 
 /* safeguard-office-entries.c */
@@ -371,10 +372,10 @@ void safeguard_office_check_columns (SafeguardOffice *self, SafeguardOfficeTable
 /* Adds the table's columns to the records. Call it after all readers have run. */
 void safeguard_office_record_columns (SafeguardOffice *self, SafeguardOfficeTable *table);
 
-/* safeguard-office-columns.c: those that no heading explains are placed by their cells. */
-/* Those of the tables from which the names of agencies and groups are learned, ... */
+/* safeguard-office-columns.c: identifies columns with unknown headings from their values. */
+/* Call this first, for the tables that give the names of agencies and groups. */
 void safeguard_office_place_names (SafeguardOffice *self, SafeguardOfficeTable *table);
-/* ... and, with those names, all. */
+/* Call this for all tables once those names are known. */
 void safeguard_office_place_columns (SafeguardOffice *self, SafeguardOfficeTable *table);
 /* Whether the column is like "Resolved?" beside "Date resolved". */
 gboolean safeguard_office_says_whether_closed (SafeguardOffice *self,
@@ -398,7 +399,7 @@ gboolean safeguard_office_is_certainly_closed (SafeguardOffice *self,
 /* Puts the question that changes most first. No more can be asked afterwards. */
 void safeguard_office_sort_questions (SafeguardOffice *self);
 
-/* safeguard-office-cells.c: a row of a table, by its fields. */
+/* safeguard-office-cells.c: reads the fields of a row. */
 typedef struct
 {
   SafeguardOffice *office;
@@ -413,49 +414,50 @@ SafeguardOfficeColumn *safeguard_office_find_column (const SafeguardOfficeTable 
 gboolean safeguard_office_column_is (const SafeguardOfficeColumn *column, const char *field);
 SafeguardCellPlace safeguard_office_table_place (const SafeguardOfficeTable *table,
                                                  const SafeguardOfficeColumn *column);
-/* What it is called: its titles, the nearest first, its sheet, its file; then NULL. */
+/* The table's names in order: its titles (nearest first), its sheet, its file, and then NULL. */
 const char *safeguard_office_table_name (const SafeguardOfficeTable *table, guint i);
 /* The year that its titles, sheet or file name, or that of the records. */
 guint safeguard_office_table_year (SafeguardOffice *self, const SafeguardOfficeTable *table);
 /* Whether the row made a record. */
 typedef gboolean (*SafeguardOfficeRead) (SafeguardOfficeLine *line, gpointer data);
-/* Each row of each table of a kind. */
+/* Reads every row of every table of a kind. */
 void safeguard_office_each (SafeguardOffice *self,
                             const char *kind,
                             SafeguardOfficeRead read,
                             gpointer data);
-/* Of the field's cell; of the row if @field is NULL or has no column. */
+/* The position of the field's cell, or of the row if @field is NULL or has no column. */
 SafeguardCellPlace safeguard_office_place (const SafeguardOfficeLine *line, const char *field);
 SafeguardCellPlace safeguard_office_place_in (const SafeguardOfficeLine *line,
                                               const SafeguardOfficeColumn *column);
 gboolean safeguard_office_has (const SafeguardOfficeLine *line, const char *field);
 const char *safeguard_office_get (const SafeguardOfficeLine *line, const char *field);
-/* What these give belongs to the records, or is NULL. */
+/* These return a string that belongs to the records, or NULL. */
 const char *safeguard_office_get_text (const SafeguardOfficeLine *line, const char *field);
 const char *safeguard_office_get_ref (const SafeguardOfficeLine *line);
 const char *safeguard_office_get_title (const SafeguardOfficeLine *line);
 const char *safeguard_office_get_agency (const SafeguardOfficeLine *line, const char *field);
-/* Of its column, its section or its table; days are read by the meetings of that group from now. */
+/* The group from the row's column, section or table. Later dates in the row are read using that
+ * group's meetings. */
 const char *safeguard_office_get_group (SafeguardOfficeLine *line);
 void safeguard_office_use_meetings (SafeguardOfficeLine *line, const char *group);
 void safeguard_office_tell_unread (const SafeguardOfficeLine *line,
                                    const SafeguardOfficeColumn *column,
                                    const char *what);
-/* What is neither empty nor understood is told as a fault. */
+/* These report a data error for a value that cannot be read. */
 int safeguard_office_get_count (const SafeguardOfficeLine *line, const char *field);
 SafeguardDayNumber safeguard_office_get_day (const SafeguardOfficeLine *line,
                                              const char *field,
                                              SafeguardYearDoubt *doubt);
-/* FALSE if there is no sum; @column may be NULL. */
+/* Returns FALSE if there is no amount. @column may be NULL. */
 gboolean safeguard_office_get_pence (const SafeguardOfficeLine *line,
                                      const SafeguardOfficeColumn *column,
                                      gint64 *pence);
-/* The day in its section or in a title, if that does not say when the file was saved. */
+/* The date in the row's section or a title, unless it is when the file was saved. */
 SafeguardDayNumber safeguard_office_get_day_above (const SafeguardOfficeLine *line);
-/* When it ended by the cell of @field: SOME_DAY for a bare "Yes". */
+/* The end date in @field, or SOME_DAY for a bare "Yes". */
 SafeguardDayNumber safeguard_office_get_end (const SafeguardOfficeLine *line, const char *field);
-/* The same, and by its status, notes and section. @also is a list of more words that end it; that
- * and @ending may be NULL. */
+/* The same, but also uses the status, notes and section. @also names a list of more closing words.
+ * It and @ending may be NULL. */
 SafeguardDayNumber safeguard_office_settle_end (const SafeguardOfficeLine *line,
                                                 const char *field,
                                                 const char *also,
@@ -469,24 +471,24 @@ gboolean safeguard_office_status_closes (const SafeguardOfficeLine *line,
 /* Whether its status is "Open", "Overdue" or the like. */
 gboolean safeguard_office_is_said_open (const SafeguardOfficeLine *line);
 gboolean safeguard_office_holds_notes (const SafeguardOfficeColumn *column);
-/* The day behind a word of @list in its notes. */
+/* The date after a word of @list in the row's notes. */
 SafeguardDayNumber safeguard_office_get_noted_day (const SafeguardOfficeLine *line,
                                                    const char *list);
-/* Tells that the row is left out for want of @what. FALSE. */
+/* Reports that the row is left out because it has no @what. Returns FALSE. */
 gboolean
 safeguard_office_lacks (const SafeguardOfficeLine *line, const char *field, const char *what);
-/* Whether no row before had this reference and title; one that had is told. */
+/* Returns FALSE, and reports a duplicate, if an earlier row had this reference and title. */
 gboolean
 safeguard_office_is_new (const SafeguardOfficeLine *line, const char *ref, const char *title);
 
 /* safeguard-office-agencies.c */
 void safeguard_office_read_agencies (SafeguardOffice *self);
 void safeguard_office_learn_agencies (SafeguardOffice *self);
-/* NULL if it is none that is known, ... */
+/* Returns NULL for an unknown agency. */
 const char *safeguard_office_find_agency (SafeguardOffice *self, const char *text);
-/* ... or as it was first typed. */
+/* Returns an unknown agency as it was first typed. */
 const char *safeguard_office_name_agency (SafeguardOffice *self, const char *text);
-/* Those of one cell, as they are typed. (transfer container) */
+/* The agencies in one cell, as typed. (transfer container) */
 GPtrArray *safeguard_office_split_agencies (SafeguardOffice *self, const char *text);
 /* The same with their full names, each once; it ends in NULL. */
 const char **safeguard_office_name_agencies (SafeguardOffice *self, const char *text);
@@ -513,11 +515,11 @@ void safeguard_office_find_people (SafeguardOffice *self, SafeguardOfficeTable *
 void safeguard_office_read_groups (SafeguardOffice *self);
 /* The group that a name, its short form or a title means; or NULL. */
 const char *safeguard_office_find_group (SafeguardOffice *self, const char *text);
-/* The same, but that one which is not known yet is added. */
+/* The same, but adds an unknown group. */
 const char *safeguard_office_name_group (SafeguardOffice *self, const char *text);
 SafeguardYearGroup *safeguard_office_get_group_record (SafeguardOffice *self, const char *name);
 void safeguard_office_find_group_of (SafeguardOffice *self, SafeguardOfficeTable *table);
-/* Their limits from notes, and which is the first. */
+/* Reads the groups' risk limits from notes, and chooses the main group. */
 void safeguard_office_finish_groups (SafeguardOffice *self);
 
 /* safeguard-office-read-KIND.c */
@@ -550,7 +552,7 @@ gboolean safeguard_office_add_stored_incident (SafeguardOffice *self,
 /* From each folded reference to its position in the incidents, from 1. (transfer full) */
 GHashTable *safeguard_office_index_incidents (SafeguardOffice *self);
 void safeguard_office_read_actions (SafeguardOffice *self);
-/* What explains likelihood and impact point by point is no register. */
+/* Leaves out a table that only explains the scales for likelihood and impact. */
 void safeguard_office_leave_out_scale (SafeguardOffice *self, SafeguardOfficeTable *table);
 void safeguard_office_read_risks (SafeguardOffice *self);
 void safeguard_office_read_figures (SafeguardOffice *self);

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
-/* Actions: where each comes from, when it was raised, is due, and has ended. */
+/* Reads each action's source, and when it was raised, due and closed. */
 #include "safeguard-office-formats-private.h"
 #include "safeguard-office-unreadable-private.h"
 
@@ -41,7 +41,7 @@ add_origin (SafeguardOffice *self,
                          g_memdup2 (&(Origin){source, day}, sizeof (Origin)));
 }
 
-/* By its reference or theme, behind at most a few words: "Audit - Neglect", "Source: AU1". */
+/* Finds it by reference or theme, after at most a few words: "Audit - Neglect", "Source: AU1". */
 static const Origin *
 find_origin (SafeguardOffice *self, GHashTable *origins, const char *text)
 {
@@ -58,7 +58,7 @@ find_origin (SafeguardOffice *self, GHashTable *origins, const char *text)
   return origin;
 }
 
-/* Returns the day of what it came from, or 0. */
+/* Returns the date of the action's source, or 0. */
 static SafeguardDayNumber
 read_source (SafeguardOfficeLine *line, GHashTable *origins, SafeguardYearAction *action)
 {
@@ -215,7 +215,7 @@ read_action (SafeguardOfficeLine *line, gpointer origins)
 }
 
 static void
-tell_missing (SafeguardOffice *self)
+report_missing (SafeguardOffice *self)
 {
   static const char *const what[] = {"owner", "due date", "source", "priority"};
   const GArray *actions = self->records->actions;
@@ -255,5 +255,5 @@ safeguard_office_read_actions (SafeguardOffice *self)
     add_origin (self, origins, incident->ref, "Review",
                 incident->rapid_review > SAFEGUARD_SOME_DAY ? incident->rapid_review : 0);
   safeguard_office_each (self, "actions", read_action, origins);
-  tell_missing (self);
+  report_missing (self);
 }

@@ -4,7 +4,7 @@
 
 #include <string.h>
 
-/* Without what stands in brackets behind it: "(%)", "(snapshot)". */
+/* Removes a final part in brackets, such as "(%)" or "(snapshot)". */
 static const char *
 shorten (SafeguardOffice *self, const char *title)
 {
@@ -40,7 +40,7 @@ find_agency (SafeguardOfficeLine *line)
   return agency;
 }
 
-/* The same indicator may stand in several tables, by its reference or by its name. */
+/* An indicator may be in several tables, under its reference or its name. */
 static SafeguardYearIndicator *
 add_indicator (SafeguardOfficeLine *line,
                GHashTable *places,

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
-/* The pooled fund: a cash book with money in and out, or a ledger in which the sign tells. */
+/* Reads the pooled fund from a cash book with money in and out, or a ledger with signed amounts. */
 #include "safeguard-office-budget-private.h"
 
 #include <string.h>
@@ -127,7 +127,7 @@ check_direction (SafeguardOffice *self, SafeguardOfficeTable *table)
                                    "nothing says which rows are income and which are spending");
 }
 
-/* Whether money comes in; @pence is below nothing where it goes back. */
+/* Returns whether the row is income. @pence is negative for a refund. */
 static gboolean
 read_direction (const SafeguardOfficeLine *line, const Reading *reading, gint64 *pence)
 {
@@ -153,7 +153,7 @@ read_direction (const SafeguardOfficeLine *line, const Reading *reading, gint64 
     }
 
   gint64 spent = is_ledger ? *pence : -*pence;
-  /* Money that comes back where it was spent is a credit note. */
+  /* Money received under a heading of spending is a credit note. */
   gboolean is_income
       = spent < 0 && !mentions (line, "refund")
         && !g_hash_table_contains (

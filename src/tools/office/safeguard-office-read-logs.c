@@ -5,7 +5,7 @@
 
 #include <string.h>
 
-/* A policy that was reviewed longer before it is due is due again. */
+/* A review more than this many days before the due date was the previous review. */
 #define DAYS_OF_ONE_REVIEW 270
 
 static gboolean
@@ -140,7 +140,7 @@ read_voters (const SafeguardOfficeLine *line, const char *field)
 {
   const char *text = safeguard_office_get (line, field);
 
-  /* A number says how many, and not who. */
+  /* A number is a count of votes, and names nobody. */
   return *text != '\0' && !safeguard_office_is_number (text)
              ? safeguard_office_name_agencies (line->office, text)
              : NULL;

@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
-/* Meetings, and who came: as a list of days, rows of agencies, lists of names or a grid. */
+/* Reads meetings and attendance from a list of dates, rows of agencies, lists of names or a grid.
+ */
 #include "safeguard-office-private.h"
 
 #include <string.h>
@@ -43,7 +44,7 @@ safeguard_office_find_meeting_on (SafeguardOffice *self, SafeguardDayNumber day)
       self, g_hash_table_lookup (self->meetings, safeguard_office_print (self, "only %u", day)));
 }
 
-/* It stays where it is until the next one is added. @ref may be "". */
+/* The result is valid until the next meeting is added. @ref may be "". */
 static SafeguardYearMeeting *
 add_meeting (SafeguardOffice *self,
              SafeguardCellPlace at,
@@ -77,7 +78,7 @@ add_meeting (SafeguardOffice *self,
   return get_meeting (self, place);
 }
 
-/* An agency of which several people are listed was there if one of them was. */
+/* An agency attended if any of its people did. */
 static void
 add_seat (SafeguardOffice *self,
           SafeguardYearMeeting *meeting,
@@ -116,7 +117,7 @@ is_cancelled (const SafeguardOfficeLine *line)
       const char *text
           = safeguard_office_key (line->office, safeguard_office_cell (line->row, column->index));
 
-      /* "Train cancelled" and "Replaces the cancelled meeting" say nothing of this one. */
+      /* "Train cancelled" and "Replaces the cancelled meeting" do not cancel this meeting. */
       if (says_cancelled (text)
           && (safeguard_office_column_is (column, "day")
               || safeguard_office_column_is (column, "group")
@@ -141,7 +142,7 @@ read_mark (const SafeguardOfficeLine *line, const SafeguardOfficeColumn *column)
   return mark;
 }
 
-/* The meeting of a row, by its day or its reference; NULL, and told, if it has neither. */
+/* Finds a row's meeting by date or reference. With neither, reports an error and returns NULL. */
 static SafeguardYearMeeting *
 read_meeting_of (SafeguardOfficeLine *line, const char *ref_field)
 {
@@ -183,7 +184,7 @@ read_listed (SafeguardOfficeLine *line, gpointer data)
   return meeting != NULL;
 }
 
-/* How many came. */
+/* Whether it is a count of attendees. */
 static gboolean
 is_sum (const SafeguardOfficeLine *line)
 {
@@ -237,7 +238,8 @@ read_agency_row (SafeguardOfficeLine *line)
         safeguard_office_remark (
             self, SAFEGUARD_YEAR_REMARK_FAULT, safeguard_office_table_place (line->table, column),
             "this column is left out because the date of its meeting is not known");
-      /* Where groups share the columns, one that a group has nothing in is not its meeting. */
+      /* If groups share the columns, a column that is empty for a group is not that group's
+       * meeting. */
       if (day == 0
           || (mark < 0 && !says_cancelled (cell) && own != line->table->group
               && *column->top == '\0'))
@@ -253,8 +255,8 @@ read_agency_row (SafeguardOfficeLine *line)
   return agency != NULL;
 }
 
-/* Columns for those who came, sent a deputy, sent apologies or did not: each a list of names, or a
- * tick beside the agency of the row. */
+/* Reads columns for present, deputy, apologies and absent. Each has a list of names, or a tick for
+ * the row's agency. */
 static void
 read_by_presence (SafeguardOfficeLine *line, SafeguardYearMeeting *meeting, const char *agency)
 {
@@ -313,7 +315,7 @@ read_attendance (SafeguardOfficeLine *line, gpointer data)
 
 /* "Representing" heads the agency of a person, or, beside lists of names, the deputies. */
 static void
-mend_lists (SafeguardOfficeTable *table)
+correct_lists (SafeguardOfficeTable *table)
 {
   SafeguardOfficeColumn *agency = safeguard_office_find_column (table, "agency");
   const SafeguardOfficeColumn *came = safeguard_office_find_column (table, "came");
@@ -348,7 +350,7 @@ safeguard_office_read_meetings (SafeguardOffice *self)
 
       if (!safeguard_office_table_is (table, "attendance"))
         continue;
-      mend_lists (table);
+      correct_lists (table);
       table->marks = safeguard_office_survey_marks (self, table);
     }
   safeguard_office_each (self, "meetings", read_listed, NULL);

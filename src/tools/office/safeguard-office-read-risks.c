@@ -6,7 +6,7 @@ static int
 read_scale (const SafeguardOfficeLine *line, const char *field)
 {
   const char *text = safeguard_office_get (line, field);
-  /* "2 > 4": it has moved. */
+  /* "2 > 4" is a score that has changed. */
   const char *now = strrchr (text, '>');
   int value = safeguard_office_read_scale (field, now != NULL ? now + 1 : text);
 
@@ -77,7 +77,7 @@ read_risk (SafeguardOfficeLine *line, gpointer data)
     risk.reviewed = safeguard_office_get_day (line, "reviewed", NULL);
   if (risk.reviewed == 0)
     risk.reviewed = safeguard_office_get_noted_day (line, "looked-at");
-  /* It was new when it was last looked at. */
+  /* A risk marked as new was opened at its last review. */
   if (risk.opened == 0 && safeguard_office_says ("begun", safeguard_office_get (line, "before")))
     risk.opened = risk.reviewed;
   risk.closed = safeguard_office_settle_end (line, "closed", "removed", NULL);

@@ -2,7 +2,8 @@
 /* Courses: from a log, or added up from the bookings of a learning system. */
 #include "safeguard-office-private.h"
 
-/* It stays where it is until the next one is added; NULL, and told, if the row names none. */
+/* The result is valid until the next course is added. If the row names no course, reports an error
+ * and returns NULL. */
 static SafeguardYearCourse *
 add_course (SafeguardOfficeLine *line, GHashTable *places)
 {
@@ -159,7 +160,7 @@ read_course (SafeguardOfficeLine *line, gpointer places)
   take_score (line, "before", &course->confidence_before);
   take_score (line, "after", &course->confidence_after);
   read_later (line, course);
-  /* Other columns of whole numbers are those who came, by agency. */
+  /* Other columns of whole numbers count the attendees from each agency. */
   SAFEGUARD_OFFICE_FOREACH (SafeguardOfficeColumn, column, line->table->columns)
     {
       const char *text = safeguard_office_cell (line->row, column->index);

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
-/* From an office's files to its records, step by step. */
+/* Runs the steps that turn a business unit's files into records. */
 #include "safeguard-office-private.h"
 
 #include "safeguard-office-beside-private.h"
@@ -35,7 +35,7 @@ find_tables (SafeguardOffice *self)
     safeguard_office_tidy_rows (self, self->tables->pdata[i]);
 }
 
-/* "Plan name | ...", "Date of export | ...": what an export says of itself above its table. */
+/* Whether it is an export's header, such as "Plan name | ..." or "Date of export | ...". */
 static gboolean
 is_preamble (const GPtrArray *tables, guint i)
 {
@@ -76,7 +76,7 @@ add_source (SafeguardOffice *self, const SafeguardOfficeTable *table, SafeguardC
 }
 
 static void
-tell_tables (SafeguardOffice *self)
+report_tables (SafeguardOffice *self)
 {
   for (guint i = 0; i < self->tables->len; i++)
     {
@@ -127,7 +127,7 @@ read_records (SafeguardOffice *self)
   safeguard_office_finish_groups (self);
   if (self->records->with_guesses == NULL)
     for_known_tables (self, safeguard_office_ask_columns);
-  tell_tables (self);
+  report_tables (self);
   for_known_tables (self, safeguard_office_record_columns);
 }
 
@@ -217,7 +217,7 @@ read_files (GBytes *const *files,
         safeguard_office_omit (
             self, (SafeguardCellPlace){name}, TRUE,
             "this stored record is a concern about one child, so it is left out");
-      /* Of an action log in Word it has to be said that it was not read. */
+      /* An action log in Word must be reported as not read. */
       else if (!safeguard_office_is_beside (name, files[i])
                || (safeguard_office_is_document (name)
                    && !safeguard_office_is_always_written (name)))

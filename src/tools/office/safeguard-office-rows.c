@@ -18,7 +18,7 @@ count_cells (const SafeguardOfficeTable *table,
   return n;
 }
 
-/* The cells of a row that a table has changed belong to the office. */
+/* The changed row's cells belong to the SafeguardOffice. */
 static void
 set_cell (SafeguardOffice *self, SafeguardOfficeRow *row, guint column, const char *text)
 {
@@ -43,12 +43,12 @@ is_ditto (const char *text)
          || (strlen (text) < 16 && safeguard_office_says ("ditto", text));
 }
 
-/* A row with nothing but a note or an owner goes on with the one above it. */
+/* A row with only a note or an owner continues the row above. */
 static gboolean
-go_on (SafeguardOffice *self,
-       const SafeguardOfficeTable *table,
-       const SafeguardOfficeRow *row,
-       SafeguardOfficeRow *above)
+continue_row (SafeguardOffice *self,
+              const SafeguardOfficeTable *table,
+              const SafeguardOfficeRow *row,
+              SafeguardOfficeRow *above)
 {
   const gsize longest = 4000;
 
@@ -70,7 +70,7 @@ go_on (SafeguardOffice *self,
   return TRUE;
 }
 
-/* Whether a cell that stands alone is a record, not the name of a section or a title. */
+/* Whether a row with one cell is a record, rather than a section heading or a title. */
 static gboolean
 is_record_alone (const SafeguardOfficeTable *table,
                  const SafeguardOfficeColumn *column,
@@ -113,8 +113,7 @@ has_unreadable_amount (SafeguardOffice *self,
 static gboolean
 is_total (const SafeguardOfficeTable *table, const SafeguardOfficeRow *row, const char *first)
 {
-  /* "%" may be a unit, and "Attendance" an item of an agenda: a sum has no day, and no other title.
-   */
+  /* "%" may be a unit, and "Attendance" an agenda item. A total has no date and no other title. */
   SAFEGUARD_OFFICE_FOREACH (SafeguardOfficeColumn, column, table->columns)
     {
       const char *text = safeguard_office_cell (row, column->index);
@@ -132,7 +131,8 @@ is_total (const SafeguardOfficeTable *table, const SafeguardOfficeRow *row, cons
                  && !safeguard_office_table_is (table, "figures")));
 }
 
-/* "Green | Complete" below a register: it stands apart, is short, and has no day. */
+/* Whether it is a key such as "Green | Complete" below a register: separate, short and without a
+ * date. */
 static gboolean
 is_key (const SafeguardOfficeTable *table,
         const SafeguardOfficeRow *row,
@@ -198,7 +198,7 @@ safeguard_office_tidy_rows (SafeguardOffice *self, SafeguardOfficeTable *table)
 
       if (table->kind == NULL && n > 1)
         note_key (self, table, row);
-      if (above != NULL && !is_apart && go_on (self, table, row, above))
+      if (above != NULL && !is_apart && continue_row (self, table, row, above))
         last_record = row->number;
       else if (n == 1 && !is_record_alone (table, first, text, !is_apart)
                && !has_unreadable_amount (self, table, row, text))
@@ -234,7 +234,7 @@ safeguard_office_tidy_rows (SafeguardOffice *self, SafeguardOfficeTable *table)
     }
 }
 
-/* Cells that are merged downwards are empty below their value, which is then never repeated. */
+/* Vertically merged cells are empty after the first, so their value is never repeated. */
 static void
 fill_down (SafeguardOffice *self, SafeguardOfficeTable *table, const SafeguardOfficeColumn *column)
 {

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
-/* Files to sheets of texts, and what stands on a sheet beside its tables. */
+/* Reads files into sheets of strings, and the text outside their tables. */
 #include "safeguard-office-formats-private.h"
 
 #include "safeguard-cell-private.h"
@@ -12,7 +12,7 @@
 
 #include <string.h>
 
-/* Of a text so much is looked at to find how it is divided. */
+/* How much of a file is sampled to find its delimiter. */
 #define START_BYTES 65536
 #define N_YEARS 128
 
@@ -57,7 +57,7 @@ read_cell (SafeguardOffice *self,
       guint year, month, day;
 
       safeguard_day_number_to_ymd (value.day, &year, &month, &day);
-      /* A 4 in a cell that is formatted as a day comes as 4 January 1900. */
+      /* A 4 in a cell that is formatted as a date is read as 4 January 1900. */
       if (year == 1900 && month <= 2)
         return safeguard_office_print (self, "%u", (month - 1) * 31 + day);
       if (value.type == SAFEGUARD_CELL_TYPE_MONTH)
@@ -68,7 +68,7 @@ read_cell (SafeguardOffice *self,
       safeguard_office_hold_day (sheet->held, text, value.day);
       return text;
     }
-  /* A text of rows has no formulas: what begins with a sign was typed so. */
+  /* A CSV file has no formulas, so a leading sign was typed. */
   if (cell.kind == SAFEGUARD_CELL_NOT_CALCULATED && !row->has_types)
     return g_string_chunk_insert (self->texts, field);
   if (cell.kind != SAFEGUARD_CELL_SAYS)
@@ -202,7 +202,7 @@ add_sheet (SafeguardOffice *self,
 }
 
 static void
-tell_failure (SafeguardOffice *self, SafeguardCellPlace at, const GError *error)
+report_failure (SafeguardOffice *self, SafeguardCellPlace at, const GError *error)
 {
   SafeguardIssue *issue = safeguard_error_peek_issue (error);
 
@@ -235,7 +235,7 @@ safeguard_office_add_packed_sheet (SafeguardOffice *self,
 
   if (extract == NULL)
     {
-      tell_failure (self, at, error);
+      report_failure (self, at, error);
       return NULL;
     }
 
@@ -283,7 +283,7 @@ add_workbook (SafeguardOffice *self, const char *name, GBytes *bytes, GError **e
       if (cells != NULL)
         safeguard_office_add_packed_sheet (self, name, sheet, cells, n_visible == 1);
       else
-        tell_failure (self, at, cause);
+        report_failure (self, at, cause);
     }
 
   return TRUE;
@@ -358,7 +358,8 @@ add_word_document (SafeguardOffice *self, const char *name, GBytes *bytes, GErro
   return TRUE;
 }
 
-/* Lists of names in cells have semicolons too: headings tell more than the number of fields. */
+/* Lists of names also have semicolons, so known headings count for more than the number of fields.
+ */
 static guint
 fit_delimiter (const SafeguardExtract *extract, gpointer data)
 {
@@ -454,7 +455,7 @@ safeguard_office_add_file (SafeguardOffice *self, const char *name, GBytes *byte
   g_autoptr (GError) error = NULL;
 
   if (!add_any (self, name, bytes, &error))
-    tell_failure (self, (SafeguardCellPlace){name}, error);
+    report_failure (self, (SafeguardCellPlace){name}, error);
 }
 
 static void

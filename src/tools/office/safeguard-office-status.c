@@ -149,7 +149,7 @@ names_ended (const char *name)
 }
 
 static gboolean
-stands_among_ended (const SafeguardOfficeLine *line)
+is_among_ended (const SafeguardOfficeLine *line)
 {
   const SafeguardOfficeTable *table = line->table;
 
@@ -288,7 +288,7 @@ safeguard_office_settle_end (const SafeguardOfficeLine *line,
             || safeguard_office_column_is (column, "due")))
       read_cell (line, column, also, &reading, &day);
   if (reading.ending == SAFEGUARD_ENDING_NONE
-      && (day != 0 || (!reading.is_open && stands_among_ended (line))))
+      && (day != 0 || (!reading.is_open && is_among_ended (line))))
     reading.ending = SAFEGUARD_ENDING_DONE;
   if (ending != NULL)
     *ending = reading.ending;

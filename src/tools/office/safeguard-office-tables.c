@@ -4,13 +4,12 @@
 
 #include <string.h>
 
-/* So many rows show what a column holds. */
+/* The number of rows that are sampled to identify a column. */
 #define SAMPLE_ROWS 30
-#define MOST_TITLES 6
-/* A row below a table needs this score to begin another, and each of two that stand side by side.
- */
+#define MAX_TITLES 6
+/* The score needed to start a table below or beside another. */
 #define CLEAR_SCORE 4.0
-/* Within so many rows the headings of tables that stand side by side are found. */
+/* The headings of side-by-side tables must be within this many rows. */
 #define NEAR_ROWS 6
 
 /* A part of a sheet: the rows before @to, and the columns from @left and before @right. */
@@ -70,9 +69,9 @@ follows_directly (const Area *area, guint r)
          && count_cells (area, r - 1, NULL) > 0;
 }
 
-/* "Prob | Apologies | Present" in a list of who came is an agency's row. */
+/* In an attendance list, "Prob | Apologies | Present" is an agency's row. */
 static gboolean
-goes_on_with_marks (const Area *area, guint r)
+continues_with_marks (const Area *area, guint r)
 {
   guint n_marks = 0;
 
@@ -120,7 +119,7 @@ is_clearly_headings (const Area *area, guint r)
         return FALSE;
     }
 
-  return (n_usual >= 2 && n_usual * 2 > n && n_days == 0 && !goes_on_with_marks (area, r))
+  return (n_usual >= 2 && n_usual * 2 > n && n_days == 0 && !continues_with_marks (area, r))
          || (n_above_marks * 2 >= n_days && n_days > 0 && n_days + n_usual + 1 >= n);
 }
 
@@ -230,7 +229,7 @@ try_table (const Area *area, guint r, const GPtrArray *titles, guint *n_rows)
                                   = g_array_new (FALSE, FALSE, sizeof (SafeguardOfficeColumn)),
                                   .rows = g_array_new (FALSE, FALSE, sizeof (SafeguardOfficeRow)),
                                   .titles = g_ptr_array_new ()};
-  for (guint i = titles->len; i > 0 && table->titles->len < MOST_TITLES; i--)
+  for (guint i = titles->len; i > 0 && table->titles->len < MAX_TITLES; i--)
     g_ptr_array_add (table->titles, titles->pdata[i - 1]);
   if (has_two)
     end = MAX (end, get_end (area, r + 1));
@@ -263,7 +262,7 @@ try_table (const Area *area, guint r, const GPtrArray *titles, guint *n_rows)
   return table;
 }
 
-/* Whether a table that can stand by itself begins near @r. */
+/* Whether a complete table begins near @r. */
 static gboolean
 has_table (const Area *area, guint r)
 {
@@ -362,7 +361,7 @@ begin_table (const Area *area,
 
   g_autoptr (SafeguardOfficeTable) table = try_table (area, r, titles, n_rows);
 
-  /* Above the headings may stand what several of them have in common. */
+  /* This row may only group the real headings below it. */
   if (*n_rows == 1 && follows_directly (area, r + 1)
       && count_cells (area, r + 1, NULL) >= count_cells (area, r, NULL)
       && (is_clearly_headings (area, r + 1)
@@ -377,7 +376,7 @@ begin_table (const Area *area,
   if (table->is_mapped
       || (table->kind != NULL && (!is_inside || is_clear || table->score >= CLEAR_SCORE)))
     return g_steal_pointer (&table);
-  /* Rows of words go on below an empty one; but not above days and numbers. */
+  /* After an empty row, text continues the table unless it heads dates or numbers. */
   gboolean heads_values = FALSE;
 
   SAFEGUARD_OFFICE_FOREACH (SafeguardOfficeColumn, column, table->columns)
@@ -453,7 +452,7 @@ scan (const Area *area, guint from, const GPtrArray *above)
           continue;
         }
 
-      /* What stands above headings is no row of the table before them. */
+      /* The text above headings is not a row of the previous table. */
       gboolean is_title = n == 1 || current == NULL
                           || (is_apart && r + 1 < area->to && follows_directly (area, r + 1)
                               && is_clearly_headings (area, r + 1));

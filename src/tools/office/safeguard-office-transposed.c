@@ -6,7 +6,7 @@
 
 #define MAX_HEADINGS 100
 #define MIN_FIT 88
-/* So many different dates of a review must be named down the side. */
+/* At least this many dates of a review must be named down the side. */
 #define MIN_DATES 3
 
 static guint

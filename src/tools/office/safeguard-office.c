@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
-/* What all readers of an office's files share: texts, remarks and questions. */
+/* What all readers of a business unit's files share: texts, remarks and questions. */
 #include "safeguard-office-private.h"
 #include "safeguard-issue-private.h"
 

@@ -2,7 +2,7 @@
 #include "safeguard-office-private.h"
 #include "safeguard-issue-private.h"
 
-/* Files out of memory, whose names a caller may leave out. */
+/* Reads files from memory. Their names are optional. */
 
 SafeguardYearRecords *
 safeguard_year_records_read_named (GBytes *const *files,

@@ -7,23 +7,23 @@
 #include "safeguard-issue-private.h"
 #include "safeguard-moment-private.h"
 
-/* What a partnership's office keeps, as plain records. Readers fill them; answers see only these
- * and the day. Texts belong to the whole. What no file says is NULL, the day 0 or NOT_COUNTED.
- * Agencies and groups have their full names, the same in every record. */
+/* A business unit's records. Readers fill them, and results depend only on them and the date.
+ * SafeguardYearRecords owns all strings. A missing value is NULL, the date 0 or NOT_COUNTED.
+ * Agencies and groups always have their full names. */
 
 #define SAFEGUARD_OFFICE_FOREACH(Type, item, array)                                                \
   for (Type *item = (Type *)(gpointer)(array)->data;                                               \
        item != NULL && item < (Type *)(gpointer)(array)->data + (array)->len; item++)
 
 #define SAFEGUARD_NOT_COUNTED (-1)
-/* It happened, and no file says when: before any day that is asked for. */
+/* For something that happened on an unknown date. It is earlier than any real date. */
 #define SAFEGUARD_SOME_DAY 1
 
 typedef struct
 {
   SafeguardCellPlace at;
   const char *name;
-  int limit;             /* the highest score of a risk that it keeps */
+  int limit;             /* the highest risk score that it manages itself */
   const char *passes_to; /* who takes risks above that */
 } SafeguardYearGroup;
 
@@ -58,16 +58,16 @@ typedef struct
   const char *ref, *group;
   SafeguardDayNumber day;
   gboolean is_cancelled;
-  GArray *seats; /* of SafeguardYearSeat, each agency once; empty where nobody wrote who came */
+  GArray *seats;               /* of SafeguardYearSeat, one per agency; empty if not recorded */
   SafeguardAreaRecord *record; /* NULL unless it has a stored record */
 } SafeguardYearMeeting;
 
-/* A day as it was typed, where that can be read in two ways: "Dec 25". */
+/* A typed date, which may have two readings, as "Dec 25" does. */
 typedef struct
 {
   SafeguardCellPlace at;
   const char *typed;
-  SafeguardDayNumber other; /* the reading that was not taken; 0: there is none */
+  SafeguardDayNumber other; /* the alternative reading, or 0 */
 } SafeguardYearDoubt;
 
 typedef struct
@@ -97,7 +97,7 @@ typedef struct
   SafeguardAreaRecord *record;  /* NULL for a row of a table */
 } SafeguardYearRisk;
 
-/* Of the year from April: {2025, 4} is January to March 2026. */
+/* A quarter of the financial year: {2025, 4} is January to March 2026. */
 typedef struct
 {
   guint year, number;
@@ -132,7 +132,7 @@ typedef struct
   SafeguardCellPlace at;
   const char *ref, *title, *agency;
   SafeguardYearIndicatorKind kind;
-  int better;      /* 1: higher is; -1: lower is; 0: not said */
+  int better;      /* 1 if higher is better, -1 if lower is, 0 if not known */
   GArray *figures; /* of SafeguardYearFigure, the oldest first; a quarter without one is missing */
 } SafeguardYearIndicator;
 
@@ -162,7 +162,7 @@ typedef struct
   int places, booked, came, stayed_away;
   GArray *learners;                           /* of SafeguardYearLearners */
   double confidence_before, confidence_after; /* or NOT_COUNTED */
-  int asked_later, answered, changed;         /* some months on */
+  int asked_later, answered, changed;         /* some months later */
 } SafeguardYearCourse;
 
 typedef struct
@@ -231,14 +231,14 @@ typedef struct
   SafeguardCellPlace at;
   const char *ref, *title, *group;
   const char *agreed_by; /* as typed: "All three partners" */
-  /* Agencies, where a vote was written down; each ends in NULL, or is NULL. */
+  /* The agencies in a recorded vote. Each list ends in NULL, or is NULL. */
   const char **in_favour, **against, **abstained;
   SafeguardDayNumber day, again;
   SafeguardAreaRecord *record; /* NULL for a row of a table */
   const char *outcome;         /* as that record has it; or NULL */
 } SafeguardYearDecision;
 
-/* Of the forward plan. */
+/* An item of the forward plan. */
 typedef struct
 {
   SafeguardCellPlace at;
@@ -262,7 +262,7 @@ typedef struct
   const char *party; /* the agency that contributes, or the supplier */
   const char *purpose;
   SafeguardDayNumber day;
-  gint64 pence;            /* below nothing where it was paid back */
+  gint64 pence;            /* negative for a refund */
   gboolean is_from_budget; /* it is the total of a budget line, rather than one payment */
 } SafeguardYearEntry;
 
@@ -276,9 +276,9 @@ typedef struct
 
 typedef enum
 {
-  SAFEGUARD_YEAR_REMARK_FAULT,   /* to be mended in the file */
+  SAFEGUARD_YEAR_REMARK_FAULT,   /* to be corrected in the file */
   SAFEGUARD_YEAR_REMARK_READ_AS, /* it was unclear, and this is how it was read */
-  SAFEGUARD_YEAR_REMARK_MISSING, /* the office does not record it */
+  SAFEGUARD_YEAR_REMARK_MISSING, /* the business unit does not record it */
 } SafeguardYearRemarkKind;
 
 typedef struct
@@ -339,8 +339,8 @@ typedef struct
   const char *instead; /* the text to publish in its place; may be NULL */
 } SafeguardYearApproval;
 
-/* What could not be told from the files, and a person can say: what a table holds, or which column
- * is meant. The answer is a line of the mapping beside the files. */
+/* A question that the files leave open, such as what a table or column contains. The answer is a
+ * line of the mapping. */
 typedef struct
 {
   SafeguardCellPlace at;
@@ -365,8 +365,8 @@ typedef struct
   SafeguardResult *result;  /* from safeguard_year_records_add_results(); or NULL. Owned */
 } SafeguardYearStored;
 
-/* Each list holds the struct of its name, in the order of the files; the first group is the one
- * that the others report to. Immutable once it has the stored records' results. */
+/* Each list has the struct that it is named after, in file order. The first group is the one that
+ * the others report to. Immutable once it has the stored records' results. */
 typedef struct _SafeguardYearRecords
 {
   GStringChunk *texts;
@@ -375,7 +375,7 @@ typedef struct _SafeguardYearRecords
   GArray *counted;   /* of SafeguardYearStored */
   GHashTable *names; /* from an agency in a stored record to the business unit's name for it */
   const char *partnership, *partnership_file;
-  guint year; /* in which most of the records lie: 2025 for 2025-26 */
+  guint year; /* the year of most records: 2025 for 2025-26 */
   GArray *groups, *agencies, *meetings, *actions, *risks, *indicators, *audits, *courses;
   GArray *disputes, *incidents, *policies, *feedback, *decisions, *items, *entries, *budgets;
   GArray *remarks, *sources, *questions, *columns, *omissions;
@@ -405,10 +405,10 @@ gboolean safeguard_year_records_withholds (const SafeguardYearRecords *self,
 /* The file beside the others that says what columns mean. */
 #define SAFEGUARD_YEAR_MAPPING "safeguard-year.txt"
 
-/* Of workbooks, texts of rows and a mapping, which is known by its name. Both lists end in NULL. A
- * file that cannot be read is a fault and stops no other; NULL if there are no records at all.
- * @names may be NULL. Otherwise it needs one name for each file. Stored
- * records are read with @catalogue, or with the bundled packs if it is NULL. */
+/* Reads workbooks, CSV files and a mapping, which is recognised by its name. Both lists end in
+ * NULL. An unreadable file is reported and skipped. Returns NULL if there are no records at all.
+ * @names is NULL, or has one name for each file. Stored records are read with @catalogue, or with
+ * the bundled packs if it is NULL. */
 SafeguardYearRecords *safeguard_year_records_read_named (GBytes *const *files,
                                                          const char *const *names,
                                                          SafeguardCatalogue *catalogue,

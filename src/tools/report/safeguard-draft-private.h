@@ -9,7 +9,7 @@
 
 /* The tables and sentences of a draft report, in Word, a workbook, CSV, HTML or plain text. */
 
-/* With its pictures. */
+/* Including its pictures. */
 #define SAFEGUARD_DRAFT_MAX_BYTES (256 * 1024 * 1024)
 /* Each table counts as its rows times its longest row. */
 #define SAFEGUARD_DRAFT_MAX_CELLS 500000
@@ -21,14 +21,14 @@ typedef struct
 {
   GStringChunk *texts;
   GPtrArray *grids;   /* of SafeguardGrid; the file of one in a document is "draft.docx, table 3" */
-  GHashTable *tables; /* that 3, by that very text */
+  GHashTable *tables; /* from that string to the table's number */
   GHashTable *numbers;     /* of the grids of workbooks */
   GArray *faults;          /* of SafeguardYearRemark */
   GArray *passages;        /* of SafeguardPassage */
   GArray *sentence_faults; /* of SafeguardSentenceFault */
   guint n_tables, n_figures, n_sentences;
   const char *reported; /* the name of last year's report.json; NULL: none was given */
-  guint n_compared;     /* with that */
+  guint n_compared;     /* figures compared with that file */
 } SafeguardDraft;
 
 /* Reads and checks it. The kind of a file is known by its content, JSON by its name. @last_year may
@@ -54,32 +54,32 @@ safeguard_draft_read_prose (const char *name, GBytes *bytes, gboolean *has_table
 
 /* --- for the readers */
 
-/* Of the file that @self->reported names, once the draft is read. */
+/* Compares the draft with the file that @self->reported names. Call it after reading the draft. */
 gboolean safeguard_draft_compare_reported (SafeguardDraft *self, GBytes *bytes, GError **error);
 void safeguard_draft_refuse_json (const SafeguardPlace *place, const char *why, GError **error);
 
-/* One file, while it is read. What does not belong where it comes is passed over. */
+/* The state while one file is read. Misplaced elements are ignored. */
 typedef struct
 {
   SafeguardDraft *draft;
   const char *name;
-  GArray *open;  /* the tables that have begun, one within the other */
+  GArray *open;  /* the stack of nested tables */
   GString *text; /* of the paragraph outside them */
   const char *title;
   guint n_tables, n_paragraphs;
   gsize n_cells;
   gboolean is_too_large, is_last_year;
-  GString *prose; /* NULL, or it takes the paragraphs outside the tables */
+  GString *prose; /* collects the paragraphs outside tables; may be NULL */
 } SafeguardDrafting;
 
-/* As it is shown, without blanks at its ends or in a row. */
+/* Keeps the text as it is displayed, trimmed and with single spaces. */
 const char *safeguard_drafting_keep (SafeguardDrafting *self, const char *text);
 /* Keeps @text for the checks of sentences, if it is long enough to be one. @at is its cell, or NULL
  * for a paragraph. */
 void safeguard_drafting_add_passage (SafeguardDrafting *self,
                                      const char *text,
                                      const SafeguardCellPlace *at);
-/* FALSE if there are too many by now. */
+/* Returns FALSE once the limit is exceeded. */
 gboolean safeguard_drafting_count (SafeguardDrafting *self, gsize n_cells, guint width);
 void safeguard_drafting_begin_table (SafeguardDrafting *self);
 void safeguard_drafting_begin_row (SafeguardDrafting *self);
@@ -88,18 +88,18 @@ void safeguard_drafting_drop_row (SafeguardDrafting *self);
  * table and the first foot to the bottom. */
 void safeguard_drafting_end_rows (SafeguardDrafting *self, SafeguardTablePart group);
 void safeguard_drafting_begin_cell (SafeguardDrafting *self);
-/* Of the cell that has begun. */
+/* Sets the span of the current cell. */
 void safeguard_drafting_span (SafeguardDrafting *self, guint64 columns, guint64 rows);
 void safeguard_drafting_add_text (SafeguardDrafting *self, const char *text, gsize length);
 void safeguard_drafting_end_paragraph (SafeguardDrafting *self);
 void safeguard_drafting_end_table (SafeguardDrafting *self);
 
-/* @is_word: the zip is a document of Word, and no workbook. */
+/* @is_word says whether the zip is a Word document rather than a workbook. */
 gboolean safeguard_drafting_read_word (SafeguardDrafting *self,
                                        GBytes *bytes,
                                        gboolean *is_word,
                                        GError **error);
-/* Of valid UTF-8. */
+/* The text must be valid UTF-8. */
 void safeguard_drafting_read_html (SafeguardDrafting *self, const char *html);
 gboolean safeguard_drafting_read_workbook (SafeguardDrafting *self, GBytes *bytes, GError **error);
 /* Returns FALSE, and reads nothing, if the file is not plain text or looks like a table. */

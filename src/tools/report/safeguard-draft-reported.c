@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
-/* A draft's figures of last year beside last year's report.json, which knows what each one is. */
+/* Compares a draft's figures for last year with last year's report.json, where each figure is
+ * identified. */
 #include "safeguard-draft-private.h"
 
 #include <math.h>
@@ -13,7 +14,7 @@ typedef struct
   SafeguardDraft *draft;
   int year;      /* as SafeguardFigureLine has it */
   int last_year; /* what "last year" in the draft is counted as */
-  /* The words of a label to its number as written; to NULL where two have the same. */
+  /* From a label's words to its number as written, or to NULL if two labels match. */
   GHashTable *indicators, *contributions;
 } Reported;
 
@@ -52,7 +53,8 @@ learn_all (Reported *self, const SafeguardNode *root)
     }
 }
 
-/* Which figures the line @lane may hold: NULL unless it is that year's, and says no more. */
+/* The reported figures to compare @lane with. Returns NULL unless it has plain figures for that
+ * year. */
 static GHashTable *
 choose (const Reported *self, const SafeguardFigures *table, const SafeguardFigureLine *lane)
 {
@@ -75,7 +77,7 @@ compare_lane (Reported *self, SafeguardFigures *table, guint way, guint lane)
   GHashTable *known = choose (self, table, &table->lines[1 - way][lane]);
   g_autoptr (GHashTable) repeats = g_hash_table_new (g_str_hash, g_str_equal);
 
-  /* Labels that come again under subheadings are of parts. */
+  /* Labels that repeat under subheadings are for parts of a total. */
   for (guint i = 0; known != NULL && i < table->n[way]; i++)
     g_hash_table_insert (
         repeats, (char *)table->lines[way][i].words,

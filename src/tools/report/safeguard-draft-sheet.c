@@ -8,8 +8,8 @@
 #include "safeguard-heading-private.h"
 #include "safeguard-workbook-private.h"
 
-/* The tables of a sheet or of CSV. Empty rows and columns divide them, and a text that stands alone
- * above one is its title. */
+/* Finds the tables in a sheet or CSV file. Empty rows and columns separate them, and a single text
+ * cell above a table is its title. */
 
 static const char *
 keep_field (SafeguardDrafting *self, const SafeguardExtractRow *row, guint field)
@@ -60,8 +60,7 @@ find_text (const GPtrArray *row)
   return G_MAXUINT;
 }
 
-/* Adds those that stand side by side in these rows: behind an empty column, labels begin another.
- */
+/* Adds the side-by-side tables in these rows. Labels after an empty column start a new table. */
 static void
 add_tables (
     SafeguardDrafting *self, const SafeguardGrid *sheet, guint from, guint to, const char *title)
@@ -116,7 +115,7 @@ divide (SafeguardDrafting *self, const SafeguardGrid *sheet)
     {
       guint n = count_texts (rows->pdata[from], &text), to = from + 1;
 
-      /* A text alone with labels below it to its left is the heading of their figures. */
+      /* A single text cell with labels below and to its left is the heading of their figures. */
       if (n == 1 && to < rows->len && find_text (rows->pdata[to]) < find_text (rows->pdata[from]))
         n++;
       if (n == 1)
@@ -213,7 +212,7 @@ safeguard_drafting_read_workbook (SafeguardDrafting *self, GBytes *bytes, GError
   return TRUE;
 }
 
-/* A comma also stands within figures: a field with another delimiter in it does not count. */
+/* Commas also appear within figures, so a field that contains another delimiter does not count. */
 static guint
 fit_delimiter (const SafeguardExtract *extract, gpointer data)
 {

@@ -12,9 +12,9 @@
 #include "safeguard-summary-lines-private.h"
 #include "safeguard-workbook-private.h"
 
-/* So many bytes of a cell are kept. */
+/* Longer cells are cut to this many bytes. */
 #define CELL_LENGTH 400
-/* Tables within each other. */
+/* The deepest nesting of tables. */
 #define MOST_OPEN 64
 /* Anything shorter is a label. */
 #define MIN_SENTENCE_WORDS 4
@@ -27,11 +27,11 @@ typedef struct
 typedef struct
 {
   SafeguardGrid *grid;
-  GPtrArray *row; /* NULL: none has begun */
+  GPtrArray *row; /* NULL between rows */
   GString *text;  /* of the cell, or else of the caption */
   gboolean in_cell;
   guint columns, rows, width;
-  guint taken[SAFEGUARD_DRAFT_MAX_COLUMNS]; /* up to which row by a cell from above */
+  guint taken[SAFEGUARD_DRAFT_MAX_COLUMNS]; /* the row that a spanning cell reaches */
   guint group_start;                        /* the first row of the current group */
   Rows head, foot;
 } Open;

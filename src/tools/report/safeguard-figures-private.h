@@ -12,7 +12,7 @@ typedef struct
   SafeguardCellPlace at; /* with the number of its first row */
   const char *title;     /* "": it has none */
   GPtrArray *rows;       /* of GPtrArray of texts, of any length */
-  gboolean is_last_year; /* it is of last year's report: only compared, and told of nothing */
+  gboolean is_last_year; /* from last year's report, so compared but not checked */
   GHashTable *numbers;   /* borrowed, or NULL: of safeguard_numbers_new() */
 } SafeguardGrid;
 
@@ -21,11 +21,11 @@ void safeguard_grid_free (gpointer self);
 /* (transfer none) */
 GPtrArray *safeguard_grid_add_row (SafeguardGrid *self);
 gboolean safeguard_grid_is_figure (const SafeguardGrid *self, guint row, guint column);
-/* Behind its first cell, and other than years. */
+/* Ignores the first cell, and years. */
 gboolean safeguard_grid_row_has_figures (const SafeguardGrid *self, guint row);
 
-/* The figures that were numbers before they were printed, by the address of their texts: they are
- * not read from these. (transfer full) */
+/* Maps the address of a numeric cell's text to its value, so that the text is not parsed. (transfer
+ * full) */
 GHashTable *safeguard_numbers_new (void);
 /* @text shows @value, in pounds if it @is_money; it is as precise as the decimals that are shown.
  */
@@ -36,7 +36,7 @@ void safeguard_numbers_add (
  * Returns how many figures they have, without those of last year's report. */
 guint safeguard_grids_check (const GPtrArray *grids, GStringChunk *texts, GArray *faults);
 
-/* --- within */
+/* --- internal */
 
 typedef struct
 {
@@ -46,7 +46,7 @@ typedef struct
   gboolean is_known, is_percent, is_money, is_whole;
   int direction; /* 1 or -1 where a sign or a word says that it rose or fell */
   gboolean is_told;
-  double parts; /* of a total that was told: what they come to */
+  double parts; /* the sum of the parts, for a total reported as wrong */
 } SafeguardCellFigure;
 
 /* A row or a column. */
@@ -54,7 +54,7 @@ typedef struct
 {
   guint place;       /* in the grid, from 0 */
   const char *label; /* as printed */
-  const char *words; /* " of the label ", in small letters and without its year; "%" is one */
+  const char *words; /* " of the label ", in lower case and without its year. "%" is a word */
   int year;          /* twice the year in which it begins, and 1 more for a calendar year; or 0 */
   gboolean has_figures, is_blank;
   gboolean is_percent, is_change, is_mean, is_total, is_money;
@@ -72,7 +72,7 @@ typedef struct
   GArray *faults;
 } SafeguardFigures;
 
-/* "This year" where no title names it; last year is 2 less. */
+/* Stands for "this year" if no title gives the year. Last year is 2 less. */
 #define SAFEGUARD_FIGURES_THIS_YEAR 100
 
 /* Every check is made both ways: along the rows (0) with the columns as lanes, and the reverse. */
@@ -87,12 +87,12 @@ safeguard_figures_read (const SafeguardGrid *grid, GStringChunk *texts, GArray *
 void safeguard_figures_free (gpointer self);
 /* As SafeguardFigureLine has them; they belong to @texts. */
 const char *safeguard_label_to_words (GStringChunk *texts, const char *label);
-/* Whether one of @any, which "|" divides, stands among @words. */
+/* Whether @words contains one of @any, which are separated by "|". */
 gboolean safeguard_label_has (const char *words, const char *any);
 /* With the unit and the decimals of @like; the text belongs to the texts of @self. */
 const char *
 safeguard_figures_say (const SafeguardFigures *self, double value, const SafeguardCellFigure *like);
-/* Of each figure once: "ROW, COLUMN is 332, but " and this. */
+/* Reports a figure once, as "ROW, COLUMN is 332, but " followed by the message. */
 void safeguard_figures_tell (
     SafeguardFigures *self, guint way, guint line, guint lane, const char *format, ...)
     G_GNUC_PRINTF (5, 6);

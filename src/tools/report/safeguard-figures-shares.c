@@ -6,13 +6,13 @@
 
 /* Percentages and changes, against the figures from which they are worked out. */
 
-/* So many lines to each side of it are looked at. */
+/* How many lines are searched on each side. */
 #define REACH 8
 
 static const SafeguardCellFigure as_percent = {.slack = 0.5, .is_percent = TRUE};
 
-/* Whether it is @percent, give or take @slack. Without its sign it may be a fraction, as a workbook
- * keeps it, and then has two decimals at least. */
+/* Whether the figure is within @slack of @percent. Without a % sign it may be a workbook's
+ * fraction, with at least two decimals. */
 static gboolean
 shows (const SafeguardCellFigure *figure, double percent, double slack)
 {
@@ -39,8 +39,8 @@ spread (const SafeguardCellFigure *part, double whole, double whole_slack)
 
 typedef enum
 {
-  OF_OTHER,     /* the part of another line */
-  REST,         /* what that leaves */
+  OF_OTHER,     /* a share of another line */
+  REST,         /* the remainder of that line */
   OF_BOTH,      /* of the two together */
   OF_ITS_TOTAL, /* of the total of its own line */
 } Kind;
@@ -48,7 +48,7 @@ typedef enum
 typedef struct
 {
   Kind kind;
-  guint part, whole; /* of its total: the lane of that */
+  guint part, whole; /* for OF_ITS_TOTAL, the total's lane */
 } Reading;
 
 typedef struct
@@ -57,7 +57,7 @@ typedef struct
   guint way, line;
 } Shares;
 
-/* 1: it holds; -1: it does not; 0: nothing is known. */
+/* Returns 1 if the reading fits, -1 if it does not, and 0 if that is not known. */
 static int
 try_reading (const Shares *self, Reading reading, guint lane, double *part, double *whole)
 {
@@ -83,7 +83,7 @@ try_reading (const Shares *self, Reading reading, guint lane, double *part, doub
   return shows (share, 100 * *part / *whole, spread (a, *whole, get_slack (b))) ? 1 : -1;
 }
 
-/* Whether all that the label of the percentage speaks of is in these two. */
+/* Whether these two labels cover everything in the percentage's label. */
 static gboolean
 is_named (const char *label, const char *a, const char *b)
 {
@@ -103,7 +103,7 @@ is_named (const char *label, const char *a, const char *b)
   return TRUE;
 }
 
-/* What its label alone says that it is; FALSE if that leaves a choice. */
+/* Finds the reading from the label alone. Returns FALSE if it is ambiguous. */
 static gboolean
 find_named (const Shares *self, const GArray *counts, int total, Reading *out)
 {
@@ -174,7 +174,7 @@ check_share (const Shares *self, const GArray *counts, int total)
           int found = try_reading (self, reading, lane, &part, &whole);
 
           is_explained[lane] |= found > 0;
-          /* None and all hold of too many readings to show which is meant. */
+          /* 0% and 100% fit too many readings to show which is meant. */
           holds += found > 0 && part != 0 && part != whole;
           fails += found < 0;
         }
@@ -204,7 +204,7 @@ check_share (const Shares *self, const GArray *counts, int total)
 }
 
 static gboolean
-holds_shares (const SafeguardFigures *self, guint way, guint line)
+contains_shares (const SafeguardFigures *self, guint way, guint line)
 {
   for (guint lane = 0; lane < self->n[1 - way] && !self->lines[way][line].is_percent; lane++)
     {
@@ -229,7 +229,7 @@ safeguard_figures_check_shares (SafeguardFigures *self, guint way)
     if (self->lines[1 - way][lane].is_total && !self->lines[1 - way][lane].is_percent)
       total = n_totals++ == 0 ? (int)lane : -1;
   for (guint i = 0; i < self->n[way]; i++)
-    is_share[i] = holds_shares (self, way, i);
+    is_share[i] = contains_shares (self, way, i);
   for (guint i = 0; i < self->n[way]; i++)
     {
       if (!is_share[i] || !lines[i].has_figures || lines[i].is_change)
@@ -259,14 +259,14 @@ is_change_of (const SafeguardCellFigure *change,
     return FALSE;
   if (!change->is_known)
     return TRUE;
-  /* Without a sign it only says how large it is. */
+  /* A change without a sign gives only its size. */
   size.value = fabs (size.value);
 
   gboolean may_be_points = !change->is_percent || from->is_percent || !from->is_whole;
 
   return (may_be_points
           && fabs (size.value - fabs (by)) <= get_slack (from) + get_slack (to) + size.slack + 1e-7)
-         /* Points between two fractions of a workbook. */
+         /* Percentage points between two fractions in a workbook. */
          || (!change->is_percent && fabs (from->value) <= 1 && fabs (to->value) <= 1
              && shows (&size, fabs (by) * 100, 1))
          || (from->value == 0 ? change->is_percent

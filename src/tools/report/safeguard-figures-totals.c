@@ -71,7 +71,7 @@ stands_aside (const SafeguardFigureLine *line)
 
 /* Whether a total that is not the sum may be something else: a mean, or a share of its own. */
 static gboolean
-may_be_no_sum (const SafeguardCellFigure *total, const SafeguardFigureLine *lane, Sum parts)
+may_not_be_sum (const SafeguardCellFigure *total, const SafeguardFigureLine *lane, Sum parts)
 {
   if (total->is_percent || lane->is_percent)
     return lane->is_change || fabs (total->value - 100) > 1e-6 || parts.most > 99;
@@ -85,9 +85,10 @@ static void
 add_up (const SafeguardFigures *self, guint way, guint lane, guint *n_right, GArray *doubts)
 {
   const SafeguardFigureLine *across = &self->lines[1 - way][lane];
-  /* Since the last total of any kind, the last subheading, and the last that was no subtotal. */
+  /* Sums since the last total of any kind, the last subheading, and the last total that was not a
+   * subtotal. */
   Sum parts = {0}, headed = {0}, subtotals = {0}, leaves = {0}, totals = {0}, all = {0};
-  /* Last year's figure may stand before this year's quarters. */
+  /* Last year's figure may come before this year's quarters. */
   Sum undated = {0};
 
   for (guint i = 0; i < self->n[way]; i++)
@@ -124,7 +125,7 @@ add_up (const SafeguardFigures *self, guint way, guint lane, guint *n_right, GAr
       if (is_right)
         n_right[i]++;
       else if (figure->is_known && meant.n > 1 && !meant.has_gap
-               && !may_be_no_sum (figure, across, meant))
+               && !may_not_be_sum (figure, across, meant))
         {
           Doubt doubt = {i, lane, meant, fabs (meant.value - own.value) <= fabs (own.value) / 20};
 
@@ -158,7 +159,7 @@ safeguard_figures_check_totals (SafeguardFigures *self, guint way)
       SafeguardCellFigure *total = safeguard_figures_get (self, way, doubt->line, doubt->lane);
       guint right = n_right[doubt->line], wrong = n_wrong[doubt->line];
 
-      /* What adds up nowhere is the total of something else. */
+      /* A total that never adds up is the total of something else. */
       if (right >= wrong
           || ((right > 0 || wrong < 3)
               && (doubt->is_near || is_plain (&self->lines[way][doubt->line]))))

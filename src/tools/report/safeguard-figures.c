@@ -6,7 +6,7 @@
 
 /* Which cells of a grid are headings and which are figures, and what each says. */
 
-/* So much of a label is read, and of so many rows of headings or columns of labels. */
+/* Limits on a label's length, and on the rows of headings or columns of labels. */
 #define LABEL_LENGTH 200
 #define LABEL_PIECES 4
 
@@ -65,7 +65,7 @@ safeguard_label_has (const char *words, const char *any)
 
 /* --- a figure */
 
-/* Moves behind the first of @any that stands there, and the blanks that follow. */
+/* Skips the first of @any that matches, and the spaces after it. */
 static gboolean
 take (const char **at, const char *any)
 {
@@ -148,7 +148,8 @@ safeguard_numbers_new (void)
   return g_hash_table_new_full (NULL, NULL, NULL, g_free);
 }
 
-/* To so many @parts of 1, as printf() does it: what only the product makes a half is none. */
+/* Rounds to 1 / @parts as printf() does. A half that comes only from the multiplication's rounding
+ * error is not a tie. */
 static double
 round_as_printed (double number, double parts)
 {
@@ -196,7 +197,7 @@ safeguard_grid_is_figure (const SafeguardGrid *self, guint row, guint column)
 
 /* --- a label */
 
-/* "2018", "2017/18", "2017-2018"; 0 if none stands there. */
+/* Reads "2018", "2017/18" or "2017-2018", or returns 0. */
 static int
 take_year (const char **at)
 {
@@ -274,7 +275,7 @@ safeguard_label_to_words (GStringChunk *texts, const char *label)
   return read_label (texts, label, SAFEGUARD_FIGURES_THIS_YEAR).words;
 }
 
-/* Of the first @n cells of a row (@way 0) or a column; a merged cell counts once. */
+/* Reads the first @n cells of a row (@way 0) or a column. A merged cell counts once. */
 static SafeguardFigureLine
 read_line (const SafeguardFigures *self, guint way, guint place, guint n)
 {
@@ -285,7 +286,7 @@ read_line (const SafeguardFigures *self, guint way, guint place, guint n)
     {
       const char *text = get_text (self->grid, way == 0 ? place : i, way == 0 ? i : place);
 
-      /* A heading that is merged across columns stands in the first of them. */
+      /* A heading that is merged across columns is stored in the first. */
       if (way == 1 && *get_text (self->grid, n - 1, place) != '\0')
         for (guint j = place; *text == '\0' && j > 1; j--)
           text = get_text (self->grid, i, j - 1);
@@ -436,7 +437,7 @@ safeguard_figures_free (gpointer data)
   g_free (self);
 }
 
-/* --- what is told */
+/* --- messages */
 
 const char *
 safeguard_figures_say (const SafeguardFigures *self, double value, const SafeguardCellFigure *like)

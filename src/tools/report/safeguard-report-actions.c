@@ -36,8 +36,8 @@ typedef struct
   gboolean is_unknown[N_COUNTS]; /* the count depends on a column that is only a guess */
 } Flow;
 
-/* FALSE if the action is none of this year. One that ended on a day that nobody wrote down is of no
- * year; one that was raised on such a day was open at the start. */
+/* Returns FALSE if the action is outside this year. One that closed on an unknown date belongs to
+ * no year. One that was raised on an unknown date counts as open at the start. */
 static gboolean
 count_action (const SafeguardReportMaking *self, const SafeguardYearAction *action, Flow *flow)
 {

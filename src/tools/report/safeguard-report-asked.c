@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
-/* What law, guidance and an area's arrangements ask of the report: its contents, and its day. */
+/* The contents and due date that law, guidance and local arrangements set for the report. */
 #include "safeguard-report-making-private.h"
 
 #include <string.h>

@@ -6,7 +6,7 @@
 
 #include "safeguard-figures-private.h"
 
-/* The tables of a report against each other: one figure has one value, also in last year's. */
+/* Checks that a figure has the same value in every table, including last year's. */
 
 typedef struct
 {
@@ -15,7 +15,7 @@ typedef struct
   guint row, column;
 } Seen;
 
-/* "Referrals" is the same in any table; "Police" and "Neglect" take their sense from theirs. */
+/* "Referrals" means the same in any table, but "Police" and "Neglect" depend on their table. */
 static gboolean
 names_a_measure (const char *words)
 {
@@ -25,7 +25,7 @@ names_a_measure (const char *words)
          && !safeguard_label_has (words, "children s|services|aged");
 }
 
-/* Without "Table 3", which is another in next year's report. */
+/* Skips "Table 3", because the number changes from year to year. */
 static const char *
 skip_number (const char *words)
 {
@@ -112,7 +112,7 @@ compare_table (GHashTable *seen, SafeguardFigures *table)
     {
       const SafeguardFigureLine *row = &table->lines[0][i];
       g_autofree char *label = update_label (skip_filler (row->words));
-      /* The second "Sub-total" is not the first. Equal labels are one text. */
+      /* Two rows called "Sub-total" are different figures. Equal labels share one string. */
       guint repeat = GPOINTER_TO_UINT (g_hash_table_lookup (repeats, row->label));
 
       g_hash_table_insert (repeats, (gpointer)row->label, GUINT_TO_POINTER (repeat + 1));

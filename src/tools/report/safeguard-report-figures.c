@@ -6,7 +6,8 @@
 
 #include "safeguard-ledger-private.h"
 
-/* Percentages of quarters make none of a year. FALSE then, and if a quarter is not given. */
+/* Returns FALSE if a quarter is missing, or for percentages, which cannot be combined into a year.
+ */
 static gboolean
 find_whole (const SafeguardYearIndicator *indicator, guint year, double *out)
 {

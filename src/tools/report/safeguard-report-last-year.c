@@ -1,13 +1,13 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
-/* Last year's report.json, beside what this year's records say of last year. */
+/* Compares last year's report.json with this year's records for last year. */
 #include "safeguard-report-making-private.h"
 
 #include <math.h>
 
 #include "safeguard-ledger-private.h"
 
-/* An empty cell takes the number that was reported, and TRUE is returned; in another one a
- * difference is a fault, if @what names it. */
+/* Fills an empty cell with the reported number and returns TRUE. Otherwise reports any difference,
+ * if @what is given. */
 static gboolean
 settle_cell (SafeguardYearlyReport *report,
              const char *file,
@@ -48,7 +48,7 @@ settle_cell (SafeguardYearlyReport *report,
   return FALSE;
 }
 
-/* Indicators are known by their titles: references are given anew from year to year. */
+/* Indicators are matched by title, because references change from year to year. */
 static void
 settle_figures (SafeguardYearlyReport *report, const char *file, const SafeguardNode *figures)
 {
@@ -85,8 +85,8 @@ settle_figures (SafeguardYearlyReport *report, const char *file, const Safeguard
     }
 }
 
-/* Once the balance brought forward is known. The rows between it and the last are income, other
- * income and spending. */
+/* Calculates the closing balance from the balance brought forward, income, other income and
+ * spending, if all are known. */
 static void
 carry_forward (SafeguardListing *statement)
 {

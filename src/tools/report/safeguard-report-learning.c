@@ -126,7 +126,7 @@ safeguard_report_add_reviews (const SafeguardReportMaking *self)
   gboolean covers_year = FALSE;
   SafeguardYearAsked later = self->asked;
 
-  /* An incident of March is notified and reviewed in April. */
+  /* An incident in March may be notified and reviewed in April. */
   later.on = MAX (self->last, self->report->today);
   safeguard_report_begin_section (self->report, "reviews", "Serious incidents and reviews");
 
@@ -276,7 +276,7 @@ safeguard_report_add_audits (const SafeguardReportMaking *self)
                            SAFEGUARD_REPORT_OFFICE);
 }
 
-/* Those of the year, the cancelled ones too. (transfer container) */
+/* The year's courses, including cancelled ones. (transfer container) */
 static GPtrArray *
 select_courses (const SafeguardReportMaking *self)
 {
@@ -427,7 +427,7 @@ safeguard_report_add_training (const SafeguardReportMaking *self)
 void
 safeguard_report_add_feedback (const SafeguardReportMaking *self)
 {
-  /* Who was heard may be two children of one home: that stays in the office. */
+  /* Who gave feedback is not published, because it could be two children in one home. */
   static const SafeguardListingColumn shown[]
       = {{"said", "What they said"}, {"how", "How we heard"}, {"changed", "What changed"}, {NULL}};
   static const SafeguardListingColumn columns[] = {{"who", "Who gave feedback"},

@@ -46,20 +46,20 @@ typedef enum
 /* Tables go into the section that was begun last. It is borrowed until the next is begun. */
 SafeguardReportSection *
 safeguard_report_begin_section (SafeguardYearlyReport *self, const char *id, const char *title);
-/* Begins one that somebody has to write, in the file ID.txt. */
+/* Begins a section that someone must write, in the file ID.txt. */
 void safeguard_report_add_written (SafeguardYearlyReport *self,
                                    const char *id,
                                    const char *title,
                                    const char *owed_by);
-/* NULL if there is none. Borrowed likewise. */
+/* Returns NULL if there is no such section. The result is valid until the next is begun. */
 SafeguardReportSection *safeguard_report_find_section (SafeguardYearlyReport *self, const char *id);
 gboolean safeguard_report_section_has_rows (const SafeguardReportSection *self);
-/* Tells the office that a file was left out. */
+/* Tells the business unit that a file was left out. */
 void safeguard_report_note (SafeguardYearlyReport *self, const char *file, const char *why);
 /* The problem, then its own fix if it has one, with no final full stop. The report owns the text.
  */
 const char *safeguard_report_explain_error (SafeguardYearlyReport *self, const GError *error);
-/* Says of the last section what it lacks, unless something is said already. */
+/* Sets what the last section is missing, unless that is already set. */
 void safeguard_report_miss (SafeguardYearlyReport *self, const char *what, const char *owed_by);
 /* Borrowed. */
 SafeguardListing *safeguard_report_begin_table (SafeguardYearlyReport *self,
@@ -72,7 +72,7 @@ void safeguard_report_add_total (SafeguardYearlyReport *self);
 /* NULL if there is none. Borrowed. */
 const SafeguardReportTable *safeguard_report_find_table (const SafeguardYearlyReport *self,
                                                          const char *id);
-/* Without the total; those alone that say yes in @column, unless that is NULL. */
+/* Excludes the total. If @column is not NULL, counts only the rows with yes in it. */
 guint
 safeguard_report_count_rows (const SafeguardYearlyReport *self, const char *id, const char *column);
 /* The listings that have rows. (transfer container) */
@@ -105,8 +105,7 @@ void safeguard_report_add_oversight (const SafeguardReportMaking *self);
 /* Adds its tables to that section. */
 void safeguard_report_add_ended_disputes (const SafeguardReportMaking *self);
 void safeguard_report_add_agencies (const SafeguardReportMaking *self);
-/* Says of the sections who asks for them, adds those that are asked for and not there, and finds
- * the due day. */
+/* Records who requires each section, adds missing required sections, and finds the due date. */
 void safeguard_report_add_asked (const SafeguardReportMaking *self);
 
 /* Marks the sections that lack a guessed column, and lists the questions. Call it after all the
@@ -119,12 +118,12 @@ gboolean safeguard_report_lacks_rows (const SafeguardYearlyReport *self, const c
 void safeguard_report_take_records (const SafeguardReportMaking *making,
                                     GBytes *const *files,
                                     const char *const *names);
-/* @map may be NULL, or no map. */
+/* @map may be NULL, or another kind of node. */
 const SafeguardNode *safeguard_report_get_node (const SafeguardNode *map, const char *key);
 const char *safeguard_report_get_text (const SafeguardNode *map, const char *key);
 
-/* Of a file beside the records, by its name without a folder, once all sections are there.
- * @found_in is the folder of a SafeguardOfficeFile. */
+/* Takes a written section from a file, which is named without its folder. Call it once all sections
+ * exist. @found_in is the folder of a SafeguardOfficeFile. */
 void safeguard_report_take_writing (const SafeguardReportMaking *self,
                                     const char *name,
                                     const char *found_in,
@@ -136,5 +135,5 @@ char *safeguard_report_remove_prompts (const char *text, const char *title, gboo
 guint safeguard_report_find_other_year (const char *text, guint year, gboolean *names_own);
 void safeguard_report_take_last_year (SafeguardYearlyReport *self, const char *name, GBytes *bytes);
 
-/* The numbers of the year, into the object that @builder is in. */
+/* Writes the year's numbers into the current object of @builder. */
 void safeguard_report_write_numbers (const SafeguardYearlyReport *self, SafeguardJson *builder);

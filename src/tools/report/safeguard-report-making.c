@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
-/* What all sections of a report are built with. */
+/* Functions for building a report's sections. */
 #include "safeguard-report-making-private.h"
 
 #include <string.h>

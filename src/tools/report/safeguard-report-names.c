@@ -5,7 +5,7 @@
 #include "safeguard-office-words-private.h"
 #include "safeguard-report-labels-private.h"
 
-/* A shorter reference may be a word, if its case is not heeded. */
+/* If case is ignored, a shorter reference could match an ordinary word. */
 #define SHORTEST_IN_ANY_CASE 3
 /* A number with fewer digits is usually a count. It is a reference only after a word such as
  * "case", or if it is divided in the same way, as 25/3 is. */

@@ -105,7 +105,7 @@ end (Writer *self)
   safeguard_json_end_object (self->json);
 }
 
-/* Amounts are in pounds. Of a row that is not there it is null. */
+/* Amounts are in pounds. A missing row gives null. */
 static void
 add_cell (Writer *self, const char *name, guint row, const char *column)
 {
@@ -193,7 +193,7 @@ add_count (Writer *self, const char *name, const char *table, const char *column
                                 safeguard_report_count_rows (self->report, table, column));
 }
 
-/* What somebody has called "all" is not the total. */
+/* Keeps a name "all" in the records distinct from the total. */
 static const char *
 name_beside_all (const char *name)
 {
@@ -209,7 +209,7 @@ write_attendance (Writer *self)
     {
       const char *group = get_cell (self, row, "group")->text;
 
-      /* Its total is the last that is told of an agency. */
+      /* An agency's last row is its total. */
       if (row == 0 || says (self->listing, row - 1, "group", NULL))
         begin (self, name_beside_all (get_cell (self, row, "agency")->text));
       add_row (self, name_beside_all (group), row, "present expected percent");

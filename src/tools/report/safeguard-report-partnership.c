@@ -4,7 +4,7 @@
 
 #include "safeguard-year-area-records-private.h"
 
-/* The row of a group, which is added with noughts if there is none; @rows has them from 1. */
+/* Finds a group's row, or adds one of zeros. @rows numbers them from 1. */
 static guint
 find_row (SafeguardListing *listing, GHashTable *rows, const char *group)
 {
@@ -88,7 +88,7 @@ safeguard_report_add_meetings (const SafeguardReportMaking *self)
       guint row = find_row (listing, rows, one->group);
 
       safeguard_listing_get_cell (listing, row, PLANNED)->number++;
-      /* One that is still to come was held only if somebody has written down who came. */
+      /* A meeting with a future date counts as held only if it has attendance. */
       if (one->is_cancelled || one->day <= self->report->today
           || (one->seats != NULL && one->seats->len > 0))
         safeguard_listing_get_cell (listing, row, one->is_cancelled ? CANCELLED : HELD)->number++;

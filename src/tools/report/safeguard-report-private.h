@@ -7,7 +7,8 @@
 /* A partnership's yearly report, made from its records: sections of tables, and what people wrote.
  */
 
-/* A table of the report. It is the office's own: small numbers and single incidents stand in it. */
+/* A table of the report, for the business unit only. It includes small numbers and single
+ * incidents. */
 typedef struct
 {
   SafeguardListing *listing;
@@ -20,13 +21,12 @@ typedef struct
 {
   const char *id; /* "foreword", "priorities", "reviews", "money", ... */
   const char *title;
-  const char
-      *asked_by; /* the law or the edition of the guidance that asks for it; NULL: none does */
-  const char *written;    /* what people wrote for it, as plain text; NULL: nothing */
-  const char *missing;    /* what it lacks; NULL: it is filled */
-  const char *owed_by;    /* who owes that */
+  const char *asked_by;   /* the law or guidance that asks for it, or NULL */
+  const char *written;    /* its plain text, or NULL */
+  const char *missing;    /* what it lacks, or NULL if it is complete */
+  const char *owed_by;    /* who needs to provide that */
   GArray *tables;         /* of SafeguardReportTable */
-  gboolean is_written;    /* it is people's words alone */
+  gboolean is_written;    /* it has only written text */
   const char *written_in; /* the file that has @written */
   gboolean is_named;      /* that file was named, and not only found */
   const char *agency;     /* whose section it is, as the records have it; or NULL */
@@ -46,12 +46,12 @@ typedef struct
 {
   SafeguardYearRecords *records;
   guint year;               /* 2025 for 2025-26 */
-  SafeguardDayNumber due;   /* 0: the rules set no day */
+  SafeguardDayNumber due;   /* 0 if the rules set no date */
   SafeguardDayNumber today; /* on which it is made */
   GStringChunk *texts;
   GArray *sections;       /* of SafeguardReportSection, in the order of the page */
   GArray *faults;         /* of SafeguardYearRemark: figures that disagree */
-  GPtrArray *notes;       /* for the office: which files were left out, and why */
+  GPtrArray *notes;       /* for the business unit: which files were left out, and why */
   GHashTable *pack_names; /* folded */
   SafeguardIncidentNames *incident_names;
   SafeguardReportProof *proof;
@@ -76,28 +76,27 @@ SafeguardYearlyReport *safeguard_yearly_report_read (const GPtrArray *files,
 void safeguard_yearly_report_free (SafeguardYearlyReport *self);
 G_DEFINE_AUTOPTR_CLEANUP_FUNC (SafeguardYearlyReport, safeguard_yearly_report_free)
 
-/* For the office: every number, into the object that @builder is in. Beside the numbers stand
- * "summary", "contents", "missing", "published", "withheld", "faults" and
- * "tables". */
+/* Writes every number for the business unit into the current object of @builder, with "summary",
+ * "contents", "missing", "published", "withheld", "faults" and "tables". */
 void safeguard_report_write (const SafeguardYearlyReport *self, SafeguardJson *builder);
-/* The first screen: the headline, the due day, and then other lines. (transfer full) */
+/* The summary: the headline, the due date, and then other lines. (transfer full) */
 GPtrArray *safeguard_report_summarise (const SafeguardYearlyReport *self);
 /* One row for each section, with what it lacks. (transfer full) */
 SafeguardListing *safeguard_report_list_contents (const SafeguardYearlyReport *self);
 /* The unanswered questions about the files, the most important first. (transfer full) */
 SafeguardListing *safeguard_report_list_questions (const SafeguardYearlyReport *self);
-/* For the office too. (transfer full) */
+/* For the business unit too. (transfer full) */
 GBytes *safeguard_report_write_workbook (const SafeguardYearlyReport *self, GError **error);
 
 #define SAFEGUARD_REPORT_NOT_ENDED                                                                 \
   "The year has not ended. The year-end figures show what has been recorded so far. "              \
   "Nothing counts as overdue until its due date has passed."
 
-/* What stands in place of a suppressed number, whether it is small or guards one that is. */
+/* Replaces a suppressed number, whether it is small or would reveal a small one. */
 #define SAFEGUARD_REPORT_SUPPRESSED "*"
 
-/* For the public: of SafeguardListing, without what is internal, with private labels removed, and
- * small numbers suppressed across all of them together. (transfer full) */
+/* The public tables, as SafeguardListing. Internal tables and private labels are removed, and small
+ * numbers are suppressed across all tables together. (transfer full) */
 GPtrArray *safeguard_report_list_public (const SafeguardYearlyReport *self);
 /* Removes every row of a public table in which every figure is suppressed, and says whether it did.
  */

@@ -7,7 +7,7 @@
 #include "safeguard-report-labels-private.h"
 #include "safeguard-year-standing-private.h"
 
-/* How the public's copies of the tables that count children lose their small numbers. */
+/* Suppresses small numbers in the public tables that count children. */
 
 /* A count of a whole year, in a list: an indicator, a total of the returns, reviews, disputes. */
 typedef struct
@@ -18,13 +18,15 @@ typedef struct
   gboolean is_indicator;
 } SafeguardReportYearCount;
 
-/* In @tables, of SafeguardReportTable. @internal: the SafeguardListing of the office. Into @labels
- * go those of the rows that hide a count. (transfer full): of SafeguardReportYearCount */
+/* @tables are SafeguardReportTable, and @internal has the business unit's SafeguardListing. Adds
+ * the label of each row with a hidden count to @labels. (transfer full): of
+ * SafeguardReportYearCount */
 GArray *safeguard_report_suppress_counts (const SafeguardYearlyReport *self,
                                           const GArray *tables,
                                           const GPtrArray *internal,
                                           GHashTable *labels);
-/* Whole rows of @shares, the percentages by quarter, beside those @counts. */
+/* Suppresses whole rows of @shares, the quarterly percentages, that could reveal a small number
+ * together with @counts. */
 void safeguard_report_suppress_shares (const SafeguardYearlyReport *self,
                                        SafeguardListing *shares,
                                        const GArray *counts);

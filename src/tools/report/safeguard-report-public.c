@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
-/* The tables as the public gets them. */
+/* Makes the public versions of the tables. */
 #include <string.h>
 
 #include "safeguard-report-public-private.h"
@@ -19,10 +19,10 @@ hides_count (const SafeguardListing *listing, guint row)
   return FALSE;
 }
 
-/* A change is of its own row. A share or a rate may be of any count of the table, and one of a
- * count that is shown tells the total. @labels: of the rows, in any table, that hide a count.
- * @hides_any: a count of the activity is hidden, in whatever table. A small rate is of few children
- * for who knows the population. */
+/* A change depends on its own row. A share or rate may depend on any count in the table, and with a
+ * visible count it reveals the total. A small rate reveals a small count to anyone who knows the
+ * population. @labels names the rows with a hidden count in any table. @hides_any is TRUE if any
+ * count of activity is hidden. */
 static void
 hide_derived (const SafeguardListing *listing, GHashTable *labels, gboolean hides_any)
 {

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
-/* The JSON records of other verbs, added to what an office keeps: meetings and who came, decisions,
- * risks, and a fund as its statement has it. */
+/* Adds other commands' JSON records to the business unit's: meetings, attendance, decisions, risks
+ * and fund statements. */
 #include "safeguard-report-making-private.h"
 
 #include <string.h>
@@ -19,7 +19,7 @@ typedef struct
   const SafeguardReportMaking *making;
   SafeguardYearRecords *records;
   SafeguardGovernance *governance; /* may be NULL */
-  GHashTable *meetings;            /* "DAY GROUP" of each that is known, to its place from 1 */
+  GHashTable *meetings;            /* from "DAY GROUP" to its position, from 1 */
   const char *file;
   guint n_taken;
 } Reader;
@@ -50,7 +50,7 @@ place (const Reader *self, const SafeguardNode *node)
   return (SafeguardCellPlace){self->file, NULL, node->line};
 }
 
-/* 0, with a fault, if it has none. */
+/* Reports an error and returns 0 if there is no date. */
 static SafeguardDayNumber
 read_day (Reader *self, const SafeguardNode *node)
 {
@@ -79,7 +79,8 @@ name_body (Reader *self, const char *id)
   return body != NULL ? keep (self, body->name) : NULL;
 }
 
-/* Several records may tell of one meeting: the place of the first, which is @place if it is new. */
+/* Several records may describe one meeting. Returns the position of the first, or @place if it is
+ * new. */
 static guint
 find_first (Reader *self, const SafeguardYearMeeting *meeting, guint place)
 {
@@ -200,7 +201,7 @@ find_expected (Reader *self, const char *body, const SafeguardNode *meetings)
   return g_steal_pointer (&agencies);
 }
 
-/* What the office's own register says of a meeting stays. */
+/* The business unit's own register takes priority. */
 static void
 seat_agencies (Reader *self,
                const char *body,
@@ -408,7 +409,7 @@ read_fund (Reader *self, const SafeguardNode *entries, GError **error)
   return TRUE;
 }
 
-/* NULL, or why it is left out. */
+/* Returns why the file is left out, or NULL. */
 static const char *
 read_file (Reader *self, GBytes *bytes, GError **error)
 {

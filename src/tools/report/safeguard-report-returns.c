@@ -15,8 +15,8 @@ put_number (SafeguardListing *listing, gint64 number)
     safeguard_listing_put_count (listing, number);
 }
 
-/* Plans that were open, begun and ended give each other away, which the caseload knows: so the
- * table for the public has what it suppresses. */
+/* The counts of open, started and ended plans reveal each other. The caseload allows for that, so
+ * the public table uses its suppression. */
 static void
 list_activity (SafeguardYearlyReport *report,
                const SafeguardCaseload *caseload,

@@ -1,20 +1,20 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
-/* The records do not say of what a percentage is, so it is held against every count that could be
- * its whole. A row goes as one, its empty cells too: a single mark would date what it hides. */
+/* The records do not give a percentage's denominator, so it is tested against every possible count.
+ * A row is suppressed in full, including empty cells, because one mark would reveal the quarter. */
 #include "safeguard-report-public-private.h"
 
-/* The last of last year, and this year's. */
+/* Last year's final quarter, and this year's four. */
 #define N_QUARTERS 5
 #define LAST_QUARTER (N_QUARTERS - 1)
-/* A quarter is taken to have no less than this part of its year. */
-#define LEAST_PART_OF_A_YEAR 8
-/* With so many counts, each percentage fits some. */
-#define MOST_COUNTS 2000
+/* A quarter is assumed to have at least this share of its year. */
+#define MIN_PART_OF_A_YEAR 8
+/* With this many counts, every percentage fits one of them. */
+#define MAX_COUNTS 2000
 
 typedef struct
 {
   double percents[N_QUARTERS]; /* NAN: not given */
-  double slack;                /* by which they are rounded */
+  double slack;                /* their rounding error */
 } Row;
 
 typedef struct
@@ -48,7 +48,7 @@ fits (const Row *row, guint quarter, double part, double whole)
   return whole > 0 && fabs (100 * part / whole - row->percents[quarter]) <= row->slack + 1e-9;
 }
 
-/* NAN if no number of @whole gives that percentage. */
+/* Returns NAN if no count out of @whole gives that percentage. */
 static double
 find_part (const Row *row, guint quarter, double whole)
 {
@@ -67,7 +67,7 @@ is_of_few (const Row *row, guint quarter, double whole)
   return FALSE;
 }
 
-/* The largest whole of which the percentage is few, or leaves few; 0: there is none. */
+/* The largest denominator for which the part or the remainder is small, or 0. */
 static double
 find_whole_of_few (const Row *row, guint quarter)
 {
@@ -82,7 +82,7 @@ find_whole_of_few (const Row *row, guint quarter)
   return 0;
 }
 
-/* The whole may be in no record. All or none, the year round, tells no number and no time. */
+/* The denominator may not be in the records. 0% or 100% all year reveals no count or date. */
 static gboolean
 is_all_of_few (const Row *row)
 {
@@ -102,20 +102,20 @@ is_all_of_few (const Row *row)
   return TRUE;
 }
 
-/* Whether it tells the part exactly, for who knows the whole. */
+/* Whether someone who knows the denominator could work out the exact part. */
 static gboolean
-is_sharp (const Row *row, double whole)
+reveals_exact_part (const Row *row, double whole)
 {
   return 2 * row->slack * whole / 100 < 2;
 }
 
-/* Of a whole that stands on the page the part is as good as shown, and can be taken from others. */
+/* A published denominator reveals the part, which can then be subtracted from other counts. */
 static gboolean
 leaves_few (const Shares *self, const Row *row, guint quarter, double whole)
 {
   double part = find_part (row, quarter, whole);
 
-  if (isnan (part) || !is_sharp (row, whole))
+  if (isnan (part) || !reveals_exact_part (row, whole))
     return FALSE;
   for (guint i = 0; i < self->counts->len; i++)
     {
@@ -140,9 +140,9 @@ leaves_few (const Shares *self, const Row *row, guint quarter, double whole)
   return FALSE;
 }
 
-/* An indicator can be the whole only if it can be so in every quarter. */
+/* An indicator can be the denominator only if it fits in every quarter. */
 static gboolean
-tells_with_indicator (const Shares *self, const Row *row, const SafeguardYearIndicator *whole)
+reveals_with_indicator (const Shares *self, const Row *row, const SafeguardYearIndicator *whole)
 {
   guint year = self->report->year;
   gboolean tells = FALSE;
@@ -171,27 +171,28 @@ tells_with_indicator (const Shares *self, const Row *row, const SafeguardYearInd
       gboolean is_on_the_day = whole->kind == SAFEGUARD_INDICATOR_ON_THE_DAY;
       gboolean has_column = is_on_the_day && i % LAST_QUARTER == 0;
 
-      /* A quarter of a sum is not on the page: it can be found only if few wholes fit. */
+      /* The quarters of a yearly sum are not published, so one can be found only if few
+       * denominators fit. */
       tells = tells || is_few || is_of_few (row, i, figure.value)
               || (self->hides_activity && (has_column || !is_on_the_day)
-                  && is_sharp (row, figure.value * (has_column ? 1 : 4)))
+                  && reveals_exact_part (row, figure.value * (has_column ? 1 : 4)))
               || (has_column && leaves_few (self, row, i, figure.value));
     }
 
   return tells;
 }
 
-/* Of the returns, reviews and disputes only the year is known: that of its last day, or the sum of
+/* Returns, reviews and disputes have only a yearly figure: the count at year end, or the sum of
  * four quarters. */
 static gboolean
-tells_with_year (const Shares *self, const Row *row, const SafeguardReportYearCount *whole)
+reveals_with_year (const Shares *self, const Row *row, const SafeguardReportYearCount *whole)
 {
   guint end = whole->is_last_year ? 0 : LAST_QUARTER;
   double least = 0, most_of_few = 0;
 
   if (whole->is_activity && !isnan (find_part (row, end, whole->value))
       && (is_of_few (row, end, whole->value)
-          || (self->hides_activity && is_sharp (row, whole->value))
+          || (self->hides_activity && reveals_exact_part (row, whole->value))
           || leaves_few (self, row, end, whole->value)))
     return TRUE;
   for (guint i = MIN (end, 1); i <= end; i++)
@@ -207,25 +208,25 @@ tells_with_year (const Shares *self, const Row *row, const SafeguardReportYearCo
         most_of_few = MAX (most_of_few, find_whole_of_few (row, i));
     }
 
-  return least <= whole->value && whole->value <= LEAST_PART_OF_A_YEAR * most_of_few;
+  return least <= whole->value && whole->value <= MIN_PART_OF_A_YEAR * most_of_few;
 }
 
 static gboolean
-tells_small_number (const Shares *self, const Row *row)
+reveals_small_number (const Shares *self, const Row *row)
 {
   const GArray *indicators = self->report->records->indicators;
 
-  if (indicators->len > MOST_COUNTS || is_all_of_few (row))
+  if (indicators->len > MAX_COUNTS || is_all_of_few (row))
     return TRUE;
   for (guint i = 0; i < indicators->len; i++)
-    if (tells_with_indicator (self, row, &g_array_index (indicators, SafeguardYearIndicator, i)))
+    if (reveals_with_indicator (self, row, &g_array_index (indicators, SafeguardYearIndicator, i)))
       return TRUE;
   for (guint i = 0; i < self->counts->len; i++)
     {
       const SafeguardReportYearCount *count
           = &g_array_index (self->counts, SafeguardReportYearCount, i);
 
-      if (!count->is_indicator && tells_with_year (self, row, count))
+      if (!count->is_indicator && reveals_with_year (self, row, count))
         return TRUE;
     }
 
@@ -247,7 +248,7 @@ safeguard_report_suppress_shares (const SafeguardYearlyReport *self,
       g_array_append_val (rows, row);
     }
   for (guint i = 0; i < rows->len; i++)
-    if (tells_small_number (&all, &g_array_index (rows, Row, i)))
+    if (reveals_small_number (&all, &g_array_index (rows, Row, i)))
       for (guint quarter = 0; quarter < N_QUARTERS; quarter++)
         safeguard_report_hide (safeguard_listing_get_cell (shares, i, quarter + 1));
 }

@@ -3,17 +3,17 @@
 
 #include "safeguard-report-public-private.h"
 
-/* The counts of a report, and the sums that a reader may know to hold among them. */
+/* A report's counts, and the sums between them that a reader could know. */
 
 typedef struct
 {
-  SafeguardListingCell *cell; /* NULL: it stands in no table, and follows from others that do */
+  SafeguardListingCell *cell; /* NULL if it is not in a table, but follows from counts that are */
   const SafeguardListing *listing;
   const char *label, *heading;
   guint row;
   double value;       /* 1 where it is not known */
   double quarters[4]; /* of an indicator; NAN: not given */
-  GPtrArray *fellows; /* the activity of its year, indicators last; NULL: it is no activity */
+  GPtrArray *fellows; /* its year's activity, with indicators last; NULL for other counts */
   gboolean is_known, is_indicator, is_on_the_day, is_total, is_hidden, is_explored;
   guint id; /* in the disclosure: its index in the counts, plus 1 */
 } SafeguardReportCount;
@@ -22,8 +22,8 @@ typedef struct
 {
   SafeguardDisclosure *disclosure;
   GPtrArray *counts;
-  GPtrArray *lists[2];    /* the counts of last year and of this one that stand in lists */
-  GPtrArray *activity[2]; /* those of them that stand beside another year */
+  GPtrArray *lists[2];    /* the counts in lists, for last year and this year */
+  GPtrArray *activity[2]; /* those that are shown with another year */
   guint n_sums, n_explored;
 } SafeguardReportSums;
 
@@ -34,7 +34,7 @@ SafeguardReportSums *safeguard_report_sums_new (const SafeguardYearlyReport *rep
 void safeguard_report_sums_free (SafeguardReportSums *self);
 G_DEFINE_AUTOPTR_CLEANUP_FUNC (SafeguardReportSums, safeguard_report_sums_free)
 
-/* Adds the sums of @count with rows that lie apart, which are too many to be found for all. */
+/* Adds the sums of @count with distant rows. There are too many to find for every count. */
 void safeguard_report_sums_explore (SafeguardReportSums *self, SafeguardReportCount *count);
 /* Whether it has given up looking for sums of the activity. */
 gboolean safeguard_report_sums_are_spent (const SafeguardReportSums *self);

@@ -1,29 +1,29 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
-/* No record says which count is a part of which, and a title cannot be trusted to. So the sums are
- * found in the numbers; one that holds by chance only costs a cell. */
+/* Neither records nor titles reliably say which count is part of which, so sums are found from the
+ * numbers. A chance match only hides one more cell. */
 #include "safeguard-report-sums-private.h"
 
 #include <string.h>
 
-/* So many rows apart a sum is believed whatever the quarters say; so many where they say nothing;
- * and so many if it holds in them too. */
+/* Distances in rows. Within BESIDE, a sum is always accepted. Within NEAR, the quarters must not
+ * contradict it. Within FAR, they must confirm it. */
 #define BESIDE 3
 #define NEAR 8
 #define FAR 40
-#define MOST_TERMS 4
-#define MOST_EXPLORED 1000
-#define MOST_SUMS 100000
+#define MAX_TERMS 4
+#define MAX_EXPLORED 1000
+#define MAX_SUMS 100000
 /* The value of a count only ranks it, so one that is absurdly large is capped to avoid overflow. */
 #define MAX_VALUE 1e12
 
 typedef SafeguardReportSums Sums;
 typedef SafeguardReportCount Count;
 
-/* With their signs they come to 0. */
+/* Signed terms that add up to 0. */
 typedef struct
 {
-  Count *counts[MOST_TERMS];
-  int signs[MOST_TERMS];
+  Count *counts[MAX_TERMS];
+  int signs[MAX_TERMS];
   guint n;
 } Terms;
 
@@ -45,7 +45,8 @@ keep_count (Sums *self, Count count)
   return self->counts->pdata[self->counts->len - 1];
 }
 
-/* What came suppressed may be large, and guard another: a table of the office then has it. */
+/* A suppressed count may be large, and hidden only to protect another. An internal table then has
+ * its value. */
 static void
 look_up (Count *count, const SafeguardListing *own)
 {
@@ -61,7 +62,7 @@ look_up (Count *count, const SafeguardListing *own)
         }
 }
 
-/* NULL where the cell is none, or 0. */
+/* Returns NULL if the cell is not a count, or is 0. */
 static Count *
 add_count (Sums *self, const SafeguardListing *listing, guint at, const GPtrArray *internal)
 {
@@ -83,7 +84,7 @@ add_count (Sums *self, const SafeguardListing *listing, guint at, const GPtrArra
       || !(came_hidden
            || (cell->has_number && cell->number > 0 && cell->number == floor (cell->number))))
     return NULL;
-  /* The returns in full come late, and are short. */
+  /* Search backwards, because the full returns are short and near the end. */
   for (guint j = internal->len; !count.is_known && j > 0; j--)
     look_up (&count, internal->pdata[j - 1]);
 
@@ -97,7 +98,7 @@ end_sum (Sums *self)
   self->n_sums++;
 }
 
-/* What the parts leave of their whole, if it is not 0, is a count too. */
+/* Any remainder after subtracting the parts is a count too. */
 static void
 add_sum (Sums *self, Count *whole, Count *const *parts, guint n, double rest)
 {
@@ -123,8 +124,8 @@ add_terms (Sums *self, const Terms *terms)
   end_sum (self);
 }
 
-/* A part is no larger than its whole in any quarter; where they are equal it is no smaller either.
- */
+/* The parts cannot exceed the whole in any quarter. If they equal it for the year, they must in
+ * each quarter. */
 static gboolean
 may_be_parts (const Count *whole, Count *const *parts, guint n, gboolean is_equal)
 {
@@ -150,8 +151,8 @@ may_be_parts (const Count *whole, Count *const *parts, guint n, gboolean is_equa
 
 /* --- rows and columns that follow one another */
 
-/* Each run that adds up to @at[0], or nearly, of the @n cells that follow it by @step: its age
- * bands, and then its categories. With @is_all, they are known to be one run. */
+/* Adds each run that adds up to about @at[0], among the next @n cells at intervals of @step.
+ * Examples are its age bands and its categories. @is_all means that they are one run. */
 static void
 add_runs (Sums *self, Count *const *at, gssize step, guint n, gboolean is_all)
 {
@@ -187,7 +188,7 @@ add_runs (Sums *self, Count *const *at, gssize step, guint n, gboolean is_all)
     }
 }
 
-/* --- any two */
+/* --- pairs */
 
 static int
 compare_values (gconstpointer first, gconstpointer second)
@@ -197,8 +198,8 @@ compare_values (gconstpointer first, gconstpointer second)
   return (a->value > b->value) - (a->value < b->value);
 }
 
-/* Two that are equal may be one figure. Of two that are close one may be a part of the other, which
- * tells the few who are the rest. */
+/* Two equal counts may be the same figure. If two are close, one may be part of the other, which
+ * reveals the small remainder. */
 static void
 add_pairs (Sums *self, Count *const *counts, guint n)
 {
@@ -221,7 +222,7 @@ add_pairs (Sums *self, Count *const *counts, guint n)
       }
 }
 
-/* Of a table with totals. One of those goes by another name in the table in which it is a row. */
+/* Links @a to the same count in other tables. A total may be a row with a different name there. */
 static void
 add_repeats (Sums *self, Count *a)
 {
@@ -239,17 +240,18 @@ add_repeats (Sums *self, Count *a)
     }
 }
 
-/* --- rows that lie apart */
+/* --- distant rows */
 
 gboolean
 safeguard_report_sums_are_spent (const Sums *self)
 {
-  return self->n_explored > MOST_EXPLORED || self->n_sums > MOST_SUMS;
+  return self->n_explored > MAX_EXPLORED || self->n_sums > MAX_SUMS;
 }
 
-/* Of a sum whose rows lie so far @apart. @gaps: what is left over in each quarter, or NAN. */
+/* Whether to accept a sum whose rows are this far @apart. @gaps has each quarter's remainder, or
+ * NAN. */
 static gboolean
-is_believed (const double *gaps, guint n, guint apart)
+is_plausible_sum (const double *gaps, guint n, guint apart)
 {
   gboolean holds = FALSE;
 
@@ -293,7 +295,7 @@ may_hold (const Terms *terms)
   if (n_indicators < terms->n && -sign_of_return * balance != (int)terms->n - 1)
     return FALSE;
 
-  return is_believed (gaps, 4, last - first);
+  return is_plausible_sum (gaps, 4, last - first);
 }
 
 static void
@@ -308,13 +310,13 @@ extend (Sums *self, const GPtrArray *pool, guint from, Terms *terms, double sum)
       if (terms->n > 1 && last->is_indicator && !terms->counts[0]->is_indicator
           && next->row > last->row + NEAR)
         break;
-      if (terms->n == MOST_TERMS - 1 && next->value != fabs (sum))
+      if (terms->n == MAX_TERMS - 1 && next->value != fabs (sum))
         continue;
       terms->counts[terms->n++] = next;
       for (int sign = -1; sign <= 1; sign += 2)
         {
           terms->signs[terms->n - 1] = sign;
-          if (sum + sign * next->value != 0 && terms->n < MOST_TERMS)
+          if (sum + sign * next->value != 0 && terms->n < MAX_TERMS)
             extend (self, pool, i + 1, terms, sum + sign * next->value);
           else if (sum + sign * next->value == 0 && terms->n > 2 && may_hold (terms))
             add_terms (self, terms);
@@ -323,7 +325,7 @@ extend (Sums *self, const GPtrArray *pool, guint from, Terms *terms, double sum)
     }
 }
 
-/* Those that were explored before have their sums with it already. */
+/* Sums with counts that were explored earlier have already been added. */
 void
 safeguard_report_sums_explore (Sums *self, Count *count)
 {
@@ -362,8 +364,8 @@ get_quarter (const Count *count, guint i)
   return count != NULL ? count->quarters[i] : 0;
 }
 
-/* Those open at first stand in no column. If they are few they must not follow; if not, an earlier
- * report may have them. */
+/* No column has the opening count. If it is small, it must not be possible to work it out.
+ * Otherwise an earlier report may have it. */
 static void
 add_opening (Sums *self, Count *begun, Count *ended, Count *open)
 {
@@ -375,8 +377,8 @@ add_opening (Sums *self, Count *begun, Count *ended, Count *open)
   add_terms (self, &(Terms){{few, begun, ended, open}, {1, 1, -1, -1}, 4});
 }
 
-/* Those open a year ago and those begun are those ended and those open now. @years: the two counts
- * of each of @height rows. The row @open itself stands for a row of none. */
+/* Open a year ago + begun = ended + open now. @years has the two counts of each of @height rows.
+ * Using the row @open as a term means a row of zeros. */
 static void
 add_turnovers (Sums *self, Count *const *years, guint height, guint open, gboolean has_before)
 {
@@ -401,7 +403,7 @@ add_turnovers (Sums *self, Count *const *years, guint height, guint open, gboole
         for (guint q = 1; q < 4; q++)
           gaps[q - 1] = get_quarter (now, q) - get_quarter (now, q - 1) - get_quarter (begun[1], q)
                         + get_quarter (ended[1], q);
-        if (!is_believed (gaps, 3, has_before ? apart : G_MAXUINT))
+        if (!is_plausible_sum (gaps, 3, has_before ? apart : G_MAXUINT))
           continue;
         if (has_before)
           add_terms (self, &(Terms){{before, begun[1], ended[1], now}, {1, 1, -1, -1}, 4});
@@ -412,7 +414,7 @@ add_turnovers (Sums *self, Count *const *years, guint height, guint open, gboole
       }
 }
 
-/* @indicators: NULL unless the rows are those that are no percentages. */
+/* @indicators is NULL unless the rows are the indicators other than percentages. */
 static void
 add_years (Sums *self,
            const SafeguardListing *listing,

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
-/* Tells a section that someone has written from a template, or from another year's text. */
+/* Recognises a section that is still a template, or is from another year. */
 #include "safeguard-report-making-private.h"
 
 #include <string.h>

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
-/* A report for the office: its first screen, its JSON and its workbook. */
+/* Writes the report's summary, JSON and workbook for the business unit. */
 #include "safeguard-report-making-private.h"
 #include "safeguard-report-proof-private.h"
 #include "safeguard-report-public-private.h"
@@ -46,7 +46,7 @@ say_due (const SafeguardYearlyReport *self)
 }
 
 static void
-tell_disagreements (const SafeguardYearlyReport *self, GPtrArray *lines)
+report_disagreements (const SafeguardYearlyReport *self, GPtrArray *lines)
 {
   for (guint i = 0; i < self->faults->len && i < 3; i++)
     g_ptr_array_add (lines,
@@ -58,7 +58,7 @@ tell_disagreements (const SafeguardYearlyReport *self, GPtrArray *lines)
 }
 
 static void
-tell_faults (const SafeguardYearlyReport *self, GPtrArray *lines)
+report_faults (const SafeguardYearlyReport *self, GPtrArray *lines)
 {
   guint n_in_files = 0;
 
@@ -73,7 +73,7 @@ tell_faults (const SafeguardYearlyReport *self, GPtrArray *lines)
 }
 
 static void
-tell_named (const SafeguardYearlyReport *self, GPtrArray *lines)
+report_named (const SafeguardYearlyReport *self, GPtrArray *lines)
 {
   g_autoptr (GPtrArray) titles = g_ptr_array_new ();
 
@@ -87,7 +87,7 @@ tell_named (const SafeguardYearlyReport *self, GPtrArray *lines)
 }
 
 static void
-tell_withheld (const SafeguardReportProof *proof, GPtrArray *lines)
+report_withheld (const SafeguardReportProof *proof, GPtrArray *lines)
 {
   guint n = proof->withheld->len;
 
@@ -136,11 +136,11 @@ list_lines (const SafeguardYearlyReport *self, gboolean with_lists)
           lines, asked->len + expected->len > 0 ? "Other missing sections" : "Missing sections",
           others);
     }
-  tell_withheld (self->proof, lines);
-  tell_named (self, lines);
+  report_withheld (self->proof, lines);
+  report_named (self, lines);
   if (with_lists)
-    tell_disagreements (self, lines);
-  tell_faults (self, lines);
+    report_disagreements (self, lines);
+  report_faults (self, lines);
   for (guint i = 0; i < self->notes->len; i++)
     g_ptr_array_add (lines, g_strdup (self->notes->pdata[i]));
 

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
-/* What people wrote for the report, in text files or Word beside the records. */
+/* Reads the report's written sections from text or Word files. */
 #include "safeguard-report-making-private.h"
 
 #include <string.h>
@@ -64,7 +64,7 @@ read_words (SafeguardYearlyReport *report, const char *name, GBytes *bytes)
   return text != NULL && *text != '\0' ? g_string_chunk_insert (report->texts, text) : NULL;
 }
 
-/* "childrens-services" of "Children's Services". (transfer full) */
+/* Turns "Children's Services" into "childrens-services". (transfer full) */
 static char *
 to_stem (const char *name)
 {
@@ -111,7 +111,7 @@ add_agency (SafeguardYearlyReport *report, const char *agency)
   return safeguard_report_find_section (report, stem);
 }
 
-/* Of a file, without its ending. (transfer full) */
+/* The same for a file's name, without its extension. (transfer full) */
 static char *
 to_file_stem (const char *name)
 {
@@ -122,7 +122,8 @@ to_file_stem (const char *name)
   return to_stem (typed);
 }
 
-/* A text that the records could not open, or took for a table, never comes to its part. */
+/* Reports a section's file that could not be opened or was read as a table, because its text is not
+ * used. */
 static void
 note_mistaken (SafeguardYearlyReport *report)
 {
@@ -176,7 +177,7 @@ find_agency (const SafeguardReportMaking *self, const char *stem)
   return NULL;
 }
 
-/* Documents that have nothing to do with the report lie among the records too. */
+/* The folder may also have documents that are unrelated to the report. */
 static void
 note_stray (SafeguardYearlyReport *report, const char *name, const char *stem)
 {
@@ -188,7 +189,7 @@ note_stray (SafeguardYearlyReport *report, const char *name, const char *stem)
                            "its name does not match a section of the report or an agency");
 }
 
-/* The records complain of a document that is named among their files. */
+/* Removes the importer's warnings about a named document that the report uses. */
 static void
 withdraw_remarks (const SafeguardYearRecords *records, const char *name)
 {
@@ -371,7 +372,7 @@ safeguard_report_take_writing (const SafeguardReportMaking *self,
     return;
   section->written_in = g_string_chunk_insert (report->texts, name);
   section->is_named = *found_in == '\0';
-  /* Words make up for records that there are none of, such as in a year without incidents. */
+  /* Written text can replace missing records, as in a year without incidents. */
   if (section->is_written || !safeguard_report_section_has_rows (section))
     section->missing = section->owed_by = NULL;
 }
