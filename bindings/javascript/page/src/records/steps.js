@@ -45,12 +45,14 @@ export function openEvent(view, act, item) {
 /**
  * The library's next steps that the checklist does not already offer, and then the other events.
  * @param {RecordView} view
+ * @param {string[]} [frequent] these come first, if the library offers them
  */
-export function nextSteps(view) {
+export function nextSteps(view, frequent = []) {
   const {checklist, result} = view.evaluation;
   const listed = checklist.filter(isOpen).map(item => item.act);
   const likely = [...new Set(result.next_steps.map(step => step.act))]
-    .filter(act => act !== STEP_DONE && act in view.schemas && !listed.includes(act)).slice(0, MAX_BUTTONS);
+    .filter(act => act !== STEP_DONE && act in view.schemas && !listed.includes(act))
+    .sort((a, b) => Number(frequent.includes(b)) - Number(frequent.includes(a))).slice(0, MAX_BUTTONS);
   return element('div', {class: 'sg-screen'}, element('h2', {class: 'govuk-heading-m'}, 'Add to the record'),
     element('div', {class: 'sg-buttons'}, ...likely.map(act => button(view.schemas[act].title, () => openEvent(view, act)))),
     otherSteps(view, likely, act => openEvent(view, act)));
