@@ -7,6 +7,7 @@
 #include "safeguard-clock-private.h"
 #include "safeguard-phrase-private.h"
 #include "safeguard-summary-caveats-private.h"
+#include "safeguard-step-wording-private.h"
 
 /* (transfer full) (nullable) */
 static char *
@@ -105,6 +106,12 @@ lead_with (const SafeguardPlan *plan,
            const SafeguardItemParts *item,
            SafeguardSummaryParts *summary)
 {
+  const char *source
+      = item->group != NULL
+            ? safeguard_step_wording_peek (SAFEGUARD_RULING (plan->result)->layers,
+                                           plan->result->kind->name, item->group, "source")
+            : NULL;
+
   take_text (&summary->headline, item->headline != NULL ? g_strdup (item->headline)
                                                         : make_headline (summary->steps->pdata[0]));
   take_text (&summary->brief, g_strdup (item->brief));
@@ -118,6 +125,11 @@ lead_with (const SafeguardPlan *plan,
   if (g_list_model_get_n_items (item->citations) > 0)
     safeguard_summary_set_rule (summary, SAFEGUARD_RULING (plan->result)->layers, item->citations,
                                 NULL, "rule for this");
+  else if (source != NULL)
+    {
+      take_text (&summary->rule, g_strdup (source));
+      summary->basis = SAFEGUARD_BASIS_MODEL;
+    }
   /* National rules must not get the credit for a date that people agreed. */
   else if ((summary->basis <= SAFEGUARD_BASIS_GUIDANCE
             || (plan->result->actions != NULL && g_strcmp0 (item->subject_field, "action") == 0))

@@ -351,7 +351,7 @@ reviews:
     - id: others-at-risk
       fits: other-children
       urgency: today
-      headline: Find out today which children are still at risk.
+      headline: Find out now which children are still at risk.
       steps: [strategy-discussion, other-children, harmed-siblings, notify, notify-from-home, judge, review, share-recommendations, tell-of-child-in-care, tell-of-care-leaver]
       family: >-
         Explain who will be informed and why, unless that could put anyone at risk. If a child told you, say they did

@@ -224,6 +224,12 @@ class RoutesTest(CommandTest):
         self.assertEqual((answer['result']['kind'], answer['result']['visits'][0]['entered']),
                          ('between-partners', '2020-03-03'))
 
+    def test_a_dispute_reports_a_time_that_occurred_twice(self):
+        for time, is_doubled in (('01:30', True), ('01:30Z', False)):
+            answer, = self.ask({'verb': 'dispute', 'policy': 'stockport', 'at': '2020-10-27', 'input': {
+                'id': 'd-1', 'kind': 'between-partners', 'events': [{'type': 'raised', 'at': '2020-10-25T' + time}]}})
+            self.assertEqual('doubled-hour' in [finding['code'] for finding in answer['findings']], is_doubled)
+
     def test_loading_keeps_what_the_policy_cannot_read(self):
         opened, = self.ask({'verb': 'record-open', 'policy': 'leeds', 'now': TIMES[0], 'kind': 'concern', 'input': {
             'present': 'neglect', 'absent': 'our-own-flag', 'facts': {'bruises': 'no', 'age': 'old'}}})

@@ -458,6 +458,42 @@ class Summaries(unittest.TestCase):
         item, = (item for item in history.result.checklist if item.id == 'report-sent-to-ofsted')
         self.assertIn('now if late', item.to_do_label)
 
+    def test_the_plan_that_replaces_a_conference_is_named(self):
+        history = make('concern', 'child-protection-plan-began', DISCUSSION)
+        item, = (item for item in history.result.checklist if item.id.split('@')[0] == 'initial-conference')
+        self.assertEqual((item.state, item.ended_by), ('not-needed', 'w1'))
+
+    def test_the_national_panel_does_not_appoint_a_local_reviewer(self):
+        history = History(Setting('salford', date(2022, 10, 1)), 'incident', date(2022, 11, 1))
+        for event in ('authority-aware', 'notification-sent', 'rapid-review-sent', 'local-review-decided'):
+            history = history.add(event, {})
+        who, = (item.who for item in history.result.checklist if item.id == 'reviewer-appointed')
+        self.assertEqual(who, 'the three safeguarding partners together')
+
+    def test_a_vacancy_comes_before_next_years_duties(self):
+        history = make('partnership', 'opened', ('stood-down', {'post': 'partnership-manager', 'person': 'p1'}))
+        self.assertEqual(history.result.next_steps[0].act, 'appointed')
+
+    def test_a_handover_is_not_credited_to_the_law(self):
+        summary = make('concern', 'child-in-need-plan-began', ('transferred', {'to': 'kent'})).result.summary
+        self.assertEqual((summary.steps[0].checklist_id, summary.basis), ('take-over@w2', 'model'))
+
+    def test_a_notification_with_a_wrong_date_is_still_an_instruction(self):
+        history = make('incident', 'notification-sent', HARMED, 'authority-aware').later(10)
+        item, = (item for item in history.result.checklist if item.id == 'notify-panel')
+        self.assertNotEqual(item.to_do_label, item.name)
+
+    def test_the_last_day_for_deciding_to_notify_is_called_today(self):
+        for days in (6, 7):
+            headline = make('incident', 'authority-aware').later(days).result.summary.headline
+            self.assertEqual('panel today' in headline, days == 7, headline)
+
+    def test_the_last_day_for_a_concerns_step_is_called_today(self):
+        for days, facts in ((0, []), (1, []), (1, [yes('significant-welfare-concern')])):
+            steps = make('concern', *facts, REFERRAL).later(days).result.summary.steps
+            by, = (step.by for step in steps if step.checklist_id == 'referral-decision')
+            self.assertEqual('today' in by, days == 1, by)
+
     def test_the_last_day_for_notifying_is_called_today(self):
         for days in (5, 6):
             steps = make('incident', 'authority-aware', HARMED).later(days).result.summary.steps

@@ -483,9 +483,23 @@ name_who (const Walk *walk, const SafeguardActRule *act, const SafeguardStageRul
   if (act->by[0] != NULL && act->by[1] == NULL)
     return safeguard_actors_list (actors, (const char *const *)act->by);
 
-  return stage != NULL
-             ? safeguard_stage_rule_name_holders (stage, actors, walk->result->context.at.day)
-             : NULL;
+  if (stage == NULL)
+    return NULL;
+
+  const char *gap = NULL;
+  SafeguardDayNumber today = walk->result->context.at.day;
+  g_autofree const char **holders = safeguard_stage_rule_list_holders (stage, today, &gap);
+  guint n = 0, n_all = 0;
+
+  /* Someone who shares a stage may have no part in this step. */
+  for (; holders != NULL && holders[n_all] != NULL; n_all++)
+    if (g_strv_contains ((const char *const *)act->by, holders[n_all]))
+      holders[n++] = holders[n_all];
+  if (n == 0 || n == n_all)
+    return safeguard_stage_rule_name_holders (stage, actors, today);
+  holders[n] = NULL;
+
+  return safeguard_actors_list (actors, holders);
 }
 
 static void

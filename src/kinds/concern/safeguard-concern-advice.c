@@ -203,7 +203,11 @@ reword_case_item (const Maker *self,
                       && (self->is_lead_open || self->is_referred);
   if (get_timescale (period) == NULL ? parts.state == SAFEGUARD_ITEM_STATE_DUE
                                      : parts.due != 0 && parts.due == period->step->due)
-    parts.by = period->step->by;
+    parts.by = parts.clock != NULL && safeguard_concern_is_due_today (self->plan, parts.clock)
+                       && period->step->urgency < SAFEGUARD_URGENCY_NOW
+                       && get_timescale (period) != NULL && get_rule (period)->by == NULL
+                   ? SAFEGUARD_CONCERN_DUE_TODAY
+                   : period->step->by;
   else if (parts.is_forecast && parts.due == 0)
     parts.by = limit;
   if (parts.is_forecast)

@@ -302,7 +302,15 @@ end_item (const Maker *self, const Run *run, SafeguardItemParts *item)
   if (event != NULL)
     return safeguard_concern_say_ended (self->plan->result, event);
   if (safeguard_concern_is_replaced_by_plan (self->plan->result, owed))
-    return safeguard_plan_word_step (self->plan, "enquiry-on-plan", "not-needed", NULL);
+    {
+      const SafeguardStrand *plan
+          = safeguard_way_find_lasting (self->journey->way, SAFEGUARD_STRAND_PLAN);
+
+      /* A plan that is known only as a fact has no event of its own. */
+      if (plan != NULL)
+        item->ended_by = safeguard_concern_get_event_id (self->journey->way, plan->first_event);
+      return safeguard_plan_word_step (self->plan, "enquiry-on-plan", "not-needed", NULL);
+    }
 
   return g_strdup (is_expired ? "The time allowed has ended."
                               : "This timescale no longer applies.");
@@ -545,6 +553,14 @@ add_overrun (const Maker *self, const Run *run, const SafeguardItemParts *main_i
 
 /* --- all the items */
 
+gboolean
+safeguard_concern_is_due_today (const SafeguardPlan *plan, const SafeguardClock *clock)
+{
+  return clock->dates.due.day == plan->result->context.at.day && !clock->dates.due.has_time
+         && clock->state == SAFEGUARD_CLOCK_STATE_RUNNING && !clock->rule->proposed
+         && clock->rule->kind == SAFEGUARD_TIMESCALE_KIND_DUTY && !plan->answer.is_past;
+}
+
 static void
 add_item (const Maker *self, const Run *run, const char *id)
 {
@@ -584,7 +600,11 @@ add_item (const Maker *self, const Run *run, const char *id)
          .done_label = done,
          .urgency = words.urgency,
          .started_by = run->started_by,
-         .by = doubt != NULL ? doubt : step->by,
+         .by = doubt != NULL ? doubt
+               : safeguard_concern_is_due_today (self->plan, clock)
+                       && step->urgency < SAFEGUARD_URGENCY_NOW
+                   ? SAFEGUARD_CONCERN_DUE_TODAY
+                   : step->by,
          .stated_urgency = is_protection (self, run) ? words.urgency : step->urgency,
          .contact = step->contact,
          .is_minor = is_repeat,

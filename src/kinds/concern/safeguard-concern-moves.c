@@ -432,6 +432,7 @@ safeguard_moves_add_items (SafeguardPlan *plan)
             plan, "take-over", NULL,
             (SafeguardItemParts){.id = id,
                                  .why = why,
+                                 .group = "take-over",
                                  .state = has_ended ? SAFEGUARD_ITEM_STATE_NOT_RECORDED
                                                     : SAFEGUARD_ITEM_STATE_DUE,
                                  .urgency = SAFEGUARD_URGENCY_TODAY,

@@ -395,8 +395,8 @@ word_other_stage (const Advice *self, SafeguardChecklistItem *item)
     {
       SafeguardItemParts outcome = *peek (self->outcome);
 
-      /* The stage's own later date would contradict this one. */
-      outcome.is_minor |= outcome.due > parts.due;
+      /* The stage's own later or missing date would contradict this one. */
+      outcome.is_minor |= outcome.due == 0 || outcome.due > parts.due;
       safeguard_checklist_item_set_parts (self->outcome, &outcome);
       safeguard_summary_set_rule (&self->plan->answer, SAFEGUARD_RULING (self->ruling)->layers,
                                   parts.citations, safeguard_clock_get_limit (parts.clock), NULL);

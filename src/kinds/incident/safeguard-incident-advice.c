@@ -14,6 +14,8 @@
 #include "safeguard-summary-caveats-private.h"
 #include "safeguard-text-danger-private.h"
 
+#define DUE_TODAY "today, which is the due date"
+
 #define RISK_ENDED "immediate-risk-ended"
 #define PARTS(item) safeguard_checklist_item_peek_parts (item)
 
@@ -164,7 +166,7 @@ word_item (const SafeguardIncidentPlan *self,
       if (parts.due == self->result->context.at.day && !parts.suggested && !is_forecast (step)
           && parts.clock != NULL && !parts.clock->dates.due.has_time
           && step->urgency < SAFEGUARD_URGENCY_TODAY)
-        parts.by = "today, which is the due date";
+        parts.by = DUE_TODAY;
       parts.contact = step->contact;
       parts.anywhere = step->anywhere;
       parts.is_minor = FALSE;
@@ -426,7 +428,10 @@ word_undecided (const SafeguardIncidentPlan *self, const Advice *advice)
     return;
 
   SafeguardItemParts parts = *PARTS (item);
-  g_autofree char *by = safeguard_summary_say_by (parts.clock);
+  g_autofree char *by
+      = parts.due == self->result->context.at.day && !parts.clock->dates.due.has_time
+            ? g_strdup (DUE_TODAY)
+            : safeguard_summary_say_by (parts.clock);
   g_autofree char *headline = safeguard_review_step_fill (
       self->changes, "notification-undecided", "headline", (const char *[]){"{by}", by, NULL});
 

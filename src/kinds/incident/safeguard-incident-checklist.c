@@ -33,6 +33,20 @@ say (const SafeguardIncidentPlan *self,
   return text != NULL ? text : g_strdup (otherwise);
 }
 
+/* The name of a timescale is not an instruction, so use that of the act that meets it. */
+static gboolean
+word_as_act (SafeguardItemParts *parts, GPtrArray *out, gpointer plan)
+{
+  g_autofree char *to_do
+      = parts->act != NULL ? say (plan, parts->act, "do", parts->who, NULL) : NULL;
+  SafeguardItemParts worded = *parts;
+
+  worded.to_do_label = to_do;
+  g_ptr_array_add (out, safeguard_checklist_item_new (&worded));
+
+  return FALSE;
+}
+
 SafeguardChecklistItem *
 safeguard_incident_item_new (const SafeguardIncidentPlan *self,
                              const char *rule,
@@ -354,7 +368,8 @@ add_other_duties (const SafeguardIncidentPlan *self)
       if (clock->rule->kind == SAFEGUARD_TIMESCALE_KIND_DUTY && clock->dates.due.day != 0
           && !clock->rule->proposed && g_hash_table_add (listed, clock->rule->id)
           && safeguard_incident_find_item (self, clock->rule->id) == NULL)
-        safeguard_checklist_add_clock (self->result, clock, NULL, NULL, NULL, self->plan->items);
+        safeguard_checklist_add_clock (self->result, clock, NULL, word_as_act, (gpointer)self,
+                                       self->plan->items);
     }
 }
 

@@ -495,6 +495,7 @@ add_appointments (SafeguardPlan *plan, SafeguardDayNumber today)
               .act = "appointed",
               .subject = term->place,
               .subject_field = "post",
+              .stated_urgency = is_filled ? SAFEGUARD_URGENCY_UNKNOWN : SAFEGUARD_URGENCY_NEXT,
               .citations = seat != NULL ? seat->citations : NULL,
               .rank_day = seat == NULL || seat->klass == SAFEGUARD_SEAT_STATUTORY ? today : 0});
     }

@@ -509,6 +509,15 @@ propose_process (SafeguardPlan *plan, SafeguardProceedingRuling *ruling)
     ensure_open_item (plan, ruling);
   else if (stage != NULL)
     g_clear_pointer (&plan->answer.headline, g_free);
+  else if (!plan->answer.danger && strchr (ruling->progress->outcome, '-') != NULL)
+    {
+      /* The finding has the outcome's id, such as "passed-back". */
+      g_autofree char *when = safeguard_moment_to_text (&ruling->progress->closed);
+      g_autofree char *words = g_strdelimit (g_strdup (ruling->progress->outcome), "-", ' ');
+
+      g_free (plan->answer.headline);
+      plan->answer.headline = g_strdup_printf ("Closed on %s: %s.", when, words);
+    }
 }
 
 static gboolean

@@ -236,6 +236,8 @@ concern:
     done: Handover agreed
     who: social worker or lead practitioner
     why: The child moved here while work was still open.
+    # This replaces the summary's rule while the step comes first.
+    source: "Suggestion: this handover is libsafeguard's own advice."
   previous-response: {why: The previous council's rules called for this response}
   # An age in a note is taken as the child's only up to `max-age`. An older age is probably a parent's.
   note: {max-age: 17}
@@ -381,7 +383,7 @@ partnership:
   appointed:
     {name: "Appointment of {post}", do: "Fill the vacancy for {post}.", short: Fill a vacant post,
      posts: independent-chair partnership-chair}
-  duty-done: {name: "{duty}", do: "Complete this duty: {duty}."}
+  duty-done: {name: "{duty}", do: 'Complete "{duty}".'}
   # A step with a duty's id gives its instruction. `do-again` is used each time after the first.
   yearly-report: {do: Publish the yearly report., do-again: Publish the next yearly report.}
   annual-report: {do: Publish the annual report., do-again: Publish the next annual report.}

@@ -81,7 +81,7 @@ family-until-safe:
 other-children:
   makes-safe: true
   done: Other children made safe
-  headline: Find out today which children are still at risk.
+  headline: Find out now which children are still at risk.
   why: Other children may be at risk, and this cannot wait for a review.
 strategy-discussion:
   makes-safe: true
