@@ -21,6 +21,7 @@ namespace Safeguard
         private readonly Door door;
         private readonly string policy;
         private readonly object now;
+        private readonly string[] overlays;
 
         public string Id { get; private set; }
         public string Name { get; private set; }
@@ -32,6 +33,7 @@ namespace Safeguard
             policy = Members.Write("policy", name);
             var answer = Door.Read<RecordAnswer>(Ask("open", Now(), null));
 
+            overlays = answer.Overlays;
             Id = answer.Area;
             Name = answer.Name;
         }
@@ -59,8 +61,9 @@ namespace Safeguard
         public AreaRecord Transfer(AreaRecord record, object fields = null)
         {
             string input = ",\"input\":" + Required("record", record).ToJson();
+            string members = Members.Write("fields", fields, "overlays", record.Area.overlays);
 
-            return new AreaRecord(this, Ask("transfer", Now() + Members.Write("fields", fields) + input, null));
+            return new AreaRecord(this, Ask("transfer", Now() + members + input, null));
         }
 
         internal static T Required<T>(string name, T value)
@@ -111,7 +114,7 @@ namespace Safeguard
         /// <summary>Adds an event and returns its id. The fields are a dictionary or an anonymous object.</summary>
         public string Add(string type, object fields = null)
         {
-            return Change(Members.Write("type", Area.Required("type", type)), fields);
+            return Change(Members.Write("type", Area.Required("type", type)), fields, false);
         }
 
         /// <summary>Changes some fields of an event, and keeps the earlier version. A null removes a field.</summary>
@@ -159,14 +162,14 @@ namespace Safeguard
 
         private void Amend(string type, string id, string reason, object fields)
         {
-            Change(Members.Write("type", type, "corrects", Area.Required("id", id), "reason", reason), fields);
+            Change(Members.Write("type", type, "corrects", Area.Required("id", id), "reason", reason), fields, true);
         }
 
-        private string Change(string members, object fields)
+        private string Change(string members, object fields, bool isAmendment)
         {
             var invalid = new List<string>();
 
-            members += Members.WriteFields(fields, invalid);
+            members += Members.WriteFields(fields, isAmendment, invalid);
             if (invalid.Count > 0)
                 throw Reject(invalid[0], members);
             lock (text)
@@ -329,6 +332,7 @@ namespace Safeguard
         [DataMember(Name = "id")] internal string Id = null;
         [DataMember(Name = "kind")] internal string Kind = null;
         [DataMember(Name = "revision")] internal int Revision = 0;
+        [DataMember(Name = "overlays")] internal string[] Overlays = null;
         [DataMember(Name = "kept")] internal string Kept = null;
         [DataMember(Name = "record_text")] internal string RecordText = null;
         [DataMember(Name = "event_text")] internal string EventText = null;
@@ -407,7 +411,7 @@ namespace Safeguard
         }
 
         // Leaves out the fields that JSON cannot represent, and adds their names to invalid.
-        internal static string WriteFields(object fields, List<string> invalid)
+        internal static string WriteFields(object fields, bool isAmendment, List<string> invalid)
         {
             var members = new List<string>();
             var map = AsDictionary(fields ?? new Hashtable());
@@ -416,8 +420,12 @@ namespace Safeguard
                 throw Door.Refuse("wrong-type", "the fields must be a dictionary or an anonymous object");
             foreach (DictionaryEntry field in map)
             {
+                bool isNull = field.Value == null || field.Value is DBNull;
+
+                if (isNull && !isAmendment && field.Key.ToString().StartsWith("x-", StringComparison.Ordinal))
+                    continue;
                 // A request ignores a null, but an empty string removes the field.
-                string member = WriteMember(field.Key, field.Value is DBNull ? "" : field.Value ?? "", 0);
+                string member = WriteMember(field.Key, isNull ? "" : field.Value, 0);
 
                 if (member == null)
                     invalid.Add(field.Key.ToString());

@@ -137,10 +137,36 @@ reject_unknown (const HttpCall *call, const HttpRoute *route, HttpReply *reply)
   http_reject_body (reply, call->door, call->body, "unknown-key", NULL, text->str);
 }
 
+/* Workflow tools often send stored JSON as a string. Its text is still searched for danger. */
+static void
+reject_string (const HttpCall *call, const HttpMember *member, HttpJson value, HttpReply *reply)
+{
+  g_autoptr (GString) body = g_string_new_len (call->body.start, value.start - call->body.start);
+  const char *end = value.start + value.length;
+
+  for (const char *c = value.start + 1; c < end - 1; c++)
+    if (strncmp (c, "\\u0022", 6) == 0)
+      {
+        g_string_append_c (body, '"');
+        c += 5;
+      }
+    else
+      g_string_append_c (body, *c != '\\' ? *c : strchr ("nrt", *++c) != NULL ? ' ' : *c);
+  g_string_append (body, end);
+
+  HttpJson decoded = http_json_parse (body->str, body->len);
+
+  http_reject_body (reply, call->door, decoded.start != NULL ? decoded : call->body, "wrong-type",
+                    member->name,
+                    "This member is a string. Send it as JSON, without encoding it a second time.");
+}
+
 /* Puts the value of each member in @values, by its name. Returns FALSE if it fills @reply. */
 static gboolean
 read_members (const HttpCall *call, const HttpRoute *route, GHashTable *values, HttpReply *reply)
 {
+  static const char *const objects[] = {"record", "records", "fields", NULL};
+
   for (HttpJson key = {0}, value = {0};
        reply->body == NULL && http_json_next (call->body, &key, &value);)
     {
@@ -148,6 +174,8 @@ read_members (const HttpCall *call, const HttpRoute *route, GHashTable *values, 
 
       if (member == NULL)
         reject_unknown (call, route, reply);
+      else if (*value.start == '"' && g_strv_contains (objects, member->name))
+        reject_string (call, member, value, reply);
       else if (*value.start != 'n'
                && !g_hash_table_insert (values, (gpointer)member->name,
                                         g_memdup2 (&value, sizeof value)))

@@ -42,7 +42,8 @@ MEMBERS: dict[str, Json] = {
     'from': {'description': 'The first date of a period.'},
     'kind': {'description': 'concern, incident, dispute, meeting, fund, audit, risk, partnership or process.'},
     'type': {'description': 'The type of event, such as `authority-aware`. The route `describe` lists them.'},
-    'fields': {'description': "The event's fields. For `load`, your own `x-` members of the record."},
+    'fields': {'description': "The event's fields. A null is ignored, so use an empty string to remove a field. "
+                              'For `load`, your own `x-` members of the record.'},
     'corrects': {'description': 'The id of the event.'},
     'earlier': {'description': 'The text of an earlier result or calendar file, to find what has changed.'},
     'attribute': {'description': 'Return only this part, such as `levels` or `bodies`.'},
@@ -83,7 +84,7 @@ ROUTES = [
     Route('/v1/records/correct', 'correctEvent', 'Correct an event', 'record-add', ADD,
           'record* corrects* reason* fields', {**MISTAKE, 'fields': {'at': '2026-12-02'}}),
     Route('/v1/records/retract', 'retractEvent', 'Retract an event', 'record-add', {**ADD, 'type': 'retracted'},
-          'record* corrects* reason*', MISTAKE),
+          'record* corrects* reason* fields', {**MISTAKE, 'fields': {'recorded-by': 'u-17'}}),
     Route('/v1/records/erase', 'eraseEvent', 'Erase an event permanently', 'record-add', {**ADD, 'type': 'erased'},
           'record* corrects* reason* fields', MISTAKE),
     Route('/v1/records/transfer', 'transferRecord', 'Transfer a concern to another council', 'record-open',

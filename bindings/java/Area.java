@@ -70,8 +70,9 @@ public final class Area {
     /** Returns a copy of another council's concern, transferred to this one. {@code fields} may be null. */
     public AreaRecord transfer(AreaRecord record, Map<String, ?> fields) {
         JsonElement input = JsonParser.parseString(required("record", record).toJson());
+        JsonObject previous = members("input", input, "overlays", record.area().found.get("overlays"));
 
-        return new AreaRecord(this, ask("transfer", null, members("now", now(), "fields", fields, "input", input)));
+        return new AreaRecord(this, ask("transfer", null, members("now", now(), "fields", fields), previous));
     }
 
     private static synchronized Door defaultDoor() {

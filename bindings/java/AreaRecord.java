@@ -30,6 +30,10 @@ public final class AreaRecord {
         update(answer);
     }
 
+    public Area area() {
+        return area;
+    }
+
     public String id() {
         return id;
     }
@@ -115,6 +119,8 @@ public final class AreaRecord {
         event.add("fields", written);
         for (Map.Entry<String, ?> field : fields.entrySet())
             try {
+                if (field.getValue() == null && !event.has("corrects") && String.valueOf(field.getKey()).startsWith("x-"))
+                    continue;
                 // A request ignores a null, but an empty string removes the field.
                 Object value = field.getValue() == null ? "" : field.getValue();
 

@@ -925,8 +925,10 @@ export interface AreaOptions {
   packsVersion?: string | null;
 }
 
-/** A local authority's area, on any date. Open it once, when the program starts. */
-/** `Rules` is 'bundled' for an area that was opened without `packs`. The names of its events' fields are then checked. */
+/**
+ * A local authority's area, on any date. Open it once, when the program starts.
+ * `Rules` is 'bundled' for an area that was opened without `packs`. The names of its events' fields are then checked.
+ */
 export class Area<Rules = any> {
   private constructor();
   static open(name: string, options?: AreaOptions & {packs?: undefined}): Promise<Area<'bundled'>>;

@@ -48,6 +48,8 @@ safeguard_is_settings (const char *key)
 static gboolean
 is_personal (const SafeguardNode *node)
 {
+  /* These are personal even as strings, which is how JSON that was encoded twice arrives. */
+  static const char *const records[] = {"input", "inputs", "fields", NULL};
   const SafeguardDocument *document = node->document;
   const SafeguardNode *top = node;
 
@@ -58,6 +60,7 @@ is_personal (const SafeguardNode *node)
 
   /* A request's own keys, such as the policy and the date, are not personal. */
   return !document->is_request || top->parent == NULL
+         || (top->key != NULL && g_strv_contains (records, top->key))
          || (top->kind != SAFEGUARD_NODE_SCALAR && !safeguard_is_settings (top->key));
 }
 

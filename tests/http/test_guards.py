@@ -175,6 +175,7 @@ class GuardsTest(unittest.TestCase):
         body = {'record': RECORD, 'type': 'facts', 'fields': {'immediate-danger': 'yes'}}
         with Server() as server:
             for wrong in ({**body, 'colour': 1}, {**body, 'record': None}, {**body, 'record': {}},
+                          {**body, 'fields': json.dumps(body['fields'], indent=1)}, {**body, 'record': 'text'},
                           {**body, 'now': 'soon'}, {**body, 'type': 'party'}, json.dumps(body).encode()[:-1]):
                 reply = server.ask(ADD, wrong)
                 self.assertEqual((reply.status // 100, reply.json['danger']['fact']), (4, 'immediate-danger'), wrong)

@@ -91,11 +91,15 @@ static class Misuse
         Expect("a completed step", record.Evaluate().Checklist.First(item => item.Id == step.Id).EndedBy, id);
     }
 
-    static int Main()
+    static int Main(string[] arguments)
     {
         var door = new Safeguard.Door();
         var day = new DateTime(2019, 10, 1);
+        var moving = Safeguard.Area.Open("Rutland", new Safeguard.Door(arguments[0])).Create("concern");
 
+        Refused("missing-layer", () => Safeguard.Area.Open("Kent").Transfer(moving));
+        moving.Add("contact-received", new { x_none = (string)null });
+        Expect("a null of your own", moving.ToJson().Contains("x-none"), false);
         Refused("wrong-type", () => door.Answer(Shares("10.5")));
         Refused("missing-key", () => door.Answer(Shares("null")));
         Expect("2^53 + 1", door.Answer(Shares("9007199254740993")).Contains("9007199254740993"), true);

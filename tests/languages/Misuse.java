@@ -84,11 +84,18 @@ final class Misuse {
         expect("a Word file", new String(record.document("referral", "docx", null), 0, 2, StandardCharsets.UTF_8), "PK");
         IntStream.range(0, 40).parallel().forEach(i -> record.add("contact-received"));
         expect("events from threads", area.load(record.toJson()).revision(), 42);
+        record.add("contact-received", Collections.singletonMap("x-none", null));
+        expect("a null of your own", record.toJson().contains("x-none"), false);
     }
 
     public static void main(String[] arguments) throws IOException {
         Door door = new Door();
 
+        try (Door own = new Door(arguments[0])) {
+            AreaRecord moving = Area.open("Rutland", own, Clock.systemUTC()).create("concern");
+
+            refused("missing-layer", () -> Area.open("Kent").transfer(moving, null));
+        }
         refused("wrong-type", () -> door.answer(shares(10.5)));
         refused("missing-key", () -> door.answer(shares(null)));
         refused("wrong-value", () -> door.answer(null));

@@ -50,7 +50,8 @@ if has_dotnet
     language_programs += program
     set_variable('dotnet_' + name.to_lower(), program)
   endforeach
-  test('dotnet', mono, args: dotnet_misuse, env: language_env, suite: ['languages', 'extended'], timeout: 120)
+  test('dotnet', mono, args: [dotnet_misuse, files('../walk/moving.yaml')], env: language_env,
+    suite: ['languages', 'extended'], timeout: 120)
   extended_pages += 'dotnet.md'
   extended_records += '".NET": ["@0@", "@1@"]'.format(mono.full_path(), dotnet_records.full_path())
   extended_doors += '"dotnet": ["' + mono.full_path() + '", "' + dotnet_serve.full_path() + '"]'
@@ -71,7 +72,7 @@ if has_java
     build_by_default: true)
   language_programs += java_classes
   class_path = meson.current_build_dir() + ':' + jars
-  test('java', java, args: ['-cp', class_path, 'Misuse'], depends: java_classes, env: language_env,
+  test('java', java, args: ['-cp', class_path, 'Misuse', files('../walk/moving.yaml')], depends: java_classes, env: language_env,
     suite: ['languages', 'extended'], timeout: 120)
   extended_doors += '"java": ["@0@", "-cp", "@1@", "Serve"]'.format(java.full_path(), class_path)
   extended_records += '"Java": ["@0@", "-cp", "@1@", "Records"]'.format(java.full_path(), class_path)

@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
 """Records that are transferred from another council, or imported from another system."""
+import json
 import random
 import unittest
 from datetime import date
@@ -120,6 +121,13 @@ class Transfer(Case):
         self.assertIn('transfer the record back', self.rejects('wrong-value', moved.erase, 'e2', 'Mistake').remedy)
         moved.erase('e2', 'Mistake', only=['reason'])
         self.assertNotIn('Private', LEEDS.transfer(moved).to_json())
+
+    def test_an_error_does_not_repeat_json_that_was_encoded_twice(self):
+        stored = {'safeguard-record': 1, 'kind': 'concern', 'id': 'c-1', 'area': 'leeds', 'events': []}
+        request = {'safeguard-request': 1, 'verb': 'record-transfer', 'policy': 'kent', 'now': NOW, 'input': stored}
+        for key in ('input', 'fields'):
+            wrong = json.dumps({**request, key: json.dumps({'reason': 'Private'})})
+            self.assertNotIn('Private', str(self.rejects('wrong-type', safeguard.Door().answer, wrong)))
 
     def test_errors(self):
         moved = KENT.transfer(make('neglect 12-01'), at='2026-12-10')
