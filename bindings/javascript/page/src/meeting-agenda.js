@@ -24,10 +24,10 @@ export function nextAgendaOf(view) {
   /** @param {AreaRecord} planned */
   async function save(planned) {
     const files = [new File([record.text], 'this-meeting.json'), new File([planned.text], 'next-meeting.json'), ...others.files ?? []];
-    const {error, docx} = await tools.year(files, {on: tools.now().slice(0, 10), policy: record.area, group, docx: true});
+    const {error, docx, overview} = await tools.year(files, {on: tools.now().slice(0, 10), policy: record.area, group, docx: true});
     if (error)
       throw new Rejected({error});
-    showErrors([]);
+    showErrors([...overview.dangers, ...overview.caveats].map(text => ({text})));
     saveBase64(fileName(['agenda', group], 'docx', tools), docx, DOCX);
   }
 
