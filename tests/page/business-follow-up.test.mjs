@@ -110,19 +110,21 @@ task('a subgroup’s action is on its next agenda until it is completed', () => 
   assert.doesNotMatch(today, /Audit ten cases/);
 });
 
+const row = (page, name) => page.getByRole('group', {name});
+const figures = page => page.locator('.sg-fund__figures b').allInnerTexts();
+
+async function spend(page, amount) {
+  await press(page, 'Enter the budget and spending');
+  await fill(row(page, /^Training$/), {Spent: amount});
+  await press(page, 'See what is left');
+}
+
 task('a fund moves into its second year', () => pages, async ({open, check}) => {
   let page = await begin(await open(), 'See what is left in the budget');
-  const row = name => page.getByRole('group', {name});
-  const figures = () => page.locator('.sg-fund__figures b').allInnerTexts();
-  const spend = async amount => {
-    await press(page, 'Enter the budget and spending');
-    await fill(row(/^Training$/), {Spent: amount});
-    await press(page, 'See what is left');
-  };
   await fill(page, {'Money brought forward': '1,000'});
-  await fill(row(/^(The )?police$/i), {Promised: '20,000', Paid: '18,000'});
+  await fill(row(page, /^(The )?police$/i), {Promised: '20,000', Paid: '18,000'});
   await press(page, 'Continue');
-  await spend('5,000');
+  await spend(page, '5,000');
 
   const text = await save(page);
   page = await reopen(await open('', APRIL), text);
@@ -134,14 +136,14 @@ task('a fund moves into its second year', () => pages, async ({open, check}) => 
   await check('fund-arrears');
   await press(page, 'Add to the record');
   await press(page, 'Contributions');
-  await fill(row(/^(The )?police$/i), {Promised: '21,000', Paid: '10,000'});
+  await fill(row(page, /^(The )?police$/i), {Promised: '21,000', Paid: '10,000'});
   await press(page, 'Update the contributions');
-  await spend('500');
+  await spend(page, '500');
   await check('fund-second-year');
-  assert.deepEqual(await figures(), ['£14,000', '£12,000', '£500', '£25,500']);
+  assert.deepEqual(await figures(page), ['£14,000', '£12,000', '£500', '£25,500']);
   await page.getByLabel('Financial year').selectOption('2026-27');
   await press(page, 'Show the year');
-  assert.deepEqual(await figures(), ['£1,000', '£18,000', '£5,000', '£14,000']);
+  assert.deepEqual(await figures(page), ['£1,000', '£18,000', '£5,000', '£14,000']);
 });
 
 async function raiseDispute(page, date) {

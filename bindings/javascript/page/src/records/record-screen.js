@@ -107,7 +107,7 @@ function show(screen, tools, answers, earlier) {
     if (mayDelete(answers))
       tools.startAgain();
   });
-  const again = element('div', {class: 'sg-buttons'}, startAgain());
+  const again = element('div', {class: 'sg-buttons'});
   const page = element('div', {});
   const node = element('div', {class: 'sg-record'}, element('div', {class: 'sg-title'}, heading, again), page);
   /** @type {{close(): void} | null} */
@@ -127,6 +127,7 @@ function show(screen, tools, answers, earlier) {
     showErrors([]);
     heading.textContent = title;
     again.hidden = !canStartAgain;
+    again.replaceChildren(canStartAgain ? startAgain() : '');
     const replace = () => page.replaceChildren(...content.flatMap(one => one ?? []));
     const id = editedId;
     editedId = null;
