@@ -1,5 +1,9 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
-/* Connections, access checks, limits and the log. Each connection has its own thread. */
+/* Connections, access checks, limits and the log.
+ *
+ * A few threads serve all the connections and answer small requests themselves, which keeps the
+ * processor's caches warm. Anything that could be slow goes to a worker, so that it blocks nobody.
+ */
 #include "http-server.h"
 
 #include <gio/gnetworking.h>
@@ -14,12 +18,14 @@
 #define SHUT_RDWR SD_BOTH
 #endif
 
-/* This many connections over the limit are given a 503. Any more are closed. */
+/* This many connections over the limit are given a 503. Any more wait. */
 #define SPARE_CONNECTIONS 32
 /* A whole request or reply may take this many times the idle limit. */
 #define TRANSFER_FACTOR 4
 /* A small rejected body is read to its end, because closing early can lose the reply. */
 #define MAX_DISCARDED_BYTES (1 << 20)
+/* A record of this size has a few dozen events at most. */
+#define MAX_QUICK_BYTES 4096
 #define STACK_BYTES ((size_t)8 << 20)
 
 typedef struct
@@ -27,8 +33,8 @@ typedef struct
   const HttpSettings *settings;
   GMutex lock; /* for @connections and their deadlines */
   GHashTable *connections;
-  GAsyncQueue *slots; /* one item for each evaluation that may start, which limits memory */
-  int n_requests;     /* atomic */
+  GThreadPool *workers; /* their number limits memory */
+  int n_requests;       /* atomic */
 } Server;
 
 typedef struct
@@ -41,6 +47,7 @@ typedef struct
 typedef struct
 {
   const HttpRoute *route; /* NULL if it is unknown */
+  struct MHD_Connection *link;
   GString *body;
   gsize n_discarded;
   gint64 started;
@@ -300,6 +307,34 @@ read_body (const HttpSettings *settings, Request *request, const char *data, siz
   return request->n_discarded <= MAX_DISCARDED_BYTES + (gsize)settings->max_body ? MHD_YES : MHD_NO;
 }
 
+/* The work on one record depends on its size. A short request for a diary can still be slow. */
+static gboolean
+is_quick (const Request *request)
+{
+  for (const HttpMember *member = request->route->members; member->name != NULL; member++)
+    if (g_str_equal (member->name, "record"))
+      return request->body->len <= MAX_QUICK_BYTES;
+
+  return FALSE;
+}
+
+static void
+answer (const Server *self, Request *request)
+{
+  http_answer (self->settings->door, request->route, request->body->str, request->body->len,
+               &request->reply);
+}
+
+/* libmicrohttpd then calls on_request() again, which sends the reply. */
+static void
+answer_in_worker (gpointer data, gpointer server)
+{
+  Request *request = data;
+
+  answer (server, request);
+  MHD_resume_connection (request->link);
+}
+
 static enum MHD_Result
 on_request (void *server,
             struct MHD_Connection *link,
@@ -320,10 +355,15 @@ on_request (void *server,
   if (request->reply.body == NULL)
     {
       set_deadline (self, get_connection (link), FALSE);
-      g_async_queue_pop (self->slots);
-      http_answer (self->settings->door, request->route, request->body->str, request->body->len,
-                   &request->reply);
-      g_async_queue_push (self->slots, self);
+      if (!is_quick (request))
+        {
+          request->link = link;
+          MHD_suspend_connection (link);
+          /* The pool's threads have all started, so this cannot fail. */
+          g_thread_pool_push (self->workers, request, NULL);
+          return MHD_YES;
+        }
+      answer (self, request);
     }
 
   return send_reply (self, link, request);
@@ -386,13 +426,14 @@ start (Server *self, GError **error)
 
   /* Its own error log stays off, because that can quote a request. */
   struct MHD_Daemon *daemon = MHD_start_daemon (
-      MHD_USE_AUTO_INTERNAL_THREAD | MHD_USE_THREAD_PER_CONNECTION | MHD_USE_ITC
-          | (is_tls ? MHD_USE_TLS : 0) | (is_ipv6 ? MHD_USE_IPv6 : 0),
+      MHD_USE_AUTO_INTERNAL_THREAD | MHD_ALLOW_SUSPEND_RESUME | (is_tls ? MHD_USE_TLS : 0)
+          | (is_ipv6 ? MHD_USE_IPv6 : 0),
       (guint16)settings->port, NULL, NULL, on_request, self, MHD_OPTION_SOCK_ADDR, &native,
       MHD_OPTION_NOTIFY_CONNECTION, on_connection, self, MHD_OPTION_NOTIFY_COMPLETED, on_completed,
       self, MHD_OPTION_CONNECTION_LIMIT, (guint)settings->max_connections + SPARE_CONNECTIONS,
-      MHD_OPTION_CONNECTION_TIMEOUT, (guint)settings->idle_seconds, MHD_OPTION_THREAD_STACK_SIZE,
-      STACK_BYTES, MHD_OPTION_ARRAY, is_tls ? tls : &tls[G_N_ELEMENTS (tls) - 1], MHD_OPTION_END);
+      MHD_OPTION_CONNECTION_TIMEOUT, (guint)settings->idle_seconds, MHD_OPTION_THREAD_POOL_SIZE,
+      MIN (g_get_num_processors (), SPARE_CONNECTIONS), MHD_OPTION_THREAD_STACK_SIZE, STACK_BYTES,
+      MHD_OPTION_ARRAY, is_tls ? tls : &tls[G_N_ELEMENTS (tls) - 1], MHD_OPTION_END);
 
   if (daemon == NULL)
     g_set_error (error, G_IO_ERROR, G_IO_ERROR_FAILED,
@@ -418,12 +459,13 @@ gboolean
 http_serve (const HttpSettings *settings, GError **error)
 {
   g_autoptr (GHashTable) connections = g_hash_table_new_full (NULL, NULL, g_free, NULL);
-  g_autoptr (GAsyncQueue) slots = g_async_queue_new ();
-  Server self = {.settings = settings, .connections = connections, .slots = slots};
+  Server self = {.settings = settings, .connections = connections};
 
+  self.workers
+      = g_thread_pool_new (answer_in_worker, &self, 2 * (int)g_get_num_processors (), TRUE, error);
+  if (self.workers == NULL)
+    return FALSE;
   g_mutex_init (&self.lock);
-  for (guint i = 0; i < 2 * g_get_num_processors (); i++)
-    g_async_queue_push (slots, &self);
   signal (SIGTERM, on_signal);
   signal (SIGINT, on_signal);
 #ifdef SIGPIPE
@@ -449,6 +491,7 @@ http_serve (const HttpSettings *settings, GError **error)
       g_hash_table_foreach (connections, close_if_late, NULL);
       g_mutex_unlock (&self.lock);
     }
+  g_thread_pool_free (self.workers, FALSE, TRUE);
   if (is_started)
     MHD_stop_daemon (daemon);
   g_mutex_clear (&self.lock);

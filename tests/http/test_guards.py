@@ -147,6 +147,18 @@ class GuardsTest(unittest.TestCase):
             self.check(server.ask(CREATE, BODY), 503, 'busy')
             self.assertEqual(server.ask(CREATE, BODY, connection=link).status, 200)
 
+    def test_a_long_request_blocks_nobody_and_outlasts_sigterm(self):
+        events = [{'id': 'e1', 'type': 'facts', 'at': '2026-12-21', 'neglect': 'yes'}]
+        body = {'now': NOW, 'records': [{**RECORD, 'id': f'c-{n}', 'events': events} for n in range(3000)]}
+        with Server() as server:
+            slow, *others = [self.enterContext(contextlib.closing(server.connect())) for _ in range(9)]
+            slow.request('POST', '/v1/due', json.dumps(body), {'Content-Type': 'application/json'})
+            for link in others * 2:
+                self.assertEqual(server.ask('/health', connection=link).status, 200)
+            self.assertEqual(select.select([slow.sock], [], [], 0)[0], [])
+            server.process.terminate()
+            self.assertEqual(read_reply(slow.getresponse()).status, 200)
+
     def test_a_request_is_finished_after_sigterm(self):
         head = HEAD + b'Expect: 100-continue\r\nContent-Length: %d\r\n\r\n' % len(TEXT)
         with Server() as server, server.send(head) as link:
